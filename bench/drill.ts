@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { residentMb } from '../sandbox/drill/machine.ts';
+import { getResidentMb } from '../sandbox/drill/machine.ts';
 import { printTable } from './table.ts';
 
 const limitSeconds = 120;
@@ -14,7 +14,7 @@ export const drill = async (): Promise<void> => {
   const child = spawn('script/drill', { stdio: ['ignore', 'ignore', 'inherit'] });
   let peakMb = 0;
   const sampling = setInterval(() => {
-    peakMb = Math.max(peakMb, residentMb(child.pid));
+    peakMb = Math.max(peakMb, getResidentMb(child.pid));
   }, sampleMs);
   const status = await new Promise<number | null>((resolve) => child.once('close', resolve));
   clearInterval(sampling);

@@ -1,14 +1,14 @@
 import { Outcome } from '../functions/contract/execution.ts';
 import { names } from '../functions/contract/names.ts';
-import { tagFor } from '../functions/redis/hash-tags.ts';
+import { findTagForRanges } from '../functions/redis/hash-tags.ts';
 import { buildRunRecord } from '../sandbox/checkers/run-record.ts';
 import { checkAll } from '../sandbox/checkers.ts';
 import { loadSimulatedConfig } from '../sandbox/commands/simulated-config.ts';
 import { SessionClient } from '../sandbox/drill/clients/session-client.ts';
 import { readPublishedEndpoints } from '../sandbox/drill/observe.ts';
-import { type DrillScene, selectDrillScene } from '../sandbox/drill/scene.ts';
-import { configuredSecrets } from '../sandbox/world/credentials.ts';
-import { plannedDatastores } from '../sandbox/world/datastores.ts';
+import { type DrillScenario, selectDrillScenario } from '../sandbox/drill/select-scenario.ts';
+import { listConfiguredSecrets } from '../sandbox/world/credentials.ts';
+import { listPlannedDatastores } from '../sandbox/world/datastores.ts';
 import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../sandbox/world.ts';
 import { type Cluster, startCluster, waitForReplicaSync } from './production/cluster.ts';
 import { adminCredentials, functionCredentials } from './production/servers.ts';
@@ -20,7 +20,7 @@ const shards = 3;
 
 interface Stage {
   readonly world: World;
-  readonly scene: DrillScene;
+  readonly scene: DrillScenario;
   readonly cluster: Cluster;
   /** One client per shard. */
   readonly clients: readonly SessionClient[];
@@ -32,7 +32,7 @@ interface Stage {
  */
 export const production = async (): Promise<void> => {
   const secured = await loadSimulatedConfig({ tls: true });
-  const scene = selectDrillScene(secured);
+  const scene = selectDrillScenario(secured);
   // These clients do not publish error metrics, so the witness and the test write confirm the outage.
   const datastores = Object.entries(secured.datastores).filter(([name]) => name === scene.datastore);
   const config = {
@@ -41,7 +41,7 @@ export const production = async (): Promise<void> => {
     datastores: Object.fromEntries(datastores.map(([name, it]) => [name, { ...it, clientAlarms: [] }])),
   };
   const assembly = await getCloudAssembly(config);
-  const members = plannedDatastores(config).flatMap(({ primary, secondaries }) => [primary, ...secondaries]);
+  const members = listPlannedDatastores(config).flatMap(({ primary, secondaries }) => [primary, ...secondaries]);
   const cluster = await startCluster(members, shards);
   const elasticache = { ...noWorldDelays.elasticache, promotionWritable: promotionMs, promotionVisible: promotionMs };
   const world = await startWorld({
@@ -53,7 +53,7 @@ export const production = async (): Promise<void> => {
     maxWorkers: 30,
     delays: { ...noWorldDelays, elasticache },
   });
-  for (const { region, arn } of configuredSecrets(config))
+  for (const { region, arn } of listConfiguredSecrets(config))
     world.services.secretsmanager.putSecret(region, arn, JSON.stringify(functionCredentials));
   const clients = Array.from({ length: shards }, (_, shard) => writer({ world, scene, cluster }, shard));
   try {
@@ -169,7 +169,7 @@ const listDenials = async (nodes: ReturnType<Cluster['nodesIn']>): Promise<reado
 const writer = ({ world, scene, cluster }: Omit<Stage, 'clients'>, shard: number): SessionClient => {
   const currentNode = () => cluster.nodesIn(getLatestPublished({ world, scene })?.primaryRegion ?? '')[shard];
   return new SessionClient({
-    name: `{${tagFor([slotsOf(shard, shards)])}}`,
+    name: `{${findTagForRanges([slotsOf(shard, shards)])}}`,
     random: Math.random,
     clock: world.clock,
     writesPerSecond: 100,
@@ -182,7 +182,7 @@ const writer = ({ world, scene, cluster }: Omit<Stage, 'clients'>, shard: number
       },
       stop: () => {},
     },
-    addressOf: (target) => ({
+    resolveAddress: (target) => ({
       ...target,
       ...adminCredentials,
       tls: { ca: cluster.ca, servername: currentNode()?.cluster?.host ?? '' },

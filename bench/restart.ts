@@ -1,4 +1,4 @@
-import { hostChanges, listedServices } from '../sandbox/checkers/reading/restarts.ts';
+import { listHostChanges, listRegionalServices } from '../sandbox/checkers/reading/restarts.ts';
 import { minute, second } from '../test/scenarios/moves.ts';
 import type { Scenario } from '../test/simulation.ts';
 import { printFollows } from './restart/follows.ts';
@@ -61,8 +61,8 @@ const batchingRows = async (): Promise<readonly Row[]> => {
       await stage.advance(2.5 * minute);
       counts.later = stage.ecs.restarts(standby).length - counts.first;
     });
-    const service = listedServices(record).filter(({ region }) => region === standby);
-    const [one, two] = service.flatMap((each) => hostChanges(record, each));
+    const service = listRegionalServices(record).filter(({ region }) => region === standby);
+    const [one, two] = service.flatMap((each) => listHostChanges(record, each));
     const gapMs = Number(two?.at) - Number(one?.at);
     if (gapMs <= 30 * second) seen.push({ ...counts, gapMs });
   }

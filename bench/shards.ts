@@ -5,7 +5,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
 import { fullCoreMemoryMb } from '../functions/contract/cache-access.ts';
-import { functionMemoryFor, getEffectiveMemory } from '../functions/readiness/function-memory.ts';
+import { getEffectiveMemory, getRequiredFunctionMemory } from '../functions/readiness/function-memory.ts';
 import { requireForDependencies } from '../infra/bundle-functions.ts';
 import { freePort } from '../sandbox/world/datastores.ts';
 import { functionCredentials, Servers } from './production/servers.ts';
@@ -27,7 +27,7 @@ export const shards = async (): Promise<void> => {
       const { port } = await servers.start({ ip: '127.0.0.1', port: await freePort(), tls });
       const target = { host, port, tls, ca: servers.certificate.ca, cluster: true, credentials: functionCredentials };
       for (const shards of sizes) {
-        const memory = getEffectiveMemory({ access: { tls }, functionMemory: functionMemoryFor(shards) });
+        const memory = getEffectiveMemory({ access: { tls }, functionMemory: getRequiredFunctionMemory(shards) });
         const request: ReaderRequest = { target, shards, rounds, share: memory / fullCoreMemoryMb };
         const { stdout } = await promisify(execFile)(process.execPath, [reader, JSON.stringify(request)]);
         rows.push(buildRow(request, JSON.parse(stdout)));

@@ -1,5 +1,5 @@
 import { metrics, names } from '../functions/contract/names.ts';
-import { embeddedMetrics } from '../sandbox/aws/services/cloudwatch/put-metric-data.ts';
+import { parseEmbeddedMetrics } from '../sandbox/aws/services/cloudwatch/put-metric-data.ts';
 import type { Assembly } from '../sandbox/cloudformation.ts';
 import type { Entry } from '../sandbox/history.ts';
 import { sum, type Usage } from './prices.ts';
@@ -128,7 +128,7 @@ export const fixedMonthlyUsage = ({ stacks }: Assembly): Usage =>
 export const publishedMetrics = (entries: readonly Entry[]): Usage => {
   const found = new Set<string>();
   for (const entry of entries.filter(({ kind }) => kind === 'log'))
-    for (const { Namespace, MetricData } of embeddedMetrics(String(entry.detail?.message)))
+    for (const { Namespace, MetricData } of parseEmbeddedMetrics(String(entry.detail?.message)))
       if (Namespace === metrics.namespace)
         for (const { MetricName, Dimensions } of MetricData)
           found.add(`${entry.region} ${MetricName} ${JSON.stringify(Dimensions)}`);

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { shellWord } from '../cli/text.ts';
+import { shellQuote } from '../cli/text.ts';
 import { NotSynthesised } from '../infra/not-synthesised.ts';
 
 /** Replaces `infra/load-cdk.ts` in the npm package. Loads the CDK that is installed alongside the package. */
@@ -25,5 +25,5 @@ export const loadCdk = async () => {
 const getInstallOption = (): string => {
   const [project = ''] = import.meta.dirname.split(`${path.sep}node_modules${path.sep}`);
   if (!existsSync(path.join(project, 'package.json'))) return ' --global';
-  return project === process.cwd() ? '' : ` --prefix ${shellWord(project)}`;
+  return project === process.cwd() ? '' : ` --prefix ${shellQuote(project)}`;
 };

@@ -40,8 +40,8 @@ const synonyms: Readonly<Record<string, readonly string[]>> = {
 
 /** Returns the error message for a synonym of a command, or undefined for any other word. Pure. */
 export const suggestCommandForSynonym = (word: string): string | undefined => {
-  const [intended] = Object.entries(synonyms).find(([, words]) => words.includes(word.toLowerCase())) ?? [];
-  return intended && `unknown command '${word}'. Did you mean ${gdf} ${intended}?`;
+  const [intendedCommand] = Object.entries(synonyms).find(([, words]) => words.includes(word.toLowerCase())) ?? [];
+  return intendedCommand && `unknown command '${word}'. Did you mean ${gdf} ${intendedCommand}?`;
 };
 
 const maxEchoLength = 200;

@@ -9,16 +9,17 @@ export const pause = (session: Pick<Session, 'config' | 'world'>, ms: number): P
 export const mapPaced = <Item, Result>(
   session: Pick<Session, 'config' | 'world'>,
   { items, ms }: { readonly items: readonly Item[]; readonly ms: number },
-  work: (item: Item) => Promise<Result>,
-): Promise<Result[]> => Promise.all(items.map((item, index) => pause(session, index * ms).then(() => work(item))));
+  processItem: (item: Item) => Promise<Result>,
+): Promise<Result[]> =>
+  Promise.all(items.map((item, index) => pause(session, index * ms).then(() => processItem(item))));
 
 /** Returns a function to await before each call, so that at most `perSecond` calls start per second. */
-export const rateLimit = (clock: Clock, perSecond: number): (() => Promise<void>) => {
-  let next = 0;
+export const createRateLimiter = (clock: Clock, perSecond: number): (() => Promise<void>) => {
+  let nextSlot = 0;
   return async () => {
     const now = clock.now().getTime();
-    const slot = Math.max(now, next);
-    next = slot + 1000 / perSecond;
+    const slot = Math.max(now, nextSlot);
+    nextSlot = slot + 1000 / perSecond;
     if (slot > now) await clock.sleep(slot - now);
   };
 };
@@ -27,13 +28,13 @@ export const rateLimit = (clock: Clock, perSecond: number): (() => Promise<void>
 export const mapWithConcurrency = async <Item, Result>(
   limit: number,
   items: readonly Item[],
-  work: (item: Item) => Promise<Result>,
+  processItem: (item: Item) => Promise<Result>,
 ): Promise<Result[]> => {
   const results: Result[] = [];
   // All workers share one iterator.
   const queue = items.entries();
   const worker = async (): Promise<void> => {
-    for (const [index, item] of queue) results[index] = await work(item);
+    for (const [index, item] of queue) results[index] = await processItem(item);
   };
   await Promise.all(Array.from({ length: limit }, worker));
   return results;

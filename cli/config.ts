@@ -6,7 +6,7 @@ import type { Config, ConfigInput } from '../functions/contract/config.ts';
 import { limitLines } from '../functions/contract/config-problem.ts';
 import { defineConfig } from '../functions/contract/define-config.ts';
 import { describeDeployment } from '../functions/contract/deployment.ts';
-import { shortLine } from '../functions/contract/plain-line.ts';
+import { truncateLine } from '../functions/contract/sanitise-line.ts';
 import { gdf } from './programs.ts';
 import { terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
@@ -14,17 +14,17 @@ import { UsageError } from './usage-error.ts';
 const extensions = ['ts', 'mts', 'js', 'mjs', 'json'];
 
 /** Returns the default configuration file name for a deployment. */
-export const configFileName = (deployment?: string, extension = 'ts'): string =>
+export const getConfigFileName = (deployment?: string, extension = 'ts'): string =>
   `failover.${deployment === undefined ? '' : `${deployment}.`}config.${extension}`;
 
 /** Finds the configuration file in the current folder, if there is one. */
 export const findConfigFile = (deployment?: string): string | undefined =>
   [deployment, undefined]
-    .flatMap((name) => extensions.map((each) => configFileName(name, each)))
+    .flatMap((name) => extensions.map((extension) => getConfigFileName(name, extension)))
     .find((file) => existsSync(file));
 
 /** The options that select a configuration. */
-export interface ConfigChoice {
+export interface ConfigSelection {
   readonly config?: string | undefined;
   readonly deployment?: string | undefined;
 }
@@ -40,34 +40,38 @@ export class UnusableConfig extends UsageError {
 }
 
 /** Called with a message for each duplicate key in a file. */
-type OnRepeatedKey = (line: string, file: string) => void;
+type DuplicateKeyHandler = (line: string, file: string) => void;
 
-const warnAboutDuplicateKey: OnRepeatedKey = (line, file) => terminal.say({ text: `${file}: ${line}`, style: 'warn' });
+const warnAboutDuplicateKey: DuplicateKeyHandler = (line, file) =>
+  terminal.say({ text: `${file}: ${line}`, style: 'warn' });
 
 /**
  * Reads the selected configuration. Throws `UsageError` if it is invalid or does not belong to the specified
  * deployment.
  */
 export const readSelectedConfig = async (
-  { config: specifiedFile, deployment }: ConfigChoice,
-  onRepeatedKey: OnRepeatedKey = warnAboutDuplicateKey,
+  { config: specifiedFile, deployment }: ConfigSelection,
+  onDuplicateKey: DuplicateKeyHandler = warnAboutDuplicateKey,
 ): Promise<Config> => {
-  if (deployment === undefined) return readConfig(specifiedFile, onRepeatedKey);
+  if (deployment === undefined) return readConfig(specifiedFile, onDuplicateKey);
   const file = specifiedFile ?? findConfigFile(deployment);
-  const usageError = (line: string) => new UsageError(`--deployment ${deployment}: ${line}`);
-  const missing = `there is no ${configFileName(deployment)} in ${process.cwd()}`;
-  if (file === undefined) throw usageError(`${missing}: change to its folder, or specify the file with --config`);
-  const config = await readConfig(file, onRepeatedKey);
+  const createUsageError = (line: string) => new UsageError(`--deployment ${deployment}: ${line}`);
+  const missingFileMessage = `there is no ${getConfigFileName(deployment)} in ${process.cwd()}`;
+  if (file === undefined)
+    throw createUsageError(`${missingFileMessage}: change to its folder, or specify the file with --config`);
+  const config = await readConfig(file, onDuplicateKey);
   if (config.name === deployment) return config;
   const found = `${file} belongs to ${describeDeployment(config.name)}`;
-  if (specifiedFile !== undefined) throw usageError(`${found}: specify a different file with --config`);
+  if (specifiedFile !== undefined) throw createUsageError(`${found}: specify a different file with --config`);
   if (file !== findConfigFile())
-    throw usageError(`${found}. If it is meant for a new deployment, add name: '${deployment}' to it`);
-  throw usageError(`${missing}, and ${found}: omit the option to use that deployment, or change to another folder`);
+    throw createUsageError(`${found}. If it is meant for a new deployment, add name: '${deployment}' to it`);
+  throw createUsageError(
+    `${missingFileMessage}, and ${found}: omit the option to use that deployment, or change to another folder`,
+  );
 };
 
 /** Lists the files in the current folder that are named like configurations of other deployments. */
-const otherConfigFiles = (deployment?: string): readonly string[] => {
+const listOtherConfigFiles = (deployment?: string): readonly string[] => {
   const pattern = new RegExp(`^failover\\.([a-z0-9]+)\\.config\\.(${extensions.join('|')})$`);
   try {
     return readdirSync('.').filter((file) => ![undefined, deployment].includes(pattern.exec(file)?.[1]));
@@ -81,18 +85,18 @@ const otherConfigFiles = (deployment?: string): readonly string[] => {
  * States which deployment a command acts on. Empty if --deployment is specified or if there appears to be only one
  * deployment.
  */
-export const deploymentNotice = ({ name }: Config, choice: ConfigChoice): readonly string[] => {
-  if (choice.deployment !== undefined) return [];
-  const others = choice.config === undefined ? otherConfigFiles(name) : [];
-  if (others.length > 0)
-    return [`Using only ${describeDeployment(name)}. This folder also contains ${others.join(', ')}.`];
+export const formatDeploymentNotice = ({ name }: Config, selection: ConfigSelection): readonly string[] => {
+  if (selection.deployment !== undefined) return [];
+  const otherFiles = selection.config === undefined ? listOtherConfigFiles(name) : [];
+  if (otherFiles.length > 0)
+    return [`Using only ${describeDeployment(name)}. This folder also contains ${otherFiles.join(', ')}.`];
   return name === undefined ? [] : [`Using ${describeDeployment(name)}.`];
 };
 
-const missingConfigHint = (): string => {
-  const others = otherConfigFiles();
-  return others.length > 0
-    ? `choose ${others.join(' or ')} with --deployment or --config`
+const formatMissingConfigHint = (): string => {
+  const otherFiles = listOtherConfigFiles();
+  return otherFiles.length > 0
+    ? `choose ${otherFiles.join(' or ')} with --deployment or --config`
     : `change to its folder, specify it with --config, or create one with ${gdf} init`;
 };
 
@@ -102,19 +106,19 @@ const missingConfigHint = (): string => {
  */
 export const readConfig = async (
   specifiedFile: string | undefined,
-  onRepeatedKey: OnRepeatedKey = warnAboutDuplicateKey,
+  onDuplicateKey: DuplicateKeyHandler = warnAboutDuplicateKey,
 ): Promise<Config> => {
   const found = specifiedFile ?? findConfigFile();
   if (found === undefined || !existsSync(found))
     throw new UsageError(
       specifiedFile === undefined
-        ? `there is no ${configFileName()} in ${process.cwd()}: ${missingConfigHint()}`
+        ? `there is no ${getConfigFileName()} in ${process.cwd()}: ${formatMissingConfigHint()}`
         : `--config: there is no file ${resolve(specifiedFile)}`,
     );
   const file = resolve(found);
   try {
     // `defineConfig` validates the file's contents.
-    return defineConfig((await loadConfigInput(file, onRepeatedKey)) as ConfigInput);
+    return defineConfig((await loadConfigInput(file, onDuplicateKey)) as ConfigInput);
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw new UnusableConfig(`${file} cannot be used`, describeLoadError(error, file).split('\n'), { cause: error });
@@ -122,18 +126,18 @@ export const readConfig = async (
 };
 
 /** The repository's demo configuration, which is also bundled into the package. */
-export const demoConfig = async (): Promise<Config> => (await import('../failover.config.ts')).default;
+export const loadDemoConfig = async (): Promise<Config> => (await import('../failover.config.ts')).default;
 
-const loadConfigInput = async (file: string, onRepeatedKey: OnRepeatedKey): Promise<unknown> => {
+const loadConfigInput = async (file: string, onDuplicateKey: DuplicateKeyHandler): Promise<unknown> => {
   const isJson = /^\.jsonc?$/i.test(extname(file));
   if (!isJson && !/^\.[cm]?[jt]s$/i.test(extname(file)))
-    throw new UsageError(`${file}: expected a TypeScript, JavaScript or JSON file, such as ${configFileName()}`);
+    throw new UsageError(`${file}: expected a TypeScript, JavaScript or JSON file, such as ${getConfigFileName()}`);
   const text = readText(file);
-  const { findDuplicateKeys: repeatedKeys } = await import('./duplicate-keys.ts');
-  for (const line of limitLines(repeatedKeys(text, { isJson }), 'duplicate keys'))
-    onRepeatedKey(shortLine(line, 2000), file);
+  const { findDuplicateKeys } = await import('./duplicate-keys.ts');
+  for (const line of limitLines(findDuplicateKeys(text, { isJson }), 'duplicate keys'))
+    onDuplicateKey(truncateLine(line, 2000), file);
   if (isJson) return parseJson(file, text);
-  const { default: input } = await load(file);
+  const { default: input } = await importModule(file);
   if (input === undefined) throw new UnusableConfig(file, ['expected `export default defineConfig({ … })`']);
   return input;
 };
@@ -158,7 +162,7 @@ interface Module {
  * Tries Node's own loader first, because it is the fastest. jiti handles everything else: TypeScript before Node 22.18,
  * `import` in a CommonJS package, and imports without an extension. jiti also reports the line of a syntax error.
  */
-const load = async (file: string): Promise<Module> => {
+const importModule = async (file: string): Promise<Module> => {
   try {
     return await import(pathToFileURL(file).href);
   } catch (error) {
@@ -182,12 +186,12 @@ const parseJson = async (file: string, text: string): Promise<unknown> => {
   const { parse, printParseErrorCode } = await import('jsonc-parser');
   const errors: ParseError[] = [];
   const input: unknown = parse(text, errors, { allowTrailingComma: true });
-  const [first] = errors;
-  if (first === undefined) return input;
-  const summary = printParseErrorCode(first.error)
+  const [firstError] = errors;
+  if (firstError === undefined) return input;
+  const summary = printParseErrorCode(firstError.error)
     .replace(/\B[A-Z]/g, ' $&')
     .toLowerCase();
-  const line = text.slice(0, first.offset).split(/\r\n?|\n/).length;
+  const line = text.slice(0, firstError.offset).split(/\r\n?|\n/).length;
   throw new UnusableConfig(`${file} cannot be used`, [`invalid JSON: ${summary} (${basename(file)}:${line})`]);
 };
 

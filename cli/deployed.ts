@@ -1,13 +1,13 @@
 import type { Config } from '../functions/contract/config.ts';
-import { configurationHash, DeployedSettings, settingsVariable } from '../functions/contract/deployed-settings.ts';
+import { DeployedSettings, hashConfiguration, settingsVariable } from '../functions/contract/deployed-settings.ts';
 import { parseJson } from '../functions/contract/parse-json.ts';
 import type { Automation, Profile } from '../functions/contract/policy.ts';
 import type { Region } from '../functions/contract/region.ts';
 import { variables } from '../functions/contract/settings.ts';
 import type { CallResult } from '../functions/ports.ts';
-import { valueIfAnswered } from '../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../functions/shared/call-result.ts';
 import { callWithTimeout } from './aws/connect-to-aws.ts';
-import { reconcileVariables, type Variables } from './aws/reconcile-variables.ts';
+import { getReconcileVariables, type Variables } from './aws/reconcile-variables.ts';
 import type { Session } from './session.ts';
 import { terminal } from './terminal.ts';
 import { UsageError } from './usage-error.ts';
@@ -26,7 +26,7 @@ export interface DeployedState {
 /** Reads the deployed settings. Never rejects, and returns within `--timeout`. */
 export const readDeployed = (session: Session, region: Region, name: string): Promise<CallResult<DeployedState>> =>
   callWithTimeout(session, region, async () =>
-    parseDeployedState(await reconcileVariables(session, region), { config: session.config, name }),
+    parseDeployedState(await getReconcileVariables(session, region), { config: session.config, name }),
   );
 
 /**
@@ -38,13 +38,14 @@ export const parseDeployedState = (
   { config, name }: { readonly config: Config; readonly name: string },
 ): DeployedState => {
   const hash = environment[variables.deployment]?.split('/')[0];
-  const isSame = hash === configurationHash(config);
+  const matchesLocalFile = hash === hashConfiguration(config);
   const settings = DeployedSettings.safeParse(parseJson(environment[settingsVariable])).data;
-  const inFile = isSame ? config.datastores[name] : undefined;
+  const localDatastore = matchesLocalFile ? config.datastores[name] : undefined;
   const isListed = settings !== undefined && Object.hasOwn(settings, name);
-  const [automation = inFile?.policy.automation, profile = inFile?.profile] = (isListed && settings[name]) || [];
+  const [automation = localDatastore?.policy.automation, profile = localDatastore?.profile] =
+    (isListed && settings[name]) || [];
   return {
-    isOther: hash !== undefined && !isSame,
+    isOther: hash !== undefined && !matchesLocalFile,
     isMissing: settings !== undefined && !isListed,
     automation,
     profile,
@@ -52,8 +53,10 @@ export const parseDeployedState = (
 };
 
 /** Whether the stack, or the datastore in it, is known to be missing from the Region. Pure. */
-export const isUndeployed = (deployed: CallResult<DeployedState>): boolean =>
-  deployed.outcome === 'answered' ? deployed.value.isMissing : deployed.code === 'ResourceNotFoundException';
+export const isUndeployed = (deployedState: CallResult<DeployedState>): boolean =>
+  deployedState.outcome === 'answered'
+    ? deployedState.value.isMissing
+    : deployedState.code === 'ResourceNotFoundException';
 
 export const describeConfigDrift = (regions: readonly Region[]): string =>
   `Your configuration file differs from what is deployed in ${regions.join(' and ')}.`;
@@ -63,7 +66,7 @@ export const describeConfigDrift = (regions: readonly Region[]): string =>
  * read.
  */
 export const warnOnConfigDrift = async (session: Session, region: Region): Promise<void> => {
-  if (valueIfAnswered(await readDeployed(session, region, ''))?.isOther)
+  if (valueOrUndefined(await readDeployed(session, region, ''))?.isOther)
     terminal.say({
       text: `${describeConfigDrift([region])} The run will use the deployed configuration.`,
       style: 'warn',
@@ -75,6 +78,6 @@ export const warnOnConfigDrift = async (session: Session, region: Region): Promi
  * the on-call engineer.
  */
 export const assertDeployed = async (session: Session, region: Region, name: string): Promise<void> => {
-  if (valueIfAnswered(await readDeployed(session, region, name))?.isMissing)
+  if (valueOrUndefined(await readDeployed(session, region, name))?.isMissing)
     throw new UsageError(`${name} is in your configuration file but is not deployed in ${region}: deploy it first`);
 };

@@ -1,5 +1,5 @@
 import { parse, parseExpression } from '@babel/parser';
-import { type ConfigProblem, dottedPath } from '../functions/contract/config-problem.ts';
+import { type ConfigProblem, formatConfigPath } from '../functions/contract/config-problem.ts';
 
 /** The fields of a syntax tree node that this module reads. */
 interface Node {
@@ -37,8 +37,10 @@ const findInNode = (value: unknown, path: ConfigProblem['path']): readonly strin
   if (type !== 'ObjectExpression') return Object.values(value).flatMap((child) => findInNode(child, path));
   return [...Map.groupBy(properties, getKey)].flatMap(([key, occurrences]) => {
     if (key === undefined) return findInNode(occurrences, path);
-    const inner = findInNode(occurrences, [...path, key]);
-    return occurrences.length > 1 ? [describeDuplicate([...path, key], occurrences), ...inner] : inner;
+    const nestedDuplicates = findInNode(occurrences, [...path, key]);
+    return occurrences.length > 1
+      ? [describeDuplicate([...path, key], occurrences), ...nestedDuplicates]
+      : nestedDuplicates;
   });
 };
 
@@ -53,8 +55,9 @@ const getKey = ({ type, key, computed }: Node): string | undefined => {
 };
 
 const describeDuplicate = (path: ConfigProblem['path'], occurrences: readonly Node[]): string => {
-  const [first, last] = [occurrences.at(0), occurrences.at(-1)].map((each) => each?.loc?.start.line);
+  const [firstLine, lastLine] = [occurrences.at(0), occurrences.at(-1)].map((node) => node?.loc?.start.line);
   const times = occurrences.length === 2 ? 'twice' : `${occurrences.length} times`;
-  const location = first === last ? `on line ${last}` : `first on line ${first} and last on line ${last}`;
-  return `${dottedPath(path)} appears ${times}, ${location}. Only the last one is used. Rename or remove the others.`;
+  const location =
+    firstLine === lastLine ? `on line ${lastLine}` : `first on line ${firstLine} and last on line ${lastLine}`;
+  return `${formatConfigPath(path)} appears ${times}, ${location}. Only the last one is used. Rename or remove the others.`;
 };

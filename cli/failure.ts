@@ -1,9 +1,9 @@
 import type { CallResult } from '../functions/ports.ts';
 import { classifyCallFailure, isThrottled } from '../functions/shared/call-result.ts';
 import { describeBlockingPolicy, parseDeniedAction } from '../functions/shared/denial.ts';
-import { plainMessage } from '../functions/shared/errors.ts';
-import { interruptible } from './terminal.ts';
-import { shellWord } from './text.ts';
+import { simplifyErrorMessage } from '../functions/shared/errors.ts';
+import { withInterruptWarning } from './terminal.ts';
+import { shellQuote } from './text.ts';
 import { OutcomeUnknown, UsageError } from './usage-error.ts';
 
 /** The target of a call, used to explain its failure. */
@@ -18,8 +18,8 @@ export interface CallTarget {
 
 type Rule = readonly [pattern: RegExp, line: (match: RegExpExecArray, target: CallTarget) => string];
 
-const loginHint = ({ profile }: CallTarget): string =>
-  `aws sso login${profile === undefined ? '' : ` --profile ${shellWord(profile)}`}, or use new keys`;
+const formatSignInHint = ({ profile }: CallTarget): string =>
+  `aws sso login${profile === undefined ? '' : ` --profile ${shellQuote(profile)}`}, or use new keys`;
 
 /** Network failures between this machine and AWS. They can also be the cause of a credential provider error. */
 const networkRules: readonly Rule[] = [
@@ -42,12 +42,12 @@ const rejectedCredentialsPattern =
 const credentialRules: readonly Rule[] = [
   [
     /^\w*(ExpiredToken|RequestExpired|TokenRefreshRequired)|(session|token).{0,80}expired/i,
-    (_, target) => `the AWS credentials have expired: renew them (${loginHint(target)})`,
+    (_, target) => `the AWS credentials have expired: renew them (${formatSignInHint(target)})`,
   ],
   [
     /^(CredentialsProviderError|TokenProviderError): (.*)/,
     ([, , text = ''], target) =>
-      `no AWS credentials: ${/from any providers/.test(text) ? 'none were found' : text.replace(/\.$/, '')}. Sign in (${loginHint(target)}) or specify a --profile`,
+      `no AWS credentials: ${/from any providers/.test(text) ? 'none were found' : text.replace(/\.$/, '')}. Sign in (${formatSignInHint(target)}) or specify a --profile`,
   ],
   [
     rejectedCredentialsPattern,
@@ -89,10 +89,10 @@ const rules: readonly Rule[] = [
 const explainAccessDenied = (text: string, target: CallTarget): string => {
   const policy = describeBlockingPolicy(text);
   if (policy !== undefined) return `access is denied in ${target.region}: ${policy}`;
-  const denied = parseDeniedAction(text);
-  if (!denied) return `AWS denied access in ${target.region}: ${text}`;
-  const { action, resource = '*' } = denied;
-  return `the permission ${action} is missing in ${target.region}${resource === '*' ? '' : ` on ${resource}`}: ${permissionHint(action, target)}`;
+  const denial = parseDeniedAction(text);
+  if (!denial) return `AWS denied access in ${target.region}: ${text}`;
+  const { action, resource = '*' } = denial;
+  return `the permission ${action} is missing in ${target.region}${resource === '*' ? '' : ` on ${resource}`}: ${formatPermissionHint(action, target)}`;
 };
 
 const managedPolicies: ReadonlyMap<string, string> = new Map([
@@ -101,8 +101,8 @@ const managedPolicies: ReadonlyMap<string, string> = new Map([
   ['route53', 'AmazonRoute53ReadOnlyAccess'],
 ]);
 
-const permissionHint = (action: string, { isBeforeDeployment }: CallTarget): string => {
-  const stackOutputHint = (output: string): string => `the policy in the stack output ${output} grants it`;
+const formatPermissionHint = (action: string, { isBeforeDeployment }: CallTarget): string => {
+  const formatStackOutputHint = (output: string): string => `the policy in the stack output ${output} grants it`;
   if (/^sts:/.test(action)) return "both the role's trust policy and the caller's policy must allow it";
   if (isBeforeDeployment) {
     const policy = managedPolicies.get(action.replace(/:.*/, ''));
@@ -110,23 +110,23 @@ const permissionHint = (action: string, { isBeforeDeployment }: CallTarget): str
       ? `the AWS managed policy ${policy} grants it`
       : 'docs/cli.md lists the permissions that gdf init requires';
   }
-  if (/^states:SendTask/.test(action)) return stackOutputHint('ApproverPolicyArn');
+  if (/^states:SendTask/.test(action)) return formatStackOutputHint('ApproverPolicyArn');
   if (/^states:Start|^ssm:(Put|Delete)|^lambda:Invoke|^cloudwatch:Set/.test(action))
-    return stackOutputHint('OperatorPolicyArn');
-  return stackOutputHint('ReaderPolicyArn');
+    return formatStackOutputHint('OperatorPolicyArn');
+  return formatStackOutputHint('ReaderPolicyArn');
 };
 
 /** Explains a failed call in one line, with a remedy if one is known. */
 export const explainFailure = (text: string, target: CallTarget): string => {
-  for (const [pattern, line] of rules) {
+  for (const [pattern, formatMessage] of rules) {
     const match = pattern.exec(text);
-    if (match) return line(match, target);
+    if (match) return formatMessage(match, target);
   }
   if (text.startsWith(target.region)) return text;
   const [, code, message = text] = /^(\w+): (.*)$/.exec(text) ?? [];
   if (isThrottled({ name: code }))
     return `AWS is throttling this account's calls in ${target.region}: try again in a few seconds`;
-  return `a call to ${target.region} failed: ${plainMessage(message)}${code && code !== 'Error' ? ` (${code})` : ''}`;
+  return `a call to ${target.region} failed: ${simplifyErrorMessage(message)}${code && code !== 'Error' ? ` (${code})` : ''}`;
 };
 
 /** Explains the calls that AWS rejected, listing each cause once. */
@@ -150,9 +150,9 @@ export const assertValidCredentials = (
   session: { readonly place: (region: string) => CallTarget },
   results: Iterable<readonly [region: string, result: CallResult<unknown>]>,
 ): void => {
-  const all = [...results];
-  if (all.some(([, { outcome }]) => outcome === 'answered')) return;
-  for (const [region, result] of all)
+  const entries = [...results];
+  if (entries.some(([, { outcome }]) => outcome === 'answered')) return;
+  for (const [region, result] of entries)
     if (result.outcome !== 'answered' && isCredentialFailure(result.detail))
       throw new UsageError(explainFailure(result.detail, session.place(region)));
 };
@@ -161,10 +161,10 @@ export const assertValidCredentials = (
 export const isLocalNetworkFailure = (text: string): boolean => networkRules.some(([pattern]) => pattern.test(text));
 
 /** Whether a Region does not recognise the credentials. A Region that is not enabled returns the same error. */
-export const isRejected = (text: string): boolean => rejectedCredentialsPattern.test(text);
+export const isUnrecognisedCredentials = (text: string): boolean => rejectedCredentialsPattern.test(text);
 
 /** Formats an error as `Name: message`, keeping only the first line of the message. */
-export const errorText = (error: unknown): string => {
+export const formatErrorSummary = (error: unknown): string => {
   const { name = 'Error', message = String(error) } = Object(error);
   return `${name}: ${String(message).split('\n', 1).join()}`;
 };
@@ -176,7 +176,7 @@ export const callOrExplain = async <T>(target: CallTarget, call: () => Promise<T
   } catch (error) {
     throw error instanceof UsageError
       ? error
-      : new UsageError(explainFailure(errorText(error), target), { cause: error });
+      : new UsageError(explainFailure(formatErrorSummary(error), target), { cause: error });
   }
 };
 
@@ -186,7 +186,7 @@ export const callOrExplain = async <T>(target: CallTarget, call: () => Promise<T
  */
 const hadNoEffect = (error: unknown): boolean =>
   !(Object(Object(error).$metadata).attempts > 1) &&
-  (classifyCallFailure(error) === 'refused' || isCredentialFailure(errorText(error)));
+  (classifyCallFailure(error) === 'refused' || isCredentialFailure(formatErrorSummary(error)));
 
 /**
  * Sends a mutating call. If there is no response, throws `OutcomeUnknown` with the warning, because the call may have
@@ -194,7 +194,7 @@ const hadNoEffect = (error: unknown): boolean =>
  */
 export const mutateOrExplain = async <T>(target: CallTarget, warning: string, call: () => Promise<T>): Promise<T> => {
   try {
-    return await interruptible(warning, () => callOrExplain(target, call));
+    return await withInterruptWarning(warning, () => callOrExplain(target, call));
   } catch (error) {
     if (!(error instanceof UsageError) || hadNoEffect(error.cause)) throw error;
     throw new OutcomeUnknown(`${target.region} did not confirm the request. ${warning}`, { cause: error });

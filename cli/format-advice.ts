@@ -24,7 +24,7 @@ export const formatForTerminal = ({ config, flags, awsFlags }: PrintOptions, tex
  * Returns a reference to a runbook section. Unless `runbook` is configured, a link would point to a file in this
  * repository, which does not exist in a project that installed the package. Pure.
  */
-export const runbookReference = (config: Audience, heading: string): string => {
+export const formatRunbookReference = (config: Audience, heading: string): string => {
   if ((config.runbook ?? runbookPath) !== runbookPath) return print(config, runbookSection(heading));
   const flags = config.name === undefined ? '' : ` --deployment ${config.name}`;
   return `${program} explain ${heading.includes(' ') ? toAnchor(heading) : heading}${flags}`;

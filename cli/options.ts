@@ -17,18 +17,18 @@ export const helpTexts = new WeakMap<object, HelpTexts>();
 
 const createCommand = (name: string, texts: HelpTexts) => {
   const { summary, about = `${capitaliseFirst(summary)}.`, examples } = texts;
-  const command = new Command(name).summary(summary).description([about, ...exitStatusNote(texts)].join('\n\n'));
+  const command = new Command(name).summary(summary).description([about, ...formatExitStatusNote(texts)].join('\n\n'));
   helpTexts.set(command, texts);
   return command.addHelpText('after', `\nExamples:\n${examples.map((example) => `  ${example}`).join('\n')}`);
 };
 
 export const capitaliseFirst = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-export const exitStatusNote = ({ failsIf }: HelpTexts): readonly string[] =>
+export const formatExitStatusNote = ({ failsIf }: HelpTexts): readonly string[] =>
   failsIf ? [`The exit status is 1 if ${failsIf}.`] : [];
 
 /** Creates a command that passes all of its arguments to another program. */
-export const passthroughCommand = (name: string, texts: HelpTexts) =>
+export const createPassthroughCommand = (name: string, texts: HelpTexts) =>
   createCommand(name, texts)
     .argument('[args...]', 'run this command with --help for details')
     .passThroughOptions()
@@ -79,12 +79,12 @@ export const command = (name: string, texts: HelpTexts) =>
     .addOption(asGlobal(new Option('--json', 'same as --output json').implies({ output: 'json' })));
 
 /** Every command that makes a change has this option. */
-export const dryRunOption = () => new Option('--dry-run', 'show what would happen without making changes');
+export const createDryRunOption = () => new Option('--dry-run', 'show what would happen without making changes');
 
 /** For commands that prompt you to type a name before making a change. */
-export const yesOption = () => new Option('-y, --yes', 'skip the confirmation prompt');
+export const createYesOption = () => new Option('-y, --yes', 'skip the confirmation prompt');
 
-export const reasonOption = () =>
+export const createReasonOption = () =>
   new Option('--reason <text>', 'the reason for the change; shown in pages and reports').argParser(parseReason);
 
 /** The help heading for the global options. */
@@ -96,9 +96,9 @@ const asGlobal = <T extends Option>(option: T): T => {
 };
 
 /** Lists a command's own options before the global ones. */
-const groupOwnOptionsFirst: Help['groupItems'] = (all, visible, groupOf) =>
+const groupOwnOptionsFirst: Help['groupItems'] = (items, visibleItems, getGroup) =>
   new Map(
-    [...Help.prototype.groupItems(all, visible, groupOf)].toSorted(
+    [...Help.prototype.groupItems(items, visibleItems, getGroup)].toSorted(
       ([a], [b]) => Number(a === globalOptionsHeading) - Number(b === globalOptionsHeading),
     ),
   );
@@ -118,12 +118,12 @@ const parseSeconds = (text: string): number => {
 };
 
 /** Creates a parser for an integer within the given range. */
-export const wholeNumber =
-  ({ least, most }: { readonly least: number; readonly most: number }) =>
+export const createIntegerParser =
+  ({ least: min, most: max }: { readonly least: number; readonly most: number }) =>
   (text: string): number => {
     const number = Number(text);
-    if (/^\d+$/.test(text) && number >= least && number <= most) return number;
-    throw new InvalidArgumentError(`Expected a whole number from ${least} to ${most}.`);
+    if (/^\d+$/.test(text) && number >= min && number <= max) return number;
+    throw new InvalidArgumentError(`Expected a whole number from ${min} to ${max}.`);
   };
 
 /**

@@ -25,7 +25,7 @@ import { switchover } from './commands/switchover.ts';
 import { trial } from './commands/trial.ts';
 import { validate } from './commands/validate.ts';
 import { readEntries } from './explain/entries.ts';
-import { version } from './programs.ts';
+import { readVersion } from './programs.ts';
 
 /**
  * The command groups in the help and in docs/cli.md. The outage commands come first for an engineer who has just been
@@ -45,7 +45,7 @@ export const commands = Object.values(groups).flat();
 export const program = new Command('gdf')
   .enablePositionalOptions()
   .usage('<command> [options]')
-  .version(version(), '-v, --version', 'print the gdf version')
+  .version(readVersion(), '-v, --version', 'print the gdf version')
   .addHelpText(
     'after',
     `
@@ -67,11 +67,11 @@ const addCompletion = (): void => {
     const entry = completion.commands.get(command.name());
     if (entry) entry.description = command.summary();
   }
-  const offerNames = (offer: (name: string, description: string) => void): void => {
-    for (const { names, under = '' } of readEntries()) offer(names[0], under);
+  const completeNames = (addCandidate: (name: string, description: string) => void): void => {
+    for (const { names, under: parentTitle = '' } of readEntries()) addCandidate(names[0], parentTitle);
   };
-  completion.commands.get(explain.name())?.argument('name', offerNames, true);
-  program.commands.find((each) => each.name() === 'complete')?.summary('print the completion script for a shell');
+  completion.commands.get(explain.name())?.argument('name', completeNames, true);
+  program.commands.find((command) => command.name() === 'complete')?.summary('print the completion script for a shell');
 };
 addCompletion();
 

@@ -4,17 +4,17 @@ import { readFileSync } from 'node:fs';
 export const isCheckout = import.meta.url.endsWith('.ts');
 
 /** npx adds gdf to the PATH only while it is running, so the next command needs npx too. */
-const installed = process.env.npm_command === 'exec' ? 'npx gdf' : 'gdf';
+const installedCommand = process.env.npm_command === 'exec' ? 'npx gdf' : 'gdf';
 
 /** The commands that start each program. Every hint that suggests a command begins with one of these. */
 export const { gdf, drillProgram, sandboxProgram } = isCheckout
   ? { gdf: 'script/gdf', drillProgram: 'script/drill', sandboxProgram: 'npm run sandbox --' }
-  : { gdf: installed, drillProgram: `${installed} drill`, sandboxProgram: `${installed} sandbox` };
+  : { gdf: installedCommand, drillProgram: `${installedCommand} drill`, sandboxProgram: `${installedCommand} sandbox` };
 
 /** The default sandbox port. `--port` or `GDF_PORT` overrides it. */
 export const sandboxPort = 4566;
 
 /** Reads the package version. In the package, gdf's code is two folders below the root. */
-export const version = (): string =>
+export const readVersion = (): string =>
   JSON.parse(readFileSync(new URL(isCheckout ? '../package.json' : '../../package.json', import.meta.url), 'utf8'))
     .version;

@@ -3,12 +3,12 @@ import { Help, type Option } from '@commander-js/extra-typings';
 import { status } from './commands/status.ts';
 import {
   capitaliseFirst,
-  dryRunOption,
-  exitStatusNote,
+  createDryRunOption,
+  createReasonOption,
+  createYesOption,
+  formatExitStatusNote,
   globalOptionsHeading,
   helpTexts,
-  reasonOption,
-  yesOption,
 } from './options.ts';
 import { type commands, groups } from './program.ts';
 
@@ -63,26 +63,26 @@ If an explicit deny, a service control policy or a permissions boundary blocks a
 `;
 
 /** Options that have the same meaning in every command that supports them. */
-const common = [reasonOption(), dryRunOption(), yesOption()];
-const isCommon = ({ long }: Option): boolean => common.some((option) => option.long === long);
+const commonOptions = [createReasonOption(), createDryRunOption(), createYesOption()];
+const isCommon = ({ long }: Option): boolean => commonOptions.some((option) => option.long === long);
 const isGlobal = ({ helpGroupHeading }: Option): boolean => helpGroupHeading === globalOptionsHeading;
 
 /** Generates the text of docs/cli.md from the commands' help. */
-export const reference = (): string =>
+export const generateCliReference = (): string =>
   [
     introduction,
-    overview(),
+    formatCommandOverview(),
     conventions,
     '## Shared options\n',
     'Options can appear before or after the command. `gdf --version` prints the version. All commands except `drill` and `sandbox` accept these options:\n',
     formatOptionTable(status.options.filter(isGlobal)),
     'A command accepts these options if its usage line lists them:\n',
-    formatOptionTable(common),
+    formatOptionTable(commonOptions),
     ...Object.entries(groups).flatMap(([heading, members]) => [`## ${heading}\n`, ...members.map(formatSection)]),
     awsAccessSection,
   ].join('\n');
 
-const overview = (): string => {
+const formatCommandOverview = (): string => {
   const rows = Object.entries(groups).map(([heading, members]) => {
     const links = members.map((command) => `[${command.name()}](#gdf-${command.name()})`);
     return `| ${heading} | ${links.join(', ')} |`;
@@ -92,15 +92,15 @@ const overview = (): string => {
 
 const formatSection = (command: (typeof commands)[number]): string => {
   const texts = helpTexts.get(command);
-  const shared = command.options.filter(isCommon).map(({ long }) => `[${long}]`);
+  const sharedFlags = command.options.filter(isCommon).map(({ long }) => `[${long}]`);
   const commandOptions = command.options.filter((option) => !isCommon(option) && !isGlobal(option));
-  const about = texts?.task
-    ? [`[${capitaliseFirst(texts.summary)}](${texts.task}).`, ...exitStatusNote(texts)].join(' ')
+  const description = texts?.task
+    ? [`[${capitaliseFirst(texts.summary)}](${texts.task}).`, ...formatExitStatusNote(texts)].join(' ')
     : command.description();
   return [
     `### gdf ${command.name()}\n`,
-    `    ${['gdf', command.name(), command.usage(), ...shared].join(' ')}\n`,
-    `${about}\n`,
+    `    ${['gdf', command.name(), command.usage(), ...sharedFlags].join(' ')}\n`,
+    `${description}\n`,
     ...(commandOptions.length > 0 ? [formatOptionTable(commandOptions)] : []),
     // A passthrough command's options belong to another program.
     ...(command.options.length === 0 ? [`${texts?.examples.map((example) => `    ${example}`).join('\n')}\n`] : []),

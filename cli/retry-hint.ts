@@ -2,8 +2,8 @@ import { maxTimeoutSeconds } from './options.ts';
 import { gdf } from './programs.ts';
 
 /** Suggests repeating the command with a longer timeout after a failed read. Pure. */
-export const retryHint = (command: string, flags: string): string => {
+export const formatRetryHint = (command: string, flags: string): string => {
   const [timeoutFlag = '', seconds = 0] = / --timeout (\S+)/.exec(flags) ?? [];
-  const longer = Math.min(Math.max(15, 2 * Number(seconds)), maxTimeoutSeconds);
-  return `To retry with a longer timeout: ${gdf} ${command} --timeout ${longer}${flags.replace(timeoutFlag, '')}`;
+  const longerTimeout = Math.min(Math.max(15, 2 * Number(seconds)), maxTimeoutSeconds);
+  return `To retry with a longer timeout: ${gdf} ${command} --timeout ${longerTimeout}${flags.replace(timeoutFlag, '')}`;
 };

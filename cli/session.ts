@@ -1,21 +1,21 @@
 import { setTimeout } from 'node:timers/promises';
 import type { Config } from '../functions/contract/config.ts';
-import { configurationHash } from '../functions/contract/deployed-settings.ts';
+import { hashConfiguration } from '../functions/contract/deployed-settings.ts';
 import { describeDeployment } from '../functions/contract/deployment.ts';
 import type { Region } from '../functions/contract/region.ts';
 import type { Runtime } from '../functions/middleware/runtime.ts';
 import { assertExpectedAccount, readAccount } from './aws/account.ts';
-import { type Access, type Aws, connectToAws } from './aws/connect-to-aws.ts';
-import { fetchSimulatedSetup, sandboxAddress } from './aws/sandbox.ts';
-import { type ConfigChoice, demoConfig, deploymentNotice, readSelectedConfig } from './config.ts';
+import { type Aws, type AwsAccessOptions, connectToAws } from './aws/connect-to-aws.ts';
+import { fetchSimulatedSetup, getSandboxAddress } from './aws/sandbox.ts';
+import { type ConfigSelection, formatDeploymentNotice, loadDemoConfig, readSelectedConfig } from './config.ts';
 import type { CallTarget } from './failure.ts';
 import { sandboxProgram } from './programs.ts';
 import { terminal } from './terminal.ts';
-import { shellWord } from './text.ts';
+import { shellQuote } from './text.ts';
 import { UsageError } from './usage-error.ts';
 
 /** The options that control how a command connects to AWS. */
-export interface Connection extends Access, ConfigChoice {
+export interface Connection extends AwsAccessOptions, ConfigSelection {
   readonly output: 'text' | 'json';
   /** An existing session, for a program that runs commands in its own process. */
   readonly session?: Session | undefined;
@@ -51,7 +51,7 @@ export const openSession = async (connection: Connection): Promise<Session> => {
   if (connection.session) return { ...connection.session, output: connection.output };
   const { profile, sandbox } = connection;
   const config = await (sandbox ? readSandboxConfig(connection) : readSelectedConfig(connection));
-  const place = (region: Region): CallTarget => ({
+  const getCallTarget = (region: Region): CallTarget => ({
     region,
     account: config.account,
     profile,
@@ -61,13 +61,13 @@ export const openSession = async (connection: Connection): Promise<Session> => {
   const regions = [config.witness ?? [], config.regions.toReversed()].flat();
   const aws = await connectToAws(connection, regions);
   if (!sandbox) assertExpectedAccount(await readAccount(aws, regions), { account: config.account, profile });
-  const notice = deploymentNotice(config, connection);
+  const notice = formatDeploymentNotice(config, connection);
   terminal.say(...notice);
   return {
     ...aws,
     notices: [...aws.notices, ...notice],
     config,
-    place,
+    place: getCallTarget,
     // Hints from a sandbox rehearsal must specify the deployment, because users later repeat them without `--sandbox`.
     flags: formatSessionFlags({ ...connection, deployment: config.name }),
     // `connectToAws` has already set the sandbox endpoint.
@@ -87,10 +87,10 @@ export const openSession = async (connection: Connection): Promise<Session> => {
  * started with.
  */
 const readSandboxConfig = async ({ config: file, deployment, port }: Connection): Promise<Config> => {
-  const specified = file === undefined ? undefined : await readSelectedConfig({ config: file, deployment });
-  const simulated = await fetchSimulatedSetup(sandboxAddress(port));
-  if (specified && configurationHash(specified) !== simulated?.written) return specified;
-  const config = simulated?.config ?? (await demoConfig());
+  const specifiedConfig = file === undefined ? undefined : await readSelectedConfig({ config: file, deployment });
+  const simulatedSetup = await fetchSimulatedSetup(getSandboxAddress(port));
+  if (specifiedConfig && hashConfiguration(specifiedConfig) !== simulatedSetup?.written) return specifiedConfig;
+  const config = simulatedSetup?.config ?? (await loadDemoConfig());
   if (deployment === undefined || deployment === config.name) return config;
   throw new UsageError(
     `the sandbox is simulating ${describeDeployment(config.name)}: start one with ${sandboxProgram} up --deployment ${deployment}, or specify its --port`,
@@ -106,9 +106,9 @@ export const formatSessionFlags = ({
   timeout,
 }: Omit<Connection, 'output'>): string =>
   [
-    config && ` --config ${shellWord(config)}`,
+    config && ` --config ${shellQuote(config)}`,
     deployment && ` --deployment ${deployment}`,
-    profile && ` --profile ${shellWord(profile)}`,
+    profile && ` --profile ${shellQuote(profile)}`,
     sandbox && ' --sandbox',
     port && ` --port ${port}`,
     timeout && ` --timeout ${timeout}`,

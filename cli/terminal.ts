@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline/promises';
-import { jsonText, type Line, renderLine } from './text.ts';
+import { type Line, renderLine, toEscapedJson } from './text.ts';
 import { UsageError } from './usage-error.ts';
 import { wrapLine } from './wrap-line.ts';
 
@@ -12,7 +12,7 @@ let lastLine: { readonly line: Line; readonly erase: () => void } | undefined;
  * Writes lines, wrapped to the terminal width. Lines are not wrapped for a pipe or a file, so that `grep` can match
  * them.
  */
-export const writeTo =
+export const createLineWriter =
   (stream: Stream) =>
   (...lines: readonly Line[]): void => {
     const isColoured = stream.isTTY && !process.env.NO_COLOR && stream.hasColors();
@@ -36,10 +36,10 @@ const ask = async (question: string, cancel?: AbortSignal): Promise<string> => {
     throw new UsageError(`cannot prompt for "${question.trim()}": standard input is not a terminal`);
   lastLine = undefined;
   const reader = createInterface({ input: process.stdin, output: process.stderr });
-  const closed = new AbortController();
+  const closeController = new AbortController();
   // Otherwise, the prompt would stay open forever after Ctrl-C or Ctrl-D.
-  reader.once('close', () => closed.abort());
-  const signal = AbortSignal.any([closed.signal, ...(cancel ? [cancel] : [])]);
+  reader.once('close', () => closeController.abort());
+  const signal = AbortSignal.any([closeController.signal, ...(cancel ? [cancel] : [])]);
   try {
     return (await reader.question(renderLine(question, false), { signal })).trim();
   } catch (cause) {
@@ -51,14 +51,14 @@ const ask = async (question: string, cancel?: AbortSignal): Promise<string> => {
 
 /** A command's output. Results go to standard output, and messages go to standard error. */
 export const terminal = {
-  print: writeTo(process.stdout),
+  print: createLineWriter(process.stdout),
   /** Prints a result as JSON. */
   printData: (value: unknown): void => {
-    process.stdout.write(`${jsonText(value)}\n`);
+    process.stdout.write(`${toEscapedJson(value)}\n`);
   },
-  say: writeTo(process.stderr),
+  say: createLineWriter(process.stderr),
   /** Erases a line from the terminal, unless something was written after it. Returns whether the line was erased. */
-  unsay: (line: Line): boolean => {
+  eraseLine: (line: Line): boolean => {
     if (lastLine?.line !== line) return false;
     lastLine.erase();
     lastLine = undefined;
@@ -66,15 +66,15 @@ export const terminal = {
   },
   ask,
   /** Clears the screen before `--watch` prints the next state, and reprints the given lines. */
-  clear: (...kept: readonly Line[]): void => {
+  clear: (...retainedLines: readonly Line[]): void => {
     if (!process.stdout.isTTY) return;
     process.stdout.write('\x1b[H\x1b[2J\x1b[3J');
-    terminal.say(...kept);
+    terminal.say(...retainedLines);
   },
 };
 
 /** Performs or follows a change. On Ctrl-C, prints the warning, because the change may still take effect. */
-export const interruptible = async <T>(warning: string, change: () => Promise<T>): Promise<T> => {
+export const withInterruptWarning = async <T>(warning: string, change: () => Promise<T>): Promise<T> => {
   const onInterrupt = (): void => {
     terminal.say('', warning);
     process.exit(130);

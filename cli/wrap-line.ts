@@ -1,7 +1,7 @@
 import { gdfVerbs } from '../functions/contract/gdf-verbs.ts';
-import { escapeControlCharacters, isHang, type Line, minColumnWidth, type Piece, renderLine } from './text.ts';
+import { escapeControlCharacters, isHangingIndent, type Line, minColumnWidth, type Piece, renderLine } from './text.ts';
 
-const programs = [
+const programPattern = [
   `(?:npx |script/)?gdf (?:--deployment|${gdfVerbs.join('|')})\\b`,
   'script/(?!gdf)[a-z-]+',
   'aws (?=--|[a-z0-9]+ [a-z]+)',
@@ -12,13 +12,13 @@ const programs = [
 ].join('|');
 
 /** A command extends to the end of the line or to the first punctuation outside quotes. */
-const command = `(?<![\\w/.-])(?:${programs})(?:\\\\.|'[^']*'|"[^"]*"|(?! {2}| \\(|[.,;:?)]+(?: |$)).)*`;
+const commandPattern = `(?<![\\w/.-])(?:${programPattern})(?:\\\\.|'[^']*'|"[^"]*"|(?! {2}| \\(|[.,;:?)]+(?: |$)).)*`;
 
 /**
  * Matches text that must not be split: a command, JSON, text in backticks, a number with its unit, or any other word.
  */
-const unbreakable = new RegExp(
-  `(${command})(\\S*)|\\{".*\\}\\S*|[^\\s\`]*\`[^\`]*\`\\S*|\\S*\\d (?:ms|s|min|h|UTC)\\b\\S*|\\S+`,
+const unbreakablePattern = new RegExp(
+  `(${commandPattern})(\\S*)|\\{".*\\}\\S*|[^\\s\`]*\`[^\`]*\`\\S*|\\S*\\d (?:ms|s|min|h|UTC)\\b\\S*|\\S+`,
   'g',
 );
 
@@ -27,7 +27,7 @@ interface Span {
   readonly from: number;
   readonly to: number;
   /** Set for a command that the user is told to run. */
-  readonly isOffered?: boolean;
+  readonly isSuggestedCommand?: boolean;
 }
 
 /**
@@ -38,19 +38,19 @@ interface Span {
 export const wrapLine = (line: Line, width: number): readonly Line[] => {
   const pieces = [line].flat();
   const text = renderLine(line, false);
-  const mark = pieces.findLast(isHang);
+  const marker = pieces.findLast(isHangingIndent);
   const margin = /^ */.exec(text)?.[0] ?? '';
-  const parts = mark?.within?.(width - margin.length);
-  if (parts) return parts.flatMap((each) => wrapLine([margin, ...[each].flat()], width));
-  const start = mark ? renderLine(pieces.slice(0, pieces.lastIndexOf(mark)), false).length : margin.length;
+  const parts = marker?.within?.(width - margin.length);
+  if (parts) return parts.flatMap((part) => wrapLine([margin, ...[part].flat()], width));
+  const start = marker ? renderLine(pieces.slice(0, pieces.lastIndexOf(marker)), false).length : margin.length;
   const minIndent = Math.min(margin.length + 2, 4);
-  const indent = !mark ? start + 2 : width - start < minColumnWidth && text.length > width ? minIndent : start;
-  const [first, ...others] = packLines(splitWords(text, start), { width, indent });
-  if (!first || others.length === 0) return [line];
+  const indent = !marker ? start + 2 : width - start < minColumnWidth && text.length > width ? minIndent : start;
+  const [firstSpan, ...otherSpans] = packLines(splitWords(text, start), { width, indent });
+  if (!firstSpan || otherSpans.length === 0) return [line];
   return [
-    slicePieces(pieces, { from: 0, to: first.to }),
+    slicePieces(pieces, { from: 0, to: firstSpan.to }),
     // Text that is too long for its column may still fit with less indentation.
-    ...others.map((span) => [
+    ...otherSpans.map((span) => [
       ' '.repeat(indent + span.to - span.from > width ? minIndent : indent),
       ...slicePieces(pieces, span),
     ]),
@@ -62,11 +62,11 @@ export const wrapLine = (line: Line, width: number): readonly Line[] => {
  * pasted.
  */
 const splitWords = (text: string, start: number): readonly Span[] =>
-  [...text.slice(start).matchAll(unbreakable)].map(({ 0: word, 1: commandText, 2: after = '', index }) => {
+  [...text.slice(start).matchAll(unbreakablePattern)].map(({ 0: word, 1: commandText, 2: suffix = '', index }) => {
     const from = start + index;
     const isIntroduced = index > 0 && (text.endsWith(': ', from) || from + word.length === text.length);
-    return commandText !== undefined && isIntroduced && /^[.,;]?$/.test(after)
-      ? { from, to: from + commandText.length, isOffered: true }
+    return commandText !== undefined && isIntroduced && /^[.,;]?$/.test(suffix)
+      ? { from, to: from + commandText.length, isSuggestedCommand: true }
       : { from, to: from + word.length };
   });
 
@@ -77,9 +77,10 @@ const packLines = (
 ): readonly Span[] => {
   const lines: Span[] = [];
   for (const word of words) {
-    const last = lines.at(-1);
-    const end = last && lines.length > 1 ? indent + word.to - last.from : word.to;
-    if (last && end <= width && !last.isOffered && !word.isOffered) lines.splice(-1, 1, { ...last, to: word.to });
+    const lastLine = lines.at(-1);
+    const end = lastLine && lines.length > 1 ? indent + word.to - lastLine.from : word.to;
+    if (lastLine && end <= width && !lastLine.isSuggestedCommand && !word.isSuggestedCommand)
+      lines.splice(-1, 1, { ...lastLine, to: word.to });
     else lines.push(word);
   }
   return lines;
@@ -90,9 +91,9 @@ const slicePieces = (pieces: readonly Piece[], { from, to }: Span): readonly Pie
   let offset = 0;
   return pieces.flatMap((piece) => {
     const { text, style } = typeof piece === 'string' ? { text: piece, style: undefined } : piece;
-    const whole = escapeControlCharacters(text);
-    const part = whole.slice(Math.max(0, from - offset), Math.max(0, to - offset));
-    offset += whole.length;
+    const fullText = escapeControlCharacters(text);
+    const part = fullText.slice(Math.max(0, from - offset), Math.max(0, to - offset));
+    offset += fullText.length;
     return part === '' ? [] : [{ text: part, style }];
   });
 };

@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs';
-import { reference, referenceFile } from './reference.ts';
+import { generateCliReference, referenceFile } from './reference.ts';
 
 /** Generates docs/cli.md. Run `node cli/write-reference.ts` after you change any help text. */
-writeFileSync(referenceFile, reference());
+writeFileSync(referenceFile, generateCliReference());

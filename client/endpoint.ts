@@ -17,7 +17,7 @@ export interface Endpoint {
 }
 
 /** Parameter Store allows 40 reads per second per account and Region, so clients must not all read at the same time. */
-const jittered = (ms: number): number => ms * (0.75 + 0.5 * Math.random());
+const addJitter = (ms: number): number => ms * (0.75 + 0.5 * Math.random());
 
 /**
  * Tracks the endpoint that the failover publishes. Reads only Parameter Store, and does not depend on DNS or on the
@@ -25,42 +25,43 @@ const jittered = (ms: number): number => ms * (0.75 + 0.5 * Math.random());
  */
 export const endpoint = (options: EndpointOptions): Endpoint => {
   const read = readPublished(options);
-  let cached: PublishedEndpoint | undefined;
-  let polling: Promise<void> | undefined;
+  let cachedEndpoint: PublishedEndpoint | undefined;
+  let pendingPoll: Promise<void> | undefined;
   let nextPollAt = 0;
-  let nextCheck = 0;
+  let nextCheckAt = 0;
   let hasFailed = false;
 
   const poll = async (): Promise<void> => {
     await wait(Math.max(0, nextPollAt - performance.now()));
-    nextPollAt = performance.now() + jittered(1000);
-    nextCheck = performance.now() + jittered(60_000);
-    const found = await read();
+    nextPollAt = performance.now() + addJitter(1000);
+    nextCheckAt = performance.now() + addJitter(60_000);
+    const latestEndpoint = await read();
     // A Region that has just recovered may publish an older endpoint than the cached one. A manually corrupted endpoint
     // is repaired under the same epoch, and the repair is accepted only after the cached endpoint has failed.
-    const isRepair = hasFailed && cached !== undefined && !isNewer(cached, found);
-    if (cached === undefined || isNewer(found, cached) || isRepair) cached = found;
+    const isRepair = hasFailed && cachedEndpoint !== undefined && !isNewer(cachedEndpoint, latestEndpoint);
+    if (cachedEndpoint === undefined || isNewer(latestEndpoint, cachedEndpoint) || isRepair)
+      cachedEndpoint = latestEndpoint;
     hasFailed = false;
   };
   /** Concurrent callers share the read that is in progress. */
   const pollSoon = (): Promise<void> => {
-    polling ??= poll().finally(() => {
-      polling = undefined;
+    pendingPoll ??= poll().finally(() => {
+      pendingPoll = undefined;
     });
-    return polling;
+    return pendingPoll;
   };
 
   return {
     current: async () => {
-      if (cached === undefined) await pollSoon();
+      if (cachedEndpoint === undefined) await pollSoon();
       // After a separation, the old primary may still accept writes, so only a periodic check detects the change.
-      else if (performance.now() > nextCheck) {
-        const polled = pollSoon().catch(() => {});
+      else if (performance.now() > nextCheckAt) {
+        const refresh = pollSoon().catch(() => {});
         // Lambda freezes any work that is not awaited.
-        if (process.env.AWS_LAMBDA_FUNCTION_NAME) await polled;
+        if (process.env.AWS_LAMBDA_FUNCTION_NAME) await refresh;
       }
-      if (cached === undefined) throw new Error(`${options.datastore}: no endpoint is available`);
-      return cached;
+      if (cachedEndpoint === undefined) throw new Error(`${options.datastore}: no endpoint is available`);
+      return cachedEndpoint;
     },
     failed: async (error) => {
       if (isCommandError(error)) return;

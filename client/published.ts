@@ -52,11 +52,11 @@ const requestHandler = { ...timeouts, throwOnRequestTimeout: true };
  */
 export const readPublished = ({ datastore, regions, hosts, credentials }: EndpointOptions) => {
   const name = `/failover/${datastore}/endpoint`;
-  const stores = regions.map(
+  const clients = regions.map(
     (region) => new SSMClient({ region, maxAttempts: 1, requestHandler, ...(credentials && { credentials }) }),
   );
-  const readOne = async (store: SSMClient): Promise<PublishedEndpoint> => {
-    const { Parameters: [parameter] = [] } = await store.send(new GetParametersCommand({ Names: [name] }));
+  const readRegion = async (client: SSMClient): Promise<PublishedEndpoint> => {
+    const { Parameters: [parameter] = [] } = await client.send(new GetParametersCommand({ Names: [name] }));
     if (parameter?.Value === undefined) throw new Error('no endpoint is published');
     const published = parseEndpoint(parameter.Value);
     const publishedHosts = [published.primary, published.reader, published.configuration];
@@ -67,10 +67,10 @@ export const readPublished = ({ datastore, regions, hosts, credentials }: Endpoi
   };
 
   return async (): Promise<PublishedEndpoint> => {
-    const results = await Promise.allSettled(stores.map(readOne));
-    const found = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
-    const [latest] = found.toSorted((a, b) => (isNewer(a, b) ? -1 : 1));
-    if (latest !== undefined) return latest;
+    const results = await Promise.allSettled(clients.map(readRegion));
+    const endpoints = results.flatMap((result) => (result.status === 'fulfilled' ? [result.value] : []));
+    const [latestEndpoint] = endpoints.toSorted((a, b) => (isNewer(a, b) ? -1 : 1));
+    if (latestEndpoint !== undefined) return latestEndpoint;
     const reasons = results.map((result, index) => `${regions[index]}: ${describeResult(result)}`);
     throw new Error(`${name}: no Region returned an endpoint (${reasons.join('; ')})`);
   };
@@ -96,7 +96,7 @@ const isPort = (port: unknown): boolean => /^[1-9]\d*$/.test(String(port));
 const isAllowedHost = (host: unknown, hosts: readonly string[]): boolean =>
   typeof host === 'string' &&
   /^[a-z0-9.-]+$/i.test(host) &&
-  hosts.some((each) => (each.startsWith('.') ? host.endsWith(each) : host === each));
+  hosts.some((pattern) => (pattern.startsWith('.') ? host.endsWith(pattern) : host === pattern));
 
 const describeResult = (result: PromiseSettledResult<unknown>): string =>
   result.status === 'rejected' ? String(Object(result.reason).message ?? result.reason) : 'responded';

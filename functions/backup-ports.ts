@@ -25,7 +25,7 @@ export interface SnapshotView {
     readonly slots?: string;
   }[];
   /** `shards` has a single entry for the whole cache, so the number of files in an export is unknown. */
-  readonly hidesShards?: true;
+  readonly hasHiddenShards?: true;
 }
 
 /** A file in a bucket. */
@@ -95,9 +95,9 @@ export interface Prerequisites {
   ) => Promise<{ readonly status: string; readonly users: readonly string[] } | undefined>;
   /** The engine versions that this Region offers, each with its parameter group family. */
   readonly versions: (engine: string) => Promise<readonly { readonly version: string; readonly family: string }[]>;
-  readonly familyOf: (parameterGroup: string) => Promise<string | undefined>;
+  readonly getParameterGroupFamily: (parameterGroup: string) => Promise<string | undefined>;
   /** The state of a KMS key, such as `Enabled`. */
-  readonly keyState: (arn: string) => Promise<string | undefined>;
+  readonly getKeyState: (arn: string) => Promise<string | undefined>;
   /** Whether a Lambda function exists, including the alias or version in its ARN. The function is not invoked. */
   readonly hasFunction: (arn: string) => Promise<boolean>;
 }

@@ -1,10 +1,10 @@
-import type { TaskAnswer } from './contract/answer.ts';
 import type { ApprovalRequest } from './contract/approval.ts';
-import type { Nudge } from './contract/between-regions.ts';
+import type { TaskResponse } from './contract/approval-response.ts';
+import type { ReconcileTrigger } from './contract/cross-region.ts';
 import type { Epoch } from './contract/epoch.ts';
 import type { FenceRequest, FenceResponse } from './contract/fence.ts';
 import type {
-  Claim,
+  DatastoreLock,
   FailoverBlocker,
   GameDayPause,
   Incident,
@@ -60,11 +60,11 @@ export interface ClusterSettings {
   /** Reads the parameter group of a node in this Region. */
   readonly parametersOf: (node: string) => Promise<ParameterGroup>;
   /** Lists the names of the users in a user group. */
-  readonly usersOf: (region: Region, userGroup: string) => Promise<readonly string[]>;
+  readonly listUsers: (region: Region, userGroup: string) => Promise<readonly string[]>;
 }
 
 /** The last resort after a failed promotion. Only `SeparateRegion` uses this port. */
-export interface Separation {
+export interface SeparationApi {
   /**
    * Calls this Region's ElastiCache API to remove the local member from its Global Datastore. This cannot be undone.
    * One attempt, with a 20 s timeout. After any error other than an explicit rejection, the outcome is unknown, so the
@@ -117,7 +117,7 @@ export interface ApprovalRequests {
    */
   readonly read: (arn: string) => Promise<{ readonly state: unknown; readonly token: string } | undefined>;
   /** Rejects if the token has already been used or has expired. */
-  readonly answer: (token: string, answer: TaskAnswer) => Promise<void>;
+  readonly answer: (token: string, response: TaskResponse) => Promise<void>;
 }
 
 /** Only used by game days, to force alarms in this Region and to start the failover workflow in any member Region. */
@@ -144,7 +144,7 @@ export interface Parameters {
 }
 
 /** Route 53. Its control plane runs in a single Region, which is us-east-1 in the `aws` partition. */
-export interface Records {
+export interface DnsRecords {
   /**
    * Reads every record set with this name, of any type. Aliases and types other than CNAME and TXT have no values and
    * are marked as `routed`.
@@ -165,7 +165,7 @@ export interface Records {
 }
 
 /** The `dns.takeover` flags in this Region's S3 bucket. Each is named after its datastore. */
-export interface Flags {
+export interface TakeoverFlags {
   /** Returns the time at which the flag was last written, or undefined if it is not set. One attempt. */
   readonly read: (flag: string) => Promise<Date | undefined>;
   readonly raise: (flag: string) => Promise<void>;
@@ -175,14 +175,14 @@ export interface Flags {
 /** Calls to the other Lambda functions. */
 export interface Functions {
   /** Invokes `TouchCache` in the given Region, which defaults to this Region. */
-  readonly touch: (datastore: DatastoreName, request: TouchRequest, there?: Region) => Promise<TouchResponse>;
+  readonly touch: (datastore: DatastoreName, request: TouchRequest, region?: Region) => Promise<TouchResponse>;
   readonly witness: (request: WitnessRequest) => Promise<WitnessResponse>;
   /** Invokes `FenceCache` in a Region, to pause writes to the cache there or to look for a fence's marker. */
   readonly fence: (region: Region, request: FenceRequest) => Promise<FenceResponse>;
   /** Warms up this Region's `FenceCache`. Does not wait for the result. */
   readonly warmFence: (datastore: DatastoreName) => Promise<void>;
   /** Starts `Reconcile` in a Region immediately instead of at its next scheduled time. Does not wait for the result. */
-  readonly nudge: (region: Region, input?: Nudge) => Promise<void>;
+  readonly triggerReconcile: (region: Region, input?: ReconcileTrigger) => Promise<void>;
   /**
    * Identifies the configuration and code that another Region's `Reconcile` was deployed with. Undefined if its version
    * does not report this.
@@ -191,9 +191,9 @@ export interface Functions {
   /**
    * Whether another Region was deployed with `announcePrimary` for this datastore. Always false for earlier versions.
    */
-  readonly announcesPrimaryIn: (region: Region, datastore: DatastoreName) => Promise<boolean>;
+  readonly isAnnouncingPrimary: (region: Region, datastore: DatastoreName) => Promise<boolean>;
   /** Whether another Region derives the epoch of a cutover from the clock. */
-  readonly usesClockEpochsIn: (region: Region) => Promise<boolean>;
+  readonly usesClockEpochs: (region: Region) => Promise<boolean>;
   /**
    * Returns the failover blockers that another Region's `Reconcile` last found. Empty if its version does not report
    * them.
@@ -207,7 +207,7 @@ export interface Functions {
   /**
    * Returns the latest game day pause that another Region has recorded. Undefined if its version does not report this.
    */
-  readonly pauseIn: (region: Region, datastore: DatastoreName) => Promise<GameDayPause | undefined>;
+  readonly getGameDayPause: (region: Region, datastore: DatastoreName) => Promise<GameDayPause | undefined>;
   /**
    * Returns this Region's unreserved Lambda concurrency, which is the account's limit for functions without reserved
    * concurrency. Undefined if Lambda does not report it.
@@ -252,7 +252,7 @@ export interface Pager {
 /** The subscribers who receive the pages. */
 export interface Subscribers {
   /** Counts the confirmed subscriptions to all of this Region's topics, or to one topic. */
-  readonly count: (only?: Channel) => Promise<number>;
+  readonly count: (channel?: Channel) => Promise<number>;
 }
 
 /** This Region's SQS queue, whose messages invoke `Probe`. */
@@ -275,13 +275,13 @@ export interface Journal {
   /** Acquires the lock if it is free, renews it for its owner, or takes it over if it still matches `from`. */
   readonly claim: (
     datastore: DatastoreName,
-    change: { readonly claim: Claim; readonly from: Claim | undefined },
+    change: { readonly claim: DatastoreLock; readonly from: DatastoreLock | undefined },
   ) => Promise<boolean>;
   /**
    * Sets whether the owner's lock can be preempted. A preemptible lock can be taken over by a run that is about to
    * promote.
    */
-  readonly setYielding: (datastore: DatastoreName, owner: string, yielding: boolean) => Promise<boolean>;
+  readonly setPreemptible: (datastore: DatastoreName, owner: string, isPreemptible: boolean) => Promise<boolean>;
   /** Marks the lock owner's approval request as obsolete because the outage has ended. */
   readonly recordObsoleteRequest: (datastore: DatastoreName, owner: string, at: string) => Promise<boolean>;
   readonly release: (datastore: DatastoreName, owner: string) => Promise<boolean>;
@@ -310,12 +310,12 @@ export interface Journal {
   /** Records progress on the intent, if it still has exactly this epoch. */
   readonly recordProgress: (datastore: DatastoreName, epoch: Epoch, progress: IntentProgress) => Promise<boolean>;
   /** Stores an epoch that was copied from another Region. The stored epoch is never lowered. */
-  readonly rememberEpoch: (datastore: DatastoreName, epoch: Epoch) => Promise<void>;
+  readonly storeEpoch: (datastore: DatastoreName, epoch: Epoch) => Promise<void>;
   /**
    * Replaces or deletes the record of an outage and the pages that were sent for it. Nothing is written if the record
    * has changed since `from` was read.
    */
-  readonly changeOutage: (
+  readonly updateOutage: (
     datastore: DatastoreName,
     change: { readonly from: Outage | undefined; readonly to: Outage | undefined },
   ) => Promise<boolean>;
@@ -323,12 +323,12 @@ export interface Journal {
   readonly recordPause: (datastore: DatastoreName, pause: GameDayPause) => Promise<void>;
   readonly readProbe: (datastore: DatastoreName) => Promise<ProbeMemory | undefined>;
   /** Replaces the state that the caller read. Nothing is written if another check has replaced it in the meantime. */
-  readonly writeProbe: (memory: ProbeMemory, before: ProbeMemory | undefined) => Promise<void>;
+  readonly writeProbe: (state: ProbeMemory, previous: ProbeMemory | undefined) => Promise<void>;
   /** Reads the `host:port` that ElastiCache last reported for a Region's cluster. */
   readonly readAddress: (datastore: DatastoreName, region: Region) => Promise<string | undefined>;
   readonly writeAddress: (datastore: DatastoreName, region: Region, address: string) => Promise<void>;
   readonly readReconcile: (datastore: DatastoreName) => Promise<ReconcileMemory | undefined>;
-  readonly writeReconcile: (memory: ReconcileMemory) => Promise<void>;
+  readonly writeReconcile: (state: ReconcileMemory) => Promise<void>;
   /** Stores human-readable text, such as the outcome of a run. The text expires after 90 days. */
   readonly note: (datastore: DatastoreName, key: string, text: string) => Promise<void>;
   /**
@@ -351,7 +351,7 @@ export interface Ports {
   readonly clock: Clock;
   readonly clusterSettings: ClusterSettings;
   readonly executions: Executions;
-  readonly flags: Flags;
+  readonly flags: TakeoverFlags;
   readonly functions: Functions;
   readonly journal: Journal;
   readonly log: Log;
@@ -360,10 +360,10 @@ export interface Ports {
   readonly pager: Pager;
   readonly parameters: Parameters;
   readonly queue: Queue;
-  readonly records: Records;
+  readonly records: DnsRecords;
   readonly rehearsal: Rehearsal;
   readonly secrets: Secrets;
-  readonly separation: Separation;
+  readonly separation: SeparationApi;
   readonly subscribers: Subscribers;
   readonly topology: Topology;
 }

@@ -74,7 +74,7 @@ export interface RestartJournal {
   /** A strongly consistent read. `revision` changes with every write. */
   readonly read: () => Promise<{ readonly note: RestartRecord; readonly revision: string } | undefined>;
   /** Returns false if the stored revision was not `from`, in which case nothing was written. */
-  readonly replace: (note: RestartRecord, from: string | undefined) => Promise<boolean>;
+  readonly replace: (record: RestartRecord, from: string | undefined) => Promise<boolean>;
 }
 
 /** The `Restart` function in any Region. */

@@ -1,15 +1,15 @@
 import type { Config } from '../functions/contract/config.ts';
 import { InvalidConfig } from '../functions/contract/define-config.ts';
 import { codeVersion } from './constructs/files.ts';
-import { bundleAhead } from './function-bundles.ts';
+import { prebundleFunctions } from './function-bundles.ts';
 import { assertTemplateSizes, explainSizeError } from './not-synthesised.ts';
 
 /** Formats a configuration error without a stack trace. Undefined for any other error. */
 const formatConfigError = (error: unknown, config: Config | undefined): string | undefined => {
   if (error instanceof InvalidConfig)
     return error.problems.map((problem) => `failover.config.ts: ${problem}`).join('\n');
-  const tooLarge = explainSizeError(error, config);
-  return tooLarge && `failover.config.ts: ${tooLarge}`;
+  const sizeError = explainSizeError(error, config);
+  return sizeError && `failover.config.ts: ${sizeError}`;
 };
 
 let config: Config | undefined;
@@ -17,7 +17,7 @@ try {
   config = (await import('../failover.config.ts')).default;
   // esbuild runs in a separate process while this process loads the CDK.
   const [, { App }, { addFailoverStacks }] = await Promise.all([
-    bundleAhead(codeVersion()),
+    prebundleFunctions(codeVersion()),
     import('aws-cdk-lib'),
     import('./failover-stacks.ts'),
   ]);

@@ -27,15 +27,15 @@ export const failoverGroups: readonly (readonly string[])[] = [
  * including the AWS SDK, in `chunks/`. The same sources produce identical files in any folder.
  */
 export const bundleFunctions = async (outdir: string): Promise<readonly Metafile[]> => {
-  const others = readdirSync(path.join(root, 'functions/handlers'))
+  const otherHandlers = readdirSync(path.join(root, 'functions/handlers'))
     .flatMap((file) => /^(.*)\.ts$/.exec(file)?.[1] ?? [])
     .filter((name) => !failoverGroups.flat().includes(name))
     .sort();
-  const handlers = [...failoverGroups, others].map((names) => names.map((name) => `handlers/${name}`));
-  return Promise.all([['index'], ...handlers].map((modules) => bundleTogether(modules, path.resolve(outdir))));
+  const handlers = [...failoverGroups, otherHandlers].map((names) => names.map((name) => `handlers/${name}`));
+  return Promise.all([['index'], ...handlers].map((modules) => bundleGroup(modules, path.resolve(outdir))));
 };
 
-const bundleTogether = async (modules: readonly string[], outdir: string): Promise<Metafile> => {
+const bundleGroup = async (modules: readonly string[], outdir: string): Promise<Metafile> => {
   const { metafile } = await build({
     entryPoints: modules.map((name) => ({ in: `functions/${name}.ts`, out: name })),
     outdir,

@@ -2,11 +2,11 @@ import { Stack } from 'aws-cdk-lib';
 import type { Construct } from 'constructs';
 import type { Config } from '../functions/contract/config.ts';
 import { InvalidConfig } from '../functions/contract/define-config.ts';
-import { deploymentPrefix } from '../functions/contract/deployment.ts';
+import { getDeploymentPrefix } from '../functions/contract/deployment.ts';
 import type { Region } from '../functions/contract/region.ts';
 import { BackupCopies } from './constructs/backup-buckets.ts';
 import { listUntaggableTypes } from './constructs/platform.ts';
-import { cachesInRegion } from './constructs/region-context.ts';
+import { listLocalCaches } from './constructs/region-context.ts';
 import { GlobalDatastoreFailover } from './global-datastore-failover.ts';
 import { GlobalDatastoreTakeover, listTakeoverRegions } from './global-datastore-takeover.ts';
 import { GlobalDatastoreWitness } from './global-datastore-witness.ts';
@@ -17,15 +17,15 @@ import { GlobalDatastoreWitness } from './global-datastore-witness.ts';
  * reference each other. `scope` is an app or a stage.
  */
 export const addFailoverStacks = (scope: Construct, config: Config): readonly Stack[] => {
-  const taken = config.regions
-    .map((region) => `${deploymentPrefix(config)}failover-${region}`)
+  const existingStackId = config.regions
+    .map((region) => `${getDeploymentPrefix(config)}failover-${region}`)
     .find((id) => scope.node.tryFindChild(id));
-  if (taken)
+  if (existingStackId)
     throw new InvalidConfig([
-      `name: expected a name that no other configuration uses, because this app already has ${taken}`,
+      `name: expected a name that no other configuration uses, because this app already has ${existingStackId}`,
     ]);
   const createStack = (region: Region, props: { readonly name: string; readonly description: string }) =>
-    new Stack(scope, `${deploymentPrefix(config)}${props.name}-${region}`, {
+    new Stack(scope, `${getDeploymentPrefix(config)}${props.name}-${region}`, {
       env: { account: config.account, region },
       description: props.description,
       // CloudFormation propagates a stack's tags to all of its resources.
@@ -41,7 +41,7 @@ export const addFailoverStacks = (scope: Construct, config: Config): readonly St
     return stack;
   });
   const copies = config.regions
-    .filter((region) => cachesInRegion({ config, region }).length > 0)
+    .filter((region) => listLocalCaches({ config, region }).length > 0)
     .map((region) => {
       const stack = createStack(region, { name: 'failover-copies', description: `Copies of backups in ${region}` });
       new BackupCopies(stack, 'Backups', { config });

@@ -10,30 +10,30 @@ const bundler = path.join(import.meta.dirname, 'bundle-functions.ts');
 /**
  * The cache folder for the current sources. Its name includes their hash, so a source change results in a new folder.
  */
-const cacheFolder = (codeVersion: string): string =>
+const getCacheFolder = (codeVersion: string): string =>
   path.join(cache, hash('sha256', `${codeVersion}\n${readFileSync(bundler, 'utf8')}`).slice(0, 16));
 
 /** Bundles the functions in the background. Does nothing if the current sources are already bundled. */
-export const bundleAhead = async (codeVersion: string): Promise<void> => {
-  const folder = cacheFolder(codeVersion);
+export const prebundleFunctions = async (codeVersion: string): Promise<void> => {
+  const folder = getCacheFolder(codeVersion);
   if (existsSync(folder)) return;
-  const fresh = newFolder();
-  await bundleFunctions(fresh);
-  commitFolder(fresh, folder);
+  const stagingFolder = createStagingFolder();
+  await bundleFunctions(stagingFolder);
+  commitFolder(stagingFolder, folder);
 };
 
 /** Returns the folder with all function bundles, creating them if necessary. */
-export const functionBundles = (codeVersion: string): string => {
-  const folder = cacheFolder(codeVersion);
+export const getFunctionBundles = (codeVersion: string): string => {
+  const folder = getCacheFolder(codeVersion);
   if (existsSync(folder)) return folder;
-  const fresh = newFolder();
-  const { status } = spawnSync(process.execPath, [bundler, fresh], { stdio: 'inherit' });
+  const stagingFolder = createStagingFolder();
+  const { status } = spawnSync(process.execPath, [bundler, stagingFolder], { stdio: 'inherit' });
   if (status !== 0) throw new Error('esbuild could not bundle the functions, see above');
-  commitFolder(fresh, folder);
+  commitFolder(stagingFolder, folder);
   return folder;
 };
 
-const newFolder = (): string => {
+const createStagingFolder = (): string => {
   mkdirSync(cache, { recursive: true });
   return mkdtempSync(path.join(cache, 'new-'));
 };
@@ -44,17 +44,17 @@ const hourMs = 3_600_000;
  * Moves a finished folder into place and deletes other folders that are more than an hour old. Newer folders are kept,
  * because another process may still be using them.
  */
-const commitFolder = (fresh: string, folder: string): void => {
+const commitFolder = (stagingFolder: string, folder: string): void => {
   try {
-    renameSync(fresh, folder);
+    renameSync(stagingFolder, folder);
   } catch (error) {
     // Another process finished first.
     if (!existsSync(folder)) throw error;
-    rmSync(fresh, { recursive: true });
+    rmSync(stagingFolder, { recursive: true });
   }
   for (const name of readdirSync(cache)) {
-    const other = path.join(cache, name);
-    const { mtimeMs = Date.now() } = statSync(other, { throwIfNoEntry: false }) ?? {};
-    if (other !== folder && Date.now() - mtimeMs > hourMs) rmSync(other, { recursive: true, force: true });
+    const otherFolder = path.join(cache, name);
+    const { mtimeMs = Date.now() } = statSync(otherFolder, { throwIfNoEntry: false }) ?? {};
+    if (otherFolder !== folder && Date.now() - mtimeMs > hourMs) rmSync(otherFolder, { recursive: true, force: true });
   }
 };

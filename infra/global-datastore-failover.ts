@@ -11,34 +11,34 @@ import type { Region } from '../functions/contract/region.ts';
 import { AccessPolicies } from './constructs/access-policies.ts';
 import { addUnreportedAlarms } from './constructs/alarms/backups.ts';
 import { createChecksStoppedAlarm } from './constructs/alarms/checks-stopped.ts';
+import { createPageAction } from './constructs/alarms/common.ts';
 import { OperationalAlarms } from './constructs/alarms/operation.ts';
-import { createPageAction } from './constructs/alarms/parts.ts';
 import { addApproval, hasApproval } from './constructs/approval.ts';
 import { Backups } from './constructs/backups.ts';
-import { exportClaims } from './constructs/claims.ts';
 import { addDashboard } from './constructs/dashboard.ts';
 import { GameDays, hasGameDays } from './constructs/game-days.ts';
 import { createGrants } from './constructs/grants/all-grants.ts';
 import { Journal } from './constructs/journal.ts';
-import { type OwnNetworkProps, resolveConstructNetwork } from './constructs/own-network.ts';
+import { exportOwnership } from './constructs/ownership.ts';
 import { applyPlatformSettings } from './constructs/platform.ts';
 import { validatePolicySizes } from './constructs/policy-sizes.ts';
 import { Probe } from './constructs/probe.ts';
 import { Reconcile } from './constructs/reconcile.ts';
 import type { RegionContext } from './constructs/region-context.ts';
-import { cachesInRegion, datastoresInRegion } from './constructs/region-context.ts';
+import { listLocalCaches, listLocalDatastores } from './constructs/region-context.ts';
 import { hasRestart, Restart } from './constructs/restart.ts';
 import { Shared } from './constructs/shared.ts';
-import { stackContext } from './constructs/stack-context.ts';
-import { taskFunctions } from './constructs/task-functions.ts';
-import { pagingTopics, type TopicProps } from './constructs/topic.ts';
+import { resolveStackContext } from './constructs/stack-context.ts';
+import { createFailoverTasks } from './constructs/task-functions.ts';
+import { createPagingTopics, type TopicProps } from './constructs/topic.ts';
 import { TouchCache } from './constructs/touch-cache.ts';
 import { Triggers } from './constructs/triggers.ts';
+import { resolveConstructNetwork, type VpcNetworkProps } from './constructs/vpc-network.ts';
 import { Workflow } from './constructs/workflow.ts';
 
 export { GlobalDatastoreWitness } from './global-datastore-witness.ts';
 
-export interface GlobalDatastoreFailoverProps extends OwnNetworkProps, TopicProps {
+export interface GlobalDatastoreFailoverProps extends VpcNetworkProps, TopicProps {
   /** The result of `defineConfig`. Use the same configuration in every Region. */
   readonly config: Config;
   /** @default - the stack's Region */
@@ -97,29 +97,32 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     super(scope, id);
     const { config } = props;
     const { connections, vpcConfig } = resolveConstructNetwork(this, props);
-    const context: RegionContext = { ...stackContext(this, { ...props, among: config.regions }), vpcConfig };
+    const context: RegionContext = {
+      ...resolveStackContext(this, { ...props, allowedRegions: config.regions }),
+      vpcConfig,
+    };
     applyPlatformSettings(this, context);
     validatePolicySizes(this);
-    exportClaims(this, context);
+    exportOwnership(this, context);
     if (config.compact) new Shared(this, config);
 
     this.connections = connections;
     this.journal = new Journal(this, 'Journal');
-    const topics = pagingTopics(this, context, props);
+    const topics = createPagingTopics(this, context, props);
     [this.topic, this.pagerTopic, this.chatTopic] = [topics.plain, topics.pager, topics.chat];
     const checksStoppedAlarm =
       config.fewerWakes && topics.pager ? createChecksStoppedAlarm(this, { config, pager: topics.pager }) : undefined;
     const page = createPageAction(topics, { ...config, delay: checksStoppedAlarm?.delay });
     const allow = createGrants(context, { journal: this.journal, topics });
 
-    const touchCaches = datastoresInRegion(context).map(
+    const touchCaches = listLocalDatastores(context).map(
       ([name, datastore]) =>
         new TouchCache(this, `TouchCache-${name}`, { context, name, datastore, kind: 'datastores' }),
     );
     const { stateMachine } = new Workflow(this, 'Workflow', {
       context,
       name: names.stateMachine,
-      tasks: (workflow) => taskFunctions(workflow, { context, allow }),
+      tasks: (workflow) => createFailoverTasks(workflow, { context, allow }),
     });
     this.stateMachine = stateMachine;
     this.approval = hasApproval(context) ? addApproval(this, { context, allow }) : undefined;
@@ -133,7 +136,7 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     const probe = new Probe(this, 'Probe', { context, allow });
     const reconcile = new Reconcile(this, 'Reconcile', { context, allow });
     // Without `TouchCache`, every check of a new datastore would fail and trigger a false alarm.
-    for (const each of [probe, reconcile]) each.node.addDependency(...touchCaches);
+    for (const monitor of [probe, reconcile]) monitor.node.addDependency(...touchCaches);
     const operationalAlarms = new OperationalAlarms(this, 'Operation', {
       stateMachine,
       gameDay: this.gameDay,
@@ -143,7 +146,7 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
       page,
     });
     const backups =
-      cachesInRegion(context).length > 0 ? new Backups(this, 'Backups', { context, allow, page }) : undefined;
+      listLocalCaches(context).length > 0 ? new Backups(this, 'Backups', { context, allow, page }) : undefined;
     if (backups) {
       [this.backup, this.restore] = [backups.backup, backups.restore];
       const { pager, chat } = topics;

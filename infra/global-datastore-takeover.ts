@@ -10,10 +10,10 @@ import { deploymentNames } from '../functions/contract/deployment.ts';
 import { names } from '../functions/contract/names.ts';
 import type { Region } from '../functions/contract/region.ts';
 import { getTakeover, getTakeoverForRegion } from '../functions/contract/takeover.ts';
-import { withoutAccessLog } from './constructs/backup-buckets.ts';
+import { acknowledgeNoAccessLog } from './constructs/backup-buckets.ts';
 import { healthCheckerRanges } from './constructs/health-checker-ranges.ts';
 import { applyPlatformSettings } from './constructs/platform.ts';
-import { stackContext } from './constructs/stack-context.ts';
+import { resolveStackContext } from './constructs/stack-context.ts';
 
 export interface GlobalDatastoreTakeoverProps {
   /** The result of `defineConfig`. Use the same configuration in every Region. */
@@ -31,7 +31,7 @@ export const listTakeoverRegions = ({ datastores }: Config): readonly Region[] =
  * Clients use the DNS names, and anyone who claims the bucket name could raise flags, so these resources are deleted
  * only when a first deployment rolls back.
  */
-const retained = RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE;
+const removalPolicy = RemovalPolicy.RETAIN_ON_UPDATE_OR_DELETE;
 
 /**
  * The `dns.takeover` names whose takeover Region is this stack's Region, with their health checks and the bucket for
@@ -44,43 +44,43 @@ export class GlobalDatastoreTakeover extends Construct {
 
   constructor(scope: Construct, id: string, { config, region: specifiedRegion }: GlobalDatastoreTakeoverProps) {
     super(scope, id);
-    const among = listTakeoverRegions(config);
-    if (among.length === 0) throw new InvalidConfig(['datastores: expected one with dns.takeover, got none']);
-    const { region } = stackContext(this, { config, region: specifiedRegion, among });
+    const allowedRegions = listTakeoverRegions(config);
+    if (allowedRegions.length === 0) throw new InvalidConfig(['datastores: expected one with dns.takeover, got none']);
+    const { region } = resolveStackContext(this, { config, region: specifiedRegion, allowedRegions });
     applyPlatformSettings(this, { config, region });
     const bucketName = deploymentNames(config).flagBucket(region);
-    this.bucket = flagBucket(this, bucketName);
+    this.bucket = createFlagBucket(this, bucketName);
 
     // The global S3 endpoint may respond with a redirect, which a health check would interpret as a raised flag.
     const host = `${bucketName}.s3.${region}.amazonaws.com`;
     const { stem } = deploymentNames(config);
-    const canaryCheck = flagCheck(this, 'CanaryCheck', { stem, host, flag: names.canaryFlag });
+    const canaryCheck = createFlagHealthCheck(this, 'CanaryCheck', { stem, host, flag: names.canaryFlag });
     canaryCheck.node.addDependency(this.bucket);
     for (const [flag, { dns }] of Object.entries(config.datastores)) {
       const takeover = getTakeoverForRegion({ dns }, region);
       if (dns === 'none' || !takeover) continue;
-      const check = flagCheck(this, `Check-${flag}`, { stem, host, flag });
-      const pair = failoverPair(this, `Name-${flag}`, { dns, takeover, check });
-      for (const resource of [check, pair]) resource.applyRemovalPolicy(retained);
+      const check = createFlagHealthCheck(this, `Check-${flag}`, { stem, host, flag });
+      const pair = createFailoverRecordPair(this, `Name-${flag}`, { dns, takeover, check });
+      for (const resource of [check, pair]) resource.applyRemovalPolicy(removalPolicy);
       // `Reconcile` writes the canary flag as soon as its name resolves, and a rollback cannot delete a bucket that is
       // not empty.
       canaryCheck.node.addDependency(pair);
       const canary = { ...takeover, name: names.canaryRecord(takeover.name) };
-      failoverPair(this, `Canary-${flag}`, { dns, takeover: canary, check: canaryCheck });
+      createFailoverRecordPair(this, `Canary-${flag}`, { dns, takeover: canary, check: canaryCheck });
     }
   }
 }
 
 /** Health checkers do not sign requests, so they cannot read private or KMS-encrypted objects. */
-const flagBucket = (scope: Construct, bucketName: string): Bucket => {
+const createFlagBucket = (scope: Construct, bucketName: string): Bucket => {
   const bucket = new Bucket(scope, 'Flags', {
     bucketName,
     encryption: BucketEncryption.S3_MANAGED,
     enforceSSL: true,
     blockPublicAccess: BlockPublicAccess.BLOCK_ALL,
-    removalPolicy: retained,
+    removalPolicy,
   });
-  withoutAccessLog(bucket);
+  acknowledgeNoAccessLog(bucket);
   // S3 does not treat a policy as public if it is restricted to ranges narrower than /8.
   // https://docs.aws.amazon.com/AmazonS3/latest/userguide/access-control-block-public-access.html
   bucket.addToResourcePolicy(
@@ -101,7 +101,7 @@ const flagBucket = (scope: Construct, bucketName: string): Bucket => {
  * all clients to the takeover Region.
  * https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/dns-failover-determining-health-of-endpoints.html
  */
-const flagCheck = (
+const createFlagHealthCheck = (
   scope: Construct,
   id: string,
   { stem, host, flag }: Readonly<Record<'stem' | 'host' | 'flag', string>>,
@@ -130,7 +130,11 @@ interface FailoverPairProps {
  * Creates a failover record pair that resolves to the DNS record while the check is healthy, and to the takeover
  * Region's endpoint otherwise.
  */
-const failoverPair = (scope: Construct, id: string, { dns, takeover, check }: FailoverPairProps): CfnRecordSetGroup => {
+const createFailoverRecordPair = (
+  scope: Construct,
+  id: string,
+  { dns, takeover, check }: FailoverPairProps,
+): CfnRecordSetGroup => {
   const cname = { name: takeover.name, type: 'CNAME', ttl: String(dns.ttl) };
   return new CfnRecordSetGroup(scope, id, {
     hostedZoneId: dns.zone,

@@ -7,8 +7,8 @@ import { deploymentNames } from '../functions/contract/deployment.ts';
 import type { Region } from '../functions/contract/region.ts';
 import { combineGrants, type Grant, grant } from './constructs/grants/grant.ts';
 import { applyPlatformSettings } from './constructs/platform.ts';
-import { arns, type RegionContext } from './constructs/region-context.ts';
-import { stackContext } from './constructs/stack-context.ts';
+import { createArnBuilder, type RegionContext } from './constructs/region-context.ts';
+import { resolveStackContext } from './constructs/stack-context.ts';
 import { TaskFunction } from './constructs/task-function.ts';
 
 export interface GlobalDatastoreWitnessProps {
@@ -27,7 +27,7 @@ export class GlobalDatastoreWitness extends Construct {
     super(scope, id);
     if (config.witness === undefined)
       throw new InvalidConfig(['witness: expected a Region without members, got nothing']);
-    const context = stackContext(this, { config, region, among: [config.witness] });
+    const context = resolveStackContext(this, { config, region, allowedRegions: [config.witness] });
     applyPlatformSettings(this, context);
     // Keep this scope, because it is part of the logical IDs.
     this.function = new TaskFunction(new Construct(this, 'Witness'), 'Witness', {
@@ -49,7 +49,9 @@ const describeMembers = (context: RegionContext): Grant => {
     Object.entries(replicationGroups),
   );
   const describe = (sid: string, getRegion: (member: Region) => Region) => {
-    const resources = new Set(members.map(([region, id]) => arns(context).replicationGroup(id, getRegion(region))));
+    const resources = new Set(
+      members.map(([region, id]) => createArnBuilder(context).replicationGroup(id, getRegion(region))),
+    );
     return grant({ sid, actions: ['elasticache:DescribeReplicationGroups'], resources: [...resources] });
   };
   return combineGrants(

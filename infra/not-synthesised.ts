@@ -17,12 +17,12 @@ export const maxTemplateBytes = 1_000_000;
 
 const templateTooLarge = 'TemplateTooLarge';
 
-interface Synthesised {
+interface SynthesisedAssembly {
   readonly stacks: readonly { readonly stackName: string; readonly templateFullPath: string }[];
 }
 
 /** Throws an error that `explainSizeError` recognises if CloudFormation would reject a template as too large. */
-export const assertTemplateSizes = ({ stacks }: Synthesised): void => {
+export const assertTemplateSizes = ({ stacks }: SynthesisedAssembly): void => {
   for (const { stackName, templateFullPath } of stacks) {
     const { size } = statSync(templateFullPath);
     const message = `CloudFormation allows ${maxTemplateBytes} bytes per template, but the template for ${stackName} has ${size}`;
@@ -51,10 +51,10 @@ export const explainSizeError = (error: unknown, config: SizedConfig = {}): stri
   if (name === templateTooLarge)
     return `${settingNames}: expected fewer, ${config.tags ? 'shorter names, or fewer tags' : 'or shorter names'}. ${message}`;
   if (name !== 'TooManyResourcesInStack') return undefined;
-  const [only = 'datastores', other] = settings;
-  const capacity = other
+  const [firstSetting = 'datastores', secondSetting] = settings;
+  const capacity = secondSetting
     ? `${stackCapacity.datastores} datastores or ${stackCapacity.backups} caches`
-    : stackCapacity[only];
+    : stackCapacity[firstSetting];
   return `${settingNames}: expected no more than fit in one stack (about ${capacity}): move the rest to a named configuration. ${message.split(': AWS::')[0]}`;
 };
 
@@ -65,7 +65,9 @@ export const explainSizeError = (error: unknown, config: SizedConfig = {}): stri
 const findResponsibleSettings = (message: string, config: SizedConfig): readonly Setting[] => {
   const getRegions = (setting: Setting): readonly string[] =>
     Object.values({ ...config[setting] }).flatMap(({ replicationGroups }) => Object.keys(replicationGroups));
-  const used = (['datastores', 'backups'] as const).filter((setting) => getRegions(setting).length > 0);
-  const inMessage = used.filter((setting) => getRegions(setting).some((region) => message.includes(region)));
-  return [inMessage, used].find((settings) => settings.length > 0) ?? ['datastores'];
+  const configuredSettings = (['datastores', 'backups'] as const).filter((setting) => getRegions(setting).length > 0);
+  const matchingSettings = configuredSettings.filter((setting) =>
+    getRegions(setting).some((region) => message.includes(region)),
+  );
+  return [matchingSettings, configuredSettings].find((settings) => settings.length > 0) ?? ['datastores'];
 };

@@ -7,14 +7,14 @@ import { assertTemplateSizes, explainSizeError, NotSynthesised } from './not-syn
 
 /** A single listener removes all temporary folders, because Node warns about more than ten listeners. */
 const temporaryFolders: string[] = [];
-const removeTemporary = (): void => {
+const removeTemporaryFolders = (): void => {
   for (const folder of temporaryFolders) rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
 };
 
 /** Creates a folder that is removed when the process exits. */
 export const temporaryAssembly = (): string => {
   const folder = mkdtempSync(path.join(tmpdir(), 'failover-assembly-'));
-  if (temporaryFolders.length === 0) process.once('exit', removeTemporary);
+  if (temporaryFolders.length === 0) process.once('exit', removeTemporaryFolders);
   temporaryFolders.push(folder);
   return folder;
 };
@@ -26,8 +26,8 @@ export const synthesise = async (config: Config, outdir: string = temporaryAssem
   // The CDK records a stack trace for each resource and annotation, and its own settings disable only some of them.
   Error.stackTraceLimit = 0;
   try {
-    const skipped = { analyticsReporting: false, builtinCloudFormationValidation: false, treeMetadata: false };
-    const app = new App({ outdir, ...skipped });
+    const disabledFeatures = { analyticsReporting: false, builtinCloudFormationValidation: false, treeMetadata: false };
+    const app = new App({ outdir, ...disabledFeatures });
     withoutStderr(() => addFailoverStacks(app, config));
     assertTemplateSizes(withoutStderr(() => app.synth()));
     return outdir;
@@ -40,11 +40,11 @@ export const synthesise = async (config: Config, outdir: string = temporaryAssem
 };
 
 /** Suppresses the line that the CDK prints when it stages the function code. The CDK has no setting for this. */
-export const withoutStderr = <T>(work: () => T): T => {
+export const withoutStderr = <T>(operation: () => T): T => {
   const { write } = process.stderr;
   process.stderr.write = () => true;
   try {
-    return work();
+    return operation();
   } finally {
     process.stderr.write = write;
   }

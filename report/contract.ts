@@ -27,7 +27,7 @@ const Amount = z.strictObject({ value: z.string(), note: z.string().optional() }
 export const Figure = Amount.extend({ name: z.string(), besides: Amount.optional() });
 export type Figure = z.infer<typeof Figure>;
 
-export const Wait = z.strictObject({
+export const Downtime = z.strictObject({
   who: z.string(),
   from: Instant,
   /** Absent if the downtime had not ended. */
@@ -35,7 +35,7 @@ export const Wait = z.strictObject({
   /** `clients` if the clients measured it themselves, or `run` if it is derived from the run's observations. */
   by: z.enum(['clients', 'run']),
 });
-export type Wait = z.infer<typeof Wait>;
+export type Downtime = z.infer<typeof Downtime>;
 
 /** A portion of the time in which clients could not write. */
 export const Stage = z.strictObject({ what: z.string(), kind: TimelineEvent.shape.kind, ms: z.number() });
@@ -118,7 +118,7 @@ export const Loss = z.strictObject({
 });
 export type Loss = z.infer<typeof Loss>;
 
-export const RunLine = z.strictObject({
+export const RunSummary = z.strictObject({
   execution: z.string(),
   region: Region,
   startedAt: Instant,
@@ -126,7 +126,7 @@ export const RunLine = z.strictObject({
   outcome: z.string(),
   reason: z.string(),
 });
-export type RunLine = z.infer<typeof RunLine>;
+export type RunSummary = z.infer<typeof RunSummary>;
 
 /**
  * The report of one run, or of a game day and its runs. The HTML page shows exactly this data. Programs can rely on
@@ -149,7 +149,7 @@ export const Report = z.strictObject({
   }),
   figures: z.array(Figure),
   /** The clients that could not write, and when. */
-  waits: z.array(Wait),
+  waits: z.array(Downtime),
   /** The breakdown of that downtime. For a game day, it is the sum of all moves. */
   stages: z.array(Stage).optional(),
   happenings: z.array(TimelineEvent),
@@ -165,7 +165,7 @@ export const Report = z.strictObject({
   checks: z.array(Check),
   /** The parts that were simulated. Empty if everything ran on AWS. */
   simulated: z.array(z.string()),
-  runs: z.array(RunLine),
+  runs: z.array(RunSummary),
   /** The data that could not be read, with the reasons. */
   unread: z.array(z.string()),
 });

@@ -1,16 +1,22 @@
 import type { CaughtError } from '../functions/contract/run-state.ts';
 import { classifyCallFailure, isDenial, isThrottled } from '../functions/shared/call-result.ts';
 import { parseDeniedAction } from '../functions/shared/denial.ts';
-import { errorMessage, getErrorMessage, getRemedy, isRejectedCall, plainMessage } from '../functions/shared/errors.ts';
+import {
+  getCaughtErrorMessage,
+  getErrorMessage,
+  getRemedy,
+  isRejectedCall,
+  simplifyErrorMessage,
+} from '../functions/shared/errors.ts';
 
 /**
  * Explains why a step or run failed. This project's own errors have a readable message, but errors from AWS and the SDK
  * do not.
  */
 export const describeRunError = (error: CaughtError): string => {
-  const message = errorMessage(error);
+  const message = getCaughtErrorMessage(error);
   const isOwnError = getRemedy(error.Error) !== undefined && Boolean(error.Cause);
-  return describeDenial(message) ?? (isOwnError ? plainMessage(message) : describeErrorName(error.Error));
+  return describeDenial(message) ?? (isOwnError ? simplifyErrorMessage(message) : describeErrorName(error.Error));
 };
 
 /** Explains why one of the report's own reads failed. */
@@ -23,8 +29,8 @@ export const describeReadError = (error: unknown): string => {
 };
 
 const describeDenial = (message: string): string | undefined => {
-  const denied = parseDeniedAction(message);
-  return denied && `AWS denied the permission ${denied.action}`;
+  const denial = parseDeniedAction(message);
+  return denial && `AWS denied the permission ${denial.action}`;
 };
 
 const describeErrorName = (name: string): string => {

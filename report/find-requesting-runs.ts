@@ -12,31 +12,31 @@ import type { RunRecord } from './source.ts';
 const maxWaitMs = dayMs;
 
 /** Each run costs several calls, and an outage's first requests matter most. */
-const maxRead = 30;
+const maxRunsToRead = 30;
 
 /** Finds a Region's other runs that requested approval during the outage of `main`, with their steps. */
 export const findRequestingRuns = async (
-  place: DatastoreRegion,
-  { main, past, now }: { readonly main: RunRecord; readonly past: readonly PastRun[]; readonly now: number },
+  datastoreRegion: DatastoreRegion,
+  { main, past: pastRuns, now }: { readonly main: RunRecord; readonly past: readonly PastRun[]; readonly now: number },
 ): Promise<readonly RunRecord[]> => {
-  const { deployment, region } = place;
+  const { deployment, region } = datastoreRegion;
   const machine = deploymentNames(deployment).machine(names.stateMachine);
-  const from = getOutageBeginning(main);
+  const from = getSearchStart(main);
   if (from === undefined || main.arn === undefined) return [];
   const window = { from, to: main.endedAt ?? now };
   const prefix = main.arn.split(':').slice(0, 5).with(3, region).join(':');
-  const unrecorded = await listUnrecordedRuns(place, {
+  const unrecordedRuns = await listUnrecordedRuns(datastoreRegion, {
     stateMachineArn: `${prefix}:stateMachine:${machine}`,
     window,
   });
-  const recorded = past
+  const recordedRuns = pastRuns
     .filter((run) => run.region === region && mayHaveRequestedApproval(run))
     .filter(({ endedAt }) => endedAt >= window.from && endedAt <= window.to + maxWaitMs)
-    .slice(-maxRead);
+    .slice(-maxRunsToRead);
   const requestingRuns: RunRecord[] = [];
-  for (const name of new Set([...recorded.map(({ run }) => run), ...unrecorded])) {
+  for (const name of new Set([...recordedRuns.map(({ run }) => run), ...unrecordedRuns])) {
     const run = `${prefix}:execution:${machine}:${name}`;
-    const record = run === main.arn ? undefined : await readExecution(place, { region, run });
+    const record = run === main.arn ? undefined : await readExecution(datastoreRegion, { region, run });
     if (
       record &&
       listRunApprovals(extractRunFacts(record)).some((request) => request.from >= from && request.from <= window.to)
@@ -46,14 +46,15 @@ export const findRequestingRuns = async (
   return requestingRuns;
 };
 
-const getOutageBeginning = (main: RunRecord): number | undefined => {
-  const { held } = parseGameDayRun(main).state?.movedAway ?? {};
+const getSearchStart = (main: RunRecord): number | undefined => {
+  const { held: writePause } = parseGameDayRun(main).state?.movedAway ?? {};
   // If a promotion was requested, the game day itself identifies the run that requested it.
-  if (held && !held.call) return Date.parse(held.fence.raisedAt);
+  if (writePause && !writePause.call) return Date.parse(writePause.fence.raisedAt);
   const outage = getOutageStart(extractRunFacts(main));
   return outage?.lastGoodAt ?? outage?.firstBadAt;
 };
 
 /** A run that was blocked by a guard or by another run's lock did not request approval. */
-const mayHaveRequestedApproval = ({ workflow, outcome, kept }: PastRun): boolean =>
-  workflow === 'failover' && (outcome === 'failed' || ![undefined, 'ClaimRefused'].includes(Object(kept).heldBy));
+const mayHaveRequestedApproval = ({ workflow, outcome, kept: journalRecord }: PastRun): boolean =>
+  workflow === 'failover' &&
+  (outcome === 'failed' || ![undefined, 'ClaimRefused'].includes(Object(journalRecord).heldBy));

@@ -1,6 +1,6 @@
 import { isGdfDryRun } from '../functions/contract/execution-name.ts';
 import { GameDayReport } from '../functions/contract/game-day.ts';
-import { parseKnownParts } from '../functions/contract/known-parts.ts';
+import { parseLenient } from '../functions/contract/lenient-parse.ts';
 import { classifyCallFailure } from '../functions/shared/call-result.ts';
 import type { ReportedDatastore } from './aws/connect.ts';
 import { readExecution } from './aws/read-execution.ts';
@@ -15,34 +15,34 @@ export class UnknownRun extends Error {
 
 /** Finds the run with this name or ARN. Defaults to the latest run that made a change, or otherwise the latest run. */
 export const findRun = async (
-  reported: ReportedDatastore,
-  past: readonly PastRun[],
-  requested: string | undefined,
+  target: ReportedDatastore,
+  pastRuns: readonly PastRun[],
+  requestedRun: string | undefined,
 ): Promise<RunRecord> => {
-  const { datastore, regions } = reported;
-  const defaultRun = requested === undefined ? (past.find(({ counts }) => counts) ?? past[0]) : undefined;
-  const run = requested ?? defaultRun?.run;
+  const { datastore, regions } = target;
+  const defaultRun = requestedRun === undefined ? (pastRuns.find(({ counts }) => counts) ?? pastRuns[0]) : undefined;
+  const run = requestedRun ?? defaultRun?.run;
   if (run === undefined) throw new UnknownRun(`${datastore} has no finished runs in ${regions.join(', ')}`);
   const candidateRegions = run.startsWith('arn:') ? [run.split(':')[3] ?? ''] : regions;
   let failure: unknown;
   for (const region of defaultRun ? [defaultRun.region] : candidateRegions) {
-    const found = await readExecution(reported, { region, run }).catch((error: unknown) => {
+    const execution = await readExecution(target, { region, run }).catch((error: unknown) => {
       const isUnreachable = classifyCallFailure(error) === 'dark';
       failure = isUnreachable ? new UnknownRun(`${run} was not found, and ${region} is not responding`) : error;
     });
-    const owner = found && getRunSubject(found);
+    const owner = execution && getRunCacheName(execution);
     if (owner !== undefined && owner !== datastore)
       throw new UnknownRun(`${run} belongs to ${owner}, not to ${datastore}`);
-    if (found) return found;
+    if (execution) return execution;
   }
-  const kept = past.find((each) => each.run === run.split(':').at(-1));
-  if (kept) return runFromJournal(kept);
+  const journalEntry = pastRuns.find((candidate) => candidate.run === run.split(':').at(-1));
+  if (journalEntry) return toRunRecordFromJournal(journalEntry);
   if (failure) throw failure;
   throw new UnknownRun(`${datastore} has no run named ${run} in ${regions.join(', ')}`);
 };
 
 /** Extracts a run's datastore or cache from the input of its last state. */
-const getRunSubject = ({ state }: RunRecord): unknown => {
+const getRunCacheName = ({ state }: RunRecord): unknown => {
   const { run, day, restore, datastore, cache } = Object(state);
   return run?.datastore ?? day?.datastore ?? restore?.cache ?? datastore ?? cache;
 };
@@ -52,21 +52,22 @@ const getRunSubject = ({ state }: RunRecord): unknown => {
  * outage.
  */
 export const readOtherRuns = async (
-  reported: ReportedDatastore,
+  target: ReportedDatastore,
   main: RunRecord,
-  past: readonly PastRun[],
+  pastRuns: readonly PastRun[],
 ): Promise<readonly RunRecord[]> => {
-  if (main.workflow !== 'game-day') return findConcurrentRuns(main, past).map(runFromJournal);
-  const moves = parseKnownParts(GameDayReport, main.output)?.executions ?? [];
-  const read = await Promise.all(
+  if (main.workflow !== 'game-day') return findConcurrentRuns(main, pastRuns).map(toRunRecordFromJournal);
+  const moves = parseLenient(GameDayReport, main.output)?.executions ?? [];
+  const records = await Promise.all(
     moves.map(async (run) => {
-      const kept = past.find((each) => each.run === run.split(':').at(-1));
+      const journalEntry = pastRuns.find((candidate) => candidate.run === run.split(':').at(-1));
       return (
-        (await readExecution(reported, { region: run.split(':')[3] ?? '', run })) ?? (kept && runFromJournal(kept))
+        (await readExecution(target, { region: run.split(':')[3] ?? '', run })) ??
+        (journalEntry && toRunRecordFromJournal(journalEntry))
       );
     }),
   );
-  return read.filter((each) => each !== undefined);
+  return records.filter((candidate) => candidate !== undefined);
 };
 
 /**
@@ -74,19 +75,26 @@ export const readOtherRuns = async (
  */
 const maxOtherRuns = 10;
 
-const findConcurrentRuns = (main: RunRecord, past: readonly PastRun[]): PastRun[] => {
+const findConcurrentRuns = (main: RunRecord, pastRuns: readonly PastRun[]): PastRun[] => {
   const { name, region, startedAt, endedAt, state } = main;
   const { badSince = getRestoreOutageStart(main) } = Object(Object(Object(state).assessment).evidence);
   const since = typeof badSince === 'number' ? Math.min(badSince, startedAt) : startedAt;
-  return past
+  return pastRuns
     .filter((other) => other.region === region && other.run !== name && !isGdfDryRun(other.run))
     .filter((other) => other.endedAt >= since && other.endedAt <= (endedAt ?? Number.POSITIVE_INFINITY))
     .slice(0, maxOtherRuns);
 };
 
 /** Rebuilds a run from its journal record, after Step Functions has deleted the execution. */
-export const runFromJournal = ({ run, region, workflow, endedAt, outcome, kept }: PastRun): RunRecord => {
-  const { state, ...output } = Object(kept);
+export const toRunRecordFromJournal = ({
+  run,
+  region,
+  workflow,
+  endedAt,
+  outcome,
+  kept: journalEntry,
+}: PastRun): RunRecord => {
+  const { state, ...output } = Object(journalEntry);
   const startedAt = Date.parse(Object(Object(state).run).openedAt ?? output.openedAt);
   return {
     name: run,

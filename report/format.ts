@@ -3,11 +3,15 @@
  */
 export const formatElapsed = (ms: number): string => {
   if (Math.abs(ms) < 100) return `${Math.round(ms)} ms`;
-  const whole = Math.round(ms / 1000);
-  if (whole < 10) return `${Math.round(ms / 100) / 10} s`;
-  if (whole < 100) return `${whole} s`;
-  const [hours, minutes, rest] = [Math.floor(whole / 3600), Math.floor((whole % 3600) / 60), whole % 60];
-  const parts = hours > 0 ? [`${hours} h`, minutes && `${minutes} min`] : [`${minutes} min`, rest && `${rest} s`];
+  const totalSeconds = Math.round(ms / 1000);
+  if (totalSeconds < 10) return `${Math.round(ms / 100) / 10} s`;
+  if (totalSeconds < 100) return `${totalSeconds} s`;
+  const [hours, minutes, seconds] = [
+    Math.floor(totalSeconds / 3600),
+    Math.floor((totalSeconds % 3600) / 60),
+    totalSeconds % 60,
+  ];
+  const parts = hours > 0 ? [`${hours} h`, minutes && `${minutes} min`] : [`${minutes} min`, seconds && `${seconds} s`];
   return parts.filter(Boolean).join(' ');
 };
 
@@ -23,5 +27,5 @@ export const formatDateAndTime = (at: string): string => `${at.slice(0, 10)} ${f
 export const formatNumber = (count: number): string => count.toLocaleString('en-US');
 
 /** Formats a count with its noun, such as `1 write` or `2 writes`. */
-export const counted = (count: number, noun: string): string =>
+export const pluralise = (count: number, noun: string): string =>
   `${formatNumber(count)} ${noun}${count === 1 ? '' : 's'}`;

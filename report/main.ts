@@ -1,4 +1,4 @@
-import { plainLine } from '../functions/contract/plain-line.ts';
+import { sanitiseLine } from '../functions/contract/sanitise-line.ts';
 import { composeReport } from './compose/report.ts';
 import { Report } from './contract.ts';
 import { renderReportHtml } from './html/page.ts';
@@ -14,4 +14,4 @@ export const buildReport = (source: Source): { readonly html: string; readonly j
 };
 
 /** Removes characters that hide or reorder text, because names and reasons come from users and other services. */
-const sanitise = (_: string, value: unknown): unknown => (typeof value === 'string' ? plainLine(value) : value);
+const sanitise = (_: string, value: unknown): unknown => (typeof value === 'string' ? sanitiseLine(value) : value);

@@ -38,7 +38,7 @@ export const readHistory = async ({
   datastore,
   regions,
 }: ReportedDatastore): Promise<PastRuns> => {
-  const read = await Promise.all(
+  const results = await Promise.all(
     regions.map(async (region) => {
       try {
         const notes = await readNotes({ connect, deployment, datastore, region });
@@ -48,11 +48,11 @@ export const readHistory = async ({
       }
     }),
   );
-  const failed = read.filter(({ unread }) => unread.length > 0);
-  if (failed.length === regions.length) throw failed[0]?.error;
+  const failures = results.filter(({ unread }) => unread.length > 0);
+  if (failures.length === regions.length) throw failures[0]?.error;
   return {
-    runs: read.flatMap(({ runs }) => runs).sort((a, b) => b.endedAt - a.endedAt),
-    unread: read.flatMap(({ unread }) => unread),
+    runs: results.flatMap(({ runs }) => runs).sort((a, b) => b.endedAt - a.endedAt),
+    unread: results.flatMap(({ unread }) => unread),
   };
 };
 
@@ -68,17 +68,17 @@ const significantOutcomes = ['lossless', 'lossy', 'separated', 'adopted', 'passe
 const retentionMs = 90 * dayMs;
 
 const toPastRun = ({ run, workflow, text, expiresAt = 0 }: Note, region: Region): PastRun => {
-  const kept = parseJson(text);
-  const end = ResultRecord.safeParse(kept).data;
-  const outcome = end?.outcome ?? end?.verdict ?? 'failed';
+  const journalRecord = parseJson(text);
+  const result = ResultRecord.safeParse(journalRecord).data;
+  const outcome = result?.outcome ?? result?.verdict ?? 'failed';
   return {
     run,
     region,
     workflow,
     outcome,
-    kept,
-    endedAt: end ? Date.parse(end.closedAt) : expiresAt * 1000 - retentionMs,
-    reason: end?.reason ?? text.split('\n', 1).join(),
+    kept: journalRecord,
+    endedAt: result ? Date.parse(result.closedAt) : expiresAt * 1000 - retentionMs,
+    reason: result?.reason ?? text.split('\n', 1).join(),
     counts: significantOutcomes.includes(outcome),
   };
 };

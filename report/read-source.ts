@@ -3,9 +3,9 @@ import { parseJson } from '../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../functions/contract/published-endpoint.ts';
 import { minuteMs } from '../functions/shared/time.ts';
 import { getTargetHost } from '../functions/state/published-parameter.ts';
-import type { ReportedDatastore, Window } from './aws/connect.ts';
+import type { ReportedDatastore, TimeWindow } from './aws/connect.ts';
 import { readAlarms, readMetrics } from './aws/read-cloudwatch.ts';
-import { readPublished } from './aws/read-published.ts';
+import { readPublishedVersions } from './aws/read-published.ts';
 import { readRestarts } from './aws/read-restarts.ts';
 import { getRestoreOutageStart } from './compose/restore-outage.ts';
 import { extractRunFacts, getOutageStart } from './compose/run-facts.ts';
@@ -20,46 +20,50 @@ import type { PublishedVersion, RunRecord, Source } from './source.ts';
  * the latest run that made a change, or otherwise the latest run. Read-only.
  */
 export const readSource = async (
-  subject: ReportedDatastore,
+  target: ReportedDatastore,
   { run, now }: { run?: string; now: number },
 ): Promise<Source> => {
-  const { connect, deployment, datastore, regions } = subject;
-  const history = await readHistory(subject);
+  const { connect, deployment, datastore, regions } = target;
+  const history = await readHistory(target);
   const unread = [...history.unread];
-  const attempt = async <T>(what: string, fallback: T, read: () => Promise<T>): Promise<T> => {
+  const readOrFallback = async <T>(description: string, fallback: T, regionResults: () => Promise<T>): Promise<T> => {
     try {
-      return await read();
+      return await regionResults();
     } catch (error) {
-      unread.push(`${what}: ${describeReadError(error)}`);
+      unread.push(`${description}: ${describeReadError(error)}`);
       return fallback;
     }
   };
 
-  const main = await findRun(subject, history.runs, run);
-  const recorded = await attempt('the other runs', [], () => readOtherRuns(subject, main, history.runs));
-  const window = computeWindow([main, ...recorded], now);
+  const main = await findRun(target, history.runs, run);
+  const recordedRuns = await readOrFallback('the other runs', [], () => readOtherRuns(target, main, history.runs));
+  const window = computeWindow([main, ...recordedRuns], now);
   const published: Record<string, readonly PublishedVersion[]> = {};
-  const read = await Promise.all(
+  const regionResults = await Promise.all(
     regions.map(async (region) => {
-      const place = { connect, deployment, datastore, region };
-      const services = listEcsServices(subject, region);
-      const [versions, alarms, askers, note] = await Promise.all([
-        attempt(`the parameter in ${region}`, [], () => readPublished(place)),
-        attempt(`the alarms in ${region}`, [], () => readAlarms(place, window)),
-        attempt(`the approval requests in ${region}`, [], () =>
-          findRequestingRuns(place, { main, past: history.runs, now }),
+      const datastoreRegion = { connect, deployment, datastore, region };
+      const services = listEcsServices(target, region);
+      const [versions, alarms, requestingRuns, note] = await Promise.all([
+        readOrFallback(`the parameter in ${region}`, [], () => readPublishedVersions(datastoreRegion)),
+        readOrFallback(`the alarms in ${region}`, [], () => readAlarms(datastoreRegion, window)),
+        readOrFallback(`the approval requests in ${region}`, [], () =>
+          findRequestingRuns(datastoreRegion, { main, past: history.runs, now }),
         ),
-        services.length > 0 ? attempt(`the restarts in ${region}`, undefined, () => readRestarts(place)) : undefined,
+        services.length > 0
+          ? readOrFallback(`the restarts in ${region}`, undefined, () => readRestarts(datastoreRegion))
+          : undefined,
       ]);
       published[region] = versions;
       const hosts = listPublishedHosts(versions, { region, window });
       return {
         alarms,
-        askers,
+        askers: requestingRuns,
         services: services.length > 0 ? [{ region, services, note }] : [],
         metrics:
           hosts.length > 0
-            ? await attempt(`the metrics in ${region}`, [], () => readMetrics(place, { hosts, window, now }))
+            ? await readOrFallback(`the metrics in ${region}`, [], () =>
+                readMetrics(datastoreRegion, { hosts, window, now }),
+              )
             : [],
       };
     }),
@@ -68,22 +72,25 @@ export const readSource = async (
     datastore,
     run: main,
     others: mergeRequestingRuns(
-      recorded,
-      read.flatMap(({ askers }) => askers),
+      recordedRuns,
+      regionResults.flatMap(({ askers: requestingRuns }) => requestingRuns),
     ),
     published,
-    services: read.flatMap(({ services }) => services),
+    services: regionResults.flatMap(({ services }) => services),
     unread,
     readAt: now,
-    alarms: read.flatMap(({ alarms }) => alarms),
-    metrics: read.flatMap(({ metrics }) => metrics),
+    alarms: regionResults.flatMap(({ alarms }) => alarms),
+    metrics: regionResults.flatMap(({ metrics }) => metrics),
   };
 };
 
 /** Prefers the execution, which has more detail than the journal record of the same run. */
-const mergeRequestingRuns = (recorded: readonly RunRecord[], askers: readonly RunRecord[]): readonly RunRecord[] => {
-  if (askers.length === 0) return recorded;
-  const byName = new Map([...recorded, ...askers].map((run) => [`${run.region} ${run.name}`, run]));
+const mergeRequestingRuns = (
+  recordedRuns: readonly RunRecord[],
+  requestingRuns: readonly RunRecord[],
+): readonly RunRecord[] => {
+  if (requestingRuns.length === 0) return recordedRuns;
+  const byName = new Map([...recordedRuns, ...requestingRuns].map((run) => [`${run.region} ${run.name}`, run]));
   return [...byName.values()].sort((a, b) => b.startedAt - a.startedAt);
 };
 
@@ -96,7 +103,7 @@ const getStart = (run: RunRecord): number =>
     getOutageStart(extractRunFacts(run))?.firstBadAt ?? getRestoreOutageStart(run) ?? run.startedAt,
   );
 
-const computeWindow = (runs: readonly RunRecord[], now: number): Window => ({
+const computeWindow = (runs: readonly RunRecord[], now: number): TimeWindow => ({
   from: Math.min(...runs.map(getStart)) - marginMs,
   to: Math.min(now, Math.max(...runs.map(({ endedAt }) => endedAt ?? now)) + marginMs),
 });
@@ -107,13 +114,13 @@ const computeWindow = (runs: readonly RunRecord[], now: number): Window => ({
  */
 const listPublishedHosts = (
   versions: readonly PublishedVersion[],
-  { region, window }: { readonly region: string; readonly window: Window },
+  { region, window }: { readonly region: string; readonly window: TimeWindow },
 ): readonly string[] => {
   const localHosts = versions.flatMap(({ at, value }, index) => {
     const parameter = PublishedEndpoint.safeParse(parseJson(value)).data;
     const isInWindow = at <= window.to && (versions[index + 1]?.at ?? window.to) >= window.from;
     return parameter?.primaryRegion === region ? { host: getTargetHost(parameter), isInWindow } : [];
   });
-  const used = localHosts.filter(({ isInWindow }) => isInWindow);
-  return (used.length > 0 ? used : localHosts.slice(-1)).map(({ host }) => host);
+  const hostsInWindow = localHosts.filter(({ isInWindow }) => isInWindow);
+  return (hostsInWindow.length > 0 ? hostsInWindow : localHosts.slice(-1)).map(({ host }) => host);
 };

@@ -9,7 +9,7 @@ import { createTrustEnvironment } from './application/trust.ts';
 import type { Environment, RunTask, TaskReports } from './aws/services/ecs/model.ts';
 import { startWatchdog } from './redis/server.ts';
 import { freePort } from './world/datastores.ts';
-import { hostVariable } from './world/ecs-services.ts';
+import { getHostVariableName } from './world/ecs-services.ts';
 import type { World } from './world.ts';
 
 /** One run of the command. */
@@ -25,11 +25,11 @@ export interface Task {
   readonly port: number;
 }
 
-export interface Listener {
+export interface TaskListener {
   readonly onStart?: (task: Task) => void;
   readonly onLine?: (task: Task, line: string) => void;
   /** `exitReason` is undefined if ECS stopped the task. */
-  readonly onEnd?: (task: Task, how: string | undefined) => void;
+  readonly onEnd?: (task: Task, exitReason: string | undefined) => void;
 }
 
 export interface ApplicationOptions {
@@ -50,14 +50,14 @@ export class Application {
   readonly #plan: Plan;
   readonly #command: string;
   readonly #hasPeering: boolean;
-  readonly #listener: Listener;
+  readonly #listener: TaskListener;
   readonly #inherited: NodeJS.ProcessEnv;
   readonly #running = new Map<Task, ProcessGroup>();
   readonly #watchdog: ReturnType<typeof startWatchdog>;
   readonly #unsubscribe: () => void;
   #stopped: Promise<void> | undefined;
 
-  constructor(world: World, { plan, command, hasPeering = true, ...listener }: ApplicationOptions & Listener) {
+  constructor(world: World, { plan, command, hasPeering = true, ...listener }: ApplicationOptions & TaskListener) {
     this.#world = world;
     this.#plan = plan;
     this.#command = command;
@@ -66,9 +66,9 @@ export class Application {
     const folder = mkdtempSync(path.join(tmpdir(), 'gdf-'));
     this.#watchdog = startWatchdog(folder);
     const [authority] = [...world.redis.values()].flatMap(({ clientOptions }) => clientOptions.tls?.ca ?? []);
-    const trust = authority && createTrustEnvironment(authority, { folder, inherited: process.env });
+    const trustEnvironment = authority && createTrustEnvironment(authority, { folder, inherited: process.env });
     // Python buffers its output when writing to a pipe.
-    this.#inherited = { PYTHONUNBUFFERED: '1', ...process.env, ...trust, ...plan.passwords };
+    this.#inherited = { PYTHONUNBUFFERED: '1', ...process.env, ...trustEnvironment, ...plan.passwords };
     this.#unsubscribe = world.network.onChange(() => this.#freezeLostRegions());
     for (const { secrets, ...ref } of plan.services)
       world.services.ecs.putService(ref, { secrets, desiredCount: 1, runTask: this.#runTask });
@@ -92,36 +92,39 @@ export class Application {
   }
 
   readonly #runTask: RunTask = ({ id, region, environment }, reports) => {
-    let isRetired = false;
-    const started = freePort().then((port) => {
-      if (isRetired || this.#stopped) return undefined;
+    let isStopRequested = false;
+    const groupPromise = freePort().then((port) => {
+      if (isStopRequested || this.#stopped) return undefined;
       const number = this.tasks.filter((task) => task.region === region).length + 1;
-      const task = { id, region, number, port, host: environment[hostVariable(this.#plan.cache)] ?? '' };
-      return this.#start(task, { environment, reports, isRetired: () => isRetired });
+      const task = { id, region, number, port, host: environment[getHostVariableName(this.#plan.cache)] ?? '' };
+      return this.#start(task, { environment, reports, isRetired: () => isStopRequested });
     });
     return async () => {
-      isRetired = true;
-      await (await started)?.stop();
+      isStopRequested = true;
+      await (await groupPromise)?.stop();
     };
   };
 
-  #start(task: Task, { environment, reports, isRetired }: TaskStartOptions): ProcessGroup {
+  #start(task: Task, { environment, reports, isRetired: isStopRequested }: TaskStartOptions): ProcessGroup {
     const { onStart, onLine, onEnd } = this.#listener;
     this.tasks.push(task);
     onStart?.(task);
-    const reach = { addresses: getHostAddresses(this.#world), onlyIn: this.#hasPeering ? undefined : task.region };
-    const env = { ...this.#inherited, PORT: String(task.port), ...withAddresses(environment, reach) };
+    const reachability = {
+      addresses: getHostAddresses(this.#world),
+      restrictedRegion: this.#hasPeering ? undefined : task.region,
+    };
+    const env = { ...this.#inherited, PORT: String(task.port), ...withAddresses(environment, reachability) };
     const group = startGroup(this.#command, { env, onLine: (line) => onLine?.(task, line) });
     this.#running.set(task, group);
     this.#updateWatchdog();
     this.#freezeLostRegions();
     reports.healthy();
-    void group.ended.then((how) => {
+    void group.ended.then((exitReason) => {
       this.#running.delete(task);
       this.#updateWatchdog();
       if (this.#stopped) return;
-      onEnd?.(task, isRetired() ? undefined : how);
-      reports.exited(`Essential container in task exited with ${how}`);
+      onEnd?.(task, isStopRequested() ? undefined : exitReason);
+      reports.exited(`Essential container in task exited with ${exitReason}`);
     });
     return group;
   }

@@ -42,7 +42,7 @@ export class AdjustableClock implements Clock {
   /** Returns the time when the next callback is due, or undefined if there is none. */
   nextDue(): number | undefined {
     let next: number | undefined;
-    for (const { due } of this.#timers) if (next === undefined || due < next) next = due;
+    for (const { due: dueAt } of this.#timers) if (next === undefined || dueAt < next) next = dueAt;
     return next;
   }
 

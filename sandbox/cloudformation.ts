@@ -16,13 +16,15 @@ export type { DeployedResource, DeployedStack } from './cloudformation/stack.ts'
 export const deployAssembly = async (
   directory: string,
   targets: Targets,
-  existing: readonly DeployedStack[] = [],
+  existingStacks: readonly DeployedStack[] = [],
 ): Promise<readonly DeployedStack[]> => {
   const { stacks, assets } = readAssembly(directory);
-  const deployed: DeployedStack[] = [];
+  const deployedStacks: DeployedStack[] = [];
   for (const stack of stacks)
-    deployed.push(await deployStack(stack, { targets, assets, existing: [...existing, ...deployed] }));
-  return deployed;
+    deployedStacks.push(
+      await deployStack(stack, { targets, assets, existing: [...existingStacks, ...deployedStacks] }),
+    );
+  return deployedStacks;
 };
 
 const Manifest = z.looseObject({
@@ -64,20 +66,21 @@ export interface Assembly {
 export const readAssembly = (directory: string): Assembly => {
   const { artifacts } = readJsonFile(join(directory, 'manifest.json'), Manifest);
   const stacks = new Map<string, AssembledStack>();
-  const nested: Assembly[] = [];
+  const nestedAssemblies: Assembly[] = [];
   const assets = new Map<string, string>();
 
   for (const id of sortByDependencies(artifacts)) {
     const artifact = artifacts[id];
     if (!artifact) continue;
     const { type, environment = '', properties } = artifact;
-    if (type === 'cdk:cloud-assembly') nested.push(readAssembly(join(directory, String(properties.directoryName))));
+    if (type === 'cdk:cloud-assembly')
+      nestedAssemblies.push(readAssembly(join(directory, String(properties.directoryName))));
     if (type === 'cdk:asset-manifest') readAssets(directory, String(properties.file), assets);
     if (type === 'aws:cloudformation:stack') stacks.set(id, readStack(directory, { id, environment, properties }));
   }
   return {
-    stacks: [...stacks.values(), ...nested.flatMap((assembly) => assembly.stacks)],
-    assets: new Map([...assets, ...nested.flatMap((assembly) => [...assembly.assets])]),
+    stacks: [...stacks.values(), ...nestedAssemblies.flatMap((assembly) => assembly.stacks)],
+    assets: new Map([...assets, ...nestedAssemblies.flatMap((assembly) => [...assembly.assets])]),
   };
 };
 
@@ -111,14 +114,14 @@ const readJsonFile = <T>(file: string, schema: z.ZodType<T>): T => {
 };
 
 const sortByDependencies = (artifacts: z.infer<typeof Manifest>['artifacts']): readonly string[] => {
-  const ordered = new Set<string>();
+  const orderedIds = new Set<string>();
   const visit = (id: string): void => {
-    if (ordered.has(id)) return;
+    if (orderedIds.has(id)) return;
     for (const dependency of artifacts[id]?.dependencies ?? []) visit(dependency);
-    ordered.add(id);
+    orderedIds.add(id);
   };
   for (const id of Object.keys(artifacts)) visit(id);
-  return [...ordered];
+  return [...orderedIds];
 };
 
 const Resource = z.looseObject({

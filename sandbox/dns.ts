@@ -1,7 +1,7 @@
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { createServer, type Server, type Socket as TcpSocket } from 'node:net';
-import { answerPacket, type Exchange } from './dns/packet.ts';
+import { type Exchange, handleDnsQuery } from './dns/packet.ts';
 import { createResolver, type Resolver, type ResolverDependencies } from './dns/resolver.ts';
 import type { History } from './history.ts';
 
@@ -29,16 +29,16 @@ export interface Dns {
 /** Starts a real DNS server on UDP and TCP. Resolves once both are listening, or rejects with the system error. */
 export const startDns = async ({ host = '127.0.0.1', port = 0, history, ...rest }: DnsOptions): Promise<Dns> => {
   const resolver = createResolver(rest);
-  const note = history && createChangeRecorder(history);
-  const answer = (transport: 'udp' | 'tcp') => (query: Buffer) =>
-    answerPacket(query, { resolver, transport, ...(note && { note }) });
-  const tcp = createTcpServer(answer('tcp'));
+  const recordExchange = history && createChangeRecorder(history);
+  const respond = (transport: 'udp' | 'tcp') => (query: Buffer) =>
+    handleDnsQuery(query, { resolver, transport, ...(recordExchange && { note: recordExchange }) });
+  const tcp = createTcpServer(respond('tcp'));
   const connections = new Set<TcpSocket>();
   tcp.on('connection', (socket) => {
     connections.add(socket);
     socket.once('close', () => connections.delete(socket));
   });
-  const udp = await bindBoth({ tcp, host, port, answer: answer('udp') });
+  const udp = await bindTcpAndUdp({ tcp, host, port, answer: respond('udp') });
   return {
     host,
     port: udp.address().port,
@@ -57,17 +57,17 @@ export const startDns = async ({ host = '127.0.0.1', port = 0, history, ...rest 
  * A port that is free for TCP can be in use for UDP. In that case, this tries another port unless the caller requested
  * a specific one.
  */
-const bindBoth = async (
+const bindTcpAndUdp = async (
   options: { tcp: Server; host: string; port: number; answer: (query: Buffer) => Buffer | undefined },
-  tries = 10,
+  attemptsLeft = 10,
 ): Promise<Socket> => {
-  const { tcp, host, port, answer } = options;
+  const { tcp, host, port, answer: respond } = options;
   tcp.listen(port, host);
   await once(tcp, 'listening');
   const address = tcp.address();
   const udp = createSocket('udp4');
   udp.on('message', (query, { port: remotePort, address: remoteAddress }) => {
-    const reply = answer(query);
+    const reply = respond(query);
     if (reply) udp.send(reply, remotePort, remoteAddress);
   });
   try {
@@ -78,18 +78,18 @@ const bindBoth = async (
     udp.close();
     tcp.close();
     await once(tcp, 'close');
-    if (port !== 0 || tries <= 1) throw error;
-    return bindBoth(options, tries - 1);
+    if (port !== 0 || attemptsLeft <= 1) throw error;
+    return bindTcpAndUdp(options, attemptsLeft - 1);
   }
 };
 
 const createChangeRecorder = (history: History) => {
-  const last = new Map<string, string>();
+  const lastResponses = new Map<string, string>();
   return ({ name, type, resolution }: Exchange): void => {
     const question = `${name.toLowerCase()} ${type}`;
     const serialised = JSON.stringify([resolution.rcode, resolution.answers]);
-    if (last.get(question) === serialised) return;
-    last.set(question, serialised);
+    if (lastResponses.get(question) === serialised) return;
+    lastResponses.set(question, serialised);
     const answers = resolution.answers.map((record) => `${record.name} ${record.type} ${JSON.stringify(record.data)}`);
     const detail = { question, rcode: resolution.rcode, answers };
     history.append({ kind: 'effect', name: 'dns:AnswerChanged', detail });
@@ -97,16 +97,16 @@ const createChangeRecorder = (history: History) => {
 };
 
 /** A DNS server over TCP. Each message has a two-byte length prefix (RFC 1035, 4.2.2). */
-const createTcpServer = (answer: (query: Buffer) => Buffer | undefined): Server =>
+const createTcpServer = (respond: (query: Buffer) => Buffer | undefined): Server =>
   createServer((socket) => {
-    let pending = Buffer.alloc(0);
+    let buffered = Buffer.alloc(0);
     socket.on('error', () => socket.destroy());
     socket.on('data', (chunk) => {
-      pending = Buffer.concat([pending, chunk]);
-      while (pending.length >= 2 && pending.length >= 2 + pending.readUInt16BE(0)) {
-        const end = 2 + pending.readUInt16BE(0);
-        const reply = answer(pending.subarray(2, end));
-        pending = pending.subarray(end);
+      buffered = Buffer.concat([buffered, chunk]);
+      while (buffered.length >= 2 && buffered.length >= 2 + buffered.readUInt16BE(0)) {
+        const end = 2 + buffered.readUInt16BE(0);
+        const reply = respond(buffered.subarray(2, end));
+        buffered = buffered.subarray(end);
         if (!reply) return socket.destroy();
         const length = Buffer.alloc(2);
         length.writeUInt16BE(reply.length);

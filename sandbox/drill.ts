@@ -6,9 +6,9 @@ import { realClock } from './clock.ts';
 import { runProgram, suppressNodeWarnings } from './commands/command-line.ts';
 import { formatConnectionInfo, getConnectionInfo } from './commands/connection-info.ts';
 import { onSignals } from './commands/on-signals.ts';
-import { registerSandbox } from './commands/running.ts';
+import { registerSandbox } from './commands/registry.ts';
 import { type Flags, help, readFlags } from './drill/flags.ts';
-import { screenFor, silentScreen } from './drill/progress.ts';
+import { createScreen, silentScreen } from './drill/progress.ts';
 import type { RestoreDrillOptions } from './drill/restore/run.ts';
 import { formatDrillSummary } from './drill/summary.ts';
 import type { World } from './world.ts';
@@ -17,9 +17,9 @@ const JSON_REPORT = 'drill-report.json';
 const HTML_REPORT = 'drill-report.html';
 
 /** The drills are imported lazily, so that --help and flag errors print immediately. */
-const runSelectedDrill = async (setting: RestoreDrillOptions & { readonly flags: Flags }) => {
-  if (setting.flags.restore) return (await import('./drill/restore/run.ts')).runRestoreDrill(setting);
-  const result = await (await import('./drill/run.ts')).runDrill(setting);
+const runSelectedDrill = async (options: RestoreDrillOptions & { readonly flags: Flags }) => {
+  if (options.flags.restore) return (await import('./drill/restore/run.ts')).runRestoreDrill(options);
+  const result = await (await import('./drill/run.ts')).runDrill(options);
   return { ...result, summary: formatDrillSummary(result.report) };
 };
 
@@ -31,8 +31,8 @@ await runProgram(drillProgram, async () => {
     terminal.print(...help);
     return 0;
   }
-  const simulated = await (await import('./commands/simulated-config.ts')).loadConfigWithHash(flags);
-  const screen = flags.json ? silentScreen : screenFor(process.stdout);
+  const setup = await (await import('./commands/simulated-config.ts')).loadConfigWithHash(flags);
+  const screen = flags.json ? silentScreen : createScreen(process.stdout);
   /** The cleanup steps for a signal. They run in reverse order. */
   const cleanupSteps: (() => Promise<void>)[] = [];
   const removeSignalHandlers = onSignals(async () => {
@@ -40,13 +40,13 @@ await runProgram(drillProgram, async () => {
     for (const cleanUp of cleanupSteps.reverse()) await cleanUp();
   });
   let world: World | undefined;
-  const onWorld = (started: World): void => {
-    world = started;
-    cleanupSteps.push(started.stop);
+  const onWorld = (startedWorld: World): void => {
+    world = startedWorld;
+    cleanupSteps.push(startedWorld.stop);
   };
 
   const { report, html, summary } = await runSelectedDrill({
-    ...simulated,
+    ...setup,
     flags,
     screen,
     now: realClock.now,

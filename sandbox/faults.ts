@@ -101,7 +101,7 @@ export class FaultPlan implements Faults {
 
   /** Adds a rule. The returned function removes it. */
   add(site: CallSite, fault: Fault): () => void {
-    const rule = { site, fault, seen: 0, struck: 0, recent: [] };
+    const rule = { site, fault, seen: 0, injectedCount: 0, recent: [] };
     this.#rules.add(rule);
     return () => this.#rules.delete(rule);
   }
@@ -112,17 +112,17 @@ export class FaultPlan implements Faults {
   }
 
   readonly plan = (call: PlannedCall): Fault | undefined => {
-    let chosen: Fault | undefined;
+    let chosenFault: Fault | undefined;
     for (const rule of this.#rules) {
       if (!matches(rule.site, call)) continue;
       rule.seen += 1;
       if (rule.site.above !== undefined && !this.#isOverLimit(rule, rule.site.above)) continue;
-      if (chosen || !this.#shouldInject(rule)) continue;
-      rule.struck += 1;
-      chosen = rule.fault;
+      if (chosenFault || !this.#shouldInject(rule)) continue;
+      rule.injectedCount += 1;
+      chosenFault = rule.fault;
     }
-    if (chosen) this.met.set(chosen, (this.met.get(chosen) ?? 0) + 1);
-    return chosen;
+    if (chosenFault) this.met.set(chosenFault, (this.met.get(chosenFault) ?? 0) + 1);
+    return chosenFault;
   };
 
   /** Whether the rate limit has been reached. If not, the call counts towards it. */
@@ -134,9 +134,9 @@ export class FaultPlan implements Faults {
     return false;
   }
 
-  #shouldInject({ site: { nth, chance, times }, seen, struck }: Rule): boolean {
-    if (nth !== undefined && nth !== seen) return false;
-    if (times !== undefined && struck >= times) return false;
+  #shouldInject({ site: { nth, chance, times }, seen: matchCount, injectedCount }: Rule): boolean {
+    if (nth !== undefined && nth !== matchCount) return false;
+    if (times !== undefined && injectedCount >= times) return false;
     return chance === undefined || this.#random() < chance;
   }
 }
@@ -145,7 +145,7 @@ interface Rule {
   readonly site: CallSite;
   readonly fault: Fault;
   seen: number;
-  struck: number;
+  injectedCount: number;
   /** The times of the calls that the rate limit allowed within the last second. */
   recent: number[];
 }
@@ -170,9 +170,9 @@ const identifyCaller = ({ principal }: PlannedCall) =>
  * Whether a physical name belongs to a handler's function. Names that CloudFormation generates contain the construct
  * name, which may be truncated: `…-FailoverWorkflowPromoteRegionA5C-1A2B`, `…-FailoverWorkflowPublishParameter-1A2B`.
  */
-export const matchesHandlerName = (physical: string | undefined, name: string): boolean => {
-  if (physical === undefined || physical === name) return physical === name;
-  const parts = physical
+export const matchesHandlerName = (physicalName: string | undefined, name: string): boolean => {
+  if (physicalName === undefined || physicalName === name) return physicalName === name;
+  const parts = physicalName
     .split('-')
     .map((part) =>
       part.replace(/^Failover(GameDaysWorkflow|Workflow|Triggers|Backups(Backup|Restore)?)?(?=[A-Z])/, ''),

@@ -92,9 +92,9 @@ export class History {
   }
 
   append(entry: Omit<Entry, 'at'>): void {
-    const complete = { at: this.#clock.now(), ...entry };
-    this.entries.push(complete);
-    for (const listener of this.#listeners) listener(complete);
+    const timestampedEntry = { at: this.#clock.now(), ...entry };
+    this.entries.push(timestampedEntry);
+    for (const listener of this.#listeners) listener(timestampedEntry);
   }
 
   /** Calls back for each new entry until the returned function is called. */

@@ -1,5 +1,5 @@
 import type { Principal } from './aws/service.ts';
-import { type Conditions, conditionsHold } from './iam/conditions.ts';
+import { type Conditions, evaluateIamConditions } from './iam/conditions.ts';
 import {
   matchesAction,
   matchesResource,
@@ -73,7 +73,7 @@ export const createIam = (): Iam => {
     roles.set(arn, role);
     return role;
   };
-  const asRole = ([arn, { policies, trust }]: [string, ReturnType<typeof getOrCreateRole>]): Role => ({
+  const toRole = ([arn, { policies, trust }]: [string, ReturnType<typeof getOrCreateRole>]): Role => ({
     arn,
     policies,
     trust,
@@ -89,21 +89,21 @@ export const createIam = (): Iam => {
     remove: (arn) => void roles.delete(arn),
     withdraw: (arn, matches) => {
       const role = getOrCreateRole(arn);
-      const before = role.policies;
-      role.policies = before.map((statements) => statements.filter((statement) => !matches(statement)));
+      const originalPolicies = role.policies;
+      role.policies = originalPolicies.map((statements) => statements.filter((statement) => !matches(statement)));
       const restore = () => {
-        role.policies = before;
+        role.policies = originalPolicies;
       };
-      return { statements: before.flat().filter(matches), restore };
+      return { statements: originalPolicies.flat().filter(matches), restore };
     },
     role: (arn) => {
       const role = roles.get(arn);
-      return role && asRole([arn, role]);
+      return role && toRole([arn, role]);
     },
-    roles: () => [...roles].map(asRole),
+    roles: () => [...roles].map(toRole),
     authorize: (principal, access) => {
       if (principal.kind === 'administrator') return { allowed: true };
-      const statements = statementsFor(roles.get(principal.roleArn)?.policies, access.action);
+      const statements = getStatementsForAction(roles.get(principal.roleArn)?.policies, access.action);
       const resources = access.resources.length > 0 ? access.resources : ['*'];
       const denials = resources.map((resource) => findDenial(statements, access, resource));
       return denials.find((denial) => denial !== undefined) ?? { allowed: true };
@@ -121,16 +121,19 @@ const statementCache = new WeakMap<
 >();
 
 /** Returns the statements that apply to an action, regardless of their resources and conditions. */
-const statementsFor = (policies: readonly PolicyDocument[] | undefined, action: string): readonly Statement[] => {
+const getStatementsForAction = (
+  policies: readonly PolicyDocument[] | undefined,
+  action: string,
+): readonly Statement[] => {
   if (!policies) return [];
   const cached = statementCache.get(policies);
   // Policy lists are append-only and policies are immutable, so an equal count means that the cache is current.
-  const current = cached?.count === policies.length ? cached : { count: policies.length, statements: new Map() };
-  statementCache.set(policies, current);
-  const found =
-    current.statements.get(action) ?? policies.flat().filter((statement) => coversAction(statement, action));
-  current.statements.set(action, found);
-  return found;
+  const cacheEntry = cached?.count === policies.length ? cached : { count: policies.length, statements: new Map() };
+  statementCache.set(policies, cacheEntry);
+  const statements =
+    cacheEntry.statements.get(action) ?? policies.flat().filter((statement) => coversAction(statement, action));
+  cacheEntry.statements.set(action, statements);
+  return statements;
 };
 
 /** An explicit deny takes precedence over any allow, and the default is an implicit deny. */
@@ -139,19 +142,19 @@ const findDenial = (
   access: Access,
   resource: string,
 ): AuthorizationResult | undefined => {
-  let allowed = false;
+  let isAllowed = false;
   for (const statement of statements) {
     if (!coversResource(statement, access, resource)) continue;
-    const conditionResult = conditionsHold(statement.conditions, access.conditions ?? {});
+    const conditionResult = evaluateIamConditions(statement.conditions, access.conditions ?? {});
     // An unsupported operator could either allow or deny, so the request is denied with that reason.
     if (typeof conditionResult === 'object')
       return { allowed: false, resource, reason: `because ${conditionResult.unknown}` };
     if (!conditionResult) continue;
     if (statement.effect === 'Deny')
       return { allowed: false, resource, reason: 'with an explicit deny in an identity-based policy' };
-    allowed = true;
+    isAllowed = true;
   }
-  if (allowed) return undefined;
+  if (isAllowed) return undefined;
   const reason = `because no identity-based policy allows the ${access.action} action`;
   return { allowed: false, resource, reason };
 };

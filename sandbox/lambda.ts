@@ -1,6 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { createRegistry, functionNotFound, resolveFunctionName, validateInvokePayload } from './lambda/accept.ts';
-import { FunctionWorker, logStreamName } from './lambda/function-worker.ts';
+import { FunctionWorker, formatLogStreamName } from './lambda/function-worker.ts';
 import { createInactivityTracker, type InactivitySettings } from './lambda/inactivity.ts';
 import { createBlackoutWaiter } from './lambda/network.ts';
 import { createPool } from './lambda/pool.ts';
@@ -13,6 +12,12 @@ import {
   parseFunctionRegion,
 } from './lambda/ports.ts';
 import { type Attempt, runEvent, runInvocation } from './lambda/run-invocation.ts';
+import {
+  createRegistry,
+  functionNotFoundError,
+  resolveFunctionName,
+  validateInvokePayload,
+} from './lambda/validate-invocation.ts';
 
 export type {
   AsyncConfig,
@@ -57,34 +62,34 @@ const MAX_WORKERS = 8;
 export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
   const { clock, account, uuid = randomUUID } = ports;
   const registry = createRegistry();
-  const dormancy = createInactivityTracker(clock);
+  const inactivityTracker = createInactivityTracker(clock);
   const blackouts = createBlackoutWaiter(ports.network);
   const { environment = (spec, logStream) => new FunctionWorker(spec, ports, logStream) } = ports;
-  const start = (spec: FunctionSpec) => environment(spec, logStreamName(clock.now(), uuid()));
+  const start = (spec: FunctionSpec) => environment(spec, formatLogStreamName(clock.now(), uuid()));
   const pool = createPool(start, ports.maxWorkers ?? MAX_WORKERS);
-  const working = new Set<Attempt>();
-  const parts = { ports, pool, blackouts, working };
+  const activeAttempts = new Set<Attempt>();
+  const invocationDependencies = { ports, pool, blackouts, working: activeAttempts };
   const events = new Set<Promise<void>>();
-  let stopped = false;
+  let isStopped = false;
 
   const invoke: LambdaRuntime['invoke'] = async (invocation) => {
     const { functionName, region, callerRoleArn } = invocation;
     const name = resolveFunctionName(functionName, region);
     const spec = registry.get(region, name);
-    if (!spec) throw functionNotFound({ region, account, name });
+    if (!spec) throw functionNotFoundError({ region, account, name });
     const payload = validateInvokePayload(invocation);
-    dormancy.admit(spec);
+    inactivityTracker.admit(spec);
     const requestId = uuid();
-    const current = () => registry.isCurrent(spec);
-    const attempt = { spec, requestId, payload, functionArn: spec.arn, current };
+    const isCurrent = () => registry.isCurrent(spec);
+    const attempt = { spec, requestId, payload, functionArn: spec.arn, current: isCurrent };
     if (invocation.invocationType === 'RequestResponse')
-      return runInvocation(parts, {
+      return runInvocation(invocationDependencies, {
         ...attempt,
         nested: callerRoleArn !== undefined && registry.hasRole(callerRoleArn),
       });
-    const event = { ...attempt, nested: false, acceptedAt: clock.now(), stopped: () => stopped };
+    const event = { ...attempt, nested: false, acceptedAt: clock.now(), stopped: () => isStopped };
     // A waiting invocation is rejected when the sandbox stops, and there is no caller to report that to.
-    const run = runEvent(parts, event)
+    const run = runEvent(invocationDependencies, event)
       .catch(() => {})
       .finally(() => events.delete(run));
     events.add(run);
@@ -93,13 +98,13 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
 
   return {
     deploy: (spec) => {
-      dormancy.deployed(spec);
-      const before = registry.put(spec);
-      if (before) pool.retire(before);
+      inactivityTracker.deployed(spec);
+      const previousSpec = registry.put(spec);
+      if (previousSpec) pool.retire(previousSpec);
     },
     remove: (name, region) => {
-      const before = registry.remove(region, name);
-      if (before) pool.retire(before);
+      const previousSpec = registry.remove(region, name);
+      if (previousSpec) pool.retire(previousSpec);
     },
     find: (nameOrArn, region) => registry.get(region, resolveFunctionName(nameOrArn, region)),
     list: registry.inRegion,
@@ -108,21 +113,21 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
       const name = parseFunctionName(nameOrArn);
       return pool.kill(({ spec }) => spec.name === name && (region === undefined || spec.region === region));
     },
-    idleness: dormancy.idleness,
+    idleness: inactivityTracker.idleness,
     deactivate: (name, region) => {
       const spec = registry.get(region, name);
-      if (!spec) throw functionNotFound({ region, account, name });
-      dormancy.deactivate(spec);
+      if (!spec) throw functionNotFoundError({ region, account, name });
+      inactivityTracker.deactivate(spec);
     },
     working: () =>
-      [...working].flatMap(({ spec: { region, name } }) =>
+      [...activeAttempts].flatMap(({ spec: { region, name } }) =>
         ports.network.isUnreachable(region) ? [] : [`${name} in ${region}`],
       ),
     drained: async () => {
       while (events.size > 0) await Promise.all(events);
     },
     stop: async () => {
-      stopped = true;
+      isStopped = true;
       blackouts.stop();
       await pool.stop();
     },

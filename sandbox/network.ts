@@ -66,13 +66,13 @@ export class Network {
   /** Returns the state of one direction for one kind of traffic. Impairments are cumulative. */
   way(from: Place, to: Place, traffic: Traffic): LinkState {
     if (!this.reaches(from, to)) return 'cut';
-    let sum: Exclude<LinkState, 'cut'> = 'open';
+    let combinedState: Exclude<LinkState, 'cut'> = 'open';
     for (const fault of this.#impairments) {
       if (fault.from !== from || fault.to !== to || fault.traffic?.includes(traffic) === false) continue;
       if (fault.way === 'cut') return 'cut';
-      sum = sum === 'open' ? fault.way : combineImpairments(sum, fault.way);
+      combinedState = combinedState === 'open' ? fault.way : combineImpairments(combinedState, fault.way);
     }
-    return sum;
+    return combinedState;
   }
 
   isUnreachable(region: string): boolean {
@@ -120,10 +120,10 @@ export class Network {
       for (const fault of copies) this.#record(...toImpairmentEntry(fault));
     });
     return () => {
-      const removed = copies.filter((fault) => this.#impairments.delete(fault));
-      if (removed.length === 0) return;
+      const removedFaults = copies.filter((fault) => this.#impairments.delete(fault));
+      if (removedFaults.length === 0) return;
       this.#update(() => {
-        for (const fault of removed) this.#record(...toRepairEntry(fault));
+        for (const fault of removedFaults) this.#record(...toRepairEntry(fault));
       });
     };
   }
@@ -150,14 +150,14 @@ export class Network {
 
   /** Updates the table first, then the history, then the listeners. */
   #update(record: () => void): void {
-    const lost = new Set<string>();
-    for (const { from, to, traffic, way } of this.#impairments)
-      if (way === 'cut' && traffic === undefined) lost.add(`${from}>${to}`);
+    const cutDirections = new Set<string>();
+    for (const { from, to, traffic, way: state } of this.#impairments)
+      if (state === 'cut' && traffic === undefined) cutDirections.add(`${from}>${to}`);
     for (const from of this.places)
       for (const to of this.places) {
         const areBothUp = !this.#isDown(from) && !this.#isDown(to);
-        const open = areBothUp && !this.#cuts.has(toLinkKey(from, to)) && !lost.has(`${from}>${to}`);
-        this.cells[this.#index(from) * this.places.length + this.#index(to)] = open ? 1 : 0;
+        const isOpen = areBothUp && !this.#cuts.has(toLinkKey(from, to)) && !cutDirections.has(`${from}>${to}`);
+        this.cells[this.#index(from) * this.places.length + this.#index(to)] = isOpen ? 1 : 0;
       }
     record();
     for (const listener of this.#listeners) listener();
@@ -187,12 +187,12 @@ const combineImpairments = (
 
 type FaultEntry = [name: string, detail: Record<string, unknown>];
 
-const toImpairmentEntry = ({ from, to, traffic, way }: LinkFault): FaultEntry =>
-  way === 'cut' && traffic === undefined
+const toImpairmentEntry = ({ from, to, traffic, way: state }: LinkFault): FaultEntry =>
+  state === 'cut' && traffic === undefined
     ? ['cut-one-way', { from, to }]
-    : ['impaired', { from, to, traffic: traffic ?? 'all', way }];
+    : ['impaired', { from, to, traffic: traffic ?? 'all', way: state }];
 
-const toRepairEntry = ({ from, to, traffic, way }: LinkFault): FaultEntry =>
-  way === 'cut' && traffic === undefined
+const toRepairEntry = ({ from, to, traffic, way: state }: LinkFault): FaultEntry =>
+  state === 'cut' && traffic === undefined
     ? ['mend-one-way', { from, to }]
-    : ['repaired', { from, to, traffic: traffic ?? 'all', way }];
+    : ['repaired', { from, to, traffic: traffic ?? 'all', way: state }];

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { configFile, type ProxyPlan } from '../cli/proxy/plan.ts';
-import { type ProxyFiles, proxyFiles } from '../cli/proxy/proxy-files.ts';
+import { generateProxyFiles, type ProxyFiles } from '../cli/proxy/proxy-files.ts';
 import { writeProxyFiles } from '../cli/proxy/proxy-folder.ts';
 import { findProgram, startWatchdog } from './redis/server.ts';
 import { freePort } from './world/datastores.ts';
@@ -36,7 +36,7 @@ export const requireHaproxy = (): string => {
 };
 
 /** Returns the version of the installed HAProxy, such as `2.6.12`. */
-export const haproxyVersion = (): string =>
+export const getHaproxyVersion = (): string =>
   /version ([\d.]+)/.exec(execFileSync(requireHaproxy(), ['-v'], { encoding: 'utf8' }))?.[1] ?? 'unknown';
 
 /**
@@ -44,7 +44,7 @@ export const haproxyVersion = (): string =>
  * health checks.
  */
 export const startProxy = (plan: ProxyPlan, env: Environment = {}): Promise<RunningProxy> =>
-  startHaproxy(proxyFiles(plan), { env });
+  startHaproxy(generateProxyFiles(plan), { env });
 
 interface HaproxyOptions {
   readonly env?: Environment;
@@ -75,17 +75,17 @@ export const startHaproxy = async (
   });
   const pid = Number(child.pid);
   watchdog.guard([pid]);
-  const ended = once(child, 'close').finally(watchdog.release);
+  const exitPromise = once(child, 'close').finally(watchdog.release);
   let log = '';
   child.stderr.on('data', (chunk: Buffer) => {
     log += chunk;
   });
-  const stop = async (): Promise<void> => void (await Promise.all([watchdog.strike(), ended]));
+  const stop = async (): Promise<void> => void (await Promise.all([watchdog.killProcesses(), exitPromise]));
   while (!child.stderr.closed) {
     if (await respondsToHttp(statusPort)) return { port, statusPort, pid, log: () => log, stop };
     await wait(20);
   }
-  await ended;
+  await exitPromise;
   throw new SandboxError(`${program} did not start: ${/\[ALERT\].*/.exec(log)?.[0] ?? log.split('\n')[0]}`);
 };
 

@@ -6,14 +6,14 @@ import type { CacheDataPlane } from './aws/services/elasticache/model.ts';
 import { contentFromFile } from './aws/services/s3.ts';
 import type { Network } from './network.ts';
 import { type Certificate, issueCertificate } from './redis/certificates.ts';
-import { clusterMode } from './redis/cluster-mode.ts';
+import { createClusterModeReplication } from './redis/cluster-mode.ts';
 import { ClusterRoutes } from './redis/cluster-routes.ts';
 import { assignEndpoints, listRegionShards, type RedisCluster, type RedisEndpoint } from './redis/endpoints.ts';
 import { createFleet, type Fleet } from './redis/fleet.ts';
-import { oneShard } from './redis/one-shard.ts';
 import { openRelays, type Relays } from './redis/relays.ts';
 import type { InitialRedisState, Replication } from './redis/replication.ts';
 import { findRedisServer, isVersion7OrLater, RedisServerUnusable, type ServerCredentials } from './redis/server.ts';
+import { createSingleShardReplication } from './redis/single-shard.ts';
 import { openTlsTerminators } from './redis/tls-terminators.ts';
 import type { Address } from './relay.ts';
 import { Cleanup } from './world/options.ts';
@@ -81,37 +81,42 @@ export interface RedisServers extends Omit<CacheDataPlane, 'create'> {
 /** Starts all servers and resolves once every replica is in sync. If it rejects, nothing is left running. */
 export const startRedis = async (options: RedisOptions): Promise<RedisServers> => {
   const { network, port } = options;
-  const inClusterMode = options.clusters.some(({ clusterEnabled }) => clusterEnabled);
-  const server = resolveServerBinary(options.server, inClusterMode);
+  const isClusterMode = options.clusters.some(({ clusterEnabled }) => clusterEnabled);
+  const server = resolveServerBinary(options.server, isClusterMode);
   // AWS allows two Regions to use the same id. In that case, the node names include their Region.
   const isAmbiguous = new Set(options.clusters.map(({ id }) => id)).size < options.clusters.length;
   const endpoints = options.clusters
     .flatMap((cluster) => assignEndpoints(cluster, network.places.indexOf(cluster.region) + 1, options.clustersAtPort))
     .map((endpoint) => (isAmbiguous ? { ...endpoint, node: `${endpoint.node}-${endpoint.region}` } : endpoint));
   const cleanup = new Cleanup();
-  const running = new Cleanup();
-  const shutDown = (): Promise<void> => running.run();
+  const processCleanup = new Cleanup();
+  const shutDown = (): Promise<void> => processCleanup.run();
   try {
     const ids = [...new Set(endpoints.map(({ node }) => node))];
-    const serverless = options.clusters.find(({ kind }) => kind === 'serverless');
-    const fleet = createFleet(server, { ids, login: options.login, isServerless: serverless !== undefined });
+    const serverlessCluster = options.clusters.find(({ kind }) => kind === 'serverless');
+    const fleet = createFleet(server, { ids, login: options.login, isServerless: serverlessCluster !== undefined });
     cleanup.add(fleet.stop);
     cleanup.add(shutDown);
-    running.add(() => Promise.all([...fleet.nodes.values()].map((node) => node.stop())));
+    processCleanup.add(() => Promise.all([...fleet.nodes.values()].map((node) => node.stop())));
     const hosts = endpoints.flatMap(({ host, loopback }) => [host, loopback]);
     const certificate = options.clusters.some(({ tls }) => tls) ? issueCertificate(hosts, fleet.folder) : undefined;
-    const fronts = certificate && (await openTlsTerminators(fleet, certificate, serverless));
-    running.add(() => fronts?.close());
-    const sockets = { socketOf: (node: string) => fleet.node(node).socket, clientSocketOf: fronts?.socketOf };
-    const routes = inClusterMode ? new ClusterRoutes({ endpoints, fleet, network }) : undefined;
-    const relays = await openRelays({ network, port, endpoints, ...sockets, detours: routes });
-    running.add(relays.close);
-    const parts = { options, endpoints, fleet, relays, certificate };
-    const replication = routes ? clusterMode({ ...parts, routes, port }) : oneShard(parts);
+    const tlsTerminators = certificate && (await openTlsTerminators(fleet, certificate, serverlessCluster));
+    processCleanup.add(() => tlsTerminators?.close());
+    const sockets = {
+      socketOf: (node: string) => fleet.node(node).socket,
+      getClientSocketPath: tlsTerminators?.socketOf,
+    };
+    const routes = isClusterMode ? new ClusterRoutes({ endpoints, fleet, network }) : undefined;
+    const relays = await openRelays({ network, port, endpoints, ...sockets, routeOverrides: routes });
+    processCleanup.add(relays.close);
+    const components = { options, endpoints, fleet, relays, certificate };
+    const replication = routes
+      ? createClusterModeReplication({ ...components, routes, port })
+      : createSingleShardReplication(components);
     await replication.start(options);
     return {
-      ...buildServerControls(parts, replication),
-      clusterMode: inClusterMode,
+      ...buildServerControls(components, replication),
+      clusterMode: isClusterMode,
       shutDown,
       stop: () => cleanup.run(),
     };
@@ -121,13 +126,13 @@ export const startRedis = async (options: RedisOptions): Promise<RedisServers> =
   }
 };
 
-const resolveServerBinary = (requestedPath: string | undefined, inClusterMode: boolean): string => {
+const resolveServerBinary = (requestedPath: string | undefined, isClusterMode: boolean): string => {
   const server = requestedPath ?? findRedisServer();
   if (!server)
     throw new RedisServerUnusable(
       `neither valkey-server nor redis-server is on the PATH: ${isCheckout ? 'script/bootstrap installs one' : 'install one of them'}`,
     );
-  if (inClusterMode && !isVersion7OrLater(server))
+  if (isClusterMode && !isVersion7OrLater(server))
     throw new RedisServerUnusable(`${server} is too old for \`clusterMode\`: install Valkey, or Redis 7 or later`);
   return server;
 };
@@ -141,10 +146,10 @@ interface RedisParts {
 }
 
 const buildServerControls = (
-  parts: RedisParts,
+  components: RedisParts,
   { promote, demote }: Replication,
 ): Omit<RedisServers, 'clusterMode' | 'shutDown' | 'stop'> => {
-  const { options, endpoints, fleet, relays, certificate } = parts;
+  const { options, endpoints, fleet, relays, certificate } = components;
   return {
     clientOptions: {
       ...(certificate && { tls: { ca: certificate.ca, servername: endpoints[0]?.host ?? '' } }),

@@ -31,12 +31,12 @@ export interface Relay {
   readonly address: Address;
   /** Temporarily stops listening. Existing connections stay open. */
   readonly stopListening: () => void;
-  readonly listenAgain: () => Promise<void>;
+  readonly resumeListening: () => Promise<void>;
   readonly close: () => Promise<void>;
 }
 
 /** The gate is only open while packets get through in both directions, because TCP requires acknowledgements. */
-export const networkGate = (network: Network, from: Place, to: Place): Gate => ({
+export const createNetworkGate = (network: Network, from: Place, to: Place): Gate => ({
   open: () => network.reaches(from, to) && network.reaches(to, from),
   onChange: (listener) => network.onChange(listener),
 });
@@ -47,7 +47,7 @@ export const networkGate = (network: Network, from: Place, to: Place): Gate => (
  * buffered data is delivered, like TCP retransmissions. A connection that the client abandoned before it got through is
  * dropped.
  */
-export const relay = async (options: RelayOptions): Promise<Relay> => {
+export const startRelay = async (options: RelayOptions): Promise<Relay> => {
   const sockets = new Set<Socket>();
   const track = (socket: Socket): Socket => {
     sockets.add(socket.once('close', () => sockets.delete(socket)));
@@ -69,7 +69,7 @@ export const relay = async (options: RelayOptions): Promise<Relay> => {
   return {
     address,
     stopListening: () => void server.close(),
-    listenAgain: () => listenWithRetry(server, address),
+    resumeListening: () => listenWithRetry(server, address),
     close,
   };
 };
@@ -78,21 +78,21 @@ const startListening = (server: Server, { host, port }: Address): Promise<Addres
   new Promise((resolve, reject) => {
     server.once('error', (error: NodeJS.ErrnoException) => reject(AddressUnavailable.from(error, { host, port })));
     server.listen(port, host, () => {
-      const bound = server.address();
-      resolve({ host, port: bound !== null && typeof bound === 'object' ? bound.port : port });
+      const boundAddress = server.address();
+      resolve({ host, port: boundAddress !== null && typeof boundAddress === 'object' ? boundAddress.port : port });
     });
   });
 
 /**
  * A process that is being spawned has a copy of every socket, so a port that was just closed can briefly remain in use.
  */
-const listenWithRetry = async (server: Server, address: Address, tries = 8): Promise<void> => {
+const listenWithRetry = async (server: Server, address: Address, attemptsLeft = 8): Promise<void> => {
   try {
     await startListening(server, address);
   } catch (error) {
-    if (tries === 1) throw error;
+    if (attemptsLeft === 1) throw error;
     await sleep(250);
-    await listenWithRetry(server, address, tries - 1);
+    await listenWithRetry(server, address, attemptsLeft - 1);
   }
 };
 
@@ -115,24 +115,24 @@ export const forwardConnection = (client: Socket, { gate, connect }: Forwarding)
 
 /** Waits for the gate to open. In the meantime, the client is only read to detect when it disconnects. */
 const bufferUntilOpen = (client: Socket, { gate, connect }: Forwarding): void => {
-  const held: Buffer[] = [];
+  const bufferedChunks: Buffer[] = [];
   let size = 0;
-  const keep = (chunk: Buffer): void => {
-    held.push(chunk);
+  const bufferChunk = (chunk: Buffer): void => {
+    bufferedChunks.push(chunk);
     size += chunk.length;
     if (size >= maxBufferedBytes) client.pause();
   };
-  const giveUp = (): void => {
+  const disconnect = (): void => {
     client.destroy();
   };
   const stop = gate.onChange(() => {
     if (!gate.open()) return;
     stop();
     client.pause();
-    client.off('data', keep).off('end', giveUp).off('close', stop);
-    pipeBothWays(client, connect(), { gate, held });
+    client.off('data', bufferChunk).off('end', disconnect).off('close', stop);
+    pipeBothWays(client, connect(), { gate, held: bufferedChunks });
   });
-  client.on('data', keep).once('end', giveUp).once('close', stop).resume();
+  client.on('data', bufferChunk).once('end', disconnect).once('close', stop).resume();
 };
 
 /**
@@ -142,25 +142,25 @@ const bufferUntilOpen = (client: Socket, { gate, connect }: Forwarding): void =>
 const pipeBothWays = (
   client: Socket,
   target: Socket,
-  { gate, held }: { gate: Gate; held: readonly Buffer[] },
+  { gate, held: bufferedChunks }: { gate: Gate; held: readonly Buffer[] },
 ): void => {
-  for (const chunk of held) target.write(chunk);
-  const ends = [
+  for (const chunk of bufferedChunks) target.write(chunk);
+  const directions = [
     { from: client, to: target },
     { from: target, to: client },
   ];
   let isClosed = false;
   const updateFlow = (): void => {
-    const open = gate.open();
-    for (const { from, to } of ends) {
-      if (open && isClosed) from.destroy();
-      else if (open && !to.writableNeedDrain) from.resume();
+    const isOpen = gate.open();
+    for (const { from, to } of directions) {
+      if (isOpen && isClosed) from.destroy();
+      else if (isOpen && !to.writableNeedDrain) from.resume();
       else from.pause();
     }
-    if (open && isClosed) stop();
+    if (isOpen && isClosed) stop();
   };
   const stop = gate.onChange(updateFlow);
-  for (const { from, to } of ends) {
+  for (const { from, to } of directions) {
     from.on('data', (chunk: Buffer) => {
       if (!to.write(chunk)) from.pause();
     });

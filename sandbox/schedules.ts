@@ -58,20 +58,20 @@ export interface Schedules {
 const dayMs = 86_400_000;
 
 export const createSchedules = (dependencies: SchedulesDependencies): Schedules => {
-  const { clock, network, mode, lateMs = () => 0 } = dependencies;
+  const { clock, network, mode, lateMs: getDelayMs = () => 0 } = dependencies;
   const schedules = new Map<string, ScheduleSpec>();
-  const cancels = new Set<() => void>();
+  const cancelTimers = new Set<() => void>();
 
   /** Calls `action` after `waitMs` with the latest version of the schedule, unless it has been removed. */
-  const later = (waitMs: number, { arn }: ScheduleSpec, action: (current: ScheduleSpec) => void): void => {
+  const scheduleAfter = (waitMs: number, { arn }: ScheduleSpec, action: (currentSpec: ScheduleSpec) => void): void => {
     // Waits one day at a time, because a Node timer fires immediately if its delay exceeds 25 days.
     const cancel = clock.after(Math.min(waitMs, dayMs), () => {
-      cancels.delete(cancel);
-      const current = schedules.get(arn);
-      if (current && waitMs > dayMs) later(waitMs - dayMs, current, action);
-      else if (current) action(current);
+      cancelTimers.delete(cancel);
+      const currentSpec = schedules.get(arn);
+      if (currentSpec && waitMs > dayMs) scheduleAfter(waitMs - dayMs, currentSpec, action);
+      else if (currentSpec) action(currentSpec);
     });
-    cancels.add(cancel);
+    cancelTimers.add(cancel);
   };
 
   const invoke = (spec: ScheduleSpec, scheduledAt: number): void => {
@@ -81,10 +81,10 @@ export const createSchedules = (dependencies: SchedulesDependencies): Schedules 
   };
 
   const repeat = (spec: ScheduleSpec): void =>
-    later(untilDueMs(spec, clock.now()), spec, (current) => {
-      repeat(current);
+    scheduleAfter(getMsUntilDue(spec, clock.now()), spec, (currentSpec) => {
+      repeat(currentSpec);
       const scheduledAt = clock.now();
-      later(lateMs(), current, (latest) => invoke(latest, scheduledAt));
+      scheduleAfter(getDelayMs(), currentSpec, (latestSpec) => invoke(latestSpec, scheduledAt));
     });
 
   const begin = (spec: ScheduleSpec): void => {
@@ -100,11 +100,11 @@ export const createSchedules = (dependencies: SchedulesDependencies): Schedules 
       if (mode === 'never') return;
       for (const spec of schedules.values()) {
         if (spec.everyMs >= dayMs) {
-          if (mode === 'running' && Number.isFinite(untilDueMs(spec, clock.now()))) repeat(spec);
+          if (mode === 'running' && Number.isFinite(getMsUntilDue(spec, clock.now()))) repeat(spec);
           continue;
         }
         const waitMs = phaseMs(spec);
-        if (waitMs > 0) later(waitMs, spec, begin);
+        if (waitMs > 0) scheduleAfter(waitMs, spec, begin);
         else begin(spec);
       }
     },
@@ -115,13 +115,13 @@ export const createSchedules = (dependencies: SchedulesDependencies): Schedules 
       await fire(spec, { ...dependencies, scheduledAt: clock.now() });
     },
     stop: () => {
-      for (const cancel of cancels) cancel();
-      cancels.clear();
+      for (const cancel of cancelTimers) cancel();
+      cancelTimers.clear();
     },
   };
 };
 
-const untilDueMs = ({ everyMs, timesOfDayMs: fireTimes }: ScheduleSpec, now: number): number =>
+const getMsUntilDue = ({ everyMs, timesOfDayMs: fireTimes }: ScheduleSpec, now: number): number =>
   fireTimes ? Math.min(...fireTimes.map((time) => dayMs - ((now + dayMs - time) % dayMs))) : everyMs;
 
 const describeSchedules = (schedules: Iterable<ScheduleSpec>): string =>
@@ -160,14 +160,14 @@ const buildPayload = (
 };
 
 /** Converts `rate(5 minutes)` to milliseconds. Undefined for any other kind of expression. */
-export const rateMs = (expression: string): number | undefined => {
+export const parseRateMs = (expression: string): number | undefined => {
   const [, value, unit = ''] = /^rate\((\d+) (minute|hour|day)s?\)$/.exec(expression) ?? [];
   const unitMs: Readonly<Record<string, number>> = { minute: 60_000, hour: 3_600_000, day: 86_400_000 };
   return value === undefined ? undefined : Number(value) * (unitMs[unit] ?? 0);
 };
 
 /** Converts `cron(30 3,15 * * ? *)` to times in milliseconds after midnight. Undefined for any other form. */
-export const timesOfDayMs = (expression: string): readonly number[] | undefined => {
+export const parseTimesOfDayMs = (expression: string): readonly number[] | undefined => {
   const [, minute, hours] = /^cron\((\d+) (\d+(?:,\d+)*) \* \* \? \*\)$/.exec(expression) ?? [];
   return hours?.split(',').map((hour) => (Number(hour) * 60 + Number(minute)) * 60_000);
 };

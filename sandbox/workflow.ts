@@ -85,9 +85,9 @@ interface RetainedState {
   readonly redrives: number;
 }
 
-const startAttempt = (spec: ExecutionSpec, ports: WorkflowPorts, retained: RetainedState): Execution => {
-  const { log } = retained;
-  const trail = new EventChain(log, log.events.length);
+const startAttempt = (spec: ExecutionSpec, ports: WorkflowPorts, retainedState: RetainedState): Execution => {
+  const { log } = retainedState;
+  const eventChain = new EventChain(log, log.events.length);
   const abortController = new AbortController();
   const seconds = spec.definition.TimeoutSeconds;
   const cancelTimeout =
@@ -95,22 +95,22 @@ const startAttempt = (spec: ExecutionSpec, ports: WorkflowPorts, retained: Retai
       ? () => {}
       : ports.clock.after(seconds * 1_000, () => abortController.abort(new ExecutionEnd('TIMED_OUT')));
 
-  const settled = runToCompletion(spec, { ...ports, ...retained, trail, signal: abortController.signal });
+  const settled = runToCompletion(spec, { ...ports, ...retainedState, eventChain, signal: abortController.signal });
   return {
     log,
     settled: settled.finally(cancelTimeout),
     abort: (reason) => abortController.abort(new ExecutionEnd('ABORTED', reason)),
     redrive: () => {
-      const redrives = retained.redrives + 1;
-      const redriveTrail = new EventChain(log, log.events.length);
-      redriveTrail.add('ExecutionRedriven', { executionRedrivenEventDetails: { redriveCount: redrives } });
-      return startAttempt(spec, ports, { ...retained, redrives });
+      const redrives = retainedState.redrives + 1;
+      const redriveChain = new EventChain(log, log.events.length);
+      redriveChain.add('ExecutionRedriven', { executionRedrivenEventDetails: { redriveCount: redrives } });
+      return startAttempt(spec, ports, { ...retainedState, redrives });
     },
   };
 };
 
 interface Run extends WorkflowPorts, RetainedState {
-  readonly trail: EventChain;
+  readonly eventChain: EventChain;
   readonly signal: AbortSignal;
 }
 
@@ -139,32 +139,32 @@ const runToCompletion = async (spec: ExecutionSpec, run: Run): Promise<Execution
           stateMachineArn: spec.stateMachine.arn,
           context,
           signal: run.signal,
-          trail: run.trail,
+          eventChain: run.eventChain,
         },
         run.progress,
       ),
     );
-    run.trail.add('ExecutionSucceeded', { executionSucceededEventDetails: { output } });
+    run.eventChain.add('ExecutionSucceeded', { executionSucceededEventDetails: { output } });
     return { status: 'SUCCEEDED', output };
   } catch (reason) {
     return toFailureOutcome(reason, new EventChain(run.log, run.log.events.length));
   }
 };
 
-const toFailureOutcome = (reason: unknown, trail: EventChain): ExecutionOutcome => {
+const toFailureOutcome = (reason: unknown, eventChain: EventChain): ExecutionOutcome => {
   if (reason instanceof StateFailure) {
     const details = { error: reason.error, cause: reason.text };
-    trail.add('ExecutionFailed', { executionFailedEventDetails: details });
+    eventChain.add('ExecutionFailed', { executionFailedEventDetails: details });
     return { status: 'FAILED', ...details };
   }
   if (reason instanceof ExecutionEnd && reason.status === 'TIMED_OUT') {
-    trail.add('ExecutionTimedOut', { executionTimedOutEventDetails: {} });
+    eventChain.add('ExecutionTimedOut', { executionTimedOutEventDetails: {} });
     return { status: 'TIMED_OUT' };
   }
   const details =
     reason instanceof ExecutionEnd
       ? { error: reason.error, cause: reason.text }
       : { error: 'States.Runtime', cause: `the sandbox failed: ${reason}` };
-  trail.add('ExecutionAborted', { executionAbortedEventDetails: details });
+  eventChain.add('ExecutionAborted', { executionAbortedEventDetails: details });
   return { status: 'ABORTED', ...details };
 };

@@ -1,8 +1,8 @@
-import { cacheAccessPath, simulatedConfigPath } from '../cli/aws/sandbox.ts';
-import { configurationHash } from '../functions/contract/deployed-settings.ts';
+import { getCacheAccessPath, simulatedConfigPath } from '../cli/aws/sandbox.ts';
+import { hashConfiguration } from '../functions/contract/deployed-settings.ts';
 import { deploymentNames } from '../functions/contract/deployment.ts';
 import { names } from '../functions/contract/names.ts';
-import { createFront, type FrontServer } from './aws/front.ts';
+import { createGateway, type GatewayServer } from './aws/front.ts';
 import type { ClusterRef } from './aws/services/elasticache.ts';
 import { AdjustableClock } from './clock.ts';
 import { deployAssembly, TrustPolicies } from './cloudformation.ts';
@@ -14,10 +14,15 @@ import { assembleWorld } from './world/assemble-world.ts';
 import { getSandboxCacheAccess } from './world/cache-access.ts';
 import { connectServices, createOrchestratorControl, type WorldDependencies } from './world/connect-services.ts';
 import { findBackupCacheName, getUserGroupCredentials } from './world/credentials.ts';
-import { listWorldRegions, plannedCaches, plannedDatastores, populate } from './world/datastores.ts';
+import {
+  createInitialResources,
+  listPlannedCaches,
+  listPlannedDatastores,
+  listWorldRegions,
+} from './world/datastores.ts';
 import { Cleanup, SandboxError, seededRandom, type WorldOptions } from './world/options.ts';
 import { startWorldRedis, type WorldRedis } from './world/redis-servers.ts';
-import { listFrontServices } from './world/services.ts';
+import { listGatewayServices } from './world/services.ts';
 import type { World } from './world/world.ts';
 
 export { freshAssembly } from './world/assembly.ts';
@@ -50,13 +55,13 @@ const start = async (options: WorldOptions, cleanup: Cleanup): Promise<World> =>
   const regions = listWorldRegions(config);
   const network = new Network(regions, history);
   const random = seededRandom(options.seed ?? 1);
-  const base = { options, config, account, clock, history, network, random, datastores: plannedDatastores(config) };
+  const base = { options, config, account, clock, history, network, random, datastores: listPlannedDatastores(config) };
 
   const redis = options.redis ?? (await startRedisServers({ ...base, cleanup }));
-  const listening: { endpoint?: string } = {};
-  const connected = connectServices({ ...base, redis, endpoint: () => listening.endpoint ?? '' });
-  cleanup.add(() => connected.lambda.stop());
-  const { services } = connected;
+  const endpointRef: { endpoint?: string } = {};
+  const components = connectServices({ ...base, redis, endpoint: () => endpointRef.endpoint ?? '' });
+  cleanup.add(() => components.lambda.stop());
+  const { services } = components;
   cleanup.add(() => services.states.stop());
   cleanup.add(() => services.schedules.stop());
   cleanup.add(() => services.sqs.stop());
@@ -64,41 +69,41 @@ const start = async (options: WorldOptions, cleanup: Cleanup): Promise<World> =>
   cleanup.add(() => services.cloudwatch.stop());
 
   const { authorize } = services.iam;
-  const front = createFront({
+  const gateway = createGateway({
     ...base,
-    services: listFrontServices(services),
+    services: listGatewayServices(services),
     authorize,
-    credentials: connected.credentials.byAccessKey,
+    credentials: components.credentials.byAccessKey,
     faults: new FaultPlan(random, clock.now),
     stateMachineOf: services.states.stateMachineOf,
   });
   const documents = new Map<string, unknown>([
-    [simulatedConfigPath, { config, written: options.written ?? configurationHash(config) }],
+    [simulatedConfigPath, { config, written: options.written ?? hashConfiguration(config) }],
   ]);
   const http = await listenOnPort(options.port ?? 0, '--port', (port) =>
-    front.listen({ host: '127.0.0.1', port, documents }),
+    gateway.listen({ host: '127.0.0.1', port, documents }),
   );
-  listening.endpoint = http.url;
+  endpointRef.endpoint = http.url;
   cleanup.add(() => http.close());
   const dns = await listenOnPort(options.dnsPort ?? 0, '--dns-port', (port) =>
-    startDns({ ...connected.dns, port, history }),
+    startDns({ ...components.dns, port, history }),
   );
   cleanup.add(() => dns.close());
-  for (const [name, servers] of redis.of) documents.set(cacheAccessPath(name), getSandboxCacheAccess(servers, dns));
+  for (const [name, servers] of redis.of) documents.set(getCacheAccessPath(name), getSandboxCacheAccess(servers, dns));
 
-  await populate(services, { ...base, redis });
-  const { lambda } = connected;
+  await createInitialResources(services, { ...base, redis });
+  const { lambda } = components;
   const targets = { ...services, lambda, trusts: new TrustPolicies(), policies: new Map<string, unknown>() };
   const assembly = options.assembly ?? 'cdk.out';
   options.onStep?.('Deploying to the simulated AWS');
   const stacks = await deployAssembly(assembly, targets);
   const orchestrator = createOrchestratorControl({ assembly, targets, stacks, services, lambda, account });
   services.cloudwatch.start();
-  const backup = `:${deploymentNames(config).machine(names.backup)}`;
+  const backupMachineSuffix = `:${deploymentNames(config).machine(names.backup)}`;
   // A scheduled backup would keep its cluster busy for as long as it does in AWS, which would delay the caller's
   // backup.
   services.schedules.start(({ targetArn, everyMs }) =>
-    options.makesFirstBackups && targetArn.endsWith(backup) ? everyMs : 0,
+    options.makesFirstBackups && targetArn.endsWith(backupMachineSuffix) ? everyMs : 0,
   );
   return assembleWorld({
     ...base,
@@ -118,11 +123,11 @@ const startRedisServers = async ({
   options,
   config,
   network,
-  datastores: global,
+  datastores: globalDatastores,
   cleanup,
 }: WorldDependencies & { cleanup: Cleanup }): Promise<WorldRedis> => {
   const onStarted = (servers: { stop: () => Promise<void> }) => cleanup.add(() => servers.stop());
-  const datastores = [...global, ...plannedCaches(config)];
+  const datastores = [...globalDatastores, ...listPlannedCaches(config)];
   const userGroupCredentials = (cluster: ClusterRef) => getUserGroupCredentials(config, cluster);
   const { redisPort: port = 0, onStep } = options;
   return await startWorldRedis({
@@ -136,7 +141,7 @@ const startRedisServers = async ({
   });
 };
 
-const listenOnPort = async <T extends FrontServer | Dns>(
+const listenOnPort = async <T extends GatewayServer | Dns>(
   port: number,
   flag: string,
   listen: (port: number) => Promise<T>,

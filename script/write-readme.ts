@@ -18,7 +18,7 @@ import { runProgram, UsageError } from '../sandbox/commands/command-line.ts';
 import { onSignals } from '../sandbox/commands/on-signals.ts';
 import { loadSimulatedConfig } from '../sandbox/commands/simulated-config.ts';
 import { readFlags } from '../sandbox/drill/flags.ts';
-import { screenFor } from '../sandbox/drill/progress.ts';
+import { createScreen } from '../sandbox/drill/progress.ts';
 import { runDrill } from '../sandbox/drill/run.ts';
 import { formatDrillSummary } from '../sandbox/drill/summary.ts';
 import type { World } from '../sandbox/world.ts';
@@ -91,7 +91,7 @@ await runProgram('script/write-readme.ts', async () => {
     const { report, html } = await runDrill({
       config,
       flags,
-      screen: screenFor(process.stdout),
+      screen: createScreen(process.stdout),
       now: realClock.now,
       onWorld,
     });

@@ -17,8 +17,8 @@ import {
 } from '../functions/problems/problem.ts';
 import { minuteMs } from '../functions/shared/time.ts';
 import {
-  backupAgeAlarmAdvice,
-  datastoreAlarmAdvice,
+  getBackupAgeAlarmAdvice,
+  getDatastoreAlarmAdvice,
   operationalAlarmAdvice,
 } from '../infra/constructs/alarms/descriptions.ts';
 
@@ -60,8 +60,8 @@ const rewriteSection = (section: string): string => {
 
 /** Each alarm's description, using the names from the runbook's examples. */
 export const alarms: Readonly<Record<string, Advice>> = {
-  ...datastoreAlarmAdvice('`sessions`'),
-  'backup-age': backupAgeAlarmAdvice('`catalog`', '`every`'),
+  ...getDatastoreAlarmAdvice('`sessions`'),
+  'backup-age': getBackupAgeAlarmAdvice('`catalog`', '`every`'),
   ...operationalAlarmAdvice,
 };
 

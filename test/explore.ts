@@ -5,7 +5,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Profile } from '../functions/contract/policy.ts';
-import { parse, runProgram, UsageError, wholeNumber } from '../sandbox/commands/command-line.ts';
+import { parseCommandLine, parseWholeNumber, runProgram, UsageError } from '../sandbox/commands/command-line.ts';
 import { formatTimeline, runAndJudge, type SeedResult } from './explore/explore.ts';
 import { configIn, shapes, slowShapes, type World } from './explore/play.ts';
 import { chaptersOf, generateSequence, type Sequence } from './explore/sequence.ts';
@@ -51,7 +51,7 @@ const options = {
 } as const;
 
 await runProgram('explore', async () => {
-  const { values } = parse({ options }, 'npm run explore -- --help');
+  const { values } = parseCommandLine({ options }, 'npm run explore -- --help');
   if (values.help) return say(help);
   const { chosen, profile } = choiceOf(values);
   const setting: Omit<World, 'shape'> = {
@@ -60,7 +60,7 @@ await runProgram('explore', async () => {
     ...(values.services && { ecsServices: true }),
   };
   const number = (name: 'runs' | 'seed' | 'jobs' | 'minutes' | 'shrinks', least: number, otherwise: number): number =>
-    wholeNumber(`--${name}`, values[name], { least, most: 2 ** 31 }) ?? otherwise;
+    parseWholeNumber(`--${name}`, values[name], { least, most: 2 ** 31 }) ?? otherwise;
   const seed = number('seed', 0, Math.floor(Math.random() * 1e9));
   const world = { ...setting, shape: chosen[values.replay ? seed % chosen.length : 0] ?? 'default' };
   if (values.sequence !== undefined) return replay(sequenceIn(values.sequence), world);

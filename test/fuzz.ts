@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parse, runProgram, UsageError, wholeNumber } from '../sandbox/commands/command-line.ts';
+import { parseCommandLine, parseWholeNumber, runProgram, UsageError } from '../sandbox/commands/command-line.ts';
 import { fuzzEntryPoints, generators } from './properties/entry-points.ts';
 
 const help = `npm run fuzz: bad input through every way in. Nothing may be changed by it, nothing leak, nothing break.
@@ -55,13 +55,13 @@ const oneOf = (flag: string, value: string | undefined, known: readonly string[]
 };
 
 await runProgram('npm run fuzz', async () => {
-  const { values } = parse({ options }, 'npm run fuzz -- --help');
+  const { values } = parseCommandLine({ options }, 'npm run fuzz -- --help');
   if (values.help) {
     console.log(help);
     return 0;
   }
-  const inputs = wholeNumber('--inputs', values.inputs, { least: 1, most: 100_000_000 }) ?? 100_000;
-  const seed = wholeNumber('--seed', values.seed, { least: 0, most: 4_294_967_295 }) ?? randomInt(2 ** 31);
+  const inputs = parseWholeNumber('--inputs', values.inputs, { least: 1, most: 100_000_000 }) ?? 100_000;
+  const seed = parseWholeNumber('--seed', values.seed, { least: 0, most: 4_294_967_295 }) ?? randomInt(2 ** 31);
   const ingress = oneOf('--ingress', currentName(values.ingress), Object.keys(fuzzEntryPoints));
   const generator = oneOf('--generator', values.generator, generators);
   const directory = mkdtempSync(join(tmpdir(), 'fuzz-'));

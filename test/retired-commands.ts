@@ -2,7 +2,7 @@
  * Retired commands that scripts may still use. Each prints its replacement and runs it with the flags that still apply.
  */
 import { spawnSync } from 'node:child_process';
-import { parse, runProgram } from '../sandbox/commands/command-line.ts';
+import { parseCommandLine, runProgram } from '../sandbox/commands/command-line.ts';
 
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean' } as const;
@@ -24,7 +24,10 @@ const given = (name: string, value: string | boolean | undefined): readonly stri
 
 const [name = '', ...args] = process.argv.slice(2);
 await runProgram(`npm run ${name}`, async () => {
-  const { values } = parse({ args, options, allowPositionals: name === 'mutation' }, `npm run ${name} -- --help`);
+  const { values } = parseCommandLine(
+    { args, options, allowPositionals: name === 'mutation' },
+    `npm run ${name} -- --help`,
+  );
   const { seed = '1', scenario, history, episodes, minutes = '10', jobs, throttled, list, help } = values;
   const common = [...given('seed', seed), ...given('list', list), ...given('help', help)];
   const named = scenario === undefined ? undefined : `${scenario}${throttled ? '-throttled' : ''}`;

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Profile } from '../functions/contract/policy.ts';
-import { parse, runProgram, UsageError, wholeNumber } from '../sandbox/commands/command-line.ts';
+import { parseCommandLine, parseWholeNumber, runProgram, UsageError } from '../sandbox/commands/command-line.ts';
 import { inProcesses } from './simulation/campaign/processes.ts';
 import { retiredScenarios } from './simulation/campaign/retired-scenarios.ts';
 import { loadScenarios } from './simulation/campaign/scenarios.ts';
@@ -50,21 +50,21 @@ const options = {
 } as const;
 
 await runProgram('simulate', async () => {
-  const { values } = parse({ options }, 'npm run simulate -- --help');
+  const { values } = parseCommandLine({ options }, 'npm run simulate -- --help');
   const all = await loadScenarios();
   if (values.help) return say(help);
   if (values.list) return say([...all.values()].map(({ name, about }) => `${name}\n    ${about}`).join('\n'));
 
-  const failovers = wholeNumber('--failovers', values.failovers, { least: 1, most: 10_000_000 });
+  const failovers = parseWholeNumber('--failovers', values.failovers, { least: 1, most: 10_000_000 });
   if (failovers !== undefined && values.runs !== undefined)
     throw new UsageError('--runs and --failovers cannot both be kept: give one of them');
   if (values.all && (values.runs ?? values.failovers ?? values.scenario) !== undefined)
     throw new UsageError('--all plays every scenario once: leave out --runs, --failovers and --scenario');
   const runs =
-    (values.all ? all.size : wholeNumber('--runs', values.runs, { least: 1, most: 10_000_000 })) ??
+    (values.all ? all.size : parseWholeNumber('--runs', values.runs, { least: 1, most: 10_000_000 })) ??
     (failovers === undefined ? 1 : failovers * RUNS_PER_FAILOVER);
-  const seed = wholeNumber('--seed', values.seed, { least: 0, most: 2 ** 31 }) ?? Math.floor(Math.random() * 1e9);
-  const jobs = wholeNumber('--jobs', values.jobs, { least: 1, most: 256 }) ?? availableParallelism();
+  const seed = parseWholeNumber('--seed', values.seed, { least: 0, most: 2 ** 31 }) ?? Math.floor(Math.random() * 1e9);
+  const jobs = parseWholeNumber('--jobs', values.jobs, { least: 1, most: 256 }) ?? availableParallelism();
   // A scenario with many datastores takes as long as ten others, so it runs only by name, or with `--all`.
   const usual = [...all.values()].filter(({ shape }) => values.all || shape !== 'many').map(({ name }) => name);
   const scenarios = values.scenario === undefined ? usual : scenariosCalled(values.scenario, { all, usual });

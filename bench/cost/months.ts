@@ -4,7 +4,7 @@ import { defineConfig } from '../../functions/contract/define-config.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Profile } from '../../functions/contract/policy.ts';
 import { readAssembly } from '../../sandbox/cloudformation.ts';
-import { administratorCall } from '../../sandbox/world/administrator.ts';
+import { callAsAdministrator } from '../../sandbox/world/administrator.ts';
 import { configOf, secretsOf, webService } from '../../test/simulation/assembly/shapes.ts';
 import { synthesise } from '../../test/simulation/assembly/synthesise.ts';
 import { sum, times, type Usage } from '../prices.ts';
@@ -138,5 +138,5 @@ const startBackup = ({ world: { services, config } }: MeteredWorld, cache: strin
   const { account } = config;
   const stateMachineArn = `arn:aws:states:${home}:${account}:stateMachine:${names.backup}`;
   const input = { stateMachineArn, input: JSON.stringify({ cache }) };
-  return administratorCall(services.states.service, 'StartExecution', { input, region: home, account });
+  return callAsAdministrator(services.states.service, 'StartExecution', { input, region: home, account });
 };

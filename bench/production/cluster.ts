@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import tls from 'node:tls';
-import { endpointNames } from '../../sandbox/aws/services/elasticache/names.ts';
+import { getEndpointNames } from '../../sandbox/aws/services/elasticache/names.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import { freePort } from '../../sandbox/world/datastores.ts';
 import { noRedis, type WorldRedis } from '../../sandbox/world/redis-servers.ts';
@@ -26,7 +26,7 @@ export interface Cluster {
  */
 export const startCluster = async (members: readonly ClusterRef[], shards: number): Promise<Cluster> => {
   const layout = { clusterEnabled: true, shards, nodesPerShard: 1, port: await freePort() };
-  const names = members.map((member) => endpointNames({ ...member, ...layout, tls: true }));
+  const names = members.map((member) => getEndpointNames({ ...member, ...layout, tls: true }));
   // ElastiCache's certificate has one wildcard that covers all of a cluster's names.
   const servers = new Servers(names.map(({ configuration = '' }) => configuration.replace('clustercfg', '*')));
   const endpoints: tls.Server[] = [];

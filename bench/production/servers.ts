@@ -75,7 +75,7 @@ export class Servers {
 
   async stop(): Promise<void> {
     for (const { control } of this.#started) control.disconnect();
-    await this.#watchdog.strike();
+    await this.#watchdog.killProcesses();
   }
 }
 

@@ -38,11 +38,11 @@ const cpuMs = (): number => (process.cpuUsage().user + process.cpuUsage().system
  * Timeouts are based on the time that Lambda would need for the work so far, so other load on this machine has little
  * effect.
  */
-const workedMs = (): number => cpuMs() / share;
+const getBusyMs = (): number => cpuMs() / share;
 const sleep = async (ms: number): Promise<void> => {
-  for (const due = workedMs() + ms; workedMs() < due; ) await wait(100, 0, { ref: false });
+  for (const due = getBusyMs() + ms; getBusyMs() < due; ) await wait(100, 0, { ref: false });
 };
-const network = { ...oneServerAs(shards), thread: { ...realThread, workedMs } };
+const network = { ...oneServerAs(shards), thread: { ...realThread, getBusyMs } };
 const surroundings = { network, clock: { now: () => new Date(), sleep } };
 
 const measureCost = async (request: () => Promise<boolean>): Promise<Cost> => {

@@ -4,7 +4,7 @@ import config from '../../failover.config.ts';
 import { SessionClient } from '../../sandbox/drill/clients/session-client.ts';
 import { readPublishedEndpoints } from '../../sandbox/drill/observe.ts';
 import { pollUntil } from '../../sandbox/drill/poll-until.ts';
-import { type DrillScene, selectDrillScene } from '../../sandbox/drill/scene.ts';
+import { type DrillScenario, selectDrillScenario } from '../../sandbox/drill/select-scenario.ts';
 import { seededRandom } from '../../sandbox/world/options.ts';
 import { freshAssembly, startWorld, type World } from '../../sandbox/world.ts';
 
@@ -19,7 +19,7 @@ const timeoutMs = 300_000;
 /** Real servers in two Regions, and two clients that write continuously. */
 export interface Stage {
   readonly world: World;
-  readonly scene: DrillScene;
+  readonly scene: DrillScenario;
   readonly random: () => number;
   readonly clients: readonly SessionClient[];
 }
@@ -38,7 +38,7 @@ export const startStage = async (): Promise<Stage> => {
       elasticache: { promotionWritable: promotionMs, promotionVisible: promotionMs, promotionSettled: 0, resync: 500 },
     },
   });
-  const scene = selectDrillScene(config, 'switchover');
+  const scene = selectDrillScenario(config, 'switchover');
   const random = seededRandom(1);
   const clients = ['first', 'second'].map((name) => writer({ world, scene, random }, name));
   return { world, scene, random, clients };
@@ -59,7 +59,7 @@ const writer = ({ world, scene, random }: Omit<Stage, 'clients'>, name: string):
       },
       stop: () => {},
     },
-    addressOf: ({ host, port }) => world.redis.get(scene.datastore)?.addressFor(scene.clientRegion, host, port),
+    resolveAddress: ({ host, port }) => world.redis.get(scene.datastore)?.addressFor(scene.clientRegion, host, port),
     onChange: () => {},
   });
 

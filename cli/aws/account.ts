@@ -4,7 +4,7 @@ import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
 import { type CallTarget, explainFailure, isCredentialFailure, isLocalNetworkFailure } from '../failure.ts';
 import { terminal } from '../terminal.ts';
-import { shellWord } from '../text.ts';
+import { shellQuote } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Aws } from './connect-to-aws.ts';
 import { parseProxySetting } from './proxy.ts';
@@ -19,9 +19,9 @@ export const readAccount = ({ connect, withTimeout }: Aws, regions: readonly Reg
     if (!Account) throw new Error('the response does not include an account');
     return Account;
   };
-  const first = () =>
+  const getFirstResponse = () =>
     Promise.any(regions.map(getAccount)).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
-  return withTimeout('STS', attempt(first));
+  return withTimeout('STS', attempt(getFirstResponse));
 };
 
 /**
@@ -42,9 +42,9 @@ export const assertExpectedAccount = (
       style: 'warn',
     });
     if (callerAccount.outcome === 'dark' && !isLocalNetworkFailure(callerAccount.detail))
-      terminal.say({ text: networkHint(), style: 'dim' });
+      terminal.say({ text: formatNetworkHint(), style: 'dim' });
   } else if (callerAccount.value !== account) {
-    const subject = profile === undefined ? 'the credentials are' : `the profile ${shellWord(profile)} is`;
+    const subject = profile === undefined ? 'the credentials are' : `the profile ${shellQuote(profile)} is`;
     throw new UsageError(
       `${subject} for account ${callerAccount.value}, but the configuration is for ${account}: use a different --profile or --config`,
     );
@@ -52,8 +52,8 @@ export const assertExpectedAccount = (
 };
 
 /** STS is unreachable in every Region, so the cause is probably local. */
-const networkHint = (): string => {
+const formatNetworkHint = (): string => {
   const proxy = parseProxySetting(process.env)?.url.host;
-  const remedy = proxy === undefined ? 'set HTTPS_PROXY if it needs a proxy' : `check the proxy ${proxy}`;
-  return `If no Region responds, check this machine's network: ${remedy}, or increase --timeout.`;
+  const suggestion = proxy === undefined ? 'set HTTPS_PROXY if it needs a proxy' : `check the proxy ${proxy}`;
+  return `If no Region responds, check this machine's network: ${suggestion}, or increase --timeout.`;
 };

@@ -2,23 +2,23 @@ import { setTimeout } from 'node:timers/promises';
 import { getDefaultRoleAssumer, getDefaultRoleAssumerWithWebIdentity } from '@aws-sdk/client-sts';
 import { defaultProvider } from '@aws-sdk/credential-provider-node';
 import { parseKnownFiles } from '@smithy/core/config';
-import { clientOptions } from '../../functions/aws/clients.ts';
+import { buildClientOptions } from '../../functions/aws/clients.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { Runtime } from '../../functions/middleware/runtime.ts';
 import type { Credentials, Transport } from '../../functions/middleware/transport.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt, classifyCallFailure } from '../../functions/shared/call-result.ts';
-import type { Connect } from '../../report/aws/connect.ts';
+import type { ReportClientFactory } from '../../report/aws/connect.ts';
 import { callOrExplain } from '../failure.ts';
 import { requireOneOf } from '../require-one-of.ts';
 import { terminal } from '../terminal.ts';
 import type { Line } from '../text.ts';
 import { describeEndpoints, forceEndpoint } from './endpoints.ts';
 import { createTransport, readNetwork } from './network.ts';
-import { fetchSimulatedSetup, sandboxAddress } from './sandbox.ts';
+import { fetchSimulatedSetup, getSandboxAddress } from './sandbox.ts';
 
 /** The options that select the AWS endpoint, the credentials and the timeout. */
-export interface Access {
+export interface AwsAccessOptions {
   readonly profile?: string | undefined;
   readonly sandbox?: true | undefined;
   readonly port?: string | undefined;
@@ -31,7 +31,7 @@ export interface Aws {
   /** The settings that the functions' adapters need to call AWS. */
   readonly link: Pick<Runtime, 'credentials' | 'transport' | 'log'>;
   /** SDK clients for calls that the functions' adapters do not make. */
-  readonly connect: Connect;
+  readonly connect: ReportClientFactory;
   /** Returns the result of a call, or `dark` (unreachable) if the call takes longer than `--timeout`. */
   readonly withTimeout: <T>(target: string, call: Promise<CallResult<T>>) => Promise<CallResult<T>>;
   /** The notices that were printed about endpoint overrides. */
@@ -47,31 +47,31 @@ const log: Runtime['log'] = { info: () => {}, warn: () => {} };
  * Resolves the endpoints, network settings and credentials once for all Regions. `regions` lists the Regions in which a
  * role may be assumed, in order of preference. Throws `UsageError` if there are no credentials.
  */
-export const connectToAws = async (access: Access, regions: readonly Region[]): Promise<Aws> => {
+export const connectToAws = async (access: AwsAccessOptions, regions: readonly Region[]): Promise<Aws> => {
   const { sandbox, port, profile, timeout } = access;
   if (profile !== undefined && !sandbox) await chooseProfile(profile);
-  const notices = sandbox ? [await chooseSandbox(port)] : (await describeEndpoints()).map(warning);
+  const notices = sandbox ? [await chooseSandbox(port)] : (await describeEndpoints()).map(toWarning);
   terminal.say(...notices);
   const transport = createTransport(sandbox ? {} : await readNetwork(), (timeout ?? 0) * 1000);
-  const credentials = sandbox ? sandboxKeys : createCredentialProvider(transport, regions);
+  const credentials = sandbox ? getSandboxCredentials : createCredentialProvider(transport, regions);
   await callOrExplain({ region: 'STS', account: 'unknown', profile }, credentials);
   const link = { credentials, transport, log };
   return {
     link,
-    connect: (Constructor, region) => new Constructor(clientOptions(link, region, 'here')),
+    connect: (Constructor, region) => new Constructor(buildClientOptions(link, region, 'here')),
     withTimeout: createCallTimeout(timeout ?? defaultTimeoutSeconds),
     notices,
   };
 };
 
-const warning = (text: string): Line => ({ text, style: 'warn' });
+const toWarning = (text: string): Line => ({ text, style: 'warn' });
 
 /** Applies a timeout to a call. */
 export const createCallTimeout =
   (seconds: number): Aws['withTimeout'] =>
   (target, call) => {
-    const timedOut = { outcome: 'dark', detail: `${target} did not respond within ${seconds} s` } as const;
-    return Promise.race([call, setTimeout(seconds * 1000, timedOut, { ref: false })]);
+    const timeoutResult = { outcome: 'dark', detail: `${target} did not respond within ${seconds} s` } as const;
+    return Promise.race([call, setTimeout(seconds * 1000, timeoutResult, { ref: false })]);
   };
 
 /** Returns the outcome of a call that may reject or exceed `--timeout`. Never rejects. */
@@ -91,10 +91,10 @@ const chooseProfile = async (profile: string): Promise<void> => {
 };
 
 /** The sandbox accepts any keys. AWS would reject these. */
-const sandboxKeys = async () => ({ accessKeyId: 'sandbox', secretAccessKey: 'sandbox' });
+const getSandboxCredentials = async () => ({ accessKeyId: 'sandbox', secretAccessKey: 'sandbox' });
 
 const chooseSandbox = async (port: string | undefined): Promise<Line> => {
-  const address = sandboxAddress(port);
+  const address = getSandboxAddress(port);
   forceEndpoint(address);
   await fetchSimulatedSetup(address);
   return { text: `Using the sandbox at ${address}, not AWS.`, style: 'dim' };
@@ -108,27 +108,29 @@ const deadlines = { connectionTimeout: 3000, requestTimeout: 10_000, maxAttempts
  * responds, so that a Region outage does not lock operators out.
  */
 const createCredentialProvider = (transport: Transport, regions: readonly Region[]): (() => Promise<Credentials>) => {
-  const network = () => ({ requestHandler: transport(deadlines), maxAttempts: deadlines.maxAttempts });
+  const buildClientConfig = () => ({ requestHandler: transport(deadlines), maxAttempts: deadlines.maxAttempts });
   return defaultProvider({
     // Do not set a Region: it would override `sso_region`, the only Region where the IAM Identity Center session is
     // valid.
-    clientConfig: network(),
+    clientConfig: buildClientConfig(),
     roleAssumer: (source, role) =>
-      tryRegionsInOrder(regions, (region) => getDefaultRoleAssumer({ ...network(), region })(source, role)),
+      tryRegionsInOrder(regions, (region) => getDefaultRoleAssumer({ ...buildClientConfig(), region })(source, role)),
     roleAssumerWithWebIdentity: (role) =>
-      tryRegionsInOrder(regions, (region) => getDefaultRoleAssumerWithWebIdentity({ ...network(), region })(role)),
+      tryRegionsInOrder(regions, (region) =>
+        getDefaultRoleAssumerWithWebIdentity({ ...buildClientConfig(), region })(role),
+      ),
     mfaCodeProvider: (device) => terminal.ask(`MFA code for ${device}: `),
   });
 };
 
 const tryRegionsInOrder = async <T>(
-  [region = '', ...others]: readonly Region[],
+  [region = '', ...remainingRegions]: readonly Region[],
   call: (region: Region) => Promise<T>,
 ): Promise<T> => {
   try {
     return await call(region);
   } catch (error) {
-    if (others.length === 0 || classifyCallFailure(error) !== 'dark') throw error;
-    return tryRegionsInOrder(others, call);
+    if (remainingRegions.length === 0 || classifyCallFailure(error) !== 'dark') throw error;
+    return tryRegionsInOrder(remainingRegions, call);
   }
 };

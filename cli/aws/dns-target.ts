@@ -9,6 +9,6 @@ export const readDnsTarget = (
   { zone, record }: { readonly zone: string; readonly record: string },
 ): Promise<CallResult<string | undefined>> => {
   const world = session.world(session.config.regions[0] ?? '');
-  const read = attempt(async () => (await records(world).read(zone, record)).flatMap(({ values }) => values)[0]);
-  return session.withTimeout('Route 53', read);
+  const lookup = attempt(async () => (await records(world).read(zone, record)).flatMap(({ values }) => values)[0]);
+  return session.withTimeout('Route 53', lookup);
 };

@@ -21,10 +21,10 @@ const services = [
  * is not a URL.
  */
 export const describeEndpoints = async (): Promise<readonly string[]> => {
-  const configured = await Promise.all(
+  const overrides = await Promise.all(
     services.map(async (service) => ({ service, url: await resolveServiceEndpoint(service) })),
   );
-  return [...Map.groupBy(configured, ({ url }) => url)].flatMap(([url, group]) => {
+  return [...Map.groupBy(overrides, ({ url }) => url)].flatMap(([url, group]) => {
     if (url === undefined) return [];
     const setting = listEndpointVariables().find((name) => process.env[name] === url) ?? 'endpoint_url in the profile';
     if (!/^https?:\/\//i.test(url) || !URL.canParse(url))
@@ -57,6 +57,6 @@ const listEndpointVariables = (): readonly string[] =>
  * only the service ID.
  */
 export const resolveServiceEndpoint = async (serviceId: string): Promise<string | undefined> => {
-  const resolved: EndpointResolvedConfig = resolveEndpointConfig({ serviceId } as never);
-  return resolved.serviceConfiguredEndpoint?.();
+  const endpointConfig: EndpointResolvedConfig = resolveEndpointConfig({ serviceId } as never);
+  return endpointConfig.serviceConfiguredEndpoint?.();
 };

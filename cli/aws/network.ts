@@ -7,7 +7,7 @@ import { getProfileName, parseKnownFiles } from '@smithy/core/config';
 import { HttpsProxyAgent } from 'https-proxy-agent';
 import type { Transport } from '../../functions/middleware/transport.ts';
 import { UsageError } from '../usage-error.ts';
-import { isExempt, type ProxySetting, parseProxySetting } from './proxy.ts';
+import { type ProxySetting, parseProxySetting, shouldBypassProxy } from './proxy.ts';
 
 /** The proxy and TLS settings for connections to AWS. */
 interface Network {
@@ -45,15 +45,15 @@ const loadCaBundle = async (): Promise<SecureContext | undefined> => {
     ? ['AWS_CA_BUNDLE', process.env.AWS_CA_BUNDLE]
     : [`ca_bundle in the profile ${profile}`, (await parseKnownFiles({}))[profile]?.ca_bundle];
   if (!file) return undefined;
-  const invalidBundle = (reason: string): UsageError =>
+  const createBundleError = (reason: string): UsageError =>
     new UsageError(`${setting}: ${reason}; specify a PEM certificate file`);
   let ca: string;
   try {
     ca = readFileSync(file, 'utf8');
   } catch (error) {
-    throw invalidBundle(`${file} cannot be read (${Object(error).code})`);
+    throw createBundleError(`${file} cannot be read (${Object(error).code})`);
   }
-  if (!ca.includes('CERTIFICATE-----')) throw invalidBundle(`${file} does not contain a certificate`);
+  if (!ca.includes('CERTIFICATE-----')) throw createBundleError(`${file} does not contain a certificate`);
   return createSecureContext({ ca });
 };
 
@@ -77,7 +77,7 @@ class TunnelAgent extends HttpsProxyAgent<string> {
 
   override async connect(request: ClientRequest, target: Parameters<HttpsProxyAgent<string>['connect']>[1]) {
     const options = Object.assign({}, this.tls, target);
-    if (isExempt(this.setting, { host: target.host ?? '', port: target.port }))
+    if (shouldBypassProxy(this.setting, { host: target.host ?? '', port: target.port }))
       return tagCertificateErrors(connect(options));
     let status = 0;
     request.once('proxyConnect', ({ statusCode }) => {
@@ -93,11 +93,11 @@ class TunnelAgent extends HttpsProxyAgent<string> {
   }
 
   /** Never prints the proxy URL, which may contain a password. */
-  private failure(description: string, evidence: object): Error {
+  private failure(description: string, properties: object): Error {
     return Object.assign(
       new Error(`the proxy ${this.setting.url.host} ${description}`),
       { name: 'ProxyFailed' },
-      evidence,
+      properties,
     );
   }
 }

@@ -22,7 +22,7 @@ export const parseProxySetting = (environment: NodeJS.ProcessEnv): ProxySetting 
 };
 
 /** Whether `NO_PROXY` lists the host or a parent domain, with or without the port. Pure. */
-export const isExempt = (
+export const shouldBypassProxy = (
   { exempt }: ProxySetting,
   { host, port }: { readonly host: string; readonly port: number },
 ): boolean =>

@@ -14,18 +14,18 @@ const cacheTtlMs = 30_000;
 const cache = new WeakMap<Session, Map<Region, { readonly at: number; readonly variables: Promise<Variables> }>>();
 
 /** Returns the environment variables of a Region's `Reconcile` function, which describe what is deployed there. */
-export const reconcileVariables = (session: Session, region: Region): Promise<Variables> => {
+export const getReconcileVariables = (session: Session, region: Region): Promise<Variables> => {
   const sessionCache = cache.get(session) ?? new Map();
   cache.set(session, sessionCache);
-  const cached = sessionCache.get(region);
-  if (cached && Date.now() - cached.at < cacheTtlMs) return cached.variables;
-  const variables = read(session, region);
+  const cacheEntry = sessionCache.get(region);
+  if (cacheEntry && Date.now() - cacheEntry.at < cacheTtlMs) return cacheEntry.variables;
+  const variables = fetchVariables(session, region);
   sessionCache.set(region, { at: Date.now(), variables });
   variables.catch(() => sessionCache.delete(region));
   return variables;
 };
 
-const read = async (session: Session, region: Region): Promise<Variables> => {
+const fetchVariables = async (session: Session, region: Region): Promise<Variables> => {
   const client = session.connect(LambdaClient, region);
   const { Environment } = await client.send(
     new GetFunctionConfigurationCommand({ FunctionName: deploymentNames(session.config).reconcile }),

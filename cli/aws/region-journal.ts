@@ -4,7 +4,7 @@ import { variables } from '../../functions/contract/settings.ts';
 import type { Journal } from '../../functions/ports.ts';
 import type { Session } from '../session.ts';
 import { callWithTimeout } from './connect-to-aws.ts';
-import { reconcileVariables, type Variables } from './reconcile-variables.ts';
+import { getReconcileVariables, type Variables } from './reconcile-variables.ts';
 
 /** All datastores share one journal and its connections. */
 const openJournals = new WeakMap<Variables, Journal>();
@@ -13,12 +13,12 @@ const openJournals = new WeakMap<Variables, Journal>();
  * Opens a Region's journal. CloudFormation generates the table name, so it is read from the environment of `Reconcile`.
  */
 export const openRegionJournal = async (session: Session, region: Region): Promise<Journal> => {
-  const environment = await reconcileVariables(session, region);
-  const open =
+  const environment = await getReconcileVariables(session, region);
+  const regionJournal =
     openJournals.get(environment) ??
     journal(session.world(region, { journalTable: environment[variables.journalTable] }));
-  openJournals.set(environment, open);
-  return open;
+  openJournals.set(environment, regionJournal);
+  return regionJournal;
 };
 
 /** Reads a datastore's incident from a Region's journal. Returns the failure if the read fails or times out. */

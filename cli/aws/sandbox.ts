@@ -18,7 +18,7 @@ const SimulatedSetup = z.object({
 });
 export type SimulatedSetup = z.infer<typeof SimulatedSetup>;
 
-export const sandboxAddress = (port = String(sandboxPort)): string => `http://127.0.0.1:${port}`;
+export const getSandboxAddress = (port = String(sandboxPort)): string => `http://127.0.0.1:${port}`;
 
 /**
  * Fetches the configuration that a sandbox simulates. Undefined if the response does not include it, as in version
@@ -31,7 +31,7 @@ export const fetchSimulatedSetup = async (address: string): Promise<SimulatedSet
  * The path at which a sandbox serves a datastore's connection details. They replace the VPC's DNS, Amazon's certificate
  * authority and the secret.
  */
-export const cacheAccessPath = (datastore: string): string => `/_sandbox/access/${datastore}`;
+export const getCacheAccessPath = (datastore: string): string => `/_sandbox/access/${datastore}`;
 
 const CacheAccess = z.object({
   nameserver: z.string().regex(/^[\d.]+:\d+$/),
@@ -43,7 +43,7 @@ export type CacheAccess = z.infer<typeof CacheAccess>;
 
 /** Throws `UsageError` if the sandbox does not provide the connection details. */
 export const fetchCacheAccess = async (address: string, datastore: string): Promise<CacheAccess> => {
-  const { data } = CacheAccess.safeParse(await fetchJson(address, cacheAccessPath(datastore)));
+  const { data } = CacheAccess.safeParse(await fetchJson(address, getCacheAccessPath(datastore)));
   if (data) return data;
   throw new UsageError(
     `the sandbox at ${address} is older than gdf, or does not simulate ${datastore}: restart it with ${gdf} sandbox up`,
@@ -55,7 +55,7 @@ const fetchJson = async (address: string, path: string): Promise<unknown> => {
     const response = await fetch(`${address}${path}`, { signal: AbortSignal.timeout(10_000) });
     return parseJson(await response.text());
   } catch (cause) {
-    const remedy = `start one with ${gdf} sandbox up, or specify its --port`;
-    throw new UsageError(`no sandbox is responding at ${address}: ${remedy}`, { cause });
+    const suggestion = `start one with ${gdf} sandbox up, or specify its --port`;
+    throw new UsageError(`no sandbox is responding at ${address}: ${suggestion}`, { cause });
   }
 };

@@ -1,13 +1,13 @@
-import { expiryWarning } from '../../functions/backups/advice/expiry.ts';
+import { getExpiryWarning } from '../../functions/backups/advice/expiry.ts';
 import {
-  type FoundBackup,
   findLatestGoodBackup,
   getBackupBytes,
   isComplete,
+  type StoredBackup,
 } from '../../functions/backups/choose-backup.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { formatDateTime } from '../../functions/shared/time.ts';
 import { indented, type Line, type Piece, table, warning } from '../text.ts';
 import type { RegionBackups } from './list-stored-backups.ts';
@@ -39,27 +39,29 @@ interface BackupEntry {
   readonly doubt: string | undefined;
 }
 
-type RegionalBackup = FoundBackup & { readonly region: Region };
+type RegionalBackup = StoredBackup & { readonly region: Region };
 
 /** Merges the backups stored in all Regions into one list. Pure. */
 export const buildBackupList = (
   [name, cache]: readonly [string, BackedUpCache],
-  stored: readonly RegionBackups[],
+  regionBackups: readonly RegionBackups[],
 ): BackupList => {
-  const all = stored.flatMap(({ region, found }) => valueIfAnswered(found)?.map((each) => ({ ...each, region })) ?? []);
-  const earliestTime = (copies: readonly RegionalBackup[]): number => Math.min(...copies.map(({ at }) => at));
-  const defaultBackups = stored.flatMap(({ region, found }) =>
-    found.outcome === 'answered' && cache.restore[region]
-      ? [[region, findLatestGoodBackup(found.value)?.name ?? null]]
+  const allCopies = regionBackups.flatMap(
+    ({ region, found: listResult }) => valueOrUndefined(listResult)?.map((item) => ({ ...item, region })) ?? [],
+  );
+  const getEarliestTime = (copies: readonly RegionalBackup[]): number => Math.min(...copies.map(({ at }) => at));
+  const defaultBackups = regionBackups.flatMap(({ region, found: listResult }) =>
+    listResult.outcome === 'answered' && cache.restore[region]
+      ? [[region, findLatestGoodBackup(listResult.value)?.name ?? null]]
       : [],
   );
   return {
     cache: name,
-    backups: [...Map.groupBy(all, (each) => each.name)]
-      .sort(([, a], [, b]) => earliestTime(b) - earliestTime(a))
+    backups: [...Map.groupBy(allCopies, (item) => item.name)]
+      .sort(([, a], [, b]) => getEarliestTime(b) - getEarliestTime(a))
       .map(toBackupEntry),
     restoreTakes: Object.fromEntries(defaultBackups),
-    unread: stored.flatMap(({ region, found }) => (found.outcome === 'answered' ? [] : region)),
+    unread: regionBackups.flatMap(({ region, found: listResult }) => (listResult.outcome === 'answered' ? [] : region)),
   };
 };
 
@@ -72,7 +74,7 @@ const toBackupEntry = ([backup, copies]: readonly [string, readonly RegionalBack
     madeIn: manifest?.region,
     keys: manifest?.keys,
     bytes: manifest && getBackupBytes(manifest),
-    completeIn: copies.flatMap((each) => (isComplete(each) ? each.region : [])),
+    completeIn: copies.flatMap((item) => (isComplete(item) ? item.region : [])),
     missing: Object.fromEntries(
       copies.flatMap(({ region, missing }) => (missing.length > 0 ? [[region, missing]] : [])),
     ),
@@ -81,28 +83,41 @@ const toBackupEntry = ([backup, copies]: readonly [string, readonly RegionalBack
 };
 
 /** Formats the list for the terminal. Pure. */
-export const backupListLines = ({ cache, backups, restoreTakes, unread }: BackupList): readonly Line[] => {
+export const formatBackupListLines = ({
+  cache,
+  backups,
+  restoreTakes,
+  unread: unreadRegions,
+}: BackupList): readonly Line[] => {
   const title: Line = { text: cache, style: 'strong' };
   if (backups.length === 0)
-    return [title, unread.length > 0 ? '  No backups could be read.' : '  There are no backups yet.'];
+    return [title, unreadRegions.length > 0 ? '  No backups could be read.' : '  There are no backups yet.'];
   const defaultBackups = Map.groupBy(Object.keys(restoreTakes), (region) => restoreTakes[region]);
-  const rows = backups.map((each) => toRow(each, defaultBackups.has(each.backup)));
+  const rows = backups.map((item) => toRow(item, defaultBackups.has(item.backup)));
   const notes = [
     ...[...defaultBackups].map(([backup, regions]) =>
       backup
         ? `* A restore in ${regions.join(' or ')} would use ${backup}.`
         : `A restore in ${regions.join(' or ')} would not find a complete, good backup.`,
     ),
-    ...backups.flatMap(backupNotes),
+    ...backups.flatMap(formatBackupNotes),
   ];
   const lines = table(['BACKUP', 'DATA FROM', 'KEYS', 'SIZE', 'COMPLETE IN'], rows).map(indented);
   return [title, ...lines, ...(notes.length > 0 ? ['', ...notes.map(indented)] : [])];
 };
 
 /** The warning printed after the list if most keys in the last good backup will expire before the next backup. Pure. */
-export const formatExpiryWarning = ({ every }: BackedUpCache, stored: readonly RegionBackups[]): readonly Line[] => {
-  const lastGood = findLatestGoodBackup(stored.flatMap(({ found }) => valueIfAnswered(found) ?? []));
-  const notes = expiryWarning(lastGood?.manifest, { every, isCopy: lastGood?.isOfDatastore === true });
+export const formatExpiryWarning = (
+  { every }: BackedUpCache,
+  regionBackups: readonly RegionBackups[],
+): readonly Line[] => {
+  const lastGoodBackup = findLatestGoodBackup(
+    regionBackups.flatMap(({ found: listResult }) => valueOrUndefined(listResult) ?? []),
+  );
+  const notes = getExpiryWarning(lastGoodBackup?.manifest, {
+    every,
+    isCopy: lastGoodBackup?.isDatastoreBackup === true,
+  });
   return notes.map(warning).map(indented);
 };
 
@@ -117,7 +132,7 @@ const toRow = (
   completeIn.join(', ') || '-',
 ];
 
-const backupNotes = ({ backup, doubt, missing }: BackupEntry): readonly string[] => [
+const formatBackupNotes = ({ backup, doubt, missing }: BackupEntry): readonly string[] => [
   ...(doubt === undefined ? [] : [`? ${backup} is suspect: ${doubt}.`]),
   ...Object.entries(missing).map(([region, files]) => `Missing or damaged in ${region}: ${files.join(', ')}.`),
 ];

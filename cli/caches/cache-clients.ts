@@ -1,45 +1,57 @@
-import { isUsable } from '../../functions/backups/catalog.ts';
-import { formatClusterLocation, idIfNeeded, isSameCluster } from '../../functions/backups/clusters.ts';
-import { openLoss } from '../../functions/backups/take/suspect-backup.ts';
+import { isUsableStatus } from '../../functions/backups/catalog.ts';
+import { formatClusterLocation, getIdIfAmbiguous, isSameCluster } from '../../functions/backups/clusters.ts';
+import { findUnresolvedLoss } from '../../functions/backups/take/suspect-backup.ts';
 import type { AvailabilityVerdict, ClientGroup } from '../../functions/contract/availability.ts';
 import type { Cluster } from '../../functions/contract/backup-clusters.ts';
 import type { Outage } from '../../functions/contract/journal.ts';
-import type { Loss } from '../../functions/contract/lineage.ts';
+import type { KeyLoss } from '../../functions/contract/lineage.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { ClusterInUse } from '../../functions/contract/restore.ts';
 import type { Availability } from '../../functions/health/availability.ts';
-import { buildLead, type LeadInput } from '../../functions/paging/lead/lead.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { describeRefusal } from '../../functions/shared/redis-errors.ts';
+import { buildHeadline, type HeadlineInput } from '../../functions/paging/lead/headline.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { describeWriteRejection } from '../../functions/shared/redis-errors.ts';
 import { formatDateTime } from '../../functions/shared/time.ts';
-import { clusterInUse } from './cache-clusters.ts';
-import { type CacheRegion, type CacheState, isEdited, isUnwatched, regionInUse } from './read-cache.ts';
+import { findCurrentCluster } from './cache-clusters.ts';
+import {
+  type CacheRegion,
+  type CacheState,
+  findActiveRegionName,
+  isCacheUnmonitored,
+  isParameterEdited,
+} from './read-cache.ts';
 
 /**
  * Evaluates whether a cache's clients can write, based on the records of `WatchCaches` and on ElastiCache. Ignores ECS
  * services. Pure.
  */
-export const evaluateCacheClients = (reading: CacheState): Pick<LeadInput, 'clients' | 'summary'> => {
-  const { cache, regions, follows, now } = reading;
+export const evaluateCacheClients = (cacheState: CacheState): Pick<HeadlineInput, 'clients' | 'summary'> => {
+  const { cache, regions, follows, now } = cacheState;
   if (follows !== undefined)
     return { clients: { state: 'unchecked' }, summary: `Clients use the datastore ${follows}.` };
-  const inUse = clusterInUse({ cache, regions });
-  const own = regions.find(({ region }) => region === inUse?.region);
-  if (!inUse || !own) {
-    const isRead = regions.every(({ published }) => published.outcome === 'answered');
-    const detail = isRead ? 'no parameter points to a cluster' : 'gdf could not determine which cluster they use';
+  const activeCluster = findCurrentCluster({ cache, regions });
+  const activeRegion = regions.find(({ region }) => region === activeCluster?.region);
+  if (!activeCluster || !activeRegion) {
+    const wereParametersRead = regions.every(({ published }) => published.outcome === 'answered');
+    const detail = wereParametersRead
+      ? 'no parameter points to a cluster'
+      : 'gdf could not determine which cluster they use';
     return { clients: { state: 'unknown', detail } };
   }
   const outage = findCacheOutage({ regions, now });
-  return { clients: outage ? evaluateOutage(outage, own) : evaluateWithoutOutage(reading, { inUse, own }) };
+  return {
+    clients: outage
+      ? evaluateOutage(outage, activeRegion)
+      : evaluateWithoutOutage(cacheState, { inUse: activeCluster, own: activeRegion }),
+  };
 };
 
 /** Describes the state of a cache's clients, for `clients` in the JSON output. Pure. */
-export const describeCacheClients = (reading: CacheState): Pick<Availability, 'state' | 'detail'> => {
-  const { clients, summary } = evaluateCacheClients(reading);
+export const describeCacheClients = (cacheState: CacheState): Pick<Availability, 'state' | 'detail'> => {
+  const { clients, summary } = evaluateCacheClients(cacheState);
   // For compatibility, `state` ignores the ECS services. The description must not imply that they are healthy.
-  const { state } = buildLead({ clients: { ...clients, services: [] } }, reading.cache);
-  return { state, detail: buildLead({ summary, clients }, reading.cache).line };
+  const { state } = buildHeadline({ clients: { ...clients, services: [] } }, cacheState.cache);
+  return { state, detail: buildHeadline({ summary, clients }, cacheState.cache).line };
 };
 
 const evaluateOutage = (
@@ -49,84 +61,98 @@ const evaluateOutage = (
   // Only the other Region has recorded this outage, and that Region does not perform test writes.
   if (notes.outcome !== 'answered')
     return { state: 'unserved', detail: `${region} has not responded since ${formatDateTime(downSince)}` };
-  const refusal = cause?.refusal;
-  const why = refusal === undefined ? '' : `, and the cache returns ${describeRefusal({ refusal })}`;
+  const errorReply = cause?.refusal;
+  const errorSuffix =
+    errorReply === undefined ? '' : `, and the cache returns ${describeWriteRejection({ refusal: errorReply })}`;
   return {
     state: 'unserved',
-    detail: `writes to ${region} have been failing since ${formatDateTime(downSince)}${why}`,
+    detail: `writes to ${region} have been failing since ${formatDateTime(downSince)}${errorSuffix}`,
   };
 };
 
 const evaluateWithoutOutage = (
   { cache, regions, now }: CacheState,
-  { inUse, own }: { inUse: Cluster; own: CacheRegion },
+  { inUse: activeCluster, own: activeRegion }: { inUse: Cluster; own: CacheRegion },
 ): AvailabilityVerdict => {
-  const edited = regions
-    .filter(isEdited)
+  const editedGroups = regions
+    .filter(isParameterEdited)
     .map(
       ({ region }) =>
-        ({ ...unservedParameterGroup(region, 'the parameter was edited manually'), mayBeHighest: true }) as const,
+        ({ ...buildUnavailableGroup(region, 'the parameter was edited manually'), mayBeHighest: true }) as const,
     );
-  if (isUnwatched(own, now))
-    return { state: 'unknown', detail: `the caches-unwatched alarm is not OK in ${own.region}`, groups: edited };
+  if (isCacheUnmonitored(activeRegion, now))
+    return {
+      state: 'unknown',
+      detail: `the caches-unwatched alarm is not OK in ${activeRegion.region}`,
+      groups: editedGroups,
+    };
   const differences = listCacheDifferences(regions);
-  const unchanged =
+  const staleRecordState =
     differences.includes('RecordNotChanged') &&
     ({ state: 'unserved', why: 'the DNS record could not be updated' } as const);
   const record =
-    cache.dns === 'none' ? [] : [{ kind: 'dns', name: cache.dns.record, state: 'served', ...unchanged } as const];
+    cache.dns === 'none'
+      ? []
+      : [{ kind: 'dns', name: cache.dns.record, state: 'served', ...staleRecordState } as const];
   if (differences.includes('Unconfirmed'))
-    return { state: 'unknown', detail: 'a parameter is not confirmed', groups: [...edited, ...record] };
+    return { state: 'unknown', detail: 'a parameter is not confirmed', groups: [...editedGroups, ...record] };
   const parameters = regions.map(
-    (each): ClientGroup =>
-      isSameCluster(clusterInUse({ cache, regions: [each] }) ?? inUse, inUse)
-        ? { kind: 'parameter', name: each.region, state: 'served' }
-        : unservedParameterGroup(each.region, 'the parameter points elsewhere'),
+    (regionState): ClientGroup =>
+      isSameCluster(findCurrentCluster({ cache, regions: [regionState] }) ?? activeCluster, activeCluster)
+        ? { kind: 'parameter', name: regionState.region, state: 'served' }
+        : buildUnavailableGroup(regionState.region, 'the parameter points elsewhere'),
   );
-  const groups = [...edited, ...parameters, ...record];
-  const place = formatClusterLocation({ region: own.region, id: idIfNeeded(cache, inUse) });
-  return seemsUp(own)
+  const groups = [...editedGroups, ...parameters, ...record];
+  const location = formatClusterLocation({ region: activeRegion.region, id: getIdIfAmbiguous(cache, activeCluster) });
+  return appearsHealthy(activeRegion)
     ? {
         state: 'served',
         isDoubtful: true,
-        detail: `${place} is in use, and no failed writes have been recorded`,
+        detail: `${location} is in use, and no failed writes have been recorded`,
         groups,
       }
-    : { state: 'unknown', detail: `${place} is in use, but gdf could not confirm that it works`, groups };
+    : { state: 'unknown', detail: `${location} is in use, but gdf could not confirm that it works`, groups };
 };
 
-const unservedParameterGroup = (name: Region, why: string): ClientGroup => ({
+const buildUnavailableGroup = (name: Region, errorSuffix: string): ClientGroup => ({
   kind: 'parameter',
   name,
   state: 'unserved',
-  why,
+  why: errorSuffix,
 });
 
-const seemsUp = ({ notes, cluster }: CacheRegion): boolean => {
-  const status = valueIfAnswered(cluster)?.status;
-  return notes.outcome === 'answered' && (isUsable(status) || status === 'modifying');
+const appearsHealthy = ({ notes, cluster }: CacheRegion): boolean => {
+  const status = valueOrUndefined(cluster)?.status;
+  return notes.outcome === 'answered' && (isUsableStatus(status) || status === 'modifying');
 };
 
 /** Evaluates the active cluster from the records in its Region. Undefined if no parameter points to a cluster. Pure. */
-export const evaluateActiveCluster = (reading: CacheState): ClusterInUse | undefined => {
-  const [verdict, inUse] = [evaluateActiveRegion(reading), clusterInUse(reading)];
-  const id = inUse && idIfNeeded(reading.cache, inUse);
+export const evaluateActiveCluster = (cacheState: CacheState): ClusterInUse | undefined => {
+  const [verdict, activeCluster] = [evaluateActiveRegion(cacheState), findCurrentCluster(cacheState)];
+  const id = activeCluster && getIdIfAmbiguous(cacheState.cache, activeCluster);
   return verdict && { ...verdict, ...(id && { id }) };
 };
 
-const evaluateActiveRegion = (reading: CacheState): ClusterInUse | undefined => {
-  const own = reading.regions.find(({ region }) => region === regionInUse(reading.regions));
-  if (!own) return undefined;
-  const { region } = own;
-  const outage = findCacheOutage(reading);
-  const refusal = outage?.cause?.refusal;
-  if (refusal !== undefined)
-    return { region, condition: 'refusing', refusal, detail: `${region} returns ${describeRefusal({ refusal })}` };
+const evaluateActiveRegion = (cacheState: CacheState): ClusterInUse | undefined => {
+  const activeRegion = cacheState.regions.find(({ region }) => region === findActiveRegionName(cacheState.regions));
+  if (!activeRegion) return undefined;
+  const { region } = activeRegion;
+  const outage = findCacheOutage(cacheState);
+  const errorReply = outage?.cause?.refusal;
+  if (errorReply !== undefined)
+    return {
+      region,
+      condition: 'refusing',
+      refusal: errorReply,
+      detail: `${region} returns ${describeWriteRejection({ refusal: errorReply })}`,
+    };
   if (outage)
-    return own.notes.outcome === 'answered'
+    return activeRegion.notes.outcome === 'answered'
       ? { region, condition: 'dead', detail: `${region} is not accepting writes` }
       : { region, condition: 'unseen', detail: `${region} is not responding` };
-  return seemsUp(own) && !isUnwatched(own, reading.now) && !listCacheDifferences([own]).includes('Unconfirmed')
+  return appearsHealthy(activeRegion) &&
+    !isCacheUnmonitored(activeRegion, cacheState.now) &&
+    !listCacheDifferences([activeRegion]).includes('Unconfirmed')
     ? { region, condition: 'served', detail: `${region} has not recorded any failed writes` }
     : { region, condition: 'unknown', detail: `unknown whether ${region} accepts writes` };
 };
@@ -136,14 +162,15 @@ const evaluateActiveRegion = (reading: CacheState): ClusterInUse | undefined => 
  * it. Pure.
  */
 export const findCacheOutage = ({ regions, now }: Pick<CacheState, 'regions' | 'now'>): Outage | undefined => {
-  const own = regions.find(({ region }) => region === regionInUse(regions));
+  const activeRegion = regions.find(({ region }) => region === findActiveRegionName(regions));
   // A Region whose parameter is wrong no longer tracks its outage.
-  if (!own || listCacheDifferences([own]).includes('Unconfirmed')) return undefined;
+  if (!activeRegion || listCacheDifferences([activeRegion]).includes('Unconfirmed')) return undefined;
   // The other Region records only that this Region is unreachable, which may be a network partition.
-  const isResponding = own.notes.outcome === 'answered' || isUsable(valueIfAnswered(own.cluster)?.status);
-  return (isResponding ? [own] : regions)
-    .filter((each) => !isUnwatched(each, now))
-    .flatMap(({ notes }) => valueIfAnswered(notes)?.outage ?? [])
+  const isResponding =
+    activeRegion.notes.outcome === 'answered' || isUsableStatus(valueOrUndefined(activeRegion.cluster)?.status);
+  return (isResponding ? [activeRegion] : regions)
+    .filter((regionState) => !isCacheUnmonitored(regionState, now))
+    .flatMap(({ notes }) => valueOrUndefined(notes)?.outage ?? [])
     .find(({ servedSince, replaced }) => servedSince === undefined && replaced === undefined);
 };
 
@@ -151,22 +178,22 @@ export const findCacheOutage = ({ regions, now }: Pick<CacheState, 'regions' | '
  * Finds a key loss that was paged and still needs an operator's decision. Without a backup, there is nothing to decide.
  * Pure.
  */
-export const findOpenKeyLoss = ({ cache, follows, regions, good }: CacheState): Loss | undefined => {
-  const holders = regions.filter(({ region }) => follows !== undefined || region === regionInUse(regions));
+export const findOpenKeyLoss = ({ cache, follows, regions, good: lastGoodBackup }: CacheState): KeyLoss | undefined => {
+  const dataRegions = regions.filter(({ region }) => follows !== undefined || region === findActiveRegionName(regions));
   return (
-    good &&
-    openLoss(
-      holders.flatMap(({ notes }) => valueIfAnswered(notes)?.losses ?? []),
-      { cache, good },
+    lastGoodBackup &&
+    findUnresolvedLoss(
+      dataRegions.flatMap(({ notes }) => valueOrUndefined(notes)?.losses ?? []),
+      { cache, good: lastGoodBackup },
     )
   );
 };
 
 /** Lists the differences that `WatchCaches` has detected in these Regions. Pure. */
 export const listCacheDifferences = (regions: readonly CacheRegion[]): readonly string[] => [
-  ...new Set(regions.flatMap(({ notes }) => valueIfAnswered(notes)?.differences ?? [])),
+  ...new Set(regions.flatMap(({ notes }) => valueOrUndefined(notes)?.differences ?? [])),
 ];
 
 /** Used for the exit status. The clients of a datastore's copy are counted with that datastore. */
-export const isCacheWritable = (reading: CacheState): boolean =>
-  reading.follows !== undefined || describeCacheClients(reading).state === 'served';
+export const isCacheWritable = (cacheState: CacheState): boolean =>
+  cacheState.follows !== undefined || describeCacheClients(cacheState).state === 'served';

@@ -8,9 +8,9 @@ import {
 import { isSameCluster, withKnownSpares } from '../../functions/backups/clusters.ts';
 import type { Cluster } from '../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { getFirstCluster, getPublishedCluster } from '../../functions/state/named-cluster.ts';
-import { withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { getFirstCluster, getPublishedCluster } from '../../functions/state/published-cluster.ts';
+import { findHighestEpochValue } from '../../functions/state/published-parameter.ts';
 import type { CacheState } from './read-cache.ts';
 
 /** Helpers that look up clusters in a `CacheState`. Every function in this file is pure. */
@@ -18,38 +18,42 @@ import type { CacheState } from './read-cache.ts';
 type ClusterLookup = Pick<CacheState, 'cache' | 'regions'>;
 
 /** Returns the cluster in the parameter with the highest epoch. Undefined if no parameter could be read. */
-export const clusterInUse = ({ cache, regions }: ClusterLookup): Cluster | undefined => {
-  const parameter = withHighestEpoch(regions.map(({ published }) => valueIfAnswered(published)));
+export const findCurrentCluster = ({ cache, regions }: ClusterLookup): Cluster | undefined => {
+  const parameter = findHighestEpochValue(regions.map(({ published }) => valueOrUndefined(published)));
   return parameter && getPublishedCluster(cache, parameter);
 };
 
 /** Lists every cluster ID of the cache with its ElastiCache description. */
 export const listObservedClusters = ({ cache, regions }: ClusterLookup): readonly DescribedCluster[] =>
-  regions.flatMap(({ region, cluster, both }) => both ?? [{ ...getFirstCluster(cache, region), found: cluster }]);
+  regions.flatMap(
+    ({ region, cluster, both: clusterPair }) => clusterPair ?? [{ ...getFirstCluster(cache, region), found: cluster }],
+  );
 
 /** Undefined if the cluster could not be read or does not exist. */
-export const findClusterView = (reading: ClusterLookup, cluster: Cluster): ClusterView | undefined =>
-  valueIfAnswered(listObservedClusters(reading).find((each) => isSameCluster(each, cluster))?.found);
+export const findClusterView = (cacheState: ClusterLookup, cluster: Cluster): ClusterView | undefined =>
+  valueOrUndefined(listObservedClusters(cacheState).find((candidate) => isSameCluster(candidate, cluster))?.found);
 
 /**
  * Returns the cache with the spares that a run would use. If a Region's journal could not be read, its spare is assumed
  * to be usable.
  */
-export const withUsableSpares = (reading: ClusterLookup): BackedUpCache => {
-  const reported = reading.regions.flatMap(({ region, notes, both = [] }) =>
-    (valueIfAnswered(notes)?.spares ?? both).filter((each) => each.region === region),
+export const withUsableSpares = (cacheState: ClusterLookup): BackedUpCache => {
+  const reportedSpares = cacheState.regions.flatMap(({ region, notes, both: clusterPair = [] }) =>
+    (valueOrUndefined(notes)?.spares ?? clusterPair).filter((candidate) => candidate.region === region),
   );
-  return withKnownSpares(reading.cache, { reported, inUse: clusterInUse(reading) });
+  return withKnownSpares(cacheState.cache, { reported: reportedSpares, inUse: findCurrentCluster(cacheState) });
 };
 
 /** Picks the cluster that a restore would create from the given candidates. */
-export const pickRestoreTarget = (reading: ClusterLookup, clusters: readonly Cluster[]): DescribedCluster =>
+export const pickRestoreTarget = (cacheState: ClusterLookup, clusters: readonly Cluster[]): DescribedCluster =>
   chooseRestoreTarget(
-    listObservedClusters(reading).filter((seen) => clusters.some((each) => isSameCluster(each, seen))),
+    listObservedClusters(cacheState).filter((observedCluster) =>
+      clusters.some((candidate) => isSameCluster(candidate, observedCluster)),
+    ),
   );
 
 /** The cluster that a restore would create by default. */
-export const defaultRestoreTarget = (
-  reading: ClusterLookup,
-  inUse: Cluster & { readonly condition: Condition },
-): DescribedCluster => pickRestoreTarget(reading, listRestoreTargets(withUsableSpares(reading), inUse));
+export const getDefaultRestoreTarget = (
+  cacheState: ClusterLookup,
+  activeCluster: Cluster & { readonly condition: Condition },
+): DescribedCluster => pickRestoreTarget(cacheState, listRestoreTargets(withUsableSpares(cacheState), activeCluster));

@@ -1,11 +1,11 @@
 import { objects } from '../../functions/aws/objects.ts';
-import { type FoundBackup, markAbandonedClusterBackups } from '../../functions/backups/choose-backup.ts';
+import { markAbandonedClusterBackups, type StoredBackup } from '../../functions/backups/choose-backup.ts';
 import { readBackups } from '../../functions/backups/io/read-backups.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { CallResult } from '../../functions/ports.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { findHighestEpochValue } from '../../functions/state/published-parameter.ts';
 import { callWithTimeout } from '../aws/connect-to-aws.ts';
 import type { Session } from '../session.ts';
 import { readParameters } from './read-cache.ts';
@@ -13,7 +13,7 @@ import { readParameters } from './read-cache.ts';
 /** The backups of a cache that are stored in one Region. */
 export interface RegionBackups {
   readonly region: Region;
-  readonly found: CallResult<readonly FoundBackup[]>;
+  readonly found: CallResult<readonly StoredBackup[]>;
 }
 
 /** Lists the backups in both Regions, and marks suspect backups in the same way as a restore. Never rejects. */
@@ -21,14 +21,17 @@ export const listStoredBackups = async (
   session: Session,
   [name, cache]: readonly [string, BackedUpCache],
 ): Promise<readonly RegionBackups[]> => {
-  const [parameters, stored] = await Promise.all([
+  const [parameters, regionBackups] = await Promise.all([
     readParameters(session, [name, cache]),
     Promise.all(Object.keys(cache.replicationGroups).map((region) => listRegionBackups(session, { region, name }))),
   ]);
-  const inUse = withHighestEpoch(parameters.map(({ published }) => valueIfAnswered(published)));
-  return stored.map(({ region, found }) => ({
+  const activeEndpoint = findHighestEpochValue(parameters.map(({ published }) => valueOrUndefined(published)));
+  return regionBackups.map(({ region, found: listResult }) => ({
     region,
-    found: found.outcome === 'answered' ? { ...found, value: markAbandonedClusterBackups(found.value, inUse) } : found,
+    found:
+      listResult.outcome === 'answered'
+        ? { ...listResult, value: markAbandonedClusterBackups(listResult.value, activeEndpoint) }
+        : listResult,
   }));
 };
 
@@ -38,8 +41,8 @@ export const listRegionBackups = async (
   { region, name }: { readonly region: Region; readonly name: string },
 ): Promise<RegionBackups> => {
   const world = session.world(region);
-  const found = await callWithTimeout(session, region, () =>
+  const listResult = await callWithTimeout(session, region, () =>
     readBackups({ objects: objects(world) }, world.settings, name),
   );
-  return { region, found };
+  return { region, found: listResult };
 };

@@ -3,31 +3,35 @@ import { monitoring } from '../../functions/aws/monitoring.ts';
 import { parameters } from '../../functions/aws/parameters.ts';
 import { restores } from '../../functions/aws/restores.ts';
 import type { ClusterView, RestoreExecution, Restores } from '../../functions/backup-ports.ts';
-import { unlessSuperseded } from '../../functions/backups/advice/next-step.ts';
+import { discardIfSuperseded } from '../../functions/backups/advice/next-step.ts';
 import { chooseRestoreTarget, type DescribedCluster } from '../../functions/backups/advice/restore-targets.ts';
+import { getBackedUpEntry } from '../../functions/backups/cache-entry.ts';
 import type { LocalCache } from '../../functions/backups/catalog.ts';
-import type { FoundBackup } from '../../functions/backups/choose-backup.ts';
+import type { StoredBackup } from '../../functions/backups/choose-backup.ts';
 import { findLatestGoodBackup, markAbandonedClusterBackups } from '../../functions/backups/choose-backup.ts';
 import { isSameCluster } from '../../functions/backups/clusters.ts';
-import { readIsUnproven } from '../../functions/backups/io/proof.ts';
 import { readBackups } from '../../functions/backups/io/read-backups.ts';
 import {
   readLastCheck,
   readLastPublished,
   readLastTests,
   readLosses,
-  toClusterHolder,
+  toClusterRecordKey,
 } from '../../functions/backups/io/records.ts';
-import { memoiseRestoreLists, readRunOrStopped } from '../../functions/backups/io/runs.ts';
+import { isCacheUntested } from '../../functions/backups/io/restore-test-record.ts';
+import { memoiseRestoreLists, readRunningOrStoppedRestore } from '../../functions/backups/io/runs.ts';
 import { readReportedSpares } from '../../functions/backups/io/spares.ts';
-import { getBackedUpEntry } from '../../functions/backups/subject.ts';
-import { type Cluster, clusterIdsInRegion, findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
+import {
+  type Cluster,
+  findBackedUpDatastore,
+  listClusterIdsInRegion,
+} from '../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { type Deployment, deploymentNames } from '../../functions/contract/deployment.ts';
 import type { Outage } from '../../functions/contract/journal.ts';
 import { getKindTraits } from '../../functions/contract/kinds.ts';
-import type { Loss } from '../../functions/contract/lineage.ts';
+import type { KeyLoss } from '../../functions/contract/lineage.ts';
 import type { Manifest } from '../../functions/contract/manifest.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { Region } from '../../functions/contract/region.ts';
@@ -35,15 +39,20 @@ import type { LastTests, RestoreCheck } from '../../functions/contract/restore-c
 import type { AlarmView, CallResult } from '../../functions/ports.ts';
 import { hasForeignHost } from '../../functions/publication/edits.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
-import { readPublishedIn } from '../../functions/state/io/read-published.ts';
-import { getPublishedCluster } from '../../functions/state/named-cluster.ts';
+import { readRegionParameter } from '../../functions/state/io/read-published.ts';
 import type { PublishedResult } from '../../functions/state/observation.ts';
-import { getTargetHost, isEncrypted, isGarbled, withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { getPublishedCluster } from '../../functions/state/published-cluster.ts';
+import {
+  findHighestEpochValue,
+  getTargetHost,
+  isEncrypted,
+  isInvalidParameter,
+} from '../../functions/state/published-parameter.ts';
 import { callWithTimeout } from '../aws/connect-to-aws.ts';
 import { openRegionJournal } from '../aws/region-journal.ts';
-import { type NamedDatastore, resolveSubject, selectDatastores } from '../datastores.ts';
+import { type NamedDatastore, resolveDatastoreOrCache, selectDatastores } from '../datastores.ts';
 import { evaluateServiceStates, readServices } from '../services/read-services.ts';
 import type { Connection, Session } from '../session.ts';
 
@@ -52,7 +61,7 @@ interface JournalRecords {
   readonly tests: LastTests;
   readonly check: RestoreCheck | undefined;
   /** The key losses in `CacheRegion.cluster` that have been paged. */
-  readonly losses?: readonly Loss[];
+  readonly losses?: readonly KeyLoss[];
   /** The spares that the other Region has reported. */
   readonly spares?: readonly Cluster[];
   /** The differences that `WatchCaches` has detected. */
@@ -98,7 +107,7 @@ export interface CacheState {
 /** The caches that a command shows, and whether they affect its exit status. */
 export interface CacheSelection {
   readonly shown: readonly [string, BackedUpCache][];
-  readonly doCount: boolean;
+  readonly affectsExitStatus: boolean;
 }
 
 /**
@@ -106,19 +115,25 @@ export interface CacheSelection {
  * `UsageError` for an unknown name. Existing scripts expect only datastores, so the JSON output and the exit status
  * include caches only on request.
  */
-export const selectSubjects = (
+export const selectDatastoresAndCaches = (
   config: Config,
   requestedName: string | undefined,
   options: Pick<Connection, 'output'> & { readonly caches?: true },
 ): { readonly datastores: readonly NamedDatastore[]; readonly caches: CacheSelection } => {
-  const all = Object.entries(config.backups ?? {});
-  if (all.length === 0)
-    return { datastores: selectDatastores(config, requestedName), caches: { shown: [], doCount: false } };
-  const name = requestedName && resolveSubject(config, requestedName).name;
-  const isWanted = ([each]: readonly [string, unknown]): boolean => name === undefined || each === name;
-  const datastores = Object.entries(config.datastores).filter(isWanted);
-  const doCount = options.caches === true || datastores.length === 0;
-  return { datastores, caches: { shown: doCount || options.output === 'text' ? all.filter(isWanted) : [], doCount } };
+  const allCaches = Object.entries(config.backups ?? {});
+  if (allCaches.length === 0)
+    return { datastores: selectDatastores(config, requestedName), caches: { shown: [], affectsExitStatus: false } };
+  const name = requestedName && resolveDatastoreOrCache(config, requestedName).name;
+  const isSelected = ([candidate]: readonly [string, unknown]): boolean => name === undefined || candidate === name;
+  const datastores = Object.entries(config.datastores).filter(isSelected);
+  const affectsExitStatus = options.caches === true || datastores.length === 0;
+  return {
+    datastores,
+    caches: {
+      shown: affectsExitStatus || options.output === 'text' ? allCaches.filter(isSelected) : [],
+      affectsExitStatus,
+    },
+  };
 };
 
 /** Reads a cache's state from both Regions concurrently. Read-only, never rejects, and returns within `--timeout`. */
@@ -132,9 +147,9 @@ export const readCache = async (
   const readRegion = async (region: Region) => {
     const world = session.world(region);
     const read = <T>(call: () => Promise<T>) => callWithTimeout(session, region, call);
-    const [seen, published, notes, alarms, backups, unproven] = await Promise.all([
+    const [observedClusters, published, notes, alarms, backups, unprovenResult] = await Promise.all([
       Promise.all(
-        clusterIdsInRegion(cache, region).map(async (id) => ({
+        listClusterIdsInRegion(cache, region).map(async (id) => ({
           region,
           id,
           found: await read(() => clusters(world).read(id)),
@@ -147,47 +162,57 @@ export const readCache = async (
         monitoring(world).readAlarms(region, [deploymentNames(session.config).operationAlarm('caches-unwatched')]),
       ),
       read(() => readBackups({ objects: objects(world) }, world.settings, name)),
-      read(() => readIsUnproven({ objects: objects(world) }, world.settings, name)),
+      read(() => isCacheUntested({ objects: objects(world) }, world.settings, name)),
     ]);
     const watchAlarm = alarms.outcome === 'answered' ? alarms.value[0]?.state : ('unread' as const);
-    return { region, seen, published, notes, backups, watchAlarm, isProven: valueIfAnswered(unproven) === false };
+    return {
+      region,
+      seen: observedClusters,
+      published,
+      notes,
+      backups,
+      watchAlarm,
+      isProven: valueOrUndefined(unprovenResult) === false,
+    };
   };
-  const [read, { run, stopped: lastStopped }, listed] = await Promise.all([
+  const [read, { run, stopped: lastStopped }, serviceListings] = await Promise.all([
     Promise.all(Object.keys(cache.replicationGroups).map(readRegion)),
-    readRunOrStopped(runs, { name, regions: Object.keys(cache.replicationGroups) }),
+    readRunningOrStoppedRestore(runs, { name, regions: Object.keys(cache.replicationGroups) }),
     readServices(session, cache),
   ]);
-  const inUse = withHighestEpoch(read.map(({ published }) => valueIfAnswered(published)));
-  const stopped = unlessSuperseded(lastStopped, inUse?.promotedAt);
-  const findLastGood = (found: readonly FoundBackup[]) =>
-    findLatestGoodBackup(markAbandonedClusterBackups(found, inUse))?.manifest;
-  const good = findLastGood(read.flatMap(({ backups }) => valueIfAnswered(backups) ?? []));
-  const regions = read.map(({ backups, seen, notes, isProven: _, ...others }): CacheRegion => {
+  const activeEndpoint = findHighestEpochValue(read.map(({ published }) => valueOrUndefined(published)));
+  const stopped = discardIfSuperseded(lastStopped, activeEndpoint?.promotedAt);
+  const findLastGood = (found: readonly StoredBackup[]) =>
+    findLatestGoodBackup(markAbandonedClusterBackups(found, activeEndpoint))?.manifest;
+  const lastGoodBackup = findLastGood(read.flatMap(({ backups }) => valueOrUndefined(backups) ?? []));
+  const regions = read.map(({ backups, seen: observedClusters, notes, isProven: _, ...regionState }): CacheRegion => {
     const { id, found } =
-      seen.find((each) => isSameCluster(inUse && getPublishedCluster(cache, inUse), each)) ?? chooseRestoreTarget(seen);
+      observedClusters.find((candidate) =>
+        isSameCluster(activeEndpoint && getPublishedCluster(cache, activeEndpoint), candidate),
+      ) ?? chooseRestoreTarget(observedClusters);
     return {
-      ...others,
+      ...regionState,
       cluster: found,
-      ...(seen.length > 1 && { both: seen }),
+      ...(observedClusters.length > 1 && { both: observedClusters }),
       notes:
         notes.outcome === 'answered'
           ? { ...notes, value: { ...notes.value, losses: notes.value.losses.get(id) ?? [] } }
           : notes,
-      ...(cache.restore[others.region] && {
+      ...(cache.restore[regionState.region] && {
         backup: backups.outcome === 'answered' ? { ...backups, value: findLastGood(backups.value) } : backups,
       }),
     };
   });
-  const follows = findBackedUpDatastore(session.config, cache);
-  const services = evaluateServiceStates(listed, regions);
-  const isUnproven = getKindTraits(cache).needsProof && !read.some(({ isProven }) => isProven);
+  const datastoreName = findBackedUpDatastore(session.config, cache);
+  const services = evaluateServiceStates(serviceListings, regions);
+  const isUnproven = getKindTraits(cache).requiresRestoreTest && !read.some(({ isProven }) => isProven);
   return {
     deployment: session.config,
     name,
     cache,
-    follows,
+    follows: datastoreName,
     regions,
-    good,
+    good: lastGoodBackup,
     isUnproven,
     run,
     stopped,
@@ -203,8 +228,8 @@ export const createRestoreLister = (session: Session): Restores =>
   });
 
 /** Returns the Region in the parameter with the highest epoch. Undefined if no parameter could be read. Pure. */
-export const regionInUse = (regions: readonly Pick<CacheRegion, 'published'>[]): Region | undefined =>
-  withHighestEpoch(regions.map(({ published }) => valueIfAnswered(published)))?.primaryRegion;
+export const findActiveRegionName = (regions: readonly Pick<CacheRegion, 'published'>[]): Region | undefined =>
+  findHighestEpochValue(regions.map(({ published }) => valueOrUndefined(published)))?.primaryRegion;
 
 /** Lists the Regions in which at least one read failed. Pure. */
 export const listUnreadRegions = (regions: readonly CacheRegion[]): readonly Region[] =>
@@ -215,19 +240,19 @@ export const listUnreadRegions = (regions: readonly CacheRegion[]): readonly Reg
   );
 
 /** Whether a Region's parameter contains invalid text or a host outside ElastiCache. Pure. */
-export const isEdited = ({ published, notes }: CacheRegion): boolean => {
-  const [parameter, confirmed] = [valueIfAnswered(published), valueIfAnswered(notes)?.confirmed];
-  if (parameter) return hasForeignHost(parameter, confirmed && getTargetHost(confirmed));
+export const isParameterEdited = ({ published, notes }: CacheRegion): boolean => {
+  const [parameter, confirmedEndpoint] = [valueOrUndefined(published), valueOrUndefined(notes)?.confirmed];
+  if (parameter) return hasForeignHost(parameter, confirmedEndpoint && getTargetHost(confirmedEndpoint));
   // The functions cannot repair a SecureString, so the operator must not be told to wait for a repair.
-  return isGarbled(published) && !isEncrypted(published);
+  return isInvalidParameter(published) && !isEncrypted(published);
 };
 
 /**
  * A new alarm has no data for the first few minutes. Until then, the first publication shows that `WatchCaches` is
  * running. Pure.
  */
-export const isUnwatched = ({ watchAlarm, published }: CacheRegion, now: Date): boolean => {
-  const { epoch, promotedAt = '' } = { ...valueIfAnswered(published) };
+export const isCacheUnmonitored = ({ watchAlarm, published }: CacheRegion, now: Date): boolean => {
+  const { epoch, promotedAt = '' } = { ...valueOrUndefined(published) };
   const isNew = epoch?.counter === 1 && now.getTime() - Date.parse(promotedAt) < 10 * minuteMs;
   return watchAlarm === 'ALARM' || (watchAlarm === 'INSUFFICIENT_DATA' && !isNew);
 };
@@ -252,7 +277,7 @@ const readParameter = async (
   const { region, name } = location;
   const read = await session.withTimeout(
     region,
-    readPublishedIn({ parameters: parameters(session.world(region)) }, location),
+    readRegionParameter({ parameters: parameters(session.world(region)) }, location),
   );
   const isCopy = getBackedUpEntry({ config: session.config, region }, name).kind === 'copy';
   return isCopy && read.outcome === 'answered' ? { outcome: 'answered', value: undefined } : read;
@@ -260,25 +285,27 @@ const readParameter = async (
 
 const readJournalRecords = async (
   session: Session,
-  subject: LocalCache,
-): Promise<Omit<JournalRecords, 'losses'> & { readonly losses: ReadonlyMap<string, readonly Loss[]> }> => {
-  const { here: region, name, cache } = subject;
+  cacheEntry: LocalCache,
+): Promise<Omit<JournalRecords, 'losses'> & { readonly losses: ReadonlyMap<string, readonly KeyLoss[]> }> => {
+  const { here: region, name, cache } = cacheEntry;
   const journal = await openRegionJournal(session, region);
-  const [{ outage }, tests, check, memory, spares, confirmed, ...byId] = await Promise.all([
+  const [{ outage }, tests, check, reconcileState, spares, confirmedEndpoint, ...lossEntries] = await Promise.all([
     journal.readIncident(name),
     readLastTests(journal, name),
     readLastCheck(journal, name),
     journal.readReconcile(name),
-    readReportedSpares(journal, subject),
+    readReportedSpares(journal, cacheEntry),
     readLastPublished(journal, name),
-    ...clusterIdsInRegion(cache, region).map(
-      async (id) => [id, await readLosses(journal, toClusterHolder(subject, id))] as const,
+    ...listClusterIdsInRegion(cache, region).map(
+      async (id) => [id, await readLosses(journal, toClusterRecordKey(cacheEntry, id))] as const,
     ),
   ]);
-  const losses = new Map(byId);
-  const differences = (memory?.standing ?? []).flatMap(({ reason, firstSeenAt }) => (firstSeenAt ? reason : []));
+  const losses = new Map(lossEntries);
+  const differences = (reconcileState?.standing ?? []).flatMap(({ reason, firstSeenAt }) =>
+    firstSeenAt ? reason : [],
+  );
   const isCopy = getBackedUpEntry({ config: session.config, region }, name).kind === 'copy';
   return isCopy
     ? { outage: undefined, tests, check, losses }
-    : { outage, tests, check, losses, differences, spares, confirmed };
+    : { outage, tests, check, losses, differences, spares, confirmed: confirmedEndpoint };
 };

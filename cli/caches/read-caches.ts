@@ -11,13 +11,15 @@ export const readCaches = async (
   caches: CacheSelection,
 ): Promise<{ readonly readings: readonly CacheState[]; readonly failures: readonly string[] }> => {
   const runs = createRestoreLister(session);
-  const readings: readonly CacheState[] = await Promise.all(caches.shown.map((each) => readCache(session, each, runs)));
-  return { readings, failures: describeRejectedReads(session, readings) };
+  const cacheStates: readonly CacheState[] = await Promise.all(
+    caches.shown.map((entry) => readCache(session, entry, runs)),
+  );
+  return { readings: cacheStates, failures: describeRejectedReads(session, cacheStates) };
 };
 
 /** Describes the reads that AWS rejected, listing each cause once. Throws `UsageError` for invalid credentials. */
-export const describeRejectedReads = (session: Session, readings: readonly CacheState[]): readonly string[] => {
-  const regions = readings.flatMap((reading) => reading.regions);
+export const describeRejectedReads = (session: Session, cacheStates: readonly CacheState[]): readonly string[] => {
+  const regions = cacheStates.flatMap((cacheState) => cacheState.regions);
   assertValidCredentials(
     session,
     regions.map(({ region, cluster }) => [region, cluster] as const),

@@ -1,4 +1,4 @@
-import { command, dryRunOption, reasonOption } from '../options.ts';
+import { command, createDryRunOption, createReasonOption } from '../options.ts';
 
 export const acknowledge = command('acknowledge', {
   summary: 'acknowledge the last failover and end its cooldown',
@@ -8,12 +8,12 @@ export const acknowledge = command('acknowledge', {
   examples: ['gdf acknowledge sessions'],
 })
   .argument('<datastore>')
-  .addOption(reasonOption())
+  .addOption(createReasonOption())
   .option('--by <name>', 'your name (default: your user name)')
-  .addOption(dryRunOption())
+  .addOption(createDryRunOption())
   .action(async (name, { by, reason, ...options }) => {
     const { acknowledgePromotion } = await import('../operator/acknowledge-promotion.ts');
-    const { resolveOperatorName: personNamed } = await import('../operator/person.ts');
-    const statement = { by: await personNamed(by), ...(reason !== undefined && { reason }) };
-    process.exitCode = await acknowledgePromotion(options, { name, ...statement });
+    const { resolveOperatorName } = await import('../operator/operator-name.ts');
+    const acknowledgement = { by: await resolveOperatorName(by), ...(reason !== undefined && { reason }) };
+    process.exitCode = await acknowledgePromotion(options, { name, ...acknowledgement });
   });

@@ -1,4 +1,4 @@
-import { command, dryRunOption, reasonOption, yesOption } from '../options.ts';
+import { command, createDryRunOption, createReasonOption, createYesOption } from '../options.ts';
 import { createPrompter } from '../runs/prompts.ts';
 import { UsageError } from '../usage-error.ts';
 
@@ -17,17 +17,17 @@ export const approve = command('approve', {
   .argument('[datastore]', 'optional if there is only one')
   .option('--all', 'respond to the requests for all datastores')
   .option('--decline', 'decline the request')
-  .addOption(reasonOption())
+  .addOption(createReasonOption())
   .option('--by <name>', 'your name (default: your user name)')
   .option('--region <region>', 'the requesting Region, if there are several')
-  .addOption(dryRunOption())
-  .addOption(yesOption())
+  .addOption(createDryRunOption())
+  .addOption(createYesOption())
   .action(async (name, { by, all, ...options }) => {
     if (all && name !== undefined)
       throw new UsageError(`--all applies to all datastores: omit either ${name} or --all`);
-    const { resolveOperatorName: personNamed } = await import('../operator/person.ts');
+    const { resolveOperatorName } = await import('../operator/operator-name.ts');
     const { openSession } = await import('../session.ts');
-    const response = { ...options, by: await personNamed(by) };
+    const response = { ...options, by: await resolveOperatorName(by) };
     const session = await openSession(options);
     process.exitCode = all
       ? await (await import('../operator/respond-to-all.ts')).respondToAllRequests(

@@ -1,4 +1,4 @@
-import { command, dryRunOption } from '../options.ts';
+import { command, createDryRunOption } from '../options.ts';
 
 export const backup = command('backup', {
   summary: 'take an on-demand backup of a cache',
@@ -11,7 +11,7 @@ export const backup = command('backup', {
   .argument('[cache]', 'optional if there is only one')
   .option('--region <region>', 'the Region that takes the backup (default: the Region that clients use)')
   .option('--accept', 'confirm that the cache contents are correct, even though the cache is much smaller than before')
-  .addOption(dryRunOption())
+  .addOption(createDryRunOption())
   .action(async (name, options) => {
     const { backUpCache } = await import('../runs/back-up-cache.ts');
     process.exitCode = await backUpCache(options, name);

@@ -1,6 +1,6 @@
-import { passthroughCommand } from '../options.ts';
+import { createPassthroughCommand } from '../options.ts';
 
-export const drill = passthroughCommand('drill', {
+export const drill = createPassthroughCommand('drill', {
   summary: 'simulate a Region outage and watch the failover',
   examples: [
     'gdf drill --seed 1',

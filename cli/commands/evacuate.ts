@@ -1,4 +1,4 @@
-import { command, dryRunOption, reasonOption, yesOption } from '../options.ts';
+import { command, createDryRunOption, createReasonOption, createYesOption } from '../options.ts';
 import { assertInteractive, createPrompter } from '../runs/prompts.ts';
 
 export const evacuate = command('evacuate', {
@@ -22,10 +22,10 @@ export const evacuate = command('evacuate', {
     value.split(','),
   )
   .option('--allow-stale-dns', 'without --failover: proceed even if DNS clients would not reach the new primary')
-  .addOption(reasonOption())
+  .addOption(createReasonOption())
   .option('--by <name>', 'your name; required for an override that may lose data')
-  .addOption(dryRunOption())
-  .addOption(yesOption())
+  .addOption(createDryRunOption())
+  .addOption(createYesOption())
   .action(async (from, names, options) => {
     assertInteractive(options.yes ?? options.dryRun);
     const { evacuate } = await import('../evacuate/evacuate.ts');

@@ -1,4 +1,4 @@
-import { command, dryRunOption } from '../options.ts';
+import { command, createDryRunOption } from '../options.ts';
 
 export const exportStacks = command('export', {
   summary: 'export the stacks for Terraform, OpenTofu or the AWS CLI',
@@ -7,5 +7,5 @@ export const exportStacks = command('export', {
   examples: ['gdf export --to infra/failover', 'gdf export --to infra/failover --dry-run'],
 })
   .requiredOption('--to <folder>', 'the output folder')
-  .addOption(dryRunOption())
+  .addOption(createDryRunOption())
   .action(async (options) => (await import('../export/export-stacks.ts')).exportStacks(options));

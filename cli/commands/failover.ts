@@ -1,4 +1,4 @@
-import { command, dryRunOption, reasonOption, yesOption } from '../options.ts';
+import { command, createDryRunOption, createReasonOption, createYesOption } from '../options.ts';
 
 export const failover = command('failover', {
   summary: 'promote another Region when the primary is down',
@@ -15,10 +15,10 @@ export const failover = command('failover', {
   .option('--region <region>', 'the Region to promote (default: the first reachable SECONDARY in `preference`)')
   .option('--override <guards>', 'the guards to override, separated by commas', (value) => value.split(','))
   .option('--expected-primary <region>', 'stop if the primary is in any other Region')
-  .addOption(reasonOption())
+  .addOption(createReasonOption())
   .option('--by <name>', 'your name; required for an override that may lose data')
-  .addOption(dryRunOption())
-  .addOption(yesOption())
+  .addOption(createDryRunOption())
+  .addOption(createYesOption())
   .action(async (name, { override, expectedPrimary, reason, by: requestedBy, ...options }) => {
     const { movePrimary } = await import('../runs/move-primary.ts');
     const { checkGuards, checkRequester } = await import('../runs/check-request.ts');

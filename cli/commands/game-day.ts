@@ -1,4 +1,4 @@
-import { command, dryRunOption, reasonOption, wholeNumber, yesOption } from '../options.ts';
+import { command, createDryRunOption, createIntegerParser, createReasonOption, createYesOption } from '../options.ts';
 
 export const gameDay = command('game-day', {
   summary: 'rehearse a failover on a healthy datastore',
@@ -14,14 +14,18 @@ export const gameDay = command('game-day', {
 })
   .argument('[datastore]', 'optional if there is only one')
   .option('--outage', 'cause an outage instead of the first switchover; requires gameDays.outageLimit')
-  .option('--soak <minutes>', 'how long the primary stays in the other Region', wholeNumber({ least: 0, most: 10_080 }))
-  .addOption(reasonOption())
+  .option(
+    '--soak <minutes>',
+    'how long the primary stays in the other Region',
+    createIntegerParser({ least: 0, most: 10_080 }),
+  )
+  .addOption(createReasonOption())
   .option('--by <name>', 'your name (default with --outage: your user name)')
-  .addOption(dryRunOption())
-  .addOption(yesOption())
+  .addOption(createDryRunOption())
+  .addOption(createYesOption())
   .action(async (name, { outage, soak, reason, by, ...options }) => {
-    const { runGameDay: holdGameDay } = await import('../runs/run-game-day.ts');
-    const { resolveOperatorName: personNamed } = await import('../operator/person.ts');
-    const requestedBy = outage && !options.dryRun ? await personNamed(by) : by;
-    process.exitCode = await holdGameDay({ ...options, request: { outage, soak, reason, requestedBy } }, name);
+    const { runGameDay } = await import('../runs/run-game-day.ts');
+    const { resolveOperatorName } = await import('../operator/operator-name.ts');
+    const requestedBy = outage && !options.dryRun ? await resolveOperatorName(by) : by;
+    process.exitCode = await runGameDay({ ...options, request: { outage, soak, reason, requestedBy } }, name);
   });

@@ -1,4 +1,4 @@
-import { command, wholeNumber } from '../options.ts';
+import { command, createIntegerParser } from '../options.ts';
 
 export const history = command('history', {
   summary: 'list recent runs and their outcomes',
@@ -8,7 +8,7 @@ export const history = command('history', {
   examples: ['gdf history', 'gdf history sessions --limit 50'],
 })
   .argument('[datastore]', 'show only this datastore or backed-up cache')
-  .option('--limit <number>', 'the maximum number of runs to show', wholeNumber({ least: 1, most: 100 }), 10)
+  .option('--limit <number>', 'the maximum number of runs to show', createIntegerParser({ least: 1, most: 100 }), 10)
   .option('--all', 'include dry runs and retries; JSON output always includes them')
   .action(async (name, { limit, all, ...options }) => {
     const { showHistory } = await import('../history/show-history.ts');

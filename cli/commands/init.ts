@@ -1,4 +1,4 @@
-import { command, dryRunOption } from '../options.ts';
+import { command, createDryRunOption } from '../options.ts';
 
 export const init = command('init', {
   summary: 'scan the account and generate failover.config.ts',
@@ -23,7 +23,7 @@ export const init = command('init', {
     'the file to write; it must not exist (default: failover.config.ts, or failover.<deployment>.config.ts)',
   )
   .option('--region <region>', 'any Region in the partition to search', 'us-east-1')
-  .addOption(dryRunOption())
+  .addOption(createDryRunOption())
   .action(async (names, options) => {
     const { writeConfig } = await import('../init/write-config.ts');
     process.exitCode = await writeConfig(options, names);

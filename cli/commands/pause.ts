@@ -1,4 +1,4 @@
-import { command, dryRunOption, reasonOption } from '../options.ts';
+import { command, createDryRunOption, createReasonOption } from '../options.ts';
 
 export const pause = command('pause', {
   summary: 'pause automation for a datastore',
@@ -12,19 +12,19 @@ export const pause = command('pause', {
     '--until <time>',
     'when the pause ends: 30m, 1h30m, 2d, 2026-12-31 (00:00 UTC) or 2026-12-31T17:00Z (default: when you run gdf resume)',
   )
-  .addOption(reasonOption())
+  .addOption(createReasonOption())
   .option('--by <name>', 'your name (default: your user name)')
   .option('--region <region>', 'pause only this Region')
-  .addOption(dryRunOption())
+  .addOption(createDryRunOption())
   .action(async (name, { until, reason, by, ...options }) => {
-    const { setAutomationSwitch: turnSwitch } = await import('../operator/set-switch.ts');
-    const { parseUntil: instantOf } = await import('../operator/until.ts');
-    const { resolveOperatorName: personNamed } = await import('../operator/person.ts');
-    const to = {
+    const { setAutomationSwitch } = await import('../operator/set-switch.ts');
+    const { parseUntil } = await import('../operator/until.ts');
+    const { resolveOperatorName } = await import('../operator/operator-name.ts');
+    const setting = {
       automation: 'off' as const,
       ...(reason !== undefined && { reason }),
-      by: await personNamed(by),
-      ...(until !== undefined && { until: instantOf(until, new Date()) }),
+      by: await resolveOperatorName(by),
+      ...(until !== undefined && { until: parseUntil(until, new Date()) }),
     };
-    process.exitCode = await turnSwitch(options, { name, to });
+    process.exitCode = await setAutomationSwitch(options, { name, to: setting });
   });

@@ -15,8 +15,8 @@ export const ready = command('ready', {
   .action(async (name, { page, by, ...options }) => {
     if (page) {
       const { testPaging } = await import('../ready/test-paging.ts');
-      const { resolveOperatorName: personNamed } = await import('../operator/person.ts');
-      process.exitCode = await testPaging(options, by === undefined ? by : await personNamed(by));
+      const { resolveOperatorName } = await import('../operator/operator-name.ts');
+      process.exitCode = await testPaging(options, by === undefined ? by : await resolveOperatorName(by));
       return;
     }
     const { showReadiness } = await import('../ready/show-readiness.ts');

@@ -1,5 +1,5 @@
 import { Option } from '@commander-js/extra-typings';
-import { command, dryRunOption, reasonOption, yesOption } from '../options.ts';
+import { command, createDryRunOption, createReasonOption, createYesOption } from '../options.ts';
 
 export const restore = command('restore', {
   summary: 'restore or migrate caches from backups, or test a restore',
@@ -50,10 +50,10 @@ export const restore = command('restore', {
   .option('--existing', 'move clients to an existing cluster, for example to fail back')
   .option('--accept', 'with --existing: proceed even if the data in that cluster may be incomplete, stale or corrupt')
   .option('--test', 'restore to a temporary cluster, verify it, and measure the duration; AWS charges for its nodes')
-  .addOption(reasonOption())
+  .addOption(createReasonOption())
   .option('--by <name>', 'your name')
-  .addOption(dryRunOption())
-  .addOption(yesOption())
+  .addOption(createDryRunOption())
+  .addOption(createYesOption())
   .action(async (names, parsedOptions) => {
     const {
       backup,

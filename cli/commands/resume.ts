@@ -1,4 +1,4 @@
-import { command, dryRunOption } from '../options.ts';
+import { command, createDryRunOption } from '../options.ts';
 
 export const resume = command('resume', {
   summary: 'resume automation for a datastore',
@@ -9,8 +9,8 @@ export const resume = command('resume', {
 })
   .argument('<datastore>')
   .option('--region <region>', 'resume only this Region')
-  .addOption(dryRunOption())
+  .addOption(createDryRunOption())
   .action(async (name, options) => {
-    const { setAutomationSwitch: turnSwitch } = await import('../operator/set-switch.ts');
-    process.exitCode = await turnSwitch(options, { name, to: undefined });
+    const { setAutomationSwitch } = await import('../operator/set-switch.ts');
+    process.exitCode = await setAutomationSwitch(options, { name, to: undefined });
   });

@@ -1,4 +1,4 @@
-import { command, dryRunOption, reasonOption, yesOption } from '../options.ts';
+import { command, createDryRunOption, createReasonOption, createYesOption } from '../options.ts';
 
 export const switchover = command('switchover', {
   summary: 'move a healthy primary without losing writes',
@@ -15,10 +15,10 @@ export const switchover = command('switchover', {
   .option('--no-fence', 'do not pause writes; recent writes may be lost')
   .option('--allow-stale-dns', 'proceed even if DNS clients would not reach the new primary')
   .option('--wait', 'if the Global Datastore is still being modified, wait up to 30 minutes before the real run')
-  .addOption(reasonOption())
+  .addOption(createReasonOption())
   .option('--by <name>', 'your name')
-  .addOption(dryRunOption())
-  .addOption(yesOption())
+  .addOption(createDryRunOption())
+  .addOption(createYesOption())
   .action(async (name, { fence, reason, by: requestedBy, ...options }) => {
     const { movePrimary } = await import('../runs/move-primary.ts');
     const request = { mode: 'switchover', ...(!fence && { fence }), reason, requestedBy };

@@ -1,4 +1,4 @@
-import { command, dryRunOption, yesOption } from '../options.ts';
+import { command, createDryRunOption, createYesOption } from '../options.ts';
 
 export const trial = command('trial', {
   summary: 'verify AWS behaviour against a test datastore',
@@ -11,8 +11,8 @@ export const trial = command('trial', {
   .argument('<datastore>')
   .option('--to <file>', 'the file to write', 'trial.json')
   .option('--by <name>', 'your name (default: your user name)')
-  .addOption(dryRunOption())
-  .addOption(yesOption())
+  .addOption(createDryRunOption())
+  .addOption(createYesOption())
   .action(async (name, options) => {
     const { runTrial } = await import('../trial/run-trial.ts');
     process.exitCode = await runTrial(options, name);

@@ -5,7 +5,7 @@ import { getReportedPrimary } from '../../functions/state/roles.ts';
 import type { EvacuationRequest } from './request.ts';
 
 /** A run in progress that holds a datastore's lock. */
-export interface OpenRun {
+export interface ActiveRun {
   readonly region: Region;
   readonly execution: string;
   /** `waits` means waiting for evidence, and `asks` means waiting for approval. */
@@ -18,7 +18,7 @@ export interface OpenRun {
 export interface DatastoreState extends Omit<DatastoreContext, 'here'> {
   /** The Global Datastore as reported by each Region that was queried. */
   readonly groups: ReadonlyMap<Region, CallResult<GroupView>>;
-  readonly runs: readonly OpenRun[];
+  readonly runs: readonly ActiveRun[];
 }
 
 /**
@@ -40,13 +40,13 @@ export const hasLeft = (from: Region, primaries: readonly Region[]): boolean =>
 export const selectDatastoresToMove = (
   states: readonly DatastoreState[],
   { from, names }: EvacuationRequest,
-  returning: readonly string[] = [],
+  returningNames: readonly string[] = [],
 ): readonly DatastoreState[] =>
   names.length > 0
     ? [...new Set(names)].flatMap((requestedName) => states.filter(({ name }) => name === requestedName))
     : states.filter(
         ({ name, groups, runs }) =>
-          returning.includes(name) ||
+          returningNames.includes(name) ||
           !hasLeft(from, listReportedPrimaries(groups.values())) ||
           runs.some(({ movesFrom }) => movesFrom === from),
       );
@@ -56,9 +56,9 @@ export const selectDatastoresToMove = (
  * evidence or approval. That is appropriate only if it overrides the guard that is blocking the waiting run. Pure.
  */
 export const findBlockingRun = (
-  runs: readonly OpenRun[],
+  runs: readonly ActiveRun[],
   { to, override }: { readonly to: Region | undefined } & Pick<EvacuationRequest, 'override'>,
-): OpenRun | undefined =>
+): ActiveRun | undefined =>
   runs.find(({ state }) => state === 'works') ??
   runs.find(({ state }) => state === 'asks') ??
   runs.find(({ region }) => region === to && override === undefined);

@@ -1,91 +1,104 @@
-import { counted } from '../../report/format.ts';
+import { pluralise } from '../../report/format.ts';
 import { mapPaced, mapWithConcurrency } from '../concurrency.ts';
 import { assertValidCredentials } from '../failure.ts';
 import { gdf } from '../programs.ts';
 import type { Prompter } from '../runs/prompts.ts';
 import type { Session } from '../session.ts';
-import { interruptible } from '../terminal.ts';
-import { hasArrived, readArrivals } from './arrival.ts';
+import { withInterruptWarning } from '../terminal.ts';
 import { listDatastoresLosingStandby, selectDatastoresToMove } from './datastore-state.ts';
-import { gameDayLines, listDatastoresReturningTo, readGameDays } from './game-days.ts';
+import { isEvacuated, readFinalStates } from './final-state.ts';
+import { formatGameDayImpact, listDatastoresReturningTo, readGameDays } from './game-days.ts';
 import { maxConcurrentMoves, moveAll, type Progress } from './move-all.ts';
-import { type LeftBehind, leftBehindLines, planLines, remedyLines, restartLines } from './plan-lines.ts';
+import {
+  formatPlanLines,
+  formatRemainingResources,
+  formatRequiredRestarts,
+  formatSuggestedCommands,
+  type RemainingResources,
+} from './plan-lines.ts';
 import { blocksEvacuation, type Plan, planDatastoreMove } from './plan-move.ts';
 import { listCachesUsingRegion, readDatastoreState } from './read-state.ts';
 import { type EvacuationRequest, validateEvacuationRequest } from './request.ts';
-import { type EvacuationResult, progressPieces, resultLines } from './result-lines.ts';
+import { type EvacuationResult, formatEvacuationResult, formatProgress } from './result-lines.ts';
 import type { EvacuationRunResult } from './run-result.ts';
 
 /**
  * Moves primaries out of a Region with regular runs, after showing the dry runs and prompting once. Nothing is rolled
  * back and no state is stored, so repeating the request resumes an earlier evacuation. Returns the exit status.
  */
-export const evacuate = async (session: Session, order: EvacuationRequest, dialogue: Prompter): Promise<number> => {
+export const evacuate = async (session: Session, request: EvacuationRequest, prompter: Prompter): Promise<number> => {
   const { flags, output } = session;
-  validateEvacuationRequest(session.config, order);
-  const { plans, left, gameDays } = await planAll(session, order, dialogue);
-  const isHeld = order.failover ? false : plans.some(blocksEvacuation);
-  const isNeeded = plans.some(({ step }) => step !== 'hold' && step !== 'fail');
-  const shouldProceed = isNeeded && !isHeld && !order.dryRun;
+  validateEvacuationRequest(session.config, request);
+  const { plans, left: remainingResources, gameDays } = await planAll(session, request, prompter);
+  const isBlocked = request.failover ? false : plans.some(blocksEvacuation);
+  const hasWork = plans.some(({ step }) => step !== 'hold' && step !== 'fail');
+  const shouldProceed = hasWork && !isBlocked && !request.dryRun;
 
-  const show = shouldProceed || output === 'json' ? dialogue.say : dialogue.print;
-  if (plans.length === 0) show(`No datastore has its primary in ${order.from}.`);
-  else show('', ...planLines(plans, order), ...restartLines(plans, session.config));
-  show(...gameDayLines(session, order, gameDays), ...leftBehindLines(left, order, session));
-  if (plans.some(blocksEvacuation)) show(...remedyLines(plans, order, flags));
+  const show = shouldProceed || output === 'json' ? prompter.say : prompter.print;
+  if (plans.length === 0) show(`No datastore has its primary in ${request.from}.`);
+  else show('', ...formatPlanLines(plans, request), ...formatRequiredRestarts(plans, session.config));
+  show(
+    ...formatGameDayImpact(session, request, gameDays),
+    ...formatRemainingResources(remainingResources, request, session),
+  );
+  if (plans.some(blocksEvacuation)) show(...formatSuggestedCommands(plans, request, flags));
   if (!shouldProceed) {
-    if (plans.length > 0) show('', { text: summarisePlans(plans, order), style: 'strong' });
-    if (output === 'json') dialogue.printData(evacuationData({ order, plans, left }));
+    if (plans.length > 0) show('', { text: summarisePlans(plans, request), style: 'strong' });
+    if (output === 'json') prompter.printData(toEvacuationJson({ order: request, plans, left: remainingResources }));
     return plans.some(blocksEvacuation) ? 1 : 0;
   }
 
   const count = plans.filter(({ step }) => step === 'start').length;
-  dialogue.say('');
-  if (count > 0) await dialogue.confirm(describeChange(order, count), order.from);
-  const result = await executePlans(session, { order, plans }, dialogue);
-  if (output === 'json') dialogue.printData(evacuationData({ order, plans, left, result }));
-  else dialogue.print('', ...resultLines(result, order, flags));
+  prompter.say('');
+  if (count > 0) await prompter.confirm(describeChange(request, count), request.from);
+  const result = await executePlans(session, { order: request, plans }, prompter);
+  if (output === 'json')
+    prompter.printData(toEvacuationJson({ order: request, plans, left: remainingResources, result }));
+  else prompter.print('', ...formatEvacuationResult(result, request, flags));
   // A failover does not wait for a game day, and a scheduled game day may have started in the meantime.
-  const returning = listDatastoresReturningTo(order.from, await readGameDays(session, order));
-  if (returning.length > 0)
-    dialogue.say({
-      text: `However, a game day may move ${returning.join(', ')} to ${order.from}. Run this command again.`,
+  const returningNames = listDatastoresReturningTo(request.from, await readGameDays(session, request));
+  if (returningNames.length > 0)
+    prompter.say({
+      text: `However, a game day may move ${returningNames.join(', ')} to ${request.from}. Run this command again.`,
       style: 'bad',
     });
-  return result.arrivals.every(hasArrived) && returning.length === 0 ? 0 : 1;
+  return result.finalStates.every(isEvacuated) && returningNames.length === 0 ? 0 : 1;
 };
 
-const planAll = async (session: Session, order: EvacuationRequest, { say }: Prompter) => {
-  const { from } = order;
-  const members = Object.entries(session.config.datastores).filter(([, each]) => from in each.replicationGroups);
+const planAll = async (session: Session, request: EvacuationRequest, { say }: Prompter) => {
+  const { from } = request;
+  const members = Object.entries(session.config.datastores).filter(([, item]) => from in item.replicationGroups);
   const [states, caches, gameDays] = await Promise.all([
     mapPaced(session, { items: members, ms: 100 }, (entry) => readDatastoreState(session, entry)),
     listCachesUsingRegion(session, from),
-    readGameDays(session, order),
+    readGameDays(session, request),
   ]);
   assertValidCredentials(
     session,
     states.flatMap(({ groups }) => [...groups]),
   );
-  const returning = listDatastoresReturningTo(from, gameDays);
-  const chosen = selectDatastoresToMove(states, order, returning);
-  if (chosen.length > 0)
-    say(`Performing ${order.failover ? 'failover' : 'switchover'} dry runs, which do not change anything:`);
-  const plans = await mapWithConcurrency(maxConcurrentMoves, chosen, (current) =>
-    planDatastoreMove(session, order, { ...current, isReturning: returning.includes(current.name) }),
+  const returningNames = listDatastoresReturningTo(from, gameDays);
+  const selectedStates = selectDatastoresToMove(states, request, returningNames);
+  if (selectedStates.length > 0)
+    say(`Performing ${request.failover ? 'failover' : 'switchover'} dry runs, which do not change anything:`);
+  const plans = await mapWithConcurrency(maxConcurrentMoves, selectedStates, (state) =>
+    planDatastoreMove(session, request, { ...state, isReturning: returningNames.includes(state.name) }),
   );
-  const others = states.filter((current) => !chosen.includes(current));
-  const left: LeftBehind = { withoutStandby: listDatastoresLosingStandby(others, from), caches };
-  return { plans, left, gameDays };
+  const otherStates = states.filter((state) => !selectedStates.includes(state));
+  const remainingResources: RemainingResources = {
+    withoutStandby: listDatastoresLosingStandby(otherStates, from),
+    caches,
+  };
+  return { plans, left: remainingResources, gameDays };
 };
 
 const summarisePlans = (plans: readonly Plan[], { from, dryRun, failover }: EvacuationRequest): string => {
   const blockedCount = plans.filter(blocksEvacuation).length;
-  const blockedText = `${blockedCount} of ${counted(plans.length, 'datastore')} cannot move now`;
+  const blockedText = `${blockedCount} of ${pluralise(plans.length, 'datastore')} cannot move now`;
   if (!dryRun) return `Nothing was started: ${blockedText}.`;
   if (blockedCount > 0) return `Dry run: ${blockedText}${failover ? '' : ', so none would start'}. Nothing changed.`;
-  const starting = plans.filter(({ step }) => step === 'start').length;
-  return `Dry run: gdf would move ${counted(starting, 'datastore')} out of ${from}. Nothing changed.`;
+  const startCount = plans.filter(({ step }) => step === 'start').length;
+  return `Dry run: gdf would move ${pluralise(startCount, 'datastore')} out of ${from}. Nothing changed.`;
 };
 
 const describeChange = ({ from, failover }: EvacuationRequest, count: number): string => {
@@ -97,47 +110,50 @@ const describeChange = ({ from, failover }: EvacuationRequest, count: number): s
 
 const executePlans = (
   session: Session,
-  { order, plans }: { readonly order: EvacuationRequest; readonly plans: readonly Plan[] },
+  { order: request, plans }: { readonly order: EvacuationRequest; readonly plans: readonly Plan[] },
   { say }: Prompter,
 ) => {
   const names = plans.map(({ name }) => name);
   const width = Math.max(...names.map(({ length }) => length));
   const onProgress = (progress: Progress): void =>
-    say([progress.name.padEnd(width), ...progressPieces(progress, order, session.flags)]);
+    say([progress.name.padEnd(width), ...formatProgress(progress, request, session.flags)]);
   const warning = `No more runs will start, but runs in progress will continue. Run the same command again to resume. To view the runs: ${gdf} status${session.flags}`;
-  return interruptible(warning, async () => {
-    const endings: ReadonlyMap<string, EvacuationRunResult> = await moveAll({ session, order, onProgress }, plans);
-    const query = { from: order.from, names, moved: [...endings.keys()] };
-    const arrivals = await readArrivals(session, query, () => say('Waiting for the next health check.'));
-    return { arrivals, endings };
+  return withInterruptWarning(warning, async () => {
+    const runResults: ReadonlyMap<string, EvacuationRunResult> = await moveAll(
+      { session, order: request, onProgress },
+      plans,
+    );
+    const query = { from: request.from, names, moved: [...runResults.keys()] };
+    const finalStates = await readFinalStates(session, query, () => say('Waiting for the next health check.'));
+    return { finalStates, endings: runResults };
   });
 };
 
 interface Evacuation {
   readonly order: EvacuationRequest;
   readonly plans: readonly Plan[];
-  readonly left: LeftBehind;
+  readonly left: RemainingResources;
   /** Absent if the evacuation stopped after the dry runs. */
   readonly result?: EvacuationResult;
 }
 
 /** Builds the JSON output of an evacuation. Pure. */
-const evacuationData = ({ order, plans, left, result }: Evacuation) => ({
-  from: order.from,
-  mode: order.failover ? 'failover' : 'switchover',
+const toEvacuationJson = ({ order: request, plans, left: remainingResources, result }: Evacuation) => ({
+  from: request.from,
+  mode: request.failover ? 'failover' : 'switchover',
   datastores: plans.map(({ name, ...plan }) => {
-    const arrival = result?.arrivals.find((each) => each.name === name);
+    const finalState = result?.finalStates.find((item) => item.name === name);
     return {
       datastore: name,
       plan,
       run: result?.endings.get(name),
-      ...(arrival && {
-        hasLeft: arrival.hasLeft,
-        primary: arrival.primaries.length === 1 ? arrival.primaries[0] : undefined,
-        clients: arrival.clients,
+      ...(finalState && {
+        hasLeft: finalState.hasLeft,
+        primary: finalState.primaries.length === 1 ? finalState.primaries[0] : undefined,
+        clients: finalState.clients,
       }),
     };
   }),
-  withoutStandby: left.withoutStandby,
-  backups: left.caches.map(({ name }) => name),
+  withoutStandby: remainingResources.withoutStandby,
+  backups: remainingResources.caches.map(({ name }) => name),
 });

@@ -1,9 +1,9 @@
 import { getGameDayTarget } from '../../functions/contract/game-day-setup.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { CallResult } from '../../functions/ports.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { explainFailure } from '../failure.ts';
-import { gameDayLine, type RunningGameDay, readGameDay } from '../in-progress/game-day.ts';
+import { describeRunningGameDay, type RunningGameDay, readGameDay } from '../in-progress/game-day.ts';
 import type { Session } from '../session.ts';
 import type { EvacuationRequest } from './request.ts';
 
@@ -22,55 +22,68 @@ export const readGameDays = (
 ): Promise<readonly GameDays[]> =>
   Promise.all(
     Object.entries(session.config.datastores).flatMap(([name, datastore]) => {
-      const away = getGameDayTarget(datastore);
-      const isAffected = from === datastore.gameDays?.home || (from === away && !failover);
-      if (away === undefined || !isAffected || (names.length > 0 && !names.includes(name))) return [];
+      const targetRegion = getGameDayTarget(datastore);
+      const isAffected = from === datastore.gameDays?.home || (from === targetRegion && !failover);
+      if (targetRegion === undefined || !isAffected || (names.length > 0 && !names.includes(name))) return [];
       const isScheduled = datastore.gameDays?.schedule !== undefined;
-      return readGameDay(session, [name, datastore]).then((running) => ({ name, away, isScheduled, running }));
+      return readGameDay(session, [name, datastore]).then((runningGameDay) => ({
+        name,
+        away: targetRegion,
+        isScheduled,
+        running: runningGameDay,
+      }));
     }),
   );
 
 /** Lists the datastores whose running game day will still move the primary into `from`. Pure. */
-export const listDatastoresReturningTo = (from: Region, all: readonly GameDays[]): readonly string[] =>
-  all.flatMap(({ name, running }) => (valueIfAnswered(running)?.movesTo.includes(from) ? name : []));
+export const listDatastoresReturningTo = (from: Region, gameDays: readonly GameDays[]): readonly string[] =>
+  gameDays.flatMap(({ name, running: runningGameDay }) =>
+    valueOrUndefined(runningGameDay)?.movesTo.includes(from) ? name : [],
+  );
 
 /** Describes how game days affect an evacuation and what the operator can do about them. */
-export const gameDayLines = (
+export const formatGameDayImpact = (
   session: Session,
   { from }: EvacuationRequest,
-  all: readonly GameDays[],
+  gameDays: readonly GameDays[],
 ): readonly string[] => {
   // A game day starts only while the primary is in its home Region, so a schedule cannot undo an evacuation of the home
   // Region.
-  const scheduled = all.flatMap(({ name, away, isScheduled }) => (isScheduled && away === from ? name : []));
+  const scheduledNames = gameDays.flatMap(({ name, away: targetRegion, isScheduled }) =>
+    isScheduled && targetRegion === from ? name : [],
+  );
   const lines = [
-    ...all.flatMap((each) => runningLines(session, from, each)),
-    ...(scheduled.length > 0
+    ...gameDays.flatMap((entry) => formatRunningGameDay(session, from, entry)),
+    ...(scheduledNames.length > 0
       ? [
-          `Scheduled game days move these datastores into ${from}: ${scheduled.join(', ')}. To prevent this, remove gameDays.schedule and deploy.`,
+          `Scheduled game days move these datastores into ${from}: ${scheduledNames.join(', ')}. To prevent this, remove gameDays.schedule and deploy.`,
         ]
       : []),
   ];
   return lines.length > 0 ? ['', ...lines] : [];
 };
 
-const runningLines = (session: Session, from: Region, { name, away, running }: GameDays): readonly string[] => {
-  if (running.outcome !== 'answered')
+const formatRunningGameDay = (
+  session: Session,
+  from: Region,
+  { name, away: targetRegion, running: runningGameDay }: GameDays,
+): readonly string[] => {
+  if (runningGameDay.outcome !== 'answered')
     return [
-      `${name}: Could not determine whether a game day will move the primary to ${from}: ${explainFailure(running.detail, session.place(away))}`,
+      `${name}: Could not determine whether a game day will move the primary to ${from}: ${explainFailure(runningGameDay.detail, session.place(targetRegion))}`,
     ];
-  const gameDay = running.value;
+  const gameDay = runningGameDay.value;
   if (!gameDay) return [];
-  const fact = `${name}: ${gameDayLine(gameDay, Date.now())}`;
+  const description = `${name}: ${describeRunningGameDay(gameDay, Date.now())}`;
   if (!gameDay.movesTo.includes(from))
-    return [`${fact} If you move the primary before it finishes, the game day will not pass.`];
-  const wait = `${fact} Run this command again after it finishes.`;
+    return [`${description} If you move the primary before it finishes, the game day will not pass.`];
+  const waitMessage = `${description} Run this command again after it finishes.`;
   // Outside the soak period, stopping the game day could end a write pause, or take effect after the next switchover
   // has started.
-  if (gameDay.soakEndsAt === undefined) return [wait];
+  if (gameDay.soakEndsAt === undefined) return [waitMessage];
   return [
-    wait,
-    `To keep the primary in ${away}, stop the game day before that time. This triggers the game-days-aborted alarm:`,
-    `  aws${session.awsFlags} stepfunctions stop-execution --region ${away} --execution-arn ${gameDay.execution}`,
+    waitMessage,
+    `To keep the primary in ${targetRegion}, stop the game day before that time. This triggers the game-days-aborted alarm:`,
+    `  aws${session.awsFlags} stepfunctions stop-execution --region ${targetRegion} --execution-arn ${gameDay.execution}`,
   ];
 };

@@ -2,7 +2,7 @@ import type { Region } from '../../functions/contract/region.ts';
 import { mapPaced, mapWithConcurrency, pause } from '../concurrency.ts';
 import { resolveDatastore } from '../datastores.ts';
 import { formatAsInPage } from '../format-advice.ts';
-import { type EndedRun, followRun, isApprovalState, type Step } from '../runs/follow-run.ts';
+import { type CompletedRun, followRun, isApprovalState, type Step } from '../runs/follow-run.ts';
 import { failoverWorkflow } from '../runs/move-primary.ts';
 import { runToEnd } from '../runs/run-to-end.ts';
 import { createStepHandler, type StepUpdate } from '../runs/step-lines.ts';
@@ -10,7 +10,7 @@ import type { Session } from '../session.ts';
 import { OutcomeUnknown, UsageError } from '../usage-error.ts';
 import { findBlockingRun, hasLeft, listReportedPrimaries } from './datastore-state.ts';
 import type { Plan } from './plan-move.ts';
-import { readDatastoreState, readOpenRun } from './read-state.ts';
+import { readActiveRun, readDatastoreState } from './read-state.ts';
 import { buildEvacuationInput, type EvacuationRequest } from './request.ts';
 import { type EvacuationRunResult, isCleanSwitchover, toRunResult } from './run-result.ts';
 
@@ -38,25 +38,25 @@ export const moveAll = async (
   evacuation: Evacuation,
   plans: readonly Plan[],
 ): Promise<ReadonlyMap<string, EvacuationRunResult>> => {
-  const { session, order, onProgress } = evacuation;
-  const atWork = plans.filter((plan) => plan.step === 'skip');
-  const waiting = plans.flatMap((plan) => (plan.step === 'start' ? [plan] : []));
-  const pollMs = Math.max(1000, order.failover ? plans.length * msPerRun : 0);
+  const { session, order: evacuationRequest, onProgress } = evacuation;
+  const inProgressMoves = plans.filter((plan) => plan.step === 'skip');
+  const pendingMoves = plans.flatMap((plan) => (plan.step === 'start' ? [plan] : []));
+  const pollMs = Math.max(1000, evacuationRequest.failover ? plans.length * msPerRun : 0);
   const move = async (item: Move): Promise<EvacuationRunResult> => {
-    const ending = await (order.failover ? failOver : switchOver)(evacuation, { ...item, pollMs });
-    onProgress({ name: item.name, kind: 'ends', ending });
-    return ending;
+    const runResult = await (evacuationRequest.failover ? failOver : switchOver)(evacuation, { ...item, pollMs });
+    onProgress({ name: item.name, kind: 'ends', ending: runResult });
+    return runResult;
   };
-  if (!order.failover) {
-    const endings = await switchOverInBatches<Move>({ atWork, waiting }, move);
-    return new Map([...endings].map(([{ name }, ending]) => [name, ending]));
+  if (!evacuationRequest.failover) {
+    const runResults = await switchOverInBatches<Move>({ atWork: inProgressMoves, waiting: pendingMoves }, move);
+    return new Map([...runResults].map(([{ name }, runResult]) => [name, runResult]));
   }
   const moveWithName = async (item: Move) => [item.name, await move(item)] as const;
-  const [skipped, started] = await Promise.all([
-    Promise.all(atWork.map(moveWithName)),
-    mapPaced(session, { items: waiting, ms: 1000 }, moveWithName),
+  const [skippedResults, startedResults] = await Promise.all([
+    Promise.all(inProgressMoves.map(moveWithName)),
+    mapPaced(session, { items: pendingMoves, ms: 1000 }, moveWithName),
   ]);
-  return new Map([...skipped, ...started]);
+  return new Map([...skippedResults, ...startedResults]);
 };
 
 interface Move {
@@ -71,7 +71,7 @@ type PolledMove = Move & { readonly pollMs: number };
 
 const switchOver = (evacuation: Evacuation, move: PolledMove): Promise<EvacuationRunResult> => {
   const { name, to, run, pollMs } = move;
-  if (!run) return start(evacuation, move);
+  if (!run) return startMove(evacuation, move);
   evacuation.onProgress({ name, kind: 'follows', to });
   return awaitResult(
     evacuation,
@@ -86,27 +86,34 @@ const switchOver = (evacuation: Evacuation, move: PolledMove): Promise<Evacuatio
 const failOver = async (evacuation: Evacuation, move: PolledMove): Promise<EvacuationRunResult> => {
   const { session, onProgress } = evacuation;
   const { name, to, pollMs } = move;
-  const ending = !move.run && (await isStillNeeded(evacuation, move)) ? await start(evacuation, move) : undefined;
-  let other = await readOpenRun(session, { name, region: to });
-  if (other && other.state !== 'asks') onProgress({ name, kind: 'follows', to });
-  while (other && other.state !== 'asks') {
+  const runResult =
+    !move.run && (await isStillNeeded(evacuation, move)) ? await startMove(evacuation, move) : undefined;
+  let otherRun = await readActiveRun(session, { name, region: to });
+  if (otherRun && otherRun.state !== 'asks') onProgress({ name, kind: 'follows', to });
+  while (otherRun && otherRun.state !== 'asks') {
     await pause(session, pollMs);
-    other = await readOpenRun(session, { name, region: to });
+    otherRun = await readActiveRun(session, { name, region: to });
   }
-  return ending ?? { kind: 'skipped', isAsking: other !== undefined };
+  return runResult ?? { kind: 'skipped', isAsking: otherRun !== undefined };
 };
 
 /** Queries only the target Region, because a call to the failed Region would wait for the timeout. */
-const isStillNeeded = async ({ session, order }: Evacuation, { name, to }: Move): Promise<boolean> => {
+const isStillNeeded = async (
+  { session, order: evacuationRequest }: Evacuation,
+  { name, to }: Move,
+): Promise<boolean> => {
   const { groups, runs } = await readDatastoreState(session, resolveDatastore(session.config, name), [to]);
-  return !hasLeft(order.from, listReportedPrimaries(groups.values())) && !findBlockingRun(runs, { ...order, to });
+  return (
+    !hasLeft(evacuationRequest.from, listReportedPrimaries(groups.values())) &&
+    !findBlockingRun(runs, { ...evacuationRequest, to })
+  );
 };
 
-const start = (evacuation: Evacuation, move: PolledMove): Promise<EvacuationRunResult> => {
+const startMove = (evacuation: Evacuation, move: PolledMove): Promise<EvacuationRunResult> => {
   const { name, to, pollMs, allowStaleDns } = move;
-  const { session, order, onProgress } = evacuation;
+  const { session, order: evacuationRequest, onProgress } = evacuation;
   onProgress({ name, kind: 'starts', to });
-  const request = { ...buildEvacuationInput(order, name), allowStaleDns };
+  const request = { ...buildEvacuationInput(evacuationRequest, name), allowStaleDns };
   return awaitResult(
     evacuation,
     runToEnd(session, { region: to, request }, { pollMs, onStep: createStepReporter(evacuation, move) }),
@@ -119,7 +126,9 @@ const initialStates: readonly string[] = ['OpenIncident', 'AssessHealth'];
 const createStepReporter = ({ session, onProgress }: Evacuation, { name, to }: Move): ((step: Step) => void) => {
   const report = createStepHandler(
     (step) => {
-      const detail = initialStates.includes(step.state) ? undefined : failoverWorkflow.detailOf(step, session.flags);
+      const detail = initialStates.includes(step.state)
+        ? undefined
+        : failoverWorkflow.describeStep(step, session.flags);
       return detail && formatAsInPage(session, detail);
     },
     (update) => update.isNews && onProgress({ name, kind: 'steps', ...update }),
@@ -130,11 +139,11 @@ const createStepReporter = ({ session, onProgress }: Evacuation, { name, to }: M
 
 /** If one run cannot be started or followed, gdf must still follow the others. */
 const awaitResult = (
-  { session: { config }, order }: Evacuation,
-  run: Promise<EndedRun>,
+  { session: { config }, order: evacuationRequest }: Evacuation,
+  run: Promise<CompletedRun>,
 ): Promise<EvacuationRunResult> =>
   run.then(
-    (each) => toRunResult(each, { config, order }),
+    (completedRun) => toRunResult(completedRun, { config, order: evacuationRequest }),
     (error: unknown) => {
       if (!(error instanceof UsageError)) throw error;
       return { kind: error instanceof OutcomeUnknown ? 'unknown' : 'failed', failure: error.message };
@@ -161,15 +170,15 @@ interface Switchovers<Move> {
  * time. Stops starting switchovers as soon as one has a problem, because the same problem may affect all of them.
  */
 export const switchOverInBatches = async <Move>(
-  { atWork, waiting }: Switchovers<Move>,
+  { atWork: inProgressMoves, waiting: pendingMoves }: Switchovers<Move>,
   move: (item: Move) => Promise<EvacuationRunResult>,
 ): Promise<ReadonlyMap<Move, EvacuationRunResult>> => {
-  const endings = new Map<Move, EvacuationRunResult>();
-  const next = async (item: Move): Promise<void> => {
-    if ([...endings.values()].every(isCleanSwitchover)) endings.set(item, await move(item));
+  const runResults = new Map<Move, EvacuationRunResult>();
+  const moveIfClean = async (item: Move): Promise<void> => {
+    if ([...runResults.values()].every(isCleanSwitchover)) runResults.set(item, await move(item));
   };
-  await Promise.all(atWork.map(next));
-  await mapWithConcurrency(1, waiting.slice(0, 1), next);
-  await mapWithConcurrency(maxConcurrentMoves, waiting.slice(1), next);
-  return endings;
+  await Promise.all(inProgressMoves.map(moveIfClean));
+  await mapWithConcurrency(1, pendingMoves.slice(0, 1), moveIfClean);
+  await mapWithConcurrency(maxConcurrentMoves, pendingMoves.slice(1), moveIfClean);
+  return runResults;
 };

@@ -1,19 +1,19 @@
 import type { Config } from '../../functions/contract/config.ts';
-import { listEcsServices, regionsWithServices, serviceName } from '../../functions/contract/ecs-services.ts';
+import { formatServiceName, listEcsServices, listRegionsWithServices } from '../../functions/contract/ecs-services.ts';
 import { namePlaceholder, reasonPlaceholder } from '../../functions/contract/placeholders.ts';
 import { dataLosingGuards } from '../../functions/decision/guards.ts';
-import { toMoveAnyway } from '../../functions/paging/pages/run-advice.ts';
+import { moveAnywayLabel } from '../../functions/paging/pages/run-advice.ts';
 import { formatDuration } from '../../functions/shared/time.ts';
 import { formatForTerminal, type PrintOptions } from '../format-advice.ts';
 import { gdf } from '../programs.ts';
 import { type Line, type Piece, table } from '../text.ts';
-import { buildCacheExitCommands, type RemainingCache } from './cache-exit.ts';
-import type { OpenRun } from './datastore-state.ts';
+import { buildCacheMigrationCommands, type RemainingCache } from './cache-migration.ts';
+import type { ActiveRun } from './datastore-state.ts';
 import { blocksEvacuation, type Plan } from './plan-move.ts';
 import { type EvacuationRequest, formatEvacuateCommand } from './request.ts';
 
 /** Formats an evacuation plan: one row per datastore, followed by each guard's reason once. Pure. */
-export const planLines = (plans: readonly Plan[], { failover }: EvacuationRequest): readonly Line[] => {
+export const formatPlanLines = (plans: readonly Plan[], { failover }: EvacuationRequest): readonly Line[] => {
   const rows = plans.map((plan) => [
     plan.name,
     plan.to ?? '',
@@ -21,15 +21,17 @@ export const planLines = (plans: readonly Plan[], { failover }: EvacuationReques
     formatDryRunResult(plan),
   ]);
   const reasons = Map.groupBy(
-    plans.flatMap((plan) => (plan.step === 'hold' ? plan.objections.map((each) => ({ ...each, plan })) : [])),
+    plans.flatMap((plan) => (plan.step === 'hold' ? plan.objections.map((item) => ({ ...item, plan })) : [])),
     ({ guard }) => guard,
   );
-  const stale = plans.find((plan) => plan.step === 'start' && plan.staleDns !== undefined);
+  const staleDnsPlan = plans.find((plan) => plan.step === 'start' && plan.staleDns !== undefined);
   return [
     ...table(['DATASTORE', 'TO', ...(failover ? ['WRITES LOST'] : []), 'DRY RUN'], rows),
     ...(reasons.size > 0 ? [''] : []),
-    ...[...reasons].map(([guard, [first]]) => `${guard}, for ${first?.plan.name}: ${first?.reason}`),
-    ...(stale?.step === 'start' ? ['', `Overridden, for ${stale.name}: ${stale.staleDns}`] : []),
+    ...[...reasons].map(
+      ([guard, [firstBlocker]]) => `${guard}, for ${firstBlocker?.plan.name}: ${firstBlocker?.reason}`,
+    ),
+    ...(staleDnsPlan?.step === 'start' ? ['', `Overridden, for ${staleDnsPlan.name}: ${staleDnsPlan.staleDns}`] : []),
   ];
 };
 
@@ -38,7 +40,7 @@ const formatLoss = (plan: Plan): string => {
   return plan.lossMs === undefined ? 'unknown' : `about ${formatDuration(plan.lossMs)}`;
 };
 
-const openRunLabels: Readonly<Record<OpenRun['state'], string>> = {
+const openRunLabels: Readonly<Record<ActiveRun['state'], string>> = {
   works: 'not needed: a run is in progress',
   waits: 'skipped: a run is waiting for evidence',
   asks: 'skipped: a run is waiting for approval',
@@ -56,11 +58,14 @@ const formatDryRunResult = (plan: Plan): Piece => {
 };
 
 /** Lists the configured ECS services of the datastores that would move, without duplicates. Pure. */
-export const restartLines = (plans: readonly Plan[], { datastores }: Pick<Config, 'datastores'>): readonly string[] => {
+export const formatRequiredRestarts = (
+  plans: readonly Plan[],
+  { datastores }: Pick<Config, 'datastores'>,
+): readonly string[] => {
   const uses = plans.flatMap(({ name, step }) => {
     const listing = (step === 'start' && datastores[name]) || {};
-    return regionsWithServices(listing).flatMap((region) =>
-      listEcsServices(listing, region).map((each) => ({ name, service: `${serviceName(each)} in ${region}` })),
+    return listRegionsWithServices(listing).flatMap((region) =>
+      listEcsServices(listing, region).map((item) => ({ name, service: `${formatServiceName(item)} in ${region}` })),
     );
   });
   if (uses.length === 0) return [];
@@ -74,14 +79,14 @@ export const restartLines = (plans: readonly Plan[], { datastores }: Pick<Config
 };
 
 /** The other resources that depend on the Region. */
-export interface LeftBehind {
+export interface RemainingResources {
   readonly withoutStandby: readonly string[];
   readonly caches: readonly RemainingCache[];
 }
 
 /** Describes the resources that an evacuation does not move. Pure. */
-export const leftBehindLines = (
-  { withoutStandby, caches }: LeftBehind,
+export const formatRemainingResources = (
+  { withoutStandby, caches }: RemainingResources,
   { from }: EvacuationRequest,
   session: PrintOptions,
 ): string[] => [
@@ -91,17 +96,21 @@ export const leftBehindLines = (
   ...(caches.length > 0
     ? ['', `These caches have no standby and will stay in ${from}. To move them, start with:`]
     : []),
-  ...buildCacheExitCommands(caches).map((command) => `  ${formatForTerminal(session, command)}`),
+  ...buildCacheMigrationCommands(caches).map((command) => `  ${formatForTerminal(session, command)}`),
 ];
 
 /** Suggests commands to get past blocked dry runs. Pure. */
-export const remedyLines = (plans: readonly Plan[], request: EvacuationRequest, flags: string): string[] => {
+export const formatSuggestedCommands = (
+  plans: readonly Plan[],
+  request: EvacuationRequest,
+  flags: string,
+): string[] => {
   if (request.failover) {
-    const isAsking = plans.some((plan) => plan.step === 'skip' && plan.run.state === 'asks');
-    const approvalLines = isAsking
+    const isAwaitingApproval = plans.some((plan) => plan.step === 'skip' && plan.run.state === 'asks');
+    const approvalLines = isAwaitingApproval
       ? ['', 'To respond to the approval requests:', `  ${gdf} approve --all${flags}`]
       : [];
-    return [...overrideLines(plans, request, flags), ...approvalLines];
+    return [...formatOverrideLines(plans, request, flags), ...approvalLines];
   }
   const names = plans.filter((plan) => !blocksEvacuation(plan) && plan.step !== 'none').map(({ name }) => name);
   const isOutage = plans.some(
@@ -110,7 +119,7 @@ export const remedyLines = (plans: readonly Plan[], request: EvacuationRequest, 
       (plan.step === 'skip' && blocksEvacuation(plan)),
   );
   return [
-    ...staleDnsLines(plans, request, flags),
+    ...formatStaleDnsLines(plans, request, flags),
     ...(isOutage
       ? ['', `If ${request.from} is down:`, `  ${formatEvacuateCommand({ ...request, failover: true }, flags)}`]
       : []),
@@ -123,29 +132,29 @@ export const remedyLines = (plans: readonly Plan[], request: EvacuationRequest, 
 /**
  * Suggests one command for all datastores that are blocked only by DNS. It omits datastores that have other blockers.
  */
-const staleDnsLines = (plans: readonly Plan[], request: EvacuationRequest, flags: string): string[] => {
-  const movable = plans.filter(
+const formatStaleDnsLines = (plans: readonly Plan[], request: EvacuationRequest, flags: string): string[] => {
+  const movablePlans = plans.filter(
     (plan) => !blocksEvacuation(plan) || (plan.step === 'hold' && plan.staleDns !== undefined),
   );
-  if (!movable.some(blocksEvacuation)) return [];
-  const names = movable.length === plans.length ? request.names : movable.map(({ name }) => name);
-  return ['', `${toMoveAnyway}:`, `  ${formatEvacuateCommand({ ...request, names, allowStaleDns: true }, flags)}`];
+  if (!movablePlans.some(blocksEvacuation)) return [];
+  const names = movablePlans.length === plans.length ? request.names : movablePlans.map(({ name }) => name);
+  return ['', `${moveAnywayLabel}:`, `  ${formatEvacuateCommand({ ...request, names, allowStaleDns: true }, flags)}`];
 };
 
 /** Suggests one command per set of guards, so that each datastore overrides only the guards that blocked it. */
-const overrideLines = (plans: readonly Plan[], request: EvacuationRequest, flags: string): string[] => {
-  const held = Map.groupBy(
+const formatOverrideLines = (plans: readonly Plan[], request: EvacuationRequest, flags: string): string[] => {
+  const blockedPlans = Map.groupBy(
     plans.flatMap((plan) => (plan.step === 'hold' ? [plan] : [])),
-    ({ against }) => against.join(),
+    ({ against: guardsToOverride }) => guardsToOverride.join(),
   );
-  return [...held.values()].flatMap((group) => {
+  return [...blockedPlans.values()].flatMap((group) => {
     const override = group[0]?.against ?? [];
-    const mayLose = override.some((guard) => dataLosingGuards.includes(guard));
-    const by = request.by ?? (mayLose ? namePlaceholder : undefined);
+    const mayLoseData = override.some((guard) => dataLosingGuards.includes(guard));
+    const by = request.by ?? (mayLoseData ? namePlaceholder : undefined);
     const names = group.map(({ name }) => name);
     return [
       '',
-      `To override the guards${mayLose ? ' (this may lose data, so someone else must approve)' : ''}:`,
+      `To override the guards${mayLoseData ? ' (this may lose data, so someone else must approve)' : ''}:`,
       `  ${formatEvacuateCommand({ ...request, names, override, reason: request.reason ?? reasonPlaceholder, by }, flags)}`,
     ];
   });

@@ -1,29 +1,29 @@
 import type { GuardViolation } from '../../functions/contract/evidence.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { Guard } from '../../functions/contract/request.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
-import { reportedLoss } from '../../functions/decision/data-loss.ts';
-import { isHeldOnlyByDns } from '../../functions/decision/decide.ts';
+import { getReportedLossMs } from '../../functions/decision/data-loss.ts';
+import { isBlockedOnlyByDns } from '../../functions/decision/decide.ts';
 import { appliesTo } from '../../functions/decision/guards.ts';
 import { explainFailure } from '../failure.ts';
 import { describeRunFailure, resolveAllowStaleDns, runToEnd } from '../runs/run-to-end.ts';
-import { reachableTarget } from '../runs/target.ts';
+import { findReachableTarget } from '../runs/target.ts';
 import type { Session } from '../session.ts';
 import { UsageError } from '../usage-error.ts';
 import {
+  type ActiveRun,
   type DatastoreState,
   findBlockingRun,
   hasLeft,
   listReportedPrimaries,
-  type OpenRun,
 } from './datastore-state.ts';
 import { buildEvacuationInput, type EvacuationRequest } from './request.ts';
 
 /** The planned action for one datastore in an evacuation. */
 export type Plan = { readonly name: string } & (
   | { readonly step: 'none'; readonly to: Region }
-  | { readonly step: 'skip'; readonly to: Region; readonly run: OpenRun }
+  | { readonly step: 'skip'; readonly to: Region; readonly run: ActiveRun }
   | { readonly step: 'fail'; readonly to: Region | undefined; readonly failure: string }
   | DryRunPlan
 );
@@ -53,36 +53,40 @@ interface Candidate extends DatastoreState {
 export const planDatastoreMove = async (
   session: Session,
   evacuation: EvacuationRequest,
-  current: Candidate,
+  candidate: Candidate,
 ): Promise<Plan> => {
-  const { name, groups, runs } = current;
+  const { name, groups, runs } = candidate;
   const primaries = listReportedPrimaries(groups.values());
-  const to = chooseTarget(current, evacuation);
+  const to = chooseTarget(candidate, evacuation);
   const run = findBlockingRun(runs, { ...evacuation, to });
   const hasMoved = hasLeft(evacuation.from, primaries);
-  if (current.isReturning && (hasMoved || !evacuation.failover))
+  if (candidate.isReturning && (hasMoved || !evacuation.failover))
     return { name, step: 'fail', to: undefined, failure: `a game day would move it to ${evacuation.from}` };
   if (run && (!hasMoved || run.movesFrom === evacuation.from)) return { name, step: 'skip', to: run.region, run };
   if (hasMoved) return { name, step: 'none', to: primaries.join(' or ') };
-  if (to === undefined) return { name, step: 'fail', to, failure: describeMissingTarget(session, current) };
+  if (to === undefined) return { name, step: 'fail', to, failure: describeMissingTarget(session, candidate) };
   try {
     const request = buildEvacuationInput(evacuation, name);
-    const allowed = evacuation.allowStaleDns && (await resolveAllowStaleDns(session, { region: to, request }));
-    const ended = await runToEnd(session, { region: to, request: { ...request, ...allowed, dryRun: true } });
-    const { assessment } = parseKnownParts(RunState.partial(), ended.state) ?? {};
-    if (ended.end.status !== 'SUCCEEDED' || !assessment)
-      return { name, step: 'fail', to, failure: describeRunFailure(ended) };
-    const { action, objections, waived } = assessment.decision;
+    const staleDnsOption = evacuation.allowStaleDns && (await resolveAllowStaleDns(session, { region: to, request }));
+    const completedRun = await runToEnd(session, {
+      region: to,
+      request: { ...request, ...staleDnsOption, dryRun: true },
+    });
+    const { assessment } = parseLenient(RunState.partial(), completedRun.state) ?? {};
+    if (completedRun.end.status !== 'SUCCEEDED' || !assessment)
+      return { name, step: 'fail', to, failure: describeRunFailure(completedRun) };
+    const { action, objections, waived: waivedGuards } = assessment.decision;
     return {
       name,
       step: action === 'hold' ? 'hold' : 'start',
       to,
       objections,
-      against: [...waived, ...objections].map(({ guard }) => guard).filter((guard) => appliesTo(guard, 'manual')),
+      against: [...waivedGuards, ...objections].map(({ guard }) => guard).filter((guard) => appliesTo(guard, 'manual')),
       needsApproval: action === 'ask',
-      lossMs: reportedLoss(assessment.evidence),
-      ...allowed,
-      staleDns: action !== 'hold' || isHeldOnlyByDns(assessment) ? assessment.evidence.move?.dns?.obstacle : undefined,
+      lossMs: getReportedLossMs(assessment.evidence),
+      ...staleDnsOption,
+      staleDns:
+        action !== 'hold' || isBlockedOnlyByDns(assessment) ? assessment.evidence.move?.dns?.obstacle : undefined,
     };
   } catch (error) {
     if (error instanceof UsageError) return { name, step: 'fail', to, failure: error.message };
@@ -96,16 +100,16 @@ const chooseTarget = (
   { from, region }: EvacuationRequest,
 ): Region | undefined => {
   if (region !== undefined) return region in datastore.replicationGroups ? region : undefined;
-  const preference = datastore.preference.filter((each) => each !== from);
-  return reachableTarget({ groups, datastore: { ...datastore, preference } });
+  const preference = datastore.preference.filter((preferredRegion) => preferredRegion !== from);
+  return findReachableTarget({ groups, datastore: { ...datastore, preference } });
 };
 
 const describeMissingTarget = (session: Session, { datastore, groups }: DatastoreState): string => {
-  const unread = [...groups].flatMap(([region, group]) =>
+  const readFailures = [...groups].flatMap(([region, group]) =>
     group.outcome === 'answered' ? [] : explainFailure(group.detail, session.place(region)),
   );
   const members = Object.keys(datastore.replicationGroups).join(', ');
-  return `no Region can take over (${unread.join('; ') || `its members are ${members}`})`;
+  return `no Region can take over (${readFailures.join('; ') || `its members are ${members}`})`;
 };
 
 /**

@@ -5,7 +5,7 @@ import { gdf } from '../programs.ts';
 import { requireOneOf } from '../require-one-of.ts';
 import { checkGuards, checkRequester } from '../runs/check-request.ts';
 import type { Request } from '../runs/run-workflow.ts';
-import { shellWord } from '../text.ts';
+import { shellQuote } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** The arguments of `gdf evacuate`. */
@@ -65,8 +65,8 @@ export const formatEvacuateCommand = (
     region && `--region ${region}`,
     failover ? '--failover' : allowStaleDns && '--allow-stale-dns',
     override && `--override ${override.join(',')}`,
-    reason && `--reason ${shellWord(reason)}`,
-    by && `--by ${shellWord(by)}`,
+    reason && `--reason ${shellQuote(reason)}`,
+    by && `--by ${shellQuote(by)}`,
   ]
     .filter(Boolean)
     .join(' ') + flags;

@@ -1,23 +1,23 @@
 import type { Outcome } from '../../functions/contract/execution.ts';
-import { toMoveAnyway } from '../../functions/paging/pages/run-advice.ts';
+import { moveAnywayLabel } from '../../functions/paging/pages/run-advice.ts';
 import { formatDuration, formatTime } from '../../functions/shared/time.ts';
-import { counted } from '../../report/format.ts';
+import { pluralise } from '../../report/format.ts';
 import { gdf } from '../programs.ts';
-import { secondsText } from '../runs/step-lines.ts';
-import { availabilityStyles, canWrite, hang, type Line, type Piece, table } from '../text.ts';
-import { type Arrival, hasArrived } from './arrival.ts';
+import { formatElapsedSeconds } from '../runs/step-lines.ts';
+import { availabilityLabels, availabilityStyles, hang, type Line, type Piece, table } from '../text.ts';
+import { type FinalState, isEvacuated } from './final-state.ts';
 import type { Progress } from './move-all.ts';
 import { type EvacuationRequest, formatEvacuateCommand } from './request.ts';
 import { type EvacuationRunResult, isCleanSwitchover } from './run-result.ts';
 
 /** Formats a progress event, without the datastore name. Pure. */
-export const progressPieces = (progress: Progress, request: EvacuationRequest, flags: string): readonly Piece[] => [
-  { text: (progress.kind === 'steps' ? secondsText(progress.seconds) : '').padEnd(9), style: 'dim' },
+export const formatProgress = (progress: Progress, request: EvacuationRequest, flags: string): readonly Piece[] => [
+  { text: (progress.kind === 'steps' ? formatElapsedSeconds(progress.seconds) : '').padEnd(9), style: 'dim' },
   hang,
-  progressText(progress, request, flags),
+  formatProgressDetail(progress, request, flags),
 ];
 
-const progressText = (progress: Progress, request: EvacuationRequest, flags: string): Piece => {
+const formatProgressDetail = (progress: Progress, request: EvacuationRequest, flags: string): Piece => {
   switch (progress.kind) {
     case 'starts':
       return { text: `starting in ${progress.to}`, style: 'dim' };
@@ -40,7 +40,7 @@ const describeRunResult = (runResult: EvacuationRunResult | undefined, request: 
     case undefined:
       return 'not started';
     case 'ended':
-      return [outcomeText(runResult.outcome, request), ...runResult.outcome.degraded].join('; ');
+      return [formatEvacuationOutcome(runResult.outcome, request), ...runResult.outcome.degraded].join('; ');
     case 'failed':
       return `failed: ${runResult.failure}`;
     case 'unknown':
@@ -50,7 +50,7 @@ const describeRunResult = (runResult: EvacuationRunResult | undefined, request: 
   }
 };
 
-const outcomeText = (
+const formatEvacuationOutcome = (
   { outcome, reason, rtoMs, rpoBoundMs, recoveryPoint }: Outcome,
   { failover }: EvacuationRequest,
 ): string => {
@@ -66,79 +66,82 @@ const outcomeText = (
 
 /** The final location of each datastore and the result of its run. */
 export interface EvacuationResult {
-  readonly arrivals: readonly Arrival[];
+  readonly finalStates: readonly FinalState[];
   readonly endings: ReadonlyMap<string, EvacuationRunResult>;
 }
 
 /** Formats the final table, the next steps and the summary. Pure. */
-export const resultLines = (result: EvacuationResult, request: EvacuationRequest, flags: string): readonly Line[] => {
-  const { arrivals, endings } = result;
-  const rows = arrivals.map((arrival): readonly Piece[] => [
-    arrival.name,
-    { text: arrival.primaries.join(' or ') || 'not read', style: arrival.hasLeft ? undefined : 'bad' },
-    clientsCell(arrival),
-    describeRunResult(endings.get(arrival.name), request),
+export const formatEvacuationResult = (
+  result: EvacuationResult,
+  request: EvacuationRequest,
+  flags: string,
+): readonly Line[] => {
+  const { finalStates, endings: runResults } = result;
+  const rows = finalStates.map((finalState): readonly Piece[] => [
+    finalState.name,
+    { text: finalState.primaries.join(' or ') || 'not read', style: finalState.hasLeft ? undefined : 'bad' },
+    formatClientsCell(finalState),
+    describeRunResult(runResults.get(finalState.name), request),
   ]);
-  const movedCount = arrivals.filter(({ hasLeft }) => hasLeft).length;
-  const unavailable = arrivals.filter(({ clients }) => clients.state !== 'served').map(({ name }) => name);
-  const restarting = arrivals.flatMap(({ name, isRestarting }) => (isRestarting ? name : []));
+  const movedCount = finalStates.filter(({ hasLeft }) => hasLeft).length;
+  const unavailableDatastores = finalStates.filter(({ clients }) => clients.state !== 'served').map(({ name }) => name);
+  const restartingNames = finalStates.flatMap(({ name, isRestarting }) => (isRestarting ? name : []));
   const warnings = [
-    ...(unavailable.length > 0 ? [`Check the clients of ${unavailable.join(', ')}.`] : []),
-    ...(restarting.length > 0
+    ...(unavailableDatastores.length > 0 ? [`Check the clients of ${unavailableDatastores.join(', ')}.`] : []),
+    ...(restartingNames.length > 0
       ? [
-          `Some ECS services of ${restarting.join(', ')} have not picked up the new endpoint yet. To watch them: ${gdf} status --watch${flags}`,
+          `Some ECS services of ${restartingNames.join(', ')} have not picked up the new endpoint yet. To watch them: ${gdf} status --watch${flags}`,
         ]
       : []),
   ];
   const clients = warnings.join(' ') || 'Their clients can write.';
   return [
     ...table(['DATASTORE', 'PRIMARY', 'CLIENTS', 'RUN'], rows),
-    ...nextSteps(result, request, flags).flatMap(([purpose, command]) => ['', `${purpose}:`, `  ${command}`]),
+    ...listNextSteps(result, request, flags).flatMap(([purpose, command]) => ['', `${purpose}:`, `  ${command}`]),
     '',
     {
-      text: `${movedCount} of ${counted(arrivals.length, 'datastore')} left ${request.from}. ${clients}`,
-      style: arrivals.every(hasArrived) ? 'good' : 'bad',
+      text: `${movedCount} of ${pluralise(finalStates.length, 'datastore')} left ${request.from}. ${clients}`,
+      style: finalStates.every(isEvacuated) ? 'good' : 'bad',
     },
   ];
 };
 
-const clientsCell = ({ clients: { state }, byParameter, byRecord }: Arrival): Piece => ({
+const formatClientsCell = ({ clients: { state }, byParameter, byRecord }: FinalState): Piece => ({
   text:
     byParameter === 'served' && byRecord !== undefined
-      ? `parameter: ${canWrite[byParameter]}; DNS: ${canWrite[byRecord]}`
-      : canWrite[state],
+      ? `parameter: ${availabilityLabels[byParameter]}; DNS: ${availabilityLabels[byRecord]}`
+      : availabilityLabels[state],
   style: availabilityStyles[state],
 });
 
-const nextSteps = (
-  { arrivals, endings }: EvacuationResult,
+const listNextSteps = (
+  { finalStates, endings: runResults }: EvacuationResult,
   request: EvacuationRequest,
   flags: string,
 ): (readonly [string, string])[] => {
   const { from } = request;
-  const staying = arrivals.filter(({ hasLeft }) => !hasLeft).map(({ name }) => endings.get(name));
-  const unavailable = arrivals.find(({ clients }) => clients.state !== 'served');
-  const moved = arrivals.filter(({ name, hasLeft }) => hasLeft && endings.has(name));
-  const byCurrentRegion = Map.groupBy(moved, ({ primaries }) => primaries.join());
+  const unmovedResults = finalStates.filter(({ hasLeft }) => !hasLeft).map(({ name }) => runResults.get(name));
+  const unavailableDatastores = finalStates.find(({ clients }) => clients.state !== 'served');
+  const movedStates = finalStates.filter(({ name, hasLeft }) => hasLeft && runResults.has(name));
+  const byCurrentRegion = Map.groupBy(movedStates, ({ primaries }) => primaries.join());
   const lines: (readonly [string, string] | false | undefined)[] = [
-    staying.some((runResult) => runResult?.kind === 'skipped' && runResult.isAsking) && [
+    unmovedResults.some((runResult) => runResult?.kind === 'skipped' && runResult.isAsking) && [
       'To respond to the approval requests',
       `${gdf} approve --all${flags}`,
     ],
-    unavailable && [
-      `For next steps for the clients of ${unavailable.name}`,
-      `${gdf} status ${unavailable.name}${flags}`,
+    unavailableDatastores && [
+      `For next steps for the clients of ${unavailableDatastores.name}`,
+      `${gdf} status ${unavailableDatastores.name}${flags}`,
     ],
-    staying.length > 0 && [
+    unmovedResults.length > 0 && [
       request.failover
         ? 'To retry the remaining datastores'
         : 'To move the remaining datastores after you know why the evacuation stopped',
       formatEvacuateCommand(request, flags),
     ],
-    staying.some((runResult) => runResult?.kind === 'ended' && runResult.outcome.overrideWith?.allowStaleDns) && [
-      toMoveAnyway,
-      formatEvacuateCommand({ ...request, allowStaleDns: true }, flags),
-    ],
+    unmovedResults.some(
+      (runResult) => runResult?.kind === 'ended' && runResult.outcome.overrideWith?.allowStaleDns,
+    ) && [moveAnywayLabel, formatEvacuateCommand({ ...request, allowStaleDns: true }, flags)],
     ...[...byCurrentRegion].map(([currentRegion, group]): readonly [string, string] => [
       `To move back${request.failover ? ` after ${from} has rejoined as a secondary` : ' later'}`,
       formatEvacuateCommand({ from: currentRegion, names: group.map(({ name }) => name), region: from }, flags),

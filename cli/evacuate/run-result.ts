@@ -1,10 +1,10 @@
 import type { Config } from '../../functions/contract/config.ts';
 import { Outcome } from '../../functions/contract/execution.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
-import { dnsClientsAfterRun, isStranded } from '../../functions/publication/dns-clients.ts';
+import { getDnsClientsAfterRun, isDnsNameStale } from '../../functions/publication/dns-clients.ts';
 import { resolveDatastore } from '../datastores.ts';
-import type { EndedRun } from '../runs/follow-run.ts';
+import type { CompletedRun } from '../runs/follow-run.ts';
 import { describeRunFailure } from '../runs/run-to-end.ts';
 import type { EvacuationRequest } from './request.ts';
 
@@ -31,14 +31,14 @@ interface Context {
   readonly order: EvacuationRequest;
 }
 
-export const toRunResult = (run: EndedRun, context: Context): EvacuationRunResult => {
-  const outcome = parseKnownParts(Outcome, run.end.output);
+export const toRunResult = (run: CompletedRun, context: Context): EvacuationRunResult => {
+  const outcome = parseLenient(Outcome, run.end.output);
   if (outcome)
     return {
       kind: 'ended',
       execution: run.arn,
       outcome,
-      ...(isRecordExcused(run, context) && { isRecordExcused: true }),
+      ...(isStaleDnsAcceptable(run, context) && { isRecordExcused: true }),
     };
   const failure = describeRunFailure(run);
   return run.end.status === 'SUCCEEDED'
@@ -46,13 +46,13 @@ export const toRunResult = (run: EndedRun, context: Context): EvacuationRunResul
     : { kind: 'failed', execution: run.arn, failure };
 };
 
-const isRecordExcused = (run: EndedRun, { config, order }: Context): boolean => {
-  const state = parseKnownParts(RunState, run.state);
-  if (state?.verification?.differenceCodes?.join() !== 'RecordNotChanged' || order.failover) return false;
-  const { record, takeover } = dnsClientsAfterRun(state, resolveDatastore(config, state.run.datastore)[1]) ?? {};
+const isStaleDnsAcceptable = (run: CompletedRun, { config, order: request }: Context): boolean => {
+  const state = parseLenient(RunState, run.state);
+  if (state?.verification?.differenceCodes?.join() !== 'RecordNotChanged' || request.failover) return false;
+  const { record, takeover } = getDnsClientsAfterRun(state, resolveDatastore(config, state.run.datastore)[1]) ?? {};
   // The takeover Region deletes its flag when it is no longer the primary. The takeover name then resolves through the
   // DNS record.
-  return order.allowStaleDns || !isStranded(takeover && takeover.state !== 'flagged' ? takeover : record);
+  return request.allowStaleDns || !isDnsNameStale(takeover && takeover.state !== 'flagged' ? takeover : record);
 };
 
 /** Whether a switchover went well enough that it is safe to start the next ones. Pure. */

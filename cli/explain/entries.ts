@@ -22,7 +22,7 @@ export const runbook = 'runbook.md';
 const glossary = 'glossary.md';
 
 /** The section whose table lists the subject prefixes. */
-const subjects = 'What the page says';
+const subjectTableHeading = 'What the page says';
 
 /** Pages also mention the names in the first column of these sections' tables. */
 const sectionsWithNameTables = [otherErrorSection, 'RestartStuck', 'Situations'];
@@ -31,28 +31,28 @@ const sectionsWithNameTables = [otherErrorSection, 'RestartStuck', 'Situations']
 export const readEntries = (): readonly Entry[] => {
   const sections = readSections(runbook);
   return [
-    ...sections.map(sectionEntry),
-    ...sections.filter(({ heading }) => heading === subjects).flatMap(subjectEntries),
-    ...readSections(glossary).flatMap(wordEntries),
+    ...sections.map(toSectionEntry),
+    ...sections.filter(({ heading }) => heading === subjectTableHeading).flatMap(listSubjectEntries),
+    ...readSections(glossary).flatMap(listGlossaryEntries),
   ];
 };
 
 /** Returns the lookup name for a heading: a single word that does not need shell quoting. */
-const lookupName = ({ heading, anchors }: Pick<Section, 'heading' | 'anchors'>): string =>
+const getLookupName = ({ heading, anchors }: Pick<Section, 'heading' | 'anchors'>): string =>
   /^([A-Z][a-z]*)+$/.test(heading) ? heading : anchors[0];
 
-const sectionEntry = (section: Section): Entry => {
-  const { heading, anchors, under, blocks } = section;
-  const inTable = sectionsWithNameTables.includes(heading)
-    ? tableRows(section).flatMap(([cell]) => codeSpans(cell))
+const toSectionEntry = (section: Section): Entry => {
+  const { heading, anchors, under: parentTitle, blocks } = section;
+  const tableNames = sectionsWithNameTables.includes(heading)
+    ? getTableRows(section).flatMap(([cell]) => extractCodeSpans(cell))
     : [];
-  const names = [lookupName(section), ...anchors.slice(1), ...inTable] as const;
-  return { kind: 'section', title: heading, names, page: runbook, anchor: anchors[0], under, blocks };
+  const names = [getLookupName(section), ...anchors.slice(1), ...tableNames] as const;
+  return { kind: 'section', title: heading, names, page: runbook, anchor: anchors[0], under: parentTitle, blocks };
 };
 
-const subjectEntries = (section: Section): readonly Entry[] =>
-  tableRows(section).flatMap(([cell, text = '']) =>
-    codeSpans(cell).map((title) => ({
+const listSubjectEntries = (section: Section): readonly Entry[] =>
+  getTableRows(section).flatMap(([cell, text = '']) =>
+    extractCodeSpans(cell).map((title) => ({
       kind: 'subject',
       title,
       names: [title.replace('?', '').replaceAll(' ', '-')],
@@ -63,20 +63,31 @@ const subjectEntries = (section: Section): readonly Entry[] =>
     })),
   );
 
-const wordEntries = (section: Section): readonly Entry[] =>
-  tableRows(section).flatMap(([cell = '', text = '']) => {
-    const [first, ...others] = [...cell.matchAll(/\*\*(.+?)\*\*/g)].map(([, word = '']) => word.replaceAll(' ', '-'));
-    if (first === undefined) return [];
+const listGlossaryEntries = (section: Section): readonly Entry[] =>
+  getTableRows(section).flatMap(([cell = '', text = '']) => {
+    const [firstName, ...otherNames] = [...cell.matchAll(/\*\*(.+?)\*\*/g)].map(([, word = '']) =>
+      word.replaceAll(' ', '-'),
+    );
+    if (firstName === undefined) return [];
     const [title, blocks] = [cell.replaceAll('**', ''), [{ kind: 'text', lead: '', text }] as const];
     return [
-      { kind: 'word', title, names: [first, ...others], page: glossary, anchor: undefined, under: undefined, blocks },
+      {
+        kind: 'word',
+        title,
+        names: [firstName, ...otherNames],
+        page: glossary,
+        anchor: undefined,
+        under: undefined,
+        blocks,
+      },
     ];
   });
 
-const tableRows = ({ blocks }: Section): readonly (readonly string[])[] =>
+const getTableRows = ({ blocks }: Section): readonly (readonly string[])[] =>
   blocks.flatMap((block) => (block.kind === 'table' ? block.rows : []));
 
-const codeSpans = (cell = ''): readonly string[] => [...cell.matchAll(/`([^`…]+)…?`/g)].map(([, name = '']) => name);
+const extractCodeSpans = (cell = ''): readonly string[] =>
+  [...cell.matchAll(/`([^`…]+)…?`/g)].map(([, name = '']) => name);
 
 /** Returns an entry's text without its code blocks. */
 export const getEntryProse = ({ blocks }: Entry): string =>

@@ -19,31 +19,32 @@ interface Context {
 }
 
 /** Formats an entry for the terminal. Links become numbered footnotes that show what to type or open. Pure. */
-export const entryLines = (entry: Entry, { entries, found, flags }: Context): readonly EntryLine[] => {
-  const explain = (name: string): string => `${gdf} explain ${name}${flags}`;
+export const formatEntryLines = (entry: Entry, { entries, found: matches, flags }: Context): readonly EntryLine[] => {
+  const formatExplainCommand = (name: string): string => `${gdf} explain ${name}${flags}`;
   /** The footnote label for each command or location. */
   const notes = new Map<string, string>();
   let count = 0;
-  const plain: ToPlainText = (text) =>
-    text.replace(/\[([^\]]+)\]\(([^)]+)\)/g, (_, words: string, link: string) => {
-      const section = linkedSection(link, { entry, entries });
-      if (section && found.includes(section)) return words;
+  const toPlainText: ToPlainText = (text) =>
+    text.replace(/\[([^\]]+)\]\(([^)]+)\)/g, (_, linkText: string, link: string) => {
+      const section = findLinkedSection(link, { entry, entries });
+      if (section && matches.includes(section)) return linkText;
       // Otherwise, a table of names would get a footnote for every name.
-      const isName = section?.title === words && entry.title === urgencySection;
-      const target = section ? explain(isName ? 'NAME' : section.names[0]) : resolveLink(link);
+      const isName = section?.title === linkText && entry.title === urgencySection;
+      const target = section ? formatExplainCommand(isName ? 'NAME' : section.names[0]) : resolveLink(link);
       if (!notes.has(target)) notes.set(target, isName ? 'Each name' : `[${++count}]`);
-      return isName ? words : `${words}${notes.get(target)}`;
+      return isName ? linkText : `${linkText}${notes.get(target)}`;
     });
   const body = entry.blocks.flatMap((block, index) => [
-    ...(isItem(block) && isItem(entry.blocks[index - 1]) ? [] : ['']),
-    ...blockLines(block, plain),
+    ...(isListItem(block) && isListItem(entry.blocks[index - 1]) ? [] : ['']),
+    ...formatBlockLines(block, toPlainText),
   ]);
   const sections = entries.filter(({ kind }) => kind === 'section');
   const chapter = sections.find(({ title, blocks }) => title === entry.under && blocks.length > 0);
-  const parts = entry.kind === 'section' ? sections.filter(({ under }) => under === entry.title) : [];
+  const parts =
+    entry.kind === 'section' ? sections.filter(({ under: parentTitle }) => parentTitle === entry.title) : [];
   const rows = [
     ...[...notes].map(([target, label]) => [label, target]),
-    ...(chapter ? [['Part of', explain(chapter.names[0])]] : []),
+    ...(chapter ? [['Part of', formatExplainCommand(chapter.names[0])]] : []),
     ...(parts.length > 0 ? [['See also', parts.map(({ names: [name] }) => name).join(', ')]] : []),
   ];
   return [formatTitle(entry), ...body, ...(rows.length > 0 ? ['', ...columns(rows)] : [])];
@@ -51,16 +52,16 @@ export const entryLines = (entry: Entry, { entries, found, flags }: Context): re
 
 const urgencySection = 'What wakes you';
 
-const kinds = { section: '', subject: ' (page subject)', word: ' (glossary)' } as const;
+const kindLabels = { section: '', subject: ' (page subject)', word: ' (glossary)' } as const;
 
 const formatTitle = ({ kind, title }: Entry): Line => [
   { text: title, style: 'strong' },
-  { text: kinds[kind], style: 'dim' },
+  { text: kindLabels[kind], style: 'dim' },
 ];
 
-const isItem = (block: Block | undefined): boolean => block?.kind === 'text' && block.lead.trim() !== '';
+const isListItem = (block: Block | undefined): boolean => block?.kind === 'text' && block.lead.trim() !== '';
 
-const linkedSection = (
+const findLinkedSection = (
   link: string,
   { entry, entries }: { readonly entry: Entry; readonly entries: readonly Entry[] },
 ): Entry | undefined => {
@@ -71,10 +72,10 @@ const linkedSection = (
 /** Resolves a link to a URL or a local file path. */
 const resolveLink = (link: string): string => (/^https?:/.test(link) ? link : path.join(docs, link));
 
-const blockLines = (block: Block, plain: ToPlainText): readonly EntryLine[] => {
+const formatBlockLines = (block: Block, toPlainText: ToPlainText): readonly EntryLine[] => {
   if (block.kind === 'code') return [{ code: block.code }];
-  if (block.kind === 'text') return [[block.lead, hang, ...styled(plain(block.text))]];
-  const rows = block.rows.map((row) => row.map((cell) => plain(cell).replaceAll('**', '')));
+  if (block.kind === 'text') return [[block.lead, hang, ...parseInlineStyles(toPlainText(block.text))]];
+  const rows = block.rows.map((row) => row.map((cell) => toPlainText(cell).replaceAll('**', '')));
   if (block.titles.length === 2 && rows.every(([first = '']) => first.length <= minColumnWidth))
     return columns(rows).map(indented);
   // Sentences are too wide for columns, so each cell is printed on its own line after its column title.
@@ -85,23 +86,23 @@ const blockLines = (block: Block, plain: ToPlainText): readonly EntryLine[] => {
 };
 
 /** Keeps bold text and strips italics. */
-const styled = (text: string): readonly Piece[] =>
+const parseInlineStyles = (text: string): readonly Piece[] =>
   text
     .replace(/(?<![*\w:])\*(\w[\w ]*)\*(?!\*)/g, '$1')
     .split('**')
     .map((piece, index) => (index % 2 === 1 ? { text: piece, style: 'strong' } : piece));
 
 /** Lists all names, grouped as in the runbook. Pure. */
-export const listLines = (entries: readonly Entry[]): readonly Line[] => [
+export const formatNameIndex = (entries: readonly Entry[]): readonly Line[] => [
   [hang, `Run \`${gdf} explain\` with one of these names, or paste text from a page.`],
-  ...[...Map.groupBy(entries, (entry) => groupName(entry, entries))].flatMap(([group, members]) => [
+  ...[...Map.groupBy(entries, (entry) => getGroupName(entry, entries))].flatMap(([group, members]) => [
     '',
     { text: group, style: 'strong' as const },
     ['  ', hang, members.map(({ names: [name] }) => name).join(', ')],
   ]),
 ];
 
-const groupName = ({ kind, title, under }: Entry, entries: readonly Entry[]): string => {
+const getGroupName = ({ kind, title, under: parentTitle }: Entry, entries: readonly Entry[]): string => {
   if (kind !== 'section') return kind === 'subject' ? 'Page subjects' : 'Glossary';
-  return under ?? (entries.some((each) => each.under === title) ? title : 'General');
+  return parentTitle ?? (entries.some((candidate) => candidate.under === title) ? title : 'General');
 };

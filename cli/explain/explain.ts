@@ -2,8 +2,8 @@ import { gdf } from '../programs.ts';
 import { terminal } from '../terminal.ts';
 import { hang, type Line, renderLine } from '../text.ts';
 import { type Entry, readEntries } from './entries.ts';
-import { type EntryLine, entryLines, listLines } from './entry-lines.ts';
-import { lookUp } from './look-up.ts';
+import { type EntryLine, formatEntryLines, formatNameIndex } from './entry-lines.ts';
+import { findEntries } from './look-up.ts';
 
 interface Options {
   readonly output: 'text' | 'json';
@@ -16,25 +16,26 @@ interface Options {
  */
 export const explain = (query: string, { output, deployment }: Options): void => {
   const entries = readEntries();
-  const found = query === '' ? [] : lookUp(entries, query);
+  const matches = query === '' ? [] : findEntries(entries, query);
   // The runbook's index is a list of links, which are of no use in a terminal.
-  if (found.every(({ title }) => title === 'Index')) {
+  if (matches.every(({ title }) => title === 'Index')) {
     if (output === 'json') terminal.printData(entries.map(toJson));
-    else terminal.print(...listLines(entries));
+    else terminal.print(...formatNameIndex(entries));
     return;
   }
   const flags = deployment === undefined ? '' : ` --deployment ${deployment}`;
-  const formatEntry = (entry: Entry): readonly EntryLine[] => entryLines(entry, { entries, found, flags });
+  const formatEntry = (entry: Entry): readonly EntryLine[] =>
+    formatEntryLines(entry, { entries, found: matches, flags });
   if (output === 'json') {
-    terminal.printData(found.map((entry) => ({ ...toJson(entry), text: toPlainText(formatEntry(entry)) })));
+    terminal.printData(matches.map((entry) => ({ ...toJson(entry), text: toPlainText(formatEntry(entry)) })));
     return;
   }
-  const lines = found.flatMap((entry, index) => [...(index > 0 ? ['', ''] : []), ...formatEntry(entry)]);
+  const lines = matches.flatMap((entry, index) => [...(index > 0 ? ['', ''] : []), ...formatEntry(entry)]);
   for (const line of lines) {
     if (isCode(line)) process.stdout.write(`${line.code}\n`);
     else terminal.print(line);
   }
-  terminal.print(...exampleNotice(toPlainText(lines), deployment));
+  terminal.print(...formatExampleNotice(toPlainText(lines), deployment));
 };
 
 const isCode = (line: EntryLine): line is Exclude<EntryLine, Line> => typeof line === 'object' && 'code' in line;
@@ -51,7 +52,7 @@ const toJson = ({ kind, title, names: [name], under, page, anchor }: Entry) => (
 });
 
 /** The runbook explains its example names only at the top, so a reader of one section needs this notice. */
-const exampleNotice = (text: string, deployment: string | undefined): readonly Line[] => {
+const formatExampleNotice = (text: string, deployment: string | undefined): readonly Line[] => {
   if (!/\b(sessions|catalog|us-(east|west)-\d)\b/.test(text)) return [];
   const notes = [
     'The names and Regions above are examples. Replace them with your own.',

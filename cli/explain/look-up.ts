@@ -1,6 +1,6 @@
 import leven from 'leven';
 import { toAnchor } from '../../functions/contract/advice.ts';
-import { shortLine } from '../../functions/contract/plain-line.ts';
+import { truncateLine } from '../../functions/contract/sanitise-line.ts';
 import { otherErrorSection } from '../../functions/shared/runbook-link.ts';
 import { gdf } from '../programs.ts';
 import { UsageError } from '../usage-error.ts';
@@ -10,15 +10,15 @@ import { type Entry, findSectionByAnchor, getEntryProse } from './entries.ts';
  * Finds the entries for the user's input, which is either a name or an excerpt from a page. One word can match several
  * entries, such as the guard `Separated` and the subject `SEPARATED`. Throws `UsageError` if nothing matches. Pure.
  */
-export const lookUp = (entries: readonly Entry[], text: string): readonly Entry[] => {
+export const findEntries = (entries: readonly Entry[], text: string): readonly Entry[] => {
   const query = text.slice(0, maxQueryLength);
   const exactMatches = query.includes('#') ? [] : findByName(entries, query);
-  const found =
+  const results =
     exactMatches.length > 0
       ? exactMatches
       : [...findBySubjectPrefix(entries, query), ...findNamesInText(entries, query)];
-  if (found.length === 0) throw new UsageError(notFoundMessage(entries, text));
-  return [...new Set([...found, ...findLinkedSection(entries, found)])];
+  if (results.length === 0) throw new UsageError(formatNotFoundMessage(entries, text));
+  return [...new Set([...results, ...findLinkedSection(entries, results)])];
 };
 
 /** Enough for a whole page. Every word is compared with every name, so a pasted log would be slow. */
@@ -29,7 +29,7 @@ const normaliseName = (name: string): string => name.toLowerCase().replace(/[^\p
 
 const findByName = (entries: readonly Entry[], name: string): readonly Entry[] => {
   const key = normaliseName(name);
-  return entries.filter(({ names }) => names.some((each) => normaliseName(each) === key));
+  return entries.filter(({ names }) => names.some((candidate) => normaliseName(candidate) === key));
 };
 
 /**
@@ -38,8 +38,8 @@ const findByName = (entries: readonly Entry[], name: string): readonly Entry[] =
  */
 const findBySubjectPrefix = (entries: readonly Entry[], query: string): readonly Entry[] =>
   entries.filter(({ kind, title }) => {
-    const begins = (end: string): boolean => query.toUpperCase().startsWith(`${title}${end}`);
-    return kind === 'subject' && (query.startsWith(`${title} `) || begins(':') || begins(','));
+    const hasPrefix = (end: string): boolean => query.toUpperCase().startsWith(`${title}${end}`);
+    return kind === 'subject' && (query.startsWith(`${title} `) || hasPrefix(':') || hasPrefix(','));
   });
 
 /**
@@ -48,9 +48,11 @@ const findBySubjectPrefix = (entries: readonly Entry[], query: string): readonly
 const findNamesInText = (entries: readonly Entry[], query: string): readonly Entry[] =>
   (query.match(/#[\w-]+|\w+(?:[.-]\w+)*/g) ?? []).flatMap((word, index) => {
     if (word.startsWith('#')) return findSectionByAnchor(entries, word.slice(1).toLowerCase()) ?? [];
-    const matches = findByName(entries, word).filter((entry) => isNamedBy(entry, word, index));
+    const matches = findByName(entries, word).filter((entry) => isReferencedBy(entry, word, index));
     if (matches.length > 0) return matches;
-    const alarm = entries.find(({ under, title }) => under === 'Alarms' && word.toLowerCase().endsWith(`-${title}`));
+    const alarm = entries.find(
+      ({ under: parentTitle, title }) => parentTitle === 'Alarms' && word.toLowerCase().endsWith(`-${title}`),
+    );
     return alarm ?? (externalErrorPattern.test(word) ? findByName(entries, otherErrorSection) : []);
   });
 
@@ -58,9 +60,9 @@ const findNamesInText = (entries: readonly Entry[], query: string): readonly Ent
  * Some names are ordinary words, such as "runs", "served" and "backups". They must not match in the middle of a
  * subject.
  */
-const isNamedBy = ({ kind, under, title, names }: Entry, word: string, index: number): boolean => {
+const isReferencedBy = ({ kind, under: parentTitle, title, names }: Entry, word: string, index: number): boolean => {
   if (kind === 'subject') return title === 'SEPARATE' && word === title;
-  if (kind !== 'section' || under === undefined) return false;
+  if (kind !== 'section' || parentTitle === undefined) return false;
   const isOneWord = /^[A-Z][a-z]+$/.test(names.find((name) => normaliseName(name) === normaliseName(word)) ?? '');
   return !isOneWord || word === title || (index === 0 && word !== word.toUpperCase());
 };
@@ -70,22 +72,24 @@ const externalErrorPattern =
   /^(States|Lambda|Runtime|Sandbox)\.|^(AccessDenied|Throttl|Invalid(ChangeBatch|Parameter|Input)|NoSuch|E(CONN|TIMED|AI_|NOTFOUND))|\w(Exception|Error|Fault|Failure|NotFound|Exceeded)$|^(Error|ServiceUnavailable)$/i;
 
 /** A subject's entry is only one line. If it contains exactly one link, the linked section is printed too. */
-const findLinkedSection = (entries: readonly Entry[], found: readonly Entry[]): readonly Entry[] => {
-  const last = found.findLast(({ kind }) => kind === 'subject');
-  if (!last || found.some(({ kind }) => kind === 'section')) return [];
-  const [link, ...others] = [...getEntryProse(last).matchAll(/\]\(#([\w-]+)\)/g)].map(([, anchor = '']) => anchor);
-  return link === undefined || others.length > 0 ? [] : [findSectionByAnchor(entries, link) ?? []].flat();
+const findLinkedSection = (entries: readonly Entry[], results: readonly Entry[]): readonly Entry[] => {
+  const lastSubject = results.findLast(({ kind }) => kind === 'subject');
+  if (!lastSubject || results.some(({ kind }) => kind === 'section')) return [];
+  const [link, ...otherLinks] = [...getEntryProse(lastSubject).matchAll(/\]\(#([\w-]+)\)/g)].map(
+    ([, anchor = '']) => anchor,
+  );
+  return link === undefined || otherLinks.length > 0 ? [] : [findSectionByAnchor(entries, link) ?? []].flat();
 };
 
 const maxSuggestions = 4;
 
-const notFoundMessage = (entries: readonly Entry[], text: string): string => {
-  const prefix = `the runbook has no section called '${shortLine(text, 100)}'`;
+const formatNotFoundMessage = (entries: readonly Entry[], text: string): string => {
+  const prefix = `the runbook has no section called '${truncateLine(text, 100)}'`;
   const query = text.slice(0, maxQueryLength);
   const formatList = (names: readonly string[]): string => [...new Set(names)].slice(0, maxSuggestions).join(', ');
   const mentions = findMentions(entries, query);
-  const near = findSimilarNames(entries, query.replace(/^.*#/, ''));
-  if (near.length > 0) return `${prefix}: did you mean ${formatList([...near, ...mentions])}?`;
+  const similarNames = findSimilarNames(entries, query.replace(/^.*#/, ''));
+  if (similarNames.length > 0) return `${prefix}: did you mean ${formatList([...similarNames, ...mentions])}?`;
   if (mentions.length > 0) return `${prefix}, but these sections mention it: ${formatList(mentions)}`;
   return `${prefix}. ${gdf} explain lists the names. For an AWS error: ${gdf} explain ${toAnchor(otherErrorSection)}`;
 };
@@ -95,12 +99,12 @@ const findSimilarNames = (entries: readonly Entry[], query: string): readonly st
   const key = normaliseName(query);
   const maxDistance = Math.floor(key.length / 4);
   const names = entries.flatMap((entry) => entry.names);
-  const similar = names
+  const closeMatches = names
     .map((name) => ({ name, distance: leven(key, normaliseName(name), { maxDistance: maxDistance + 1 }) }))
     .filter(({ distance }) => distance <= maxDistance)
     .toSorted((a, b) => a.distance - b.distance);
   return [
-    ...similar.map(({ name }) => name),
+    ...closeMatches.map(({ name }) => name),
     ...names.filter((name) => key.length > 3 && normaliseName(name).includes(key)),
   ];
 };

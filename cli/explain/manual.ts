@@ -31,8 +31,8 @@ export const readSections = (page: string): readonly Section[] => {
   try {
     return parseManualSections(readFileSync(file, 'utf8'));
   } catch (cause) {
-    const remedy = isCheckout ? 'restore it with git' : 'reinstall the package';
-    throw new UsageError(`cannot read ${file}: ${remedy}`, { cause });
+    const suggestion = isCheckout ? 'restore it with git' : 'reinstall the package';
+    throw new UsageError(`cannot read ${file}: ${suggestion}`, { cause });
   }
 };
 
@@ -41,7 +41,7 @@ export const parseManualSections = (page: string): readonly Section[] => {
   const sections: (Section & { readonly anchors: [string, ...string[]]; readonly blocks: Block[] })[] = [];
   let chapter: string | undefined;
   // Git may check out a page with Windows line endings, which would break a command that is pasted into bash.
-  for (const [chunk] of page.replaceAll('\r\n', '\n').matchAll(chunks)) {
+  for (const [chunk] of page.replaceAll('\r\n', '\n').matchAll(chunkPattern)) {
     const [, level, heading] = /^(#+) (.+)/.exec(chunk) ?? [];
     if (heading === undefined) {
       sections.at(-1)?.anchors.push(...[...chunk.matchAll(/<a id="([\w-]+)">/g)].map(([, id = '']) => id));
@@ -55,11 +55,11 @@ export const parseManualSections = (page: string): readonly Section[] => {
 };
 
 /** Matches a fenced code block, or the lines up to the next blank line. */
-const chunks = /^ *```[\s\S]*?^ *```$|^.+(?:\n.+)*/gm;
+const chunkPattern = /^ *```[\s\S]*?^ *```$|^.+(?:\n.+)*/gm;
 
 const parseBlocks = (chunk: string): readonly Block[] => {
-  const [, fenced] = /^ *```\w*\n(.*)\n *```$/s.exec(chunk) ?? [];
-  if (fenced !== undefined || chunk.startsWith('    ')) return [{ kind: 'code', code: fenced ?? chunk }];
+  const [, fencedCode] = /^ *```\w*\n(.*)\n *```$/s.exec(chunk) ?? [];
+  if (fencedCode !== undefined || chunk.startsWith('    ')) return [{ kind: 'code', code: fencedCode ?? chunk }];
   if (/^ *\|/.test(chunk)) {
     const [titles = [], , ...rows] = chunk.split('\n').map(parseCells);
     return [{ kind: 'table', titles, rows }];
@@ -69,8 +69,8 @@ const parseBlocks = (chunk: string): readonly Block[] => {
     .split(/\n(?= *(?:-|\d+\.) )/)
     .filter((item) => item !== '')
     .map((item) => {
-      const [lead = ''] = /^ *(?:(?:-|\d+\.) )?/.exec(item) ?? [];
-      return { kind: 'text', lead, text: item.slice(lead.length).replace(/\n */g, ' ') };
+      const [prefix = ''] = /^ *(?:(?:-|\d+\.) )?/.exec(item) ?? [];
+      return { kind: 'text', lead: prefix, text: item.slice(prefix.length).replace(/\n */g, ' ') };
     });
 };
 

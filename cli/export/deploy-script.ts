@@ -1,11 +1,11 @@
 import type { Config } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
-import { shellWord } from '../text.ts';
+import { shellQuote } from '../text.ts';
 import { type ExportedStack, revisionParameter, scriptFile } from './export-index.ts';
 
 /** Generates a shell script that deploys the stacks in dependency order with the AWS CLI. Pure. */
-export const deployScript = (config: Config, stacks: readonly ExportedStack[]): string => `#!/bin/sh
+export const generateDeployScript = (config: Config, stacks: readonly ExportedStack[]): string => `#!/bin/sh
 # Written by \`gdf export\`, which overwrites this file. Deploys all stacks with the AWS CLI, or only those specified.
 # Each call goes only to its stack's Region, so you can repair one Region while another is down.
 #
@@ -16,11 +16,11 @@ cd "$(dirname "$0")"
 all='${stacks.map(({ name }) => name).join(' ')}'
 datastores='${Object.keys({ ...config.datastores, ...config.backups }).join(' ')}'
 
-${readArguments}
+${argumentParser}
 
-${check(config.account)}
+${generateCheckFunction(config.account)}
 
-${deploy(config)}
+${generateDeployFunction(config)}
 
 for_each_stack() {
 ${stacks.map(({ name, region }) => `  if has "$wanted" ${name}; then "$1" ${name} ${region}; fi`).join('\n')}
@@ -37,7 +37,7 @@ fi
 for_each_stack deploy
 `;
 
-const readArguments = `stop() { echo "$1" >&2; exit 2; }
+const argumentParser = `stop() { echo "$1" >&2; exit 2; }
 has() { case " $1 " in *" $2 "*) ;; *) return 1 ;; esac; }
 
 words=$* wanted='' removed=''
@@ -54,7 +54,7 @@ for name in $removed; do
 done`;
 
 /** The script still deploys if the credentials are not allowed to list the stack's resources. */
-const check = (
+const generateCheckFunction = (
   account: string,
 ): string => `# Adds each deployed datastore to $kept or $lost. The stack has one TouchCache function per datastore.
 check() {
@@ -77,11 +77,11 @@ check() {
   done
 }`;
 
-const deploy = (config: Config): string => `deploy() {
+const generateDeployFunction = (config: Config): string => `deploy() {
   stack=$1 region=$2 bucket=${deploymentNames(config).codeBucket('$2')}
   echo "Deploying $stack"
   aws s3api head-bucket --region "$region" --bucket "$bucket" --expected-bucket-owner ${config.account} >/dev/null 2>&1 ||
-    aws s3 mb "s3://$bucket" --region "$region"${tagBucket(config.tags)}
+    aws s3 mb "s3://$bucket" --region "$region"${generateTaggingCommand(config.tags)}
   aws s3 sync functions "s3://$bucket/functions" --region "$region" --size-only --only-show-errors
   # A stack whose creation failed cannot be updated.
   case $(aws cloudformation describe-stacks --region "$region" --stack-name "$stack" --query 'Stacks[0].StackStatus' --output text 2>/dev/null) in
@@ -97,8 +97,8 @@ const deploy = (config: Config): string => `deploy() {
     --parameter-overrides ${revisionParameter}=${scriptFile}
 }`;
 
-const tagBucket = (tags: Config['tags'] = {}): string => {
+const generateTaggingCommand = (tags: Config['tags'] = {}): string => {
   const TagSet = Object.entries(tags).map(([Key, Value]) => ({ Key, Value }));
   if (TagSet.length === 0) return '';
-  return `\n  aws s3api put-bucket-tagging --region "$region" --bucket "$bucket" --tagging ${shellWord(JSON.stringify({ TagSet }))}`;
+  return `\n  aws s3api put-bucket-tagging --region "$region" --bucket "$bucket" --tagging ${shellQuote(JSON.stringify({ TagSet }))}`;
 };

@@ -5,7 +5,7 @@ import { zipSync } from 'fflate';
 import type { Config } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { maxTemplateBytes } from '../../infra/not-synthesised.ts';
-import { deployScript } from './deploy-script.ts';
+import { generateDeployScript } from './deploy-script.ts';
 import {
   attributesFile,
   type ExportedStack,
@@ -15,7 +15,7 @@ import {
   revisionParameter,
   scriptFile,
 } from './export-index.ts';
-import { terraformModule } from './terraform-module.ts';
+import { generateTerraformModule } from './terraform-module.ts';
 
 /** The contents of each exported file, keyed by relative path. */
 export type Files = ReadonlyMap<string, Uint8Array>;
@@ -33,9 +33,9 @@ export const buildExportFiles = (
   assembly: string,
   config: Config,
 ): { readonly index: Index; readonly files: Files } => {
-  const read = (file: string) => JSON.parse(readFileSync(path.join(assembly, file), 'utf8'));
+  const readJson = (file: string) => JSON.parse(readFileSync(path.join(assembly, file), 'utf8'));
   const artifacts = new Map(
-    Object.entries<Artifact>(read('manifest.json').artifacts).filter(
+    Object.entries<Artifact>(readJson('manifest.json').artifacts).filter(
       ([, { type }]) => type === 'aws:cloudformation:stack',
     ),
   );
@@ -54,17 +54,17 @@ export const buildExportFiles = (
   const stacks = [...artifacts].map(([name, { environment, dependencies = [], properties }]): ExportedStack => {
     const region = path.posix.basename(environment);
     const template = `templates/${name}.json`;
-    const { exported, functions } = withoutBootstrap(read(properties.templateFile), {
+    const { exported: exportedTemplate, functions } = withoutBootstrap(readJson(properties.templateFile), {
       bucket: deploymentNames(config).codeBucket(region),
       keyOf: zipOnce,
     });
-    files.set(template, templateBytes(withRevision(exported)));
+    files.set(template, serialiseTemplate(withRevision(exportedTemplate)));
     return { name, region, template, functions, after: dependencies.filter((id) => artifacts.has(id)) };
   });
   const index = { stacks: sortByDependencies(stacks), configuration: config };
   files.set(indexFile, Buffer.from(`${JSON.stringify(index, undefined, 2)}\n`));
-  files.set(moduleFile, Buffer.from(terraformModule(config, index.stacks)));
-  files.set(scriptFile, Buffer.from(deployScript(config, index.stacks)));
+  files.set(moduleFile, Buffer.from(generateTerraformModule(config, index.stacks)));
+  files.set(scriptFile, Buffer.from(generateDeployScript(config, index.stacks)));
   files.set(attributesFile, Buffer.from(buildGitAttributes(config)));
   return { index, files };
 };
@@ -78,9 +78,9 @@ const buildGitAttributes = (
 `;
 
 /** Serialises a template with indentation if that fits the size limit, so that diffs are easy to review. */
-export const templateBytes = (template: object): Buffer => {
-  const indented = Buffer.from(`${JSON.stringify(template, undefined, 2)}\n`);
-  return indented.length <= maxTemplateBytes ? indented : Buffer.from(`${JSON.stringify(template)}\n`);
+export const serialiseTemplate = (template: object): Buffer => {
+  const indentedJson = Buffer.from(`${JSON.stringify(template, undefined, 2)}\n`);
+  return indentedJson.length <= maxTemplateBytes ? indentedJson : Buffer.from(`${JSON.stringify(template)}\n`);
 };
 
 const sortByDependencies = (stacks: readonly ExportedStack[]): ExportedStack[] => {
@@ -98,7 +98,7 @@ const sortByDependencies = (stacks: readonly ExportedStack[]): ExportedStack[] =
 const zipFolder = (folder: string): Uint8Array =>
   zipSync(Object.fromEntries(listFiles(folder).map((name) => [name, readFileSync(path.join(folder, name))])), {
     mtime: new Date(2000, 0, 1, 12),
-    os: unix,
+    os: unixOsCode,
     attrs: 0o100644 * 2 ** 16,
   });
 
@@ -109,7 +109,7 @@ const listFiles = (folder: string): string[] =>
     .map((name) => name.replaceAll(path.sep, '/'))
     .sort();
 
-const unix = 3;
+const unixOsCode = 3;
 
 interface Template {
   readonly Parameters?: Readonly<Record<string, unknown>>;
@@ -123,12 +123,12 @@ interface Template {
 /** Returns the CDK's template unchanged, except that the function code comes from a bucket specified by a parameter. */
 const withoutBootstrap = (
   { Parameters, Rules, ...template }: Template,
-  { bucket, keyOf }: { readonly bucket: string; readonly keyOf: (assetKey: string) => string },
+  { bucket, keyOf: toObjectKey }: { readonly bucket: string; readonly keyOf: (assetKey: string) => string },
 ): { readonly exported: Template; readonly functions: string[] } => {
   const functions = new Set<string>();
   for (const { Properties } of Object.values(template.Resources)) {
     if (!Properties?.Code) continue;
-    Properties.Code = { S3Bucket: { Ref: 'CodeBucket' }, S3Key: keyOf(Properties.Code.S3Key) };
+    Properties.Code = { S3Bucket: { Ref: 'CodeBucket' }, S3Key: toObjectKey(Properties.Code.S3Key) };
     functions.add(Properties.Code.S3Key);
   }
   const { BootstrapVersion: _version, ...parameters } = Parameters ?? {};
@@ -138,12 +138,12 @@ const withoutBootstrap = (
     Default: bucket,
     Description: 'The bucket in this Region that contains functions/',
   };
-  const exported = {
+  const exportedTemplate = {
     ...template,
     Parameters: { ...parameters, ...(functions.size > 0 && { CodeBucket }) },
     ...(Object.keys(rules).length > 0 && { Rules: rules }),
   };
-  return { exported, functions: [...functions].sort() };
+  return { exported: exportedTemplate, functions: [...functions].sort() };
 };
 
 /**

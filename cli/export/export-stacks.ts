@@ -6,7 +6,7 @@ import { synthesise } from '../../infra/synthesise.ts';
 import { readSelectedConfig } from '../config.ts';
 import type { ChangeOptions } from '../session.ts';
 import { terminal } from '../terminal.ts';
-import { shellWord } from '../text.ts';
+import { shellQuote } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import { buildExportFiles } from './export-files.ts';
 import { readIndex, scriptFile } from './export-index.ts';
@@ -14,32 +14,32 @@ import { assertSameDeployment, diffExport, listDroppedNames, writeExport } from 
 
 type ExportOptions = Pick<ChangeOptions, 'config' | 'deployment' | 'dryRun' | 'output'> & { readonly to: string };
 
-const droppedWarning = (names: readonly string[]): string =>
+const formatDroppedWarning = (names: readonly string[]): string =>
   `If you deploy this export in place of the previous one, the following will no longer be protected: ${names.join(', ')}. A second configuration needs its own name and folder.`;
 
 /**
  * Returns a warning if `compact` has changed since the folder's last export. Terraform's plan would show only a changed
  * template.
  */
-export const layoutChangeWarning = (folder: string, { compact = false }: Config): string | undefined => {
-  const previous = readIndex(folder);
-  if (!previous || Boolean(Object(previous.configuration).compact) === compact) return undefined;
+export const getLayoutChangeWarning = (folder: string, { compact = false }: Config): string | undefined => {
+  const previousIndex = readIndex(folder);
+  if (!previousIndex || Boolean(Object(previousIndex.configuration).compact) === compact) return undefined;
   return `The previous export had compact ${compact ? 'off' : 'on'}. If you deploy this export in its place, the function logs will be deleted and many functions will get a different role. Read docs/change.md#turn-compact-on-or-off first.`;
 };
 
 /** Writes everything needed to deploy a configuration to a folder. Does not call AWS. Throws `UsageError`. */
-export const exportStacks = async ({ to, dryRun, output, ...choice }: ExportOptions): Promise<void> => {
+export const exportStacks = async ({ to, dryRun, output, ...selection }: ExportOptions): Promise<void> => {
   if (to === '') throw new UsageError('--to: expected a folder, such as infra/failover');
-  const config = await readSelectedConfig(choice);
+  const config = await readSelectedConfig(selection);
   assertSameDeployment(to, config);
   const assembly = await synthesise(config).catch((cause: unknown) => {
     throw cause instanceof NotSynthesised ? new UsageError(cause.message, { cause }) : cause;
   });
   const { index, files } = buildExportFiles(assembly, config);
   const changes = diffExport(to, files);
-  const dropped = listDroppedNames(to, config);
-  if (dropped.length > 0) terminal.say({ text: droppedWarning(dropped), style: 'warn' });
-  const layoutWarning = layoutChangeWarning(to, config);
+  const droppedNames = listDroppedNames(to, config);
+  if (droppedNames.length > 0) terminal.say({ text: formatDroppedWarning(droppedNames), style: 'warn' });
+  const layoutWarning = getLayoutChangeWarning(to, config);
   if (layoutWarning) terminal.say({ text: layoutWarning, style: 'warn' });
   if (!dryRun) writeExport(to, files, changes);
 
@@ -51,12 +51,12 @@ export const exportStacks = async ({ to, dryRun, output, ...choice }: ExportOpti
       ...write.map((file) => `Would write ${file}`),
       ...remove.map((file) => `Would remove ${file}`),
     );
-  const removed = remove.length > 0 ? ` and removed ${remove.length} from the previous export` : '';
+  const removalSuffix = remove.length > 0 ? ` and removed ${remove.length} from the previous export` : '';
   // Terraform treats a source as a local folder only if it begins with a dot.
   const source = `./${path.relative('', to).replaceAll(path.sep, '/')}`.replace(/^\.\/(?=\.\.)/, '');
   terminal.print(
     write.length + remove.length > 0
-      ? `Wrote ${write.length} of ${files.size} files to ${to}${removed}.`
+      ? `Wrote ${write.length} of ${files.size} files to ${to}${removalSuffix}.`
       : `${to} is up to date.`,
     '',
     'Stacks, in deployment order:',
@@ -66,6 +66,6 @@ export const exportStacks = async ({ to, dryRun, output, ...choice }: ExportOpti
     `  module "${deploymentNames(config).stem}" { source = ${JSON.stringify(source)} }`,
     '',
     'Or with the AWS CLI:',
-    `  sh ${shellWord(path.join(to, scriptFile))}`,
+    `  sh ${shellQuote(path.join(to, scriptFile))}`,
   );
 };

@@ -5,10 +5,10 @@ import { type ExportedStack, indexFile, revisionParameter, scriptFile } from './
  * Generates a Terraform and OpenTofu module with one bucket per Region and each stack with its files. The module has no
  * variables. Pure.
  */
-export const terraformModule = (deployment: Deployment, stacks: readonly ExportedStack[]): string =>
+export const generateTerraformModule = (deployment: Deployment, stacks: readonly ExportedStack[]): string =>
   [
-    common(deployment),
-    ...stacks.map(stackBlock),
+    generateSharedBlocks(deployment),
+    ...stacks.map(generateStackBlock),
     `output "stacks" {
   description = "The outputs of each stack, keyed by stack name."
   value = { for stack in [
@@ -18,7 +18,7 @@ ${stacks.map(({ name }) => `    aws_cloudformation_stack.${name},`).join('\n')}
 `,
   ].join('\n');
 
-const common = (
+const generateSharedBlocks = (
   deployment: Deployment,
 ): string => `# Written by \`gdf export\`, which overwrites this file. To change anything, edit the configuration and export again.
 # Every apply calls all Regions, even with -target. While a Region is down, deploy a stack with ${scriptFile}.
@@ -84,7 +84,7 @@ resource "aws_s3_object" "template" {
 `;
 
 /** Each stack gets its own block, because instances of the same block cannot depend on each other. */
-const stackBlock = ({ name, region, after }: ExportedStack): string => {
+const generateStackBlock = ({ name, region, after }: ExportedStack): string => {
   const dependencies = ['aws_s3_object.function', ...after.map((stack) => `aws_cloudformation_stack.${stack}`)];
   return `resource "aws_cloudformation_stack" "${name}" {
   name         = "${name}"

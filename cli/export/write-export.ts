@@ -19,8 +19,8 @@ export interface Changes {
  */
 export const diffExport = (folder: string, files: Files): Changes =>
   withFileErrors(folder, () => {
-    const previous = readIndex(folder);
-    const exportedFiles = previous ? listExportedFiles(previous) : new Set<string>();
+    const previousIndex = readIndex(folder);
+    const exportedFiles = previousIndex ? listExportedFiles(previousIndex) : new Set<string>();
     const stat = (file: string) => lstatSync(path.join(folder, file), { throwIfNoEntry: false });
     const isUnchanged = (file: string, content: Uint8Array) =>
       file === attributesFile
@@ -39,9 +39,9 @@ export const diffExport = (folder: string, files: Files): Changes =>
  * Throws `UsageError` if the folder contains the export of a different deployment, whose stacks Terraform would delete.
  */
 export const assertSameDeployment = (folder: string, { name }: Deployment): void => {
-  const previous = readIndex(folder);
-  const owner: string | undefined = Object(previous?.configuration).name;
-  if (previous && owner !== name)
+  const previousIndex = readIndex(folder);
+  const owner: string | undefined = Object(previousIndex?.configuration).name;
+  if (previousIndex && owner !== name)
     throw new UsageError(
       `${folder} contains the export of ${describeDeployment(owner)}, whose stacks Terraform would delete: choose another folder with --to`,
     );
@@ -69,9 +69,9 @@ export const writeExport = (folder: string, files: Files, { write, remove }: Cha
     }
   });
 
-const withFileErrors = <T>(folder: string, work: () => T): T => {
+const withFileErrors = <T>(folder: string, operation: () => T): T => {
   try {
-    return work();
+    return operation();
   } catch (cause) {
     if (Object(cause).code === undefined) throw cause;
     throw new UsageError(`--to: cannot export to ${folder} (${Object(cause).message}): choose another folder`, {

@@ -2,15 +2,15 @@ import { DescribeExecutionCommand, type ExecutionListItem, ListExecutionsCommand
 import { ignoreError } from '../../functions/aws/responses.ts';
 import { Outcome } from '../../functions/contract/execution.ts';
 import { GameDayReport } from '../../functions/contract/game-day.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RestoreReport } from '../../functions/contract/restore.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { byRegion } from '../../functions/state/io/by-region.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { readByRegion } from '../../functions/state/io/by-region.ts';
 import { callWithTimeout } from '../aws/connect-to-aws.ts';
-import { machineArn, stepFunctionsClient, type WorkflowRef } from '../runs/start-run.ts';
+import { createStepFunctionsClient, getStateMachineArn, type WorkflowRef } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
 import { filterRelevantRuns } from './relevant-runs.ts';
 
@@ -46,15 +46,17 @@ const briefListingSize = 500;
  * Reads the latest runs in all Regions, most recent first. `missing` lists the Regions that did not respond, with the
  * reason.
  */
-export const readRuns = async (session: Session, wanted: RunQuery) => {
-  const read = await byRegion(session.config.regions, (region) =>
-    callWithTimeout(session, region, () => readLatestRuns(session, region, wanted)),
+export const readRuns = async (session: Session, selection: RunQuery) => {
+  const resultsByRegion = await readByRegion(session.config.regions, (region) =>
+    callWithTimeout(session, region, () => readLatestRuns(session, region, selection)),
   );
   return {
-    runs: [...read.values()]
-      .flatMap((runs) => valueIfAnswered(runs) ?? [])
+    runs: [...resultsByRegion.values()]
+      .flatMap((runs) => valueOrUndefined(runs) ?? [])
       .toSorted((a, b) => b.startedAt.getTime() - a.startedAt.getTime()),
-    missing: [...read].flatMap(([region, runs]) => (runs.outcome === 'answered' ? [] : [[region, runs] as const])),
+    missing: [...resultsByRegion].flatMap(([region, runs]) =>
+      runs.outcome === 'answered' ? [] : [[region, runs] as const],
+    ),
   };
 };
 
@@ -65,18 +67,18 @@ export const readRuns = async (session: Session, wanted: RunQuery) => {
 const readLatestRuns = async (
   session: Session,
   region: Region,
-  { limit, wanted = machines, isBrief }: RunQuery,
+  { limit, wanted: selection = machines, isBrief }: RunQuery,
 ): Promise<readonly Run[]> => {
-  const listed = await Promise.all(
-    wanted.map(async (machine) => {
+  const listing = await Promise.all(
+    selection.map(async (machine) => {
       const items = await listExecutions(session, { region, machine }, isBrief ? briefListingSize : limit);
       return (isBrief ? filterRelevantRuns(items, region) : items).map((item) => ({ item, machine }));
     }),
   );
-  const sorted = listed.flat().toSorted((a, b) => startTime(b.item) - startTime(a.item));
+  const sortedExecutions = listing.flat().toSorted((a, b) => getStartTime(b.item) - getStartTime(a.item));
   return Promise.all(
-    sorted.slice(0, limit).map(async ({ item, machine }) => {
-      const { input, output, error } = await stepFunctionsClient(session, region).send(
+    sortedExecutions.slice(0, limit).map(async ({ item, machine }) => {
+      const { input, output, error } = await createStepFunctionsClient(session, region).send(
         new DescribeExecutionCommand({ executionArn: item.executionArn }),
       );
       return toRun(item, { region, machine, input: parseJson(input), output: parseJson(output), error });
@@ -84,17 +86,17 @@ const readLatestRuns = async (
   );
 };
 
-const startTime = ({ startDate }: ExecutionListItem): number => startDate?.getTime() ?? 0;
+const getStartTime = ({ startDate }: ExecutionListItem): number => startDate?.getTime() ?? 0;
 
 const listExecutions = async (session: Session, workflow: WorkflowRef, maxResults: number) => {
-  const client = stepFunctionsClient(session, workflow.region);
-  const stateMachineArn = machineArn(session, workflow);
+  const client = createStepFunctionsClient(session, workflow.region);
+  const stateMachineArn = getStateMachineArn(session, workflow);
   // The state machine does not exist if the configuration has no game days or backed-up caches.
-  const listed = await ignoreError(
+  const listing = await ignoreError(
     'StateMachineDoesNotExist',
     client.send(new ListExecutionsCommand({ stateMachineArn, maxResults })),
   );
-  return listed?.executions ?? [];
+  return listing?.executions ?? [];
 };
 
 interface ExecutionDetails extends WorkflowRef {
@@ -103,27 +105,27 @@ interface ExecutionDetails extends WorkflowRef {
   readonly error: string | undefined;
 }
 
-const kinds: Readonly<Record<string, string>> = { [names.gameDay]: 'game day', [names.restore]: 'restore' };
+const runKindLabels: Readonly<Record<string, string>> = { [names.gameDay]: 'game day', [names.restore]: 'restore' };
 
 const toRun = (item: ExecutionListItem, { region, machine, input, output, error }: ExecutionDetails): Run => {
   const { datastore, cache, mode = 'failover', dryRun, test } = Object(input);
-  const outcome = parseKnownParts(Outcome, output);
-  const gameDay = parseKnownParts(GameDayReport, output);
-  const restored = parseKnownParts(RestoreReport, output);
-  const kind = test === true ? 'restore test' : (kinds[machine] ?? String(mode));
-  const subject = datastore ?? cache;
+  const outcome = parseLenient(Outcome, output);
+  const gameDay = parseLenient(GameDayReport, output);
+  const restoreReport = parseLenient(RestoreReport, output);
+  const kind = test === true ? 'restore test' : (runKindLabels[machine] ?? String(mode));
+  const targetName = datastore ?? cache;
   return {
     arn: item.executionArn ?? '',
     name: item.name ?? '',
     region,
     startedAt: item.startDate ?? new Date(0),
-    datastore: typeof subject === 'string' ? subject : undefined,
+    datastore: typeof targetName === 'string' ? targetName : undefined,
     asked: dryRun === true && kind !== 'dry-run' ? `${kind}, dry run` : kind,
     outcome:
       outcome?.outcome ??
-      restored?.outcome ??
+      restoreReport?.outcome ??
       gameDay?.verdict ??
       String(Object(output).outcome ?? item.status).toLowerCase(),
-    reason: outcome?.reason ?? restored?.reason ?? gameDay?.reason ?? Object(output).reason ?? error ?? '',
+    reason: outcome?.reason ?? restoreReport?.reason ?? gameDay?.reason ?? Object(output).reason ?? error ?? '',
   };
 };

@@ -8,11 +8,11 @@ export const filterRelevantRuns = <Run extends { readonly name?: string | undefi
   runs: readonly Run[],
   region: string,
 ): readonly Run[] => {
-  const all = new Set(runs.map(({ name }) => name));
-  const isReplaced = (name: string): boolean => {
-    const [, move, attempt] = new RegExp(`^(.+-${region})-(\\d+)$`).exec(name) ?? [];
+  const runNames = new Set(runs.map(({ name }) => name));
+  const isSuperseded = (name: string): boolean => {
+    const [, baseName, attempt] = new RegExp(`^(.+-${region})-(\\d+)$`).exec(name) ?? [];
     // Step Functions limits names to 80 characters, so a long name is truncated at the start.
-    return move !== undefined && all.has(`${move}-${Number(attempt) + 1}`.slice(-80));
+    return baseName !== undefined && runNames.has(`${baseName}-${Number(attempt) + 1}`.slice(-80));
   };
-  return runs.filter(({ name = '' }) => !isGdfDryRun(name) && !isReplaced(name));
+  return runs.filter(({ name = '' }) => !isGdfDryRun(name) && !isSuperseded(name));
 };

@@ -2,17 +2,17 @@ import { ListExecutionsCommand } from '@aws-sdk/client-sfn';
 import { ignoreError } from '../../functions/aws/responses.ts';
 import { GameDayRequest, GameDayState } from '../../functions/contract/game-day.ts';
 import { getGameDayTarget } from '../../functions/contract/game-day-setup.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { CallResult } from '../../functions/ports.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { readLastState } from '../../report/aws/read-execution.ts';
 import { callWithTimeout } from '../aws/connect-to-aws.ts';
 import type { NamedDatastore } from '../datastores.ts';
-import { machineArn, stepFunctionsClient } from '../runs/start-run.ts';
+import { createStepFunctionsClient, getStateMachineArn } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
-import { type Line, timeText } from '../text.ts';
+import { formatCompactTime, type Line } from '../text.ts';
 
 /**
  * A game day that will still move the primary. It does not hold the lock between its switchovers, so it does not appear
@@ -35,26 +35,31 @@ export const readGameDay = async (
   session: Session,
   [name, datastore]: NamedDatastore,
 ): Promise<CallResult<RunningGameDay | undefined>> => {
-  const [home, away] = [datastore.gameDays?.home, getGameDayTarget(datastore)];
-  if (home === undefined || away === undefined) return { outcome: 'answered', value: undefined };
-  return callWithTimeout(session, away, async () =>
-    (await listRunningShared(session, away)).flatMap((run) => toRunningGameDay(run, { name, home, away }) ?? []).at(-1),
+  const [home, targetRegion] = [datastore.gameDays?.home, getGameDayTarget(datastore)];
+  if (home === undefined || targetRegion === undefined) return { outcome: 'answered', value: undefined };
+  return callWithTimeout(session, targetRegion, async () =>
+    (await listRunningShared(session, targetRegion))
+      .flatMap((run) => toRunningGameDay(run, { name, home, away: targetRegion }) ?? [])
+      .at(-1),
   );
 };
 
 /** Describes in one sentence what a running game day will do next. Pure. */
-export const gameDayLine = ({ movesTo, soakEndsAt }: RunningGameDay, now: number): string => {
-  const when = soakEndsAt === undefined ? '' : ` at about ${timeText(soakEndsAt, now)}`;
-  return `A game day is running and plans to move the primary to ${movesTo.join(', then to ')}${when}.`;
+export const describeRunningGameDay = ({ movesTo, soakEndsAt }: RunningGameDay, now: number): string => {
+  const timeSuffix = soakEndsAt === undefined ? '' : ` at about ${formatCompactTime(soakEndsAt, now)}`;
+  return `A game day is running and plans to move the primary to ${movesTo.join(', then to ')}${timeSuffix}.`;
 };
 
 /** The warnings to show before the user starts a manual switchover. */
-export const switchoverWarnings = async (session: Session, selected: NamedDatastore): Promise<readonly Line[]> => {
-  const day = valueIfAnswered(await readGameDay(session, selected));
-  return day
+export const getSwitchoverWarnings = async (
+  session: Session,
+  namedDatastore: NamedDatastore,
+): Promise<readonly Line[]> => {
+  const gameDay = valueOrUndefined(await readGameDay(session, namedDatastore));
+  return gameDay
     ? [
         {
-          text: `${gameDayLine(day, Date.now())} If you switch over now, the game day will end without passing.`,
+          text: `${describeRunningGameDay(gameDay, Date.now())} If you switch over now, the game day will end without passing.`,
           style: 'warn',
         },
       ]
@@ -69,14 +74,14 @@ interface RunningExecution {
 
 const toRunningGameDay = (
   { execution, state }: RunningExecution,
-  { name, home, away }: { readonly name: string; readonly home: Region; readonly away: Region },
+  { name, home, away: targetRegion }: { readonly name: string; readonly home: Region; readonly away: Region },
 ): RunningGameDay | undefined => {
-  const { day, movedAway, soak, movedHome } = parseKnownParts(GameDayState, state) ?? {};
-  const request = day ?? parseKnownParts(GameDayRequest, state);
-  const isOver = day?.held !== undefined || movedHome?.isOver || (movedAway?.isOver && !movedAway.isMoved);
-  if (request?.datastore !== name || request.dryRun || isOver) return undefined;
-  const movesTo = movedAway?.isMoved ? [home] : [away, home];
-  return { execution, region: away, movesTo, soakEndsAt: soak?.isOver ? undefined : soak?.until };
+  const { day: gameDay, movedAway, soak, movedHome } = parseLenient(GameDayState, state) ?? {};
+  const request = gameDay ?? parseLenient(GameDayRequest, state);
+  const isFinished = gameDay?.held !== undefined || movedHome?.isOver || (movedAway?.isOver && !movedAway.isMoved);
+  if (request?.datastore !== name || request.dryRun || isFinished) return undefined;
+  const movesTo = movedAway?.isMoved ? [home] : [targetRegion, home];
+  return { execution, region: targetRegion, movesTo, soakEndsAt: soak?.isOver ? undefined : soak?.until };
 };
 
 const inFlight = new WeakMap<Session, Map<Region, Promise<readonly RunningExecution[]>>>();
@@ -94,8 +99,8 @@ const listRunningShared = (session: Session, region: Region): Promise<readonly R
 };
 
 const listRunning = async (session: Session, region: Region): Promise<readonly RunningExecution[]> => {
-  const client = stepFunctionsClient(session, region);
-  const stateMachineArn = machineArn(session, { region, machine: names.gameDay });
+  const client = createStepFunctionsClient(session, region);
+  const stateMachineArn = getStateMachineArn(session, { region, machine: names.gameDay });
   const { executions = [] } = await client.send(
     new ListExecutionsCommand({ stateMachineArn, statusFilter: 'RUNNING', maxResults: 1000 }),
   );

@@ -1,8 +1,8 @@
 import type { Intent } from '../../functions/contract/journal.ts';
 import { isPromotion } from '../../functions/contract/journal.ts';
 import type { RegionReport } from '../../functions/health/probe-signals.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { compareEpochs, highestEpoch } from '../../functions/shared/epoch.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { compareEpochs, findHighestEpoch } from '../../functions/shared/epoch.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { getReportedPrimary } from '../../functions/state/roles.ts';
 
@@ -16,17 +16,19 @@ const maxApiDelayMs = 2 * minuteMs;
  * yet. Pure.
  */
 export const findUnpublishedCall = (reports: readonly Report[], now: number): Intent | undefined => {
-  const highest = highestEpoch(reports.map(({ published }) => valueIfAnswered(published)?.epoch));
+  const latestEpoch = findHighestEpoch(reports.map(({ published }) => valueOrUndefined(published)?.epoch));
   return reports
-    .flatMap((report) => findOpenCall(report, now) ?? [])
-    .find(({ epoch }) => !highest || compareEpochs(epoch, highest) > 0);
+    .flatMap((report) => findPendingCall(report, now) ?? [])
+    .find(({ epoch }) => !latestEpoch || compareEpochs(epoch, latestEpoch) > 0);
 };
 
-const findOpenCall = ({ incident, group }: Report, now: number): Intent | undefined => {
-  const { intent } = valueIfAnswered(incident) ?? {};
+const findPendingCall = ({ incident, group }: Report, now: number): Intent | undefined => {
+  const { intent } = valueOrUndefined(incident) ?? {};
   if (!intent || !isPromotion(intent) || intent.publishedAt) return undefined;
   if (intent.separateCalledAt && !intent.separateRefusedAt) return intent;
   // A call that had no effect remains in the journal until the next call.
-  const isUnmoved = valueIfAnswered(group)?.status === 'available' && getReportedPrimary(group) !== intent.to;
-  return intent.refusedAt || (isUnmoved && now - Date.parse(intent.calledAt) > maxApiDelayMs) ? undefined : intent;
+  const isPrimaryUnchanged = valueOrUndefined(group)?.status === 'available' && getReportedPrimary(group) !== intent.to;
+  return intent.refusedAt || (isPrimaryUnchanged && now - Date.parse(intent.calledAt) > maxApiDelayMs)
+    ? undefined
+    : intent;
 };

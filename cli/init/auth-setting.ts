@@ -6,7 +6,7 @@ import type { Cluster } from './inventory.ts';
 type AuthSetting = NonNullable<ConfigInput['datastores'][string]['access']['auth']>;
 
 /** A cluster and, if they could be read, the users in its user group. */
-interface WithUsers {
+interface ClusterWithUsers {
   readonly cluster: Cluster;
   readonly users?: readonly User[] | undefined;
 }
@@ -15,21 +15,21 @@ interface WithUsers {
  * Chooses an authentication setting that all of these clusters accept. ElastiCache does not report where a password is
  * stored or which user is intended for the functions. Pure.
  */
-export const chooseAuthSetting = (clusters: readonly WithUsers[], regions: readonly string[]): AuthSetting => {
+export const chooseAuthSetting = (clusters: readonly ClusterWithUsers[], regions: readonly string[]): AuthSetting => {
   const usersPerCluster = clusters
     .filter(({ cluster: { group } }) => group.AuthTokenEnabled || group.UserGroupIds?.length)
     .map(({ users = [] }) => users.filter(({ AccessString = '' }) => !AccessString.split(' ').includes('off')));
-  if (usersPerCluster.every(isOpen)) return 'none';
+  if (usersPerCluster.every(allowsAnonymousAccess)) return 'none';
   if (!usersPerCluster.every(needsIam))
     return { secret: Object.fromEntries(regions.map((region) => [region, initPlaceholder])) };
-  const [first = [], ...others] = usersPerCluster.map((users) =>
+  const [firstUserIds = [], ...otherUserIds] = usersPerCluster.map((users) =>
     users.filter(authenticatesWith('iam')).map(({ UserId }) => UserId),
   );
-  const commonUsers = first.filter((id) => others.every((ids) => ids.includes(id)));
+  const commonUsers = firstUserIds.filter((id) => otherUserIds.every((ids) => ids.includes(id)));
   return { iam: { user: (commonUsers.length === 1 && commonUsers[0]) || initPlaceholder } };
 };
 
-const isOpen = (users: readonly User[]): boolean =>
+const allowsAnonymousAccess = (users: readonly User[]): boolean =>
   users.every(authenticatesWith('no-password')) && users.some(({ UserName }) => UserName === 'default');
 
 const needsIam = (users: readonly User[]): boolean =>

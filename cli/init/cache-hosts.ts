@@ -1,5 +1,5 @@
 import { normalizeHost } from '../../functions/shared/host.ts';
-import type { FoundRecord } from './find-record.ts';
+import type { DiscoveredRecord } from './find-record.ts';
 import type { Cluster } from './inventory.ts';
 
 /** A datastore or backed-up cache, with its name in the configuration. */
@@ -20,11 +20,13 @@ export interface CacheHost {
  * Maps every endpoint of these caches, and every DNS record that resolves to one directly or through other records.
  * Pure.
  */
-export const cacheHosts = (
+export const buildCacheHostMap = (
   caches: readonly NamedCache[],
-  records: readonly Pick<FoundRecord, 'record' | 'host'>[],
+  records: readonly Pick<DiscoveredRecord, 'record' | 'host'>[],
 ): ReadonlyMap<string, CacheHost> => {
-  const hosts = new Map(caches.flatMap(({ name, clusters }) => clusters.flatMap((each) => listEndpoints(name, each))));
+  const hosts = new Map(
+    caches.flatMap(({ name, clusters }) => clusters.flatMap((cluster) => listEndpoints(name, cluster))),
+  );
   const aliases = Map.groupBy(records, ({ host }) => host);
   // The loop also visits the entries that it adds.
   for (const [host, target] of hosts)

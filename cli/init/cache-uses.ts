@@ -32,7 +32,7 @@ export interface ParameterReference {
   readonly isPinned: boolean;
 }
 
-export interface ContainerUses {
+export interface ContainerReferences {
   readonly container: string;
   readonly fixed: readonly HardCodedHost[];
   readonly reads: readonly ParameterReference[];
@@ -46,7 +46,7 @@ export interface HostSearch {
 }
 
 /** Pure. */
-export const findCacheReferences = (definition: ContainerDefinition, search: HostSearch): ContainerUses => {
+export const findCacheReferences = (definition: ContainerDefinition, search: HostSearch): ContainerReferences => {
   const { name: container = '', environment = [], secrets = [] } = definition;
   const { hosts } = search;
   const findHosts = (text: string) =>
@@ -54,19 +54,23 @@ export const findCacheReferences = (definition: ContainerDefinition, search: Hos
       const host = hosts.get(name);
       return host ? [{ name, host }] : [];
     });
-  const inVariables = environment.flatMap(({ name: variable = '', value = '' }) =>
-    findHosts(value).map((each) => ({
-      host: each.host,
+  const variableHosts = environment.flatMap(({ name: variable = '', value = '' }) =>
+    findHosts(value).map((match) => ({
+      host: match.host,
       place: { variable },
-      replacement: findReplacement(value, each),
+      replacement: findReplacement(value, match),
     })),
   );
-  const inCommands = (['entryPoint', 'command'] as const).flatMap((place) =>
-    findHosts(definition[place]?.join(' ') ?? '').map(({ host }) => ({ host, place, replacement: undefined })),
+  const commandHosts = (['entryPoint', 'command'] as const).flatMap((location) =>
+    findHosts(definition[location]?.join(' ') ?? '').map(({ host }) => ({
+      host,
+      place: location,
+      replacement: undefined,
+    })),
   );
   return {
     container,
-    fixed: [...inVariables, ...inCommands],
+    fixed: [...variableHosts, ...commandHosts],
     reads: secrets.flatMap(({ name = '', valueFrom = '' }) => parseParameterReference(name, valueFrom, search) ?? []),
   };
 };
@@ -91,11 +95,12 @@ const failoverParameterPattern = /^(?:arn:[\w-]+:ssm:([\w-]+:\d+):parameter)?(\/
 
 const parseParameterReference = (
   variable: string,
-  from: string,
+  valueFrom: string,
   { region, account }: HostSearch,
 ): ParameterReference | undefined => {
   const localOwner = `${region}:${account}`;
-  const [, owner = localOwner, parameter, cache = '', member = '', version] = failoverParameterPattern.exec(from) ?? [];
+  const [, owner = localOwner, parameter, cache = '', member = '', version] =
+    failoverParameterPattern.exec(valueFrom) ?? [];
   if (parameter === undefined) return undefined;
   return { variable, parameter, cache, member, isPinned: owner !== localOwner || version !== undefined };
 };

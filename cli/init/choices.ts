@@ -1,18 +1,18 @@
 import { findExhaustedPartition } from '../../functions/contract/aws-regions.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
-import { isTooLong } from '../../functions/publication/dns-change.ts';
+import { isTtlAboveLimit } from '../../functions/publication/dns-change.ts';
 import { getClusterId } from './cache-names.ts';
 import { chooseRecord, type RecordChoice } from './choose-record.ts';
 import { getHomeSettings } from './compose-backups.ts';
 import { type DiscoveredDatastore, getShardCount, shortTtl } from './compose-config.ts';
-import type { FoundRecord } from './find-record.ts';
+import type { DiscoveredRecord } from './find-record.ts';
 import type { RegionInventory } from './inventory.ts';
 import type { CacheDetails } from './read-settings.ts';
 import { chooseRecoveryNetwork } from './recovery-network.ts';
 
 interface AccountFindings {
   readonly found: readonly DiscoveredDatastore[];
-  readonly records: readonly FoundRecord[];
+  readonly records: readonly DiscoveredRecord[];
   readonly caches?: readonly CacheDetails[];
   readonly inventories?: readonly RegionInventory[];
   /** Whether the rules of every security group could be evaluated. */
@@ -41,13 +41,13 @@ export const explainChoices = (config: ConfigInput, account: AccountFindings): r
 
 const explainDatastoreChoices = (
   { regions, witness, datastores, approveInConsole }: ConfigInput,
-  { found, records }: AccountFindings,
+  { found: discoveredDatastores, records }: AccountFindings,
 ): readonly string[] => [
   witness === undefined
     ? `witness: none, because ${explainMissingWitness(regions)}`
     : `witness: ${witness}, which has no members and accepts these credentials. A small stack is deployed there`,
   ...Object.entries(datastores).flatMap(([name, { globalReplicationGroupId, preference, access, functionMemory }]) => {
-    const clusters = findClusters(found, globalReplicationGroupId);
+    const clusters = findClusters(discoveredDatastores, globalReplicationGroupId);
     return [
       `preference: ${preference?.join(', ')}; the current primary comes last`,
       ...explainAuthChoice(access.auth),
@@ -72,16 +72,18 @@ const explainCacheChoices = (
   { backups = {} }: ConfigInput,
   { records, inventories = [] }: AccountFindings,
 ): readonly string[] => {
-  const { name, cluster, away, abroad } = cache;
+  const { name, cluster, away: recoveryRegion, abroad: recoverySettings } = cache;
   const { restore, access, functionMemory } = backups[name] ?? {};
   const spare = restore?.[cluster.region]?.spare ?? '';
   const homeSettings = getHomeSettings(cache);
-  const missing = [
+  const missingSettings = [
     homeSettings.parameterGroup &&
-      !abroad.parameterGroup &&
+      !recoverySettings.parameterGroup &&
       `a parameter group equivalent to ${homeSettings.parameterGroup}`,
-    homeSettings.userGroup && !abroad.userGroup && `a user group with the same users as ${homeSettings.userGroup}`,
-    homeSettings.kmsKey && !abroad.kmsKey && 'a KMS key, as in the home Region',
+    homeSettings.userGroup &&
+      !recoverySettings.userGroup &&
+      `a user group with the same users as ${homeSettings.userGroup}`,
+    homeSettings.kmsKey && !recoverySettings.kmsKey && 'a KMS key, as in the home Region',
   ].filter(Boolean);
   const { reasons } = chooseRecoveryNetwork(cache, inventories);
   return [
@@ -90,8 +92,10 @@ const explainCacheChoices = (
     cluster.vpc !== '' &&
       cluster.securityGroups.length === 0 &&
       `restore.${cluster.region}: the cache does not report a security group, so fill in the default security group of ${cluster.vpc}`,
-    away && `restore.${away}: ${reasons.join('; ')}`,
-    away && missing.length > 0 && `restore.${away}: create or specify ${missing.join(', and ')}`,
+    recoveryRegion && `restore.${recoveryRegion}: ${reasons.join('; ')}`,
+    recoveryRegion &&
+      missingSettings.length > 0 &&
+      `restore.${recoveryRegion}: create or specify ${missingSettings.join(', and ')}`,
     !spare.startsWith(getClusterId(cluster)) &&
       `restore.${cluster.region}.spare: ${spare}, because the first ID is too long for a suffix. Your policies must match both IDs`,
     ...explainAuthChoice(access?.auth),
@@ -130,42 +134,53 @@ const explainMissingWitness = (regions: readonly string[]): string =>
     ? "this partition has no third Region, so automation cannot be 'auto'"
     : 'none of the Regions without members responded. Specify one that your account can use';
 
-const explainRecordChoice = ({ taken, undecided, leftOut }: RecordChoice): readonly string[] => [
-  taken
-    ? `${describeRecord(taken)}, the only simple CNAME record found that points to the primary${explainTtl(taken)}`
-    : undecided.length > 0
-      ? `'none', because several records point to the primary: ${undecided.map(describeRecord).join(', ')}`
+const explainRecordChoice = ({
+  taken: selectedRecord,
+  ambiguousRecords,
+  excluded: excludedRecords,
+}: RecordChoice): readonly string[] => [
+  selectedRecord
+    ? `${describeRecord(selectedRecord)}, the only simple CNAME record found that points to the primary${explainTtl(selectedRecord)}`
+    : ambiguousRecords.length > 0
+      ? `'none', because several records point to the primary: ${ambiguousRecords.map(describeRecord).join(', ')}`
       : "'none', because no simple CNAME record that points to the primary was found. Clients must read the parameter",
-  ...leftOut.map((record) => `${describeRecord(record)} is not used: ${record.why}`),
+  ...excludedRecords.map((record) => `${describeRecord(record)} is not used: ${record.why}`),
 ];
 
 /** A failover preserves the TTL of an existing DNS record, unless the TTL is too long. */
-const explainTtl = ({ ttl }: FoundRecord): string => {
+const explainTtl = ({ ttl }: DiscoveredRecord): string => {
   if (ttl <= shortTtl) return '';
-  return isTooLong({ ttl })
+  return isTtlAboveLimit({ ttl })
     ? `. Its TTL of ${ttl} s changes to ${shortTtl} s after you deploy`
     : `. Its TTL is not changed, so clients can take up to ${ttl} s to follow a failover. Lower the TTL to ${shortTtl} s in Route 53`;
 };
 
-const describeRecord = ({ record, zone }: FoundRecord): string => `${record} in zone ${zone}`;
+const describeRecord = ({ record, zone }: DiscoveredRecord): string => `${record} in zone ${zone}`;
 
 /** Lists the settings that only the user can decide. The configuration is valid without them. Pure. */
 export const listOpenChoices = (
   { datastores }: ConfigInput,
-  { found, records, caches = [], isAllDnsRead }: AccountFindings & { readonly isAllDnsRead: boolean },
+  {
+    found: discoveredDatastores,
+    records,
+    caches = [],
+    isAllDnsRead,
+  }: AccountFindings & { readonly isAllDnsRead: boolean },
 ): readonly string[] =>
   [
     ...Object.entries(datastores).map(([name, { globalReplicationGroupId }]) => ({
       path: `datastores.${name}`,
-      clusters: findClusters(found, globalReplicationGroupId),
+      clusters: findClusters(discoveredDatastores, globalReplicationGroupId),
     })),
     ...caches.map(({ name, cluster }) => ({ path: `backups.${name}`, clusters: [cluster] })),
   ].flatMap(({ path, clusters }) => {
-    const { taken, undecided } = chooseRecord(clusters, records);
-    return taken || (undecided.length === 0 && isAllDnsRead)
+    const { taken: selectedRecord, ambiguousRecords } = chooseRecord(clusters, records);
+    return selectedRecord || (ambiguousRecords.length === 0 && isAllDnsRead)
       ? []
       : [`${path}.dns: if writers use a DNS record, replace 'none' with its { zone, record }`];
   });
 
-const findClusters = (found: readonly DiscoveredDatastore[], id: string): DiscoveredDatastore['clusters'] =>
-  found.find((each) => each.id === id)?.clusters ?? [];
+const findClusters = (
+  discoveredDatastores: readonly DiscoveredDatastore[],
+  id: string,
+): DiscoveredDatastore['clusters'] => discoveredDatastores.find((datastore) => datastore.id === id)?.clusters ?? [];

@@ -1,11 +1,11 @@
 import type { ConfigInput } from '../../functions/contract/config.ts';
-import { EcsService, maxServices, serviceName } from '../../functions/contract/ecs-services.ts';
+import { EcsService, formatServiceName, maxServices } from '../../functions/contract/ecs-services.ts';
 import { membersWithHost } from '../../functions/restart/task-definition.ts';
-import type { ContainerUses } from './cache-uses.ts';
-import type { FoundService } from './read-services.ts';
+import type { ContainerReferences } from './cache-uses.ts';
+import type { DiscoveredService } from './read-services.ts';
 
 /** A service that uses a cache. Its containers include only the references to that cache. */
-export interface CacheClient extends FoundService {
+export interface CacheClient extends DiscoveredService {
   readonly cache: string;
   /** The reason why the service is not added to `ecsServices`, and how to fix it. Undefined if it is added. */
   readonly exclusionReason?: string | undefined;
@@ -14,20 +14,24 @@ export interface CacheClient extends FoundService {
 /**
  * Finds the services that use each configured cache, and whether they can be restarted when its endpoint changes. Pure.
  */
-export const chooseServices = (services: readonly FoundService[], config: ConfigInput): readonly CacheClient[] => {
+export const chooseServices = (services: readonly DiscoveredService[], config: ConfigInput): readonly CacheClient[] => {
   const caches = Object.entries({ ...config.datastores, ...config.backups });
   const clients = services
-    .toSorted((a, b) => `${a.region} ${serviceName(a)}`.localeCompare(`${b.region} ${serviceName(b)}`, 'en'))
+    .toSorted((a, b) =>
+      `${a.region} ${formatServiceName(a)}`.localeCompare(`${b.region} ${formatServiceName(b)}`, 'en'),
+    )
     .flatMap((service) =>
       caches.flatMap(([cache, { replicationGroups }]) => {
-        const client = { ...service, cache, containers: service.containers.map((each) => filterByCache(cache, each)) };
+        const client = { ...service, cache, containers: service.containers.map((item) => filterByCache(cache, item)) };
         if (!client.containers.some(usesHost)) return [];
         return [{ ...client, exclusionReason: findExclusionReason(client, Object.keys(replicationGroups)) }];
       }),
     );
-  const kept = withinLimit(clients.filter(({ exclusionReason }) => exclusionReason === undefined));
-  const tooMany = `a configuration can list at most ${maxServices} services per Region. See docs/restart.md#limits`;
-  return clients.map((each) => (each.exclusionReason || kept.has(each) ? each : { ...each, exclusionReason: tooMany }));
+  const includedClients = applyServiceLimit(clients.filter(({ exclusionReason }) => exclusionReason === undefined));
+  const limitReason = `a configuration can list at most ${maxServices} services per Region. See docs/restart.md#limits`;
+  return clients.map((item) =>
+    item.exclusionReason || includedClients.has(item) ? item : { ...item, exclusionReason: limitReason },
+  );
 };
 
 /** Adds `ecsServices` to each cache in the configuration that has eligible services. Pure. */
@@ -35,12 +39,12 @@ export const withServices = (config: ConfigInput, clients: readonly CacheClient[
   const addServices = <Cache extends object>(caches: Readonly<Record<string, Cache>>): Record<string, Cache> =>
     Object.fromEntries(
       Object.entries(caches).map(([name, cache]) => {
-        const listed = clients.filter((each) => each.cache === name && each.exclusionReason === undefined);
-        const ecsServices = [...Map.groupBy(listed, ({ region }) => region)].map(([region, group]) => [
+        const eligibleClients = clients.filter((item) => item.cache === name && item.exclusionReason === undefined);
+        const ecsServices = [...Map.groupBy(eligibleClients, ({ region }) => region)].map(([region, group]) => [
           region,
           group.map(({ cluster, service }) => ({ cluster, service })),
         ]);
-        return [name, listed.length > 0 ? { ...cache, ecsServices: Object.fromEntries(ecsServices) } : cache];
+        return [name, eligibleClients.length > 0 ? { ...cache, ecsServices: Object.fromEntries(ecsServices) } : cache];
       }),
     );
   return {
@@ -57,18 +61,23 @@ export const readsHost = ({ containers }: CacheClient): boolean =>
 /** The parameters that contain a host. `endpoint` is the JSON parameter. */
 const hostParameters: readonly string[] = ['endpoint', ...membersWithHost];
 
-const filterByCache = (cache: string, { container, fixed, reads }: ContainerUses): ContainerUses => ({
+const filterByCache = (
+  cache: string,
+  { container, fixed: hardCodedHosts, reads }: ContainerReferences,
+): ContainerReferences => ({
   container,
-  fixed: fixed.filter(({ host }) => host.cache === cache),
-  reads: reads.filter((each) => each.cache === cache),
+  fixed: hardCodedHosts.filter(({ host }) => host.cache === cache),
+  reads: reads.filter((item) => item.cache === cache),
 });
 
-export const usesHost = ({ fixed, reads }: ContainerUses): boolean =>
-  fixed.length > 0 || reads.some(({ member }) => hostParameters.includes(member));
+export const usesHost = ({ fixed: hardCodedHosts, reads }: ContainerReferences): boolean =>
+  hardCodedHosts.length > 0 || reads.some(({ member }) => hostParameters.includes(member));
 
 const findExclusionReason = (client: CacheClient, regions: readonly string[]): string | undefined => {
   const { region, cluster, service, controller, hasShortArn, containers } = client;
-  const writers = containers.flatMap(({ fixed }) => fixed).filter(({ host }) => host.member !== 'reader');
+  const writers = containers
+    .flatMap(({ fixed: hardCodedHosts }) => hardCodedHosts)
+    .filter(({ host }) => host.member !== 'reader');
   if (!regions.includes(region))
     return `only ${regions.join(' and ')} publish the endpoint of this cache. Run the service there, or see docs/clients.md`;
   if (new Set(writers.map(({ host }) => host.cluster.region)).size > 1 && !readsHost(client))
@@ -81,11 +90,11 @@ const findExclusionReason = (client: CacheClient, regions: readonly string[]): s
 };
 
 /** A service that uses several caches counts once. Services that already read a parameter take priority. */
-const withinLimit = (clients: readonly CacheClient[]): ReadonlySet<CacheClient> => {
-  const readyFirst = clients.toSorted((a, b) => Number(readsHost(b)) - Number(readsHost(a)));
+const applyServiceLimit = (clients: readonly CacheClient[]): ReadonlySet<CacheClient> => {
+  const sortedClients = clients.toSorted((a, b) => Number(readsHost(b)) - Number(readsHost(a)));
   return new Set(
-    [...Map.groupBy(readyFirst, ({ region }) => region).values()].flatMap((group) =>
-      [...Map.groupBy(group, serviceName).values()].slice(0, maxServices).flat(),
+    [...Map.groupBy(sortedClients, ({ region }) => region).values()].flatMap((group) =>
+      [...Map.groupBy(group, formatServiceName).values()].slice(0, maxServices).flat(),
     ),
   );
 };

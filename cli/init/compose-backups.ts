@@ -1,16 +1,16 @@
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { initPlaceholder } from '../../functions/contract/placeholders.ts';
-import { functionMemoryFor } from '../../functions/readiness/function-memory.ts';
+import { getRequiredFunctionMemory } from '../../functions/readiness/function-memory.ts';
 import { chooseAuthSetting } from './auth-setting.ts';
 import { generateRecoveryClusterId, generateSpareId, getClusterId } from './cache-names.ts';
 import {
+  buildClusterModeSetting,
   buildDnsSetting,
-  clusterModeSetting,
-  functionsNetwork,
+  buildFunctionNetwork,
+  getIdsOrPlaceholder,
   getShardCount,
-  idsOrPlaceholder,
 } from './compose-config.ts';
-import type { FoundRecord } from './find-record.ts';
+import type { DiscoveredRecord } from './find-record.ts';
 import type { Network, RegionInventory } from './inventory.ts';
 import type { CacheDetails } from './read-settings.ts';
 import type { Vpcs } from './read-vpcs.ts';
@@ -27,7 +27,7 @@ export const regionPlaceholder = `${initPlaceholder} REGION`;
 
 interface Account {
   readonly inventories: readonly RegionInventory[];
-  readonly records: readonly FoundRecord[];
+  readonly records: readonly DiscoveredRecord[];
   readonly vpcs?: Vpcs;
 }
 
@@ -37,42 +37,45 @@ interface Account {
  */
 export const composeBackups = (caches: readonly CacheDetails[], { inventories, records, vpcs }: Account): Backups => {
   const usedIds = new Map(inventories.map((inventory) => [inventory.region, listUsedIds(inventory)]));
-  const newId = (region: string, choose: (ids: ReadonlySet<string>) => string): string => {
+  const allocateId = (region: string, choose: (ids: ReadonlySet<string>) => string): string => {
     const ids = usedIds.get(region) ?? new Set<string>();
     const id = choose(ids);
     usedIds.set(region, ids.add(id));
     return id;
   };
   const toFunctionNetwork = (network: Network) =>
-    functionsNetwork({ ...network, vpc: network.vpc || (vpcs?.get(network.subnets[0] ?? '') ?? '') });
+    buildFunctionNetwork({ ...network, vpc: network.vpc || (vpcs?.get(network.subnets[0] ?? '') ?? '') });
   const buildEntry = (cache: CacheDetails): CacheInput => {
     const { cluster } = cache;
-    const [home, away] = [cluster.region, cache.away ?? regionPlaceholder];
+    const [home, recoveryRegion] = [cluster.region, cache.away ?? regionPlaceholder];
     const recoveryNetwork = chooseRecoveryNetwork(cache, inventories);
-    const id = newId(away, (ids) => generateRecoveryClusterId(cluster, cache.away, ids));
+    const id = allocateId(recoveryRegion, (ids) => generateRecoveryClusterId(cluster, cache.away, ids));
     const { kind } = cluster;
-    const functionMemory = functionMemoryFor(getShardCount([cluster]));
+    const functionMemory = getRequiredFunctionMemory(getShardCount([cluster]));
     return {
       home,
       ...(kind && { kind }),
-      replicationGroups: { [home]: getClusterId(cluster), [away]: id },
-      ...clusterModeSetting([cluster]),
+      replicationGroups: { [home]: getClusterId(cluster), [recoveryRegion]: id },
+      ...buildClusterModeSetting([cluster]),
       every: '1d',
       keep: 2,
       restore: {
         [home]: buildRestoreSettings(cluster, {
           ...getHomeSettings(cache),
           kind,
-          spare: newId(home, (ids) => generateSpareId(getClusterId(cluster), ids)),
+          spare: allocateId(home, (ids) => generateSpareId(getClusterId(cluster), ids)),
         }),
-        [away]: buildRestoreSettings(recoveryNetwork, {
+        [recoveryRegion]: buildRestoreSettings(recoveryNetwork, {
           ...getRecoverySettings(cache),
           kind,
-          spare: newId(away, (ids) => generateSpareId(id, ids)),
+          spare: allocateId(recoveryRegion, (ids) => generateSpareId(id, ids)),
         }),
       },
-      access: { tls: cluster.group.TransitEncryptionEnabled === true, auth: chooseAuthSetting([cache], [home, away]) },
-      network: { [home]: toFunctionNetwork(cluster), [away]: toFunctionNetwork(recoveryNetwork) },
+      access: {
+        tls: cluster.group.TransitEncryptionEnabled === true,
+        auth: chooseAuthSetting([cache], [home, recoveryRegion]),
+      },
+      network: { [home]: toFunctionNetwork(cluster), [recoveryRegion]: toFunctionNetwork(recoveryNetwork) },
       ...(functionMemory && { functionMemory }),
       dns: buildDnsSetting([cluster], records),
     };
@@ -91,12 +94,12 @@ export const getHomeSettings = ({ cluster: { parameterGroup, group } }: Pick<Cac
 
 const getRecoverySettings = (cache: CacheDetails): Settings => {
   const homeSettings = getHomeSettings(cache);
-  const orPlaceholder = (setting: keyof Settings) =>
+  const getSettingOrPlaceholder = (setting: keyof Settings) =>
     homeSettings[setting] && (cache.abroad[setting] ?? initPlaceholder);
   return {
-    parameterGroup: orPlaceholder('parameterGroup'),
-    userGroup: orPlaceholder('userGroup'),
-    kmsKey: orPlaceholder('kmsKey'),
+    parameterGroup: getSettingOrPlaceholder('parameterGroup'),
+    userGroup: getSettingOrPlaceholder('userGroup'),
+    kmsKey: getSettingOrPlaceholder('kmsKey'),
   };
 };
 
@@ -108,8 +111,8 @@ const buildRestoreSettings = (
   { kind, spare, parameterGroup, userGroup, kmsKey }: Settings & Pick<CacheInput, 'kind'> & { readonly spare: string },
 ): CacheInput['restore'][string] => ({
   spare,
-  ...(kind === 'serverless' ? { subnets: idsOrPlaceholder(subnets) } : { subnetGroup }),
-  securityGroups: idsOrPlaceholder(securityGroups),
+  ...(kind === 'serverless' ? { subnets: getIdsOrPlaceholder(subnets) } : { subnetGroup }),
+  securityGroups: getIdsOrPlaceholder(securityGroups),
   ...(parameterGroup && { parameterGroup }),
   ...(userGroup && { userGroups: [userGroup] }),
   ...(kmsKey && { kmsKey }),

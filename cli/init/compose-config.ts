@@ -1,11 +1,11 @@
 import type { User } from '@aws-sdk/client-elasticache';
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { initPlaceholder } from '../../functions/contract/placeholders.ts';
-import { lambdaVpcLimits } from '../../functions/contract/unusable-values.ts';
-import { functionMemoryFor } from '../../functions/readiness/function-memory.ts';
+import { lambdaVpcLimits } from '../../functions/contract/value-checks.ts';
+import { getRequiredFunctionMemory } from '../../functions/readiness/function-memory.ts';
 import { chooseAuthSetting } from './auth-setting.ts';
 import { chooseRecord } from './choose-record.ts';
-import type { FoundRecord } from './find-record.ts';
+import type { DiscoveredRecord } from './find-record.ts';
 import type { Cluster, Network, RegionInventory } from './inventory.ts';
 
 type DatastoreInput = ConfigInput['datastores'][string];
@@ -22,11 +22,11 @@ export interface DiscoveredDatastore {
  */
 export const listDiscoveredDatastores = (inventories: readonly RegionInventory[]): readonly DiscoveredDatastore[] => {
   const globals = new Map(
-    inventories.flatMap(({ globals = [] }) => globals).map((each) => [each.GlobalReplicationGroupId, each]),
+    inventories.flatMap(({ globals = [] }) => globals).map((entry) => [entry.GlobalReplicationGroupId, entry]),
   );
   return [...globals].flatMap(([id = '', { Members = [] }]) => {
-    const primaryFirst = Members.toSorted((a, b) => Number(b.Role === 'PRIMARY') - Number(a.Role === 'PRIMARY'));
-    const clusters = primaryFirst.map(
+    const sortedMembers = Members.toSorted((a, b) => Number(b.Role === 'PRIMARY') - Number(a.Role === 'PRIMARY'));
+    const clusters = sortedMembers.map(
       ({ ReplicationGroupId, ReplicationGroupRegion: region = '' }) =>
         inventories
           .find((inventory) => inventory.region === region)
@@ -52,11 +52,11 @@ export const getShardCount = (clusters: readonly Cluster[]): number =>
  * Returns the `clusterMode` setting for a cache in cluster mode. A member that could not be read does not report its
  * mode.
  */
-export const clusterModeSetting = (clusters: readonly Cluster[]): Pick<DatastoreInput, 'clusterMode'> =>
+export const buildClusterModeSetting = (clusters: readonly Cluster[]): Pick<DatastoreInput, 'clusterMode'> =>
   clusters.some(({ group }) => group.ClusterEnabled) ? { clusterMode: true } : {};
 
-export const listMemberRegions = (found: readonly DiscoveredDatastore[]): string[] =>
-  [...new Set(found.flatMap(({ clusters }) => clusters.map(({ region }) => region)))].sort();
+export const listMemberRegions = (selectedDatastores: readonly DiscoveredDatastore[]): string[] =>
+  [...new Set(selectedDatastores.flatMap(({ clusters }) => clusters.map(({ region }) => region)))].sort();
 
 /** The recommended TTL for the primary's DNS record, in seconds. */
 export const shortTtl = 5;
@@ -66,7 +66,7 @@ interface AccountContext {
   /** All Global Datastores in the account. Their names must be unique, even across deployments. */
   readonly all?: readonly DiscoveredDatastore[];
   readonly account: string;
-  readonly records: readonly FoundRecord[];
+  readonly records: readonly DiscoveredRecord[];
   /** The users in each member's user group, if they could be read. */
   readonly users?: ReadonlyMap<Cluster, readonly User[] | undefined>;
   /** The Regions whose caches could be listed. Other Regions may be disabled or denied by a policy. */
@@ -78,90 +78,107 @@ interface AccountContext {
 
 /** Builds the configuration for these Global Datastores and `backups`, without validating it. Pure. */
 export const composeConfig = (
-  found: readonly DiscoveredDatastore[],
+  selectedDatastores: readonly DiscoveredDatastore[],
   {
     name,
-    all = found,
+    all: allDatastores = selectedDatastores,
     account,
     records,
     users = new Map(),
-    answering = [],
+    answering: reachableRegions = [],
     isDeployed = false,
     backups = {},
   }: AccountContext,
 ): ConfigInput => {
-  const backedUp = Object.values(backups).flatMap(({ replicationGroups }) => Object.keys(replicationGroups));
-  const regions = [...new Set([...listMemberRegions(found), ...backedUp])];
+  const backupRegions = Object.values(backups).flatMap(({ replicationGroups }) => Object.keys(replicationGroups));
+  const regions = [...new Set([...listMemberRegions(selectedDatastores), ...backupRegions])];
   // Only failovers use a witness or request approval.
-  const failsOver = found.length > 0;
-  const witness = failsOver && chooseWitness(answering.filter((region) => !regions.includes(region)));
+  const hasDatastores = selectedDatastores.length > 0;
+  const witness = hasDatastores && chooseWitness(reachableRegions.filter((region) => !regions.includes(region)));
   // An existing deployment may run a release that does not maintain the key, and adding a key to its caches must be
   // opt-in.
   const announceSetting = isDeployed ? {} : { announcePrimary: true };
   // Do not change who is paged or who can approve in an existing deployment.
-  const onCall = isDeployed
+  const onCallSettings = isDeployed
     ? {}
-    : { wakeOnCompositeAlarms: false, fewerWakes: 'grouped' as const, ...(failsOver && { approveInConsole: true }) };
+    : {
+        wakeOnCompositeAlarms: false,
+        fewerWakes: 'grouped' as const,
+        ...(hasDatastores && { approveInConsole: true }),
+      };
   return {
     ...(name !== undefined && { name }),
     account,
     regions,
     ...(witness && { witness }),
     pageTo: [],
-    ...onCall,
+    ...onCallSettings,
     // Enabling `compact` on an existing deployment would delete its logs and roles.
     ...(!isDeployed && { compact: true }),
     datastores: Object.fromEntries(
-      found.map((each) => [uniqueName(each, all), { ...buildDatastore(each, { records, users }), ...announceSetting }]),
+      selectedDatastores.map((entry) => [
+        getUniqueDatastoreName(entry, allDatastores),
+        { ...buildDatastore(entry, { records, users }), ...announceSetting },
+      ]),
     ),
-    ...(backedUp.length > 0 && { backups }),
+    ...(backupRegions.length > 0 && { backups }),
   };
 };
 
 /** The name is the ID without the prefix that AWS adds, such as `ldgnf-` in `ldgnf-sessions`. */
-const baseName = ({ id }: DiscoveredDatastore): string => id.replace(/^[a-z]{5}-/, '').toLowerCase();
+const getBaseName = ({ id }: DiscoveredDatastore): string => id.replace(/^[a-z]{5}-/, '').toLowerCase();
 
 /** Keeps the prefix if it is the only difference between datastores that were created in different Regions. */
-export const uniqueName = (datastore: DiscoveredDatastore, all: readonly DiscoveredDatastore[]): string =>
-  all.some((other) => other !== datastore && baseName(other) === baseName(datastore))
+export const getUniqueDatastoreName = (
+  datastore: DiscoveredDatastore,
+  allDatastores: readonly DiscoveredDatastore[],
+): string =>
+  allDatastores.some((other) => other !== datastore && getBaseName(other) === getBaseName(datastore))
     ? datastore.id.toLowerCase()
-    : baseName(datastore);
+    : getBaseName(datastore);
 
 /** Prefers a widely used Region. */
 const chooseWitness = (regions: readonly string[]): string | undefined =>
   ['us-east-2', 'eu-west-1', 'us-west-2'].find((region) => regions.includes(region)) ?? regions[0];
 
-export const idsOrPlaceholder = (ids: readonly string[]): string[] => (ids.length > 0 ? [...ids] : [initPlaceholder]);
+export const getIdsOrPlaceholder = (ids: readonly string[]): string[] =>
+  ids.length > 0 ? [...ids] : [initPlaceholder];
 
 /** The functions run in the cluster's network. The subnet and security group lists are truncated to Lambda's limits. */
-export const functionsNetwork = ({ vpc, subnets, securityGroups }: Network): DatastoreInput['network'][string] => ({
+export const buildFunctionNetwork = ({ vpc, subnets, securityGroups }: Network): DatastoreInput['network'][string] => ({
   vpc: vpc || initPlaceholder,
-  subnets: idsOrPlaceholder(subnets.slice(0, lambdaVpcLimits.subnets)),
-  securityGroups: idsOrPlaceholder(securityGroups.slice(0, lambdaVpcLimits.securityGroups)),
+  subnets: getIdsOrPlaceholder(subnets.slice(0, lambdaVpcLimits.subnets)),
+  securityGroups: getIdsOrPlaceholder(securityGroups.slice(0, lambdaVpcLimits.securityGroups)),
 });
 
 /** Builds the `dns` setting for a cache. The first cluster is the one that accepts writes. */
 export const buildDnsSetting = (
   clusters: readonly Cluster[],
-  records: readonly FoundRecord[],
+  records: readonly DiscoveredRecord[],
 ): DatastoreInput['dns'] => {
-  const { taken } = chooseRecord(clusters, records);
+  const { taken: selectedRecord } = chooseRecord(clusters, records);
   // Route 53 accepts a TTL of 0, but the configuration does not.
-  return taken ? { zone: taken.zone, record: taken.record, ttl: Math.max(1, Math.min(taken.ttl, shortTtl)) } : 'none';
+  return selectedRecord
+    ? {
+        zone: selectedRecord.zone,
+        record: selectedRecord.record,
+        ttl: Math.max(1, Math.min(selectedRecord.ttl, shortTtl)),
+      }
+    : 'none';
 };
 
 const buildDatastore = (
   { id, clusters }: DiscoveredDatastore,
   { records, users }: Required<Pick<AccountContext, 'records' | 'users'>>,
 ): DatastoreInput => {
-  const perRegion = <T>(value: (cluster: Cluster) => T): Record<string, T> =>
+  const mapByRegion = <T>(value: (cluster: Cluster) => T): Record<string, T> =>
     Object.fromEntries(clusters.map((cluster) => [cluster.region, value(cluster)]));
-  const functionMemory = functionMemoryFor(getShardCount(clusters));
+  const functionMemory = getRequiredFunctionMemory(getShardCount(clusters));
   const members = clusters.map((cluster) => ({ cluster, users: users.get(cluster) }));
   return {
     globalReplicationGroupId: id,
-    replicationGroups: perRegion(({ group }) => group.ReplicationGroupId ?? ''),
-    ...clusterModeSetting(clusters),
+    replicationGroups: mapByRegion(({ group }) => group.ReplicationGroupId ?? ''),
+    ...buildClusterModeSetting(clusters),
     access: {
       tls: clusters.some(({ group }) => group.TransitEncryptionEnabled),
       auth: chooseAuthSetting(
@@ -169,7 +186,7 @@ const buildDatastore = (
         clusters.map(({ region }) => region),
       ),
     },
-    network: perRegion(functionsNetwork),
+    network: mapByRegion(buildFunctionNetwork),
     ...(functionMemory && { functionMemory }),
     dns: buildDnsSetting(clusters, records),
     preference: [...clusters.slice(1), ...clusters.slice(0, 1)].map(({ region }) => region),

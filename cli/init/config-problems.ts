@@ -9,23 +9,23 @@ import { regionPlaceholder } from './compose-backups.ts';
  * in the file. Pure.
  */
 export const listConfigProblems = (config: ConfigInput): readonly string[] => {
-  const withoutRegion = Object.entries(config.backups ?? {}).filter(
+  const cachesWithoutRegion = Object.entries(config.backups ?? {}).filter(
     ([, cache]) => regionPlaceholder in cache.replicationGroups,
   );
-  if (withoutRegion.length > 0)
+  if (cachesWithoutRegion.length > 0)
     return [
-      `no recovery Region is specified for ${withoutRegion.map(([name]) => name).join(', ')}. Delete the file and run this command again with --backup-region REGION, so that gdf can look up the network in that Region. If that Region also has caches, specify two Regions: REGION,REGION`,
+      `no recovery Region is specified for ${cachesWithoutRegion.map(([name]) => name).join(', ')}. Delete the file and run this command again with --backup-region REGION, so that gdf can look up the network in that Region. If that Region also has caches, specify two Regions: REGION,REGION`,
       `or replace ${regionPlaceholder} and each ${initPlaceholder} manually. ${gdf} validate lists the remaining placeholders`,
     ];
   const problems = validate(config);
-  const parts = Object.entries({ ...config.datastores, ...config.backups });
-  const unfilled = [
+  const entries = Object.entries({ ...config.datastores, ...config.backups });
+  const incompleteEntries = [
     ...(config.account === initPlaceholder ? ['account'] : []),
-    ...parts.filter(hasPlaceholder).map(([name]) => name),
+    ...entries.filter(hasPlaceholder).map(([name]) => name),
   ];
-  if (unfilled.length === 0) return problems;
+  if (incompleteEntries.length === 0) return problems;
   return [
-    `replace each ${initPlaceholder} in ${unfilled.join(', ')}. To list the remaining placeholders: ${gdf} validate`,
+    `replace each ${initPlaceholder} in ${incompleteEntries.join(', ')}. To list the remaining placeholders: ${gdf} validate`,
     // In a long list, the last line is only a count of the remaining problems.
     ...problems.filter((line) => line.includes('expected ') && !line.includes(initPlaceholder)),
   ];

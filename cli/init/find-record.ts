@@ -5,14 +5,14 @@ import {
   type ListResourceRecordSetsCommandOutput,
   Route53Client,
 } from '@aws-sdk/client-route-53';
-import { allPages } from '../../functions/aws/paginate.ts';
+import { readAllPages } from '../../functions/aws/paginate.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { normalizeHost } from '../../functions/shared/host.ts';
 import { type Aws, callWithTimeout } from '../aws/connect-to-aws.ts';
 import { type ReadFailure, retryIfThrottled } from './read-failures.ts';
 
 /** A CNAME record and its target host. */
-export interface FoundRecord {
+export interface DiscoveredRecord {
   readonly zone: string;
   readonly record: string;
   readonly ttl: number;
@@ -21,8 +21,8 @@ export interface FoundRecord {
   readonly isRouted: boolean;
 }
 
-interface Findings {
-  readonly records: readonly FoundRecord[];
+interface RecordSearchResult {
+  readonly records: readonly DiscoveredRecord[];
   readonly unread: readonly ReadFailure[];
 }
 
@@ -32,49 +32,55 @@ type CallRoute53 = <T>(call: (client: Route53Client) => Promise<T>) => Promise<C
 const maxPages = 10;
 
 /** Lists the CNAME records in the account's hosted zones. Read-only, and never rejects. */
-export const findRecords = async (aws: Aws, region: string): Promise<Findings> => {
+export const findRecords = async (aws: Aws, region: string): Promise<RecordSearchResult> => {
   const client = aws.connect(Route53Client, region);
   const callRoute53: CallRoute53 = (call) =>
     callWithTimeout(aws, 'Route 53', () => retryIfThrottled(() => call(client)));
   const zones = await callRoute53((client) =>
-    allPages(
+    readAllPages(
       (Marker) => client.send(new ListHostedZonesCommand({ Marker })),
       (page) => page.NextMarker,
     ),
   );
   if (zones.outcome !== 'answered')
     return { records: [], unread: [{ what: 'the hosted zones', detail: zones.detail }] };
-  const read: Findings[] = [];
+  const zoneResults: RecordSearchResult[] = [];
   // Read the zones sequentially to stay within the Route 53 quota.
   for (const { Id = '' } of zones.value.flatMap((page) => page.HostedZones ?? []))
-    read.push(await readZone(callRoute53, Id.replace(/^\/hostedzone\//, '')));
-  return { records: read.flatMap(({ records }) => records), unread: read.flatMap(({ unread }) => unread) };
+    zoneResults.push(await readZone(callRoute53, Id.replace(/^\/hostedzone\//, '')));
+  return {
+    records: zoneResults.flatMap(({ records }) => records),
+    unread: zoneResults.flatMap(({ unread: readFailures }) => readFailures),
+  };
 };
 
-const readZone = async (callRoute53: CallRoute53, zone: string): Promise<Findings> => {
-  const records: FoundRecord[] = [];
-  let next: ListResourceRecordSetsCommandInput = { HostedZoneId: zone };
-  const partialResult = (detail: string): Findings => {
-    const rest = next.StartRecordName === undefined ? '' : ` from ${next.StartRecordName} onwards`;
-    return { records, unread: [{ what: `the zone ${zone}${rest}`, detail }] };
+const readZone = async (callRoute53: CallRoute53, zone: string): Promise<RecordSearchResult> => {
+  const records: DiscoveredRecord[] = [];
+  let nextRequest: ListResourceRecordSetsCommandInput = { HostedZoneId: zone };
+  const toPartialResult = (detail: string): RecordSearchResult => {
+    const rangeSuffix = nextRequest.StartRecordName === undefined ? '' : ` from ${nextRequest.StartRecordName} onwards`;
+    return { records, unread: [{ what: `the zone ${zone}${rangeSuffix}`, detail }] };
   };
   for (let pages = 0; pages < maxPages; pages++) {
-    const page = await callRoute53((client) => client.send(new ListResourceRecordSetsCommand(next)));
-    if (page.outcome !== 'answered') return partialResult(page.detail);
+    const page = await callRoute53((client) => client.send(new ListResourceRecordSetsCommand(nextRequest)));
+    if (page.outcome !== 'answered') return toPartialResult(page.detail);
     records.push(...extractCnames(zone, page.value));
     const { IsTruncated, NextRecordName, NextRecordType, NextRecordIdentifier } = page.value;
     if (!IsTruncated) return { records, unread: [] };
-    next = {
+    nextRequest = {
       HostedZoneId: zone,
       StartRecordName: NextRecordName,
       StartRecordType: NextRecordType,
       StartRecordIdentifier: NextRecordIdentifier,
     };
   }
-  return partialResult(`only the first ${maxPages} pages of a zone are read`);
+  return toPartialResult(`only the first ${maxPages} pages of a zone are read`);
 };
 
-const extractCnames = (zone: string, { ResourceRecordSets = [] }: ListResourceRecordSetsCommandOutput): FoundRecord[] =>
+const extractCnames = (
+  zone: string,
+  { ResourceRecordSets = [] }: ListResourceRecordSetsCommandOutput,
+): DiscoveredRecord[] =>
   ResourceRecordSets.filter(({ Type }) => Type === 'CNAME').map(
     ({ Name = '', TTL = 60, ResourceRecords = [], SetIdentifier }) => ({
       zone,

@@ -3,7 +3,7 @@ import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { getKindTraits } from '../../functions/contract/kinds.ts';
 import { gdf, sandboxProgram } from '../programs.ts';
 import { terminal } from '../terminal.ts';
-import { hang, shellWord } from '../text.ts';
+import { hang, shellQuote } from '../text.ts';
 
 export const warn = (lines: readonly string[]): void =>
   terminal.say(...lines.map((text) => ({ text, style: 'warn' as const })));
@@ -25,17 +25,17 @@ interface GeneratedConfig {
 /** Suggests deploying only if the configuration is complete and does not replace a deployed one. */
 export const printRemainingSteps = (
   problems: readonly string[],
-  replacing: readonly string[],
-  { to, dryRun, config }: GeneratedConfig,
+  replacementWarnings: readonly string[],
+  { to: file, dryRun, config }: GeneratedConfig,
 ): void => {
   warn(['', infrastructureAsCodeWarning]);
   printList('Fix these problems before you deploy:', problems);
-  if (replacing.length > 0) warn(['', ...replacing]);
+  if (replacementWarnings.length > 0) warn(['', ...replacementWarnings]);
   else if (problems.length === 0 && !dryRun)
     terminal.say(
       '',
       'Review the configuration and add your email addresses to pageTo.',
-      `To rehearse without AWS: ${sandboxProgram} up${configOption(to)}`,
+      `To rehearse without AWS: ${sandboxProgram} up${formatConfigOption(file)}`,
       `To deploy after you add the stacks to your CDK app: npx cdk deploy "${deploymentNames(config).stem}-*"`,
     );
 };
@@ -44,16 +44,21 @@ export const printRemainingSteps = (
  * Warns about caches that require a restore test to show that they can be restored. Prints nothing if there are none.
  */
 export const warnAboutUnprovenCaches = ({ backups = {} }: ConfigInput, file: string): void => {
-  const names = Object.entries(backups).flatMap(([name, cache]) => (getKindTraits(cache).needsProof ? name : []));
+  const names = Object.entries(backups).flatMap(([name, cache]) =>
+    getKindTraits(cache).requiresRestoreTest ? name : [],
+  );
   if (names.length === 0) return;
   warn([
     '',
     'A serverless cache is unproven until a restore test has passed in your account. We are not aware of any confirmed restore of a serverless cache from S3.',
   ]);
   terminal.say(
-    ...names.map((name) => `After the first backup of ${name}: ${gdf} restore ${name} --test${configOption(file)}`),
+    ...names.map(
+      (name) => `After the first backup of ${name}: ${gdf} restore ${name} --test${formatConfigOption(file)}`,
+    ),
   );
 };
 
 /** The option that later commands need to find the file. */
-const configOption = (file: string): string => (file === 'failover.config.ts' ? '' : ` --config ${shellWord(file)}`);
+const formatConfigOption = (file: string): string =>
+  file === 'failover.config.ts' ? '' : ` --config ${shellQuote(file)}`;

@@ -13,27 +13,27 @@ interface Lists {
 /** Normalises the three cache types into one shape. Replication groups come first and serverless caches last. Pure. */
 export const normaliseCaches = (region: Region, lists: Lists): Omit<RegionInventory, 'region' | 'globals'> => {
   const { groups, nodes = [], serverless = [], networks = [] } = lists;
-  const standalone = nodes.filter(({ ReplicationGroupId }) => !ReplicationGroupId);
+  const standaloneNodes = nodes.filter(({ ReplicationGroupId }) => !ReplicationGroupId);
   return {
     clusters: [
-      ...groups.map((group) => fromGroup(group, { nodes, networks })),
-      ...standalone.filter((node) => !isMemcached(node)).map((node) => fromNode(node, networks)),
-      ...serverless.filter((cache) => !isMemcached(cache)).map((cache) => fromServerless(cache, networks)),
+      ...groups.map((group) => normaliseGroup(group, { nodes, networks })),
+      ...standaloneNodes.filter((node) => !isMemcached(node)).map((node) => normaliseNode(node, networks)),
+      ...serverless.filter((cache) => !isMemcached(cache)).map((cache) => normaliseServerlessCache(cache, networks)),
     ].map((cluster) => ({ region, ...cluster })),
     memcached: [
-      ...standalone.filter(isMemcached).flatMap(({ CacheClusterId }) => CacheClusterId ?? []),
+      ...standaloneNodes.filter(isMemcached).flatMap(({ CacheClusterId }) => CacheClusterId ?? []),
       ...serverless.filter(isMemcached).flatMap(({ ServerlessCacheName }) => ServerlessCacheName ?? []),
     ],
     unlisted: [...(lists.nodes ? [] : ['node' as const]), ...(lists.serverless ? [] : ['serverless' as const])],
     subnetGroups: lists.networks
       ?.filter(hasIpv4)
-      .map((each) => ({ ...toSubnetGroup(each), onePerZone: onePerZone(each) })),
+      .map((subnetGroup) => ({ ...toSubnetGroup(subnetGroup), onePerZone: pickOneSubnetPerZone(subnetGroup) })),
   };
 };
 
 const isMemcached = ({ Engine }: CacheCluster | ServerlessCache): boolean => Engine?.toLowerCase() === 'memcached';
 
-const fromGroup = (
+const normaliseGroup = (
   group: ReplicationGroup,
   { nodes, networks }: { readonly nodes: readonly CacheCluster[]; readonly networks: readonly CacheSubnetGroup[] },
 ): Omit<Cluster, 'region'> => {
@@ -44,7 +44,7 @@ const fromGroup = (
   return { group, nodeHosts, ...getNodeSettings(members[0], networks) };
 };
 
-const fromNode = (node: CacheCluster, networks: readonly CacheSubnetGroup[]): Omit<Cluster, 'region'> => ({
+const normaliseNode = (node: CacheCluster, networks: readonly CacheSubnetGroup[]): Omit<Cluster, 'region'> => ({
   kind: 'node',
   group: {
     ReplicationGroupId: node.CacheClusterId,
@@ -63,7 +63,10 @@ const fromNode = (node: CacheCluster, networks: readonly CacheSubnetGroup[]): Om
 /**
  * The API does not return a serverless cache's VPC, so it is taken from a subnet group that shares one of its subnets.
  */
-const fromServerless = (cache: ServerlessCache, networks: readonly CacheSubnetGroup[]): Omit<Cluster, 'region'> => {
+const normaliseServerlessCache = (
+  cache: ServerlessCache,
+  networks: readonly CacheSubnetGroup[],
+): Omit<Cluster, 'region'> => {
   const { SubnetIds: subnets = [], SecurityGroupIds: securityGroups = [] } = cache;
   const matchingGroup = networks
     .map(toSubnetGroup)
@@ -115,10 +118,10 @@ const toSubnetGroup = ({ CacheSubnetGroupName, VpcId = '', Subnets = [] }: Cache
   subnets: Subnets.flatMap(({ SubnetIdentifier }) => SubnetIdentifier ?? []),
 });
 
-const onePerZone = ({ Subnets = [] }: CacheSubnetGroup): readonly string[] =>
+const pickOneSubnetPerZone = ({ Subnets = [] }: CacheSubnetGroup): readonly string[] =>
   [...Map.groupBy(Subnets, ({ SubnetAvailabilityZone: zone }) => zone?.Name ?? '')]
     .toSorted(([a], [b]) => a.localeCompare(b))
-    .flatMap(([, [first]]) => first?.SubnetIdentifier ?? []);
+    .flatMap(([, [firstSubnet]]) => firstSubnet?.SubnetIdentifier ?? []);
 
 const hasIpv4 = ({ SupportedNetworkTypes: types = [] }: CacheSubnetGroup): boolean =>
   types.length === 0 || types.includes('ipv4');

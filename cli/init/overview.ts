@@ -2,7 +2,7 @@ import { describeDeployment } from '../../functions/contract/deployment.ts';
 import { type Line, table } from '../text.ts';
 import { getClusterId } from './cache-names.ts';
 import type { DiscoveredDatastore } from './compose-config.ts';
-import { uniqueName } from './compose-config.ts';
+import { getUniqueDatastoreName } from './compose-config.ts';
 import type { ProtectedCache } from './read-protected.ts';
 import type { CacheToBackUp } from './read-settings.ts';
 import { type AccountCaches, describeIdConflict, hasIdConflict } from './select.ts';
@@ -27,11 +27,11 @@ interface Selection {
 /**
  * Builds a table of every cache in the account, showing how it is protected and at what cost, or why it is not. Pure.
  */
-export const formatProtectionTable = (choices: AccountCaches, selected: Selection): readonly Line[] => {
+export const formatProtectionTable = (accountCaches: AccountCaches, selection: Selection): readonly Line[] => {
   const rows = [
-    ...datastoreRows(choices, selected),
-    ...cacheRows(choices, selected),
-    ...choices.leftOut.map(({ id, region, why }) => [id, region, '', `nothing: ${why}`]),
+    ...buildDatastoreRows(accountCaches, selection),
+    ...buildCacheRows(accountCaches, selection),
+    ...accountCaches.excluded.map(({ id, region, why: reason }) => [id, region, '', `nothing: ${reason}`]),
   ];
   if (rows.length === 0) return [];
   const titles = ['CACHE', 'REGION', 'US$/MONTH', 'PROTECTED BY'];
@@ -41,54 +41,70 @@ export const formatProtectionTable = (choices: AccountCaches, selected: Selectio
       titles,
       rows.toSorted((a, b) => Number(!a[2]) - Number(!b[2])),
     ),
-    ...costLines(selected.found.length, selected.planned.length),
+    ...formatCostLines(selection.found.length, selection.planned.length),
   ];
 };
 
 /** The monthly cost of an idle deployment with this many datastores and caches, in US dollars. Pure. */
-export const totalUsd = (datastores: number, caches: number): number => {
+export const estimateMonthlyUsd = (datastores: number, caches: number): number => {
   const { datastore, cache } = monthlyUsd;
   return datastores > 0
     ? datastore.first + (datastores - 1) * datastore.further + caches * cache.further
     : cache.first + (caches - 1) * cache.further;
 };
 
-const datastoreRows = ({ all, deployed }: AccountCaches, { found }: Selection): readonly string[][] =>
-  all.map((datastore) => {
-    const [name, regions] = [uniqueName(datastore, all), datastore.clusters.map(({ region }) => region)];
+const buildDatastoreRows = (
+  { all: allDatastores, deployed: protectedCaches }: AccountCaches,
+  { found: selectedDatastores }: Selection,
+): readonly string[][] =>
+  allDatastores.map((datastore) => {
+    const [name, regions] = [
+      getUniqueDatastoreName(datastore, allDatastores),
+      datastore.clusters.map(({ region }) => region),
+    ];
     const [primary = '', ...secondaries] = regions;
-    const owner = deployed.find((each) => each.name === name && regions.includes(each.region));
-    return found.includes(datastore)
+    const owner = protectedCaches.find((entry) => entry.name === name && regions.includes(entry.region));
+    return selectedDatastores.includes(datastore)
       ? [
           datastore.id,
           primary,
-          usd(monthlyUsd.datastore.further),
+          formatUsd(monthlyUsd.datastore.further),
           `failover to ${secondaries.join(' or ')}, as ${name}`,
         ]
       : [datastore.id, primary, '', explainExclusion(owner, `specify ${name}`)];
   });
 
-const cacheRows = ({ candidates, deployed }: AccountCaches, { found, planned }: Selection): readonly string[][] => {
-  const selected = [...found.flatMap(({ clusters }) => clusters), ...planned.map(({ cluster }) => cluster)];
+const buildCacheRows = (
+  { candidates, deployed: protectedCaches }: AccountCaches,
+  { found: selectedDatastores, planned: plannedCaches }: Selection,
+): readonly string[][] => {
+  const selection = [
+    ...selectedDatastores.flatMap(({ clusters }) => clusters),
+    ...plannedCaches.map(({ cluster }) => cluster),
+  ];
   return candidates.map((cache) => {
     const { name, cluster } = cache;
-    const place = [getClusterId(cluster), cluster.region];
-    const plan = planned.find((each) => each.name === name);
-    const owner = deployed.find((each) => each.name === name && each.region === cluster.region);
-    const hint = hasIdConflict(cache, selected) ? describeIdConflict(cache) : `specify ${name}, or add --all`;
+    const idCells = [getClusterId(cluster), cluster.region];
+    const plan = plannedCaches.find((entry) => entry.name === name);
+    const owner = protectedCaches.find((entry) => entry.name === name && entry.region === cluster.region);
+    const hint = hasIdConflict(cache, selection) ? describeIdConflict(cache) : `specify ${name}, or add --all`;
     return plan
-      ? [...place, usd(monthlyUsd.cache.further), `daily backups in ${plan.away ?? 'a Region to fill in'}, as ${name}`]
-      : [...place, '', explainExclusion(owner, hint)];
+      ? [
+          ...idCells,
+          formatUsd(monthlyUsd.cache.further),
+          `daily backups in ${plan.away ?? 'a Region to fill in'}, as ${name}`,
+        ]
+      : [...idCells, '', explainExclusion(owner, hint)];
   });
 };
 
-const costLines = (datastores: number, caches: number): readonly Line[] => {
+const formatCostLines = (datastores: number, caches: number): readonly Line[] => {
   if (datastores + caches === 0) return [];
-  const { first, further } = datastores > 0 ? monthlyUsd.datastore : monthlyUsd.cache;
-  const storage = `S3 storage and transfer for backups (US$ ${usd(monthlyUsd.gigabyte)} per month for each GB of backup size), restored clusters, `;
+  const { first: firstCost, further: additionalCost } = datastores > 0 ? monthlyUsd.datastore : monthlyUsd.cache;
+  const storage = `S3 storage and transfer for backups (US$ ${formatUsd(monthlyUsd.gigabyte)} per month for each GB of backup size), restored clusters, `;
   return [
     '',
-    `Total: about US$ ${usd(totalUsd(datastores, caches))} per month, including US$ ${usd(first - further)} for shared resources (us-east-1 list prices, with a pager).`,
+    `Total: about US$ ${formatUsd(estimateMonthlyUsd(datastores, caches))} per month, including US$ ${formatUsd(firstCost - additionalCost)} for shared resources (us-east-1 list prices, with a pager).`,
     `Not included: ${caches > 0 ? storage : ''}your caches and secrets, GuardDuty and a second CloudTrail trail. See docs/measurements.md#cost`,
   ];
 };
@@ -96,4 +112,4 @@ const costLines = (datastores: number, caches: number): readonly Line[] => {
 const explainExclusion = (owner: ProtectedCache | undefined, hint: string): string =>
   owner ? `not by this file: ${describeDeployment(owner.deployment)} protects ${owner.name}` : `nothing yet: ${hint}`;
 
-const usd = (amount: number): string => amount.toFixed(2);
+const formatUsd = (amount: number): string => amount.toFixed(2);

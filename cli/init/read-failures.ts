@@ -1,6 +1,6 @@
 import type { Region } from '../../functions/contract/region.ts';
 import { isThrottled } from '../../functions/shared/call-result.ts';
-import { type CallTarget, explainFailure, isRejected } from '../failure.ts';
+import { type CallTarget, explainFailure, isUnrecognisedCredentials } from '../failure.ts';
 
 /** A resource that `gdf init` could not read, and the error. `region` is absent for Route 53. */
 export interface ReadFailure {
@@ -17,25 +17,30 @@ const maxListedRegions = 5;
  * line gives their count and lists the Regions that were read successfully. Pure.
  */
 export const describeReadFailures = (
-  all: readonly ReadFailure[],
-  place: Omit<CallTarget, 'region'>,
-  reached: readonly Region[] = [],
+  allFailures: readonly ReadFailure[],
+  target: Omit<CallTarget, 'region'>,
+  reachableRegions: readonly Region[] = [],
 ): readonly string[] =>
-  [...Map.groupBy(all, ({ what }) => what)].map(([what, failures]) => {
-    const causes = [...Map.groupBy(failures, (failure) => describeCause(failure, place))];
-    const isAbbreviated = causes.some(([cause, { length }]) => length > maxListedRegions && cause !== notEnabled);
-    const read = reached.filter((region) => !failures.some((failure) => failure.region === region));
-    const listed = causes.map(([cause, group]) => `${formatRegions(group)}: ${cause}`).join('; also');
-    return `Could not read ${what}${listed}${isAbbreviated && read.length > 0 ? `. The read succeeded only in ${read.join(', ')}` : ''}`;
+  [...Map.groupBy(allFailures, ({ what: resource }) => resource)].map(([resource, failures]) => {
+    const causes = [...Map.groupBy(failures, (failure) => describeCause(failure, target))];
+    const isAbbreviated = causes.some(
+      ([cause, { length }]) => length > maxListedRegions && cause !== regionDisabledMessage,
+    );
+    const successfulRegions = reachableRegions.filter(
+      (region) => !failures.some((failure) => failure.region === region),
+    );
+    const causeList = causes.map(([cause, group]) => `${formatRegions(group)}: ${cause}`).join('; also');
+    return `Could not read ${resource}${causeList}${isAbbreviated && successfulRegions.length > 0 ? `. The read succeeded only in ${successfulRegions.join(', ')}` : ''}`;
   });
 
-const notEnabled = 'the credentials were rejected, which can mean that the Region is not enabled for the account';
+const regionDisabledMessage =
+  'the credentials were rejected, which can mean that the Region is not enabled for the account';
 
 /** Removes the Region name, even from ARNs, so that identical failures in different Regions produce the same text. */
-const describeCause = ({ region, detail }: ReadFailure, place: Omit<CallTarget, 'region'>): string => {
-  if (region === undefined) return explainFailure(detail, { ...place, region: 'Route 53' });
-  if (isRejected(detail)) return notEnabled;
-  return explainFailure(detail, { ...place, region })
+const describeCause = ({ region, detail }: ReadFailure, target: Omit<CallTarget, 'region'>): string => {
+  if (region === undefined) return explainFailure(detail, { ...target, region: 'Route 53' });
+  if (isUnrecognisedCredentials(detail)) return regionDisabledMessage;
+  return explainFailure(detail, { ...target, region })
     .replaceAll(` in ${region}`, '')
     .replace(new RegExp(`(?<=^| )${region}(?= )`, 'g'), 'AWS')
     .replaceAll(region, '*')

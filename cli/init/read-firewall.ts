@@ -13,20 +13,22 @@ export const readFirewall = async (
   connections: readonly Connection[],
 ): Promise<Firewall & { readonly unread: readonly ReadFailure[] }> => {
   const endpoint = await resolveServiceEndpoint('EC2');
-  const unread = new Map<string, ReadFailure>();
+  const readFailures = new Map<string, ReadFailure>();
   const readAll = async <T>(
     getIds: (connection: Connection) => readonly string[],
     read: (client: ElastiCacheClient, id: string) => Promise<T | undefined>,
   ): Promise<ReadonlyMap<string, T>> => {
-    const regionById = new Map(connections.flatMap((each) => getIds(each).map((id) => [id, each.region] as const)));
+    const regionById = new Map(
+      connections.flatMap((connection) => getIds(connection).map((id) => [id, connection.region] as const)),
+    );
     const values = new Map<string, T>();
     await mapWithConcurrency(4, [...regionById], async ([id, region]) => {
       // A failure for one ID, such as a missing permission, applies to the other IDs in its Region too.
-      if (id === initPlaceholder || unread.has(region)) return;
+      if (id === initPlaceholder || readFailures.has(region)) return;
       const client = aws.connect(ElastiCacheClient, region);
       const result = await callWithTimeout(aws, region, () => retryIfThrottled(() => read(client, id)));
       if (result.outcome !== 'answered')
-        unread.set(region, { what: 'the security group rules', region, detail: result.detail });
+        readFailures.set(region, { what: 'the security group rules', region, detail: result.detail });
       else if (result.value !== undefined) values.set(id, result.value);
     });
     return values;
@@ -43,5 +45,5 @@ export const readFirewall = async (
     ({ from, to, subnets }) => ([...from, ...to].some(hasCidrRule) ? subnets : []),
     async (client, id) => (await readSubnet(client, id, endpoint))?.range,
   );
-  return { groups, ranges, unread: [...unread.values()] };
+  return { groups, ranges, unread: [...readFailures.values()] };
 };

@@ -6,9 +6,9 @@ import {
   DescribeServerlessCachesCommand,
   ElastiCacheClient,
 } from '@aws-sdk/client-elasticache';
-import { allItems, type Listing } from '../../functions/aws/paginate.ts';
+import { type Listing, readAllItems } from '../../functions/aws/paginate.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { type Aws, callWithTimeout } from '../aws/connect-to-aws.ts';
 import type { RegionInventory } from './inventory.ts';
 import { normaliseCaches } from './normalise-caches.ts';
@@ -26,7 +26,7 @@ export const readRegionInventory = async (
   const list = <Member extends string, Page extends Listing<Member>>(
     member: Member,
     fetchPage: (Marker: string | undefined) => Promise<Page>,
-  ) => callWithTimeout(aws, region, () => allItems(member, (marker) => retryIfThrottled(() => fetchPage(marker))));
+  ) => callWithTimeout(aws, region, () => readAllItems(member, (marker) => retryIfThrottled(() => fetchPage(marker))));
   const [groups, globals, nodes, networks, serverless] = await Promise.all([
     list('ReplicationGroups', (Marker) => client.send(new DescribeReplicationGroupsCommand({ Marker }))),
     list('GlobalReplicationGroups', (Marker) =>
@@ -44,9 +44,9 @@ export const readRegionInventory = async (
   if (groups.outcome !== 'answered') return { unread: [{ what: 'the caches', region, detail: groups.detail }] };
   const caches = normaliseCaches(region, {
     groups: groups.value,
-    nodes: valueIfAnswered(nodes),
-    serverless: valueIfAnswered(serverless),
-    networks: valueIfAnswered(networks),
+    nodes: valueOrUndefined(nodes),
+    serverless: valueOrUndefined(serverless),
+    networks: valueOrUndefined(networks),
   });
   const lists = {
     'the Global Datastores': globals,
@@ -54,10 +54,10 @@ export const readRegionInventory = async (
     'the subnet groups': networks,
     'the serverless caches': serverless,
   };
-  const unread = Object.entries(lists).flatMap(([what, list]) =>
-    list.outcome === 'answered' ? [] : [{ what, region, detail: list.detail }],
+  const readFailures = Object.entries(lists).flatMap(([resource, list]) =>
+    list.outcome === 'answered' ? [] : [{ what: resource, region, detail: list.detail }],
   );
-  return { inventory: { region, globals: valueIfAnswered(globals), ...caches }, unread };
+  return { inventory: { region, globals: valueOrUndefined(globals), ...caches }, unread: readFailures };
 };
 
 /** Returns a warning for each Global Datastore member whose Region could not be read. Pure. */

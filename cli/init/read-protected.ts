@@ -1,5 +1,5 @@
 import { LambdaClient, ListFunctionsCommand } from '@aws-sdk/client-lambda';
-import { allPages } from '../../functions/aws/paginate.ts';
+import { readAllPages } from '../../functions/aws/paginate.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { ownerVariable } from '../../functions/contract/deployed-settings.ts';
 import { describeDeployment } from '../../functions/contract/deployment.ts';
@@ -25,15 +25,15 @@ export const listProtectedCaches = async (
   aws: Aws,
   regions: readonly Region[],
 ): Promise<{ readonly deployed: readonly ProtectedCache[]; readonly unread: readonly ReadFailure[] }> => {
-  const read = await Promise.all(
+  const results = await Promise.all(
     regions.map(async (region) => ({
       region,
       result: await callWithTimeout(aws, region, () => listInRegion(aws, region)),
     })),
   );
   return {
-    deployed: read.flatMap(({ result }) => (result.outcome === 'answered' ? result.value : [])),
-    unread: read.flatMap(({ region, result }) =>
+    deployed: results.flatMap(({ result }) => (result.outcome === 'answered' ? result.value : [])),
+    unread: results.flatMap(({ region, result }) =>
       result.outcome === 'answered'
         ? []
         : { what: 'whether a configuration is deployed', region, detail: result.detail },
@@ -43,7 +43,7 @@ export const listProtectedCaches = async (
 
 const listInRegion = async (aws: Aws, region: Region): Promise<readonly ProtectedCache[]> => {
   const client = aws.connect(LambdaClient, region);
-  const pages = await allPages(
+  const pages = await readAllPages(
     (Marker) => retryIfThrottled(() => client.send(new ListFunctionsCommand({ Marker }))),
     (page) => page.NextMarker,
   );
@@ -59,11 +59,13 @@ const listInRegion = async (aws: Aws, region: Region): Promise<readonly Protecte
 
 /** Reports each backed-up cache whose name is already used by another deployment in one of its Regions. Pure. */
 export const findNameConflicts = (
-  deployed: readonly ProtectedCache[],
-  { name: ownName, backups = {} }: ConfigInput,
+  protectedCaches: readonly ProtectedCache[],
+  { name: deploymentName, backups = {} }: ConfigInput,
 ): readonly string[] =>
-  deployed
-    .filter(({ name, region, deployment }) => deployment !== ownName && backups[name]?.replicationGroups?.[region])
+  protectedCaches
+    .filter(
+      ({ name, region, deployment }) => deployment !== deploymentName && backups[name]?.replicationGroups?.[region],
+    )
     .map(
       ({ name, region, deployment }) =>
         `backups.${name}: ${describeDeployment(deployment)} already uses this name in ${region}: choose a different name`,
@@ -74,17 +76,19 @@ export const findNameConflicts = (
  * deployed. Pure.
  */
 export const describeReplacement = (
-  deployed: readonly ProtectedCache[],
-  kept: readonly string[],
+  protectedCaches: readonly ProtectedCache[],
+  retainedNames: readonly string[],
 ): readonly string[] => {
-  if (deployed.length === 0) return [];
-  const regions = [...new Set(deployed.map(({ region }) => region))].join(', ');
-  const dropped = [...new Set(deployed.map(({ name }) => name))].filter((name) => !kept.includes(name)).sort();
+  if (protectedCaches.length === 0) return [];
+  const regions = [...new Set(protectedCaches.map(({ region }) => region))].join(', ');
+  const droppedNames = [...new Set(protectedCaches.map(({ name }) => name))]
+    .filter((name) => !retainedNames.includes(name))
+    .sort();
   return [
     `A configuration is already deployed in ${regions}. The new configuration uses the same stacks, so it would replace the deployed one and all of its settings.`,
-    ...(dropped.length > 0
+    ...(droppedNames.length > 0
       ? [
-          `The following are deployed but are not in the new configuration, so they would no longer be protected: ${dropped.join(', ')}.`,
+          `The following are deployed but are not in the new configuration, so they would no longer be protected: ${droppedNames.join(', ')}.`,
         ]
       : []),
     'Copy the new entries into the deployed configuration file, and deploy that file instead.',

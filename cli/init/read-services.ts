@@ -6,17 +6,17 @@ import {
   ListServicesCommand,
   type Service,
 } from '@aws-sdk/client-ecs';
-import { allPages } from '../../functions/aws/paginate.ts';
+import { readAllPages } from '../../functions/aws/paginate.ts';
 import type { EcsService } from '../../functions/contract/ecs-services.ts';
 import type { CallResult, Clock } from '../../functions/ports.ts';
 import { attempt, isDenial } from '../../functions/shared/call-result.ts';
 import type { Aws } from '../aws/connect-to-aws.ts';
-import { mapWithConcurrency, rateLimit } from '../concurrency.ts';
-import { type ContainerUses, findCacheReferences, type HostSearch } from './cache-uses.ts';
+import { createRateLimiter, mapWithConcurrency } from '../concurrency.ts';
+import { type ContainerReferences, findCacheReferences, type HostSearch } from './cache-uses.ts';
 import { type ReadFailure, retryIfThrottled } from './read-failures.ts';
 
 /** An ECS service and the cache references in its task definition. */
-export interface FoundService extends EcsService, Definition {
+export interface DiscoveredService extends EcsService, Definition {
   readonly region: string;
   readonly controller: string;
   /** Services created before 2021 may have an ARN that does not include the cluster name. */
@@ -24,7 +24,7 @@ export interface FoundService extends EcsService, Definition {
 }
 
 interface Definition {
-  readonly containers: readonly ContainerUses[];
+  readonly containers: readonly ContainerReferences[];
   readonly hasExecutionRole: boolean;
 }
 
@@ -42,71 +42,81 @@ const callsPerSecond = 15;
 /** Enough to sustain that rate if each response takes half a second. */
 const maxConcurrentCalls = 8;
 /** The maximum page size of a list call, and the maximum batch size of `DescribeServices`. */
-const [maxResults, maxDescribed] = [100, 10];
+const [maxResults, maxBatchSize] = [100, 10];
 
 /** Reads the ECS services in one Region, fetching each task definition once. Read-only, and never rejects. */
 export const readServices = async (
   aws: Pick<Aws, 'connect'>,
   search: Search,
-): Promise<{ readonly services: readonly FoundService[]; readonly unread: readonly ReadFailure[] }> => {
+): Promise<{ readonly services: readonly DiscoveredService[]; readonly unread: readonly ReadFailure[] }> => {
   const { region, clock } = search;
   const client = aws.connect(ECSClient, region);
-  const awaitSlot = rateLimit(clock, callsPerSecond);
-  const ecs: Ecs = (call) => retryIfThrottled(() => awaitSlot().then(() => call(client)));
-  const clusters = await attempt(() => listClusters(ecs));
+  const awaitSlot = createRateLimiter(clock, callsPerSecond);
+  const callEcs: EcsCaller = (call) => retryIfThrottled(() => awaitSlot().then(() => call(client)));
+  const clusters = await attempt(() => listClusters(callEcs));
   if (clusters.outcome !== 'answered')
     return { services: [], unread: [{ what: 'the ECS clusters', region, detail: clusters.detail }] };
-  const listed = await listServices(ecs, clusters.value, search);
-  const arns = [...new Set(listed.services.flatMap(({ described }) => getTaskDefinitionArn(described) ?? []))];
-  const { definitions, unread } = await readTaskDefinitions(ecs, arns, search);
-  const services = listed.services.flatMap(({ cluster, described }) => {
-    const definition = definitions.get(getTaskDefinitionArn(described) ?? '');
-    const { serviceName: service = '', serviceArn = '', deploymentController } = described;
+  const listing = await listServices(callEcs, clusters.value, search);
+  const arns = [
+    ...new Set(listing.services.flatMap(({ described: description }) => getTaskDefinitionArn(description) ?? [])),
+  ];
+  const { definitions, unread: readFailures } = await readTaskDefinitions(callEcs, arns, search);
+  const services = listing.services.flatMap(({ cluster, described: description }) => {
+    const definition = definitions.get(getTaskDefinitionArn(description) ?? '');
+    const { serviceName: service = '', serviceArn = '', deploymentController } = description;
     const hasShortArn = serviceArn.split('/').length === 2;
     return definition
       ? [{ region, cluster, service, controller: deploymentController?.type ?? 'ECS', hasShortArn, ...definition }]
       : [];
   });
-  const withoutDefinition = listed.services.filter(({ described }) => !getTaskDefinitionArn(described));
-  const what = `the ECS services ${abbreviateList(withoutDefinition.map(({ cluster, described }) => `${cluster}/${described.serviceName}`))}`;
+  const servicesWithoutDefinition = listing.services.filter(
+    ({ described: description }) => !getTaskDefinitionArn(description),
+  );
+  const resource = `the ECS services ${abbreviateList(servicesWithoutDefinition.map(({ cluster, described: description }) => `${cluster}/${description.serviceName}`))}`;
   const missingDefinitions =
-    withoutDefinition.length > 0
-      ? [{ what, region, detail: `${region} does not report a task definition for them` }]
+    servicesWithoutDefinition.length > 0
+      ? [{ what: resource, region, detail: `${region} does not report a task definition for them` }]
       : [];
-  return { services, unread: [...listed.unread, ...missingDefinitions, ...unread] };
+  return { services, unread: [...listing.unread, ...missingDefinitions, ...readFailures] };
 };
 
 /** Sends a call, subject to the rate limit. */
-type Ecs = <T>(call: (client: ECSClient) => Promise<T>) => Promise<T>;
+type EcsCaller = <T>(call: (client: ECSClient) => Promise<T>) => Promise<T>;
 
-const listClusters = async (ecs: Ecs): Promise<readonly string[]> => {
-  const pages = await allPages(
-    (nextToken) => ecs((client) => client.send(new ListClustersCommand({ maxResults, nextToken }))),
+const listClusters = async (callEcs: EcsCaller): Promise<readonly string[]> => {
+  const pages = await readAllPages(
+    (nextToken) => callEcs((client) => client.send(new ListClustersCommand({ maxResults, nextToken }))),
     (page) => page.nextToken,
   );
   return pages.flatMap(({ clusterArns = [] }) => clusterArns.map((arn) => arn.slice(arn.indexOf('/') + 1)));
 };
 
-const listServices = async (ecs: Ecs, clusters: readonly string[], { region, onProgress }: Search) => {
+const listServices = async (callEcs: EcsCaller, clusters: readonly string[], { region, onProgress }: Search) => {
   const services: { readonly cluster: string; readonly described: Service }[] = [];
   const readCluster = async (cluster: string): Promise<void> => {
-    const pages = await allPages(
-      (nextToken) => ecs((client) => client.send(new ListServicesCommand({ cluster, maxResults, nextToken }))),
+    const pages = await readAllPages(
+      (nextToken) => callEcs((client) => client.send(new ListServicesCommand({ cluster, maxResults, nextToken }))),
       (page) => page.nextToken,
     );
     const arns = [...new Set(pages.flatMap(({ serviceArns = [] }) => serviceArns))];
-    for (let index = 0; index < arns.length; index += maxDescribed) {
-      const batch = { cluster, services: arns.slice(index, index + maxDescribed) };
-      const { services: all = [] } = await ecs((client) => client.send(new DescribeServicesCommand(batch)));
+    for (let index = 0; index < arns.length; index += maxBatchSize) {
+      const batch = { cluster, services: arns.slice(index, index + maxBatchSize) };
+      const { services: batchServices = [] } = await callEcs((client) =>
+        client.send(new DescribeServicesCommand(batch)),
+      );
       // ECS continues to list a deleted service for a while.
-      services.push(...all.filter(({ status }) => status === 'ACTIVE').map((described) => ({ cluster, described })));
+      services.push(
+        ...batchServices
+          .filter(({ status }) => status === 'ACTIVE')
+          .map((description) => ({ cluster, described: description })),
+      );
       onProgress(`found ${services.length} services`);
     }
   };
   // A policy may allow some clusters and deny any number of others, so denials do not count as failures.
-  const { failed, detail } = await readEach(clusters, { read: readCluster, countsDenials: false });
-  const what = `the services of the ECS cluster${failed.length > 1 ? 's' : ''} ${abbreviateList(failed)}`;
-  return { services, unread: detail === undefined ? [] : [{ what, region, detail }] };
+  const { failed: failedItems, detail } = await readEach(clusters, { read: readCluster, countsDenials: false });
+  const resource = `the services of the ECS cluster${failedItems.length > 1 ? 's' : ''} ${abbreviateList(failedItems)}`;
+  return { services, unread: detail === undefined ? [] : [{ what: resource, region, detail }] };
 };
 
 /**
@@ -116,20 +126,22 @@ const getTaskDefinitionArn = ({ taskDefinition, deployments = [], taskSets = [] 
   taskDefinition ??
   ([...deployments, ...taskSets].find(({ status }) => status === 'PRIMARY') ?? taskSets[0])?.taskDefinition;
 
-const readTaskDefinitions = async (ecs: Ecs, arns: readonly string[], search: Search) => {
+const readTaskDefinitions = async (callEcs: EcsCaller, arns: readonly string[], search: Search) => {
   const definitions = new Map<string, Definition>();
   const read = async (arn: string): Promise<void> => {
     const command = new DescribeTaskDefinitionCommand({ taskDefinition: arn });
-    const { taskDefinition } = await ecs((client) => client.send(command)).catch(redactParseError);
+    const { taskDefinition } = await callEcs((client) => client.send(command)).catch(redactParseError);
     definitions.set(arn, {
-      containers: (taskDefinition?.containerDefinitions ?? []).map((each) => findCacheReferences(each, search)),
+      containers: (taskDefinition?.containerDefinitions ?? []).map((container) =>
+        findCacheReferences(container, search),
+      ),
       hasExecutionRole: Boolean(taskDefinition?.executionRoleArn),
     });
     search.onProgress(`read ${definitions.size} of ${arns.length} task definitions`);
   };
-  const { failed, detail } = await readEach(arns, { read, countsDenials: true });
-  const what = `${failed.length < arns.length ? `${failed.length} of the ${arns.length}` : 'the'} ECS task definitions`;
-  return { definitions, unread: detail === undefined ? [] : [{ what, region: search.region, detail }] };
+  const { failed: failedItems, detail } = await readEach(arns, { read, countsDenials: true });
+  const resource = `${failedItems.length < arns.length ? `${failedItems.length} of the ${arns.length}` : 'the'} ECS task definitions`;
+  return { definitions, unread: detail === undefined ? [] : [{ what: resource, region: search.region, detail }] };
 };
 
 /** A JSON parser's error message quotes the response, which may contain a password. */

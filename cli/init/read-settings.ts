@@ -6,7 +6,7 @@ import {
   type User,
 } from '@aws-sdk/client-elasticache';
 import { DescribeKeyCommand, KMSClient } from '@aws-sdk/client-kms';
-import { allItems } from '../../functions/aws/paginate.ts';
+import { readAllItems } from '../../functions/aws/paginate.ts';
 import { type Aws, callWithTimeout } from '../aws/connect-to-aws.ts';
 import type { Candidate } from './cache-names.ts';
 import type { DiscoveredDatastore } from './compose-config.ts';
@@ -36,65 +36,71 @@ interface RelatedSettings {
 /** Looks up only the resources that these clusters use, fetching each list once. Read-only, and never rejects. */
 export const readRelatedSettings = async (
   aws: Aws,
-  { planned, found }: { readonly planned: readonly CacheToBackUp[]; readonly found: readonly DiscoveredDatastore[] },
+  {
+    planned: plannedCaches,
+    found: selectedDatastores,
+  }: { readonly planned: readonly CacheToBackUp[]; readonly found: readonly DiscoveredDatastore[] },
 ): Promise<RelatedSettings> => {
-  const unread: ReadFailure[] = [];
-  const cachePerRegion = <T>(what: string, call: (aws: Aws, region: string) => Promise<T>) => {
+  const readFailures: ReadFailure[] = [];
+  const memoiseByRegion = <T>(resource: string, call: (aws: Aws, region: string) => Promise<T>) => {
     const responses = new Map<string, Promise<T | undefined>>();
     return (region: string): Promise<T | undefined> => {
-      const response = responses.get(region) ?? read(what, region, () => call(aws, region));
+      const response = responses.get(region) ?? read(resource, region, () => call(aws, region));
       responses.set(region, response);
       return response;
     };
   };
-  const read = async <T>(what: string, region: string, call: () => Promise<T>): Promise<T | undefined> => {
+  const read = async <T>(resource: string, region: string, call: () => Promise<T>): Promise<T | undefined> => {
     const result = await callWithTimeout(aws, region, call);
     if (result.outcome === 'answered') return result.value;
-    if (!unread.some((each) => each.what === what && each.region === region))
-      unread.push({ what, region, detail: result.detail });
+    if (!readFailures.some((entry) => entry.what === resource && entry.region === region))
+      readFailures.push({ what: resource, region, detail: result.detail });
     return undefined;
   };
-  const users = cachePerRegion('the users', listUsers);
-  const userGroups = cachePerRegion('the user groups', listUserGroups);
-  const parameterGroups = cachePerRegion('the parameter groups', listParameterGroups);
+  const getUsers = memoiseByRegion('the users', listUsers);
+  const getUserGroups = memoiseByRegion('the user groups', listUserGroups);
+  const getParameterGroups = memoiseByRegion('the parameter groups', listParameterGroups);
 
   const readClusterUsers = async ({ region, group: { UserGroupIds: [userGroupId] = [] } }: Cluster) =>
     userGroupId
-      ? (await users(region))?.filter(({ UserGroupIds = [] }) => UserGroupIds.includes(userGroupId))
+      ? (await getUsers(region))?.filter(({ UserGroupIds = [] }) => UserGroupIds.includes(userGroupId))
       : undefined;
   const readCacheDetails = async (cache: CacheToBackUp): Promise<CacheDetails> => {
-    const { away, cluster } = cache;
+    const { away: recoveryRegion, cluster } = cache;
     const { UserGroupIds: [userGroup] = [], KmsKeyId: key } = cluster.group;
-    const findInRecoveryRegion = async (name: string | undefined, list: typeof userGroups) =>
-      away && name && (await list(away))?.includes(name) ? name : undefined;
+    const findInRecoveryRegion = async (name: string | undefined, list: typeof getUserGroups) =>
+      recoveryRegion && name && (await list(recoveryRegion))?.includes(name) ? name : undefined;
     return {
       ...cache,
       users: await readClusterUsers(cluster),
       abroad: {
-        parameterGroup: await findInRecoveryRegion(cluster.parameterGroup, parameterGroups),
-        userGroup: await findInRecoveryRegion(userGroup, userGroups),
-        kmsKey: away && key && (await read('the KMS replica keys', away, () => findReplicaKey(aws, key, away))),
+        parameterGroup: await findInRecoveryRegion(cluster.parameterGroup, getParameterGroups),
+        userGroup: await findInRecoveryRegion(userGroup, getUserGroups),
+        kmsKey:
+          recoveryRegion &&
+          key &&
+          (await read('the KMS replica keys', recoveryRegion, () => findReplicaKey(aws, key, recoveryRegion))),
       },
     };
   };
-  const members = found
+  const members = selectedDatastores
     .flatMap(({ clusters }) => clusters)
-    .map(async (each) => [each, await readClusterUsers(each)] as const);
+    .map(async (entry) => [entry, await readClusterUsers(entry)] as const);
   return {
-    caches: await Promise.all(planned.map(readCacheDetails)),
+    caches: await Promise.all(plannedCaches.map(readCacheDetails)),
     users: new Map(await Promise.all(members)),
-    unread,
+    unread: readFailures,
   };
 };
 
 const listUsers = (aws: Aws, region: string): Promise<readonly User[]> => {
   const client = aws.connect(ElastiCacheClient, region);
-  return allItems('Users', (Marker) => retryIfThrottled(() => client.send(new DescribeUsersCommand({ Marker }))));
+  return readAllItems('Users', (Marker) => retryIfThrottled(() => client.send(new DescribeUsersCommand({ Marker }))));
 };
 
 const listUserGroups = async (aws: Aws, region: string): Promise<readonly string[]> => {
   const client = aws.connect(ElastiCacheClient, region);
-  const groups = await allItems('UserGroups', (Marker) =>
+  const groups = await readAllItems('UserGroups', (Marker) =>
     retryIfThrottled(() => client.send(new DescribeUserGroupsCommand({ Marker }))),
   );
   return groups.flatMap(({ UserGroupId }) => UserGroupId ?? []);
@@ -102,7 +108,7 @@ const listUserGroups = async (aws: Aws, region: string): Promise<readonly string
 
 const listParameterGroups = async (aws: Aws, region: string): Promise<readonly string[]> => {
   const client = aws.connect(ElastiCacheClient, region);
-  const groups = await allItems('CacheParameterGroups', (Marker) =>
+  const groups = await readAllItems('CacheParameterGroups', (Marker) =>
     retryIfThrottled(() => client.send(new DescribeCacheParameterGroupsCommand({ Marker }))),
   );
   return groups.flatMap(({ CacheParameterGroupName }) => CacheParameterGroupName ?? []);

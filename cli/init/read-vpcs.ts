@@ -17,30 +17,30 @@ export type Vpcs = ReadonlyMap<string, string>;
 export const readVpcs = async (
   aws: Aws,
   {
-    planned,
+    planned: plannedCaches,
     inventories,
   }: { readonly planned: readonly CacheToBackUp[]; readonly inventories: readonly RegionInventory[] },
 ): Promise<{ readonly vpcs: Vpcs; readonly unread: readonly ReadFailure[] }> => {
-  const networks = planned.flatMap((cache) => [
+  const networks = plannedCaches.flatMap((cache) => [
     cache.cluster,
     { ...chooseRecoveryNetwork(cache, inventories), region: cache.away },
   ]);
-  const unresolved = new Map(
+  const unresolvedSubnets = new Map(
     networks.flatMap(({ region, vpc, subnets: [subnet] }) =>
       region && subnet && !vpc ? [[subnet, region] as const] : [],
     ),
   );
   const vpcs = new Map<string, string>();
-  const unread = new Map<string, ReadFailure>();
+  const readFailures = new Map<string, ReadFailure>();
   await Promise.all(
-    [...unresolved].map(async ([subnet, region]) => {
+    [...unresolvedSubnets].map(async ([subnet, region]) => {
       const client = aws.connect(ElastiCacheClient, region);
       const result = await callWithTimeout(aws, region, () =>
         retryIfThrottled(async () => readSubnet(client, subnet, await resolveServiceEndpoint('EC2'))),
       );
       if (result.outcome === 'answered') vpcs.set(subnet, result.value?.vpc ?? '');
-      else unread.set(region, { what: 'the VPCs of serverless caches', region, detail: result.detail });
+      else readFailures.set(region, { what: 'the VPCs of serverless caches', region, detail: result.detail });
     }),
   );
-  return { vpcs, unread: [...unread.values()] };
+  return { vpcs, unread: [...readFailures.values()] };
 };

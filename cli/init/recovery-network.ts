@@ -15,17 +15,17 @@ export interface RecoveryNetwork extends Network {
  * use the same ones. Pure.
  */
 export const chooseRecoveryNetwork = (
-  { cluster: home, away }: { readonly cluster: Cluster; readonly away: string | undefined },
+  { cluster: home, away: recoveryRegion }: { readonly cluster: Cluster; readonly away: string | undefined },
   inventories: readonly RegionInventory[],
 ): RecoveryNetwork => {
-  const inventory = inventories.find(({ region }) => region === away);
+  const inventory = inventories.find(({ region }) => region === recoveryRegion);
   if (home.kind !== 'serverless') return inferFromSubnetGroups(home, inventory);
   const network = inferFromServerlessCaches(inventory) ?? inferFromSubnetGroups(home, inventory);
   const caveat = 'its serverless caches could not be listed, so check that AWS offers them there';
   return inventory?.unlisted?.includes('serverless') ? { ...network, reasons: [...network.reasons, caveat] } : network;
 };
 
-const unknownNetwork = (reason: string): RecoveryNetwork => ({
+const buildUnknownNetwork = (reason: string): RecoveryNetwork => ({
   vpc: '',
   subnets: [],
   securityGroups: [],
@@ -35,7 +35,7 @@ const unknownNetwork = (reason: string): RecoveryNetwork => ({
 /** Returns undefined unless the Region has IPv4 serverless caches that all use the same subnets. */
 const inferFromServerlessCaches = (inventory: RegionInventory | undefined): RecoveryNetwork | undefined => {
   const peers = inventory?.clusters.filter(({ kind, group }) => kind === 'serverless' && group.NetworkType !== 'ipv6');
-  const example = peers && findIfAllShare('subnets', peers);
+  const example = peers && findCommonExample('subnets', peers);
   if (!example) return undefined;
   const { vpc, subnets } = example;
   return withSecurityGroups(
@@ -45,42 +45,42 @@ const inferFromServerlessCaches = (inventory: RegionInventory | undefined): Reco
 };
 
 const inferFromSubnetGroups = (home: Cluster, inventory: RegionInventory | undefined): RecoveryNetwork => {
-  if (!inventory?.subnetGroups) return unknownNetwork('its subnet groups could not be read');
+  if (!inventory?.subnetGroups) return buildUnknownNetwork('its subnet groups could not be read');
   const { subnetGroups, clusters } = inventory;
-  const namesake = subnetGroups.find(({ subnetGroup }) => subnetGroup === home.subnetGroup);
-  const selected = namesake ?? (subnetGroups.length === 1 ? subnetGroups[0] : undefined);
+  const sameNameGroup = subnetGroups.find(({ subnetGroup }) => subnetGroup === home.subnetGroup);
+  const selectedGroup = sameNameGroup ?? (subnetGroups.length === 1 ? subnetGroups[0] : undefined);
   const isServerless = home.kind === 'serverless';
   // ElastiCache chooses the same number of subnets for a serverless cache.
-  const zoneSubnets = selected?.onePerZone?.slice(0, 3) ?? [];
+  const zoneSubnets = selectedGroup?.onePerZone?.slice(0, 3) ?? [];
   if (isServerless && zoneSubnets.length < 2)
-    return unknownNetwork(
+    return buildUnknownNetwork(
       'choose subnets in two or three Availability Zones, and a security group, in the VPC where your application would run',
     );
-  if (!selected) {
+  if (!selectedGroup) {
     const names = subnetGroups.map(({ subnetGroup, vpc }) => `${subnetGroup} (${vpc})`).join(', ');
-    const none =
+    const noGroupMessage =
       'there is no subnet group. Create one, and a security group, in the VPC where your application would run';
-    return unknownNetwork(names ? `choose a subnet group from ${names}` : none);
+    return buildUnknownNetwork(names ? `choose a subnet group from ${names}` : noGroupMessage);
   }
-  const { subnetGroup, vpc, subnets } = selected;
-  const description = `the subnet group ${subnetGroup} in ${vpc}, ${namesake ? 'which has the same name as in the home Region' : 'the only one in that Region'}`;
-  const neighbours = clusters.filter((each) => each.subnetGroup === subnetGroup);
-  const sameKind = neighbours.filter(({ kind }) => kind === home.kind);
+  const { subnetGroup, vpc, subnets } = selectedGroup;
+  const description = `the subnet group ${subnetGroup} in ${vpc}, ${sameNameGroup ? 'which has the same name as in the home Region' : 'the only one in that Region'}`;
+  const peerClusters = clusters.filter((cluster) => cluster.subnetGroup === subnetGroup);
+  const sameKindClusters = peerClusters.filter(({ kind }) => kind === home.kind);
   return withSecurityGroups(
     isServerless
       ? { vpc, subnets: zoneSubnets, reason: `subnets of ${description}` }
       : { subnetGroup, vpc, subnets, reason: description },
-    sameKind.length > 0 ? sameKind : neighbours,
+    sameKindClusters.length > 0 ? sameKindClusters : peerClusters,
   );
 };
 
 const withSecurityGroups = (
-  { reason, ...place }: Omit<Network, 'securityGroups'> & { readonly reason: string },
-  neighbours: readonly Cluster[],
+  { reason, ...network }: Omit<Network, 'securityGroups'> & { readonly reason: string },
+  peerClusters: readonly Cluster[],
 ): RecoveryNetwork => {
-  const example = findIfAllShare('securityGroups', neighbours);
+  const example = findCommonExample('securityGroups', peerClusters);
   return {
-    ...place,
+    ...network,
     securityGroups: example?.securityGroups ?? [],
     reasons: [
       reason,
@@ -92,7 +92,7 @@ const withSecurityGroups = (
 };
 
 /** Returns the first cluster if all of them have the same non-empty set of IDs. */
-const findIfAllShare = (ids: 'subnets' | 'securityGroups', clusters: readonly Cluster[]): Cluster | undefined =>
-  new Set(clusters.map((each) => each[ids].toSorted().join())).size === 1
-    ? clusters.find((each) => each[ids].length > 0)
+const findCommonExample = (ids: 'subnets' | 'securityGroups', clusters: readonly Cluster[]): Cluster | undefined =>
+  new Set(clusters.map((cluster) => cluster[ids].toSorted().join())).size === 1
+    ? clusters.find((cluster) => cluster[ids].length > 0)
     : undefined;

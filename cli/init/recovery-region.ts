@@ -1,4 +1,4 @@
-import { awsRegions, partitionOf } from '../../functions/contract/aws-regions.ts';
+import { awsRegions, getRegionPartition } from '../../functions/contract/aws-regions.ts';
 import { requireOneOf } from '../require-one-of.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
@@ -11,7 +11,9 @@ import type { CacheToBackUp } from './read-settings.ts';
 export const parseRegionList = (list: string, region: string): readonly string[] =>
   list
     .split(',')
-    .map((word) => requireOneOf('Region in this partition', word.trim(), awsRegions[partitionOf(region) ?? ''] ?? []));
+    .map((word) =>
+      requireOneOf('Region in this partition', word.trim(), awsRegions[getRegionPartition(region) ?? ''] ?? []),
+    );
 
 /**
  * Assigns each cache the first specified Region that is not its home Region. If none is specified, prompts the user on
@@ -19,24 +21,30 @@ export const parseRegionList = (list: string, region: string): readonly string[]
  */
 export const assignRecoveryRegions = async (
   caches: readonly Candidate[],
-  { named, mayAsk }: { readonly named: readonly string[]; readonly mayAsk: boolean },
+  { named: requestedRegions, canPrompt }: { readonly named: readonly string[]; readonly canPrompt: boolean },
 ): Promise<readonly CacheToBackUp[]> => {
-  const [first] = caches;
-  if (!first && named.length > 0)
+  const [firstCache] = caches;
+  if (!firstCache && requestedRegions.length > 0)
     throw new UsageError('--backup-region is for caches without a Global Datastore: specify them, or add --all');
-  const regions = first && named.length === 0 && mayAsk ? await promptForRegions(caches, first.cluster.region) : named;
-  const planned = caches.map((cache) => ({ ...cache, away: regions.find((each) => each !== cache.cluster.region) }));
-  if (regions.length > 0 && planned.every(({ away }) => away === undefined))
+  const regions =
+    firstCache && requestedRegions.length === 0 && canPrompt
+      ? await promptForRegions(caches, firstCache.cluster.region)
+      : requestedRegions;
+  const plannedCaches = caches.map((cache) => ({
+    ...cache,
+    away: regions.find((region) => region !== cache.cluster.region),
+  }));
+  if (regions.length > 0 && plannedCaches.every(({ away: recoveryRegion }) => recoveryRegion === undefined))
     throw new UsageError(
       `${formatCaches(caches)} would be lost together with any backups in ${regions[0]}: specify a different Region`,
     );
-  return planned;
+  return plannedCaches;
 };
 
 const promptForRegions = async (caches: readonly Candidate[], home: string): Promise<readonly string[]> => {
   terminal.say('', `Backups of ${formatCaches(caches)} need a second Region in which your application could run.`);
-  const answer = await terminal.ask('Type the Region, or press Enter to fill it in later: ');
-  return answer === '' ? [] : parseRegionList(answer, home);
+  const input = await terminal.ask('Type the Region, or press Enter to fill it in later: ');
+  return input === '' ? [] : parseRegionList(input, home);
 };
 
 const formatCaches = (caches: readonly Candidate[]): string =>

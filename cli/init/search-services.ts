@@ -4,7 +4,7 @@ import type { Aws } from '../aws/connect-to-aws.ts';
 import { terminal } from '../terminal.ts';
 import type { HostSearch } from './cache-uses.ts';
 import type { ReadFailure } from './read-failures.ts';
-import { type FoundService, readServices } from './read-services.ts';
+import { type DiscoveredService, readServices } from './read-services.ts';
 
 const clock: Clock = { now: () => new Date(), sleep: async (ms) => setTimeout(ms) };
 
@@ -12,16 +12,19 @@ const clock: Clock = { now: () => new Date(), sleep: async (ms) => setTimeout(ms
 export const searchServices = async (
   aws: Pick<Aws, 'connect'>,
   { regions, ...search }: Omit<HostSearch, 'region'> & { readonly regions: readonly string[] },
-): Promise<{ readonly services: readonly FoundService[]; readonly unread: readonly ReadFailure[] }> => {
+): Promise<{ readonly services: readonly DiscoveredService[]; readonly unread: readonly ReadFailure[] }> => {
   terminal.say(`Searching the ECS services in ${regions.join(', ')} for these caches.`);
-  const progress = progressLine(terminal, clock);
-  const read = await Promise.all(
+  const progress = createProgressDisplay(terminal, clock);
+  const results = await Promise.all(
     regions.map((region) =>
       readServices(aws, { ...search, region, clock, onProgress: (text) => progress.show(region, text) }),
     ),
   );
   progress.erase();
-  return { services: read.flatMap(({ services }) => services), unread: read.flatMap(({ unread }) => unread) };
+  return {
+    services: results.flatMap(({ services }) => services),
+    unread: results.flatMap(({ unread: readFailures }) => readFailures),
+  };
 };
 
 /** Limits the output, because every progress line is kept in a log. */
@@ -31,16 +34,19 @@ const progressIntervalMs = 5000;
  * Shows the latest progress for each Region. On a terminal, each line replaces the previous one. Short searches do not
  * show progress.
  */
-export const progressLine = ({ say, unsay }: Pick<typeof terminal, 'say' | 'unsay'>, { now }: Pick<Clock, 'now'>) => {
-  const latest = new Map<string, string>();
-  let last = { line: '', at: now().getTime() };
-  const erase = (): void => void (last.line && unsay(last.line));
+export const createProgressDisplay = (
+  { say, eraseLine }: Pick<typeof terminal, 'say' | 'eraseLine'>,
+  { now }: Pick<Clock, 'now'>,
+) => {
+  const progressByRegion = new Map<string, string>();
+  let lastOutput = { line: '', at: now().getTime() };
+  const erase = (): void => void (lastOutput.line && eraseLine(lastOutput.line));
   const show = (region: string, text: string): void => {
-    latest.set(region, `${region}: ${text}`);
-    if (now().getTime() - last.at < progressIntervalMs) return;
+    progressByRegion.set(region, `${region}: ${text}`);
+    if (now().getTime() - lastOutput.at < progressIntervalMs) return;
     erase();
-    last = { line: `  ${[...latest.values()].join('; ')}`, at: now().getTime() };
-    say(last.line);
+    lastOutput = { line: `  ${[...progressByRegion.values()].join('; ')}`, at: now().getTime() };
+    say(lastOutput.line);
   };
   return { show, erase };
 };

@@ -1,7 +1,7 @@
 import type { Aws } from '../aws/connect-to-aws.ts';
 import type { CallTarget } from '../failure.ts';
 import { assignCacheNames } from './cache-names.ts';
-import { listDiscoveredDatastores, listMemberRegions, uniqueName } from './compose-config.ts';
+import { getUniqueDatastoreName, listDiscoveredDatastores, listMemberRegions } from './compose-config.ts';
 import type { RegionInventory } from './inventory.ts';
 import { describeReadFailures } from './read-failures.ts';
 import { describeUnreadMembers, readRegionInventory } from './read-inventory.ts';
@@ -22,34 +22,35 @@ interface SearchScope {
 }
 
 /** Finds the account's caches and how they are currently protected. Read-only, and never rejects. */
-export const searchAccount = async (aws: Aws, { regions, place }: SearchScope): Promise<SearchResult> => {
-  const read = await Promise.all(regions.map((each) => readRegionInventory(aws, each)));
-  const inventories = read.flatMap(({ inventory }) => inventory ?? []);
-  const all = listDiscoveredDatastores(inventories);
-  const homes = listBackupCandidates(inventories, []).map(({ region }) => region);
-  const withCaches = [...new Set([...listMemberRegions(all), ...homes])];
-  const { deployed, unread } = await listProtectedCaches(aws, withCaches);
-  const datastores = all.map((datastore) => uniqueName(datastore, all));
+export const searchAccount = async (aws: Aws, { regions, place: target }: SearchScope): Promise<SearchResult> => {
+  const results = await Promise.all(regions.map((entry) => readRegionInventory(aws, entry)));
+  const inventories = results.flatMap(({ inventory }) => inventory ?? []);
+  const discoveredDatastores = listDiscoveredDatastores(inventories);
+  const homeRegions = listBackupCandidates(inventories, []).map(({ region }) => region);
+  const regionsWithCaches = [...new Set([...listMemberRegions(discoveredDatastores), ...homeRegions])];
+  const { deployed: protectedCaches, unread: readFailures } = await listProtectedCaches(aws, regionsWithCaches);
+  const datastores = discoveredDatastores.map((datastore) => getUniqueDatastoreName(datastore, discoveredDatastores));
   const respondingRegions = inventories.map(({ region }) => region);
   return {
     inventories,
     choices: {
-      all,
-      candidates: assignCacheNames(listBackupCandidates(inventories, deployed), datastores),
-      leftOut: listUnsupportedCaches(inventories, deployed),
+      all: discoveredDatastores,
+      candidates: assignCacheNames(listBackupCandidates(inventories, protectedCaches), datastores),
+      excluded: listUnsupportedCaches(inventories, protectedCaches),
       hasDatastore:
-        all.length > 0 || inventories.some(({ clusters }) => clusters.some(({ group }) => getGlobalDatastoreId(group))),
-      deployed,
-      withCaches,
+        discoveredDatastores.length > 0 ||
+        inventories.some(({ clusters }) => clusters.some(({ group }) => getGlobalDatastoreId(group))),
+      deployed: protectedCaches,
+      regionsWithCaches,
     },
     warnings: [
       ...describeReadFailures(
-        read.flatMap((each) => each.unread),
-        place,
+        results.flatMap((entry) => entry.unread),
+        target,
         respondingRegions,
       ),
       ...describeUnreadMembers(inventories),
-      ...describeReadFailures(unread, place),
+      ...describeReadFailures(readFailures, target),
     ],
   };
 };

@@ -31,11 +31,11 @@ export const listCacheConnections = (config: ConfigInput, caches: readonly Named
   caches.flatMap(({ name, clusters }) =>
     Object.entries({ ...config.datastores, ...config.backups }[name]?.network ?? {}).flatMap(([region, network]) => {
       const { subnets = [], securityGroups: from = [] } = network;
-      const cluster = clusters.find((each) => each.region === region);
+      const cluster = clusters.find((entry) => entry.region === region);
       const to = cluster?.securityGroups ?? config.backups?.[name]?.restore[region]?.securityGroups ?? [];
       const [port = 6379] = (cluster ? [cluster] : clusters).map(getClusterPort);
       const ports = config.backups?.[name]?.kind === 'serverless' ? [port, readerPort] : [port];
-      return ports.map((each) => ({ region, port: each, subnets, from, to }));
+      return ports.map((entry) => ({ region, port: entry, subnets, from, to }));
     }),
   );
 
@@ -44,40 +44,44 @@ export const findMissingRules = (
   connections: readonly Connection[],
   firewall: Firewall,
 ): { readonly lines: readonly string[]; readonly isComplete: boolean } => {
-  const evaluated = connections.flatMap((connection) =>
+  const evaluations = connections.flatMap((connection) =>
     (['ingress', 'egress'] as const).map((direction) => {
-      const sides = getSides(connection, direction);
-      return { sides, isAllowed: isAllowed(sides, firewall) };
+      const requirement = getRuleRequirement(connection, direction);
+      return { sides: requirement, isAllowed: isAllowed(requirement, firewall) };
     }),
   );
   return {
     lines: [
-      ...new Set(evaluated.filter((each) => each.isAllowed === false).map(({ sides }) => describeMissingRule(sides))),
+      ...new Set(
+        evaluations
+          .filter((entry) => entry.isAllowed === false)
+          .map(({ sides: requirement }) => describeMissingRule(requirement)),
+      ),
     ],
-    isComplete: evaluated.every((each) => each.isAllowed !== undefined),
+    isComplete: evaluations.every((entry) => entry.isAllowed !== undefined),
   };
 };
 
-type Sides = ReturnType<typeof getSides>;
+type RuleRequirement = ReturnType<typeof getRuleRequirement>;
 
 /** `own` lists the groups that need the rule, and `peers` lists the groups that the rule can reference. */
-const getSides = ({ from, to, ...connection }: Connection, direction: 'ingress' | 'egress') => ({
+const getRuleRequirement = ({ from, to, ...connection }: Connection, direction: 'ingress' | 'egress') => ({
   ...connection,
   direction,
   ...(direction === 'ingress' ? { own: to, peers: from } : { own: from, peers: to }),
 });
 
 /** Undefined if the result depends on something that was not read, such as a prefix list. */
-const isAllowed = (sides: Sides, { groups, ranges }: Firewall): boolean | undefined => {
-  const { own, peers, direction, port, subnets } = sides;
-  const rules = own.flatMap((id) => groups.get(id)?.[direction] ?? []).filter((rule) => allowsPort(rule, port));
+const isAllowed = (requirement: RuleRequirement, { groups, ranges }: Firewall): boolean | undefined => {
+  const { own: groupIds, peers, direction, port, subnets } = requirement;
+  const rules = groupIds.flatMap((id) => groups.get(id)?.[direction] ?? []).filter((rule) => allowsPort(rule, port));
   const blocks = rules.flatMap((rule) => rule.ranges);
-  const isCovered = (subnet: string): boolean => blocks.some((block) => contains(block, ranges.get(subnet)));
+  const isCovered = (subnet: string): boolean => blocks.some((block) => containsCidr(block, ranges.get(subnet)));
   if (rules.some((rule) => rule.groups.some((id) => peers.includes(id))) || subnets.every(isCovered)) return true;
   const isUnknown =
-    own.length === 0 ||
+    groupIds.length === 0 ||
     peers.length === 0 ||
-    own.some((id) => !groups.has(id)) ||
+    groupIds.some((id) => !groups.has(id)) ||
     rules.some((rule) => rule.hasPrefixList) ||
     (blocks.length > 0 && subnets.some((subnet) => !ranges.has(subnet)));
   return isUnknown ? undefined : false;
@@ -87,12 +91,12 @@ const allowsPort = ({ protocol, fromPort, toPort }: SecurityRule, port: number):
   protocol === '-1' || (['tcp', '6'].includes(protocol) && fromPort <= port && port <= toPort);
 
 /** Whether one IPv4 CIDR block contains another. Only `0.0.0.0/0` is guaranteed to contain an unknown block. */
-const contains = (outer: string, inner = '0.0.0.0/0'): boolean => {
+const containsCidr = (outer: string, inner = '0.0.0.0/0'): boolean => {
   const [[network = '', bits], [address = '', innerBits]] = [outer.split('/'), inner.split('/')];
   const list = new BlockList();
   list.addSubnet(network, Number(bits));
   return Number(bits) <= Number(innerBits) && list.check(address);
 };
 
-const describeMissingRule = ({ region, port, direction, own: [group], peers: [peer] }: Sides): string =>
+const describeMissingRule = ({ region, port, direction, own: [group], peers: [peer] }: RuleRequirement): string =>
   `${group} in ${region} needs an ${direction === 'ingress' ? 'inbound' : 'outbound'} rule: aws ec2 authorize-security-group-${direction} --region ${region} --group-id ${group} --protocol tcp --port ${port} --source-group ${peer}`;

@@ -3,7 +3,7 @@ import { gdf } from '../programs.ts';
 import { requireOneOf } from '../require-one-of.ts';
 import { UsageError } from '../usage-error.ts';
 import { type Candidate, getClusterId } from './cache-names.ts';
-import { type DiscoveredDatastore, listMemberRegions, uniqueName } from './compose-config.ts';
+import { type DiscoveredDatastore, getUniqueDatastoreName, listMemberRegions } from './compose-config.ts';
 import type { Cluster } from './inventory.ts';
 import type { ProtectedCache } from './read-protected.ts';
 import type { UnsupportedCache } from './unsupported-caches.ts';
@@ -12,12 +12,12 @@ import type { UnsupportedCache } from './unsupported-caches.ts';
 export interface AccountCaches {
   readonly all: readonly DiscoveredDatastore[];
   readonly candidates: readonly Candidate[];
-  readonly leftOut: readonly UnsupportedCache[];
+  readonly excluded: readonly UnsupportedCache[];
   /** Whether the account has a Global Datastore, including one that could not be read. */
   readonly hasDatastore: boolean;
   readonly deployed: readonly ProtectedCache[];
   /** The Regions that were searched to build `deployed`. */
-  readonly withCaches: readonly string[];
+  readonly regionsWithCaches: readonly string[];
 }
 
 interface SelectionRequest {
@@ -33,37 +33,52 @@ interface SelectionRequest {
  * `UsageError` if a specified cache cannot be included, or if all caches belong to other deployments. Pure.
  */
 export const selectCaches = (
-  { all, candidates, leftOut, hasDatastore, deployed }: AccountCaches,
-  { typed, wantsAll, deployment }: SelectionRequest,
+  {
+    all: allDatastores,
+    candidates,
+    excluded: unsupportedCaches,
+    hasDatastore,
+    deployed: protectedCaches,
+  }: AccountCaches,
+  { typed: requestedNames, wantsAll, deployment }: SelectionRequest,
 ): { readonly found: readonly DiscoveredDatastore[]; readonly caches: readonly Candidate[] } => {
-  const foreign = deployed.filter((each) => each.deployment !== deployment);
-  const isDatastore = (word: string): boolean =>
-    all.some((datastore) => [datastore.id, uniqueName(datastore, all)].includes(word));
-  const requested = typed
-    .filter((word) => !isDatastore(word))
-    .flatMap((word) => findCachesByName(word, { all, candidates, leftOut }));
-  const wanted = candidates.filter((each) => (typed.length > 0 ? requested.includes(each) : wantsAll || !hasDatastore));
+  const otherDeploymentCaches = protectedCaches.filter((entry) => entry.deployment !== deployment);
+  const isDatastore = (input: string): boolean =>
+    allDatastores.some((datastore) => [datastore.id, getUniqueDatastoreName(datastore, allDatastores)].includes(input));
+  const requestedCaches = requestedNames
+    .filter((input) => !isDatastore(input))
+    .flatMap((input) => findCachesByName(input, { all: allDatastores, candidates, excluded: unsupportedCaches }));
+  const matches = candidates.filter((entry) =>
+    requestedNames.length > 0 ? requestedCaches.includes(entry) : wantsAll || !hasDatastore,
+  );
   const findOwner = ({ name, cluster }: Candidate) =>
-    foreign.find((each) => each.name === name && each.region === cluster.region);
-  const caches = wanted.filter((each) => !findOwner(each));
-  const owners = wanted.flatMap((each) => findOwner(each) ?? []);
-  if (owners.length > 0 && (typed.length > 0 || caches.length + all.length === 0))
-    throw ownershipError(owners, 'cache');
+    otherDeploymentCaches.find((entry) => entry.name === name && entry.region === cluster.region);
+  const caches = matches.filter((entry) => !findOwner(entry));
+  const owners = matches.flatMap((entry) => findOwner(entry) ?? []);
+  if (owners.length > 0 && (requestedNames.length > 0 || caches.length + allDatastores.length === 0))
+    throw createOwnershipError(owners, 'cache');
 
-  const regions = listMemberRegions(all);
+  const regions = listMemberRegions(allDatastores);
   const selection = {
-    typed: typed.filter(isDatastore),
-    foreign: foreign.filter(({ region }) => regions.includes(region)),
+    typed: requestedNames.filter(isDatastore),
+    foreign: otherDeploymentCaches.filter(({ region }) => regions.includes(region)),
   };
-  const isFree = (datastore: DiscoveredDatastore): boolean =>
-    !selection.foreign.some(({ name }) => name === uniqueName(datastore, all));
+  const isUnowned = (datastore: DiscoveredDatastore): boolean =>
+    !selection.foreign.some(({ name }) => name === getUniqueDatastoreName(datastore, allDatastores));
   const includesDatastores =
-    typed.length > 0 ? selection.typed.length > 0 : all.some((datastore) => isFree(datastore) || caches.length === 0);
-  const found = includesDatastores ? selectGlobalDatastores(all, selection) : [];
-  const selectedClusters = [...found.flatMap(({ clusters }) => clusters), ...caches.map(({ cluster }) => cluster)];
-  const conflicting = caches.find((each) => hasIdConflict(each, selectedClusters) && typed.includes(each.name));
-  if (conflicting) throw new UsageError(`${conflicting.name}: ${describeIdConflict(conflicting)}`);
-  return { found, caches: caches.filter((each) => !hasIdConflict(each, selectedClusters)) };
+    requestedNames.length > 0
+      ? selection.typed.length > 0
+      : allDatastores.some((datastore) => isUnowned(datastore) || caches.length === 0);
+  const selectedDatastores = includesDatastores ? selectGlobalDatastores(allDatastores, selection) : [];
+  const selectedClusters = [
+    ...selectedDatastores.flatMap(({ clusters }) => clusters),
+    ...caches.map(({ cluster }) => cluster),
+  ];
+  const conflictingCache = caches.find(
+    (entry) => hasIdConflict(entry, selectedClusters) && requestedNames.includes(entry.name),
+  );
+  if (conflictingCache) throw new UsageError(`${conflictingCache.name}: ${describeIdConflict(conflictingCache)}`);
+  return { found: selectedDatastores, caches: caches.filter((entry) => !hasIdConflict(entry, selectedClusters)) };
 };
 
 /**
@@ -73,8 +88,8 @@ export const selectCaches = (
 export const hasIdConflict = ({ cluster }: Candidate, selectedClusters: readonly Cluster[]): boolean =>
   cluster.kind === 'serverless' &&
   selectedClusters.some(
-    (each) =>
-      each.kind !== 'serverless' && each.region === cluster.region && getClusterId(each) === getClusterId(cluster),
+    (entry) =>
+      entry.kind !== 'serverless' && entry.region === cluster.region && getClusterId(entry) === getClusterId(cluster),
   );
 
 export const describeIdConflict = ({ name }: Candidate): string =>
@@ -82,18 +97,29 @@ export const describeIdConflict = ({ name }: Candidate): string =>
 
 /** A name matches one cache. An ID matches the clusters with that ID in every Region. */
 const findCachesByName = (
-  word: string,
-  { all, candidates, leftOut }: Pick<AccountCaches, 'all' | 'candidates' | 'leftOut'>,
+  input: string,
+  {
+    all: allDatastores,
+    candidates,
+    excluded: unsupportedCaches,
+  }: Pick<AccountCaches, 'all' | 'candidates' | 'excluded'>,
 ): readonly Candidate[] => {
-  const byId = candidates.filter(({ cluster }) => getClusterId(cluster) === word);
-  if (byId.length > 0) return byId;
+  const idMatches = candidates.filter(({ cluster }) => getClusterId(cluster) === input);
+  if (idMatches.length > 0) return idMatches;
   const names = candidates.map(({ name }) => name);
-  const unsupported = names.includes(word) ? undefined : leftOut.find(({ id }) => id === word);
-  if (unsupported) throw new UsageError(`${word} in ${unsupported.region} cannot be protected: ${unsupported.why}`);
-  const noun = candidates.length === 0 ? 'datastore' : all.length === 0 ? 'cache' : 'datastore or cache';
+  const unsupportedCache = names.includes(input) ? undefined : unsupportedCaches.find(({ id }) => id === input);
+  if (unsupportedCache)
+    throw new UsageError(`${input} in ${unsupportedCache.region} cannot be protected: ${unsupportedCache.why}`);
+  const noun = candidates.length === 0 ? 'datastore' : allDatastores.length === 0 ? 'cache' : 'datastore or cache';
   const ids = candidates.map(({ cluster }) => getClusterId(cluster));
-  requireOneOf(noun, word, [...new Set([...all.map((datastore) => uniqueName(datastore, all)), ...names, ...ids])]);
-  return candidates.filter(({ name }) => name === word);
+  requireOneOf(noun, input, [
+    ...new Set([
+      ...allDatastores.map((datastore) => getUniqueDatastoreName(datastore, allDatastores)),
+      ...names,
+      ...ids,
+    ]),
+  ]);
+  return candidates.filter(({ name }) => name === input);
 };
 
 interface Selection {
@@ -105,24 +131,27 @@ interface Selection {
 
 /** Throws `UsageError` if a specified Global Datastore, or every Global Datastore, belongs to another deployment. */
 const selectGlobalDatastores = (
-  all: readonly DiscoveredDatastore[],
-  { typed, foreign }: Selection,
+  allDatastores: readonly DiscoveredDatastore[],
+  { typed: requestedNames, foreign: otherDeploymentCaches }: Selection,
 ): readonly DiscoveredDatastore[] => {
-  const getName = (datastore: DiscoveredDatastore): string => uniqueName(datastore, all);
-  const wanted = all.filter(
-    (datastore) => typed.length === 0 || typed.includes(getName(datastore)) || typed.includes(datastore.id),
+  const getName = (datastore: DiscoveredDatastore): string => getUniqueDatastoreName(datastore, allDatastores);
+  const matches = allDatastores.filter(
+    (datastore) =>
+      requestedNames.length === 0 ||
+      requestedNames.includes(getName(datastore)) ||
+      requestedNames.includes(datastore.id),
   );
   const findOwner = (datastore: DiscoveredDatastore): ProtectedCache | undefined =>
-    foreign.find(({ name }) => name === getName(datastore));
-  const owners = wanted.flatMap((datastore) => findOwner(datastore) ?? []);
-  const found = wanted.filter((datastore) => !findOwner(datastore));
-  if (found.length > 0 && (typed.length === 0 || owners.length === 0)) return found;
-  throw ownershipError(owners, 'datastore');
+    otherDeploymentCaches.find(({ name }) => name === getName(datastore));
+  const owners = matches.flatMap((datastore) => findOwner(datastore) ?? []);
+  const selectedDatastores = matches.filter((datastore) => !findOwner(datastore));
+  if (selectedDatastores.length > 0 && (requestedNames.length === 0 || owners.length === 0)) return selectedDatastores;
+  throw createOwnershipError(owners, 'datastore');
 };
 
-const ownershipError = (owners: readonly ProtectedCache[], kind: string): UsageError => {
-  const owned = owners.map(({ name, deployment }) => `${name} belongs to ${describeDeployment(deployment)}`);
+const createOwnershipError = (owners: readonly ProtectedCache[], kind: string): UsageError => {
+  const descriptions = owners.map(({ name, deployment }) => `${name} belongs to ${describeDeployment(deployment)}`);
   return new UsageError(
-    `${owned.join(', and ')}. A ${kind} and its name can belong to only one deployment: see docs/deployments.md#move-a-datastore`,
+    `${descriptions.join(', and ')}. A ${kind} and its name can belong to only one deployment: see docs/deployments.md#move-a-datastore`,
   );
 };

@@ -1,6 +1,6 @@
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { iamAuthMembers, names, type PlainMember } from '../../functions/contract/names.ts';
-import type { ContainerUses, HardCodedHost } from './cache-uses.ts';
+import type { ContainerReferences, HardCodedHost } from './cache-uses.ts';
 import { type CacheClient, readsHost, usesHost } from './choose-services.ts';
 
 /** The changes that a container definition needs so that it picks up the new endpoint on restart. */
@@ -23,46 +23,52 @@ export const listContainerChanges = (
   // keeps working after a failover.
   const isLocalReader = ({ host }: HardCodedHost): boolean =>
     Object.hasOwn(config.datastores, cache) && host.member === 'reader' && host.cluster.region === region;
-  const isUnaffected = (fixed: HardCodedHost): boolean => readsHost(client) && isLocalReader(fixed);
-  const login = usesIamAuth(config, cache) ? missingAuthMembers(client) : [];
+  const isUnaffected = (hardCoded: HardCodedHost): boolean => readsHost(client) && isLocalReader(hardCoded);
+  const authMembers = usesIamAuth(config, cache) ? listMissingAuthMembers(client) : [];
   return client.containers
-    .map((each) => ({ ...each, fixed: each.fixed.filter((fixedHost) => !isUnaffected(fixedHost)) }))
+    .map((item) => ({ ...item, fixed: item.fixed.filter((fixedHost) => !isUnaffected(fixedHost)) }))
     .filter(usesHost)
-    .map((each) => ({ container: each.container, change: buildChange(each, { cache, login }) }))
+    .map((item) => ({ container: item.container, change: buildChange(item, { cache, login: authMembers }) }))
     .filter(({ change }) => change.secrets.length + change.notes.length > 0);
 };
 
 export const usesIamAuth = ({ datastores, backups }: ConfigInput, cache: string): boolean =>
   'iam' in Object({ ...datastores, ...backups }[cache]?.access.auth);
 
-const missingAuthMembers = ({ containers }: CacheClient): readonly PlainMember[] => {
+const listMissingAuthMembers = ({ containers }: CacheClient): readonly PlainMember[] => {
   const members = containers.flatMap(({ reads }) => reads.map(({ member }) => member));
   // The JSON parameter contains all values.
   return members.includes('endpoint') ? [] : iamAuthMembers.filter((member) => !members.includes(member));
 };
 
 const buildChange = (
-  { fixed, reads }: ContainerUses,
-  { cache, login }: { readonly cache: string; readonly login: readonly PlainMember[] },
+  { fixed: hardCoded, reads }: ContainerReferences,
+  { cache, login: authMembers }: { readonly cache: string; readonly login: readonly PlainMember[] },
 ): ContainerChange => {
-  const entry = (name: string, member: PlainMember) => ({ name, valueFrom: names.plainParameter(cache, member) });
-  const moved = fixed.flatMap(({ place, replacement }) =>
-    typeof place === 'object' && replacement ? [entry(place.variable, replacement)] : [],
+  const toSecretEntry = (name: string, member: PlainMember) => ({
+    name,
+    valueFrom: names.plainParameter(cache, member),
+  });
+  const movedVariables = hardCoded.flatMap(({ place: location, replacement }) =>
+    typeof location === 'object' && replacement ? [toSecretEntry(location.variable, replacement)] : [],
   );
-  const pinned = reads.filter(({ isPinned }) => isPinned);
+  const pinnedReferences = reads.filter(({ isPinned }) => isPinned);
   // The cache name is used as a prefix so that the variables of two caches do not collide.
-  const authEntries = login.map((member) => entry(`${cache}_${member}`.toUpperCase().replaceAll('-', '_'), member));
+  const authEntries = authMembers.map((member) =>
+    toSecretEntry(`${cache}_${member}`.toUpperCase().replaceAll('-', '_'), member),
+  );
   return {
-    moved: moved.map(({ name }) => name).sort(),
+    moved: movedVariables.map(({ name }) => name).sort(),
     secrets: [
-      ...[...moved, ...pinned.map(({ variable, parameter }) => ({ name: variable, valueFrom: parameter }))].toSorted(
-        (a, b) => a.name.localeCompare(b.name, 'en'),
-      ),
+      ...[
+        ...movedVariables,
+        ...pinnedReferences.map(({ variable, parameter }) => ({ name: variable, valueFrom: parameter })),
+      ].toSorted((a, b) => a.name.localeCompare(b.name, 'en')),
       ...authEntries,
     ],
     notes: [
-      ...new Set(fixed.filter(({ replacement }) => !replacement).map((each) => describeManualChange(each, cache))),
-      ...pinned.map(
+      ...new Set(hardCoded.filter(({ replacement }) => !replacement).map((item) => describeManualChange(item, cache))),
+      ...pinnedReferences.map(
         ({ variable }) =>
           `${variable} references a specific parameter version, or a parameter in another Region or account. Replace its entry.`,
       ),
@@ -75,11 +81,11 @@ const buildChange = (
   };
 };
 
-const describeManualChange = ({ place, host: { member } }: HardCodedHost, cache: string): string => {
+const describeManualChange = ({ place: location, host: { member } }: HardCodedHost, cache: string): string => {
   const parts = `${names.plainParameter(cache, member)} and ${names.plainParameter(cache, 'port')}`;
-  if (typeof place === 'string')
-    return `The ${place} contains a cache host name. Add ${parts} to "secrets", and expand those variables in it through a shell.`;
+  if (typeof location === 'string')
+    return `The ${location} contains a cache host name. Add ${parts} to "secrets", and expand those variables in it through a shell.`;
   return member === 'reader'
-    ? `${place.variable} contains more than the reader host name. Build it from ${parts} when the container starts: see docs/url.md`
-    : `No parameter matches the format of ${place.variable}, which may contain a password or a database number. Build it from ${names.plainParameter(cache, 'url')} when the container starts: see docs/url.md`;
+    ? `${location.variable} contains more than the reader host name. Build it from ${parts} when the container starts: see docs/url.md`
+    : `No parameter matches the format of ${location.variable}, which may contain a password or a database number. Build it from ${names.plainParameter(cache, 'url')} when the container starts: see docs/url.md`;
 };

@@ -1,6 +1,6 @@
-import { partitionOf } from '../../functions/contract/aws-regions.ts';
+import { getRegionPartition } from '../../functions/contract/aws-regions.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
-import { serviceName } from '../../functions/contract/ecs-services.ts';
+import { formatServiceName } from '../../functions/contract/ecs-services.ts';
 import { names } from '../../functions/contract/names.ts';
 import { gdf } from '../programs.ts';
 import { hang, type Line } from '../text.ts';
@@ -12,23 +12,23 @@ const searchLimitsNote =
   'gdf searches only ECS services and cannot detect hosts in secrets, files or images. For your other clients, see docs/deploy.md#connect-your-applications';
 
 /** Describes the ECS services that were found, what to paste into each one, and the order of the changes. Pure. */
-export const servicesText = (clients: readonly CacheClient[], config: ConfigInput): readonly Line[] => {
-  const listed = clients.filter(({ exclusionReason }) => exclusionReason === undefined);
-  const withoutClients = Object.keys({ ...config.datastores, ...config.backups }).filter(
+export const describeDiscoveredServices = (clients: readonly CacheClient[], config: ConfigInput): readonly Line[] => {
+  const listedClients = clients.filter(({ exclusionReason }) => exclusionReason === undefined);
+  const cachesWithoutClients = Object.keys({ ...config.datastores, ...config.backups }).filter(
     (name) => !clients.some(({ cache }) => cache === name),
   );
-  const none =
-    withoutClients.length > 0
-      ? `gdf did not find an endpoint of ${withoutClients.join(', ')} in any task definition. `
+  const noClientsNote =
+    cachesWithoutClients.length > 0
+      ? `gdf did not find an endpoint of ${cachesWithoutClients.join(', ')} in any task definition. `
       : '';
   return [
-    ...[...Map.groupBy(listed, ({ cache }) => cache)].flatMap(([cache, group]) =>
+    ...[...Map.groupBy(listedClients, ({ cache }) => cache)].flatMap(([cache, group]) =>
       describeCacheServices(cache, group, config),
     ),
     ...describeExcludedServices(clients),
-    ...(listed.length > 0 ? steps(listed, config) : []),
+    ...(listedClients.length > 0 ? formatRolloutSteps(listedClients, config) : []),
     '',
-    `${none}${searchLimitsNote}`,
+    `${noClientsNote}${searchLimitsNote}`,
   ];
 };
 
@@ -44,34 +44,39 @@ const describeCacheServices = (
       detail: client.containers.length > 1 ? `container ${container}` : undefined,
     })),
   );
-  const ready = clients.filter((client) => listContainerChanges(client, config).length === 0);
+  const readyClients = clients.filter((client) => listContainerChanges(client, config).length === 0);
   const blocks = [...Map.groupBy(changes, ({ change }) => JSON.stringify(change)).values()];
-  const withoutRole = clients.filter((each) => !each.hasExecutionRole && !ready.includes(each));
+  const clientsWithoutRole = clients.filter((client) => !client.hasExecutionRole && !readyClients.includes(client));
   return [
     '',
     { text: `ECS services that use ${cache} (added to its ecsServices):`, style: 'strong' },
-    ...(Object.hasOwn(config.datastores, cache) ? [indentedLine(2, peeringNote)] : []),
-    ...(ready.length > 0 ? [item(`No change is needed in ${formatServices(ready)}`)] : []),
+    ...(Object.hasOwn(config.datastores, cache) ? [formatIndentedLine(2, peeringNote)] : []),
+    ...(readyClients.length > 0 ? [formatListItem(`No change is needed in ${formatServices(readyClients)}`)] : []),
     ...blocks.flatMap((group) => [
-      item(formatServices(group)),
-      ...group.slice(0, 1).flatMap(({ change }) => changeText(change)),
+      formatListItem(formatServices(group)),
+      ...group.slice(0, 1).flatMap(({ change }) => formatContainerChange(change)),
     ]),
-    ...(blocks.length > 0 ? [item('Add this statement to their execution roles:'), ...statement(cache, config)] : []),
-    ...(withoutRole.length > 0 ? [item(`Create an execution role for ${formatServices(withoutRole)}`)] : []),
+    ...(blocks.length > 0
+      ? [formatListItem('Add this statement to their execution roles:'), ...formatPolicyStatement(cache, config)]
+      : []),
+    ...(clientsWithoutRole.length > 0
+      ? [formatListItem(`Create an execution role for ${formatServices(clientsWithoutRole)}`)]
+      : []),
   ];
 };
 
-const changeText = ({ moved, secrets, notes }: ContainerChange): readonly Line[] => {
+const formatContainerChange = ({ moved: movedVariables, secrets, notes }: ContainerChange): readonly Line[] => {
   const entries = secrets.map(
     ({ name, valueFrom }, index) =>
       `{"name": ${JSON.stringify(name)}, "valueFrom": ${JSON.stringify(valueFrom)}}${index < secrets.length - 1 ? ',' : ''}`,
   );
-  const lead = moved.length > 0 ? `Remove ${moved.join(', ')} from "environment", and add` : 'Add';
+  const instruction =
+    movedVariables.length > 0 ? `Remove ${movedVariables.join(', ')} from "environment", and add` : 'Add';
   return [
     ...(entries.length > 0
-      ? [indentedLine(4, `${lead} to "secrets":`), ...entries.map((entry) => indentedLine(6, entry))]
+      ? [formatIndentedLine(4, `${instruction} to "secrets":`), ...entries.map((entry) => formatIndentedLine(6, entry))]
       : []),
-    ...notes.map((note) => indentedLine(4, note)),
+    ...notes.map((note) => formatIndentedLine(4, note)),
   ];
 };
 
@@ -79,31 +84,32 @@ const changeText = ({ moved, secrets, notes }: ContainerChange): readonly Line[]
  * The Region is a wildcard because one role often serves several Regions, and none of these parameters contains a
  * secret.
  */
-const statement = (cache: string, { account, regions: [region = ''] }: ConfigInput): readonly Line[] =>
+const formatPolicyStatement = (cache: string, { account, regions: [region = ''] }: ConfigInput): readonly Line[] =>
   [
     '{"Effect": "Allow", "Action": "ssm:GetParameters", "Resource":',
-    ` "arn:${partitionOf(region)}:ssm:*:${account}:parameter${names.parametersOf(cache)}"}`,
-  ].map((line) => indentedLine(6, line));
+    ` "arn:${getRegionPartition(region)}:ssm:*:${account}:parameter${names.parametersOf(cache)}"}`,
+  ].map((line) => formatIndentedLine(6, line));
 
 const describeExcludedServices = (clients: readonly CacheClient[]): readonly Line[] => {
-  const unlisted = clients.filter(({ exclusionReason }) => exclusionReason !== undefined);
-  if (unlisted.length === 0) return [];
+  const excludedClients = clients.filter(({ exclusionReason }) => exclusionReason !== undefined);
+  if (excludedClients.length === 0) return [];
   return [
     '',
     { text: 'ECS services that use a cache but will not be restarted:', style: 'strong' },
-    ...[...Map.groupBy(unlisted, ({ cache, exclusionReason }) => `for ${cache}: ${exclusionReason}`)].map(
-      ([reason, group]) => item(`${formatServices(group)}, ${reason}`),
+    ...[...Map.groupBy(excludedClients, ({ cache, exclusionReason }) => `for ${cache}: ${exclusionReason}`)].map(
+      ([reason, group]) => formatListItem(`${formatServices(group)}, ${reason}`),
     ),
   ];
 };
 
-const steps = (listed: readonly CacheClient[], config: ConfigInput): readonly Line[] => {
-  const changed = listed.filter((client) => listContainerChanges(client, config).length > 0);
-  const paging = 'An hour after the deployment, RestartWouldFail pages you for each listed service that';
-  if (changed.length === 0) return ['', `${paging} cannot be restarted. ${gdf} ready lists them immediately.`];
+const formatRolloutSteps = (listedClients: readonly CacheClient[], config: ConfigInput): readonly Line[] => {
+  const clientsToChange = listedClients.filter((client) => listContainerChanges(client, config).length > 0);
+  const pagingNote = 'An hour after the deployment, RestartWouldFail pages you for each listed service that';
+  if (clientsToChange.length === 0)
+    return ['', `${pagingNote} cannot be restarted. ${gdf} ready lists them immediately.`];
   // The IAM authentication parameters are created only if `ecsServices` is set.
-  const canWait = !changed.some(({ cache }) => usesIamAuth(config, cache));
-  const longer = canWait
+  const canDeferRestarts = !clientsToChange.some(({ cache }) => usesIamAuth(config, cache));
+  const deferralHint = canDeferRestarts
     ? 'If you need more time, deploy with plainParameters: true instead of ecsServices until step 2 is done.'
     : 'If you need more time, list only the services that you are changing now.';
   return [
@@ -117,7 +123,7 @@ const steps = (listed: readonly CacheClient[], config: ConfigInput): readonly Li
     [
       '  ',
       hang,
-      { text: `${paging} does not read its parameter yet or cannot be restarted. ${longer}`, style: 'warn' },
+      { text: `${pagingNote} does not read its parameter yet or cannot be restarted. ${deferralHint}`, style: 'warn' },
     ],
   ];
 };
@@ -129,11 +135,11 @@ const steps = (listed: readonly CacheClient[], config: ConfigInput): readonly Li
 const formatServices = (clients: readonly (CacheClient & { readonly detail?: string | undefined })[]): string =>
   [...Map.groupBy(clients, ({ region }) => region)]
     .map(([region, group]) => {
-      const labels = group.map((each) => `${serviceName(each)}${each.detail ? ` (${each.detail})` : ''}`);
+      const labels = group.map((client) => `${formatServiceName(client)}${client.detail ? ` (${client.detail})` : ''}`);
       return `${labels.join(', ')} in ${region}`;
     })
     .join('; ');
 
-const item = (text: string): Line => ['  - ', hang, text];
+const formatListItem = (text: string): Line => ['  - ', hang, text];
 
-const indentedLine = (margin: number, text: string): Line => [' '.repeat(margin), hang, text];
+const formatIndentedLine = (margin: number, text: string): Line => [' '.repeat(margin), hang, text];

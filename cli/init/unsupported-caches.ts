@@ -17,16 +17,16 @@ export interface UnsupportedCache {
  */
 export const listUnsupportedCaches = (
   inventories: readonly RegionInventory[],
-  deployed: readonly ProtectedCache[],
+  protectedCaches: readonly ProtectedCache[],
 ): readonly UnsupportedCache[] => {
   const globals = inventories.flatMap(({ globals = [] }) => globals);
   return inventories.flatMap(({ region, clusters, memcached }) => [
     ...clusters.flatMap((cluster) => {
-      const global = getGlobalDatastoreId(cluster.group);
-      const why = global
-        ? findFailoverBlocker(global, globals)
-        : findBackupBlocker(cluster, { neighbours: clusters, deployed });
-      return why === undefined ? [] : { id: getClusterId(cluster), region, why };
+      const globalDatastore = getGlobalDatastoreId(cluster.group);
+      const reason = globalDatastore
+        ? findFailoverBlocker(globalDatastore, globals)
+        : findBackupBlocker(cluster, { neighbours: clusters, deployed: protectedCaches });
+      return reason === undefined ? [] : { id: getClusterId(cluster), region, why: reason };
     }),
     ...memcached.map((id) => ({ id, region, why: memcachedReason })),
   ]);
@@ -35,11 +35,13 @@ export const listUnsupportedCaches = (
 /** Lists the clusters outside Global Datastores that `backups` can protect. Pure. */
 export const listBackupCandidates = (
   inventories: readonly RegionInventory[],
-  deployed: readonly ProtectedCache[],
+  protectedCaches: readonly ProtectedCache[],
 ): readonly Cluster[] =>
-  inventories.flatMap(({ clusters: neighbours }) =>
-    neighbours.filter(
-      (each) => !getGlobalDatastoreId(each.group) && findBackupBlocker(each, { neighbours, deployed }) === undefined,
+  inventories.flatMap(({ clusters: regionClusters }) =>
+    regionClusters.filter(
+      (candidate) =>
+        !getGlobalDatastoreId(candidate.group) &&
+        findBackupBlocker(candidate, { neighbours: regionClusters, deployed: protectedCaches }) === undefined,
     ),
   );
 
@@ -51,18 +53,23 @@ const memcachedReason =
   'Memcached cannot be backed up to another Region. Run a second pool in that Region, or migrate to Valkey';
 
 const findFailoverBlocker = (id: string, globals: readonly GlobalReplicationGroup[]): string | undefined => {
-  const global = globals.find((each) => each.GlobalReplicationGroupId === id);
-  if (!global) return `its Global Datastore ${id} could not be read`;
-  return (global.Members ?? []).length > 1 ? undefined : `its Global Datastore ${id} has no secondary: add one`;
+  const globalDatastore = globals.find((candidate) => candidate.GlobalReplicationGroupId === id);
+  if (!globalDatastore) return `its Global Datastore ${id} could not be read`;
+  return (globalDatastore.Members ?? []).length > 1
+    ? undefined
+    : `its Global Datastore ${id} has no secondary: add one`;
 };
 
 /** These limits are documented in docs/backup-reference.md. */
-const findBackupBlocker = (cluster: Cluster, { neighbours, deployed }: RegionContext): string | undefined => {
+const findBackupBlocker = (
+  cluster: Cluster,
+  { neighbours: regionClusters, deployed: protectedCaches }: RegionContext,
+): string | undefined => {
   const { Status = '', Description = '', DataTiering, CacheNodeType, NetworkType, IpDiscovery } = cluster.group;
   const [, cache, isTest] = restoredDescriptionPattern.exec(Description) ?? [];
   if (terminalStatuses.includes(Status)) return `its status is ${Status}`;
   if (isTest) return `it is a restore test cluster for ${cache}`;
-  if (deployed.some(({ name }) => name === cache))
+  if (protectedCaches.some(({ name }) => name === cache))
     return `it was restored from ${cache} and belongs to the deployed configuration`;
   if (DataTiering === 'enabled') return 'AWS cannot export a cluster with data tiering. Add it to a Global Datastore';
   if (CacheNodeType === 'cache.t1.micro')
@@ -77,7 +84,9 @@ const findBackupBlocker = (cluster: Cluster, { neighbours, deployed }: RegionCon
   // After the node is deleted, the functions would mistake that group for its restored cluster.
   if (
     cluster.kind === 'node' &&
-    neighbours.some((each) => each.kind === undefined && getClusterId(each) === getClusterId(cluster))
+    regionClusters.some(
+      (candidate) => candidate.kind === undefined && getClusterId(candidate) === getClusterId(cluster),
+    )
   )
     return 'a replication group has the same ID as this node. Make the node the primary of a new replication group';
   return undefined;

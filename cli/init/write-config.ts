@@ -1,26 +1,31 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
-import { awsRegions, partitionOf } from '../../functions/contract/aws-regions.ts';
+import { awsRegions, getRegionPartition } from '../../functions/contract/aws-regions.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { initPlaceholder } from '../../functions/contract/placeholders.ts';
 import { DeploymentName } from '../../functions/contract/region.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { readAccount } from '../aws/account.ts';
-import { type Access, type Aws, connectToAws, createCallTimeout } from '../aws/connect-to-aws.ts';
-import { configFileName } from '../config.ts';
+import { type Aws, type AwsAccessOptions, connectToAws, createCallTimeout } from '../aws/connect-to-aws.ts';
+import { getConfigFileName } from '../config.ts';
 import { type CallTarget, explainFailure, isCredentialFailure } from '../failure.ts';
 import { terminal } from '../terminal.ts';
 import { renderLine, splitLines } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
-import { cacheHosts, type NamedCache } from './cache-hosts.ts';
+import { buildCacheHostMap, type NamedCache } from './cache-hosts.ts';
 import { explainChoices, listOpenChoices, listSuggestedSettings } from './choices.ts';
 import { chooseServices, withServices } from './choose-services.ts';
 import { composeBackups, regionPlaceholder } from './compose-backups.ts';
-import { composeConfig, type DiscoveredDatastore, listMemberRegions, uniqueName } from './compose-config.ts';
+import {
+  composeConfig,
+  type DiscoveredDatastore,
+  getUniqueDatastoreName,
+  listMemberRegions,
+} from './compose-config.ts';
 import { listConfigProblems } from './config-problems.ts';
-import { configText, takeoverProposals } from './config-text.ts';
-import { type FoundRecord, findRecords } from './find-record.ts';
+import { buildTakeoverProposals, generateConfigFile } from './config-text.ts';
+import { type DiscoveredRecord, findRecords } from './find-record.ts';
 import type { RegionInventory } from './inventory.ts';
 import { printList, printRemainingSteps, warn, warnAboutUnprovenCaches } from './messages.ts';
 import { formatProtectionTable } from './overview.ts';
@@ -34,9 +39,9 @@ import { searchAccount } from './search.ts';
 import { searchServices } from './search-services.ts';
 import { findMissingRules, listCacheConnections } from './security-rules.ts';
 import { type AccountCaches, selectCaches } from './select.ts';
-import { servicesText } from './services-text.ts';
+import { describeDiscoveredServices } from './services-text.ts';
 
-interface InitOptions extends Access {
+interface InitOptions extends AwsAccessOptions {
   readonly to: string;
   readonly deployment?: string | undefined;
   readonly region: string;
@@ -55,39 +60,56 @@ const minTimeoutSeconds = 15;
  */
 export const writeConfig = async (
   options: Omit<InitOptions, 'to'> & { readonly to?: string },
-  typed: readonly string[],
+  requestedNames: readonly string[],
 ): Promise<number> => {
-  const { deployment, to = configFileName(deployment), region, backupRegion, all, dryRun, output, ...access } = options;
+  const {
+    deployment,
+    to = getConfigFileName(deployment),
+    region,
+    backupRegion,
+    all,
+    dryRun,
+    output,
+    ...access
+  } = options;
   validateDeploymentName(deployment);
-  if (all && typed.length > 0) throw new UsageError('specify either names or --all');
+  if (all && requestedNames.length > 0) throw new UsageError('specify either names or --all');
   if (!dryRun) assertWritable(to);
-  const regions = awsRegions[partitionOf(region) ?? ''];
+  const regions = awsRegions[getRegionPartition(region) ?? ''];
   if (!regions) throw new UsageError(`--region: '${region}' is not an AWS Region that this version recognises`);
   const backupRegions = backupRegion === undefined ? [] : parseRegionList(backupRegion, region);
   const aws = {
     ...(await connectToAws(access, [region])),
     withTimeout: createCallTimeout(Math.max(minTimeoutSeconds, access.timeout ?? 0)),
   };
-  const place = { region, account: 'unknown', profile: access.profile, isBeforeDeployment: true };
+  const target = { region, account: 'unknown', profile: access.profile, isBeforeDeployment: true };
   const callerAccount = await readAccount(aws, [region]);
   if (callerAccount.outcome !== 'answered' && isCredentialFailure(callerAccount.detail))
-    throw new UsageError(explainFailure(callerAccount.detail, place));
+    throw new UsageError(explainFailure(callerAccount.detail, target));
   const accountLabel = callerAccount.outcome === 'answered' ? `account ${callerAccount.value}` : 'the account';
 
   terminal.say(`Searching ${regions.length} Regions for caches in ${accountLabel}.`);
-  const { inventories, choices, warnings } = await searchAccount(aws, { regions, place });
+  const { inventories, choices: accountCaches, warnings } = await searchAccount(aws, { regions, place: target });
   warn(warnings);
-  const { found, caches } = selectCaches(choices, { typed, wantsAll: all === true, deployment });
-  if (found.length + caches.length === 0) {
-    terminal.say(...formatProtectionTable(choices, { found, planned: [] }), '');
-    throw new UsageError(nothingFoundMessage(accountLabel, { choices, inventories, regions }));
+  const { found: selectedDatastores, caches } = selectCaches(accountCaches, {
+    typed: requestedNames,
+    wantsAll: all === true,
+    deployment,
+  });
+  if (selectedDatastores.length + caches.length === 0) {
+    terminal.say(...formatProtectionTable(accountCaches, { found: selectedDatastores, planned: [] }), '');
+    throw new UsageError(formatNothingFoundMessage(accountLabel, { choices: accountCaches, inventories, regions }));
   }
-  const mayAsk = process.stdin.isTTY && process.stderr.isTTY && output === 'text';
-  const planned = await assignRecoveryRegions(caches, { named: backupRegions, mayAsk });
+  const canPrompt = process.stdin.isTTY && process.stderr.isTTY && output === 'text';
+  const plannedCaches = await assignRecoveryRegions(caches, { named: backupRegions, canPrompt });
   if (callerAccount.outcome !== 'answered')
-    warn(describeReadFailures([{ what: 'the account ID from STS', region, detail: callerAccount.detail }], place));
-  const account = valueIfAnswered(callerAccount) ?? accountFromArns(inventories);
-  return generateConfig(aws, { inventories, choices, found, planned, account, place }, { ...options, to });
+    warn(describeReadFailures([{ what: 'the account ID from STS', region, detail: callerAccount.detail }], target));
+  const account = valueOrUndefined(callerAccount) ?? extractAccountId(inventories);
+  return generateConfig(
+    aws,
+    { inventories, choices: accountCaches, found: selectedDatastores, planned: plannedCaches, account, place: target },
+    { ...options, to },
+  );
 };
 
 /** The selected caches and the account that they are in. */
@@ -102,65 +124,95 @@ interface InitContext {
 
 /** Builds and outputs the configuration, and prints the remaining steps. Returns the exit status. */
 const generateConfig = async (aws: Aws, context: InitContext, options: InitOptions): Promise<number> => {
-  const { inventories, choices, found } = context;
-  const { draft, near, deployed, ...read } = await compose(aws, context, options);
-  const { clients, rules } = await readConnections(aws, context, { draft, records: read.records });
+  const { inventories, choices: accountCaches, found: selectedDatastores } = context;
+  const {
+    draft,
+    near: nearbyCaches,
+    deployed: deployedCaches,
+    ...discovery
+  } = await buildDraftConfig(aws, context, options);
+  const { clients, rules } = await readConnections(aws, context, { draft, records: discovery.records });
   const config = withServices(draft, clients);
-  outputConfig(config, options, found);
+  outputConfig(config, options, selectedDatastores);
   printList(
     'Settings that gdf chose:',
-    explainChoices(config, { ...read, found, inventories, areRulesKnown: rules.isComplete }),
+    explainChoices(config, { ...discovery, found: selectedDatastores, inventories, areRulesKnown: rules.isComplete }),
   );
   printList('Consider adding:', listSuggestedSettings(config));
-  terminal.say(...servicesText(clients, config));
+  terminal.say(...describeDiscoveredServices(clients, config));
   printList(
     'Security group rules that the functions need. Add each rule to the definition of its group, or run the command shown:',
     rules.lines,
   );
   const problems = [
     ...listConfigProblems(config),
-    ...findNameConflicts(near, config),
-    ...listOpenChoices(config, { ...read, found }),
+    ...findNameConflicts(nearbyCaches, config),
+    ...listOpenChoices(config, { ...discovery, found: selectedDatastores }),
   ];
-  printRemainingSteps(problems, describeReplacement(deployed, listNames(config)), { ...options, config });
-  terminal.say(...formatProtectionTable(choices, context));
+  printRemainingSteps(problems, describeReplacement(deployedCaches, listNames(config)), { ...options, config });
+  terminal.say(...formatProtectionTable(accountCaches, context));
   warnAboutUnprovenCaches(config, options.to);
   return problems.length > 0 ? 1 : 0;
 };
 
 /** Reads the remaining inputs and builds the configuration without `ecsServices`. */
-const compose = async (aws: Aws, context: InitContext, options: InitOptions) => {
-  const { inventories, choices, found, planned, account, place } = context;
-  const recoveryRegions = [...new Set(planned.flatMap(({ away }) => away ?? []))];
-  const [{ records, unread }, { caches, users, ...surveyed }, { vpcs, ...networks }, inRecoveryRegions] =
-    await Promise.all([
-      findRecords(aws, options.region),
-      readRelatedSettings(aws, context),
-      readVpcs(aws, context),
-      listProtectedCaches(
-        aws,
-        recoveryRegions.filter((region) => !choices.withCaches.includes(region)),
-      ),
-    ]);
-  warn(describeReadFailures([...unread, ...surveyed.unread, ...networks.unread, ...inRecoveryRegions.unread], place));
+const buildDraftConfig = async (aws: Aws, context: InitContext, options: InitOptions) => {
+  const {
+    inventories,
+    choices: accountCaches,
+    found: selectedDatastores,
+    planned: plannedCaches,
+    account,
+    place: target,
+  } = context;
+  const recoveryRegions = [...new Set(plannedCaches.flatMap(({ away: recoveryRegion }) => recoveryRegion ?? []))];
+  const [
+    { records, unread: readFailures },
+    { caches, users, ...relatedSettings },
+    { vpcs, ...networks },
+    recoveryRegionCaches,
+  ] = await Promise.all([
+    findRecords(aws, options.region),
+    readRelatedSettings(aws, context),
+    readVpcs(aws, context),
+    listProtectedCaches(
+      aws,
+      recoveryRegions.filter((region) => !accountCaches.regionsWithCaches.includes(region)),
+    ),
+  ]);
+  warn(
+    describeReadFailures(
+      [...readFailures, ...relatedSettings.unread, ...networks.unread, ...recoveryRegionCaches.unread],
+      target,
+    ),
+  );
   const regions = [
-    ...listMemberRegions(choices.all),
-    ...planned.map(({ cluster }) => cluster.region),
+    ...listMemberRegions(accountCaches.all),
+    ...plannedCaches.map(({ cluster }) => cluster.region),
     ...recoveryRegions,
   ];
-  const near = [...choices.deployed, ...inRecoveryRegions.deployed].filter(({ region }) => regions.includes(region));
-  const deployed = near.filter(({ deployment }) => deployment === options.deployment);
-  const draft = composeConfig(found, {
+  const nearbyCaches = [...accountCaches.deployed, ...recoveryRegionCaches.deployed].filter(({ region }) =>
+    regions.includes(region),
+  );
+  const deployedCaches = nearbyCaches.filter(({ deployment }) => deployment === options.deployment);
+  const draft = composeConfig(selectedDatastores, {
     name: options.deployment,
-    all: choices.all,
+    all: accountCaches.all,
     account,
     records,
     users,
     answering: inventories.map(({ region }) => region),
-    isDeployed: deployed.length > 0,
+    isDeployed: deployedCaches.length > 0,
     backups: composeBackups(caches, { inventories, records, vpcs }),
   });
-  return { draft, near, deployed, records, caches, isAllDnsRead: unread.length === 0 };
+  return {
+    draft,
+    near: nearbyCaches,
+    deployed: deployedCaches,
+    records,
+    caches,
+    isAllDnsRead: readFailures.length === 0,
+  };
 };
 
 /**
@@ -169,36 +221,39 @@ const compose = async (aws: Aws, context: InitContext, options: InitOptions) => 
  */
 const readConnections = async (
   aws: Aws,
-  { choices, found, planned, account, place }: InitContext,
-  { draft, records }: { readonly draft: ConfigInput; readonly records: readonly FoundRecord[] },
+  { choices: accountCaches, found: selectedDatastores, planned: plannedCaches, account, place: target }: InitContext,
+  { draft, records }: { readonly draft: ConfigInput; readonly records: readonly DiscoveredRecord[] },
 ) => {
   const caches: readonly NamedCache[] = [
-    ...found.map((datastore) => ({ name: uniqueName(datastore, choices.all), clusters: datastore.clusters })),
-    ...planned.map(({ name, cluster }) => ({ name, clusters: [cluster] })),
+    ...selectedDatastores.map((datastore) => ({
+      name: getUniqueDatastoreName(datastore, accountCaches.all),
+      clusters: datastore.clusters,
+    })),
+    ...plannedCaches.map(({ name, cluster }) => ({ name, clusters: [cluster] })),
   ];
   const connections = listCacheConnections(draft, caches);
   const regions = draft.regions.filter((region) => region !== regionPlaceholder);
-  const [{ services, unread }, firewall] = await Promise.all([
-    searchServices(aws, { regions, account, hosts: cacheHosts(caches, records) }),
+  const [{ services, unread: readFailures }, firewall] = await Promise.all([
+    searchServices(aws, { regions, account, hosts: buildCacheHostMap(caches, records) }),
     readFirewall(aws, connections),
   ]);
-  warn(describeReadFailures([...unread, ...firewall.unread], place));
+  warn(describeReadFailures([...readFailures, ...firewall.unread], target));
   return { clients: chooseServices(services, draft), rules: findMissingRules(connections, firewall) };
 };
 
-const nothingFoundMessage = (
+const formatNothingFoundMessage = (
   accountLabel: string,
   {
-    choices,
+    choices: accountCaches,
     inventories,
     regions,
   }: Pick<InitContext, 'choices' | 'inventories'> & { readonly regions: readonly string[] },
 ): string => {
-  const searched = inventories.filter(
+  const searchedCount = inventories.filter(
     ({ globals, unlisted = [] }) => globals !== undefined && unlisted.length === 0,
   ).length;
-  const alsoMissing = choices.candidates.length > 0 ? '' : ' and no cache that can be backed up';
-  return `no Global Datastore with a standby${alsoMissing} was found in ${accountLabel}; ${searched} of ${regions.length} Regions could be searched`;
+  const backupSuffix = accountCaches.candidates.length > 0 ? '' : ' and no cache that can be backed up';
+  return `no Global Datastore with a standby${backupSuffix} was found in ${accountLabel}; ${searchedCount} of ${regions.length} Regions could be searched`;
 };
 
 const listNames = ({ datastores, backups }: ConfigInput): readonly string[] =>
@@ -220,12 +275,12 @@ const assertWritable = (to: string): void => {
 const outputConfig = (
   config: ConfigInput,
   { to, dryRun, output }: Pick<InitOptions, 'to' | 'dryRun' | 'output'>,
-  found: readonly DiscoveredDatastore[],
+  selectedDatastores: readonly DiscoveredDatastore[],
 ): void => {
   const text = /\.jsonc?$/i.test(to)
     ? `${JSON.stringify(config, undefined, 2)}\n`
-    : configText(config, importPath(), takeoverProposals(config, found));
-  if (!dryRun) write(to, text);
+    : generateConfigFile(config, getImportPath(), buildTakeoverProposals(config, selectedDatastores));
+  if (!dryRun) writeNewFile(to, text);
   terminal.say('');
   if (output === 'json') terminal.printData(config);
   // Do not wrap source code to the terminal width, because the continuation of a wrapped comment would become code.
@@ -235,13 +290,13 @@ const outputConfig = (
 };
 
 /** Extracts the account ID from a cluster ARN. */
-const accountFromArns = (inventories: readonly RegionInventory[]): string =>
+const extractAccountId = (inventories: readonly RegionInventory[]): string =>
   inventories
     .flatMap(({ clusters }) => clusters)
     .find(({ group }) => group.ARN)
     ?.group.ARN?.split(':')[4] ?? initPlaceholder;
 
-const write = (file: string, text: string): void => {
+const writeNewFile = (file: string, text: string): void => {
   try {
     writeFileSync(file, text, { flag: 'wx' });
   } catch (cause) {
@@ -252,7 +307,7 @@ const write = (file: string, text: string): void => {
 };
 
 /** The module that the configuration imports `defineConfig` from. This repository cannot import its own package. */
-const importPath = (): string => {
+const getImportPath = (): string => {
   const manifest = existsSync('package.json') ? parseJson(readFileSync('package.json', 'utf8')) : undefined;
   const isCheckout = Object(manifest).name === 'global-datastore-failover';
   return isCheckout ? './functions/contract/define-config.ts' : 'global-datastore-failover';

@@ -26,7 +26,7 @@ export const backUpNow = async (
 };
 
 const warnAboutLag = (run: FinishedRun, reporter: Reporter): FinishedRun => {
-  const text = lagWarning(getBackupState(run));
+  const text = getLagWarning(getBackupState(run));
   if (text !== undefined) reporter.warn(text);
   return run;
 };
@@ -35,7 +35,7 @@ const warnAboutLag = (run: FinishedRun, reporter: Reporter): FinishedRun => {
  * Returns a warning if the snapshot may still have been taken from a replica. In cluster mode, ElastiCache chooses the
  * nodes, and older releases always use a replica. Pure.
  */
-export const lagWarning = ({ backup, manifest }: Partial<BackupState>): string | undefined => {
+export const getLagWarning = ({ backup, manifest }: Partial<BackupState>): string | undefined => {
   if (!backup?.source || !manifest || backup.source.replicas === 0) return undefined;
   if (backup.fromPrimary && !backup.source.cluster && !manifest.fromReplica) return undefined;
   return `${backup.name} may have been taken from replicas, so it is missing the last writes if they were lagging. Before you delete ${backup.source.replicationGroupId}, check that its ReplicationLag metric was near zero at ${formatDateTime(manifest.dataFrom)}.`;
@@ -44,7 +44,7 @@ export const lagWarning = ({ backup, manifest }: Partial<BackupState>): string |
 const maxWaitMs = hourMs;
 const pollMs = 2000;
 
-interface CopyWait extends Pick<Move, 'name'> {
+interface CopyWaitOptions extends Pick<Move, 'name'> {
   readonly to: Pick<Move['to'], 'region'>;
   readonly reporter: Pick<Reporter, 'say'>;
 }
@@ -52,23 +52,23 @@ interface CopyWait extends Pick<Move, 'name'> {
 /** Waits until S3 has replicated the backup. Returns the reason if gdf gives up, and undefined otherwise. */
 export const waitForCopy = async (
   session: Session,
-  { name, to: { region: to }, reporter }: CopyWait,
-  fresh: FreshBackup,
+  { name, to: { region: to }, reporter }: CopyWaitOptions,
+  freshBackup: FreshBackup,
 ): Promise<string | undefined> => {
   const startedAt = Date.now();
   let reportedMinutes = 0;
   for (;;) {
-    const { found } = await listRegionBackups(session, { region: to, name });
-    const copy = found.outcome === 'answered' ? chooseBackup(found.value, fresh.backup) : undefined;
+    const { found: listResult } = await listRegionBackups(session, { region: to, name });
+    const copy = listResult.outcome === 'answered' ? chooseBackup(listResult.value, freshBackup.backup) : undefined;
     // Both Regions may have created a backup in the same minute, in which case a restore uses the local one.
     if (copy && 'manifest' in copy)
-      return copy.manifest.dataFrom === fresh.dataFrom
+      return copy.manifest.dataFrom === freshBackup.dataFrom
         ? undefined
-        : `${to} has a different backup named ${fresh.backup}`;
+        : `${to} has a different backup named ${freshBackup.backup}`;
     const state =
-      found.outcome === 'answered'
-        ? `${fresh.backup} is not complete in ${to}`
-        : explainFailure(found.detail, session.place(to));
+      listResult.outcome === 'answered'
+        ? `${freshBackup.backup} is not complete in ${to}`
+        : explainFailure(listResult.detail, session.place(to));
     const waitedMs = Date.now() - startedAt;
     if (waitedMs >= maxWaitMs) return `after ${formatDuration(maxWaitMs)}, ${state}`;
     const minutes = Math.floor(waitedMs / minuteMs);

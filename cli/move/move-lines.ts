@@ -1,20 +1,20 @@
-import { adoptionLine } from '../../functions/backups/advice/messages.ts';
-import { describePass, isWarning } from '../../functions/backups/checks/findings.ts';
+import { formatImportAdvice } from '../../functions/backups/advice/messages.ts';
+import { describePassedTest, isWarning } from '../../functions/backups/checks/findings.ts';
 import { getSiblingCluster } from '../../functions/backups/clusters.ts';
 import { buildDeleteWithSnapshot } from '../../functions/backups/deletion.ts';
-import { lostSettings } from '../../functions/backups/restore/create-cluster-request.ts';
+import { listMissingSettings } from '../../functions/backups/restore/create-cluster-request.ts';
 import { type Advice, withStatement } from '../../functions/contract/advice.ts';
 import { hasServices } from '../../functions/contract/ecs-services.ts';
-import type { OpenedRestore, RestoreReport } from '../../functions/contract/restore.ts';
-import { buildLead, type Lead } from '../../functions/paging/lead/lead.ts';
+import type { RestoreReport, StartedRestore } from '../../functions/contract/restore.ts';
+import { buildHeadline, type Headline } from '../../functions/paging/lead/headline.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { withFullStop } from '../../functions/shared/sentence.ts';
-import { storedAdvice } from '../../functions/shared/stored-advice.ts';
+import { parseStoredAdvice } from '../../functions/shared/stored-advice.ts';
 import { formatDateTime } from '../../functions/shared/time.ts';
 import { findClusterView } from '../caches/cache-clusters.ts';
 import type { CacheState } from '../caches/read-cache.ts';
 import { formatForTerminal } from '../format-advice.ts';
-import { pageLines } from '../runs/page-lines.ts';
+import { formatPageForTerminal } from '../runs/page-lines.ts';
 import { actionRequiredNote } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
 import type { Line } from '../text.ts';
@@ -31,14 +31,14 @@ import {
 /** Describes what a move would do. Omits the dry run's notes, because they describe an older backup. Pure. */
 export const describePlannedMove = (
   move: Move,
-  { manifest, order, findings = [], lastPass }: Partial<OpenedRestore>,
-  reading: CacheState,
+  { manifest, order: createRequest, findings = [], lastPass }: Partial<StartedRestore>,
+  cacheState: CacheState,
 ): MoveResult => {
   const { cache, from, to } = move;
-  const { now } = reading;
-  const older = olderClusters(move, reading);
+  const { now } = cacheState;
+  const existingClusters = listOlderClusters(move, cacheState);
   const { warnings, notes } = buildCaveats(move, 'offered');
-  const lost = manifest && order ? lostSettings(manifest, order) : [];
+  const omittedSettings = manifest && createRequest ? listMissingSettings(manifest, createRequest) : [];
   // The new backup will have the current layout, and the move waits for its copy.
   const relevantFindings = findings.filter(({ subject }) => !['layout', 'newerBackup'].includes(subject));
   return {
@@ -46,26 +46,26 @@ export const describePlannedMove = (
     hasWarnings: relevantFindings.some(isWarning),
     summary: `Dry run: ${relevantFindings.some(isWarning) ? 'the move would start, but review the warnings' : 'no blockers were found'}. Nothing changed.`,
     facts: [
-      `The move backs up ${from.id} in ${from.region}, restores it as ${to.id} in ${to.region}${order?.nodeType ? ` on ${order.nodeType}` : ''}, and moves the clients there.`,
+      `The move backs up ${from.id} in ${from.region}, restores it as ${to.id} in ${to.region}${createRequest?.nodeType ? ` on ${createRequest.nodeType}` : ''}, and moves the clients there.`,
       ...warnings,
-      ...older.map(
+      ...existingClusters.map(
         ({ id }) =>
           `The older cluster ${id} in ${to.region} is left unchanged, and its keys are not included in the move.`,
       ),
       'Writes after the snapshot will be lost. To avoid data loss, stop your writers until they have been moved.',
       ...notes,
       ...(hasServices(cache) ? ['Anything that the ECS services write before they restart will also be lost.'] : []),
-      ...(lost.length > 0
-        ? [`The restored cluster will not have these settings from the original cache: ${lost.join(', ')}.`]
+      ...(omittedSettings.length > 0
+        ? [`The restored cluster will not have these settings from the original cache: ${omittedSettings.join(', ')}.`]
         : []),
-      ...relevantFindings.map(({ detail }) => storedAdvice(withFullStop(detail))),
-      ...(lastPass ? [`A restore test ${describePass(lastPass, now)}.`] : []),
+      ...relevantFindings.map(({ detail }) => parseStoredAdvice(withFullStop(detail))),
+      ...(lastPass ? [`A restore test ${describePassedTest(lastPass, now)}.`] : []),
     ],
-    offers: [
-      ...older.map(
-        (each): SuggestedCommand => [
-          `To see what ${each.id} contains`,
-          buildMoveCommands({ ...move, to: each }).compare,
+    suggestions: [
+      ...existingClusters.map(
+        (item): SuggestedCommand => [
+          `To see what ${item.id} contains`,
+          buildMoveCommands({ ...move, to: item }).compare,
         ],
       ),
       ['To start the move', buildMoveCommands(move).again],
@@ -74,9 +74,9 @@ export const describePlannedMove = (
 };
 
 /** Returns the other cluster in the target Region, if the move crosses Regions. */
-const olderClusters = ({ cache, from, to }: Move, reading: CacheState): readonly Move['to'][] => {
+const listOlderClusters = ({ cache, from, to }: Move, cacheState: CacheState): readonly Move['to'][] => {
   const sibling = from.region === to.region ? undefined : getSiblingCluster(cache, to);
-  return sibling && findClusterView(reading, sibling) ? [sibling] : [];
+  return sibling && findClusterView(cacheState, sibling) ? [sibling] : [];
 };
 
 interface CompletedMove extends FreshBackup {
@@ -85,17 +85,20 @@ interface CompletedMove extends FreshBackup {
 }
 
 /** Describes a completed move and the remaining steps. Pure. */
-export const describeCompletedMove = (move: Move, { backup, dataFrom, report, reading }: CompletedMove): MoveResult => {
+export const describeCompletedMove = (
+  move: Move,
+  { backup, dataFrom, report, reading: cacheState }: CompletedMove,
+): MoveResult => {
   const { degraded, endpoint, closedAt } = report;
   const { name, cache, from, to } = move;
   const { id } = from;
-  const restart = `${degraded.length > 0 ? 'After a page confirms that the DNS record has been updated, restart' : 'Restart'} any clients that keep connections open, because they are still using ${id}. Then start the writers that you stopped.`;
-  const { warnings, notes } = buildCaveats(move, 'done', [withStatement('RestartClients', restart)]);
+  const restartInstruction = `${degraded.length > 0 ? 'After a page confirms that the DNS record has been updated, restart' : 'Restart'} any clients that keep connections open, because they are still using ${id}. Then start the writers that you stopped.`;
+  const { warnings, notes } = buildCaveats(move, 'done', [withStatement('RestartClients', restartInstruction)]);
   // If the DNS record was not updated, DNS clients still use the old cluster.
-  const isUnused = degraded.length === 0 && findClusterView(reading, from)?.globalReplicationGroupId === undefined;
+  const isUnused = degraded.length === 0 && findClusterView(cacheState, from)?.globalReplicationGroupId === undefined;
   const deletion: SuggestedCommand = [
     `You are still charged for ${id}. When the SetTypeCmds metric stays at zero on each of its primary nodes, delete it`,
-    buildDeleteWithSnapshot({ ...from, kind: findClusterView(reading, from)?.kind }, new Date(closedAt)),
+    buildDeleteWithSnapshot({ ...from, kind: findClusterView(cacheState, from)?.kind }, new Date(closedAt)),
   ];
   return {
     outcome: 'moved',
@@ -104,48 +107,52 @@ export const describeCompletedMove = (move: Move, { backup, dataFrom, report, re
     facts: [
       `The parameter points to ${endpoint}.`,
       ...warnings,
-      ...degraded.map((each) => `Not done: ${withFullStop(each)} DNS clients are still using ${id}.`),
+      ...degraded.map((item) => `Not done: ${withFullStop(item)} DNS clients are still using ${id}.`),
       `Data written to ${id} after backup ${backup} was not moved.`,
-      restart,
+      restartInstruction,
       ...(hasServices(cache)
         ? [`The listed ECS services will keep writing to ${id} until they restart, which takes several minutes.`]
         : []),
       ...notes,
-      ...olderClusters(move, reading).map(
+      ...listOlderClusters(move, cacheState).map(
         ({ region }) => `An older cluster in ${region} now blocks the next restore there.`,
       ),
-      adoptionLine(to.id),
+      formatImportAdvice(to.id),
     ],
-    offers: [...(isUnused ? [deletion] : []), ['To see what the next restore needs', gdfCommand('ready', name)]],
+    suggestions: [...(isUnused ? [deletion] : []), ['To see what the next restore needs', gdfCommand('ready', name)]],
   };
 };
 
 /** A stopped move suggests how to continue, so it must repeat the connectivity warning from its plan. Pure. */
-export const withPathWarning = (move: Move, result: MoveResult): MoveResult =>
-  isMoveSuccess(result.outcome) || !result.offers?.length
+export const withConnectivityWarning = (move: Move, result: MoveResult): MoveResult =>
+  isMoveSuccess(result.outcome) || !result.suggestions?.length
     ? result
     : { ...result, facts: [...(result.facts ?? []), ...buildCaveats(move, 'offered').warnings] };
 
 /** A move does not print its own page, but it has the same caveats. */
-const buildCaveats = ({ name, cache, from, to }: Move, stage: 'offered' | 'done', todos?: readonly Advice[]): Lead =>
-  buildLead(
-    { datastore: name, clients: { state: 'unchecked' }, todos, move: { stage, from: from.region, to: to.region } },
+const buildCaveats = (
+  { name, cache, from, to }: Move,
+  stage: 'offered' | 'done',
+  actions?: readonly Advice[],
+): Headline =>
+  buildHeadline(
+    { datastore: name, clients: { state: 'unchecked' }, actions, move: { stage, from: from.region, to: to.region } },
     cache,
   );
 
 /** Formats the result of a move for the terminal. If the move stopped, the reason comes before the next steps. Pure. */
 export const formatMoveResult = (
-  { outcome, summary, page, facts = [], offers = [] }: MoveResult,
+  { outcome, summary, page, facts = [], suggestions = [] }: MoveResult,
   session: Session,
 ): readonly Line[] => {
   const verdict: readonly Line[] = ['', { text: summary, style: styles[outcome] }];
-  const rest = [
+  const detailLines = [
     ...(facts.length > 0 ? ['', ...facts.map((fact) => formatForTerminal(session, fact))] : []),
-    ...offers.flatMap(([purpose, command]) => ['', `${purpose}:`, `  ${formatForTerminal(session, command)}`]),
+    ...suggestions.flatMap(([purpose, command]) => ['', `${purpose}:`, `  ${formatForTerminal(session, command)}`]),
   ];
   return [
-    ...(page ? ['', ...pageLines(page, session)] : []),
-    ...(isMoveSuccess(outcome) ? [...rest, ...verdict] : [...verdict, ...rest]),
+    ...(page ? ['', ...formatPageForTerminal(page, session)] : []),
+    ...(isMoveSuccess(outcome) ? [...detailLines, ...verdict] : [...verdict, ...detailLines]),
   ];
 };
 

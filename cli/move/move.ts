@@ -1,4 +1,4 @@
-import { formatClusterLocation, idIfNeeded } from '../../functions/backups/clusters.ts';
+import { formatClusterLocation, getIdIfAmbiguous } from '../../functions/backups/clusters.ts';
 import type { Advice } from '../../functions/contract/advice.ts';
 import type { Cluster } from '../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
@@ -36,20 +36,20 @@ export interface MoveResult {
   /** The page from the move's last run. */
   readonly page?: Page;
   readonly facts?: readonly Advice[];
-  readonly offers?: readonly SuggestedCommand[];
+  readonly suggestions?: readonly SuggestedCommand[];
 }
 
 export const isMoveSuccess = (outcome: MoveResult['outcome']): boolean => outcome === 'moved' || outcome === 'planned';
 
-export const heldMove = (cause: string, ...offers: readonly SuggestedCommand[]): MoveResult => ({
+export const toBlockedMove = (cause: string, ...suggestions: readonly SuggestedCommand[]): MoveResult => ({
   outcome: 'held',
   summary: `gdf did not move the clients: ${cause}.`,
-  offers,
+  suggestions,
 });
 
 /** Builds the commands for restarting a move or completing it step by step. */
 export const buildMoveCommands = ({ name, cache, to, request: { nodeType } }: Move) => {
-  const [region, clusterId] = [to.region, idIfNeeded(cache, to)];
+  const [region, clusterId] = [to.region, getIdIfAmbiguous(cache, to)];
   return {
     again: gdfCommand('restore', name, { fresh: true, region, nodeType }),
     restore: (backup: string): Advice => gdfCommand('restore', name, { backup, region, clusterId, nodeType }),
@@ -62,4 +62,4 @@ export const buildMoveCommands = ({ name, cache, to, request: { nodeType } }: Mo
 
 /** Describes a cluster by its Region, adding its ID if the Region has two clusters. */
 export const describeMoveLocation = ({ cache }: Pick<Move, 'cache'>, cluster: Cluster): string =>
-  formatClusterLocation({ region: cluster.region, id: idIfNeeded(cache, cluster) });
+  formatClusterLocation({ region: cluster.region, id: getIdIfAmbiguous(cache, cluster) });

@@ -3,15 +3,15 @@ import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { Acknowledgement } from '../../functions/contract/operator-parameters.ts';
 import { findCallInProgress } from '../../functions/health/probe-signals.ts';
 import type { CallResult } from '../../functions/ports.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { findHighestEpochValue } from '../../functions/state/published-parameter.ts';
 import { callWithTimeout } from '../aws/connect-to-aws.ts';
 import { resolveDatastore } from '../datastores.ts';
 import { assertValidCredentials, explainFailure, explainRejections } from '../failure.ts';
 import { type ChangeOptions, openSession } from '../session.ts';
 import { readReport } from '../status/read-region.ts';
-import { interruptible, terminal } from '../terminal.ts';
-import { columns, timeText } from '../text.ts';
+import { terminal, withInterruptWarning } from '../terminal.ts';
+import { columns, formatCompactTime } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 
 /**
@@ -24,7 +24,7 @@ import { UsageError } from '../usage-error.ts';
  */
 export const acknowledgePromotion = async (
   connection: ChangeOptions,
-  { name, ...statement }: Pick<Acknowledgement, 'by' | 'reason'> & { readonly name: string },
+  { name, ...acknowledgement }: Pick<Acknowledgement, 'by' | 'reason'> & { readonly name: string },
 ): Promise<number> => {
   const session = await openSession(connection);
   const [datastore, datastoreConfig] = resolveDatastore(session.config, name);
@@ -32,29 +32,31 @@ export const acknowledgePromotion = async (
   const reports = await Promise.all(
     regions.map((region) => readReport(session, { region, name, datastore: datastoreConfig })),
   );
-  const published = reports.map(({ region, published }) => [region, published] as const);
-  const latest = withHighestEpoch(published.map(([, read]) => valueIfAnswered(read)));
-  if (!latest) {
-    assertValidCredentials(session, published);
-    const [rejection] = published.flatMap(([region, read]) => explainRejections([read], session.place(region)));
+  const parameterResults = reports.map(
+    ({ region, published: parameterResults }) => [region, parameterResults] as const,
+  );
+  const latestEndpoint = findHighestEpochValue(parameterResults.map(([, read]) => valueOrUndefined(read)));
+  if (!latestEndpoint) {
+    assertValidCredentials(session, parameterResults);
+    const [rejection] = parameterResults.flatMap(([region, read]) => explainRejections([read], session.place(region)));
     throw new UsageError(
-      published.every(([, { outcome }]) => outcome === 'answered')
+      parameterResults.every(([, { outcome }]) => outcome === 'answered')
         ? `${datastore} has no parameter yet: there is nothing to acknowledge`
         : `the parameter for ${datastore} cannot be read in any Region: ${rejection ?? 'try again when a Region is reachable'}`,
     );
   }
-  const { epoch, promotedAt, primaryRegion } = latest;
+  const { epoch, promotedAt, primaryRegion } = latestEndpoint;
   // Until a failover is published, the parameters refer to an earlier failover or to none.
   const calls = reports.flatMap(({ incident }) => findCallInProgress(incident) ?? []);
-  const call = calls.find((each) => each.kind === 'promote' && each.epoch.counter > epoch.counter);
+  const call = calls.find((candidate) => candidate.kind === 'promote' && candidate.epoch.counter > epoch.counter);
   if (call)
     throw new UsageError(
       `${call.to} is taking over: wait until its endpoint is published, and then run this command again`,
     );
   if (promotedAt === undefined)
     throw new UsageError(`the primary of ${datastore} was not promoted by a failover: there is nothing to acknowledge`);
-  const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, ...statement });
-  const failover = `the failover at ${timeText(promotedAt, Date.now())}`;
+  const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, ...acknowledgement });
+  const failover = `the failover at ${formatCompactTime(promotedAt, Date.now())}`;
   // Write first to the Regions that might take over next.
   const targets = regions.toSorted((a, b) => Number(a === primaryRegion) - Number(b === primaryRegion));
   if (connection.dryRun) {
@@ -63,7 +65,7 @@ export const acknowledgePromotion = async (
     terminal.say('This was a dry run. Nothing changed.');
     return 0;
   }
-  const written = await interruptible('The cooldown may already have ended.', () =>
+  const writeResults = await withInterruptWarning('The cooldown may already have ended.', () =>
     Promise.all(
       targets.map(async (region) => {
         const write = () =>
@@ -75,17 +77,19 @@ export const acknowledgePromotion = async (
       }),
     ),
   );
-  const isStored = written.some(({ result }) => result.outcome === 'answered');
+  const isStored = writeResults.some(({ result }) => result.outcome === 'answered');
   const isUnreachable = ({ outcome }: CallResult<unknown>): boolean => isStored && outcome === 'dark';
-  const status = written.every(({ result }) => result.outcome === 'answered' || isUnreachable(result)) ? 0 : 1;
+  const status = writeResults.every(({ result }) => result.outcome === 'answered' || isUnreachable(result)) ? 0 : 1;
   if (connection.output === 'json') {
-    terminal.printData(written.map(({ region, result }) => ({ region, acknowledged: result.outcome === 'answered' })));
+    terminal.printData(
+      writeResults.map(({ region, result }) => ({ region, acknowledged: result.outcome === 'answered' })),
+    );
     return status;
   }
-  terminal.print(`${statement.by} acknowledged ${failover}.`);
+  terminal.print(`${acknowledgement.by} acknowledged ${failover}.`);
   terminal.print(
     ...columns(
-      written.map(({ region, result }) => {
+      writeResults.map(({ region, result }) => {
         if (result.outcome === 'answered') return [region, { text: 'the cooldown has ended', style: 'good' }];
         if (isUnreachable(result)) return [region, 'not responding: it will read the acknowledgement when it recovers'];
         const text = `the change could not be confirmed: ${explainFailure(result.detail, session.place(region))}`;
@@ -93,7 +97,7 @@ export const acknowledgePromotion = async (
       }),
     ),
   );
-  if (written.some(({ result }) => isUnreachable(result)))
+  if (writeResults.some(({ result }) => isUnreachable(result)))
     terminal.say('If that Region still runs release 0.2.0 or earlier, run this command again when it recovers.');
   return status;
 };

@@ -1,4 +1,4 @@
-import { ownerExecutionArn } from '../../functions/state/claim.ts';
+import { getOwnerExecutionArn } from '../../functions/state/lock.ts';
 import { printRunResult } from '../runs/dry-run-then-run.ts';
 import { isApprovalState, type Step } from '../runs/follow-run.ts';
 import { failoverWorkflow } from '../runs/move-primary.ts';
@@ -12,13 +12,13 @@ import type { PendingApproval } from './pending-approvals.ts';
  * Follows a run from its approval to its result. The approval has already been sent, so a failure here is only a
  * warning.
  */
-export const followApproved = async (session: Session, { request }: PendingApproval): Promise<void> => {
+export const followApprovedRun = async (session: Session, { request }: PendingApproval): Promise<void> => {
   // The run may have made an earlier, unrelated approval request.
-  const beginsAt = ({ kind, state, at }: Step): boolean =>
+  const isFirstStep = ({ kind, state, at }: Step): boolean =>
     kind === 'left' && isApprovalState(state) && at.getTime() >= Date.parse(request.askedAt);
-  const arn = ownerExecutionArn(request.owner);
+  const arn = getOwnerExecutionArn(request.owner);
   try {
-    printRunResult(session, await watchRun(session, { workflow: failoverWorkflow, arn, beginsAt }));
+    printRunResult(session, await watchRun(session, { workflow: failoverWorkflow, arn, isFirstStep }));
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     terminal.say({ text: `Your approval was sent, but ${error.message}`, style: 'warn' });

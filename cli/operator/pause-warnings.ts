@@ -1,18 +1,18 @@
 import type { Region } from '../../functions/contract/region.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import type { NamedDatastore } from '../datastores.ts';
 import { readGameDay } from '../in-progress/game-day.ts';
 import { findUnpublishedCall } from '../in-progress/promotion.ts';
 import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
 import { readReport } from '../status/read-region.ts';
-import { type Line, timeText } from '../text.ts';
+import { formatCompactTime, type Line } from '../text.ts';
 
 /** The effects of a pause on promotions and game days in progress. */
 interface PauseWarnings {
   readonly lines: readonly Line[];
   /** ElastiCache is moving the primary, and the pause prevents clients from following it. */
-  readonly strandsClients: boolean;
+  readonly blocksCutover: boolean;
 }
 
 interface Pause {
@@ -27,26 +27,28 @@ interface Pause {
  */
 export const readPauseWarnings = async (
   session: Session,
-  selected: NamedDatastore,
-  { paused, resume }: Pause,
+  namedDatastore: NamedDatastore,
+  { paused: pausedRegions, resume: resumeCommand }: Pause,
 ): Promise<PauseWarnings> => {
-  const [name, datastore] = selected;
+  const [name, datastore] = namedDatastore;
   const [gameDay, ...reports] = await Promise.all([
-    readGameDay(session, selected),
+    readGameDay(session, namedDatastore),
     ...Object.keys(datastore.replicationGroups).map((region) => readReport(session, { region, name, datastore })),
   ]);
   const call = findUnpublishedCall(reports, Date.now());
   // Operators may deliberately pause only a third Region to stop it from promoting itself too.
-  if (call && [call.from, call.to].some((region) => paused.includes(region))) {
-    const text = `The promotion of ${call.to} was requested at ${timeText(call.calledAt, Date.now())}, and a pause does not stop it. Clients may stay on ${call.from}, unable to write, until the pause ends.`;
+  if (call && [call.from, call.to].some((region) => pausedRegions.includes(region))) {
+    const text = `The promotion of ${call.to} was requested at ${formatCompactTime(call.calledAt, Date.now())}, and a pause does not stop it. Clients may stay on ${call.from}, unable to write, until the pause ends.`;
     const lines: readonly Line[] = [
       { text, style: 'bad' },
-      ...(resume === undefined ? [] : [`To let them switch to the new primary, end the pause now: ${resume}`]),
+      ...(resumeCommand === undefined
+        ? []
+        : [`To let them switch to the new primary, end the pause now: ${resumeCommand}`]),
       `You can pause after they are writing to ${call.to}. To check: ${gdf} status ${name}${session.flags}`,
     ];
-    return { lines, strandsClients: true };
+    return { lines, blocksCutover: true };
   }
-  const blockedRegion = valueIfAnswered(gameDay)?.movesTo.find((region) => paused.includes(region));
+  const blockedRegion = valueOrUndefined(gameDay)?.movesTo.find((region) => pausedRegions.includes(region));
   const text = `A game day is running. While automation is paused, it cannot move the primary to ${blockedRegion}, so it will not pass.`;
-  return { lines: blockedRegion === undefined ? [] : [{ text, style: 'warn' }], strandsClients: false };
+  return { lines: blockedRegion === undefined ? [] : [{ text, style: 'warn' }], blocksCutover: false };
 };

@@ -1,20 +1,20 @@
 import * as z from 'zod';
-import { approvalRequestsWithClient } from '../../functions/aws/approval-requests.ts';
+import { createApprovalRequests } from '../../functions/aws/approval-requests.ts';
 import type { ApprovalRequest } from '../../functions/contract/approval.ts';
 import type { GameDayPause } from '../../functions/contract/journal.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
-import { hasOpenApprovalRequest } from '../../functions/decision/answer.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { hasOpenApprovalRequest } from '../../functions/decision/approval-response.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { retryWhileThrottled } from '../../functions/shared/retry-throttled.ts';
 import { formatDuration } from '../../functions/shared/time.ts';
-import { whileThrottled } from '../../functions/shared/while-throttled.ts';
-import { ownerExecutionArn } from '../../functions/state/claim.ts';
-import { byRegion } from '../../functions/state/io/by-region.ts';
+import { readByRegion } from '../../functions/state/io/by-region.ts';
+import { getOwnerExecutionArn } from '../../functions/state/lock.ts';
 import { readRegionIncident } from '../aws/region-journal.ts';
 import { resolveDatastore } from '../datastores.ts';
 import { assertValidCredentials, callOrExplain, explainFailure } from '../failure.ts';
-import { stepFunctionsClient } from '../runs/start-run.ts';
+import { createStepFunctionsClient } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
 import { type CurrentAvailability, startAvailabilityRead } from '../status/current-availability.ts';
 import { UsageError } from '../usage-error.ts';
@@ -47,21 +47,21 @@ export const listPendingApprovals = async (
   { name, regions }: { readonly name: string; readonly regions: readonly Region[] },
 ): Promise<{ readonly open: readonly PendingApproval[]; readonly unread: readonly string[] }> => {
   const readClients = startAvailabilityRead(session, resolveDatastore(session.config, name));
-  const read = await byRegion(regions, (region) => readRegionIncident(session, { name, region }));
-  assertValidCredentials(session, read);
-  const unread = [...read].flatMap(([region, incident]) =>
+  const source = await readByRegion(regions, (region) => readRegionIncident(session, { name, region }));
+  assertValidCredentials(session, source);
+  const readFailures = [...source].flatMap(([region, incident]) =>
     incident.outcome === 'answered' ? [] : [explainFailure(incident.detail, session.place(region))],
   );
-  const open = [...read].flatMap(([region, incident]) => {
-    const found = valueIfAnswered(incident);
-    const { approval: request, gameDayPause } = found ?? {};
-    return found && request && hasOpenApprovalRequest(found, Date.now()) ? [{ region, request, gameDayPause }] : [];
+  const openRequests = [...source].flatMap(([region, incident]) => {
+    const result = valueOrUndefined(incident);
+    const { approval: request, gameDayPause } = result ?? {};
+    return result && request && hasOpenApprovalRequest(result, Date.now()) ? [{ region, request, gameDayPause }] : [];
   });
-  const found = await Promise.all(open.map((question) => withToken(session, question)));
-  const waiting = found.flatMap((question) => question ?? []);
-  if (waiting.length === 0) return { open: [], unread };
+  const result = await Promise.all(openRequests.map((approval) => attachTaskToken(session, approval)));
+  const pending = result.flatMap((approval) => approval ?? []);
+  if (pending.length === 0) return { open: [], unread: readFailures };
   const { clients } = await readClients();
-  return { open: waiting.map((question) => ({ ...question, clients })), unread };
+  return { open: pending.map((approval) => ({ ...approval, clients })), unread: readFailures };
 };
 
 /** Formats the age of a request, such as `95 s ago`. Pure. */
@@ -69,18 +69,18 @@ export const formatRequestAge = ({ askedAt }: ApprovalRequest, now: number): str
   `${formatDuration(now - Date.parse(askedAt))} ago`;
 
 /** Reads the task token from the execution history. Undefined if the run is no longer waiting. */
-const withToken = async (
+const attachTaskToken = async (
   session: Session,
   { region, request, gameDayPause }: Pick<PendingApproval, 'region' | 'request' | 'gameDayPause'>,
 ): Promise<WaitingRun | undefined> => {
-  const read = () =>
-    approvalRequestsWithClient(stepFunctionsClient(session, region)).read(ownerExecutionArn(request.owner));
-  const waiting = await callOrExplain(session.place(region), () => whileThrottled(session.world(region), read));
-  if (!waiting) return undefined;
-  const sent = parseKnownParts(TaskInput, waiting);
-  if (!sent)
+  const source = () =>
+    createApprovalRequests(createStepFunctionsClient(session, region)).read(getOwnerExecutionArn(request.owner));
+  const pending = await callOrExplain(session.place(region), () => retryWhileThrottled(session.world(region), source));
+  if (!pending) return undefined;
+  const taskInput = parseLenient(TaskInput, pending);
+  if (!taskInput)
     throw new UsageError(
       `this version of gdf cannot read the approval request from ${region}: use the AWS CLI command in the page`,
     );
-  return { region, request, gameDayPause, ...sent };
+  return { region, request, gameDayPause, ...taskInput };
 };

@@ -1,5 +1,5 @@
 import type { Region } from '../../functions/contract/region.ts';
-import { counted } from '../../report/format.ts';
+import { pluralise } from '../../report/format.ts';
 import { mapPaced } from '../concurrency.ts';
 import { selectDatastores } from '../datastores.ts';
 import { gdf } from '../programs.ts';
@@ -9,13 +9,13 @@ import type { Session } from '../session.ts';
 import { UsageError } from '../usage-error.ts';
 import { type ApprovalListEntry, buildApprovalList, formatApprovalList } from './approval-list.ts';
 import { listPendingApprovals } from './pending-approvals.ts';
-import { type ApprovalResponse, pendingApprovalData, sendApprovalResponse } from './respond-to-request.ts';
+import { type ApprovalResponse, sendApprovalResponse, toPendingApprovalJson } from './respond-to-request.ts';
 
 /**
  * Each approved run immediately reads ElastiCache and later writes a parameter. Parameter Store allows three writes per
  * second.
  */
-const msPerAnswer = 350;
+const msPerResponse = 350;
 
 /** Step Functions allows 20 history reads per second for the whole account. */
 const msPerRead = 100;
@@ -26,69 +26,69 @@ const msPerRead = 100;
  */
 export const respondToAllRequests = async (
   session: Session,
-  answer: ApprovalResponse,
-  dialogue: Prompter,
+  response: ApprovalResponse,
+  prompter: Prompter,
 ): Promise<number> => {
-  const list = buildApprovalList(await readPendingApprovals(session, answer.region, dialogue), answer);
-  const items = list.filter(({ leftOpen }) => leftOpen === undefined);
-  const verb = answer.decline ? 'decline' : 'approve';
-  const shouldProceed = items.length > 0 && !answer.dryRun;
-  const show = shouldProceed || session.output === 'json' ? dialogue.say : dialogue.print;
+  const list = buildApprovalList(await readPendingApprovals(session, response.region, prompter), response);
+  const items = list.filter(({ leftOpen: skipReason }) => skipReason === undefined);
+  const verb = response.decline ? 'decline' : 'approve';
+  const shouldProceed = items.length > 0 && !response.dryRun;
+  const show = shouldProceed || session.output === 'json' ? prompter.say : prompter.print;
   show(
     ...(list.length > 0
       ? formatApprovalList(list, { ...session, now: Date.now() })
       : ['There are no pending approval requests.']),
   );
   if (!shouldProceed) {
-    const summary = `you would ${verb} ${items.length} of ${counted(list.length, 'request')}`;
+    const summary = `you would ${verb} ${items.length} of ${pluralise(list.length, 'request')}`;
     if (list.length > 0)
-      show(answer.dryRun ? `Dry run: ${summary}. Nothing changed.` : 'No requests were approved or declined.');
-    if (session.output === 'json') dialogue.printData(list.map((entry) => toJson(entry)));
+      show(response.dryRun ? `Dry run: ${summary}. Nothing changed.` : 'No requests were approved or declined.');
+    if (session.output === 'json') prompter.printData(list.map((entry) => toJson(entry)));
     return items.length > 0 && items.length === list.length ? 0 : 1;
   }
 
-  await dialogue.confirm(`You will ${verb} ${counted(items.length, 'request')} as ${answer.by}.`, 'all');
+  await prompter.confirm(`You will ${verb} ${pluralise(items.length, 'request')} as ${response.by}.`, 'all');
   const failures = new Map<ApprovalListEntry, string>();
-  await mapPaced(session, { items, ms: msPerAnswer }, (entry) =>
-    sendApprovalResponse(session, entry.question, answer).catch((error: unknown) => {
+  await mapPaced(session, { items, ms: msPerResponse }, (entry) =>
+    sendApprovalResponse(session, entry.question, response).catch((error: unknown) => {
       if (!(error instanceof UsageError)) throw error;
       failures.set(entry, error.message);
     }),
   );
-  const answered = items.filter((entry) => !failures.has(entry));
+  const respondedEntries = items.filter((entry) => !failures.has(entry));
   if (session.output === 'json')
-    dialogue.printData(
+    prompter.printData(
       list.map((entry) => ({
-        ...toJson(entry, answered.includes(entry) ? `${verb}d` : null),
+        ...toJson(entry, respondedEntries.includes(entry) ? `${verb}d` : null),
         failure: failures.get(entry),
       })),
     );
   else
-    dialogue.print(
-      ...[...failures].map(([{ question }, reason]) => `${question.request.asked.datastore}: ${reason}`),
-      answer.decline
-        ? `Declined ${answered.length} of ${counted(list.length, 'request')}.`
-        : `Approved ${answered.length} of ${counted(list.length, 'request')}. To follow the runs: ${gdf} status --watch${session.flags}`,
+    prompter.print(
+      ...[...failures].map(([{ question: approval }, reason]) => `${approval.request.asked.datastore}: ${reason}`),
+      response.decline
+        ? `Declined ${respondedEntries.length} of ${pluralise(list.length, 'request')}.`
+        : `Approved ${respondedEntries.length} of ${pluralise(list.length, 'request')}. To follow the runs: ${gdf} status --watch${session.flags}`,
     );
-  return answered.length === list.length ? 0 : 1;
+  return respondedEntries.length === list.length ? 0 : 1;
 };
 
-const toJson = ({ question, leftOpen }: ApprovalListEntry, answer: string | null = null) => ({
-  ...pendingApprovalData(question, answer),
-  leftOpen,
+const toJson = ({ question: approval, leftOpen: skipReason }: ApprovalListEntry, response: string | null = null) => ({
+  ...toPendingApprovalJson(approval, response),
+  leftOpen: skipReason,
 });
 
 /** Warns about unreachable Regions, because they may have pending requests too. */
 const readPendingApprovals = async (session: Session, region: Region | undefined, { say }: Prompter) => {
   if (region !== undefined) requireOneOf('member Region', region, session.config.regions);
   const items = selectDatastores(session.config, undefined);
-  const found = await mapPaced(session, { items, ms: msPerRead }, ([name, { replicationGroups }]) =>
+  const results = await mapPaced(session, { items, ms: msPerRead }, ([name, { replicationGroups }]) =>
     listPendingApprovals(session, {
       name,
-      regions: Object.keys(replicationGroups).filter((each) => each === (region ?? each)),
+      regions: Object.keys(replicationGroups).filter((memberRegion) => memberRegion === (region ?? memberRegion)),
     }),
   );
-  for (const reason of new Set(found.flatMap(({ unread }) => unread)))
+  for (const reason of new Set(results.flatMap(({ unread: readFailures }) => readFailures)))
     say({ text: `Could not check for requests: ${reason}`, style: 'warn' });
-  return found.flatMap(({ open }) => open);
+  return results.flatMap(({ open: approvals }) => approvals);
 };

@@ -1,21 +1,21 @@
-import { approvalRequestsWithClient } from '../../functions/aws/approval-requests.ts';
-import { checkSecondApprover, toTaskAnswer } from '../../functions/decision/answer.ts';
+import { createApprovalRequests } from '../../functions/aws/approval-requests.ts';
+import { checkSecondApprover, toTaskResponse } from '../../functions/decision/approval-response.ts';
 import { getApprovalDeadline } from '../../functions/paging/deadline.ts';
-import { gameDayLines } from '../../functions/paging/lead/game-day.ts';
-import { clientsLine } from '../../functions/paging/lead/lead.ts';
-import { approvalRequestPage, describeApprovalDecision } from '../../functions/paging/pages/approval.ts';
+import { describeGameDayPause } from '../../functions/paging/lead/game-day.ts';
+import { formatClientsLine } from '../../functions/paging/lead/headline.ts';
+import { buildApprovalRequestPage, describeApprovalDecision } from '../../functions/paging/pages/approval.ts';
 import { resolveDatastore, selectMemberRegions } from '../datastores.ts';
 import { mutateOrExplain } from '../failure.ts';
 import { gdf } from '../programs.ts';
-import { pageLines } from '../runs/page-lines.ts';
+import { formatPageForTerminal } from '../runs/page-lines.ts';
 import { assertInteractive, confirm } from '../runs/prompts.ts';
-import { stepFunctionsClient } from '../runs/start-run.ts';
+import { createStepFunctionsClient } from '../runs/start-run.ts';
 import type { ChangeOptions, Session } from '../session.ts';
-import { writablePrimaryWarning } from '../status/current-availability.ts';
+import { getWritablePrimaryWarning } from '../status/current-availability.ts';
 import { terminal } from '../terminal.ts';
 import type { Line } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
-import { followApproved } from './follow-approved.ts';
+import { followApprovedRun } from './follow-approved.ts';
 import { formatRequestAge, listPendingApprovals, type PendingApproval } from './pending-approvals.ts';
 
 /** An approver's response. */
@@ -30,115 +30,115 @@ export interface ApprovalResponse extends Pick<ChangeOptions, 'region' | 'dryRun
  */
 export const respondToRequest = async (
   session: Session,
-  answer: ApprovalResponse,
+  response: ApprovalResponse,
   name: string | undefined,
 ): Promise<number> => {
-  const selected = resolveDatastore(session.config, name);
-  const [datastore] = selected;
-  const question = await findSingleRequest(session, {
+  const namedDatastore = resolveDatastore(session.config, name);
+  const [datastore] = namedDatastore;
+  const approval = await findSingleRequest(session, {
     name: datastore,
-    regions: selectMemberRegions(selected, answer.region),
+    regions: selectMemberRegions(namedDatastore, response.region),
   });
   const isJson = session.output === 'json';
-  if (!question) {
+  if (!approval) {
     if (isJson) terminal.printData(null);
     else terminal.print(`There is no pending approval request for ${datastore}.`);
     return 1;
   }
-  showPendingApproval(session, question);
-  assertSecondPerson(question, answer);
-  const verb = answer.decline ? 'decline' : 'approve';
-  if (!answer.dryRun) {
-    assertInteractive(answer.yes);
+  showPendingApproval(session, approval);
+  assertSecondApprover(approval, response);
+  const verb = response.decline ? 'decline' : 'approve';
+  if (!response.dryRun) {
+    assertInteractive(response.yes);
     // Repeat this in the prompt, because the first line may have scrolled out of view.
     const caveat =
-      !answer.decline && question.clients.state === 'served' ? ', even though the cache is accepting writes' : '';
-    if (!answer.yes) await confirm(`You will ${verb} as ${answer.by}${caveat}.`, datastore);
-    await sendApprovalResponse(session, question, answer);
+      !response.decline && approval.clients.state === 'served' ? ', even though the cache is accepting writes' : '';
+    if (!response.yes) await confirm(`You will ${verb} as ${response.by}${caveat}.`, datastore);
+    await sendApprovalResponse(session, approval, response);
   }
-  if (isJson) terminal.printData(pendingApprovalData(question, answer.dryRun ? null : `${verb}d`));
-  else if (answer.dryRun) terminal.print(`Dry run: you would ${verb} as ${answer.by}. Nothing changed.`);
+  if (isJson) terminal.printData(toPendingApprovalJson(approval, response.dryRun ? null : `${verb}d`));
+  else if (response.dryRun) terminal.print(`Dry run: you would ${verb} as ${response.by}. Nothing changed.`);
   // Scripts do not expect to wait, so gdf follows the run only after an interactive confirmation.
-  else if (answer.decline || answer.yes || !process.stdout.isTTY)
-    terminal.print(describeConsequence(session, question, answer));
+  else if (response.decline || response.yes || !process.stdout.isTTY)
+    terminal.print(describeConsequence(session, approval, response));
   else {
-    terminal.print(approved);
-    await followApproved(session, question);
+    terminal.print(approvedMessage);
+    await followApprovedRun(session, approval);
   }
   return 0;
 };
 
 /** Shows the current state, followed by what the run observed when it requested approval. */
-export const showPendingApproval = (session: Session, question: PendingApproval): void =>
-  terminal.say(...currentStateLines(question), '', ...requestLines(session, question), '');
+export const showPendingApproval = (session: Session, approval: PendingApproval): void =>
+  terminal.say(...formatCurrentStateLines(approval), '', ...formatRequestLines(session, approval), '');
 
 /** Builds the JSON output for an approval request and its response. */
-export const pendingApprovalData = (
-  { region, request: { asked, askedAt }, clients }: PendingApproval,
-  answer: string | null,
+export const toPendingApprovalJson = (
+  { region, request: { asked: details, askedAt }, clients }: PendingApproval,
+  response: string | null,
 ) => ({
-  datastore: asked.datastore,
+  datastore: details.datastore,
   region,
-  asked,
+  asked: details,
   askedAt,
   clients: { ...clients, writer: undefined },
-  answer,
+  answer: response,
 });
 
 const findSingleRequest = async (
   session: Session,
-  subject: Parameters<typeof listPendingApprovals>[1],
+  query: Parameters<typeof listPendingApprovals>[1],
 ): Promise<PendingApproval | undefined> => {
-  const { open, unread } = await listPendingApprovals(session, subject);
-  if (open.length > 1)
+  const { open: approvals, unread: readFailures } = await listPendingApprovals(session, query);
+  if (approvals.length > 1)
     throw new UsageError(
-      `several Regions have pending requests (${open.map(({ region }) => region).join(', ')}): choose one with --region`,
+      `several Regions have pending requests (${approvals.map(({ region }) => region).join(', ')}): choose one with --region`,
     );
-  if (open.length === 0 && unread.length > 0)
+  if (approvals.length === 0 && readFailures.length > 0)
     throw new UsageError(
-      `no reachable Region has an approval request for ${subject.name} (${unread.join('; ')}). If you received a request in a page, use the AWS CLI command in that page`,
+      `no reachable Region has an approval request for ${query.name} (${readFailures.join('; ')}). If you received a request in a page, use the AWS CLI command in that page`,
     );
-  return open[0];
+  return approvals[0];
 };
 
-const approved = 'Approved. The run will repeat all checks before it makes any change.';
+const approvedMessage = 'Approved. The run will repeat all checks before it makes any change.';
 
 const describeConsequence = (
   { flags }: Session,
-  { region, request: { asked } }: PendingApproval,
+  { region, request: { asked: details } }: PendingApproval,
   { decline }: ApprovalResponse,
 ): string => {
-  if (!decline) return `${approved} To follow it: ${gdf} status ${asked.datastore} --watch${flags}`;
-  return asked.action === 'separate'
+  if (!decline) return `${approvedMessage} To follow it: ${gdf} status ${details.datastore} --watch${flags}`;
+  return details.action === 'separate'
     ? `Declined. ${region} will stay in its Global Datastore. If its promotion has succeeded in the meantime, the run will publish its endpoint.`
     : 'Declined. The run will not change anything.';
 };
 
 /** The current state is shown before the run's earlier observations. */
-const currentStateLines = ({ region, request, clients, gameDayPause }: PendingApproval): readonly Line[] => [
+const formatCurrentStateLines = ({ region, request, clients, gameDayPause }: PendingApproval): readonly Line[] => [
   ...(clients.state === 'served'
-    ? writablePrimaryWarning(request.asked, clients)
-    : [{ text: `Now: ${clientsLine(clients)}`, style: undefined, of: clients }]),
-  ...gameDayLines(gameDayPause, Date.now()),
+    ? getWritablePrimaryWarning(request.asked, clients)
+    : [{ text: `Now: ${formatClientsLine(clients)}`, style: undefined, of: clients }]),
+  ...describeGameDayPause(gameDayPause, Date.now()),
   `${region} requested approval ${formatRequestAge(request, Date.now())}, based on these observations:`,
 ];
 
-const requestLines = (session: Session, { region, request, state, token, gameDayPause }: PendingApproval) => {
+const formatRequestLines = (session: Session, { region, request, state, token, gameDayPause }: PendingApproval) => {
   const { run, assessment, check } = state;
   if (!assessment) throw new UsageError('the requesting run has no assessment: use the AWS CLI command in the page');
-  const page = approvalRequestPage({ run, assessment, request, region, token, detail: check?.detail });
-  const todo = describeApprovalDecision({
+  const page = buildApprovalRequestPage({ run, assessment, request, region, token, detail: check?.detail });
+  const action = describeApprovalDecision({
     ...request,
     expiresAt: getApprovalDeadline(request, gameDayPause, Date.now()),
   });
-  return pageLines({ ...page, commands: [], todo }, session);
+  return formatPageForTerminal({ ...page, commands: [], todo: action }, session);
 };
 
-const assertSecondPerson = (
-  { request: { asked }, state: { run } }: PendingApproval,
-  answer: ApprovalResponse,
+const assertSecondApprover = (
+  { request: { asked: details }, state: { run } }: PendingApproval,
+  response: ApprovalResponse,
 ): void => {
-  const reason = checkSecondApprover({ run, asked }, answer);
+  const reason = checkSecondApprover({ run, asked: details }, response);
   if (reason !== undefined) throw new UsageError(`this approval requires a second person. ${reason}`);
 };
 
@@ -149,11 +149,11 @@ const assertSecondPerson = (
 export const sendApprovalResponse = async (
   session: Session,
   { region, token, request, state }: PendingApproval,
-  answer: ApprovalResponse,
+  response: ApprovalResponse,
 ): Promise<void> => {
-  const questions = approvalRequestsWithClient(stepFunctionsClient(session, region));
+  const approvalRequests = createApprovalRequests(createStepFunctionsClient(session, region));
   const warning = `Your response may or may not have been delivered. To check, run: ${gdf} status ${state.run.datastore}${session.flags}`;
   await mutateOrExplain(session.place(region), warning, () =>
-    questions.answer(token, toTaskAnswer(request.asked, answer)),
+    approvalRequests.answer(token, toTaskResponse(request.asked, response)),
   );
 };

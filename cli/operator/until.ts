@@ -3,7 +3,7 @@ import { dayMs, hourMs, minuteMs } from '../../functions/shared/time.ts';
 import { maxSwitchDays } from '../../functions/state/automation-switch.ts';
 import { UsageError } from '../usage-error.ts';
 
-const units: Readonly<Record<string, number>> = { s: 1000, m: minuteMs, h: hourMs, d: dayMs };
+const unitMs: Readonly<Record<string, number>> = { s: 1000, m: minuteMs, h: hourMs, d: dayMs };
 
 /**
  * Parses a duration such as `1h30m`, a date, or a time with a time zone into a timestamp. A date means 00:00 UTC.
@@ -23,7 +23,7 @@ export const parseUntil = (text: string, now: Date): string => {
 const parseDuration = (text: string): number | undefined =>
   /^(\d+(\.\d+)?[smhd] ?)+$/i.test(text)
     ? [...text.toLowerCase().matchAll(/([\d.]+)(.)/g)].reduce(
-        (ms, [, count, unit = '']) => ms + Number(count) * (units[unit] ?? 0),
+        (ms, [, count, unit = '']) => ms + Number(count) * (unitMs[unit] ?? 0),
         0,
       )
     : undefined;
@@ -41,12 +41,12 @@ const parseTime = (text: string): number | undefined => {
 
 /** Suggests the valid text that is closest to the input, or otherwise gives examples. */
 const suggestFormat = (text: string, now: Date): string => {
-  const short = text
+  const abbreviatedText = text
     .toLowerCase()
     .replace(/ *(sec|second|min|minute|hr|hour|day)s? */g, (word) => word.trim().charAt(0));
-  if (parseDuration(short) !== undefined) return short;
+  if (parseDuration(abbreviatedText) !== undefined) return abbreviatedText;
   if (parseTime(`${text}Z`) !== undefined)
     return `${text.replace(' ', 'T')}Z for UTC, or add your UTC offset, such as +01:00`;
-  const later = new Date(now.getTime() + 2 * dayMs).toISOString();
-  return `30m, 1h30m, 2d, ${later.slice(0, 10)} or ${later.slice(0, 13)}:00Z`;
+  const exampleTime = new Date(now.getTime() + 2 * dayMs).toISOString();
+  return `30m, 1h30m, 2d, ${exampleTime.slice(0, 10)} or ${exampleTime.slice(0, 13)}:00Z`;
 };

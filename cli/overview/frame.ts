@@ -6,7 +6,7 @@ import { type Line, type Piece, table } from '../text.ts';
 
 /** Code shared by the `gdf status` and `gdf ready` overviews. Every function in this file is pure. */
 
-export interface Readings {
+export interface OverviewData {
   readonly datastores: readonly Status[];
   readonly caches: readonly CacheState[];
 }
@@ -15,29 +15,29 @@ export interface Readings {
  * Lists the Regions that did not respond for any datastore or cache. The headline lists them, so warnings do not repeat
  * them.
  */
-export const listUnreachableRegions = ({ datastores, caches }: Readings): readonly Region[] => {
+export const listUnreachableRegions = ({ datastores, caches }: OverviewData): readonly Region[] => {
   const reads = [...datastores.flatMap(({ regions }) => regions), ...caches.flatMap(({ regions }) => regions)];
   return [...Map.groupBy(reads, ({ region }) => region)].flatMap(([region, group]) =>
     group.every(isRegionUnreachable) ? region : [],
   );
 };
 
-export const headline = (unreachable: readonly Region[]): Line => [
-  ...unreachable.map((region): Piece => ({ text: `${region} is not responding. `, style: 'bad' })),
+export const formatOverviewHeadline = (unreachableRegions: readonly Region[]): Line => [
+  ...unreachableRegions.map((region): Piece => ({ text: `${region} is not responding. `, style: 'bad' })),
   { text: 'For details, run the command with a name.', style: 'dim' },
 ];
 
 /** The cells of a row, keyed by column title. */
-export type Cells<Title extends string> = { readonly [Each in Title]?: Piece | undefined };
+export type Cells<Title extends string> = { readonly [Column in Title]?: Piece | undefined };
 
 /** Builds a table, omitting columns that are empty in every row. */
-export const sparseTable = <Title extends string>(
+export const buildSparseTable = <Title extends string>(
   titles: readonly Title[],
   rows: readonly Cells<Title>[],
 ): readonly Line[] => {
-  const used = titles.filter((title) => rows.some((row) => row[title] !== undefined));
-  const toCells = (row: Cells<Title>): readonly Piece[] => used.map((title) => row[title] ?? '-');
-  return table(used, rows.map(toCells));
+  const usedTitles = titles.filter((title) => rows.some((row) => row[title] !== undefined));
+  const toCells = (row: Cells<Title>): readonly Piece[] => usedTitles.map((title) => row[title] ?? '-');
+  return table(usedTitles, rows.map(toCells));
 };
 
 /** Printed last if the exit status is 0 but would be 1 with `--caches`. */

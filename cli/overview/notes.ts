@@ -1,5 +1,5 @@
 import type { Region } from '../../functions/contract/region.ts';
-import { groupsBy } from '../groups-by.ts';
+import { groupItems } from '../group-items.ts';
 import { gdf } from '../programs.ts';
 import { compact, type Line, type Style } from '../text.ts';
 
@@ -22,26 +22,28 @@ export interface Note {
 }
 
 /** Formats one line per distinct note, prefixed with the names that it applies to. */
-export const noteLines = <Each extends Entry>(
-  all: readonly Each[],
-  getNotes: (entry: Each) => readonly Note[],
+export const formatNoteLines = <Item extends Entry>(
+  entries: readonly Item[],
+  getNotes: (entry: Item) => readonly Note[],
 ): readonly Line[] => {
-  const notes = all.flatMap((entry) =>
-    groupsBy(getNotes(entry), ({ text }) => text).map((group) => {
+  const notes = entries.flatMap((entry) =>
+    groupItems(getNotes(entry), ({ text }) => text).map((group) => {
       const regions = [...new Set(group.flatMap(({ region }) => region ?? []))];
       return { ...group[0], name: entry.name, where: regions.length > 0 ? ` in ${regions.join(' and ')}` : '' };
     }),
   );
-  const worstFirst = notes.toSorted((a, b) => Number(b.style === 'bad') - Number(a.style === 'bad'));
-  return groupsBy(worstFirst, (note) => `${note.where}:${withoutTimes(removeName(note, () => ' NAME'))}`).map(
+  const sortedNotes = notes.toSorted((a, b) => Number(b.style === 'bad') - Number(a.style === 'bad'));
+  return groupItems(sortedNotes, (note) => `${note.where}:${withoutTimes(removeName(note, () => ' NAME'))}`).map(
     (group) => {
-      const [first] = group;
+      const [firstNote] = group;
       const names = [...new Set(group.map(({ name }) => name))];
       const text =
-        names.length > 1 ? removeName(first, (command) => buildArgument(command, { names, all })) : first.text;
+        names.length > 1
+          ? removeName(firstNote, (command) => buildArgument(command, { names, all: entries }))
+          : firstNote.text;
       return compact({
-        text: `${buildLabel(names, all)}${first.where}: ${withRanges(text, group)}`,
-        style: first.style,
+        text: `${buildLabel(names, entries)}${firstNote.where}: ${withRanges(text, group)}`,
+        style: firstNote.style,
       });
     },
   );
@@ -58,10 +60,10 @@ const withoutTimes = (text: string): string => text.replace(timePattern, '$1#');
 
 /** Replaces each time that differs between the notes with a range. */
 const withRanges = (text: string, notes: readonly Note[]): string => {
-  const found = notes.map((note) => [...(note.text.match(timePattern) ?? [])]);
+  const timesPerNote = notes.map((note) => [...(note.text.match(timePattern) ?? [])]);
   return text.replace(timePattern, (value) => {
-    const values = found
-      .map((each) => each.shift() ?? value)
+    const values = timesPerNote
+      .map((item) => item.shift() ?? value)
       .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
     return [...new Set([values[0], values.at(-1)])].join('-');
   });
@@ -70,13 +72,17 @@ const withRanges = (text: string, notes: readonly Note[]): string => {
 const maxListed = 3;
 
 /** Builds a label such as `sessions, carts` or `Each datastore except orders`. */
-const buildLabel = (names: readonly string[], all: readonly Entry[]): string => {
+const buildLabel = (names: readonly string[], entries: readonly Entry[]): string => {
   if (names.length <= maxListed) return names.join(', ');
-  const kinds = [...new Set(all.flatMap(({ name, kind }) => (names.includes(name) ? kind : [])))];
-  const others = all.flatMap(({ name, kind }) => (kinds.includes(kind) && !names.includes(name) ? name : []));
-  const each = `Each ${kinds.length > 1 ? 'cache' : kinds.join()}`;
-  if (others.length === 0) return each;
-  return names.length > maxListed + others.length ? `${each} except ${others.join(', ')}` : names.join(', ');
+  const kinds = [...new Set(entries.flatMap(({ name, kind }) => (names.includes(name) ? kind : [])))];
+  const excludedNames = entries.flatMap(({ name, kind }) =>
+    kinds.includes(kind) && !names.includes(name) ? name : [],
+  );
+  const item = `Each ${kinds.length > 1 ? 'cache' : kinds.join()}`;
+  if (excludedNames.length === 0) return item;
+  return names.length > maxListed + excludedNames.length
+    ? `${item} except ${excludedNames.join(', ')}`
+    : names.join(', ');
 };
 
 interface Command {
@@ -90,13 +96,13 @@ interface Command {
  */
 const removeName = (
   { text, name }: { readonly text: string; readonly name: string },
-  argument: (command: Command) => string,
+  getArgument: (command: Command) => string,
 ): string =>
   text
     .replace(new RegExp(`(^|: )${name} is `), '$1Each is ')
     .replace(
       new RegExp(`(?<=${gdf} )([a-z-]+) ${name}(?![\\w-])((?: --[a-z-]+(?: [^-\\s]\\S*)?)*)`, 'g'),
-      (_, verb: string, options: string) => `${verb}${argument({ verb, options: options.split(' ') })}${options}`,
+      (_, verb: string, options: string) => `${verb}${getArgument({ verb, options: options.split(' ') })}${options}`,
     );
 
 /**
@@ -105,11 +111,11 @@ const removeName = (
  */
 const buildArgument = (
   { verb, options }: Command,
-  { names, all }: { readonly names: readonly string[]; readonly all: readonly Entry[] },
+  { names, all: entries }: { readonly names: readonly string[]; readonly all: readonly Entry[] },
 ): string => {
-  const has = (...wanted: readonly string[]): boolean => wanted.some((each) => options.includes(each));
+  const hasOption = (...optionNames: readonly string[]): boolean => optionNames.some((item) => options.includes(item));
   if (verb === 'status' || verb === 'ready') return '';
-  if (verb !== 'restore' || has('--backup', '--cluster-id', '--node-type')) return ' NAME';
-  const isEveryCache = all.every(({ name, kind }) => kind === 'datastore' || names.includes(name));
-  return isEveryCache && has('--test', '--fresh') ? ' --all' : ` ${names.join(' ')}`;
+  if (verb !== 'restore' || hasOption('--backup', '--cluster-id', '--node-type')) return ' NAME';
+  const isEveryCache = entries.every(({ name, kind }) => kind === 'datastore' || names.includes(name));
+  return isEveryCache && hasOption('--test', '--fresh') ? ' --all' : ` ${names.join(' ')}`;
 };

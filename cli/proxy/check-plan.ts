@@ -9,23 +9,31 @@ import type { Member, ProxyPlan } from './plan.ts';
  */
 export const checkPlan = ({ datastore, members, nameserver, addresses = {} }: ProxyPlan): void => {
   if (!DatastoreName.safeParse(datastore).success)
-    throw planError(`${quote(datastore)} is not a valid datastore name`, 'correct the configuration');
+    throw createPlanError(`${quote(datastore)} is not a valid datastore name`, 'correct the configuration');
   for (const member of members) checkMember(member);
   if (nameserver !== undefined && !isAddressWithPort(nameserver))
-    throw planError(`the name server ${quote(nameserver)} is not an IPv4 address with a port`, restartSandbox);
+    throw createPlanError(
+      `the name server ${quote(nameserver)} is not an IPv4 address with a port`,
+      restartSandboxHint,
+    );
   for (const [host, address] of Object.entries(addresses))
     if (!isIPv4(address))
-      throw planError(`${quote(host)} resolves to ${quote(address)}, which is not an IPv4 address`, restartSandbox);
+      throw createPlanError(
+        `${quote(host)} resolves to ${quote(address)}, which is not an IPv4 address`,
+        restartSandboxHint,
+      );
 };
 
-const restartSandbox = 'restart the sandbox';
+const restartSandboxHint = 'restart the sandbox';
 
 const checkMember = ({ region, host, port }: Member): void => {
   if (!Region.safeParse(region).success)
-    throw planError(`${quote(region)} is not a Region`, 'correct the configuration');
-  const remedy = 'check that the response comes from ElastiCache and not from a server set in AWS_ENDPOINT_URL';
-  if (!isDnsName(host)) throw planError(`the endpoint in ${region} is ${quote(host)}, which is not a DNS name`, remedy);
-  if (!isPort(port)) throw planError(`the endpoint in ${region} has port ${quote(port)}, which is not valid`, remedy);
+    throw createPlanError(`${quote(region)} is not a Region`, 'correct the configuration');
+  const suggestion = 'check that the response comes from ElastiCache and not from a server set in AWS_ENDPOINT_URL';
+  if (!isDnsName(host))
+    throw createPlanError(`the endpoint in ${region} is ${quote(host)}, which is not a DNS name`, suggestion);
+  if (!isPort(port))
+    throw createPlanError(`the endpoint in ${region} has port ${quote(port)}, which is not valid`, suggestion);
 };
 
 const isDnsName = (host: string): boolean => host.length <= 253 && /^\w[\w-]{0,62}(\.\w[\w-]{0,62})*\.?$/.test(host);
@@ -41,5 +49,5 @@ const isAddressWithPort = (text: string): boolean => {
 /** JSON escapes line breaks, which keeps the message on one line. */
 const quote = (value: string | number): string => JSON.stringify(String(value));
 
-const planError = (problem: string, remedy: string): UsageError =>
-  new UsageError(`cannot generate the proxy files because ${problem}: ${remedy}`);
+const createPlanError = (problem: string, suggestion: string): UsageError =>
+  new UsageError(`cannot generate the proxy files because ${problem}: ${suggestion}`);

@@ -1,23 +1,23 @@
 import { authorityFile, defaultAddresses, type Member, type ProxyPlan } from './plan.ts';
 
 /** Generates haproxy.cfg. The files in `lua/` depend on its variables and section names. Pure. */
-export const haproxyConfig = (plan: ProxyPlan): string =>
+export const generateHaproxyConfig = (plan: ProxyPlan): string =>
   `${[
     usage,
-    settingsSection(plan),
-    globalSection(plan),
-    resolversSection(plan),
-    defaultsSection(plan),
+    buildSettingsSection(plan),
+    buildGlobalSection(plan),
+    buildResolversSection(plan),
+    buildDefaultsSection(plan),
     applicationSection,
-    routeSections(plan),
-    ...plan.members.map((member) => checkSection(member, plan)),
+    buildRouteSections(plan),
+    ...plan.members.map((member) => buildCheckSection(member, plan)),
     addressesSection,
     statusSection,
   ].join('\n\n')}\n`;
 
-const variable = (name: string): string => `\${${name}}`;
+const formatVariable = (name: string): string => `\${${name}}`;
 /** The status address is unique per proxy on a machine, so it is also used to name the proxy's internal sockets. */
-const status = variable('PROXY_STATUS');
+const statusAddress = formatVariable('PROXY_STATUS');
 
 const usage = `#
 # All settings come from environment variables. An empty variable is treated as unset.
@@ -32,24 +32,24 @@ const usage = `#
   .alert "These files need HAProxy 2.6 or later, built with Lua and OpenSSL."
 .endif`;
 
-const settingsSection = ({ ca }: ProxyPlan): string => {
+const buildSettingsSection = ({ ca }: ProxyPlan): string => {
   const defaults = {
     PROXY_LISTEN: defaultAddresses.listen,
     PROXY_STATUS: defaultAddresses.status,
     PROXY_CA_FILE: ca ? authorityFile : '@system-ca',
     PROXY_STALE_READS: 'false',
   };
-  const equals = (name: string, value: string): string => `streq("${variable(name)}","${value}")`;
+  const formatEquals = (name: string, value: string): string => `streq("${formatVariable(name)}","${value}")`;
   return `global
 ${Object.entries(defaults)
-  .map(([name, value]) => `.if ${equals(name, '')}\n  setenv ${name} ${value}\n.endif`)
+  .map(([name, value]) => `.if ${formatEquals(name, '')}\n  setenv ${name} ${value}\n.endif`)
   .join('\n')}
-.if !${equals('PROXY_STALE_READS', 'true')} && !${equals('PROXY_STALE_READS', 'false')}
+.if !${formatEquals('PROXY_STALE_READS', 'true')} && !${formatEquals('PROXY_STALE_READS', 'false')}
   .alert "PROXY_STALE_READS must be true or false."
 .endif`;
 };
 
-const globalSection = ({ datastore, members }: ProxyPlan): string => `global
+const buildGlobalSection = ({ datastore, members }: ProxyPlan): string => `global
   default-path config
   # Connections must not be routed while Lua switches the primary, so use one thread and never preempt Lua.
   nbthread 1
@@ -69,9 +69,9 @@ const globalSection = ({ datastore, members }: ProxyPlan): string => `global
     .join(' ')}"
 .if feature(EPOLL)
   # Linux has abstract sockets, which do not need a writable folder.
-  setenv PROXY_SOCKETS "abns@gdf-${status}-"
+  setenv PROXY_SOCKETS "abns@gdf-${statusAddress}-"
 .else
-  setenv PROXY_SOCKETS "unix@/tmp/gdf-${status}-"
+  setenv PROXY_SOCKETS "unix@/tmp/gdf-${statusAddress}-"
 .endif
 .if version_atleast(3.1)
   tune.lua.bool-sample-conversion normal
@@ -79,7 +79,7 @@ const globalSection = ({ datastore, members }: ProxyPlan): string => `global
   lua-prepend-path ./?.lua
   lua-load follow.lua`;
 
-const resolversSection = ({ nameserver }: ProxyPlan): string => `resolvers dns
+const buildResolversSection = ({ nameserver }: ProxyPlan): string => `resolvers dns
   ${nameserver ? `nameserver given ${nameserver}` : 'parse-resolv-conf'}
   accepted_payload_size 4096
   timeout resolve 1s
@@ -89,7 +89,7 @@ const resolversSection = ({ nameserver }: ProxyPlan): string => `resolvers dns
   hold refused 24d
   hold timeout 24d`;
 
-const defaultsSection = ({ tls }: ProxyPlan): string =>
+const buildDefaultsSection = ({ tls }: ProxyPlan): string =>
   [
     'defaults',
     'mode tcp',
@@ -98,11 +98,11 @@ const defaultsSection = ({ tls }: ProxyPlan): string =>
     'timeout client 5s',
     'timeout server 5s',
     'default-server weight 0',
-    ...(tls ? [`default-server ssl verify required ca-file "${variable('PROXY_CA_FILE')}"`] : []),
+    ...(tls ? [`default-server ssl verify required ca-file "${formatVariable('PROXY_CA_FILE')}"`] : []),
   ].join('\n  ');
 
 const applicationSection = `frontend application
-  bind "${variable('PROXY_LISTEN')}"
+  bind "${formatVariable('PROXY_LISTEN')}"
   # Higher than Lua's limit, so that a rejected client receives the reason.
   maxconn 4020
   # Subscribers and blocking commands can be idle for a long time.
@@ -119,12 +119,12 @@ const applicationSection = `frontend application
   use_backend stale-reads if { nbsrv(stale-reads) gt 0 }
   default_backend primary`;
 
-const routeSections = (plan: ProxyPlan): string =>
+const buildRouteSections = (plan: ProxyPlan): string =>
   `# Lua sets weight 1 on at most one server in the next two backends, and only after checking that server's address.
 # Do not add "option nolinger": it drops the last command if a client closes right after sending it.
-${['primary', 'stale-reads'].map((name) => routeSection(name, plan)).join('\n\n')}`;
+${['primary', 'stale-reads'].map((name) => buildRouteSection(name, plan)).join('\n\n')}`;
 
-const routeSection = (name: string, plan: ProxyPlan): string => `backend ${name}
+const buildRouteSection = (name: string, plan: ProxyPlan): string => `backend ${name}
   balance roundrobin
   tcp-response content lua.note_handshake
   # The timeout includes the TLS handshake, which can be slow on a busy server.
@@ -141,47 +141,47 @@ const routeSection = (name: string, plan: ProxyPlan): string => `backend ${name}
   # NAT gateways and firewalls drop connections that are idle for a few minutes.
   srvtcpka-idle 60s
   # Older versions cannot close a connection whose buffers are full, so the kernel has to do it.
-  ${plan.members.map((member) => `${routeServer(member, plan)} tcp-ut 10s`).join('\n  ')}
+  ${plan.members.map((member) => `${formatRouteServer(member, plan)} tcp-ut 10s`).join('\n  ')}
 .else
-  ${plan.members.map((member) => routeServer(member, plan)).join('\n  ')}
+  ${plan.members.map((member) => formatRouteServer(member, plan)).join('\n  ')}
 .endif`;
 
 /** This address is never used, because Lua replaces it before enabling the server. */
-const routeServer = (member: Member, plan: ProxyPlan): string =>
-  `server ${member.region} ipv4@127.0.0.1:${member.port}${verification(member, plan)}`;
+const formatRouteServer = (member: Member, plan: ProxyPlan): string =>
+  `server ${member.region} ipv4@127.0.0.1:${member.port}${formatTlsOptions(member, plan)}`;
 
-const checkSection = (member: Member, plan: ProxyPlan): string => {
+const buildCheckSection = (member: Member, plan: ProxyPlan): string => {
   const { region } = member;
   return `# Health checks for ${region} go through this listener, because Lua's TLS does not verify certificates.
 listen check-${region}
-  bind "${variable('PROXY_SOCKETS')}${region}"
+  bind "${formatVariable('PROXY_SOCKETS')}${region}"
   # This does not log anything. A log format is the only way to pass the reason for a failure to Lua.
   log ring@buf0 local0 emerg
   log-format "%[lua.note_end_of_check(${region})]"
   balance roundrobin
   use-server ${region} if TRUE
-  ${checkServer(member, plan)}`;
+  ${formatCheckServer(member, plan)}`;
 };
 
-const checkServer = (member: Member, plan: ProxyPlan): string => {
+const formatCheckServer = (member: Member, plan: ProxyPlan): string => {
   const { region, host, port } = member;
   const firstAddress = plan.nameserver ? (plan.addresses?.[host] ?? 'none') : 'libc,none';
   const resolution = `init-addr ${firstAddress} resolvers dns resolve-prefer ipv4 resolve-opts allow-dup-ip`;
-  return `server ${region} ipv4@${host}:${port} ${resolution}${verification(member, plan)}`;
+  return `server ${region} ipv4@${host}:${port} ${resolution}${formatTlsOptions(member, plan)}`;
 };
 
-const verification = ({ host }: Member, { tls }: ProxyPlan): string =>
+const formatTlsOptions = ({ host }: Member, { tls }: ProxyPlan): string =>
   tls ? ` sni str(${host}) verifyhost ${host}` : '';
 
 const addressesSection = `# After a reload, the old process gets the members' addresses from this frontend.
 frontend addresses
-  bind "${variable('PROXY_SOCKETS')}addresses"
+  bind "${formatVariable('PROXY_SOCKETS')}addresses"
   maxconn 5
   tcp-request content use-service lua.addresses`;
 
 const statusSection = `frontend status
   mode http
-  bind "${status}"
+  bind "${statusAddress}"
   maxconn 30
   http-request use-service lua.ready if { path /ready }
 .if feature(PROMEX)

@@ -6,20 +6,20 @@ export type Destination = { readonly hostAndPort: string } | { readonly socket: 
 
 /** Parses `PROXY_LISTEN` as HAProxy's `bind` does. Undefined if the address cannot be expressed as a URL. Pure. */
 export const parseListenAddress = (listen: string): Destination | undefined => {
-  const [first = ''] = listen.split(',');
-  const [, family, address = ''] = /^(?:(unix|ipv4|ipv6)@)?(.*)$/.exec(first) ?? [];
+  const [firstAddress = ''] = listen.split(',');
+  const [, family, address = ''] = /^(?:(unix|ipv4|ipv6)@)?(.*)$/.exec(firstAddress) ?? [];
   // Accept only absolute paths, because HAProxy and the application would resolve a relative path from different
   // folders.
   if (address.startsWith('/')) return { socket: address };
-  const [, bracketed, bare, port] = /^(?:\[(.+)\]|(.*)):(\d+)$/.exec(address) ?? [];
+  const [, bracketedHost, plainHost, port] = /^(?:\[(.+)\]|(.*)):(\d+)$/.exec(address) ?? [];
   if (family === 'unix' || !isPort(Number(port))) return undefined;
-  const host = hostInUrl(bracketed ?? bare ?? '', family === 'ipv6');
+  const host = toUrlHost(bracketedHost ?? plainHost ?? '', family === 'ipv6');
   return host === undefined ? undefined : { hostAndPort: `${host}:${Number(port)}` };
 };
 
 /** A proxy that listens on all addresses is reached through the loopback address. */
-const hostInUrl = (host: string, wantsIPv6: boolean): string | undefined => {
-  if (['', '*', '0.0.0.0'].includes(host)) return wantsIPv6 ? '[::1]' : '127.0.0.1';
+const toUrlHost = (host: string, preferIPv6: boolean): string | undefined => {
+  if (['', '*', '0.0.0.0'].includes(host)) return preferIPv6 ? '[::1]' : '127.0.0.1';
   if (isIPv6(host)) return /^[0:]+$/.test(host) ? '[::1]' : `[${host}]`;
   return /^[\w.-]+$/.test(host) ? host : undefined;
 };

@@ -9,7 +9,7 @@ import { type ProxyFiles, parseOwnerDatastore } from './proxy-files.ts';
  * not belong to this proxy.
  */
 export const findChangedProxyFiles = (folder: string, files: ProxyFiles): ProxyFiles =>
-  withFileErrors(folder, () => new Map([...files].filter(([name, text]) => differs(path.join(folder, name), text))));
+  withFileErrors(folder, () => new Map([...files].filter(([name, text]) => hasChanged(path.join(folder, name), text))));
 
 /** Whether a proxy may already be running from this folder. */
 export const hasProxy = (folder: string): boolean => existsSync(path.join(folder, configFile));
@@ -19,27 +19,27 @@ export const writeProxyFiles = (folder: string, files: ProxyFiles): void =>
   withFileErrors(folder, () => {
     if (files.size === 0) return;
     mkdirSync(folder, { recursive: true });
-    const staging = mkdtempSync(path.join(folder, '.gdf-'));
+    const stagingFolder = mkdtempSync(path.join(folder, '.gdf-'));
     try {
-      for (const [name, text] of files) writeFileSync(path.join(staging, name), text);
-      for (const name of files.keys()) renameSync(path.join(staging, name), path.join(folder, name));
+      for (const [name, text] of files) writeFileSync(path.join(stagingFolder, name), text);
+      for (const name of files.keys()) renameSync(path.join(stagingFolder, name), path.join(folder, name));
     } finally {
-      rmSync(staging, { recursive: true });
+      rmSync(stagingFolder, { recursive: true });
     }
   });
 
-const differs = (file: string, text: string): boolean => {
+const hasChanged = (file: string, text: string): boolean => {
   if (!existsSync(file)) return true;
-  const existing = readFileSync(file, 'utf8');
-  const owner = parseOwnerDatastore(existing);
-  if (owner === parseOwnerDatastore(text)) return existing !== text;
+  const existingText = readFileSync(file, 'utf8');
+  const owner = parseOwnerDatastore(existingText);
+  if (owner === parseOwnerDatastore(text)) return existingText !== text;
   const problem = owner ? `belongs to the proxy for ${owner}` : 'already exists and was not written by gdf';
   throw new UsageError(`${file} ${problem}: choose another folder with --to`);
 };
 
-const withFileErrors = <T>(folder: string, work: () => T): T => {
+const withFileErrors = <T>(folder: string, operation: () => T): T => {
   try {
-    return work();
+    return operation();
   } catch (cause) {
     const { code, message } = Object(cause);
     if (code === undefined) throw cause;

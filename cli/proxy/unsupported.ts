@@ -8,7 +8,7 @@ export const findProxyBlocker = ({ datastores, backups = {} }: Config, name: str
   if (Object.hasOwn(backups, name))
     return `${name} is a cache under \`backups\`, and a restore gives it a new endpoint that the proxy does not know about: restart your service instead (docs/restart.md)`;
   const { access, announcePrimary, clusterMode } = datastores[name] ?? {};
-  if (clusterMode) return proxyClusterModeMessage(name);
+  if (clusterMode) return formatProxyClusterModeMessage(name);
   if (typeof access?.auth === 'object' && 'iam' in access.auth)
     return `datastores.${name}.access.auth: an IAM token is valid for only one member, so it does not work through a proxy: use a password, restart your service (docs/restart.md), or sign a token for each member (docs/clients.md#authentication)`;
   if (!announcePrimary)
@@ -17,5 +17,5 @@ export const findProxyBlocker = ({ datastores, backups = {} }: Config, name: str
 };
 
 /** ElastiCache reports cluster mode even if the configuration does not set `clusterMode`. */
-export const proxyClusterModeMessage = (name: string): string =>
+export const formatProxyClusterModeMessage = (name: string): string =>
   `${name} is in cluster mode, so its clients connect directly to each node and would bypass a proxy: restart your service instead (docs/restart.md), or use a wrapper (docs/clients.md#cluster-mode)`;

@@ -1,16 +1,16 @@
 import type { Datastore } from '../../functions/contract/config.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { fetchCacheAccess, sandboxAddress } from '../aws/sandbox.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { fetchCacheAccess, getSandboxAddress } from '../aws/sandbox.ts';
 import { describeConfigDrift, readDeployed } from '../deployed.ts';
 import { type ChangeOptions, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { columns, indented, type Line } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
-import { listenAddressWarning, startInstructions } from './instructions.ts';
+import { formatStartInstructions, getListenAddressWarning } from './instructions.ts';
 import type { ProxyPlan } from './plan.ts';
-import { proxyFiles } from './proxy-files.ts';
+import { generateProxyFiles } from './proxy-files.ts';
 import { findChangedProxyFiles, hasProxy, writeProxyFiles } from './proxy-folder.ts';
-import { proxiedDatastore, readPlan } from './read-plan.ts';
+import { readPlan, resolveProxiedDatastore } from './read-plan.ts';
 
 type Options = ChangeOptions & { readonly to: string };
 
@@ -19,37 +19,37 @@ export const writeProxy = async (requestedName: string | undefined, options: Opt
   const { to, dryRun } = options;
   if (to === '') throw new UsageError('--to: expected a folder, such as proxy');
   const session = await openSession(options);
-  const selected = proxiedDatastore(session.config, requestedName);
-  const [name, datastore] = selected;
-  const read = await readPlan(session, selected);
-  const sandbox = options.sandbox ? await fetchCacheAccess(sandboxAddress(options.port), name) : undefined;
+  const namedDatastore = resolveProxiedDatastore(session.config, requestedName);
+  const [name, datastore] = namedDatastore;
+  const basePlan = await readPlan(session, namedDatastore);
+  const sandbox = options.sandbox ? await fetchCacheAccess(getSandboxAddress(options.port), name) : undefined;
   const plan = {
-    ...read,
+    ...basePlan,
     ...(sandbox && { ca: sandbox.ca, nameserver: sandbox.nameserver, addresses: sandbox.addresses }),
   };
-  const changed = findChangedProxyFiles(to, proxyFiles(plan));
-  const wasWritten = hasProxy(to);
-  if (!dryRun) writeProxyFiles(to, changed);
+  const changedFiles = findChangedProxyFiles(to, generateProxyFiles(plan));
+  const hadProxyFiles = hasProxy(to);
+  if (!dryRun) writeProxyFiles(to, changedFiles);
 
-  const write = [...changed.keys()];
+  const write = [...changedFiles.keys()];
   if (session.output === 'json')
     terminal.printData({ datastore: name, folder: to, members: plan.members, tls: plan.tls, write });
   else if (dryRun && write.length > 0) terminal.print(...write.map((file) => `Would write ${file}`));
   else {
     const result = write.length > 0 ? `Wrote the proxy files for ${name} to ${to}` : `${to} is up to date`;
-    const start = { folder: to, usesAuth: datastore.access.auth !== 'none', sandbox, environment: process.env };
-    const restart = wasWritten && write.length > 0 ? [restartNotice, ''] : [];
-    terminal.print(...resultLines(result, plan), '', ...restart, ...startInstructions(start));
-    for (const text of listenAddressWarning(process.env)) terminal.say({ text, style: 'warn' });
+    const startOptions = { folder: to, usesAuth: datastore.access.auth !== 'none', sandbox, environment: process.env };
+    const restartLines = hadProxyFiles && write.length > 0 ? [restartNotice, ''] : [];
+    terminal.print(...formatResultLines(result, plan), '', ...restartLines, ...formatStartInstructions(startOptions));
+    for (const text of getListenAddressWarning(process.env)) terminal.say({ text, style: 'warn' });
   }
   const warnings = [
-    ...connectivityWarnings(datastore),
-    ...(sandbox ? [sandboxNotice] : await deploymentWarnings(session, plan)),
+    ...getConnectivityWarnings(datastore),
+    ...(sandbox ? [sandboxNotice] : await readDeploymentWarnings(session, plan)),
   ];
   for (const text of warnings) terminal.say({ text, style: 'warn' });
 };
 
-const resultLines = (result: string, { members, tls }: ProxyPlan): readonly Line[] => [
+const formatResultLines = (result: string, { members, tls }: ProxyPlan): readonly Line[] => [
   `${result}. The members, ${tls ? 'with' : 'without'} TLS:`,
   ...columns(members.map(({ region, host, port }) => [region, `${host}:${port}`])).map(indented),
 ];
@@ -59,18 +59,25 @@ const restartNotice = 'A running proxy keeps using its old files. Copy the whole
 const sandboxNotice =
   'These files work only with this sandbox, where the proxy can reach every Region. Regenerate them each time you start a sandbox.';
 
-const connectivityWarnings = ({ network }: Datastore): readonly string[] => {
-  const isolated = Object.entries(network).flatMap(([region, { reachesOthers }]) => (reachesOthers ? [] : [region]));
-  if (isolated.length === 0) return [];
+const getConnectivityWarnings = ({ network }: Datastore): readonly string[] => {
+  const isolatedRegions = Object.entries(network).flatMap(([region, { reachesOthers }]) =>
+    reachesOthers ? [] : [region],
+  );
+  if (isolatedRegions.length === 0) return [];
   return [
-    `The configuration does not set reachesOthers in ${isolated.join(' and ')}. A proxy follows a failover only if it can reach the new primary: docs/proxy.md#without-connectivity-between-the-vpcs`,
+    `The configuration does not set reachesOthers in ${isolatedRegions.join(' and ')}. A proxy follows a failover only if it can reach the new primary: docs/proxy.md#without-connectivity-between-the-vpcs`,
   ];
 };
 
 /** The local file may set `announcePrimary` even though the deployed configuration does not. */
-const deploymentWarnings = async (session: Session, { datastore, members }: ProxyPlan): Promise<readonly string[]> => {
-  const deployed = await Promise.all(members.map(({ region }) => readDeployed(session, region, datastore)));
-  const drifted = members.filter((_, index) => valueIfAnswered(deployed[index])?.isOther).map(({ region }) => region);
-  if (drifted.length === 0) return [];
-  return [`${describeConfigDrift(drifted)} The proxy follows a failover only if announcePrimary is deployed.`];
+const readDeploymentWarnings = async (
+  session: Session,
+  { datastore, members }: ProxyPlan,
+): Promise<readonly string[]> => {
+  const deployedStates = await Promise.all(members.map(({ region }) => readDeployed(session, region, datastore)));
+  const driftedRegions = members
+    .filter((_, index) => valueOrUndefined(deployedStates[index])?.isOther)
+    .map(({ region }) => region);
+  if (driftedRegions.length === 0) return [];
+  return [`${describeConfigDrift(driftedRegions)} The proxy follows a failover only if announcePrimary is deployed.`];
 };

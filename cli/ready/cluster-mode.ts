@@ -1,4 +1,4 @@
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import type { PublishedResult } from '../../functions/state/observation.ts';
 
 interface ClusterModeCheck {
@@ -12,19 +12,19 @@ interface ClusterModeCheck {
  * Returns a warning if `clusterMode` contradicts every published endpoint. Runs do not read this setting, so it never
  * blocks one. Pure.
  */
-export const clusterModeMismatchWarning = ({
+export const getClusterModeMismatchWarning = ({
   path,
   clusterMode = false,
   regions,
 }: ClusterModeCheck): readonly string[] => {
   const modes = regions
-    .flatMap(({ published }) => valueIfAnswered(published) ?? [])
+    .flatMap(({ published }) => valueOrUndefined(published) ?? [])
     .map(({ configuration }) => configuration !== undefined);
   if (modes.length === 0 || modes.includes(clusterMode)) return [];
-  const [actual, remedy] = clusterMode
+  const [actualMode, suggestion] = clusterMode
     ? ['cluster mode disabled', 'remove the setting']
     : ['cluster mode enabled', 'set it to true'];
   return [
-    `${path}.clusterMode: the cache has ${actual}, so the sandbox simulates a different kind of cache: ${remedy}`,
+    `${path}.clusterMode: the cache has ${actualMode}, so the sandbox simulates a different kind of cache: ${suggestion}`,
   ];
 };

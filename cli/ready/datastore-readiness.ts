@@ -1,12 +1,12 @@
-import { nextStep } from '../../functions/advice/next-step.ts';
+import { getNextStep } from '../../functions/advice/next-step.ts';
 import type { StepCode } from '../../functions/advice/step.ts';
-import { waitForFirstChecks } from '../../functions/advice/step-text.ts';
+import { formatFirstChecksHint } from '../../functions/advice/step-text.ts';
 import { print } from '../../functions/contract/advice.ts';
 import type { FailoverBlocker } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { isCheckOverdue, listFailoverBlockers } from '../../functions/problems/memory.ts';
+import { isCheckOverdue, listFailoverBlockers } from '../../functions/problems/active-alerts.ts';
 import { describeFinding, isBlocking } from '../../functions/problems/problem.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import type { NamedDatastore } from '../datastores.ts';
 import { explainFailure } from '../failure.ts';
 import type { Session } from '../session.ts';
@@ -14,16 +14,16 @@ import { canAllWrite, summariseClients } from '../status/clients.ts';
 import { collectStatusFacts } from '../status/facts.ts';
 import { listFailoverProblems } from '../status/failover-problems.ts';
 import { describeNextStep, type Hints } from '../status/next-step.ts';
-import { type PagedState, type PagingAlarm, pagingAlarms, readPagedState } from '../status/read-paged.ts';
+import { type PagingAlarm, type PagingState, pagingAlarms, readPagingState } from '../status/paging-state.ts';
 import type { Status } from '../status/read-status.ts';
-import { formatLocations, type Line, shortList, timeText } from '../text.ts';
+import { abbreviateNames, formatCompactTime, formatLocations, type Line } from '../text.ts';
 import {
+  buildCheckedHeading,
   type Conclusion,
-  checkedHeading,
   type Finding,
+  formatRowLines,
   type LastCheck,
   type Row,
-  rowLines,
   toDisplayedFinding,
 } from './readiness.ts';
 
@@ -38,34 +38,45 @@ interface Readiness extends LastCheck {
 }
 
 /** Whether `gdf ready` exits with 0 for this Region. */
-export const isReady = ({ checkedAt, findings, unwatched, clients }: Readiness, now: number): boolean =>
+export const isReady = (
+  { checkedAt, findings, unwatched: monitoringAlarm, clients }: Readiness,
+  now: number,
+): boolean =>
   clients === undefined &&
   checkedAt !== undefined &&
   !isCheckOverdue(checkedAt, now) &&
-  !unwatched &&
+  !monitoringAlarm &&
   !findings.some(isBlocking);
 
 /**
  * Summarises whether the datastores are ready for a failover. Empty if there are no datastores. A check can be an hour
  * old, so a positive result includes the time of the oldest check.
  */
-export const summariseReadiness = (all: readonly Readiness[]): readonly Conclusion[] => {
-  if (all.length === 0) return [];
-  const unready = all.filter((each) => !isReady(each, Date.now()));
-  if (unready.length > 0) {
-    const inOutage = new Set(unready.flatMap(({ clients, datastore }) => (clients ? datastore : [])));
-    const others = formatLocations(unready.filter(({ clients }) => !clients));
+export const summariseReadiness = (results: readonly Readiness[]): readonly Conclusion[] => {
+  if (results.length === 0) return [];
+  const notReadyResults = results.filter((item) => !isReady(item, Date.now()));
+  if (notReadyResults.length > 0) {
+    const datastoresInOutage = new Set(notReadyResults.flatMap(({ clients, datastore }) => (clients ? datastore : [])));
+    const otherLocations = formatLocations(notReadyResults.filter(({ clients }) => !clients));
     const lines = [
-      inOutage.size > 0 && `Not ready: ${shortList([...inOutage])} may be in an outage. See the next step above.`,
-      others && `Not ready for a failover: ${others}.`,
+      datastoresInOutage.size > 0 &&
+        `Not ready: ${abbreviateNames([...datastoresInOutage])} may be in an outage. See the next step above.`,
+      otherLocations && `Not ready for a failover: ${otherLocations}.`,
     ];
     return lines.flatMap((text) => (text ? { state: 'unready', text } : []));
   }
-  const unread = all.some(({ unreadAlarms }) => unreadAlarms) ? ', based on what gdf could read' : '';
-  const rest = all.some(({ findings }) => findings.length > 0) ? ' None of the findings above would block it.' : '';
-  const oldest = Math.min(...all.map(({ checkedAt = '' }) => Date.parse(checkedAt)));
-  const asOf = timeText(oldest, Date.now());
-  return [{ state: unread ? 'unconfirmed' : 'ready', text: `Ready for a failover, as of ${asOf}${unread}.${rest}` }];
+  const readCaveat = results.some(({ unreadAlarms }) => unreadAlarms) ? ', based on what gdf could read' : '';
+  const findingsNote = results.some(({ findings }) => findings.length > 0)
+    ? ' None of the findings above would block it.'
+    : '';
+  const oldestCheckAt = Math.min(...results.map(({ checkedAt = '' }) => Date.parse(checkedAt)));
+  const checkTime = formatCompactTime(oldestCheckAt, Date.now());
+  return [
+    {
+      state: readCaveat ? 'unconfirmed' : 'ready',
+      text: `Ready for a failover, as of ${checkTime}${readCaveat}.${findingsNote}`,
+    },
+  ];
 };
 
 /** Reads the latest findings of a Region's `Reconcile`. Never rejects. */
@@ -74,16 +85,16 @@ export const readReadiness = async (
   [datastore]: NamedDatastore,
   region: Region,
 ): Promise<Readiness> =>
-  buildReadiness(session, { datastore, region, ...(await readPagedState(session, region, datastore)) });
+  buildReadiness(session, { datastore, region, ...(await readPagingState(session, region, datastore)) });
 
 /**
  * Returns the readiness of each Region. Checks are suspended during an outage, so their last result does not apply
  * then. Pure.
  */
-export const readinessOfStatus = (session: Pick<Session, 'place'>, status: Status): readonly Readiness[] =>
-  status.regions.map((reading) => ({
-    ...buildReadiness(session, { ...reading, datastore: status.name }),
-    findings: listFailoverProblems(reading, status).map(toFinding),
+export const listRegionReadiness = (session: Pick<Session, 'place'>, status: Status): readonly Readiness[] =>
+  status.regions.map((regionState) => ({
+    ...buildReadiness(session, { ...regionState, datastore: status.name }),
+    findings: listFailoverProblems(regionState, status).map(toFinding),
     ...(isInOutage(status) && { clients: summariseClients(status).line }),
   }));
 
@@ -97,75 +108,77 @@ export const isInOutage = (status: Status): boolean =>
   !canAllWrite(status) && (summariseClients(status).state !== 'unknown' || isUnconfirmedByRegions(status));
 
 const isUnconfirmedByRegions = (status: Status): boolean =>
-  status.availability.state !== 'served' && nextStep(collectStatusFacts(status)).code !== 'LookAgain';
+  status.availability.state !== 'served' && getNextStep(collectStatusFacts(status)).code !== 'LookAgain';
 
 /** The per-Region lines already cover these steps. */
 const stepsCoveredByFindings: readonly StepCode[] = ['Correct', 'WatchObstacle', 'AwaitReadiness', 'CheckReconcile'];
 
 /** Returns the headline from `gdf status`, if it adds anything to the findings. */
-export const currentStatusLines = (status: Status, hints: Hints): readonly Line[] => {
-  const todo = describeNextStep(status, hints);
-  if (todo === undefined) return [];
+export const formatCurrentStatusLines = (status: Status, hints: Hints): readonly Line[] => {
+  const nextAction = describeNextStep(status, hints);
+  if (nextAction === undefined) return [];
   if (isInOutage(status))
-    return [{ text: `${status.name}: ${summariseClients(status).line}`, style: 'bad' }, `  ${todo}`];
-  return additionalStep(status, hints) ? [{ text: `${status.name}: ${todo}`, style: 'warn' }] : [];
+    return [{ text: `${status.name}: ${summariseClients(status).line}`, style: 'bad' }, `  ${nextAction}`];
+  return findAdditionalStep(status, hints) ? [{ text: `${status.name}: ${nextAction}`, style: 'warn' }] : [];
 };
 
 /** Returns the next step from `gdf status`, unless the findings already cover it. Pure. */
-export const additionalStep = (status: Status, hints: Hints): string | undefined =>
-  stepsCoveredByFindings.includes(nextStep(collectStatusFacts(status)).code)
+export const findAdditionalStep = (status: Status, hints: Hints): string | undefined =>
+  stepsCoveredByFindings.includes(getNextStep(collectStatusFacts(status)).code)
     ? undefined
     : describeNextStep(status, hints);
 
 const buildReadiness = (
   session: Pick<Session, 'place'>,
-  { datastore, region, memory: read, alarms }: PagedState & Pick<Readiness, 'datastore' | 'region'>,
+  { datastore, region, memory: read, alarms }: PagingState & Pick<Readiness, 'datastore' | 'region'>,
 ): Readiness => {
-  const memory = valueIfAnswered(read);
+  const reconcileState = valueOrUndefined(read);
   const failure =
     read.outcome === 'dark'
       ? 'not responding'
       : read.outcome !== 'answered' && explainFailure(read.detail, session.place(region));
   // If its health checks or Reconcile passes are not running, a Region cannot take over and its findings are stale.
-  const unwatched = valueIfAnswered(alarms)?.find((alarm) => alarm === 'probe-ran' || alarm === 'reconcile-failing');
+  const monitoringAlarm = valueOrUndefined(alarms)?.find(
+    (alarm) => alarm === 'probe-ran' || alarm === 'reconcile-failing',
+  );
   return {
     datastore,
     region,
-    checkedAt: memory?.checkedAheadAt,
-    findings: listFailoverBlockers(memory).map(toFinding),
+    checkedAt: reconcileState?.checkedAheadAt,
+    findings: listFailoverBlockers(reconcileState).map(toFinding),
     ...(failure && { failure }),
-    ...(unwatched && { unwatched }),
+    ...(monitoringAlarm && { unwatched: monitoringAlarm }),
     ...(alarms.outcome !== 'answered' && { unreadAlarms: explainFailure(alarms.detail, session.place(region)) }),
   };
 };
 
 /** Formats a Region's readiness for the next failover. Pure. */
-export const readinessLines = (session: Pick<Session, 'config'>, readiness: Readiness): readonly Line[] =>
-  rowLines(session.config, readinessRow(session, readiness));
+export const formatReadinessLines = (session: Pick<Session, 'config'>, readiness: Readiness): readonly Line[] =>
+  formatRowLines(session.config, buildReadinessRow(session, readiness));
 
-export const readinessRow = (
+export const buildReadinessRow = (
   { config }: Pick<Session, 'config'>,
-  { datastore, region, checkedAt, findings, failure, unwatched, unreadAlarms }: Readiness,
+  { datastore, region, checkedAt, findings, failure, unwatched: monitoringAlarm, unreadAlarms }: Readiness,
 ): Row => {
-  const where = `${datastore} in ${region}`;
-  if (failure) return { where, state: 'unready', text: failure };
-  const unchecked = 'not checked yet. Reconcile runs a check within a minute after clients can write';
-  if (!checkedAt) return { where, state: 'unconfirmed', text: unchecked };
+  const location = `${datastore} in ${region}`;
+  if (failure) return { where: location, state: 'unready', text: failure };
+  const uncheckedMessage = 'not checked yet. Reconcile runs a check within a minute after clients can write';
+  if (!checkedAt) return { where: location, state: 'unconfirmed', text: uncheckedMessage };
   const notes = unreadAlarms ? [`Could not determine whether its health checks are running: ${unreadAlarms}`] : [];
-  const shown = findings.map((each) => toDisplayedFinding(each, print(config, describeFinding(each))));
-  const all = unwatched ? [alarmFinding(unwatched, region), ...shown] : shown;
+  const displayedFindings = findings.map((item) => toDisplayedFinding(item, print(config, describeFinding(item))));
+  const results = monitoringAlarm ? [toAlarmFinding(monitoringAlarm, region), ...displayedFindings] : displayedFindings;
   const heading: Conclusion = isCheckOverdue(checkedAt, Date.now())
     ? {
         state: 'unconfirmed',
-        text: `not checked since ${timeText(checkedAt, Date.now())}. Reconcile skips these checks during an outage. If there is no outage, check its log`,
+        text: `not checked since ${formatCompactTime(checkedAt, Date.now())}. Reconcile skips these checks during an outage. If there is no outage, check its log`,
       }
-    : checkedHeading(checkedAt, all.length === 0 && !unreadAlarms);
-  return { where, ...heading, notes, findings: all };
+    : buildCheckedHeading(checkedAt, results.length === 0 && !unreadAlarms);
+  return { where: location, ...heading, notes, findings: results };
 };
 
-const alarmFinding = (alarm: PagingAlarm, region: Region): Finding => ({
+const toAlarmFinding = (alarm: PagingAlarm, region: Region): Finding => ({
   text: `Would block a failover: ${pagingAlarms[alarm].means} (alarm ${alarm})`,
   isBlocking: true,
-  hints: alarm === 'probe-ran' ? [waitForFirstChecks(region)] : [],
+  hints: alarm === 'probe-ran' ? [formatFirstChecksHint(region)] : [],
   section: alarm,
 });

@@ -2,17 +2,17 @@ import type { Audience } from '../../functions/contract/advice.ts';
 import type { FailoverBlocker } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { getRunbookHeading } from '../../functions/problems/problem.ts';
-import { denialLines } from '../../functions/shared/denial.ts';
-import { runbookReference } from '../format-advice.ts';
-import { type Line, timeText } from '../text.ts';
+import { formatDenialLines } from '../../functions/shared/denial.ts';
+import { formatRunbookReference } from '../format-advice.ts';
+import { formatCompactTime, type Line } from '../text.ts';
 
 /** The fields shared by every entry in `gdf ready --output json`, so that scripts can handle all kinds the same way. */
-export interface LastCheck<Found = FailoverBlocker> {
+export interface LastCheck<Problem = FailoverBlocker> {
   readonly datastore: string;
   readonly region: Region;
   /** Absent if the Region has not run a check yet or its journal could not be read. */
   readonly checkedAt: string | undefined;
-  readonly findings: readonly (Found & { readonly isBlocking: boolean })[];
+  readonly findings: readonly (Problem & { readonly isBlocking: boolean })[];
   readonly failure?: string;
 }
 
@@ -44,25 +44,25 @@ export interface Row extends Conclusion {
 }
 
 /** Pure. */
-export const rowLines = (
+export const formatRowLines = (
   config: Audience,
-  { where, state, text, notes = [], facts = [], findings = [] }: Row,
+  { where: location, state, text, notes = [], facts = [], findings = [] }: Row,
 ): readonly Line[] => [
-  conclusionLine({ state, text: `${where}: ${text}` }),
+  formatConclusionLine({ state, text: `${location}: ${text}` }),
   ...[...notes, ...facts].map((note) => `  ${note}`),
   ...findings.flatMap((finding): readonly Line[] => [
     { text: `  ${finding.text}`, style: finding.isBlocking ? 'bad' : 'warn' },
     ...finding.hints.map((hint) => `    ${hint}`),
-    { text: `    ${runbookReference(config, finding.section)}`, style: 'dim' },
+    { text: `    ${formatRunbookReference(config, finding.section)}`, style: 'dim' },
   ]),
 ];
 
-export const conclusionLine = ({ state, text }: Conclusion): Line => ({ text, style: styles[state] });
+export const formatConclusionLine = ({ state, text }: Conclusion): Line => ({ text, style: styles[state] });
 
 /** Builds the heading of a row whose last check is recent. */
-export const checkedHeading = (instant: string, isClean: boolean): Conclusion => ({
+export const buildCheckedHeading = (checkedAt: string, isClean: boolean): Conclusion => ({
   state: isClean ? 'ready' : 'seeBelow',
-  text: `${isClean ? 'all checks passed' : 'checked'} at ${timeText(instant, Date.now())}`,
+  text: `${isClean ? 'all checks passed' : 'checked'} at ${formatCompactTime(checkedAt, Date.now())}`,
 });
 
 /** Builds a finding from a problem that `Reconcile` or `Restart` detected and its description. Pure. */
@@ -72,6 +72,6 @@ export const toDisplayedFinding = (
 ): Finding => ({
   text,
   isBlocking,
-  hints: denialLines([detail]),
+  hints: formatDenialLines([detail]),
   section: getRunbookHeading(reason),
 });

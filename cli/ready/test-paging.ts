@@ -1,14 +1,14 @@
 import { CloudWatchClient, SetAlarmStateCommand } from '@aws-sdk/client-cloudwatch';
 import { InvokeCommand, LambdaClient } from '@aws-sdk/client-lambda';
-import type { ReconcileRequest } from '../../functions/contract/between-regions.ts';
+import type { ReconcileRequest } from '../../functions/contract/cross-region.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { Channel } from '../../functions/contract/names.ts';
 import { getTestAlarmName, PagingTest } from '../../functions/contract/paging-test.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { counted } from '../../report/format.ts';
-import { errorText, explainFailure } from '../failure.ts';
-import { runbookReference } from '../format-advice.ts';
+import { pluralise } from '../../report/format.ts';
+import { explainFailure, formatErrorSummary } from '../failure.ts';
+import { formatRunbookReference } from '../format-advice.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { columns, type Line, type Piece } from '../text.ts';
@@ -29,16 +29,16 @@ export interface PagingTestResult {
 export const testPaging = async (connection: Connection, by: string | undefined): Promise<number> => {
   const session = await openSession(connection);
   const tests = session.config.regions.flatMap((region) =>
-    [sendPage, raiseAlarm].map((send) => send(session, { region, by })),
+    [sendPage, triggerTestAlarm].map((send) => send(session, { region, by })),
   );
-  const all = (await Promise.all(tests)).flat();
-  if (connection.output === 'json') terminal.printData(all);
-  else terminal.print(...formatPagingTest(all, session));
-  return areAllSent(all) ? 0 : 1;
+  const results = (await Promise.all(tests)).flat();
+  if (connection.output === 'json') terminal.printData(results);
+  else terminal.print(...formatPagingTest(results, session));
+  return areAllSent(results) ? 0 : 1;
 };
 
-const areAllSent = (all: readonly PagingTestResult[]): boolean =>
-  all.every((each) => each.failure === undefined && !hasNoRecipients(each, all));
+const areAllSent = (results: readonly PagingTestResult[]): boolean =>
+  results.every((entry) => entry.failure === undefined && !hasNoRecipients(entry, results));
 
 interface Sender {
   readonly region: Region;
@@ -66,12 +66,12 @@ const sendPage = async (session: Session, { region, by }: Sender): Promise<reado
       },
     ];
   } catch (error) {
-    return [{ region, way: 'functions', failure: explainFailure(errorText(error), session.place(region)) }];
+    return [{ region, way: 'functions', failure: explainFailure(formatErrorSummary(error), session.place(region)) }];
   }
 };
 
 /** CloudWatch resets the forced state at its next evaluation and sends the `OK` notification. */
-const raiseAlarm = async (session: Session, { region, by }: Sender): Promise<readonly PagingTestResult[]> => {
+const triggerTestAlarm = async (session: Session, { region, by }: Sender): Promise<readonly PagingTestResult[]> => {
   const StateReason = `TEST by ${by ?? 'an operator'} with gdf ready --page. No action is required. This alarm clears automatically.`;
   const command = new SetAlarmStateCommand({
     AlarmName: getTestAlarmName(session.config),
@@ -82,13 +82,16 @@ const raiseAlarm = async (session: Session, { region, by }: Sender): Promise<rea
     await session.connect(CloudWatchClient, region).send(command);
     return [{ region, way: 'alarms' }];
   } catch (error) {
-    return [{ region, way: 'alarms', failure: explainFailure(errorText(error), session.place(region)) }];
+    return [{ region, way: 'alarms', failure: explainFailure(formatErrorSummary(error), session.place(region)) }];
   }
 };
 
 /** The plain text topic always exists. It does not need subscribers if another topic in its Region has some. */
-const hasNoRecipients = ({ region, way, subscriptions }: PagingTestResult, all: readonly PagingTestResult[]): boolean =>
-  subscriptions === 0 && (way !== 'plain' || !all.some((other) => other.region === region && other.subscriptions));
+const hasNoRecipients = (
+  { region, way: path, subscriptions }: PagingTestResult,
+  results: readonly PagingTestResult[],
+): boolean =>
+  subscriptions === 0 && (path !== 'plain' || !results.some((other) => other.region === region && other.subscriptions));
 
 const labels: Readonly<Record<PagingTestResult['way'], string>> = {
   plain: 'plain text page',
@@ -100,21 +103,21 @@ const labels: Readonly<Record<PagingTestResult['way'], string>> = {
 
 /** Describes what was sent and what the user must verify. Pure. */
 export const formatPagingTest = (
-  all: readonly PagingTestResult[],
+  results: readonly PagingTestResult[],
   { config }: Pick<Session, 'config'>,
 ): readonly Line[] => [
-  ...columns(all.map((each) => [each.region, labels[each.way], resultCell(each, all)])),
+  ...columns(results.map((entry) => [entry.region, labels[entry.way], formatResultCell(entry, results)])),
   '',
   `gdf cannot verify delivery. Check that each subscriber received two messages from each Region: the TEST page and the ${getTestAlarmName(config)} alarm.`,
-  ...(all.some(({ way }) => way === 'pager') ? pagerLines(config) : []),
-  { text: `If one is missing: ${runbookReference(config, 'Test the pages')}`, style: 'dim' },
+  ...(results.some(({ way: path }) => path === 'pager') ? formatPagerLines(config) : []),
+  { text: `If one is missing: ${formatRunbookReference(config, 'Test the pages')}`, style: 'dim' },
   '',
-  areAllSent(all)
+  areAllSent(results)
     ? { text: 'All test messages were sent.', style: 'good' }
     : { text: 'A test message failed or has no recipients.', style: 'bad' },
 ];
 
-const pagerLines = ({ fewerWakes }: Session['config']): readonly string[] => [
+const formatPagerLines = ({ fewerWakes }: Session['config']): readonly string[] => [
   ...(fewerWakes
     ? [
         'The pager must also receive TEST-composite-alarm from each Region. If it drops that message, it would not open an incident when health checks stop. In that case, turn off fewerWakes.',
@@ -123,15 +126,15 @@ const pagerLines = ({ fewerWakes }: Session['config']): readonly string[] => [
   'Resolve the TEST incident in the pager manually. The alarm resolves automatically.',
 ];
 
-const resultCell = (result: PagingTestResult, all: readonly PagingTestResult[]): Piece => {
-  const { way, failure, subscriptions: count } = result;
+const formatResultCell = (result: PagingTestResult, results: readonly PagingTestResult[]): Piece => {
+  const { way: path, failure, subscriptions: count } = result;
   if (failure !== undefined) return { text: `failed: ${failure}`, style: 'bad' };
-  if (way === 'alarms') return { text: 'triggered', style: 'good' };
+  if (path === 'alarms') return { text: 'triggered', style: 'good' };
   if (count === undefined) return { text: 'sent; could not read subscriptions', style: 'warn' };
   if (count === 0)
     return {
       text: 'no recipients: there are no confirmed subscriptions',
-      style: hasNoRecipients(result, all) ? 'bad' : 'dim',
+      style: hasNoRecipients(result, results) ? 'bad' : 'dim',
     };
-  return { text: `sent to ${counted(count, 'subscription')}`, style: 'good' };
+  return { text: `sent to ${pluralise(count, 'subscription')}`, style: 'good' };
 };

@@ -1,16 +1,16 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { protectedCaches } from '../../functions/contract/protected-caches.ts';
+import { listConfiguredCaches } from '../../functions/contract/protected-caches.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
-import type { Connect } from '../../report/aws/connect.ts';
+import type { ReportClientFactory } from '../../report/aws/connect.ts';
 import { extractRunFacts, getDnsFailure } from '../../report/compose/run-facts.ts';
 import { UnknownRun } from '../../report/find-run.ts';
 import { buildReport } from '../../report/main.ts';
 import { readSource } from '../../report/read-source.ts';
 import type { Source } from '../../report/source.ts';
 import { readDnsTarget } from '../aws/dns-target.ts';
-import { fetchSimulatedSetup, sandboxAddress } from '../aws/sandbox.ts';
-import { resolveSubject } from '../datastores.ts';
+import { fetchSimulatedSetup, getSandboxAddress } from '../aws/sandbox.ts';
+import { resolveDatastoreOrCache } from '../datastores.ts';
 import { callOrExplain } from '../failure.ts';
 import { gdf } from '../programs.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
@@ -28,15 +28,21 @@ export const writeReport = async (
   requestedName: string | undefined,
 ): Promise<number> => {
   const session = await openSession(connection);
-  const { name: datastore, regions } = resolveSubject(session.config, requestedName);
-  const ecsServices = protectedCaches(session.config).find(([name]) => name === datastore)?.[1].ecsServices;
-  const subject = { connect: connectWithTimeout(session), deployment: session.config, datastore, regions, ecsServices };
+  const { name: datastore, regions } = resolveDatastoreOrCache(session.config, requestedName);
+  const ecsServices = listConfiguredCaches(session.config).find(([name]) => name === datastore)?.[1].ecsServices;
+  const reportTarget = {
+    connect: connectWithTimeout(session),
+    deployment: session.config,
+    datastore,
+    regions,
+    ecsServices,
+  };
   const query = { ...(run !== undefined && { run }), now: Date.now() };
   const { dns = 'none' } = session.config.datastores[datastore] ?? {};
   // The Route 53 API is unavailable while us-east-1 is down. Start this read early, so that the two timeouts overlap.
   const target = dns === 'none' ? undefined : readDnsTarget(session, dns);
   const source = await callOrExplain(session.place(regions.join(', ')), () =>
-    readSource(subject, query).catch((cause: unknown) => {
+    readSource(reportTarget, query).catch((cause: unknown) => {
       if (!(cause instanceof UnknownRun)) throw cause;
       throw new UsageError(`${cause.message}. To list the runs: ${gdf} history${session.flags}`, { cause });
     }),
@@ -62,7 +68,8 @@ export const writeReport = async (
     terminal.say(
       'This is the latest run, because no run that made a change was found. There is no report for a promotion that was made without a run.',
     );
-  for (const missing of json.unread) terminal.say({ text: `Missing from the report: ${missing}`, style: 'warn' });
+  for (const missingPart of json.unread)
+    terminal.say({ text: `Missing from the report: ${missingPart}`, style: 'warn' });
   return 0;
 };
 
@@ -84,7 +91,7 @@ const withDnsTarget = async (source: Source, target: ReturnType<typeof readDnsTa
  * be real AWS.
  */
 const detectSandbox = async ({ sandbox, port }: Connection): Promise<string | undefined> => {
-  if (sandbox) return sandboxAddress(port);
+  if (sandbox) return getSandboxAddress(port);
   const { AWS_ENDPOINT_URL: url = '' } = process.env;
   if (!/^http:\/\/(127\.0\.0\.1|localhost):/.test(url)) return undefined;
   const { origin } = new URL(url);
@@ -96,14 +103,14 @@ const detectSandbox = async ({ sandbox, port }: Connection): Promise<string | un
  * part of a report.
  */
 const connectWithTimeout =
-  ({ connect, withTimeout }: Session): Connect =>
+  ({ connect, withTimeout }: Session): ReportClientFactory =>
   (Client, region) => {
     const client = connect(Client, region);
-    const sendNow = Object(client).send.bind(client);
+    const originalSend = Object(client).send.bind(client);
     const send = async (command: unknown) => {
-      const sent = sendNow(command);
-      const settled = attempt(() => Promise.allSettled([sent]));
-      if ((await withTimeout(region, settled)).outcome === 'answered') return sent;
+      const response = originalSend(command);
+      const completion = attempt(() => Promise.allSettled([response]));
+      if ((await withTimeout(region, completion)).outcome === 'answered') return response;
       throw Object.assign(new Error(`${region} did not respond`), { name: 'TimeoutError' });
     };
     return Object.assign(client, { send });

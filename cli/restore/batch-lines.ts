@@ -1,17 +1,17 @@
 import { composePage } from '../../functions/paging/pages/compose.ts';
 import { formatDuration } from '../../functions/shared/time.ts';
-import { counted } from '../../report/format.ts';
+import { pluralise } from '../../report/format.ts';
 import { formatForTerminal } from '../format-advice.ts';
 import { actionRequiredNote } from '../runs/run-workflow.ts';
 import { type Line, type Piece, table } from '../text.ts';
-import { type Batch, type BatchMode, type BatchRow, getBatchMode, rowNames } from './batch.ts';
+import { type Batch, type BatchMode, type BatchRow, getBatchMode, getRowNames } from './batch.ts';
 import {
   type BatchPrintOptions,
-  batchNoteLines,
-  cutoverOffers,
+  formatBatchNoteLines,
+  formatSuggestions,
+  listCutoverSuggestions,
   listRowNotes,
-  listRowOffers,
-  offerLines,
+  listRowSuggestions,
 } from './notes.ts';
 
 /** Formats a batch as text and as JSON. Every function in this file is pure. */
@@ -24,31 +24,37 @@ interface BatchView {
 }
 
 /** Formats one row per cache, followed by the notes and the suggested commands. */
-export const batchLines = (session: BatchPrintOptions, { batch, rows, title, now }: BatchView): readonly Line[] => {
+export const formatBatchLines = (
+  session: BatchPrintOptions,
+  { batch, rows, title, now }: BatchView,
+): readonly Line[] => {
   const hasAges = rows.some(({ dataFrom }) => dataFrom !== undefined);
   const toCells = ({ name, page, region = '-', id = '-', dataFrom, ...row }: BatchRow): readonly Piece[] => [
     { text: name, style: undefined, of: page && composePage(page, session.config) },
     region,
     id,
     ...(hasAges ? [dataFrom === undefined ? '-' : formatDuration(now - Date.parse(dataFrom))] : []),
-    resultCell(row),
+    formatResultCell(row),
   ];
-  const awaiting = rows.filter(({ awaitsClients }) => awaitsClients);
+  const pendingCutovers = rows.filter(({ needsCutover }) => needsCutover);
   return [
     ...table(['CACHE', 'REGION', 'CLUSTER', ...(hasAges ? ['BACKUP AGE'] : []), title], rows.map(toCells)),
-    ...batchNoteLines(session, rows),
-    ...offerLines(session, [...cutoverOffers(batch, awaiting), ...listRowOffers(session, rows)]),
+    ...formatBatchNoteLines(session, rows),
+    ...formatSuggestions(session, [
+      ...listCutoverSuggestions(batch, pendingCutovers),
+      ...listRowSuggestions(session, rows),
+    ]),
   ];
 };
 
-const resultCell = ({ ok, summary, hasWarnings }: Pick<BatchRow, 'ok' | 'summary' | 'hasWarnings'>): Piece => {
+const formatResultCell = ({ ok, summary, hasWarnings }: Pick<BatchRow, 'ok' | 'summary' | 'hasWarnings'>): Piece => {
   if (!ok) return { text: summary, style: 'bad' };
   return hasWarnings ? { text: `${summary}; see below`, style: 'warn' } : { text: summary, style: 'good' };
 };
 
 /** Describes the change that the user must confirm. */
 export const describeBatchChange = (batch: Batch, rows: readonly BatchRow[]): string => {
-  const caches = counted(rows.filter(({ outcome }) => outcome === 'planned').length, 'cache');
+  const caches = pluralise(rows.filter(({ outcome }) => outcome === 'planned').length, 'cache');
   const verb = batch.dryRun ? 'would' : 'will';
   const { empty } = batch.request;
   const label = `${caches}${empty ? ' without data' : ''}`;
@@ -72,7 +78,7 @@ const describeProblems = (rows: readonly BatchRow[]): string =>
       ({ outcome }) => (outcome === 'skipped' ? 'Skipped' : 'Not done'),
     ),
   ]
-    .map(([label, group]) => ` ${label}: ${rowNames(group).join(', ')}.`)
+    .map(([label, group]) => ` ${label}: ${getRowNames(group).join(', ')}.`)
     .join('');
 
 /** The summary line of a batch that does not start any runs. */
@@ -89,21 +95,21 @@ export const summariseBatchPlans = (batch: Batch, rows: readonly BatchRow[]): st
 
 /** The summary line after the runs have finished. */
 export const summariseBatchResults = (batch: Batch, rows: readonly BatchRow[]): string => {
-  const relevant = batch.fresh ? rows.filter(({ outcome }) => outcome !== 'unchanged') : rows;
-  const share = `${relevant.filter(({ ok }) => ok).length} of ${counted(relevant.length, 'cache')}`;
+  const relevantRows = batch.fresh ? rows.filter(({ outcome }) => outcome !== 'unchanged') : rows;
+  const countText = `${relevantRows.filter(({ ok }) => ok).length} of ${pluralise(relevantRows.length, 'cache')}`;
   const summaries: Readonly<Record<BatchMode, string>> = {
-    restore: `Restored ${share}.`,
-    keepClients: `Created clusters for ${share}.`,
-    existing: `Moved the clients of ${share}.`,
-    test: `The restore test passed for ${share}.`,
-    fresh: `Moved ${share} to ${batch.region}.`,
+    restore: `Restored ${countText}.`,
+    keepClients: `Created clusters for ${countText}.`,
+    existing: `Moved the clients of ${countText}.`,
+    test: `The restore test passed for ${countText}.`,
+    fresh: `Moved ${countText} to ${batch.region}.`,
   };
-  const hasTasks = rows.some((row) => row.hasWarnings || row.awaitsClients || row.outcome === 'moved');
+  const hasTasks = rows.some((row) => row.hasWarnings || row.needsCutover || row.outcome === 'moved');
   return `${summaries[getBatchMode(batch)]}${describeProblems(rows)}${hasTasks ? ` ${actionRequiredNote}` : ''}`;
 };
 
 /** Builds the JSON output of a batch. */
-export const batchData = (session: BatchPrintOptions, rows: readonly BatchRow[]): readonly object[] =>
+export const toBatchJson = (session: BatchPrintOptions, rows: readonly BatchRow[]): readonly object[] =>
   rows.map((row) => {
     const { name: cache, outcome, ok, summary, region, runs = {} } = row;
     const notes = listRowNotes(session, row).map((note) => formatForTerminal(session, note));

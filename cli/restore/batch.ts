@@ -44,9 +44,9 @@ export interface BatchRow {
   readonly movedAt?: string;
   readonly page?: Page | undefined;
   readonly notes?: readonly Advice[] | undefined;
-  readonly offers?: readonly SuggestedCommand[] | undefined;
+  readonly suggestions?: readonly SuggestedCommand[] | undefined;
   /** Clients will move to the target cluster only after a run with `--existing`. */
-  readonly awaitsClients?: boolean;
+  readonly needsCutover?: boolean;
   /** The target cluster was created without data. */
   readonly isEmpty?: boolean | undefined;
   readonly runs?: MoveContext['runs'];
@@ -65,8 +65,8 @@ export interface BatchProgress {
 /** Step Functions allows 20 history reads per second. */
 export const pollMs = 2000;
 
-export const skippedRow = (name: string, reason: string, extra: Partial<BatchRow> = {}): BatchRow => ({
-  ...extra,
+export const buildSkippedRow = (name: string, reason: string, overrides: Partial<BatchRow> = {}): BatchRow => ({
+  ...overrides,
   name,
   outcome: 'skipped',
   ok: false,
@@ -74,11 +74,15 @@ export const skippedRow = (name: string, reason: string, extra: Partial<BatchRow
 });
 
 /** Builds a `gdf restore` command for these caches, or for all caches if `names` is empty. */
-export const restoreCommand = (names: readonly string[], options: Request): Advice =>
+export const buildRestoreCommand = (names: readonly string[], options: Request): Advice =>
   gdf(['restore', ...names, ...toGdfArguments({ all: names.length === 0, ...options })].join(' '));
 
 /** Rebuilds a batch's command without `--dry-run` and `--yes`. */
-export const repeatBatchCommand = ({ names, fresh, region, request: { requestedBy: by, ...request } }: Batch): Advice =>
-  restoreCommand(names, { fresh, ...request, region, by });
+export const rebuildBatchCommand = ({
+  names,
+  fresh,
+  region,
+  request: { requestedBy: by, ...request },
+}: Batch): Advice => buildRestoreCommand(names, { fresh, ...request, region, by });
 
-export const rowNames = (rows: readonly Pick<BatchRow, 'name'>[]): readonly string[] => rows.map(({ name }) => name);
+export const getRowNames = (rows: readonly Pick<BatchRow, 'name'>[]): readonly string[] => rows.map(({ name }) => name);

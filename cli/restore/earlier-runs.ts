@@ -1,16 +1,16 @@
 import { DescribeExecutionCommand, ListExecutionsCommand } from '@aws-sdk/client-sfn';
 import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RestoreReport } from '../../functions/contract/restore.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { storedAdvice } from '../../functions/shared/stored-advice.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { parseStoredAdvice } from '../../functions/shared/stored-advice.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
-import { byRegion } from '../../functions/state/io/by-region.ts';
+import { readByRegion } from '../../functions/state/io/by-region.ts';
 import { callWithTimeout } from '../aws/connect-to-aws.ts';
-import { machineArn, stepFunctionsClient } from '../runs/start-run.ts';
+import { createStepFunctionsClient, getStateMachineArn } from '../runs/start-run.ts';
 import type { Session } from '../session.ts';
 import type { BatchRow } from './batch.ts';
 
@@ -19,21 +19,24 @@ import type { BatchRow } from './batch.ts';
  * finished after Ctrl-C, the user has not seen them. Never rejects.
  */
 export const withEarlierReports = async (session: Session, rows: readonly BatchRow[]): Promise<readonly BatchRow[]> => {
-  const moves = rows.flatMap(({ region, movedAt }) => (region && movedAt ? { region, at: Date.parse(movedAt) } : []));
-  const since = Math.min(...moves.map(({ at }) => at)) - minuteMs;
-  const reports = await byRegion([...new Set(moves.map(({ region }) => region))], (region) =>
+  const cutovers = rows.flatMap(({ region, movedAt }) =>
+    region && movedAt ? { region, at: Date.parse(movedAt) } : [],
+  );
+  const since = Math.min(...cutovers.map(({ at }) => at)) - minuteMs;
+  const reports = await readByRegion([...new Set(cutovers.map(({ region }) => region))], (region) =>
     callWithTimeout(session, region, () => readReports(session, { region, since })),
   );
   return rows.map((row) => {
     const { name, region, id, movedAt, notes = [] } = row;
     if (!region || !movedAt) return row;
-    const report = valueIfAnswered(reports.get(region))?.find(
-      (each) => each.cache === name && each.replicationGroupId === id && each.endpoint !== undefined,
+    const report = valueOrUndefined(reports.get(region))?.find(
+      (candidate) =>
+        candidate.cache === name && candidate.replicationGroupId === id && candidate.endpoint !== undefined,
     );
-    const reported = report?.notes.map(storedAdvice) ?? [
+    const reportNotes = report?.notes.map(parseStoredAdvice) ?? [
       'gdf could not read the result of that restore. Check the data.',
     ];
-    return { ...row, hasWarnings: row.hasWarnings || !report || report.isShort, notes: [...reported, ...notes] };
+    return { ...row, hasWarnings: row.hasWarnings || !report || report.isShort, notes: [...reportNotes, ...notes] };
   });
 };
 
@@ -42,15 +45,15 @@ const readReports = async (
   session: Session,
   { region, since }: { readonly region: Region; readonly since: number },
 ): Promise<readonly RestoreReport[]> => {
-  const client = stepFunctionsClient(session, region);
-  const stateMachineArn = machineArn(session, { region, machine: names.restore });
+  const client = createStepFunctionsClient(session, region);
+  const stateMachineArn = getStateMachineArn(session, { region, machine: names.restore });
   const { executions = [] } = await client.send(
     new ListExecutionsCommand({ stateMachineArn, statusFilter: 'SUCCEEDED', maxResults: 1000 }),
   );
-  const described = await Promise.all(
+  const descriptions = await Promise.all(
     executions
       .filter(({ name = '', stopDate }) => !isGdfDryRun(name) && Number(stopDate) >= since)
       .map(({ executionArn }) => client.send(new DescribeExecutionCommand({ executionArn }))),
   );
-  return described.flatMap(({ output }) => parseKnownParts(RestoreReport, parseJson(output)) ?? []);
+  return descriptions.flatMap(({ output }) => parseLenient(RestoreReport, parseJson(output)) ?? []);
 };

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from 'node:util';
 import { gdf } from '../../functions/contract/advice.ts';
 import { BackupReport } from '../../functions/contract/backup-run.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { formatDateTime } from '../../functions/shared/time.ts';
 import { listObservedClusters } from '../caches/cache-clusters.ts';
 import type { CacheState } from '../caches/read-cache.ts';
@@ -14,28 +14,37 @@ import {
   type Reporter,
   type SuggestedCommand,
 } from '../move/move.ts';
-import { withPathWarning } from '../move/move-lines.ts';
+import { withConnectivityWarning } from '../move/move-lines.ts';
 import { findMoveBlocker, findUnreadRegion } from '../move/preconditions.ts';
 import { dryRunMove, executeMove, type MoveContext } from '../move/steps.ts';
 import { resolveRequestedRegion, resolveSourceAndTarget } from '../runs/move-cache.ts';
 import { withoutStepOutput } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
-import { type Batch, type BatchProgress, type BatchRow, pollMs, skippedRow } from './batch.ts';
+import { type Batch, type BatchProgress, type BatchRow, buildSkippedRow, pollMs } from './batch.ts';
 
 /** Plans a `--fresh` move of one cache with a dry run. Does not change anything. Throws `UsageError`. */
 export const planMove = async (
   session: Session,
   { region, request }: Batch,
-  reading: CacheState,
+  cacheState: CacheState,
 ): Promise<BatchRow> => {
-  const { name, cache } = reading;
-  const clusters = resolveSourceAndTarget(reading, resolveRequestedRegion(session, { name, cache, region }));
-  const move: MoveContext = { name, cache, ...clusters, request, session, reading, runs: {}, reporter: silentReporter };
+  const { name, cache } = cacheState;
+  const clusters = resolveSourceAndTarget(cacheState, resolveRequestedRegion(session, { name, cache, region }));
+  const move: MoveContext = {
+    name,
+    cache,
+    ...clusters,
+    request,
+    session,
+    reading: cacheState,
+    runs: {},
+    reporter: silentReporter,
+  };
   const unfinishedRow = findUnfinishedMove(move);
   if (unfinishedRow) return unfinishedRow;
-  const plan = findMoveBlocker(move, reading) ?? (await dryRunMove(move));
-  if (plan.outcome !== 'planned') return skippedRow(name, 'it cannot move now', toRow(move, plan));
-  return { ...toRow(move, plan), offers: [], run: (progress) => run(move, progress) };
+  const plan = findMoveBlocker(move, cacheState) ?? (await dryRunMove(move));
+  if (plan.outcome !== 'planned') return buildSkippedRow(name, 'it cannot move now', toRow(move, plan));
+  return { ...toRow(move, plan), suggestions: [], run: (progress) => runMove(move, progress) };
 };
 
 const silentReporter: Reporter = {
@@ -50,33 +59,35 @@ const silentReporter: Reporter = {
  * since the backup.
  */
 const findUnfinishedMove = (move: MoveContext): BatchRow | undefined => {
-  const { name, reading, from, to } = move;
-  const { good } = reading;
-  if (good?.region !== from.region || findUnreadRegion(reading)) return undefined;
-  const target = listObservedClusters(reading).find(({ region, found }) => {
-    const { backup, status } = valueIfAnswered(found) ?? {};
-    return region === to.region && backup === good.backup && (status === 'creating' || status === 'available');
+  const { name, reading: cacheState, from, to } = move;
+  const { good: lastGoodBackup } = cacheState;
+  if (lastGoodBackup?.region !== from.region || findUnreadRegion(cacheState)) return undefined;
+  const target = listObservedClusters(cacheState).find(({ region, found }) => {
+    const { backup, status } = valueOrUndefined(found) ?? {};
+    return (
+      region === to.region && backup === lastGoodBackup.backup && (status === 'creating' || status === 'available')
+    );
   });
   if (!target) return undefined;
-  const state = valueIfAnswered(target.found)?.status === 'creating' ? 'is being restored with' : 'has';
-  const result = withPathWarning(move, {
+  const state = valueOrUndefined(target.found)?.status === 'creating' ? 'is being restored with' : 'has';
+  const result = withConnectivityWarning(move, {
     outcome: 'held',
-    summary: `${target.id} ${state} data as of ${formatDateTime(good.dataFrom)}. The clients have not moved.`,
-    offers: [['If your writers have run since the backup, start again', buildMoveCommands(move).again]],
+    summary: `${target.id} ${state} data as of ${formatDateTime(lastGoodBackup.dataFrom)}. The clients have not moved.`,
+    suggestions: [['If your writers have run since the backup, start again', buildMoveCommands(move).again]],
   });
-  return skippedRow(name, 'unfinished move', {
+  return buildSkippedRow(name, 'unfinished move', {
     region: to.region,
     id: target.id,
-    dataFrom: good.dataFrom,
+    dataFrom: lastGoodBackup.dataFrom,
     notes: [result.summary, ...(result.facts ?? [])],
-    offers: result.offers,
-    awaitsClients: true,
+    suggestions: result.suggestions,
+    needsCutover: true,
   });
 };
 
 const phases = { 1: 'backingUp', 2: 'backingUp', 3: 'restoring', 4: 'movingClients' } as const;
 
-const run = async (move: MoveContext, progress: BatchProgress): Promise<BatchRow> => {
+const runMove = async (move: MoveContext, progress: BatchProgress): Promise<BatchRow> => {
   const warnings: string[] = [];
   const reporter: Reporter = {
     ...silentReporter,
@@ -98,26 +109,26 @@ const summaries = { planned: 'passed', moved: 'moved', held: 'stopped', failed: 
 
 const toRow = (move: MoveContext, result: MoveResult): BatchRow => {
   const { name, from, to, runs } = move;
-  const { outcome, summary, page, facts = [], offers, hasWarnings } = withPathWarning(move, result);
+  const { outcome, summary, page, facts = [], suggestions, hasWarnings } = withConnectivityWarning(move, result);
   const ok = isMoveSuccess(outcome);
   return {
     name,
     ...to,
     sourceId: from.id,
-    dataFrom: parseKnownParts(BackupReport, runs.backup)?.dataFrom,
+    dataFrom: parseLenient(BackupReport, runs.backup)?.dataFrom,
     outcome,
     ok,
     summary: summaries[outcome],
     hasWarnings,
     page,
     notes: ok ? facts : [summary, ...facts],
-    offers: offers?.map((offer) => withOverview(offer, name)),
+    suggestions: suggestions?.map((suggestion) => useReadyOverview(suggestion, name)),
     runs,
   };
 };
 
 /** `gdf ready` without a name covers all caches. */
-const withOverview = ([purpose, command]: SuggestedCommand, name: string): SuggestedCommand => [
+const useReadyOverview = ([purpose, command]: SuggestedCommand, name: string): SuggestedCommand => [
   purpose,
   isDeepStrictEqual(command, gdfCommand('ready', name)) ? gdf('ready') : command,
 ];

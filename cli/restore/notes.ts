@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type Advice, advice, adviceParts, gdf } from '../../functions/contract/advice.ts';
+import { type Advice, advice, gdf, getAdviceParts } from '../../functions/contract/advice.ts';
 import type { PageRequest } from '../../functions/contract/message.ts';
 import { composePage } from '../../functions/paging/pages/compose.ts';
 import { toGdfCommand } from '../../functions/paging/pages/gdf-command.ts';
@@ -8,7 +8,7 @@ import type { SuggestedCommand } from '../move/move.ts';
 import { capitaliseFirst } from '../options.ts';
 import type { Session } from '../session.ts';
 import { indented, type Line } from '../text.ts';
-import { type Batch, type BatchRow, restoreCommand, rowNames } from './batch.ts';
+import { type Batch, type BatchRow, buildRestoreCommand, getRowNames } from './batch.ts';
 
 /**
  * The notes below the table. They include everything that the single-cache command would print, but without duplicates.
@@ -20,21 +20,23 @@ export type BatchPrintOptions = PrintOptions & Pick<Session, 'config'>;
 /**
  * Prints each note once, under the names of the caches that it applies to. Notes for caches with a problem come last.
  */
-export const batchNoteLines = (session: BatchPrintOptions, rows: readonly BatchRow[]): readonly Line[] =>
-  [rows.filter(({ ok }) => ok), rows.filter(({ ok }) => !ok)].flatMap((part) => {
-    const notes = part.flatMap((row) =>
+export const formatBatchNoteLines = (session: BatchPrintOptions, rows: readonly BatchRow[]): readonly Line[] =>
+  [rows.filter(({ ok }) => ok), rows.filter(({ ok }) => !ok)].flatMap((rowGroup) => {
+    const notes = rowGroup.flatMap((row) =>
       listRowNotes(session, row).map((note) => ({
         name: row.name,
         text: formatForTerminal(session, note),
         general: generaliseNote(session, row, note),
       })),
     );
-    const merged = [...Map.groupBy(notes, ({ general }) => general)].map(([general, group]) => {
-      const [only = general, other] = new Set(group.map(({ text }) => text));
-      return { names: [...new Set(rowNames(group))], text: other === undefined ? only : general };
-    });
-    const widestFirst = merged.toSorted((a, b) => b.names.length - a.names.length);
-    return [...Map.groupBy(widestFirst, ({ names }) => names.join(', '))].flatMap(([names, group]): Line[] => [
+    const mergedNotes = [...Map.groupBy(notes, ({ general: genericText }) => genericText)].map(
+      ([genericText, group]) => {
+        const [firstText = genericText, secondText] = new Set(group.map(({ text }) => text));
+        return { names: [...new Set(getRowNames(group))], text: secondText === undefined ? firstText : genericText };
+      },
+    );
+    const sortedNotes = mergedNotes.toSorted((a, b) => b.names.length - a.names.length);
+    return [...Map.groupBy(sortedNotes, ({ names }) => names.join(', '))].flatMap(([names, group]): Line[] => [
       '',
       { text: `${names}:`, style: 'strong' },
       ...group.map(({ text }) => indented(text)),
@@ -44,13 +46,13 @@ export const batchNoteLines = (session: BatchPrintOptions, rows: readonly BatchR
 /** Returns a cache's notes, except those that only repeat its row. */
 export const listRowNotes = (
   session: BatchPrintOptions,
-  { page, notes = [], outcome, ok, awaitsClients }: BatchRow,
+  { page, notes = [], outcome, ok, needsCutover }: BatchRow,
 ): readonly Advice[] => {
-  const { line, denial = [], todo, facts = [], details = [] } = page ? composePage(page, session.config) : {};
+  const { line, denial = [], todo: action, facts = [], details = [] } = page ? composePage(page, session.config) : {};
   // For these outcomes, the batch prints its own next step, unless clients are down in the meantime.
   const isCovered =
-    outcome === 'planned' || (awaitsClients && !page?.wakes) || (outcome === 'passed' && page?.todo === undefined);
-  return [line, ...denial, isCovered ? undefined : todo, ...facts, ...details, ...notes]
+    outcome === 'planned' || (needsCutover && !page?.wakes) || (outcome === 'passed' && page?.todo === undefined);
+  return [line, ...denial, isCovered ? undefined : action, ...facts, ...details, ...notes]
     .concat(!ok && outcome !== 'skipped' && page?.execution ? `Execution: ${page.execution}` : [])
     .filter((note) => note !== undefined)
     .filter((note) => !routineNotePatterns.some((pattern) => pattern.test(formatForTerminal(session, note))));
@@ -101,43 +103,52 @@ const generaliseNote = (
   note: Advice,
 ): string => {
   const text = formatForTerminal(session, note);
-  const [, generic] = perCacheNotes.find(([start]) => text.startsWith(start)) ?? [];
-  if (generic) return formatForTerminal(session, generic);
-  if (!ok || adviceParts(note).some((part) => typeof part === 'object' && part.kind !== 'runbook')) return text;
+  const [, genericNote] = perCacheNotes.find(([start]) => text.startsWith(start)) ?? [];
+  if (genericNote) return formatForTerminal(session, genericNote);
+  if (!ok || getAdviceParts(note).some((rowGroup) => typeof rowGroup === 'object' && rowGroup.kind !== 'runbook'))
+    return text;
   const { dns = 'none' } = session.config.backups?.[name] ?? {};
   const replacements = new Map([
     [sourceId, outcome === 'planned' ? 'the cluster in use' : 'the old cluster'],
     [id, 'the target cluster'],
     [dns === 'none' ? undefined : dns.record, 'the DNS record'],
   ]);
-  return text.replace(/(?:[Tt]he DNS record )?(\w[\w.-]*\w)/g, (whole, word: string, offset: number) => {
-    const general = replacements.get(word);
-    return general && offset === 0 ? capitaliseFirst(general) : (general ?? whole);
+  return text.replace(/(?:[Tt]he DNS record )?(\w[\w.-]*\w)/g, (match, word: string, offset: number) => {
+    const genericText = replacements.get(word);
+    return genericText && offset === 0 ? capitaliseFirst(genericText) : (genericText ?? match);
   });
 };
 
 /** Collects the commands suggested by the caches' pages and moves. */
-export const listRowOffers = (session: BatchPrintOptions, rows: readonly BatchRow[]): readonly SuggestedCommand[] =>
+export const listRowSuggestions = (
+  session: BatchPrintOptions,
+  rows: readonly BatchRow[],
+): readonly SuggestedCommand[] =>
   rows.flatMap((row) => {
     const { requests = [], commands = [] } = row.page ? composePage(row.page, session.config) : {};
     return [
-      ...requests.map((request) => [request.why, sharedCommand(request, rows)] as const),
-      ...commands.map((each) => [each.why, each.gdf || each.command] as const),
-      ...(row.offers ?? []),
+      ...requests.map((request) => [request.why, mergeCommands(request, rows)] as const),
+      ...commands.map((item) => [item.why, item.gdf || item.command] as const),
+      ...(row.suggestions ?? []),
     ].map(([heading, command]): SuggestedCommand => [generaliseNote(session, row, heading), command]);
   });
 
 /** During a network partition, every page suggests `--keep-clients`. This merges those suggestions into one command. */
-const sharedCommand = (request: PageRequest, rows: readonly BatchRow[]): Advice => {
+const mergeCommands = (request: PageRequest, rows: readonly BatchRow[]): Advice => {
   const { region } = request;
-  const isShared = ({ input, purpose, ...each }: PageRequest): boolean =>
-    each.region === region && !purpose && isDeepStrictEqual(input, { cache: input.cache, keepClients: true });
+  const isShared = ({ input, purpose, ...item }: PageRequest): boolean =>
+    item.region === region && !purpose && isDeepStrictEqual(input, { cache: input.cache, keepClients: true });
   const group = rows.filter(({ page }) => page?.requests?.some(isShared));
-  return isShared(request) ? restoreCommand(rowNames(group), { region, keepClients: true }) : toGdfCommand(request);
+  return isShared(request)
+    ? buildRestoreCommand(getRowNames(group), { region, keepClients: true })
+    : toGdfCommand(request);
 };
 
 /** Suggests the commands that move clients to clusters that were created without a cutover. */
-export const cutoverOffers = ({ all, fresh }: Batch, rows: readonly BatchRow[]): readonly SuggestedCommand[] => {
+export const listCutoverSuggestions = (
+  { all, fresh }: Batch,
+  rows: readonly BatchRow[],
+): readonly SuggestedCommand[] => {
   const heading = fresh
     ? 'If your writers have remained stopped, move the clients after the restores finish'
     : 'To move the clients, if losing the writes since the backups is acceptable';
@@ -146,17 +157,17 @@ export const cutoverOffers = ({ all, fresh }: Batch, rows: readonly BatchRow[]):
     const { region, isEmpty } = { ...group[0] };
     // `--all` skips a cache that has recovered in the meantime. However, `--accept` must apply only to the empty
     // clusters.
-    const isAll = all && !fresh && !isEmpty && groups.size === 1;
+    const canUseAll = all && !fresh && !isEmpty && groups.size === 1;
     return [
       isEmpty ? 'To move the clients to the empty clusters, if losing all keys is acceptable' : heading,
-      restoreCommand(isAll ? [] : rowNames(group), { existing: true, accept: isEmpty, region }),
+      buildRestoreCommand(canUseAll ? [] : getRowNames(group), { existing: true, accept: isEmpty, region }),
     ];
   });
 };
 
 /** Commands with the same purpose share a heading. */
-export const offerLines = (session: PrintOptions, offers: readonly SuggestedCommand[]): readonly Line[] =>
-  [...Map.groupBy(offers, ([heading]) => heading)].flatMap(([heading, group]) => [
+export const formatSuggestions = (session: PrintOptions, suggestions: readonly SuggestedCommand[]): readonly Line[] =>
+  [...Map.groupBy(suggestions, ([heading]) => heading)].flatMap(([heading, group]) => [
     '',
     `${heading}:`,
     ...new Set(group.map(([, command]) => `  ${formatForTerminal(session, command)}`)),

@@ -8,10 +8,10 @@ import { warnOnConfigDrift } from '../deployed.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
-import { type Batch, type BatchRow, skippedRow } from './batch.ts';
+import { type Batch, type BatchRow, buildSkippedRow } from './batch.ts';
 import { withEarlierReports } from './earlier-runs.ts';
 import { planMove } from './move-row.ts';
-import { planRestore, planToFollow } from './restore-row.ts';
+import { buildFollowPlan, planRestore } from './restore-row.ts';
 import { type Candidate, selectForBatch } from './select.ts';
 
 export type NamedCache = readonly [name: string, cache: BackedUpCache];
@@ -34,8 +34,8 @@ export const planBatch = async (
   if (items.some(({ selection }) => selection === 'dryRun'))
     terminal.say('Performing dry runs, which do not change anything:');
   const rows = await mapPaced(session, { items, ms: 200 }, async ({ candidate, selection }) => {
-    if (selection === 'dryRun') return dryRun(session, batch, candidate);
-    return 'follow' in selection ? planToFollow(session, selection.follow) : selection;
+    if (selection === 'dryRun') return performDryRun(session, batch, candidate);
+    return 'follow' in selection ? buildFollowPlan(session, selection.follow) : selection;
   });
   const regions = new Set(rows.flatMap(({ region, runs }) => (runs?.dryRun && region ? region : [])));
   await Promise.all([...regions].map((region) => warnOnConfigDrift(session, region)));
@@ -44,29 +44,35 @@ export const planBatch = async (
 
 const readCandidates = async (session: Session, caches: readonly NamedCache[]): Promise<readonly Candidate[]> => {
   const restores = createRestoreLister(session);
-  const all = await mapPaced(session, { items: caches, ms: 100 }, (entry) => readCache(session, entry, restores));
-  terminal.say(...describeRejectedReads(session, all));
-  for (const region of new Set(all.flatMap(({ regions }) => listUnreadRegions(regions))))
+  const cacheStates = await mapPaced(session, { items: caches, ms: 100 }, (entry) =>
+    readCache(session, entry, restores),
+  );
+  terminal.say(...describeRejectedReads(session, cacheStates));
+  for (const region of new Set(cacheStates.flatMap(({ regions }) => listUnreadRegions(regions))))
     terminal.say({ text: `Some data in ${region} could not be read.`, style: 'warn' });
   return Promise.all(
-    all.map(async (reading) => {
-      const regions = Object.keys(reading.cache.replicationGroups);
-      return { reading, all, runs: await readRuns(restores, { name: reading.name, regions }) };
+    cacheStates.map(async (cacheState) => {
+      const regions = Object.keys(cacheState.cache.replicationGroups);
+      return {
+        reading: cacheState,
+        all: cacheStates,
+        runs: await readRuns(restores, { name: cacheState.name, regions }),
+      };
     }),
   );
 };
 
-const dryRun = async (session: Session, batch: Batch, candidate: Candidate): Promise<BatchRow> => {
+const performDryRun = async (session: Session, batch: Batch, candidate: Candidate): Promise<BatchRow> => {
   const { name } = candidate.reading;
   try {
     return await Promise.race([
       batch.fresh ? planMove(session, batch, candidate.reading) : planRestore(session, batch, candidate),
       pause(session, maxDryRunMs).then(() =>
-        skippedRow(name, `the dry run took more than ${formatDuration(maxDryRunMs)}`),
+        buildSkippedRow(name, `the dry run took more than ${formatDuration(maxDryRunMs)}`),
       ),
     ]);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    return skippedRow(name, 'it cannot start', { notes: [`Cause: ${error.message}`] });
+    return buildSkippedRow(name, 'it cannot start', { notes: [`Cause: ${error.message}`] });
   }
 };

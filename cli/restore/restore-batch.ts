@@ -8,18 +8,18 @@ import { checkRestoreOptions } from '../runs/restore-cache.ts';
 import { openSession } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
-import { type Batch, type BatchRow, repeatBatchCommand } from './batch.ts';
+import { type Batch, type BatchRow, rebuildBatchCommand } from './batch.ts';
 import {
-  batchData,
-  batchLines,
   describeBatchChange,
+  formatBatchLines,
   summariseBatchPlans,
   summariseBatchResults,
+  toBatchJson,
 } from './batch-lines.ts';
-import { offerLines } from './notes.ts';
+import { formatSuggestions } from './notes.ts';
 import { type NamedCache, planBatch } from './plan-batch.ts';
 import { runBatch } from './run-batch.ts';
-import { cacheStatusOffer } from './select.ts';
+import { suggestCacheStatus } from './select.ts';
 
 /**
  * Restores, moves or tests several caches with regular runs, after showing the dry runs and prompting once. No state is
@@ -31,26 +31,26 @@ export const restoreBatch = async (batch: Batch): Promise<number> => {
   const isJson = session.output === 'json';
   const print = isJson ? terminal.say : terminal.print;
   const formatTable = (rows: readonly BatchRow[], title: 'DRY RUN' | 'RESULT') =>
-    rows.length > 0 ? ['', ...batchLines(session, { batch, rows, title, now: Date.now() })] : [];
+    rows.length > 0 ? ['', ...formatBatchLines(session, { batch, rows, title, now: Date.now() })] : [];
   const printSummary = (rows: readonly BatchRow[], text: string): number => {
     const ok = rows.every((row) => row.ok);
     print(...(rows.length > 0 ? [''] : []), { text, style: ok ? 'strong' : 'warn' });
-    if (isJson) terminal.printData(batchData(session, rows));
+    if (isJson) terminal.printData(toBatchJson(session, rows));
     return ok ? 0 : 1;
   };
 
   const plans = await planBatch(session, batch, resolveCaches(session.config, batch));
-  const startsAny = plans.some(({ outcome }) => outcome === 'planned');
+  const hasPlannedRuns = plans.some(({ outcome }) => outcome === 'planned');
   if (batch.dryRun || !plans.some(({ run }) => run)) {
     print(
       ...formatTable(plans, 'DRY RUN'),
-      ...offerLines(session, startsAny ? [['To start', repeatBatchCommand(batch)]] : []),
+      ...formatSuggestions(session, hasPlannedRuns ? [['To start', rebuildBatchCommand(batch)]] : []),
     );
     return printSummary(plans, summariseBatchPlans(batch, plans));
   }
   terminal.say(...formatTable(plans, 'DRY RUN'), '');
   const { confirm } = createPrompter(batch.yes || batch.request.test ? { yes: true } : {});
-  if (startsAny) await confirm(describeBatchChange(batch, plans), 'all');
+  if (hasPlannedRuns) await confirm(describeBatchChange(batch, plans), 'all');
   const results = await runBatch(session, batch, plans);
   print(...formatTable(results.map(withoutStaleAdvice), 'RESULT'));
   return printSummary(results, summariseBatchResults(batch, results));
@@ -61,8 +61,8 @@ export const restoreBatch = async (batch: Batch): Promise<number> => {
  * cluster that was blocking it.
  */
 const withoutStaleAdvice = (row: BatchRow): BatchRow =>
-  row.outcome === 'skipped' && !row.awaitsClients
-    ? { ...row, page: undefined, notes: [], offers: [cacheStatusOffer(row)] }
+  row.outcome === 'skipped' && !row.needsCutover
+    ? { ...row, page: undefined, notes: [], suggestions: [suggestCacheStatus(row)] }
     : row;
 
 const checkBatch = (batch: Batch): void => {
@@ -81,10 +81,10 @@ const checkBatch = (batch: Batch): void => {
 
 /** Throws `UsageError` for an error in the command itself, which would affect every cache. */
 const resolveCaches = (config: Config, { all, names, region, request }: Batch): readonly NamedCache[] => {
-  const [first, ...others] = new Set(all ? Object.keys(config.backups ?? {}) : names);
-  const caches = [first, ...others].map((name) => resolveCache(config, name));
+  const [firstName, ...otherNames] = new Set(all ? Object.keys(config.backups ?? {}) : names);
+  const caches = [firstName, ...otherNames].map((name) => resolveCache(config, name));
   const regions = new Set(caches.flatMap(([, cache]) => Object.keys(cache.replicationGroups)));
   if (region !== undefined) requireOneOf('Region of these caches', region, [...regions]);
-  checkRequest(machines.restore, { cache: first, ...request });
+  checkRequest(machines.restore, { cache: firstName, ...request });
   return caches;
 };

@@ -1,50 +1,55 @@
 import type { RestoreExecution } from '../../functions/backup-ports.ts';
 import { stillHasData } from '../../functions/backups/advice/condition.ts';
 import { isWarning } from '../../functions/backups/checks/findings.ts';
-import { idIfNeeded } from '../../functions/backups/clusters.ts';
+import { getIdIfAmbiguous } from '../../functions/backups/clusters.ts';
 import { getRemainingKeysBound, isMostlyExpired } from '../../functions/backups/contents.ts';
-import { wouldMove, wouldOnlyFail } from '../../functions/backups/restore/restore-offers.ts';
-import { passedWithoutProof } from '../../functions/backups/restore/restore-pages.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { isBlockedOnlyByFindings, wouldCutOver } from '../../functions/backups/restore/follow-up-requests.ts';
+import { passedWithoutVerifyingData } from '../../functions/backups/restore/restore-pages.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { formatDuration } from '../../functions/shared/time.ts';
 import { evaluateActiveCluster } from '../caches/cache-clients.ts';
 import { listObservedClusters, withUsableSpares } from '../caches/cache-clusters.ts';
 import type { CacheState } from '../caches/read-cache.ts';
-import { crossCheckedPage, findClusterMissedByRun } from '../runs/cross-check.ts';
+import { applyCrossCheck, findClusterMissedByRun } from '../runs/cross-check.ts';
 import type { Step } from '../runs/follow-run.ts';
-import { hasTasksLeft, restoreWorkflow } from '../runs/restore-cache.ts';
+import { requiresAction, restoreWorkflow } from '../runs/restore-cache.ts';
 import { chooseRestoreRegion } from '../runs/restore-region.ts';
 import { type FinishedRun, runWorkflow, watchRun, withoutStepOutput } from '../runs/run-workflow.ts';
 import { startRun } from '../runs/start-run.ts';
 import { waitForLatestBackup } from '../runs/wait-for-backup.ts';
 import type { Session } from '../session.ts';
-import { timeText } from '../text.ts';
-import { type Batch, type BatchProgress, type BatchRow, getBatchMode, pollMs, skippedRow } from './batch.ts';
-import { type Candidate, findAlreadyRestoredRow, unchangedRow } from './select.ts';
+import { formatCompactTime } from '../text.ts';
+import { type Batch, type BatchProgress, type BatchRow, buildSkippedRow, getBatchMode, pollMs } from './batch.ts';
+import { buildUnchangedRow, type Candidate, findAlreadyRestoredRow } from './select.ts';
 
 /** Plans the `restore` run for one cache with a dry run. Does not change anything. Throws `UsageError`. */
 export const planRestore = async (session: Session, batch: Batch, candidate: Candidate): Promise<BatchRow> => {
-  const { reading } = candidate;
-  const { name } = reading;
-  const observation = batch.request.test ? undefined : evaluateActiveCluster(reading);
+  const { reading: cacheState } = candidate;
+  const { name } = cacheState;
+  const observation = batch.request.test ? undefined : evaluateActiveCluster(cacheState);
   const restoredRow = observation?.condition === 'served' && isRecovery(batch) && findAlreadyRestoredRow(candidate);
   if (restoredRow) return restoredRow;
-  const region = chooseRestoreRegion(session, reading, batch);
+  const region = chooseRestoreRegion(session, cacheState, batch);
   const request = { cache: name, ...batch.request, dryRun: true };
   const dryRun = await runWorkflow(session, { workflow: withoutStepOutput(restoreWorkflow, pollMs), region, request });
-  const report = parseKnownParts(RestoreReport, dryRun.output);
+  const report = parseLenient(RestoreReport, dryRun.output);
   const runs = { dryRun: dryRun.output };
-  if (report?.outcome !== 'planned') return skippedRow(name, 'the dry run failed', { region, page: dryRun.page, runs });
+  if (report?.outcome !== 'planned')
+    return buildSkippedRow(name, 'the dry run failed', { region, page: dryRun.page, runs });
   const noRunRow = findRowWithoutRun(batch, candidate, report);
   if (noRunRow) return { ...noRunRow, runs };
 
-  const seen = findClusterMissedByRun(report, observation);
-  const page = seen ? crossCheckedPage(dryRun.page, { report, seen }) : dryRun.page;
+  const observedCluster = findClusterMissedByRun(report, observation);
+  const page = observedCluster ? applyCrossCheck(dryRun.page, { report, seen: observedCluster }) : dryRun.page;
   const row = { ...getTarget(report), page, runs };
-  const skipReason = findSkipReason(batch, reading, seen ? { ...report, inUse: seen } : report);
-  if (skipReason !== undefined) return skippedRow(name, skipReason, row);
+  const skipReason = findSkipReason(
+    batch,
+    cacheState,
+    observedCluster ? { ...report, inUse: observedCluster } : report,
+  );
+  if (skipReason !== undefined) return buildSkippedRow(name, skipReason, row);
   return {
     ...row,
     // The batch itself starts the run that the page would suggest.
@@ -53,16 +58,16 @@ export const planRestore = async (session: Session, batch: Batch, candidate: Can
     ok: true,
     summary: 'passed',
     hasWarnings:
-      seen !== undefined ||
-      (reading.isUnproven && report.backup !== undefined && !batch.request.test) ||
-      hasMostlyExpired(reading, report) ||
+      observedCluster !== undefined ||
+      (cacheState.isUnproven && report.backup !== undefined && !batch.request.test) ||
+      hasMostlyExpired(cacheState, report) ||
       report.findings?.some(isWarning),
-    run: (progress) => start(session, { batch, reading, report }, progress),
+    run: (progress) => startRestore(session, { batch, reading: cacheState, report }, progress),
   };
 };
 
 const hasMostlyExpired = ({ regions, now }: CacheState, report: RestoreReport): boolean => {
-  const manifest = regions.map(({ backup }) => valueIfAnswered(backup)).find((each) => each?.backup === report.backup);
+  const manifest = regions.map(({ backup }) => valueOrUndefined(backup)).find((item) => item?.backup === report.backup);
   const bound = manifest && getRemainingKeysBound(manifest, now.getTime() - Date.parse(manifest.dataFrom));
   return bound !== undefined && isMostlyExpired(bound);
 };
@@ -73,33 +78,33 @@ const isRecovery = (batch: Batch): boolean =>
 
 /** The journal can show an outage for up to a minute after it ends. The dry run's test write is more recent. */
 const findRowWithoutRun = (batch: Batch, candidate: Candidate, report: RestoreReport): BatchRow | undefined => {
-  const { servedBy, region, obstacles, needsAccept } = report;
+  const { servedBy, region, obstacles: blockers, needsAccept } = report;
   if (servedBy === undefined) return undefined;
   if (isRecovery(batch)) return findAlreadyRestoredRow(candidate);
-  if (!batch.request.existing || servedBy !== region || obstacles.length === 0 || needsAccept) return undefined;
-  const { reading } = candidate;
-  const clusters = listObservedClusters(reading).flatMap(
-    (each) => (each.region === region && valueIfAnswered(each.found)) || [],
+  if (!batch.request.existing || servedBy !== region || blockers.length === 0 || needsAccept) return undefined;
+  const { reading: cacheState } = candidate;
+  const clusters = listObservedClusters(cacheState).flatMap(
+    (item) => (item.region === region && valueOrUndefined(item.found)) || [],
   );
   if (clusters.some(({ status }) => status === 'creating')) return undefined;
-  return clusters.length === 1 ? unchangedRow(reading, 'already there') : findAlreadyRestoredRow(candidate);
+  return clusters.length === 1 ? buildUnchangedRow(cacheState, 'already there') : findAlreadyRestoredRow(candidate);
 };
 
 const findSkipReason = (batch: Batch, { follows }: CacheState, report: RestoreReport): string | undefined => {
-  const { inUse, servedBy, obstacles } = report;
-  if (isRecovery(batch) && (servedBy !== undefined || stillHasData(inUse?.condition)))
-    return inUse?.condition === 'refusing' ? 'it still has its data' : 'it is accepting writes';
-  if (obstacles.length > 0) return wouldOnlyFail(report) ? 'it would probably fail' : 'it cannot start';
+  const { inUse: activeCluster, servedBy, obstacles: blockers } = report;
+  if (isRecovery(batch) && (servedBy !== undefined || stillHasData(activeCluster?.condition)))
+    return activeCluster?.condition === 'refusing' ? 'it still has its data' : 'it is accepting writes';
+  if (blockers.length > 0) return isBlockedOnlyByFindings(report) ? 'it would probably fail' : 'it cannot start';
   const result = { ...report, follows, error: undefined, isDown: false, refusal: undefined };
-  return getBatchMode(batch) === 'restore' && !wouldMove(result) ? 'it would not move any clients' : undefined;
+  return getBatchMode(batch) === 'restore' && !wouldCutOver(result) ? 'it would not move any clients' : undefined;
 };
 
-const getTarget = ({ cache: name, region, replicationGroupId: id, dataFrom, inUse }: RestoreReport) => ({
+const getTarget = ({ cache: name, region, replicationGroupId: id, dataFrom, inUse: activeCluster }: RestoreReport) => ({
   name,
   region,
   id,
   dataFrom,
-  sourceId: inUse?.id,
+  sourceId: activeCluster?.id,
 });
 
 interface PlannedRestore {
@@ -108,35 +113,37 @@ interface PlannedRestore {
   readonly report: RestoreReport;
 }
 
-const start = async (
+const startRestore = async (
   session: Session,
-  { batch, reading, report }: PlannedRestore,
+  { batch, reading: cacheState, report }: PlannedRestore,
   progress: BatchProgress,
 ): Promise<BatchRow> => {
-  const { name, cache } = reading;
+  const { name, cache } = cacheState;
   const { region, backup, replicationGroupId: id } = report;
   const { test, existing } = batch.request;
   if (test) await waitForLatestBackup(session, { name, cache, region });
   // The run uses the data that the user confirmed. Tests are the exception, because a test of a specific backup would
   // not count as the latest test.
-  const confirmed = existing ? { clusterId: idIfNeeded(withUsableSpares(reading), { region, id }) } : { backup };
+  const confirmedOptions = existing
+    ? { clusterId: getIdIfAmbiguous(withUsableSpares(cacheState), { region, id }) }
+    : { backup };
   progress.enter('starting');
-  const request = { cache: name, ...batch.request, ...(!test && confirmed) };
+  const request = { cache: name, ...batch.request, ...(!test && confirmedOptions) };
   const arn = await startRun(session, { region, machine: restoreWorkflow.machine }, request);
-  return follow(session, { cache: name, region, arn }, progress);
+  return followRestore(session, { cache: name, region, arn }, progress);
 };
 
 /** Builds the plan for a cache whose restore is already running. */
-export const planToFollow = (session: Session, execution: RestoreExecution): BatchRow => ({
+export const buildFollowPlan = (session: Session, execution: RestoreExecution): BatchRow => ({
   name: execution.cache,
   region: execution.region,
   outcome: 'running',
   ok: true,
-  summary: `running${execution.asked.empty ? ' without data' : ''} since ${timeText(execution.startedAt, Date.now())}`,
-  run: (progress) => follow(session, execution, progress),
+  summary: `running${execution.asked.empty ? ' without data' : ''} since ${formatCompactTime(execution.startedAt, Date.now())}`,
+  run: (progress) => followRestore(session, execution, progress),
 });
 
-const follow = async (
+const followRestore = async (
   session: Session,
   { cache: name, region, arn }: Pick<RestoreExecution, 'cache' | 'region' | 'arn'>,
   progress: BatchProgress,
@@ -146,13 +153,16 @@ const follow = async (
     const state = describeState(step);
     if (state !== undefined) progress.say(state);
   };
-  const ended = await watchRun(session, { workflow: { ...withoutStepOutput(restoreWorkflow, pollMs), onStep }, arn });
-  return { name, region, ...toResultRow(ended), runs: { restore: ended.output } };
+  const finishedRun = await watchRun(session, {
+    workflow: { ...withoutStepOutput(restoreWorkflow, pollMs), onStep },
+    arn,
+  });
+  return { name, region, ...toResultRow(finishedRun), runs: { restore: finishedRun.output } };
 };
 
 /** Omits the elapsed time, so that the text changes only when the state does. */
 const describeState = ({ kind, state, payload }: Step): string | undefined => {
-  const { restore, cluster } = (kind === 'left' && parseKnownParts(RestoreState.partial(), payload)) || {};
+  const { restore, cluster } = (kind === 'left' && parseLenient(RestoreState.partial(), payload)) || {};
   if (state === 'WarmUp' && restore?.warmUp) return 'your function is warming up the cache';
   if (state === 'CheckCluster') return cluster?.isOver || cluster?.availableAt ? cluster.detail : undefined;
   if (state !== 'CreateCluster' || !cluster) return undefined;
@@ -161,18 +171,18 @@ const describeState = ({ kind, state, payload }: Step): string | undefined => {
 };
 
 const toResultRow = ({ output, page, result }: FinishedRun): Omit<BatchRow, 'name'> => {
-  const report = parseKnownParts(RestoreReport, output);
+  const report = parseLenient(RestoreReport, output);
   if (!report) return { outcome: 'failed', ok: false, summary: 'failed', page };
-  const { outcome, measured } = report;
+  const { outcome, measured: measurements } = report;
   const ok = result === 'done';
-  const awaitsClients = outcome === 'held' && ok && page.move !== undefined;
+  const needsCutover = outcome === 'held' && ok && page.move !== undefined;
   const summaries: Readonly<Record<RestoreReport['outcome'], string>> = {
     restored: report.asked?.empty ? 'restored without data' : 'restored',
     published: 'clients moved',
     planned: 'passed',
-    passed: passedWithoutProof(report)
+    passed: passedWithoutVerifyingData(report)
       ? 'data not proven'
-      : `passed in ${formatDuration((measured?.rtoSeconds ?? 0) * 1000)}`,
+      : `passed in ${formatDuration((measurements?.rtoSeconds ?? 0) * 1000)}`,
     held: report.obstacles.length > 0 ? 'stopped, nothing changed' : 'created, clients not moved',
     yielded: 'ended early',
     failed: 'failed',
@@ -182,9 +192,9 @@ const toResultRow = ({ output, page, result }: FinishedRun): Omit<BatchRow, 'nam
     outcome,
     ok,
     summary: summaries[outcome],
-    hasWarnings: hasTasksLeft(report),
-    page: awaitsClients ? { ...page, requests: [] } : page,
-    awaitsClients,
+    hasWarnings: requiresAction(report),
+    page: needsCutover ? { ...page, requests: [] } : page,
+    needsCutover,
     isEmpty: report.asked?.empty,
   };
 };

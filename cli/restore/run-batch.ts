@@ -4,13 +4,13 @@ import { toSentence } from '../../functions/shared/sentence.ts';
 import { pause } from '../concurrency.ts';
 import { formatForTerminal } from '../format-advice.ts';
 import type { SuggestedCommand } from '../move/move.ts';
-import { secondsText } from '../runs/step-lines.ts';
+import { formatElapsedSeconds } from '../runs/step-lines.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { hang, type Line } from '../text.ts';
 import { OutcomeUnknown, UsageError } from '../usage-error.ts';
-import { type Batch, type BatchProgress, type BatchRow, type Phase, repeatBatchCommand } from './batch.ts';
-import { batchNoteLines, listRowOffers, offerLines } from './notes.ts';
+import { type Batch, type BatchProgress, type BatchRow, type Phase, rebuildBatchCommand } from './batch.ts';
+import { formatBatchNoteLines, formatSuggestions, listRowSuggestions } from './notes.ts';
 
 const startIntervalMs = 1000;
 
@@ -20,27 +20,27 @@ export const runBatch = async (
   batch: Batch,
   plans: readonly BatchRow[],
 ): Promise<readonly BatchRow[]> => {
-  const starting = plans.filter(({ outcome }) => outcome === 'planned');
-  const phases = new Map<BatchRow, Phase>(starting.map((plan) => [plan, 'waiting']));
+  const pendingPlans = plans.filter(({ outcome }) => outcome === 'planned');
+  const phases = new Map<BatchRow, Phase>(pendingPlans.map((plan) => [plan, 'waiting']));
   const width = Math.max(...plans.map(({ name }) => name.length));
   const startedAt = Date.now();
   const createProgress = (plan: BatchRow): BatchProgress => {
-    let last: string | undefined;
+    let lastText: string | undefined;
     return {
       enter: (phase) => void phases.set(plan, phase),
       say: (text) => {
-        const time = { text: secondsText(Math.round((Date.now() - startedAt) / 1000)), style: 'dim' } as const;
-        if (text !== last) terminal.say([time, `  ${plan.name.padEnd(width)}  `, hang, text]);
-        last = text;
+        const time = { text: formatElapsedSeconds(Math.round((Date.now() - startedAt) / 1000)), style: 'dim' } as const;
+        if (text !== lastText) terminal.say([time, `  ${plan.name.padEnd(width)}  `, hang, text]);
+        lastText = text;
       },
     };
   };
-  const runOne = async (plan: BatchRow): Promise<BatchRow> => {
+  const executePlan = async (plan: BatchRow): Promise<BatchRow> => {
     if (!plan.run) return plan;
-    const position = starting.indexOf(plan);
+    const position = pendingPlans.indexOf(plan);
     if (position > 0) await pause(session, position * startIntervalMs);
     const progress = createProgress(plan);
-    const result = await plan.run(progress).catch((error: unknown) => failedRow(plan, error));
+    const result = await plan.run(progress).catch((error: unknown) => buildFailedRow(plan, error));
     progress.enter('ended');
     progress.say(result.summary);
     if ([...phases.values()].some((phase) => phase !== 'ended')) reportEarly(session, result, progress);
@@ -48,22 +48,26 @@ export const runBatch = async (
   };
   // This listener runs before those of the individual runs, which are unaware of the other caches.
   const onInterrupt = (): void => {
-    terminal.say('', ...interruptedLines(session, batch, phases));
+    terminal.say('', ...formatInterruptedLines(session, batch, phases));
     process.exit(130);
   };
   process.prependOnceListener('SIGINT', onInterrupt);
-  return Promise.all(plans.map(runOne)).finally(() => process.off('SIGINT', onInterrupt));
+  return Promise.all(plans.map(executePlan)).finally(() => process.off('SIGINT', onInterrupt));
 };
 
 /** Reports a result immediately, so that the user can act on it while the other caches finish, which can take hours. */
 const reportEarly = (session: Session, row: BatchRow, progress: BatchProgress): void => {
   if (!row.ok)
-    terminal.say(...batchNoteLines(session, [row]), ...offerLines(session, listRowOffers(session, [row])), '');
+    terminal.say(
+      ...formatBatchNoteLines(session, [row]),
+      ...formatSuggestions(session, listRowSuggestions(session, [row])),
+      '',
+    );
   else if (row.hasWarnings)
     progress.say(`for the remaining steps, run: ${formatForTerminal(session, gdfCommand('status', row.name))}`);
 };
 
-const failedRow = ({ name, region, id }: BatchRow, error: unknown): BatchRow => {
+const buildFailedRow = ({ name, region, id }: BatchRow, error: unknown): BatchRow => {
   if (!(error instanceof UsageError)) throw error;
   const summary = error instanceof OutcomeUnknown ? 'result unknown' : 'not started';
   return { name, region, id, outcome: 'failed', ok: false, summary, notes: [toSentence(error.message)] };
@@ -79,17 +83,25 @@ const phaseTexts: readonly (readonly [Phase, string])[] = [
 ];
 
 /** Describes the state of each cache after Ctrl-C and how to continue. Pure. */
-const interruptedLines = (session: Session, batch: Batch, phases: ReadonlyMap<BatchRow, Phase>): readonly Line[] => {
-  const namesInPhase = (wanted: Phase): readonly string[] =>
-    [...phases].flatMap(([{ name }, phase]) => (phase === wanted ? name : []));
+const formatInterruptedLines = (
+  session: Session,
+  batch: Batch,
+  phases: ReadonlyMap<BatchRow, Phase>,
+): readonly Line[] => {
+  const listNamesInPhase = (targetPhase: Phase): readonly string[] =>
+    [...phases].flatMap(([{ name }, phase]) => (phase === targetPhase ? name : []));
   const states = phaseTexts.flatMap(([phase, text]) =>
-    namesInPhase(phase).length > 0 ? `${text}: ${namesInPhase(phase).join(', ')}.` : [],
+    listNamesInPhase(phase).length > 0 ? `${text}: ${listNamesInPhase(phase).join(', ')}.` : [],
   );
   if (batch.fresh) states.push('No more clients will be moved until you run gdf again. Keep your writers stopped.');
-  if (!batch.request.test) return [...states, ...offerLines(session, [['To resume', repeatBatchCommand(batch)]])];
+  if (!batch.request.test)
+    return [...states, ...formatSuggestions(session, [['To resume', rebuildBatchCommand(batch)]])];
   // Repeating the same command would rerun the completed tests, and AWS charges for each one.
-  const names = namesInPhase('waiting');
-  const rest: readonly SuggestedCommand[] =
-    names.length > 0 ? [['To start the others', repeatBatchCommand({ ...batch, names })]] : [];
-  return [...states, ...offerLines(session, [...rest, ['To see the test results', gdf('history')]])];
+  const names = listNamesInPhase('waiting');
+  const remainingSuggestions: readonly SuggestedCommand[] =
+    names.length > 0 ? [['To start the others', rebuildBatchCommand({ ...batch, names })]] : [];
+  return [
+    ...states,
+    ...formatSuggestions(session, [...remainingSuggestions, ['To see the test results', gdf('history')]]),
+  ];
 };

@@ -1,12 +1,12 @@
 import type { RestoreExecution } from '../../functions/backup-ports.ts';
 import { isTestedInRegion } from '../../functions/contract/backup-clusters.ts';
 import { emptyOrigin } from '../../functions/contract/lineage.ts';
-import { restartClients, reviewPlanWarning } from '../../functions/paging/lead/after-move.ts';
-import { pathWarning } from '../../functions/paging/lead/reach.ts';
+import { buildRestartClientsAdvice, reviewPlanWarning } from '../../functions/paging/lead/after-move.ts';
+import { getPathWarning } from '../../functions/paging/lead/reachability.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { dayMs, hourMs } from '../../functions/shared/time.ts';
-import { withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { findHighestEpochValue } from '../../functions/state/published-parameter.ts';
 import {
   describeCacheClients,
   evaluateActiveCluster,
@@ -14,14 +14,14 @@ import {
   findOpenKeyLoss,
   isCacheWritable,
 } from '../caches/cache-clients.ts';
-import { clusterInUse, findClusterView } from '../caches/cache-clusters.ts';
-import { recommendCacheAction } from '../caches/cache-todo.ts';
+import { findClusterView, findCurrentCluster } from '../caches/cache-clusters.ts';
+import { recommendCacheAction } from '../caches/cache-recommendation.ts';
 import type { CacheState } from '../caches/read-cache.ts';
 import type { SuggestedCommand } from '../move/move.ts';
 import { findUnreadRegion } from '../move/preconditions.ts';
 import { isRegionUnreachable } from '../status/read-region.ts';
-import { timeText } from '../text.ts';
-import { type Batch, type BatchRow, getBatchMode, repeatBatchCommand, skippedRow } from './batch.ts';
+import { formatCompactTime } from '../text.ts';
+import { type Batch, type BatchRow, buildSkippedRow, getBatchMode, rebuildBatchCommand } from './batch.ts';
 
 /** Selects the caches that a batch acts on. Every function in this file is pure. */
 
@@ -45,52 +45,63 @@ export const selectForBatch = (batch: Batch, candidate: Candidate): Selection =>
 };
 
 const selectForRestore = (batch: Batch, candidate: Candidate): Selection => {
-  const { reading, runs } = candidate;
-  const isWritable = evaluateActiveCluster(reading)?.condition === 'served';
+  const { reading: cacheState, runs } = candidate;
+  const isWritable = evaluateActiveCluster(cacheState)?.condition === 'served';
   // During a network partition, only the other Region records an outage. Its page is what prompted the user to run this
   // command.
-  if (batch.all && isWritable && !isOutageRecordedAnywhere(reading)) return findAlreadyRestoredRow(candidate) ?? 'omit';
+  if (batch.all && isWritable && !isOutageRecordedAnywhere(cacheState))
+    return findAlreadyRestoredRow(candidate) ?? 'omit';
   const { keepClients, empty } = batch.request;
-  const follow = runs.find(({ asked }) => (keepClients || !asked.keepClients) && (asked.empty || !empty));
-  if (follow) return { follow };
+  const runningRestore = runs.find(
+    ({ asked: request }) => (keepClients || !request.keepClients) && (request.empty || !empty),
+  );
+  if (runningRestore) return { follow: runningRestore };
   if (!batch.all || isWritable) return 'dryRun';
-  if (!findCacheOutage(reading)) return isRegionDown(reading) ? 'dryRun' : unknownStateRow(batch, reading);
-  const { step } = recommendCacheAction(reading, '');
-  const offers = [cacheStatusOffer(reading)];
+  if (!findCacheOutage(cacheState))
+    return isRegionDown(cacheState) ? 'dryRun' : buildUnknownStateRow(batch, cacheState);
+  const { step } = recommendCacheAction(cacheState, '');
+  const suggestions = [suggestCacheStatus(cacheState)];
   // A rollback starts by deleting the cluster, and the latest backup may contain the damage that the user wants to
   // undo.
-  if (step === 'ChooseBackup') return skippedRow(reading.name, 'its cluster was deleted', { offers });
-  return step === 'AwaitCluster' ? skippedRow(reading.name, 'its cluster is being created', { offers }) : 'dryRun';
+  if (step === 'ChooseBackup') return buildSkippedRow(cacheState.name, 'its cluster was deleted', { suggestions });
+  return step === 'AwaitCluster'
+    ? buildSkippedRow(cacheState.name, 'its cluster is being created', { suggestions })
+    : 'dryRun';
 };
 
 const isOutageRecordedAnywhere = ({ regions }: CacheState): boolean =>
   regions
-    .flatMap(({ notes }) => valueIfAnswered(notes)?.outage ?? [])
+    .flatMap(({ notes }) => valueOrUndefined(notes)?.outage ?? [])
     .some(({ servedSince, replaced }) => servedSince === undefined && replaced === undefined);
 
 /**
  * If a Region's checks are failing, its outage record may be stale. It is trusted here because gdf cannot reach the
  * cache's Region either, and the dry run checks again.
  */
-const isRegionDown = (reading: CacheState): boolean =>
-  isOutageRecordedAnywhere(reading) &&
-  reading.regions.some((each) => each.region === clusterInUse(reading)?.region && isRegionUnreachable(each));
+const isRegionDown = (cacheState: CacheState): boolean =>
+  isOutageRecordedAnywhere(cacheState) &&
+  cacheState.regions.some(
+    (item) => item.region === findCurrentCluster(cacheState)?.region && isRegionUnreachable(item),
+  );
 
-const unknownStateRow = (batch: Batch, reading: CacheState): BatchRow => {
-  const { name } = reading;
-  const unread = findUnreadRegion(reading);
-  return skippedRow(name, 'state unknown', {
+const buildUnknownStateRow = (batch: Batch, cacheState: CacheState): BatchRow => {
+  const { name } = cacheState;
+  const unreadRegion = findUnreadRegion(cacheState);
+  return buildSkippedRow(name, 'state unknown', {
     notes: [
-      unread
-        ? `${unread} could not be read, and no outage has been recorded. A Region outage is recorded within a few minutes.`
-        : describeCacheClients(reading).detail,
+      unreadRegion
+        ? `${unreadRegion} could not be read, and no outage has been recorded. A Region outage is recorded within a few minutes.`
+        : describeCacheClients(cacheState).detail,
       '--all restores only caches with a detected outage. If you know that a cache is down, specify it by name.',
     ],
-    offers: [...(unread ? [['To try again', repeatBatchCommand(batch)] as const] : []), cacheStatusOffer(reading)],
+    suggestions: [
+      ...(unreadRegion ? [['To try again', rebuildBatchCommand(batch)] as const] : []),
+      suggestCacheStatus(cacheState),
+    ],
   });
 };
 
-export const cacheStatusOffer = ({ name }: Pick<BatchRow, 'name'>): SuggestedCommand => [
+export const suggestCacheStatus = ({ name }: Pick<BatchRow, 'name'>): SuggestedCommand => [
   'For next steps',
   gdfCommand('status', name),
 ];
@@ -99,59 +110,68 @@ export const cacheStatusOffer = ({ name }: Pick<BatchRow, 'name'>): SuggestedCom
  * Returns the row for a writable cache if a restore recovered it during this outage. The journal drops an outage ten
  * minutes after it ends, so this relies on the cutover time instead.
  */
-export const findAlreadyRestoredRow = ({ reading, all }: Candidate): BatchRow | undefined => {
-  const inUse = clusterInUse(reading);
-  const movedAt = withHighestEpoch(reading.regions.map(({ published }) => valueIfAnswered(published)))?.promotedAt;
-  const origin = inUse && findClusterView(reading, inUse)?.backup;
-  if (!inUse || !movedAt || origin === undefined || findOpenKeyLoss(reading)) return undefined;
-  const now = reading.now.getTime();
-  const outages = all.flatMap((each) => findCacheOutage(each) ?? []).map(({ since }) => Date.parse(since));
-  const since = Math.min(now - (findUnreadRegion(reading) ? dayMs : hourMs), ...outages);
+export const findAlreadyRestoredRow = ({ reading: cacheState, all: allCaches }: Candidate): BatchRow | undefined => {
+  const activeCluster = findCurrentCluster(cacheState);
+  const movedAt = findHighestEpochValue(
+    cacheState.regions.map(({ published }) => valueOrUndefined(published)),
+  )?.promotedAt;
+  const origin = activeCluster && findClusterView(cacheState, activeCluster)?.backup;
+  if (!activeCluster || !movedAt || origin === undefined || findOpenKeyLoss(cacheState)) return undefined;
+  const now = cacheState.now.getTime();
+  const outages = allCaches.flatMap((item) => findCacheOutage(item) ?? []).map(({ since }) => Date.parse(since));
+  const since = Math.min(now - (findUnreadRegion(cacheState) ? dayMs : hourMs), ...outages);
   if (Date.parse(movedAt) < since) return undefined;
-  const row = unchangedRow(
-    reading,
-    `restored${origin === emptyOrigin ? ' without data' : ''} at ${timeText(movedAt, now)}`,
+  const row = buildUnchangedRow(
+    cacheState,
+    `restored${origin === emptyOrigin ? ' without data' : ''} at ${formatCompactTime(movedAt, now)}`,
   );
   // The run may have finished after Ctrl-C, so the user may not have seen the steps that follow the cutover.
-  const { cache } = reading;
-  const afterMove = [pathWarning(cache, { stage: 'past', to: inUse.region }), restartClients(cache), reviewPlanWarning];
-  return { ...row, movedAt, notes: [...(row.notes ?? []), ...afterMove.filter((note) => note !== undefined)] };
+  const { cache } = cacheState;
+  const cutoverNotes = [
+    getPathWarning(cache, { stage: 'past', to: activeCluster.region }),
+    buildRestartClientsAdvice(cache),
+    reviewPlanWarning,
+  ];
+  return { ...row, movedAt, notes: [...(row.notes ?? []), ...cutoverNotes.filter((note) => note !== undefined)] };
 };
 
 /** Builds the row for a cache that does not need a run. Some of its clients may still be unable to reach it. */
-export const unchangedRow = (reading: CacheState, summary: string): BatchRow => ({
-  name: reading.name,
-  ...clusterInUse(reading),
+export const buildUnchangedRow = (cacheState: CacheState, summary: string): BatchRow => ({
+  name: cacheState.name,
+  ...findCurrentCluster(cacheState),
   outcome: 'unchanged',
   ok: true,
   summary,
-  ...(!isCacheWritable(reading) &&
-    !findCacheOutage(reading) && {
+  ...(!isCacheWritable(cacheState) &&
+    !findCacheOutage(cacheState) && {
       hasWarnings: true,
-      notes: [describeCacheClients(reading).detail],
-      offers: [cacheStatusOffer(reading)],
+      notes: [describeCacheClients(cacheState).detail],
+      suggestions: [suggestCacheStatus(cacheState)],
     }),
 });
 
 /** The target is a Region, so repeating the command never moves a cache twice. */
-const selectForMove = ({ all: isAll, region = '' }: Batch, { reading, all }: Candidate): Selection => {
-  const { name, cache } = reading;
+const selectForMove = (
+  { all: isAll, region = '' }: Batch,
+  { reading: cacheState, all: allCaches }: Candidate,
+): Selection => {
+  const { name, cache } = cacheState;
   if (isAll && !(region in cache.replicationGroups)) return 'omit';
-  if (clusterInUse(reading)?.region === region) {
-    const offers = [cacheStatusOffer(reading)];
-    if (findCacheOutage(reading)) return skippedRow(name, 'it is not accepting writes', { offers });
+  if (findCurrentCluster(cacheState)?.region === region) {
+    const suggestions = [suggestCacheStatus(cacheState)];
+    if (findCacheOutage(cacheState)) return buildSkippedRow(name, 'it is not accepting writes', { suggestions });
     // The Region that could not be read may have a newer parameter.
-    const unread = findUnreadRegion(reading);
-    return unread
-      ? skippedRow(name, `${unread} could not be read`, { offers })
-      : unchangedRow(reading, 'already there');
+    const unreadRegion = findUnreadRegion(cacheState);
+    return unreadRegion
+      ? buildSkippedRow(name, `${unreadRegion} could not be read`, { suggestions })
+      : buildUnchangedRow(cacheState, 'already there');
   }
   // A user who is failing caches back does not expect other caches to leave their home Region.
-  const isFailback = all.some((each) => each.follows === undefined && each.cache.home === region);
+  const isFailback = allCaches.some((item) => item.follows === undefined && item.cache.home === region);
   if (!isAll || !isFailback || cache.home === region) return 'dryRun';
   return {
-    ...unchangedRow(reading, `not moved: its home Region is ${cache.home}`),
-    offers: [
+    ...buildUnchangedRow(cacheState, `not moved: its home Region is ${cache.home}`),
+    suggestions: [
       [
         'To move a cache out of its home Region, specify it by name',
         gdfCommand('restore', name, { fresh: true, region }),

@@ -1,45 +1,45 @@
 import * as z from 'zod';
 import { parameters } from '../../functions/aws/parameters.ts';
-import { backupPage } from '../../functions/backups/take/backup-page.ts';
+import { buildBackupPage } from '../../functions/backups/take/backup-page.ts';
 import { chooseBackupRegion } from '../../functions/backups/take/backup-source.ts';
 import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
 import { BackupReport, BackupState, Progress } from '../../functions/contract/backup-run.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
-import { readPublishedIn } from '../../functions/state/io/read-published.ts';
-import { readParameters, regionInUse } from '../caches/read-cache.ts';
+import { readRegionParameter } from '../../functions/state/io/read-published.ts';
+import { findActiveRegionName, readParameters } from '../caches/read-cache.ts';
 import { pause } from '../concurrency.ts';
 import { resolveCache } from '../datastores.ts';
 import { requireOneOf } from '../require-one-of.ts';
 import { type ChangeOptions, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { printRunResult } from './dry-run-then-run.ts';
-import { type FinishedRun, failedPage, runWorkflow, type Workflow } from './run-workflow.ts';
+import { buildFailedRunPage, type FinishedRun, runWorkflow, type Workflow } from './run-workflow.ts';
 
 const BackupProgress = z.object({ snapshot: Progress.optional(), export: Progress.optional() });
 
 /** The workflow that backs up a cache. */
 export const backupWorkflow: Workflow = {
   machine: names.backup,
-  detailOf: ({ kind, state, payload }) => {
-    const { snapshot, export: exported } = parseKnownParts(BackupProgress, payload) ?? {};
-    return kind === 'entered' ? undefined : { TakeSnapshot: snapshot, ExportSnapshot: exported }[state]?.detail;
+  describeStep: ({ kind, state, payload }) => {
+    const { snapshot, export: exportProgress } = parseLenient(BackupProgress, payload) ?? {};
+    return kind === 'entered' ? undefined : { TakeSnapshot: snapshot, ExportSnapshot: exportProgress }[state]?.detail;
   },
-  resultOf: ({ end }) => (parseKnownParts(BackupReport, end.output)?.outcome === 'complete' ? 'done' : 'failed'),
-  verdictOf: ({ end }) => {
-    const report = parseKnownParts(BackupReport, end.output);
+  getResult: ({ end }) => (parseLenient(BackupReport, end.output)?.outcome === 'complete' ? 'done' : 'failed'),
+  getSummary: ({ end }) => {
+    const report = parseLenient(BackupReport, end.output);
     if (!report) return undefined;
     const { outcome, region, reason } = report;
     if (outcome === 'failed') return `The backup in ${region} failed.`;
     if (outcome === 'doubtful') return `The backup in ${region} is suspect.`;
     return outcome === 'complete' ? `${reason}.` : `No backup was created in ${region}: ${reason}.`;
   },
-  pageOf: async (session, run) => {
-    const report = parseKnownParts(BackupReport, run.end.output);
-    return report ? backupPage(report, run.arn) : failedPage(session, run, 'Backups');
+  buildPage: async (session, run) => {
+    const report = parseLenient(BackupReport, run.end.output);
+    return report ? buildBackupPage(report, run.arn) : buildFailedRunPage(session, run, 'Backups');
   },
 };
 
@@ -49,11 +49,11 @@ export const backUpCache = async (
   cacheName: string | undefined,
 ): Promise<number> => {
   const session = await openSession(options);
-  const selected = resolveCache(session.config, cacheName);
-  const [cache, { home, replicationGroups }] = selected;
-  const backupRegion = await readBackupRegion(session, selected);
-  const chosen = options.region ?? backupRegion ?? home;
-  const region = requireOneOf(`Region of ${cache}`, chosen, Object.keys(replicationGroups));
+  const namedCache = resolveCache(session.config, cacheName);
+  const [cache, { home, replicationGroups }] = namedCache;
+  const backupRegion = await readBackupRegion(session, namedCache);
+  const requestedRegion = options.region ?? backupRegion ?? home;
+  const region = requireOneOf(`Region of ${cache}`, requestedRegion, Object.keys(replicationGroups));
   const request = { cache, accept: options.accept };
   if (backupRegion !== undefined && backupRegion !== region)
     terminal.say({ text: `Backups of ${cache} are currently taken only in ${backupRegion}.`, style: 'warn' });
@@ -62,13 +62,13 @@ export const backUpCache = async (
     else terminal.print(`Would back up ${cache} in ${region}${options.accept ? ' and accept its size' : ''}.`);
     return 0;
   }
-  const ended = await runBackup(session, { workflow: backupWorkflow, region, request }, terminal.say);
-  const report = parseKnownParts(BackupReport, ended.output);
+  const finishedRun = await runBackup(session, { workflow: backupWorkflow, region, request }, terminal.say);
+  const report = parseLenient(BackupReport, finishedRun.output);
   // Only a failed or suspect backup has a page.
   if (session.output === 'json' || !report || ['failed', 'doubtful'].includes(report.outcome))
-    return printRunResult(session, ended);
-  terminal.print(ended.verdict);
-  return ended.result === 'done' ? 0 : 1;
+    return printRunResult(session, finishedRun);
+  terminal.print(finishedRun.verdict);
+  return finishedRun.result === 'done' ? 0 : 1;
 };
 
 /**
@@ -79,15 +79,15 @@ export const backUpCache = async (
 export const runBackup = async (
   session: Session,
   run: Parameters<typeof runWorkflow>[1],
-  say: (text: string) => void,
+  log: (text: string) => void,
 ): Promise<FinishedRun> => {
-  const first = await runWorkflow(session, run);
-  const report = parseKnownParts(BackupReport, first.output);
-  if (report?.dataFrom === undefined) return first;
-  const { backup, manifest } = getBackupState(first);
+  const firstRun = await runWorkflow(session, run);
+  const report = parseLenient(BackupReport, firstRun.output);
+  if (report?.dataFrom === undefined) return firstRun;
+  const { backup, manifest } = getBackupState(firstRun);
   const startedAt = Date.parse(backup?.execution.startedAt ?? report.closedAt);
-  if (Date.parse(report.dataFrom) >= startedAt && !(run.workflow.isFresh && manifest?.fromReplica)) return first;
-  say(`Another run had already started ${report.backup}, so it may be missing the last writes. Taking a new backup.`);
+  if (Date.parse(report.dataFrom) >= startedAt && !(run.workflow.isFresh && manifest?.fromReplica)) return firstRun;
+  log(`Another run had already started ${report.backup}, so it may be missing the last writes. Taking a new backup.`);
   const nextMinute = startedAt - (startedAt % minuteMs) + minuteMs;
   await pause(session, Math.max(0, nextMinute - Date.parse(report.closedAt)) + clockSkewMs);
   return runWorkflow(session, run);
@@ -97,7 +97,7 @@ export const runBackup = async (
 const clockSkewMs = 1000;
 
 export const getBackupState = ({ state }: FinishedRun): Partial<BackupState> =>
-  parseKnownParts(BackupState.pick({ backup: true, manifest: true }), state) ?? {};
+  parseLenient(BackupState.pick({ backup: true, manifest: true }), state) ?? {};
 
 /** Finds the Region that creates the backups. For a datastore's copy, this depends on the datastore's parameters. */
 const readBackupRegion = async (
@@ -106,14 +106,17 @@ const readBackupRegion = async (
 ): Promise<Region | undefined> => {
   const datastoreName = findBackedUpDatastore(session.config, cache) ?? '';
   const datastore = session.config.datastores[datastoreName];
-  if (!datastore) return regionInUse(await readParameters(session, [name, cache]));
+  if (!datastore) return findActiveRegionName(await readParameters(session, [name, cache]));
   const members = await Promise.all(
     Object.keys(datastore.replicationGroups).map(async (region) => {
-      const read = readPublishedIn({ parameters: parameters(session.world(region)) }, { region, name: datastoreName });
+      const read = readRegionParameter(
+        { parameters: parameters(session.world(region)) },
+        { region, name: datastoreName },
+      );
       return { region, published: await session.withTimeout(region, read) };
     }),
   );
-  const primary = regionInUse(members);
-  const silent = members.flatMap(({ region, published }) => (published.outcome === 'dark' ? region : []));
-  return primary && chooseBackupRegion({ cache, datastore, primary, silent });
+  const primary = findActiveRegionName(members);
+  const unreachableRegions = members.flatMap(({ region, published }) => (published.outcome === 'dark' ? region : []));
+  return primary && chooseBackupRegion({ cache, datastore, primary, silent: unreachableRegions });
 };

@@ -8,7 +8,7 @@ import { parsePrincipal } from '../../functions/state/principal.ts';
 import { requireOneOf } from '../require-one-of.ts';
 import { UsageError } from '../usage-error.ts';
 
-const requests: Readonly<Record<string, z.ZodType>> = {
+const requestSchemas: Readonly<Record<string, z.ZodType>> = {
   [names.stateMachine]: FailoverRequest,
   [names.gameDay]: GameDayRequest,
   [names.restore]: RestoreRequest,
@@ -19,7 +19,7 @@ const requests: Readonly<Record<string, z.ZodType>> = {
  * for failed executions pages the on-call engineer.
  */
 export const checkRequest = (machine: string, request: unknown): void => {
-  const [issue] = requests[machine]?.safeParse(request).error?.issues ?? [];
+  const [issue] = requestSchemas[machine]?.safeParse(request).error?.issues ?? [];
   if (issue) throw new UsageError(`${toOptionName(String(issue.path[0]))}: ${issue.message}`);
 };
 
@@ -37,8 +37,8 @@ export const checkGuards = (override: readonly string[] = []): void => {
  */
 export const checkRequester = (override: readonly string[] | undefined, by: string | undefined): void => {
   const dataLosingGuard = dataLosingGuards.find((guard) => override?.includes(guard));
-  const person = parsePrincipal(by);
-  if (dataLosingGuard === undefined || !('problem' in person)) return;
-  const problem = by === undefined ? '--by is required' : `--by must be your own name (${person.problem})`;
+  const principal = parsePrincipal(by);
+  if (dataLosingGuard === undefined || !('problem' in principal)) return;
+  const problem = by === undefined ? '--by is required' : `--by must be your own name (${principal.problem})`;
   throw new UsageError(`${problem}: overriding ${dataLosingGuard} may lose data, so someone else must approve it`);
 };

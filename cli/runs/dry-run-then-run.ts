@@ -2,7 +2,7 @@ import { warnOnConfigDrift } from '../deployed.ts';
 import type { ChangeOptions, Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import type { Line } from '../text.ts';
-import { pageLines } from './page-lines.ts';
+import { formatPageForTerminal } from './page-lines.ts';
 import { confirm } from './prompts.ts';
 import { type FinishedRun, type Request, runWorkflow, type Workflow } from './run-workflow.ts';
 
@@ -22,12 +22,12 @@ export interface RunPlan {
   /** Additional warnings to show with the dry run, before the user confirms. */
   readonly warnings?: (() => Promise<readonly Line[]>) | undefined;
   /** Given the output of a blocked dry run, optionally waits for the blocker to clear. Returns whether it waited. */
-  readonly waitOut?: ((output: unknown) => Promise<boolean>) | undefined;
+  readonly waitForBlocker?: ((output: unknown) => Promise<boolean>) | undefined;
 }
 
 /** Shows what a run would do without changing anything. Returns the exit status. */
 export const showDryRun = async (session: Session, plan: Omit<RunPlan, 'name' | 'change'>): Promise<number> => {
-  const dryRunResult = await dryRun(session, plan);
+  const dryRunResult = await performDryRun(session, plan);
   return printRunResult(session, dryRunResult, dryRunResult.result === 'done' ? await plan.warnings?.() : []);
 };
 
@@ -38,21 +38,21 @@ export const runAndPrint = async (session: Session, plan: Omit<RunPlan, 'name' |
 /** Shows what a run would do, and starts it if nothing blocks it and the user confirms. Returns the exit status. */
 export const dryRunThenRun = async (session: Session, plan: RunPlan, yes: true | undefined): Promise<number> => {
   terminal.say('Starting with a dry run, which does not change anything:');
-  const first = await dryRun(session, plan);
-  const hasWaited = first.result === 'held' && (await plan.waitOut?.(first.output));
-  const dryRunResult = hasWaited ? await dryRun(session, plan) : first;
+  const firstResult = await performDryRun(session, plan);
+  const hasWaited = firstResult.result === 'held' && (await plan.waitForBlocker?.(firstResult.output));
+  const dryRunResult = hasWaited ? await performDryRun(session, plan) : firstResult;
   if (dryRunResult.result !== 'done') return printRunResult(session, dryRunResult);
-  terminal.say('', ...pageLines(dryRunResult.page, session), '', ...((await plan.warnings?.()) ?? []));
+  terminal.say('', ...formatPageForTerminal(dryRunResult.page, session), '', ...((await plan.warnings?.()) ?? []));
   if (!yes) await confirm(plan.change, plan.name);
   return runAndPrint(session, plan);
 };
 
-const dryRun = async (session: Session, plan: Omit<RunPlan, 'name' | 'change'>): Promise<FinishedRun> => {
-  const [ended] = await Promise.all([
+const performDryRun = async (session: Session, plan: Omit<RunPlan, 'name' | 'change'>): Promise<FinishedRun> => {
+  const [finishedRun] = await Promise.all([
     runWorkflow(session, { ...plan, request: { ...plan.request, dryRun: true } }),
     warnOnConfigDrift(session, plan.region),
   ]);
-  return ended;
+  return finishedRun;
 };
 
 /** Prints the result, with the warnings before the summary line. Returns the exit status. */
@@ -63,7 +63,7 @@ export const printRunResult = (
 ): number => {
   const isJson = session.output === 'json';
   if (isJson) terminal.printData(output);
-  else terminal.print('', ...pageLines(page, session), '');
+  else terminal.print('', ...formatPageForTerminal(page, session), '');
   terminal.say(...warnings);
   if (!isJson) terminal.print(verdict);
   return result === 'done' ? 0 : 1;

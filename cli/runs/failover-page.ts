@@ -1,55 +1,61 @@
-import { factsFromEvidence } from '../../functions/advice/facts-from-evidence.ts';
+import { buildFactsFromEvidence } from '../../functions/advice/facts-from-evidence.ts';
 import { findFailoverAlternative } from '../../functions/advice/next-step.ts';
 import type { Advice } from '../../functions/contract/advice.ts';
 import { Outcome, type PlannedCall } from '../../functions/contract/execution.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
 import { buildOverrideInput } from '../../functions/failover/override.ts';
 import { evaluateAvailability } from '../../functions/health/availability.ts';
 import { readLaterChecks } from '../../functions/health/io/read-later-checks.ts';
-import { isAssessmentOutdated, type LaterChecks, signalsAtClose } from '../../functions/health/signals-at-close.ts';
-import { lossLines, overrideRequest, riskLines, separationCommand } from '../../functions/paging/pages/lines.ts';
+import { getSignalsAtClose, isAssessmentOutdated, type LaterChecks } from '../../functions/health/signals-at-close.ts';
+import {
+  buildOverrideRequest,
+  buildSeparationCommand,
+  formatExpectedLoss,
+  formatRisks,
+} from '../../functions/paging/pages/lines.ts';
 import type { Page, PageRequest } from '../../functions/paging/pages/page.ts';
-import { helpPage, promotionCommand } from '../../functions/paging/pages/run-failed.ts';
-import { outcomePage } from '../../functions/paging/pages/run-outcome.ts';
-import { dnsClientsAfterRun } from '../../functions/publication/dns-clients.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { buildPromotionCommand, buildRunFailurePage } from '../../functions/paging/pages/run-failed.ts';
+import { buildRunOutcomePage } from '../../functions/paging/pages/run-outcome.ts';
+import { getDnsClientsAfterRun } from '../../functions/publication/dns-clients.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { getRemedy } from '../../functions/shared/errors.ts';
-import { getClaimOwner } from '../../functions/state/claim.ts';
+import { getLockOwner } from '../../functions/state/lock.ts';
 import { callWithTimeout } from '../aws/connect-to-aws.ts';
 import { openRegionJournal, readRegionIncident } from '../aws/region-journal.ts';
 import { resolveDatastore } from '../datastores.ts';
 import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
 import { OutcomeUnknown } from '../usage-error.ts';
-import type { EndedRun } from './follow-run.ts';
+import type { CompletedRun } from './follow-run.ts';
 
 /** Builds the page for a run of the failover workflow. */
-export const failoverPage = async (session: Session, { arn, end, state }: EndedRun): Promise<Page> => {
+export const buildFailoverRunPage = async (session: Session, { arn, end, state }: CompletedRun): Promise<Page> => {
   const now = new Date();
-  const outcome = parseKnownParts(Outcome, end.output);
-  const fullState = parseKnownParts(RunState, state);
+  const outcome = parseLenient(Outcome, end.output);
+  const fullState = parseLenient(RunState, state);
   const region = arn.split(':')[3] ?? '';
-  const partialState = parseKnownParts(RunState.partial(), state) ?? {};
-  const readLater = () => readChecksSinceAssessment(session, { ...partialState, region, now });
+  const partialState = parseLenient(RunState.partial(), state) ?? {};
+  const readRecentChecks = () => readChecksSinceAssessment(session, { ...partialState, region, now });
   if (outcome && fullState) {
-    const later = outcome.heldBy === 'ApprovalDeclined' || outcome.heldBy === 'Unanswered' ? await readLater() : {};
+    const recentChecks =
+      outcome.heldBy === 'ApprovalDeclined' || outcome.heldBy === 'Unanswered' ? await readRecentChecks() : {};
     const availability = evaluateAvailability(
-      signalsAtClose(fullState.assessment, { ...later, servedSince: undefined, now, heldBy: outcome.heldBy }),
+      getSignalsAtClose(fullState.assessment, { ...recentChecks, servedSince: undefined, now, heldBy: outcome.heldBy }),
     );
     const [, datastore] = resolveDatastore(session.config, fullState.run.datastore);
-    const [dns, cooldownSeconds] = [dnsClientsAfterRun(fullState, datastore), datastore.policy.cooldown];
-    const page = outcomePage({
+    const [dns, cooldownSeconds] = [getDnsClientsAfterRun(fullState, datastore), datastore.policy.cooldown];
+    const page = buildRunOutcomePage({
       outcome: { ...outcome, plan: [] },
       state: fullState,
       availability,
       dns,
       cooldownSeconds,
     });
-    const facts = [...page.facts, ...plannedLoss(fullState, outcome)];
-    const details = [...(page.details ?? []), ...(outcome.plan ?? []).flatMap(plannedLines)];
-    return { ...page, facts, details, requests: [...(page.requests ?? []), ...plannedOverride(fullState, outcome)] };
+    const facts = [...page.facts, ...describeExpectedLoss(fullState, outcome)];
+    const details = [...(page.details ?? []), ...(outcome.plan ?? []).flatMap(formatPlannedCall)];
+    return { ...page, facts, details, requests: [...(page.requests ?? []), ...suggestOverride(fullState, outcome)] };
   }
   // The advice for a failed run could be harmful if this run has moved the primary.
   if (end.status === 'SUCCEEDED')
@@ -59,7 +65,7 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
   const datastore = String(Object(Object(state).run ?? state).datastore);
   const [, settings] = resolveDatastore(session.config, datastore);
   const error = { Error: end.error ?? end.status, Cause: end.cause };
-  return helpPage({
+  return buildRunFailurePage({
     region,
     datastore,
     error,
@@ -67,30 +73,30 @@ export const failoverPage = async (session: Session, { arn, end, state }: EndedR
     execution: arn,
     remedy: getRemedy(error.Error),
     state: partialState,
-    later: await readLater(),
+    later: await readRecentChecks(),
     intent: await readIntent(session, { arn, datastore, region }),
-    byHand: promotionCommand(settings, region),
-    lastResort: separationCommand(settings, region),
+    byHand: buildPromotionCommand(settings, region),
+    lastResort: buildSeparationCommand(settings, region),
   });
 };
 
 /** The user confirms a failover based on its dry run, so the dry run must show the expected loss and the risks. */
-const plannedLoss = ({ run, assessment }: RunState, { outcome }: Outcome): readonly Advice[] =>
+const describeExpectedLoss = ({ run, assessment }: RunState, { outcome }: Outcome): readonly Advice[] =>
   outcome === 'planned' && run.mode !== 'switchover' && assessment?.evidence.roles.here === 'SECONDARY'
-    ? [...lossLines(assessment.evidence), ...riskLines(assessment.evidence)]
+    ? [...formatExpectedLoss(assessment.evidence), ...formatRisks(assessment.evidence)]
     : [];
 
 /**
  * A dry run's page does not suggest an override. This adds the override that a real run would need, if a failover can
  * help.
  */
-const plannedOverride = ({ run, assessment }: RunState, { outcome, region }: Outcome): readonly PageRequest[] =>
+const suggestOverride = ({ run, assessment }: RunState, { outcome, region }: Outcome): readonly PageRequest[] =>
   outcome === 'planned' &&
   run.mode !== 'switchover' &&
   assessment?.decision.action === 'hold' &&
-  !findFailoverAlternative(factsFromEvidence(assessment.evidence))
+  !findFailoverAlternative(buildFactsFromEvidence(assessment.evidence))
     ? [
-        overrideRequest(region, buildOverrideInput({ datastore: run.datastore, ...assessment }), {
+        buildOverrideRequest(region, buildOverrideInput({ datastore: run.datastore, ...assessment }), {
           evidence: assessment.evidence,
         }),
       ]
@@ -102,7 +108,7 @@ const readChecksSinceAssessment = async (
 ): Promise<LaterChecks | undefined> => {
   if (!run || !isAssessmentOutdated(assessment, now)) return undefined;
   const read = async () => readLaterChecks(await openRegionJournal(session, region), run.datastore);
-  return valueIfAnswered(await callWithTimeout(session, region, read));
+  return valueOrUndefined(await callWithTimeout(session, region, read));
 };
 
 const readIntent = async (
@@ -111,27 +117,32 @@ const readIntent = async (
 ) => {
   const incident = await readRegionIncident(session, { name: datastore, region });
   if (incident.outcome !== 'answered') return 'unreadable' as const;
-  return incident.value.intent?.owner === getClaimOwner({ id: arn }) ? incident.value.intent : undefined;
+  return incident.value.intent?.owner === getLockOwner({ id: arn }) ? incident.value.intent : undefined;
 };
 
 /**
  * Formats a call from a dry run as a diff, with old values after `-` and new values after `+`. For JSON, only the
  * changed fields are shown. Pure.
  */
-export const plannedLines = ({ call, before, after }: PlannedCall): readonly string[] => {
-  const [old, next] = [parseLeadingJson(before), parseLeadingJson(after)];
+export const formatPlannedCall = ({ call, before, after }: PlannedCall): readonly string[] => {
+  const [oldJson, newJson] = [parseLeadingJson(before), parseLeadingJson(after)];
   const heading = ['', `Would call ${call}`];
-  if (!next)
+  if (!newJson)
     return [...heading, ...(before === after ? [`    ${after} (no change)`] : [`  - ${before}`, `  + ${after}`])];
-  const changes = [...new Set([...(old?.members.keys() ?? []), ...next.members.keys()])].flatMap((key) => {
-    const [oldValue, newValue] = [old?.members.get(key), next.members.get(key)];
+  const changes = [...new Set([...(oldJson?.members.keys() ?? []), ...newJson.members.keys()])].flatMap((key) => {
+    const [oldValue, newValue] = [oldJson?.members.get(key), newJson.members.get(key)];
     if (oldValue === newValue) return [];
     return [
       ...(oldValue === undefined ? [] : [`  - ${key}: ${oldValue}`]),
       ...(newValue === undefined ? [] : [`  + ${key}: ${newValue}`]),
     ];
   });
-  return [...heading, ...(old ? [] : [`  - ${before}`]), ...changes, ...(next.caveat ? [`  + ${next.caveat}`] : [])];
+  return [
+    ...heading,
+    ...(oldJson ? [] : [`  - ${before}`]),
+    ...changes,
+    ...(newJson.caveat ? [`  + ${newJson.caveat}`] : []),
+  ];
 };
 
 /** Parses the JSON object at the start of a text, and returns its fields and the text after it. */

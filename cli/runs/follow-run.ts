@@ -2,11 +2,11 @@ import { GetExecutionHistoryCommand, type HistoryEvent, type SFNClient } from '@
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { classifyCallFailure, isThrottled } from '../../functions/shared/call-result.ts';
 import { pause } from '../concurrency.ts';
-import { errorText, explainFailure, isCredentialFailure } from '../failure.ts';
+import { explainFailure, formatErrorSummary, isCredentialFailure } from '../failure.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { OutcomeUnknown } from '../usage-error.ts';
-import { stepFunctionsClient } from './start-run.ts';
+import { createStepFunctionsClient } from './start-run.ts';
 
 /** An execution entered or exited a state. `payload` is the state's input or output. */
 export interface Step {
@@ -28,7 +28,7 @@ export interface RunEnd {
 }
 
 /** A finished execution, with the input of the workflow's last state. */
-export interface EndedRun {
+export interface CompletedRun {
   readonly arn: string;
   readonly end: RunEnd;
   readonly state: unknown;
@@ -41,13 +41,15 @@ export const followRun = async (
   session: Session,
   { executionArn, pollMs = defaultPollMs }: { readonly executionArn: string; readonly pollMs?: number | undefined },
   onStep: (step: Step) => void,
-): Promise<EndedRun> => {
+): Promise<CompletedRun> => {
   const region = executionArn.split(':')[3] ?? '';
-  const client = stepFunctionsClient(session, region);
-  let last = 0;
+  const client = createStepFunctionsClient(session, region);
+  let lastEventId = 0;
   let state: unknown;
   for (;;) {
-    const events = await withRetries(session, region, () => eventsAfter(client, { executionArn, last }));
+    const events = await withRetries(session, region, () =>
+      readEventsAfter(client, { executionArn, last: lastEventId }),
+    );
     for (const event of events) {
       const step = toStep(event);
       if (step) onStep(step);
@@ -55,7 +57,7 @@ export const followRun = async (
       const end = toRunEnd(event);
       if (end) return { arn: executionArn, end, state };
     }
-    last = events.at(-1)?.id ?? last;
+    lastEventId = events.at(-1)?.id ?? lastEventId;
     await pause(session, pollMs);
   }
 };
@@ -69,18 +71,18 @@ const withRetries = async (
   region: string,
   read: () => Promise<readonly HistoryEvent[]>,
 ): Promise<readonly HistoryEvent[]> => {
-  const place = session.place(region);
+  const target = session.place(region);
   for (let failures = 0; ; failures++) {
     try {
       return await read();
     } catch (error) {
-      const text = errorText(error);
+      const text = formatErrorSummary(error);
       if (isCredentialFailure(text) || (classifyCallFailure(error) === 'refused' && !isThrottled(error)))
-        throw new OutcomeUnknown(`the run is continuing, but gdf cannot follow it: ${explainFailure(text, place)}`, {
+        throw new OutcomeUnknown(`the run is continuing, but gdf cannot follow it: ${explainFailure(text, target)}`, {
           cause: error,
         });
       if (failures === 0)
-        terminal.say(`${place.region} is not responding. The run continues in that Region. Retrying.`);
+        terminal.say(`${target.region} is not responding. The run continues in that Region. Retrying.`);
       await pause(session, defaultPollMs);
     }
   }
@@ -89,27 +91,34 @@ const withRetries = async (
 /**
  * Reads events in reverse order and stops at the first known one, so that a long history is not reread on every poll.
  */
-const eventsAfter = async (
+const readEventsAfter = async (
   client: SFNClient,
-  { executionArn, last }: { readonly executionArn: string; readonly last: number },
+  { executionArn, last: lastEventId }: { readonly executionArn: string; readonly last: number },
 ): Promise<readonly HistoryEvent[]> => {
-  const found: HistoryEvent[] = [];
+  const events: HistoryEvent[] = [];
   let nextToken: string | undefined;
   do {
     const page = await client.send(
       new GetExecutionHistoryCommand({ executionArn, reverseOrder: true, includeExecutionData: true, nextToken }),
     );
-    const fresh = (page.events ?? []).filter(({ id = 0 }) => id > last);
-    found.push(...fresh);
-    nextToken = fresh.length === page.events?.length ? page.nextToken : undefined;
+    const newEvents = (page.events ?? []).filter(({ id = 0 }) => id > lastEventId);
+    events.push(...newEvents);
+    nextToken = newEvents.length === page.events?.length ? page.nextToken : undefined;
   } while (nextToken !== undefined);
-  return found.reverse();
+  return events.reverse();
 };
 
 const toStep = (event: HistoryEvent): Step | undefined => {
-  const { stateEnteredEventDetails: entered, stateExitedEventDetails: exited, timestamp: at = new Date() } = event;
-  if (entered?.name) return { kind: 'entered', state: entered.name, at, payload: parseJson(entered.input) };
-  return exited?.name ? { kind: 'left', state: exited.name, at, payload: parseJson(exited.output) } : undefined;
+  const {
+    stateEnteredEventDetails: enteredDetails,
+    stateExitedEventDetails: exitedDetails,
+    timestamp: at = new Date(),
+  } = event;
+  if (enteredDetails?.name)
+    return { kind: 'entered', state: enteredDetails.name, at, payload: parseJson(enteredDetails.input) };
+  return exitedDetails?.name
+    ? { kind: 'left', state: exitedDetails.name, at, payload: parseJson(exitedDetails.output) }
+    : undefined;
 };
 
 const toRunEnd = (event: HistoryEvent): RunEnd | undefined => {

@@ -2,14 +2,14 @@ import { parameters } from '../../functions/aws/parameters.ts';
 import type { Datastore } from '../../functions/contract/config.ts';
 import { DeployedSettings, settingsVariable } from '../../functions/contract/deployed-settings.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
-import { type GameDay, GameDayState, type HeldOutage } from '../../functions/contract/game-day.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { type GameDay, GameDayState, type SimulatedOutage } from '../../functions/contract/game-day.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { isPausing } from '../../functions/paging/lead/game-day.ts';
+import { isGameDayPausing } from '../../functions/paging/lead/game-day.ts';
 import { getErrorMessage } from '../../functions/shared/errors.ts';
 import { callWithTimeout } from '../aws/connect-to-aws.ts';
-import { reconcileVariables } from '../aws/reconcile-variables.ts';
+import { getReconcileVariables } from '../aws/reconcile-variables.ts';
 import { listPendingApprovals, type PendingApproval } from '../operator/pending-approvals.ts';
 import { sendApprovalResponse, showPendingApproval } from '../operator/respond-to-request.ts';
 import { gdf } from '../programs.ts';
@@ -31,7 +31,7 @@ export const readOutageLimit = async (
   const configuredLimit = datastore.gameDays?.outageLimit;
   if (configuredLimit === undefined)
     throw new UsageError(`${name} does not have gameDays.outageLimit in your configuration file: add it and deploy`);
-  const read = await callWithTimeout(session, region, () => reconcileVariables(session, region));
+  const read = await callWithTimeout(session, region, () => getReconcileVariables(session, region));
   if (read.outcome !== 'answered') return configuredLimit;
   const limit = DeployedSettings.safeParse(parseJson(read.value[settingsVariable])).data?.[name]?.[2];
   if (typeof limit === 'number') return limit;
@@ -53,34 +53,36 @@ interface Operator {
  */
 export const handleGameDayOutage = (session: Session, operator: Operator) => {
   const cancellation = new AbortController();
-  let responding: Promise<void> | undefined;
+  let pendingResponse: Promise<void> | undefined;
   let hasWarned = false;
   /** The game day reports its outage every few seconds, so the next report triggers a retry. */
   const scheduleRetry = (failure: string | undefined): void => {
-    responding = undefined;
+    pendingResponse = undefined;
     if (failure === undefined || hasWarned || cancellation.signal.aborted) return;
     hasWarned = true;
     terminal.say({ text: `Could not read the approval request: ${failure}. Retrying.`, style: 'warn' });
   };
-  let acknowledging: Promise<void> | undefined;
+  let pendingAcknowledgement: Promise<void> | undefined;
   const onStep = ({ kind, state, payload }: Step): void => {
     if (kind !== 'left' || state !== 'HoldOutage') return;
-    const { day, movedAway } = parseKnownParts(GameDayState, payload) ?? {};
+    const { day, movedAway } = parseLenient(GameDayState, payload) ?? {};
     const { call, givenUp, promotingSince, askedAt } = movedAway?.held ?? {};
     if (!day) return;
     if (call ?? givenUp ?? promotingSince) cancellation.abort();
     else if (askedAt && operator.approval !== 'leave')
-      responding ??= listPendingApprovals(session, { name: day.datastore, regions: [day.away] }).then(
-        ({ open: [question], unread: [failure] }) =>
-          question ? approve(session, { ...operator, day, question }, cancellation.signal) : scheduleRetry(failure),
+      pendingResponse ??= listPendingApprovals(session, { name: day.datastore, regions: [day.away] }).then(
+        ({ open: [pendingApproval], unread: [failure] }) =>
+          pendingApproval
+            ? approve(session, { ...operator, day, question: pendingApproval }, cancellation.signal)
+            : scheduleRetry(failure),
         (error: unknown) => scheduleRetry(getErrorMessage(error)),
       );
     // The cooldown would prevent a real automatic failover during the soak period and for an hour afterwards.
-    if (call && movedAway?.isMoved) acknowledging ??= acknowledge(session, { ...operator, day, call });
+    if (call && movedAway?.isMoved) pendingAcknowledgement ??= acknowledge(session, { ...operator, day, call });
   };
   const finish = async (): Promise<void> => {
     cancellation.abort();
-    await Promise.all([responding, acknowledging]);
+    await Promise.all([pendingResponse, pendingAcknowledgement]);
   };
   return { onStep, finish };
 };
@@ -88,18 +90,18 @@ export const handleGameDayOutage = (session: Session, operator: Operator) => {
 /** Never rejects, because the game day continues and anyone else can respond. */
 const approve = async (
   session: Session,
-  { by, approval, day, question }: Operator & { day: GameDay; question: PendingApproval },
+  { by, approval, day, question: pendingApproval }: Operator & { day: GameDay; question: PendingApproval },
   cancellation: AbortSignal,
 ): Promise<void> => {
   const { datastore: name } = day;
   if (cancellation.aborted) return;
   try {
     terminal.say('');
-    showPendingApproval(session, question);
+    showPendingApproval(session, pendingApproval);
     if (approval === 'ask') await confirm(`You will approve as ${by}.`, name, cancellation);
     // Approval that was given in advance does not apply to a failover for a real outage.
-    else if (!isPausing(question.gameDayPause, Date.now())) return;
-    await sendApprovalResponse(session, question, { by, reason: `game day ${day.execution.name}` });
+    else if (!isGameDayPausing(pendingApproval.gameDayPause, Date.now())) return;
+    await sendApprovalResponse(session, pendingApproval, { by, reason: `game day ${day.execution.name}` });
     terminal.say(`Approved as ${by}.`);
   } catch (error) {
     if (cancellation.aborted) return;
@@ -115,7 +117,7 @@ const approve = async (
  */
 const acknowledge = async (
   session: Session,
-  { by, day, call }: Operator & { day: GameDay; call: NonNullable<HeldOutage['call']> },
+  { by, day, call }: Operator & { day: GameDay; call: NonNullable<SimulatedOutage['call']> },
 ): Promise<void> => {
   const { epoch, calledAt: promotedAt } = call;
   const reason = `game day ${day.execution.name}`;
@@ -127,7 +129,7 @@ const acknowledge = async (
         value,
       ),
     );
-  const written = await Promise.all([day.away, day.home].map(write));
-  if (written.some(({ outcome }) => outcome === 'answered'))
+  const writeResults = await Promise.all([day.away, day.home].map(write));
+  if (writeResults.some(({ outcome }) => outcome === 'answered'))
     terminal.say(`Acknowledged the failover as ${by}, which ended its cooldown.`);
 };

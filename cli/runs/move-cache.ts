@@ -1,16 +1,16 @@
-import { getRecoveryRegion, settingsToAdd } from '../../functions/backups/checks/recovery-region.ts';
+import { describeSettingsToAdd, getRecoveryRegion } from '../../functions/backups/checks/recovery-region.ts';
 import { getSiblingCluster, isSameCluster } from '../../functions/backups/clusters.ts';
 import { findBackedUpDatastore, listCacheClusters } from '../../functions/contract/backup-clusters.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { getFirstCluster } from '../../functions/state/named-cluster.ts';
-import { clusterInUse, pickRestoreTarget, withUsableSpares } from '../caches/cache-clusters.ts';
+import { getFirstCluster } from '../../functions/state/published-cluster.ts';
+import { findCurrentCluster, pickRestoreTarget, withUsableSpares } from '../caches/cache-clusters.ts';
 import { type CacheState, readCache } from '../caches/read-cache.ts';
 import { describeRejectedReads } from '../caches/read-caches.ts';
 import { resolveCache } from '../datastores.ts';
 import { warnOnConfigDrift } from '../deployed.ts';
 import { formatAsInPage } from '../format-advice.ts';
 import { describeMoveLocation, isMoveSuccess, type Move, type MoveResult, type Reporter } from '../move/move.ts';
-import { formatMoveResult, withPathWarning } from '../move/move-lines.ts';
+import { formatMoveResult, withConnectivityWarning } from '../move/move-lines.ts';
 import { findMoveBlocker } from '../move/preconditions.ts';
 import { dryRunMove, executeMove, type MoveContext } from '../move/steps.ts';
 import { gdf } from '../programs.ts';
@@ -27,25 +27,25 @@ export const moveCache = async (options: RunOptions, cacheName: string | undefin
   const session = await openSession(options);
   const [name, cache] = resolveCache(session.config, cacheName);
   const region = resolveRequestedRegion(session, { name, cache, region: options.region });
-  const [reading] = await Promise.all([
+  const [cacheState] = await Promise.all([
     readCache(session, [name, cache]),
     warnOnConfigDrift(session, region ?? getRecoveryRegion(cache)),
   ]);
-  terminal.say(...describeRejectedReads(session, [reading]));
+  terminal.say(...describeRejectedReads(session, [cacheState]));
 
   const move: MoveContext = {
     name,
     cache,
-    ...resolveSourceAndTarget(reading, region),
+    ...resolveSourceAndTarget(cacheState, region),
     request: options.request,
     session,
-    reading,
+    reading: cacheState,
     runs: {},
     reporter: terminalReporter,
   };
   return reportResult(
     move,
-    withPathWarning(move, findMoveBlocker(move, reading) ?? (await dryRunThenMove(move, options))),
+    withConnectivityWarning(move, findMoveBlocker(move, cacheState) ?? (await dryRunThenMove(move, options))),
   );
 };
 
@@ -70,7 +70,7 @@ export const resolveRequestedRegion = (
   const to = requireOneOf(`Region of ${name}`, region, Object.keys(cache.replicationGroups));
   if (cache.restore[to]) return to;
   throw new UsageError(
-    `no restore of ${name} is configured in ${to}. To move its data there, ${settingsToAdd(name, cache)}`,
+    `no restore of ${name} is configured in ${to}. To move its data there, ${describeSettingsToAdd(name, cache)}`,
   );
 };
 
@@ -79,15 +79,19 @@ export const resolveRequestedRegion = (
  * cases, repeating the command never moves the clients back to the Region that they just left.
  */
 export const resolveSourceAndTarget = (
-  reading: CacheState,
+  cacheState: CacheState,
   requestedRegion: Region | undefined,
 ): Pick<Move, 'from' | 'to'> => {
-  const [cache, inUse] = [withUsableSpares(reading), clusterInUse(reading)];
+  const [cache, activeCluster] = [withUsableSpares(cacheState), findCurrentCluster(cacheState)];
   const region =
-    requestedRegion ?? (inUse && getSiblingCluster(reading.cache, inUse)?.region) ?? getRecoveryRegion(cache);
-  const from = inUse ?? getFirstCluster(cache, getRecoveryRegion(cache, region));
-  const others = listCacheClusters(cache).filter((each) => each.region === region && !isSameCluster(each, from));
-  const { id } = others.length > 0 ? pickRestoreTarget(reading, others) : from;
+    requestedRegion ??
+    (activeCluster && getSiblingCluster(cacheState.cache, activeCluster)?.region) ??
+    getRecoveryRegion(cache);
+  const from = activeCluster ?? getFirstCluster(cache, getRecoveryRegion(cache, region));
+  const candidates = listCacheClusters(cache).filter(
+    (cluster) => cluster.region === region && !isSameCluster(cluster, from),
+  );
+  const { id } = candidates.length > 0 ? pickRestoreTarget(cacheState, candidates) : from;
   return { from, to: { region, id } };
 };
 

@@ -1,23 +1,23 @@
 import { BranchFailure, DnsUpdated, Outcome, type Promotion } from '../../functions/contract/execution.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { names } from '../../functions/contract/names.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
-import { errorMessage } from '../../functions/shared/errors.ts';
+import { getCaughtErrorMessage } from '../../functions/shared/errors.ts';
 import { resolveDatastore } from '../datastores.ts';
-import { switchoverWarnings } from '../in-progress/game-day.ts';
+import { getSwitchoverWarnings } from '../in-progress/game-day.ts';
 import { gdf } from '../programs.ts';
 import { openSession } from '../session.ts';
 import {
-  type AvailabilityReading,
+  type AvailabilitySnapshot,
+  getWritablePrimaryWarning,
   startAvailabilityRead,
-  writablePrimaryWarning,
 } from '../status/current-availability.ts';
 import type { Line } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import { dryRunThenRun, type RunOptions, type RunPlan, showDryRun } from './dry-run-then-run.ts';
-import { failoverPage } from './failover-page.ts';
+import { buildFailoverRunPage } from './failover-page.ts';
 import { summariseFailover } from './failover-summary.ts';
-import { type EndedRun, isApprovalState, type Step } from './follow-run.ts';
+import { type CompletedRun, isApprovalState, type Step } from './follow-run.ts';
 import { assertInteractive } from './prompts.ts';
 import { findSuccessorRegion } from './replaced-target.ts';
 import { resolveAllowStaleDns } from './run-to-end.ts';
@@ -35,56 +35,62 @@ export const movePrimary = async (
 ): Promise<number> => {
   if (!options.dryRun) assertInteractive(options.yes);
   const session = await openSession(options);
-  const selected = resolveDatastore(session.config, requestedName);
-  const [name] = selected;
-  const region = await chooseTargetRegion(session, selected, options.region);
+  const namedDatastore = resolveDatastore(session.config, requestedName);
+  const [name] = namedDatastore;
+  const region = await chooseTargetRegion(session, namedDatastore, options.region);
   const baseRequest = { datastore: name, ...options.request };
-  const allowed = options.allowStaleDns && (await resolveAllowStaleDns(session, { region, request: baseRequest }));
+  const staleDnsOption =
+    options.allowStaleDns && (await resolveAllowStaleDns(session, { region, request: baseRequest }));
   const isSwitchover = options.request.mode === 'switchover';
   // The dry run observes the primary from only one Region, where a network partition looks like an outage.
-  const readClients = isSwitchover ? undefined : startAvailabilityRead(session, selected);
-  const warnings = async (): Promise<readonly Line[]> =>
+  const readClients = isSwitchover ? undefined : startAvailabilityRead(session, namedDatastore);
+  const getWarnings = async (): Promise<readonly Line[]> =>
     readClients
-      ? failoverWarnings(await readClients(), { name, region, request: options.request })
-      : switchoverWarnings(session, selected);
-  const plan = { workflow: failoverWorkflow, region, request: { ...baseRequest, ...allowed }, warnings };
+      ? getFailoverWarnings(await readClients(), { name, region, request: options.request })
+      : getSwitchoverWarnings(session, namedDatastore);
+  const plan = {
+    workflow: failoverWorkflow,
+    region,
+    request: { ...baseRequest, ...staleDnsOption },
+    warnings: getWarnings,
+  };
   if (options.dryRun) return showDryRun(session, plan);
   const change = `${region} will become the primary of ${name}.`;
   // A failover run waits on its own, for the policy's `grace` period.
-  const waitOut = isSwitchover
+  const waitForBlocker = isSwitchover
     ? (output: unknown) => waitForChange(session, { ...options, ...plan }, output)
     : undefined;
-  return dryRunThenRun(session, { ...plan, name, change, waitOut }, options.yes);
+  return dryRunThenRun(session, { ...plan, name, change, waitForBlocker }, options.yes);
 };
 
 /**
  * Returns warnings about conditions that gdf can see but the dry run may not. Throws `UsageError` if the run would
  * unknowingly publish a replaced primary.
  */
-const failoverWarnings = (
-  { reports, clients }: AvailabilityReading,
+const getFailoverWarnings = (
+  { reports, clients }: AvailabilitySnapshot,
   { name, region, request }: Pick<RunPlan, 'name' | 'region' | 'request'>,
 ): readonly Line[] => {
   const successor = findSuccessorRegion(reports, { target: region, now: Date.now() });
-  if (successor === undefined) return writablePrimaryWarning({ datastore: name, target: region }, clients);
-  const fact = `${successor} has taken over from ${region}, and writes to ${region} are not replicated to it`;
+  if (successor === undefined) return getWritablePrimaryWarning({ datastore: name, target: region }, clients);
+  const description = `${successor} has taken over from ${region}, and writes to ${region} are not replicated to it`;
   if ([request.override].flat().includes('RolesUnclear'))
-    return [{ text: `${fact}. Continue only if ${successor} is permanently lost.`, style: 'warn' }];
+    return [{ text: `${description}. Continue only if ${successor} is permanently lost.`, style: 'warn' }];
   throw new UsageError(
-    `${fact}: switch back after the Regions can reach each other, or add --override RolesUnclear if ${successor} is permanently lost`,
+    `${description}: switch back after the Regions can reach each other, or add --override RolesUnclear if ${successor} is permanently lost`,
   );
 };
 
 const State = RunState.partial().extend(BranchFailure.partial().shape);
 
 const describeStepDetail = ({ kind, state, payload }: Step, flags: string): string | undefined => {
-  const { run, assessment, promotion, check, ...rest } = parseKnownParts(State, payload) ?? {};
+  const { run, assessment, promotion, check, ...rest } = parseLenient(State, payload) ?? {};
   if (kind === 'entered')
     return isApprovalState(state)
       ? `waiting for approval. In another terminal: ${gdf} approve ${run?.datastore ?? ''}${flags}`
       : undefined;
   const failure = rest.failed ?? rest.error ?? (promotion ? undefined : rest.promotionError);
-  if (failure) return `${failure.Error}: ${errorMessage(failure)}`;
+  if (failure) return `${failure.Error}: ${getCaughtErrorMessage(failure)}`;
   switch (state) {
     case 'OpenIncident':
       return run?.claim === 'refused' ? `another run is in progress: ${run.claimedBy}` : 'the request was accepted';
@@ -92,7 +98,7 @@ const describeStepDetail = ({ kind, state, payload }: Step, flags: string): stri
       return assessment && `${assessment.decision.action}: ${assessment.decision.reason}`;
     case 'PromoteRegion':
     case 'SwitchOver':
-      return promotion && promotionLine(promotion);
+      return promotion && formatPromotionLine(promotion);
     case 'CheckPromotion':
       return check?.detail;
     case 'CheckRoles':
@@ -100,7 +106,7 @@ const describeStepDetail = ({ kind, state, payload }: Step, flags: string): stri
     case 'PublishParameters':
       return 'the parameter points to the new primary';
     case 'UpdateDns':
-      return dnsLines[parseKnownParts(DnsUpdated, payload)?.outcome ?? 'not-configured'];
+      return dnsMessages[parseLenient(DnsUpdated, payload)?.outcome ?? 'not-configured'];
     case 'VerifyCutover':
       return 'a test write through the published endpoint succeeded';
     default:
@@ -108,30 +114,30 @@ const describeStepDetail = ({ kind, state, payload }: Step, flags: string): stri
   }
 };
 
-const promotionLine = ({ outcome, from, epoch: { region } }: Promotion): string =>
+const formatPromotionLine = ({ outcome, from, epoch: { region } }: Promotion): string =>
   outcome === 'already-primary'
     ? `${region} is already the primary`
     : `requested that ElastiCache move the primary from ${from} to ${region}`;
 
-const dnsLines: Readonly<Record<DnsUpdated['outcome'], string | undefined>> = {
+const dnsMessages: Readonly<Record<DnsUpdated['outcome'], string | undefined>> = {
   changed: 'the DNS record was updated',
   'already-so': 'the DNS record is already correct',
   'not-configured': undefined,
 };
 
-const resultOf = ({ end, state }: EndedRun): RunResult => {
-  const outcome = parseKnownParts(Outcome, end.output)?.outcome;
+const getResult = ({ end, state }: CompletedRun): RunResult => {
+  const outcome = parseLenient(Outcome, end.output)?.outcome;
   if (outcome === undefined) return 'failed';
   if (outcome !== 'planned') return outcome === 'held' ? 'held' : 'done';
-  const { assessment } = parseKnownParts(RunState.partial(), state) ?? {};
+  const { assessment } = parseLenient(RunState.partial(), state) ?? {};
   return assessment?.decision.action === 'hold' ? 'held' : 'done';
 };
 
 /** The workflow for failovers, switchovers and their dry runs. */
 export const failoverWorkflow: Workflow = {
   machine: names.stateMachine,
-  detailOf: describeStepDetail,
-  resultOf,
-  verdictOf: summariseFailover,
-  pageOf: failoverPage,
+  describeStep: describeStepDetail,
+  getResult,
+  getSummary: summariseFailover,
+  buildPage: buildFailoverRunPage,
 };

@@ -2,28 +2,38 @@ import type { Advice } from '../../functions/contract/advice.ts';
 import { composePage } from '../../functions/paging/pages/compose.ts';
 import { toGdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
-import { formatForTerminal, type PrintOptions, runbookReference } from '../format-advice.ts';
+import { formatForTerminal, formatRunbookReference, type PrintOptions } from '../format-advice.ts';
 import type { Session } from '../session.ts';
 import type { Line } from '../text.ts';
 
 /** Formats a page for the terminal, showing its requests as gdf commands. Pure. */
-export const pageLines = (rawPage: Page, session: PrintOptions & Pick<Session, 'config'>): readonly Line[] => {
+export const formatPageForTerminal = (
+  rawPage: Page,
+  session: PrintOptions & Pick<Session, 'config'>,
+): readonly Line[] => {
   const page = composePage(rawPage, session.config);
-  const { line, denial, todo, details = [], requests = [], commands, execution } = page;
+  const { line, denial, todo: action, details = [], requests = [], commands, execution } = page;
   // Users also paste commands that appear inside sentences. Without the session's options, a sandbox command would go
   // to AWS.
   const format = (text: Advice): string => formatForTerminal(session, text);
-  const offer = (why: Advice, command: Advice): string[] => ['', `${format(why)}:`, `  ${format(command)}`];
+  const formatSuggestion = (purpose: Advice, command: Advice): string[] => [
+    '',
+    `${format(purpose)}:`,
+    `  ${format(command)}`,
+  ];
   const facts = [...page.facts, ...details];
   return [
     { text: line, style: 'strong', of: page },
-    ...[...denial, todo].map((text) => ({ text: format(text), style: 'strong' as const })),
+    ...[...denial, action].map((text) => ({ text: format(text), style: 'strong' as const })),
     '',
     ...facts.map(format),
-    ...requests.flatMap((request) => offer(request.why, toGdfCommand(request))),
-    ...commands.flatMap(({ why, gdf, command }) => offer(why, gdf || command)),
+    ...requests.flatMap((request) => formatSuggestion(request.why, toGdfCommand(request))),
+    ...commands.flatMap(({ why: purpose, gdf, command }) => formatSuggestion(purpose, gdf || command)),
     '',
     ...(execution === undefined ? [] : [{ text: `Execution: ${execution}`, style: 'dim' as const }]),
-    { text: `Runbook: ${page.about.map((each) => runbookReference(session.config, each)).join(', ')}`, style: 'dim' },
+    {
+      text: `Runbook: ${page.about.map((section) => formatRunbookReference(session.config, section)).join(', ')}`,
+      style: 'dim',
+    },
   ];
 };

@@ -1,7 +1,7 @@
 import type { Region } from '../../functions/contract/region.ts';
 import { type RegionReport, withCorrectedViews } from '../../functions/health/probe-signals.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { findHighestEpochValue } from '../../functions/state/published-parameter.ts';
 import { getReportedPrimary } from '../../functions/state/roles.ts';
 
 /**
@@ -9,18 +9,20 @@ import { getReportedPrimary } from '../../functions/state/roles.ts';
  * During a network partition, a run in `target` cannot detect this, but gdf may be able to reach both Regions. Pure.
  */
 export const findSuccessorRegion = (
-  read: readonly RegionReport[],
+  regionReports: readonly RegionReport[],
   { target, now }: { readonly target: Region; readonly now: number },
 ): Region | undefined => {
-  const targetReport = read.find(({ region }) => region === target);
+  const targetReport = regionReports.find(({ region }) => region === target);
   if (
     getReportedPrimary(targetReport?.group) !== target ||
-    valueIfAnswered(targetReport?.published)?.primaryRegion !== target
+    valueOrUndefined(targetReport?.published)?.primaryRegion !== target
   )
     return undefined;
-  const reports = withCorrectedViews(read, now);
-  const latest = withHighestEpoch(reports.map(({ published }) => valueIfAnswered(published)));
-  if (!latest || latest.primaryRegion === target) return undefined;
-  const primaryInSuccessor = getReportedPrimary(reports.find(({ region }) => region === latest.primaryRegion)?.group);
-  return primaryInSuccessor === target && !latest.separated ? undefined : latest.primaryRegion;
+  const reports = withCorrectedViews(regionReports, now);
+  const latestEndpoint = findHighestEpochValue(reports.map(({ published }) => valueOrUndefined(published)));
+  if (!latestEndpoint || latestEndpoint.primaryRegion === target) return undefined;
+  const primaryInSuccessor = getReportedPrimary(
+    reports.find(({ region }) => region === latestEndpoint.primaryRegion)?.group,
+  );
+  return primaryInSuccessor === target && !latestEndpoint.separated ? undefined : latestEndpoint.primaryRegion;
 };

@@ -1,14 +1,18 @@
 import { isWarning } from '../../functions/backups/checks/findings.ts';
-import { wouldOnlyFail } from '../../functions/backups/restore/restore-offers.ts';
-import { notProvenLine, passedWithoutProof, restorePage } from '../../functions/backups/restore/restore-pages.ts';
+import { isBlockedOnlyByFindings } from '../../functions/backups/restore/follow-up-requests.ts';
+import {
+  buildRestoreResultPage,
+  dataNotVerifiedSummary,
+  passedWithoutVerifyingData,
+} from '../../functions/backups/restore/restore-pages.ts';
 import { describeTestCost } from '../../functions/backups/restore/test-notes.ts';
 import type { Advice } from '../../functions/contract/advice.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { names } from '../../functions/contract/names.ts';
-import { type OpenedRestore, RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
-import { areAnyStranded } from '../../functions/publication/dns-lines.ts';
+import { RestoreReport, RestoreState, type StartedRestore } from '../../functions/contract/restore.ts';
+import { hasStaleDnsClients } from '../../functions/publication/dns-advice.ts';
 import { toSentence, withFullStop } from '../../functions/shared/sentence.ts';
-import { storedAdvice } from '../../functions/shared/stored-advice.ts';
+import { parseStoredAdvice } from '../../functions/shared/stored-advice.ts';
 import { formatDuration, minuteMs } from '../../functions/shared/time.ts';
 import { evaluateActiveCluster } from '../caches/cache-clients.ts';
 import { readCache } from '../caches/read-cache.ts';
@@ -18,10 +22,10 @@ import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 import { withCrossCheck } from './cross-check.ts';
 import { dryRunThenRun, type RunOptions, runAndPrint, showDryRun } from './dry-run-then-run.ts';
-import type { EndedRun, Step } from './follow-run.ts';
+import type { CompletedRun, Step } from './follow-run.ts';
 import { assertInteractive } from './prompts.ts';
 import { chooseRestoreRegion } from './restore-region.ts';
-import { actionRequiredNote, failedPage, type RunResult, type Workflow } from './run-workflow.ts';
+import { actionRequiredNote, buildFailedRunPage, type RunResult, type Workflow } from './run-workflow.ts';
 import { waitForLatestBackup } from './wait-for-backup.ts';
 
 /** Restores a cache from its backup. Returns the exit status. */
@@ -29,12 +33,13 @@ export const restoreCache = async (options: RunOptions, cacheName: string | unde
   checkRestoreOptions(options);
   const { empty, keepClients, test } = options.request;
   const session = await openSession(options);
-  const all = Object.keys(session.config.backups ?? {});
-  if (cacheName === undefined && all.length > 1) throw new UsageError(`specify --all or a cache: ${all.join(', ')}`);
+  const cacheNames = Object.keys(session.config.backups ?? {});
+  if (cacheName === undefined && cacheNames.length > 1)
+    throw new UsageError(`specify --all or a cache: ${cacheNames.join(', ')}`);
   const [name, cache] = resolveCache(session.config, cacheName);
-  const reading = test ? undefined : await readCache(session, [name, cache]);
-  const region = chooseRestoreRegion(session, { name, cache, regions: reading?.regions ?? [] }, options);
-  const observation = reading && evaluateActiveCluster(reading);
+  const cacheState = test ? undefined : await readCache(session, [name, cache]);
+  const region = chooseRestoreRegion(session, { name, cache, regions: cacheState?.regions ?? [] }, options);
+  const observation = cacheState && evaluateActiveCluster(cacheState);
   const plan = {
     workflow: withCrossCheck(restoreWorkflow, observation),
     region,
@@ -49,7 +54,7 @@ export const restoreCache = async (options: RunOptions, cacheName: string | unde
     return runAndPrint(session, plan);
   }
   const change =
-    keepClients || reading?.follows
+    keepClients || cacheState?.follows
       ? `${name} will be restored in ${region}${empty ? ' without data' : ''}. No clients will be moved.`
       : describeRestoreChange(name, region, options.request);
   return dryRunThenRun(
@@ -83,10 +88,10 @@ export const describeRestoreChange = (
 
 const describeStepDetail = ({ kind, state, at, payload }: Step): Advice | undefined => {
   if (kind === 'entered') return undefined;
-  const { restore, cluster, warm, published } = parseKnownParts(RestoreState.partial(), payload) ?? {};
+  const { restore, cluster, warm: warmUpState, published } = parseLenient(RestoreState.partial(), payload) ?? {};
   switch (state) {
     case 'OpenRestore':
-      return storedAdvice(restore?.obstacles[0] ?? describePlan(restore));
+      return parseStoredAdvice(restore?.obstacles[0] ?? describePlan(restore));
     case 'CreateCluster':
       return cluster?.detail;
     case 'CheckCluster':
@@ -96,7 +101,7 @@ const describeStepDetail = ({ kind, state, at, payload }: Step): Advice | undefi
     case 'WarmUp':
       return (
         restore?.warmUp &&
-        (warm?.isOver ? 'your function has warmed up the cache' : 'your function is warming up the cache')
+        (warmUpState?.isOver ? 'your function has warmed up the cache' : 'your function is warming up the cache')
       );
     case 'PublishCache':
       return published?.held ? `clients were not moved: ${published.held}` : 'the parameter points to the cluster';
@@ -105,17 +110,17 @@ const describeStepDetail = ({ kind, state, at, payload }: Step): Advice | undefi
   }
 };
 
-const describePlan = ({ manifest, order, test, empty }: Partial<OpenedRestore> = {}): string => {
+const describePlan = ({ manifest, order: createRequest, test, empty }: Partial<StartedRestore> = {}): string => {
   if (empty) return 'no backup will be loaded';
   if (!manifest) return 'no blockers were found';
-  return `the backup is ${manifest.backup}${test && order ? `. ${describeTestCost(order, manifest)}` : ''}`;
+  return `the backup is ${manifest.backup}${test && createRequest ? `. ${describeTestCost(createRequest, manifest)}` : ''}`;
 };
 
 /**
  * ElastiCache does not report progress. A line is printed only when it changes, so this produces one line per minute at
  * first, and one every five minutes later.
  */
-const describeProgress = ({ openedAt, lastPass }: OpenedRestore, at: Date): string => {
+const describeProgress = ({ openedAt, lastPass }: StartedRestore, at: Date): string => {
   const minutes = Math.floor((at.getTime() - Date.parse(openedAt)) / minuteMs);
   const parts = [
     ...(minutes > 0 ? [`${minutes < 10 ? minutes : minutes - (minutes % 5)} min so far`] : []),
@@ -134,40 +139,51 @@ const results: Readonly<Record<RestoreReport['outcome'], RunResult>> = {
   failed: 'failed',
 };
 
-const resultOf = ({ end }: EndedRun): RunResult => {
-  const report = parseKnownParts(RestoreReport, end.output);
+const getResult = ({ end }: CompletedRun): RunResult => {
+  const report = parseLenient(RestoreReport, end.output);
   if (report?.outcome === 'planned' && report.obstacles.length > 0) return 'held';
   if (report?.outcome === 'held' && report.obstacles.length === 0 && report.asked?.keepClients) return 'done';
-  if (report && passedWithoutProof(report)) return 'held';
+  if (report && passedWithoutVerifyingData(report)) return 'held';
   return report ? results[report.outcome] : 'failed';
 };
 
 /** Whether a successful run still requires urgent action. */
-export const hasTasksLeft = ({ degraded, isShort, dns }: RestoreReport): boolean =>
-  degraded.length > 0 || isShort === true || areAnyStranded(dns);
+export const requiresAction = ({ degraded, isShort, dns }: RestoreReport): boolean =>
+  degraded.length > 0 || isShort === true || hasStaleDnsClients(dns);
 
-const verdictOf = ({ end }: EndedRun): Advice | undefined => {
-  const report = parseKnownParts(RestoreReport, end.output);
+const getSummary = ({ end }: CompletedRun): Advice | undefined => {
+  const report = parseLenient(RestoreReport, end.output);
   if (!report) return undefined;
-  const { cache, region, outcome, obstacles, reason, inUse, asked, replicationGroupId: id } = report;
+  const {
+    cache,
+    region,
+    outcome,
+    obstacles: blockers,
+    reason,
+    inUse: activeCluster,
+    asked: request,
+    replicationGroupId: id,
+  } = report;
   const findingsText = report.findings?.some(isWarning)
     ? 'a real run would start, but review the warnings'
     : 'no blockers were found';
   const dryRunText =
-    inUse?.condition === 'refusing' && !asked?.existing ? 'a real run would not move the clients' : findingsText;
-  const notMovedText = asked?.keepClients
+    activeCluster?.condition === 'refusing' && !request?.existing
+      ? 'a real run would not move the clients'
+      : findingsText;
+  const notMovedText = request?.keepClients
     ? `${id} is ready, and clients were not moved`
     : `Clients were not moved: ${reason}`;
-  const place = inUse?.id === undefined ? `its cluster in ${region}` : `${id} in ${region}`;
-  const rest = hasTasksLeft(report) ? ` ${actionRequiredNote}` : '';
+  const location = activeCluster?.id === undefined ? `its cluster in ${region}` : `${id} in ${region}`;
+  const actionNote = requiresAction(report) ? ` ${actionRequiredNote}` : '';
   const summaries: Readonly<Record<RestoreReport['outcome'], Advice>> = {
-    restored: `${cache} was restored in ${region}${asked?.empty ? ' without data' : ''}, and its parameter points to the new cluster.${rest}`,
-    published: `The parameter for ${cache} points to ${place}.${rest}`,
-    planned: `Dry run: ${obstacles.length > 0 ? 'a real run would be blocked or fail' : dryRunText}. Nothing changed.`,
-    passed: passedWithoutProof(report) ? notProvenLine : `The restore test passed.${rest}`,
-    held: obstacles.length > 0 ? 'The run stopped without making changes.' : withFullStop(notMovedText),
+    restored: `${cache} was restored in ${region}${request?.empty ? ' without data' : ''}, and its parameter points to the new cluster.${actionNote}`,
+    published: `The parameter for ${cache} points to ${location}.${actionNote}`,
+    planned: `Dry run: ${blockers.length > 0 ? 'a real run would be blocked or fail' : dryRunText}. Nothing changed.`,
+    passed: passedWithoutVerifyingData(report) ? dataNotVerifiedSummary : `The restore test passed.${actionNote}`,
+    held: blockers.length > 0 ? 'The run stopped without making changes.' : withFullStop(notMovedText),
     yielded: withFullStop(`The test ended early: ${reason}`),
-    failed: storedAdvice(`The run failed. ${toSentence(reason)}`),
+    failed: parseStoredAdvice(`The run failed. ${toSentence(reason)}`),
   };
   return summaries[outcome];
 };
@@ -175,14 +191,14 @@ const verdictOf = ({ end }: EndedRun): Advice | undefined => {
 /** The workflow that restores caches from their backups. */
 export const restoreWorkflow: Workflow = {
   machine: names.restore,
-  detailOf: describeStepDetail,
-  resultOf,
-  verdictOf,
-  pageOf: async (session, run) => {
-    const report = parseKnownParts(RestoreReport, run.end.output);
-    if (!report) return failedPage(session, run, 'Backups');
-    const { error, published } = parseKnownParts(RestoreState.pick({ error: true, published: true }), run.state) ?? {};
-    return restorePage(report, { execution: run.arn, error, published, config: session.config });
+  describeStep: describeStepDetail,
+  getResult,
+  getSummary,
+  buildPage: async (session, run) => {
+    const report = parseLenient(RestoreReport, run.end.output);
+    if (!report) return buildFailedRunPage(session, run, 'Backups');
+    const { error, published } = parseLenient(RestoreState.pick({ error: true, published: true }), run.state) ?? {};
+    return buildRestoreResultPage(report, { execution: run.arn, error, published, config: session.config });
   },
 };
 
@@ -192,13 +208,13 @@ export const restoreWorkflow: Workflow = {
  */
 const overridableRestoreWorkflow: Workflow = {
   ...restoreWorkflow,
-  resultOf: (run) => {
-    const report = parseKnownParts(RestoreReport, run.end.output);
-    return report?.outcome === 'planned' && wouldOnlyFail(report) ? 'done' : resultOf(run);
+  getResult: (run) => {
+    const report = parseLenient(RestoreReport, run.end.output);
+    return report?.outcome === 'planned' && isBlockedOnlyByFindings(report) ? 'done' : getResult(run);
   },
-  pageOf: async (session, run) => {
-    const page = await restoreWorkflow.pageOf(session, run);
-    if (overridableRestoreWorkflow.resultOf(run) !== 'done') return page;
+  buildPage: async (session, run) => {
+    const page = await restoreWorkflow.buildPage(session, run);
+    if (overridableRestoreWorkflow.getResult(run) !== 'done') return page;
     // A prompt follows, so the page does not need to suggest the command that the user just typed.
     return { ...page, requests: (page.requests ?? []).filter(({ input }) => input.dryRun === true) };
   },

@@ -1,14 +1,14 @@
-import { getRecoveryRegion, settingsToAdd } from '../../functions/backups/checks/recovery-region.ts';
+import { describeSettingsToAdd, getRecoveryRegion } from '../../functions/backups/checks/recovery-region.ts';
 import { getSiblingCluster, isSameCluster } from '../../functions/backups/clusters.ts';
 import {
   findBackedUpDatastore,
   isTestedInRegion,
   listCacheClusters,
 } from '../../functions/contract/backup-clusters.ts';
-import { shortLine } from '../../functions/contract/plain-line.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { clusterInUse, listObservedClusters, withUsableSpares } from '../caches/cache-clusters.ts';
+import { truncateLine } from '../../functions/contract/sanitise-line.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { findCurrentCluster, listObservedClusters, withUsableSpares } from '../caches/cache-clusters.ts';
 import type { CacheState } from '../caches/read-cache.ts';
 import { gdf } from '../programs.ts';
 import { requireOneOf } from '../require-one-of.ts';
@@ -21,44 +21,44 @@ type CacheLocation = Pick<CacheState, 'name' | 'cache' | 'regions'>;
 /** Chooses the Region in which a `restore` run starts. Throws `UsageError`. */
 export const chooseRestoreRegion = (session: Session, location: CacheLocation, options: RunOptions): Region => {
   const { name, cache } = location;
-  const { existing, test } = options.request;
+  const { existing: existingClusters, test } = options.request;
   const recoveryRegion = getRecoveryRegion(cache);
   const region = getRequestedRegion(location, options);
   if (test && region !== undefined && !isTestedInRegion(cache, region))
     throw new UsageError(`${region} is the home Region of ${name}: tests run in ${recoveryRegion}`);
   if (test) return region ?? recoveryRegion;
-  if (existing) return region ?? defaultCutoverRegion(session, location);
-  const chosen = region ?? defaultRegion(location);
-  if (cache.restore[chosen]) return chosen;
-  const notConfigured = `no restore of ${name} is configured in ${chosen}`;
+  if (existingClusters) return region ?? getDefaultCutoverRegion(session, location);
+  const selectedRegion = region ?? getDefaultRegion(location);
+  if (cache.restore[selectedRegion]) return selectedRegion;
+  const notConfiguredMessage = `no restore of ${name} is configured in ${selectedRegion}`;
   const otherRegionHint = `To restore it in ${recoveryRegion}, add --region ${recoveryRegion}`;
   if (findBackedUpDatastore(session.config, cache) !== undefined)
-    throw new UsageError(`${notConfigured}. ${otherRegionHint}`);
+    throw new UsageError(`${notConfiguredMessage}. ${otherRegionHint}`);
   const alternative =
-    clusterInUse(location)?.region === chosen
+    findCurrentCluster(location)?.region === selectedRegion
       ? otherRegionHint
-      : `To move clients to its cluster there, run: ${gdf} restore ${name} --existing --region ${chosen}${session.flags}`;
+      : `To move clients to its cluster there, run: ${gdf} restore ${name} --existing --region ${selectedRegion}${session.flags}`;
   throw new UsageError(
-    `${notConfigured}. ${alternative}. To restore a backup in ${chosen}, ${settingsToAdd(name, cache)}`,
+    `${notConfiguredMessage}. ${alternative}. To restore a backup in ${selectedRegion}, ${describeSettingsToAdd(name, cache)}`,
   );
 };
 
 /** Returns the Region that the user specified, either directly or through a cluster ID. */
 const getRequestedRegion = (
   { name, cache }: CacheLocation,
-  { region: requested, request: { clusterId } }: RunOptions,
+  { region: requestedRegion, request: { clusterId } }: RunOptions,
 ): Region | undefined => {
   const region =
-    requested === undefined
+    requestedRegion === undefined
       ? undefined
-      : requireOneOf(`Region for ${name}`, requested, [getRecoveryRegion(cache), cache.home]);
+      : requireOneOf(`Region for ${name}`, requestedRegion, [getRecoveryRegion(cache), cache.home]);
   if (typeof clusterId !== 'string') return region;
-  const clusters = listCacheClusters(cache).filter((each) => each.region === (region ?? each.region));
+  const clusters = listCacheClusters(cache).filter((cluster) => cluster.region === (region ?? cluster.region));
   const [match, duplicate] = clusters.filter(({ id }) => id === clusterId);
   // Do not suggest the closest match. The IDs are very similar, so it could be the wrong cluster.
   if (!match)
     throw new UsageError(
-      `--cluster-id: ${name} has no cluster '${shortLine(clusterId, 100)}'${region ? ` in ${region}` : ''}: choose from ${clusters.map(({ id }) => id).join(', ')}`,
+      `--cluster-id: ${name} has no cluster '${truncateLine(clusterId, 100)}'${region ? ` in ${region}` : ''}: choose from ${clusters.map(({ id }) => id).join(', ')}`,
     );
   if (duplicate) throw new UsageError(`both Regions use the ID ${clusterId}: add --region`);
   return match.region;
@@ -68,34 +68,36 @@ const getRequestedRegion = (
  * The default for `--existing` does not depend on where the clients are, so repeating the command never moves them
  * back.
  */
-const defaultCutoverRegion = ({ flags }: Session, location: CacheLocation): Region => {
+const getDefaultCutoverRegion = ({ flags }: Session, location: CacheLocation): Region => {
   const { name, cache, regions } = location;
   const recoveryRegion = getRecoveryRegion(cache);
   if (regions.some(({ region, published }) => region === recoveryRegion && published.outcome === 'dark'))
     throw new UsageError(`${recoveryRegion} is not responding: to fail the clients back, add --region ${cache.home}`);
-  const existing = listObservedClusters(location).filter(({ found }) => valueIfAnswered(found));
-  const homeClusters = existing.filter(({ region }) => region === cache.home);
+  const existingClusters = listObservedClusters(location).filter(({ found }) => valueOrUndefined(found));
+  const homeClusters = existingClusters.filter(({ region }) => region === cache.home);
   if (homeClusters.length < 2) return recoveryRegion;
-  if (homeClusters.length === existing.length) return cache.home;
-  const unused = existing.filter((each) => !isSameCluster(clusterInUse(location), each)).map(({ id }) => id);
+  if (homeClusters.length === existingClusters.length) return cache.home;
+  const unusedIds = existingClusters
+    .filter((cluster) => !isSameCluster(findCurrentCluster(location), cluster))
+    .map(({ id }) => id);
   throw new UsageError(
-    `${name} has several clusters that clients do not use (${unused.join(', ')}). Specify one: ${gdf} restore ${name} --existing --cluster-id <id>${flags}`,
+    `${name} has several clusters that clients do not use (${unusedIds.join(', ')}). Specify one: ${gdf} restore ${name} --existing --cluster-id <id>${flags}`,
   );
 };
 
 /** Chooses the clients' Region if it has a spare and is reachable, and otherwise the other Region. */
-const defaultRegion = (location: CacheLocation): Region => {
+const getDefaultRegion = (location: CacheLocation): Region => {
   const { cache, regions } = location;
-  const inUse = clusterInUse(location);
-  const otherRegion = getRecoveryRegion(cache, inUse?.region);
+  const activeCluster = findCurrentCluster(location);
+  const otherRegion = getRecoveryRegion(cache, activeCluster?.region);
   const activeRegion = regions.find(
-    ({ region, published }) => region === inUse?.region && published.outcome !== 'dark',
+    ({ region, published }) => region === activeCluster?.region && published.outcome !== 'dark',
   );
   if (
-    inUse &&
+    activeCluster &&
     activeRegion &&
     activeRegion.cluster.outcome !== 'dark' &&
-    getSiblingCluster(withUsableSpares(location), inUse)
+    getSiblingCluster(withUsableSpares(location), activeCluster)
   )
     return activeRegion.region;
   // If the other Region is not configured for restores, a restore can still replace the cluster that clients use.

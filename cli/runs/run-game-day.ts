@@ -1,24 +1,24 @@
 import { hasServices } from '../../functions/contract/ecs-services.ts';
 import { type GameDayMove, GameDayReport, GameDayState, type Rollout } from '../../functions/contract/game-day.ts';
 import { getGameDayTarget } from '../../functions/contract/game-day-setup.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { names } from '../../functions/contract/names.ts';
 import { drainMs } from '../../functions/game-day/outage.ts';
-import { interruptedPauseLine, pauseLines } from '../../functions/game-day/outage-pages.ts';
-import { gameDayPage, homeRequest } from '../../functions/game-day/page.ts';
+import { describeWritePause, interruptedPauseLine } from '../../functions/game-day/outage-pages.ts';
+import { buildFailbackRequest, buildGameDayPage } from '../../functions/game-day/page.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
 import { formatDuration } from '../../functions/shared/time.ts';
 import { resolveDatastore } from '../datastores.ts';
 import { formatForTerminal } from '../format-advice.ts';
 import { gdf } from '../programs.ts';
 import { openSession } from '../session.ts';
-import { timeText } from '../text.ts';
+import { formatCompactTime } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import { dryRunThenRun, type RunOptions, showDryRun } from './dry-run-then-run.ts';
-import type { EndedRun, Step } from './follow-run.ts';
+import type { CompletedRun, Step } from './follow-run.ts';
 import { handleGameDayOutage, readOutageLimit } from './game-day-outage.ts';
 import { assertInteractive } from './prompts.ts';
-import { failedPage, type RunResult, type Workflow } from './run-workflow.ts';
+import { buildFailedRunPage, type RunResult, type Workflow } from './run-workflow.ts';
 
 /** Starts a game day in the Region that will take over. Returns the exit status. */
 export const runGameDay = async (options: RunOptions, requestedName: string | undefined): Promise<number> => {
@@ -31,26 +31,28 @@ export const runGameDay = async (options: RunOptions, requestedName: string | un
   const limit = options.request.outage ? await readOutageLimit(session, { name, datastore, region }) : undefined;
   const plan = { workflow: gameDayWorkflow, region, request: { datastore: name, ...options.request } };
   if (options.dryRun) return showDryRun(session, plan);
-  const restarts = hasServices(datastore)
+  const restartNote = hasServices(datastore)
     ? ' The listed ECS services will be unable to write until each restart finishes.'
     : '';
   if (limit === undefined) {
-    const change = `The primary of ${name} will move to ${region} and back. Writes will pause twice.${restarts}`;
+    const change = `The primary of ${name} will move to ${region} and back. Writes will pause twice.${restartNote}`;
     return dryRunThenRun(session, { ...plan, name, change }, options.yes);
   }
   const by = String(options.request.requestedBy);
   const { onStep, finish } = handleGameDayOutage(session, { by, approval: options.yes ? 'leave' : 'ask' });
-  const change = `Clients of ${name} will experience an outage, and writes will pause again during the failback.${restarts}`;
+  const change = `Clients of ${name} will experience an outage, and writes will pause again during the failback.${restartNote}`;
   const limits = { limit, freeze: datastore.policy.freeze };
-  const warnings = async () =>
-    pauseLines({ datastore: name, away: region }, limits).map((line) => formatForTerminal(session, line));
+  const getWarnings = async () =>
+    describeWritePause({ datastore: name, away: region }, limits).map((line) => formatForTerminal(session, line));
   const workflow = { ...gameDayWorkflow, onStep };
-  return dryRunThenRun(session, { ...plan, workflow, name, change, warnings }, options.yes).finally(finish);
+  return dryRunThenRun(session, { ...plan, workflow, name, change, warnings: getWarnings }, options.yes).finally(
+    finish,
+  );
 };
 
 const describeStepDetail = ({ kind, state, payload }: Step, flags: string): string | undefined => {
   if (kind === 'entered') return undefined;
-  const { day, alarm, movedAway, soak, movedHome, rollouts } = parseKnownParts(GameDayState.partial(), payload) ?? {};
+  const { day, alarm, movedAway, soak, movedHome, rollouts } = parseLenient(GameDayState.partial(), payload) ?? {};
   switch (state) {
     case 'OpenGameDay':
       return day?.held ?? 'all checks passed';
@@ -60,25 +62,25 @@ const describeStepDetail = ({ kind, state, payload }: Step, flags: string): stri
         ? 'no alarm arrived'
         : `the alarm arrived after ${formatDuration(alarm.passedMs)}`;
     case 'HoldOutage':
-      return day && movedAway && outageStep(movedAway, { day, flags });
+      return day && movedAway && describeOutageStep(movedAway, { day, flags });
     case 'MoveAway':
-      return moveLine(movedAway, day?.away);
+      return formatMoveLine(movedAway, day?.away);
     case 'AwaitServices':
-      return rolloutLine(rollouts?.home ?? rollouts?.away);
+      return formatRolloutLine(rollouts?.home ?? rollouts?.away);
     case 'WatchSoak':
       return soak?.isOver
         ? `${soak.failed} of ${soak.writes} writes failed`
-        : `writing to ${day?.away}${soak ? ` until ${timeText(soak.until, Date.now())}` : ''}`;
+        : `writing to ${day?.away}${soak ? ` until ${formatCompactTime(soak.until, Date.now())}` : ''}`;
     case 'MoveHome':
-      return moveLine(movedHome, day?.home);
+      return formatMoveLine(movedHome, day?.home);
     default:
       return undefined;
   }
 };
 
-const outageStep = (move: GameDayMove, { day, flags }: { day: GameDayState['day']; flags: string }): string => {
+const describeOutageStep = (move: GameDayMove, { day, flags }: { day: GameDayState['day']; flags: string }): string => {
   const { call, givenUp, askedAt, detectedAt, promotingSince } = move.held ?? {};
-  if (move.isOver) return move.isMoved ? moveLine(move, day.away) : `the outage has ended: ${move.detail}`;
+  if (move.isOver) return move.isMoved ? formatMoveLine(move, day.away) : `the outage has ended: ${move.detail}`;
   if (call)
     return call.publishedAt ? `the ${day.away} endpoint is published` : `the promotion of ${day.away} was requested`;
   if (promotingSince) return 'a promotion is in progress';
@@ -88,14 +90,14 @@ const outageStep = (move: GameDayMove, { day, flags }: { day: GameDayState['day'
   return move.held ? 'writes are paused in both Regions' : 'the outage was announced in a page';
 };
 
-const moveLine = (move: GameDayMove | undefined, to = 'the other Region'): string => {
+const formatMoveLine = (move: GameDayMove | undefined, to = 'the other Region'): string => {
   if (!move?.isOver)
     return `moving the primary to ${to}${move?.changing ? ' when the Global Datastore is available again' : ''}`;
   if (!move.isMoved) return `the move to ${to} did not succeed: ${move.detail}`;
   return `${to} is the primary; writes paused for ${move.outageMs === undefined ? 'an unknown time' : formatDuration(move.outageMs)}`;
 };
 
-const rolloutLine = (rollout: Rollout | undefined): string | undefined =>
+const formatRolloutLine = (rollout: Rollout | undefined): string | undefined =>
   rollout?.followedMs === undefined
     ? rollout?.detail
     : `the ECS services picked up the new endpoint after ${formatDuration(rollout.followedMs)}`;
@@ -107,8 +109,8 @@ const results: Readonly<Record<GameDayReport['verdict'], RunResult>> = {
   failed: 'failed',
 };
 
-const resultOf = ({ end }: EndedRun): RunResult => {
-  const report = parseKnownParts(GameDayReport, end.output);
+const getResult = ({ end }: CompletedRun): RunResult => {
+  const report = parseLenient(GameDayReport, end.output);
   return report ? results[report.verdict] : 'failed';
 };
 
@@ -119,33 +121,33 @@ const summaries: Readonly<Record<GameDayReport['verdict'], string>> = {
   failed: 'The game day did not pass.',
 };
 
-const verdictOf = ({ end }: EndedRun): string | undefined => {
-  const report = parseKnownParts(GameDayReport, end.output);
+const getSummary = ({ end }: CompletedRun): string | undefined => {
+  const report = parseLenient(GameDayReport, end.output);
   return report && summaries[report.verdict];
 };
 
 /** Stopping a game day after its first switchover leaves the primary outside its home Region. */
-const failbackAdvice = (day: GameDayState['day']): Pick<Page, 'todo' | 'requests'> => ({
+const buildFailbackAdvice = (day: GameDayState['day']): Pick<Page, 'todo' | 'requests'> => ({
   todo: `Check where the primary is: it may be in ${day.away}. Nothing will move it back to ${day.home}.`,
-  requests: [homeRequest(day)],
+  requests: [buildFailbackRequest(day)],
 });
 
 /** The game day workflow, which rehearses a failover in AWS. */
 export const gameDayWorkflow: Workflow = {
   machine: names.gameDay,
-  detailOf: describeStepDetail,
-  resultOf,
-  verdictOf,
-  pageOf: async (session, run) => {
-    const report = parseKnownParts(GameDayReport, run.end.output);
-    const state = parseKnownParts(GameDayState, run.state);
-    if (report && state) return gameDayPage({ report, state, region: state.day.away });
-    const page = failedPage(session, run, 'Game days');
+  describeStep: describeStepDetail,
+  getResult,
+  getSummary,
+  buildPage: async (session, run) => {
+    const report = parseLenient(GameDayReport, run.end.output);
+    const state = parseLenient(GameDayState, run.state);
+    if (report && state) return buildGameDayPage({ report, state, region: state.day.away });
+    const page = buildFailedRunPage(session, run, 'Game days');
     if (!state || !(state.alarm?.isOver || state.movedAway?.held) || state.movedHome?.isMoved) return page;
     const isPausing = state.day.outage && !state.movedAway?.isOver;
     return {
       ...page,
-      ...failbackAdvice(state.day),
+      ...buildFailbackAdvice(state.day),
       facts: [...page.facts, ...(isPausing ? [interruptedPauseLine] : [])],
     };
   },

@@ -1,10 +1,10 @@
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
-import { errorMessage } from '../../functions/shared/errors.ts';
+import { getCaughtErrorMessage } from '../../functions/shared/errors.ts';
 import type { Session } from '../session.ts';
-import { type EndedRun, followRun, type Step } from './follow-run.ts';
+import { type CompletedRun, followRun, type Step } from './follow-run.ts';
 import type { Request } from './run-workflow.ts';
 import { startRun } from './start-run.ts';
 
@@ -20,15 +20,15 @@ export const runToEnd = async (
   session: Session,
   { region, request }: { readonly region: Region; readonly request: Request },
   { pollMs, onStep = () => {} }: FollowOptions = {},
-): Promise<EndedRun> => {
+): Promise<CompletedRun> => {
   const executionArn = await startRun(session, { region, machine: names.stateMachine }, request);
   return followRun(session, { executionArn, pollMs }, onStep);
 };
 
 /** Explains why a run has no result. */
-export const describeRunFailure = ({ end: { status, error, cause } }: EndedRun): string => {
+export const describeRunFailure = ({ end: { status, error, cause } }: CompletedRun): string => {
   if (status === 'SUCCEEDED') return 'this version of gdf cannot read the result';
-  return error === undefined ? status : `${error}: ${errorMessage({ Error: error, Cause: cause })}`;
+  return error === undefined ? status : `${error}: ${getCaughtErrorMessage({ Error: error, Cause: cause })}`;
 };
 
 /**
@@ -41,5 +41,5 @@ export const resolveAllowStaleDns = async (
   { region, request }: { readonly region: Region; readonly request: Request },
 ): Promise<{ readonly allowStaleDns?: true }> => {
   const { state } = await runToEnd(session, { region, request: { ...request, dryRun: true } });
-  return parseKnownParts(RunState.partial(), state)?.assessment?.evidence.move?.dns ? { allowStaleDns: true } : {};
+  return parseLenient(RunState.partial(), state)?.assessment?.evidence.move?.dns ? { allowStaleDns: true } : {};
 };

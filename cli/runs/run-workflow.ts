@@ -1,19 +1,19 @@
 import type { Advice } from '../../functions/contract/advice.ts';
 import type { Config } from '../../functions/contract/config.ts';
-import { clientsLine } from '../../functions/paging/lead/lead.ts';
+import { formatClientsLine } from '../../functions/paging/lead/headline.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
-import { errorMessage, getRemedy } from '../../functions/shared/errors.ts';
-import { storedAdvice } from '../../functions/shared/stored-advice.ts';
+import { getCaughtErrorMessage, getRemedy } from '../../functions/shared/errors.ts';
+import { parseStoredAdvice } from '../../functions/shared/stored-advice.ts';
 import { formatAsInPage } from '../format-advice.ts';
 import { gdf } from '../programs.ts';
 import type { Session } from '../session.ts';
-import { interruptible } from '../terminal.ts';
+import { withInterruptWarning } from '../terminal.ts';
 import type { Line } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import { toOptionName } from './check-request.ts';
-import { type EndedRun, followRun, type RunEnd, type Step } from './follow-run.ts';
+import { type CompletedRun, followRun, type RunEnd, type Step } from './follow-run.ts';
 import { startRun } from './start-run.ts';
-import { stepPrinter } from './step-lines.ts';
+import { createStepPrinter } from './step-lines.ts';
 
 /** The input of a workflow, as documented in docs/console.md. */
 export type Request = Readonly<Record<string, unknown>>;
@@ -35,21 +35,21 @@ export interface Workflow {
    * Describes a state's result in one line, or returns undefined if the state does not need a line. `flags` are the
    * session's flags.
    */
-  readonly detailOf: (step: Step, flags: string) => Advice | undefined;
+  readonly describeStep: (step: Step, flags: string) => Advice | undefined;
   /** Called for every step, before its line is printed. */
   readonly onStep?: (step: Step) => void;
-  readonly resultOf: (run: EndedRun) => RunResult;
+  readonly getResult: (run: CompletedRun) => RunResult;
   /** Summarises the run's result in a sentence or two. Undefined if the run has no result. */
-  readonly verdictOf: (run: EndedRun, config: Config) => Advice | undefined;
+  readonly getSummary: (run: CompletedRun, config: Config) => Advice | undefined;
   /** Builds the page for the run. */
-  readonly pageOf: (session: Session, run: EndedRun) => Promise<Page>;
+  readonly buildPage: (session: Session, run: CompletedRun) => Promise<Page>;
 }
 
 /** Returns a variant of the workflow that does not print its states, for use when many runs are followed at once. */
 export const withoutStepOutput = (workflow: Workflow, pollMs: number): Workflow => ({
   ...workflow,
   pollMs,
-  detailOf: () => undefined,
+  describeStep: () => undefined,
 });
 
 /** Appended to a summary if the page lists an action. */
@@ -83,29 +83,30 @@ export const runWorkflow = async (
  */
 export const watchRun = async (
   session: Session,
-  { workflow, arn, isDry, beginsAt }: WatchOptions,
+  { workflow, arn, isDry: isDryRun, isFirstStep }: WatchOptions,
 ): Promise<FinishedRun> => {
-  const printStep = stepPrinter((step) => {
+  const printStep = createStepPrinter((step) => {
     workflow.onStep?.(step);
-    const detail = workflow.detailOf(step, session.flags);
+    const detail = workflow.describeStep(step, session.flags);
     return detail && formatAsInPage(session, detail);
   });
-  let hasBegun = false;
+  let hasStarted = false;
   const onStep = (step: Step): void => {
-    hasBegun ||= beginsAt?.(step) ?? true;
-    if (hasBegun) printStep(step);
+    hasStarted ||= isFirstStep?.(step) ?? true;
+    if (hasStarted) printStep(step);
   };
-  const subject = isDry ? 'The dry run, which does not change anything,' : 'The run';
-  const run = await interruptible(
-    `${subject} will continue without gdf. To see the result: ${gdf} history${isDry ? ' --all' : ''}${session.flags}`,
+  const runLabel = isDryRun ? 'The dry run, which does not change anything,' : 'The run';
+  const run = await withInterruptWarning(
+    `${runLabel} will continue without gdf. To see the result: ${gdf} history${isDryRun ? ' --all' : ''}${session.flags}`,
     () => followRun(session, { executionArn: arn, pollMs: workflow.pollMs }, onStep),
   );
   assertRequestAccepted(run.end, arn);
-  const page = await workflow.pageOf(session, run);
+  const page = await workflow.buildPage(session, run);
   const output = run.end.output ?? { ...run.end, execution: arn };
-  const result = workflow.resultOf(run);
+  const result = workflow.getResult(run);
   const text =
-    workflow.verdictOf(run, session.config) ?? `The ${isDry ? 'dry run' : 'run'} failed. ${clientsLine(page.clients)}`;
+    workflow.getSummary(run, session.config) ??
+    `The ${isDryRun ? 'dry run' : 'run'} failed. ${formatClientsLine(page.clients)}`;
   return {
     result,
     page,
@@ -119,7 +120,7 @@ interface WatchOptions {
   readonly workflow: Workflow;
   readonly arn: string;
   readonly isDry?: boolean;
-  readonly beginsAt?: (step: Step) => boolean;
+  readonly isFirstStep?: (step: Step) => boolean;
 }
 
 const styles = { done: 'strong', held: 'warn', failed: 'bad' } as const;
@@ -130,7 +131,7 @@ const styles = { done: 'strong', held: 'warn', failed: 'bad' } as const;
  */
 const assertRequestAccepted = ({ error, cause }: RunEnd, arn: string): void => {
   if (error !== 'InvalidRequest' && error !== 'UnknownDatastore') return;
-  const message = errorMessage({ Error: error, Cause: cause });
+  const message = getCaughtErrorMessage({ Error: error, Cause: cause });
   const [, member] = /^the input: Unrecognized keys?: "(\w+)"/.exec(message) ?? [];
   if (member === undefined) throw new UsageError(message);
   const region = arn.split(':')[3];
@@ -140,7 +141,11 @@ const assertRequestAccepted = ({ error, cause }: RunEnd, arn: string): void => {
 };
 
 /** Builds the page for a run that ended without an outcome, based on its execution. */
-export const failedPage = ({ flags }: Pick<Session, 'flags'>, { arn, end }: EndedRun, section: string): Page => {
+export const buildFailedRunPage = (
+  { flags }: Pick<Session, 'flags'>,
+  { arn, end }: CompletedRun,
+  section: string,
+): Page => {
   // If a run could not start, the reason is in its output.
   const [, name, cause] = /^(\w+): (.*)$/s.exec(String(Object(end.output).reason)) ?? [];
   const error = { Error: name ?? end.error ?? end.status, Cause: cause ?? end.cause };
@@ -150,7 +155,7 @@ export const failedPage = ({ flags }: Pick<Session, 'flags'>, { arn, end }: Ende
     region: arn.split(':')[3] ?? '',
     clients: { state: 'unchecked', detail: `\`${gdf} status${flags}\` shows the current state` },
     todo: getRemedy(error.Error) ?? 'Review the cause below and the execution history.',
-    facts: [storedAdvice(`${error.Error}: ${errorMessage(error)}`)],
+    facts: [parseStoredAdvice(`${error.Error}: ${getCaughtErrorMessage(error)}`)],
     execution: arn,
     about: [section],
   };

@@ -1,8 +1,8 @@
 import { randomInt } from 'node:crypto';
 import { SFNClient, StartExecutionCommand } from '@aws-sdk/client-sfn';
-import { partitionOf } from '../../functions/contract/aws-regions.ts';
+import { getRegionPartition } from '../../functions/contract/aws-regions.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
-import { gdfExecutionName } from '../../functions/contract/execution-name.ts';
+import { buildGdfExecutionName } from '../../functions/contract/execution-name.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { assertDeployed } from '../deployed.ts';
 import { mutateOrExplain } from '../failure.ts';
@@ -18,10 +18,11 @@ export interface WorkflowRef {
   readonly isFresh?: boolean | undefined;
 }
 
-export const stepFunctionsClient = (session: Session, region: Region): SFNClient => session.connect(SFNClient, region);
+export const createStepFunctionsClient = (session: Session, region: Region): SFNClient =>
+  session.connect(SFNClient, region);
 
-export const machineArn = ({ config }: Pick<Session, 'config'>, { region, machine }: WorkflowRef): string =>
-  `arn:${partitionOf(region) ?? 'aws'}:states:${region}:${config.account}:stateMachine:${deploymentNames(config).machine(machine)}`;
+export const getStateMachineArn = ({ config }: Pick<Session, 'config'>, { region, machine }: WorkflowRef): string =>
+  `arn:${getRegionPartition(region) ?? 'aws'}:states:${region}:${config.account}:stateMachine:${deploymentNames(config).machine(machine)}`;
 
 /**
  * Starts an execution and returns its ARN. The execution name makes SDK retries idempotent. Throws `UsageError`, or
@@ -38,8 +39,8 @@ export const startRun = async (
     await assertDeployed(session, workflow.region, input.datastore);
   const id = `${new Date().toISOString().replace(/\W/g, '')}-${randomInt(1_000_000)}`;
   const command = new StartExecutionCommand({
-    stateMachineArn: machineArn(session, workflow),
-    name: gdfExecutionName(`${input.datastore ?? input.cache}`, {
+    stateMachineArn: getStateMachineArn(session, workflow),
+    name: buildGdfExecutionName(`${input.datastore ?? input.cache}`, {
       id,
       isDry: input.dryRun === true,
       isFresh: workflow.isFresh,
@@ -49,7 +50,7 @@ export const startRun = async (
   const kind = input.dryRun === true ? 'dry run' : 'run';
   const warning = `The ${kind} may or may not have started. To check, run: ${gdf} history${input.dryRun === true ? ' --all' : ''}${session.flags}`;
   const { executionArn = '' } = await mutateOrExplain(session.place(workflow.region), warning, () =>
-    stepFunctionsClient(session, workflow.region).send(command),
+    createStepFunctionsClient(session, workflow.region).send(command),
   );
   return executionArn;
 };

@@ -13,19 +13,19 @@ export interface StepUpdate {
 
 /** Creates a step handler that reports each step that has a result. */
 export const createStepHandler = (
-  detailOf: (step: Step) => string | undefined,
+  describeStep: (step: Step) => string | undefined,
   report: (update: StepUpdate) => void,
 ): ((step: Step) => void) => {
   let startedAt: number | undefined;
-  let previous: StepUpdate | undefined;
+  let previousUpdate: StepUpdate | undefined;
   return (step) => {
     const { state, at } = step;
     startedAt ??= at.getTime();
-    const detail = detailOf(step);
+    const detail = describeStep(step);
     if (detail === undefined) return;
-    const isNews = state !== previous?.state || detail !== previous.detail;
-    previous = { state, seconds: Math.round((at.getTime() - startedAt) / 1000), detail, isNews };
-    report(previous);
+    const hasChanged = state !== previousUpdate?.state || detail !== previousUpdate.detail;
+    previousUpdate = { state, seconds: Math.round((at.getTime() - startedAt) / 1000), detail, isNews: hasChanged };
+    report(previousUpdate);
   };
 };
 
@@ -43,16 +43,20 @@ const pollingStates: readonly string[] = [
  * Prints the steps of a run. On a terminal, a polling state updates a single line in place. In a log, each change is a
  * new line.
  */
-export const stepPrinter = (detailOf: (step: Step) => string | undefined): ((step: Step) => void) => {
-  let last: { readonly state: string; readonly line: Line } | undefined;
-  return createStepHandler(detailOf, ({ state, seconds, detail, isNews }) => {
+export const createStepPrinter = (describeStep: (step: Step) => string | undefined): ((step: Step) => void) => {
+  let lastOutput: { readonly state: string; readonly line: Line } | undefined;
+  return createStepHandler(describeStep, ({ state, seconds, detail, isNews: hasChanged }) => {
     // A restore reports its own elapsed time. In a recorded terminal session, each redraw would add a line.
-    if (state === 'CheckCluster' && !isNews) return;
-    const isErased = state === last?.state && pollingStates.includes(state) && terminal.unsay(last.line);
-    if (!isErased && !isNews) return;
-    last = { state, line: [{ text: `${secondsText(seconds)}  ${state.padEnd(18)}`, style: 'dim' }, hang, detail] };
-    terminal.say(last.line);
+    if (state === 'CheckCluster' && !hasChanged) return;
+    const isErased =
+      state === lastOutput?.state && pollingStates.includes(state) && terminal.eraseLine(lastOutput.line);
+    if (!isErased && !hasChanged) return;
+    lastOutput = {
+      state,
+      line: [{ text: `${formatElapsedSeconds(seconds)}  ${state.padEnd(18)}`, style: 'dim' }, hang, detail],
+    };
+    terminal.say(lastOutput.line);
   });
 };
 
-export const secondsText = (seconds: number): string => `${String(seconds).padStart(5)} s`;
+export const formatElapsedSeconds = (seconds: number): string => `${String(seconds).padStart(5)} s`;

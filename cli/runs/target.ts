@@ -1,7 +1,7 @@
 import { singleAttemptTopology } from '../../functions/aws/topology.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { preferredTarget } from '../../functions/decision/candidate.ts';
-import { byRegion } from '../../functions/state/io/by-region.ts';
+import { findPreferredTarget } from '../../functions/decision/candidate.ts';
+import { readByRegion } from '../../functions/state/io/by-region.ts';
 import { getReportedPrimary } from '../../functions/state/roles.ts';
 import type { NamedDatastore } from '../datastores.ts';
 import { assertValidCredentials, explainFailure } from '../failure.ts';
@@ -21,19 +21,19 @@ export const chooseTargetRegion = async (
 ): Promise<Region> => {
   const members = Object.keys(datastore.replicationGroups);
   if (region !== undefined) return requireOneOf(`Region of ${name}`, region, members);
-  const groups = await byRegion(members, (member) => {
+  const groups = await readByRegion(members, (member) => {
     const read = singleAttemptTopology(session.world(member)).readGroup(member, datastore.globalReplicationGroupId);
     return session.withTimeout(member, read);
   });
-  const target = reachableTarget({ groups, datastore });
-  const preferred = preferredTarget({ groups, datastore });
+  const target = findReachableTarget({ groups, datastore });
+  const preferredRegion = findPreferredTarget({ groups, datastore });
   const primary = members.find((member) => getReportedPrimary(groups.get(member)) === member);
   if (primary && target && groups.get(target)?.outcome === 'dark')
     throw new UsageError(
       `${primary} is already the primary, and no standby is responding: to try anyway, add --region ${target}`,
     );
-  if (target !== preferred)
-    terminal.say({ text: `${preferred} is preferred but is not responding. Using ${target}.`, style: 'warn' });
+  if (target !== preferredRegion)
+    terminal.say({ text: `${preferredRegion} is preferred but is not responding. Using ${target}.`, style: 'warn' });
   if (target !== undefined) return target;
   assertValidCredentials(session, groups);
   const responses = [...groups].map(([member, read]) =>
@@ -46,7 +46,13 @@ export const chooseTargetRegion = async (
  * Returns the first reachable SECONDARY, because a run cannot start in an unreachable Region. If none is reachable,
  * returns the first one that any Region reports. Pure.
  */
-export const reachableTarget = ({ groups, datastore }: Parameters<typeof preferredTarget>[0]): Region | undefined => {
+export const findReachableTarget = ({
+  groups,
+  datastore,
+}: Parameters<typeof findPreferredTarget>[0]): Region | undefined => {
   const preference = datastore.preference.filter((region) => groups.get(region)?.outcome !== 'dark');
-  return preferredTarget({ groups, datastore: { ...datastore, preference } }) ?? preferredTarget({ groups, datastore });
+  return (
+    findPreferredTarget({ groups, datastore: { ...datastore, preference } }) ??
+    findPreferredTarget({ groups, datastore })
+  );
 };

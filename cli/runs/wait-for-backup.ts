@@ -1,7 +1,7 @@
 import { findLatestGoodBackup } from '../../functions/backups/choose-backup.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import { getKindTraits } from '../../functions/contract/kinds.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { hourMs } from '../../functions/shared/time.ts';
 import { listStoredBackups } from '../caches/list-stored-backups.ts';
 import { waitForCopy } from '../move/fresh-backup.ts';
@@ -16,13 +16,21 @@ export const waitForLatestBackup = async (
   session: Session,
   { name, cache, region }: { readonly name: string; readonly cache: BackedUpCache; readonly region: string },
 ): Promise<void> => {
-  if (!getKindTraits(cache).needsProof) return;
-  const stored = await listStoredBackups(session, [name, cache]);
-  const findLatest = (entries: typeof stored) =>
-    findLatestGoodBackup(entries.flatMap(({ found }) => valueIfAnswered(found) ?? []))?.manifest;
-  const [latest, local] = [findLatest(stored), findLatest(stored.filter((each) => each.region === region))];
-  if (!latest || latest.dataFrom === local?.dataFrom || Date.now() - Date.parse(latest.dataFrom) > hourMs) return;
-  terminal.say(`Waiting for S3 to copy ${latest.backup} to ${region}.`);
-  const cause = await waitForCopy(session, { name, to: { region }, reporter: terminal }, latest);
+  if (!getKindTraits(cache).requiresRestoreTest) return;
+  const regionBackups = await listStoredBackups(session, [name, cache]);
+  const findLatest = (entries: typeof regionBackups) =>
+    findLatestGoodBackup(entries.flatMap(({ found: listResult }) => valueOrUndefined(listResult) ?? []))?.manifest;
+  const [latestBackup, localBackup] = [
+    findLatest(regionBackups),
+    findLatest(regionBackups.filter((entry) => entry.region === region)),
+  ];
+  if (
+    !latestBackup ||
+    latestBackup.dataFrom === localBackup?.dataFrom ||
+    Date.now() - Date.parse(latestBackup.dataFrom) > hourMs
+  )
+    return;
+  terminal.say(`Waiting for S3 to copy ${latestBackup.backup} to ${region}.`);
+  const cause = await waitForCopy(session, { name, to: { region }, reporter: terminal }, latestBackup);
   if (cause !== undefined) terminal.say({ text: `The test will use an older backup: ${cause}.`, style: 'warn' });
 };

@@ -1,12 +1,12 @@
 import { print } from '../../functions/contract/advice.ts';
 import { Outcome } from '../../functions/contract/execution.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import type { Guard } from '../../functions/contract/request.ts';
-import { guardLine } from '../../functions/paging/pages/lines.ts';
+import { formatGuardViolation } from '../../functions/paging/pages/lines.ts';
 import { formatDuration, minuteMs } from '../../functions/shared/time.ts';
 import { pause } from '../concurrency.ts';
 import type { Session } from '../session.ts';
-import { interruptible, terminal } from '../terminal.ts';
+import { terminal, withInterruptWarning } from '../terminal.ts';
 import { runToEnd } from './run-to-end.ts';
 import type { Request } from './run-workflow.ts';
 
@@ -33,15 +33,15 @@ interface WaitOptions {
 export const waitForChange = async (session: Session, options: WaitOptions, output: unknown): Promise<boolean> => {
   const change = findTransientBlockers(output).find(({ guard }) => guard === 'ChangeInProgress');
   if (!change) return false;
-  terminal.say('', { text: print(session.config, guardLine(change)), style: 'warn' });
-  if (!(await agreesToWait(options))) return false;
+  terminal.say('', { text: print(session.config, formatGuardViolation(change)), style: 'warn' });
+  if (!(await confirmWait(options))) return false;
   terminal.say(`Waiting up to ${formatDuration(maxWaitMs)} for the change to finish. Press Ctrl-C to stop.`);
-  await interruptible('No switchover was started. Nothing changed.', () => repeatDryRun(session, options));
+  await withInterruptWarning('No switchover was started. Nothing changed.', () => repeatDryRun(session, options));
   return true;
 };
 
 /** A script that did not ask to wait gets an immediate result. */
-const agreesToWait = async ({ wait, yes }: WaitOptions): Promise<boolean> => {
+const confirmWait = async ({ wait, yes }: WaitOptions): Promise<boolean> => {
   if (wait) return true;
   if (!yes)
     return /^(y(es)?)?$/i.test(
@@ -62,6 +62,6 @@ const repeatDryRun = async (session: Session, { region, request }: WaitOptions):
 
 /** Returns a dry run's blockers if all of them may clear with time. */
 const findTransientBlockers = (output: unknown): Outcome['objections'] => {
-  const objections = parseKnownParts(Outcome, output)?.objections ?? [];
-  return objections.every(({ guard }) => transientGuards.includes(guard)) ? objections : [];
+  const blockers = parseLenient(Outcome, output)?.objections ?? [];
+  return blockers.every(({ guard }) => transientGuards.includes(guard)) ? blockers : [];
 };

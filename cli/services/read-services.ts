@@ -1,16 +1,16 @@
 import { restartJournal } from '../../functions/aws/restart-journal.ts';
-import { listEcsServices, regionsWithServices, type WithServices } from '../../functions/contract/ecs-services.ts';
+import { listEcsServices, listRegionsWithServices, type WithServices } from '../../functions/contract/ecs-services.ts';
 import { variables } from '../../functions/contract/settings.ts';
 import {
   listServiceStates,
   type RegionalServiceState,
   type RegionServices,
 } from '../../functions/restart/service-state.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import type { PublishedResult } from '../../functions/state/observation.ts';
-import { withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { findHighestEpochValue } from '../../functions/state/published-parameter.ts';
 import { callWithTimeout } from '../aws/connect-to-aws.ts';
-import { reconcileVariables } from '../aws/reconcile-variables.ts';
+import { getReconcileVariables } from '../aws/reconcile-variables.ts';
 import type { Session } from '../session.ts';
 
 /**
@@ -19,22 +19,22 @@ import type { Session } from '../session.ts';
  */
 export const readServices = (session: Session, cache: WithServices): Promise<readonly RegionServices[]> =>
   Promise.all(
-    regionsWithServices(cache).map(async (region) => {
-      const note = await callWithTimeout(session, region, async () => {
-        const journalTable = (await reconcileVariables(session, region))[variables.journalTable];
+    listRegionsWithServices(cache).map(async (region) => {
+      const record = await callWithTimeout(session, region, async () => {
+        const journalTable = (await getReconcileVariables(session, region))[variables.journalTable];
         return (await restartJournal(session.world(region, { journalTable })).read())?.note;
       });
-      return { region, services: listEcsServices(cache, region), note };
+      return { region, services: listEcsServices(cache, region), note: record };
     }),
   );
 
 /** Evaluates each service against the highest epoch that any Region has published. */
 export const evaluateServiceStates = (
   regions: readonly RegionServices[],
-  readings: readonly { readonly published: PublishedResult }[],
+  regionStates: readonly { readonly published: PublishedResult }[],
 ): readonly RegionalServiceState[] =>
   listServiceStates({
     regions,
-    published: withHighestEpoch(readings.map((each) => valueIfAnswered(each.published))),
+    published: findHighestEpochValue(regionStates.map((regionState) => valueOrUndefined(regionState.published))),
     now: new Date(),
   });

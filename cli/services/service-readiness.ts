@@ -1,9 +1,15 @@
-import { serviceName, type WithServices } from '../../functions/contract/ecs-services.ts';
+import { formatServiceName, type WithServices } from '../../functions/contract/ecs-services.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
 import { getRecordedHost } from '../../functions/restart/changes.ts';
 import { isOverdue, type RegionServices } from '../../functions/restart/service-state.ts';
 import { explainFailure } from '../failure.ts';
-import { type Conclusion, checkedHeading, type LastCheck, type Row, toDisplayedFinding } from '../ready/readiness.ts';
+import {
+  buildCheckedHeading,
+  type Conclusion,
+  type LastCheck,
+  type Row,
+  toDisplayedFinding,
+} from '../ready/readiness.ts';
 import type { Session } from '../session.ts';
 import { formatLocations } from '../text.ts';
 import { readServices } from './read-services.ts';
@@ -23,13 +29,15 @@ export const readServiceReadiness = async (
   caches: readonly (readonly [string, WithServices])[],
 ): Promise<readonly ServiceReadiness[]> => {
   const reads = caches.map(async ([datastore, cache]) =>
-    (await readServices(session, cache)).map((each) => serviceReadiness(session, { ...each, datastore }, new Date())),
+    (await readServices(session, cache)).map((item) =>
+      evaluateServiceReadiness(session, { ...item, datastore }, new Date()),
+    ),
   );
   return (await Promise.all(reads)).flat();
 };
 
 /** Pure. */
-export const serviceReadiness = (
+export const evaluateServiceReadiness = (
   session: Pick<Session, 'place'>,
   { datastore, region, services, note: read }: RegionServices & { readonly datastore: string },
   now: Date,
@@ -37,44 +45,48 @@ export const serviceReadiness = (
   const base = { datastore, kind: 'ecsServices', region, checkedAt: undefined, findings: [], isReady: false } as const;
   if (read.outcome === 'dark') return { ...base, failure: 'not responding' };
   if (read.outcome !== 'answered') return { ...base, failure: explainFailure(read.detail, session.place(region)) };
-  const note = read.value;
-  const unchecked = services.map(serviceName).filter((name) => note?.services[name]?.findings === undefined);
-  if (!note || unchecked.length > 0)
+  const record = read.value;
+  const uncheckedServices = services
+    .map(formatServiceName)
+    .filter((name) => record?.services[name]?.findings === undefined);
+  if (!record || uncheckedServices.length > 0)
     return {
       ...base,
-      failure: `${unchecked.join(', ')} not checked yet. Restart checks within a minute of a deployment`,
+      failure: `${uncheckedServices.join(', ')} not checked yet. Restart checks within a minute of a deployment`,
     };
 
-  const findings = services.map(serviceName).flatMap((name) => {
-    const { restart, findings: recorded = [] } = { ...note.services[name] };
-    const stuck = restart?.stuck ? [{ reason: 'RestartStuck', detail: `${name}: ${restart.stuck.detail}` }] : [];
-    return [...stuck, ...recorded].map((each) => ({ ...each, isBlocking: isBlocking(each) }));
+  const findings = services.map(formatServiceName).flatMap((name) => {
+    const { restart, findings: recordedFindings = [] } = { ...record.services[name] };
+    const stuckFindings = restart?.stuck
+      ? [{ reason: 'RestartStuck', detail: `${name}: ${restart.stuck.detail}` }]
+      : [];
+    return [...stuckFindings, ...recordedFindings].map((item) => ({ ...item, isBlocking: isBlocking(item) }));
   });
-  const found = { ...base, checkedAt: note.checkedAt, findings };
-  if (isOverdue(note, now))
-    return { ...found, failure: 'Restart has not run recently. Check its log and its schedule' };
-  if (!getRecordedHost(note, datastore))
-    return { ...found, failure: 'no endpoint has been published in that Region yet' };
-  return { ...found, isReady: !findings.some((each) => each.isBlocking) };
+  const result = { ...base, checkedAt: record.checkedAt, findings };
+  if (isOverdue(record, now))
+    return { ...result, failure: 'Restart has not run recently. Check its log and its schedule' };
+  if (!getRecordedHost(record, datastore))
+    return { ...result, failure: 'no endpoint has been published in that Region yet' };
+  return { ...result, isReady: !findings.some((item) => item.isBlocking) };
 };
 
 /** Pure. */
-export const serviceReadinessRow = ({
+export const buildServiceReadinessRow = ({
   datastore,
   region,
   checkedAt = '',
   findings,
   failure,
 }: ServiceReadiness): Row => {
-  const where = `ECS services of ${datastore} in ${region}`;
-  if (failure) return { where, state: 'unready', text: failure };
-  const shown = findings.map((each) =>
+  const location = `ECS services of ${datastore} in ${region}`;
+  if (failure) return { where: location, state: 'unready', text: failure };
+  const displayedFindings = findings.map((item) =>
     toDisplayedFinding(
-      each,
-      `${each.isBlocking ? 'Would not pick up a new endpoint' : 'Warning'}: ${each.reason}: ${each.detail}`,
+      item,
+      `${item.isBlocking ? 'Would not pick up a new endpoint' : 'Warning'}: ${item.reason}: ${item.detail}`,
     ),
   );
-  return { where, ...checkedHeading(checkedAt, findings.length === 0), findings: shown };
+  return { where: location, ...buildCheckedHeading(checkedAt, findings.length === 0), findings: displayedFindings };
 };
 
 /**
@@ -83,10 +95,10 @@ export const serviceReadinessRow = ({
  */
 export const withServiceSummary = (
   conclusions: readonly Conclusion[],
-  all: readonly ServiceReadiness[],
+  results: readonly ServiceReadiness[],
 ): readonly Conclusion[] => {
-  const places = formatLocations(all.filter(({ isReady }) => !isReady));
-  if (!places) return conclusions;
-  const text = `Not ready: the ECS services of ${places} may not pick up a new endpoint.`;
+  const locations = formatLocations(results.filter(({ isReady }) => !isReady));
+  if (!locations) return conclusions;
+  const text = `Not ready: the ECS services of ${locations} may not pick up a new endpoint.`;
   return [...conclusions.filter(({ state }) => state === 'unready'), { state: 'unready', text }];
 };

@@ -1,9 +1,9 @@
-import { serviceName } from '../../functions/contract/ecs-services.ts';
+import { formatServiceName } from '../../functions/contract/ecs-services.ts';
 import { listLaggingServices } from '../../functions/paging/lead/groups.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
 import { formatServiceState, type RegionalServiceState } from '../../functions/restart/service-state.ts';
 import { withFullStop } from '../../functions/shared/sentence.ts';
-import { groupsBy } from '../groups-by.ts';
+import { groupItems } from '../group-items.ts';
 import { gdf } from '../programs.ts';
 import { indented, type Line, table, warning } from '../text.ts';
 
@@ -22,17 +22,17 @@ const styles = {
 } as const satisfies Record<RegionalServiceState['state'], unknown>;
 
 /** Formats a blank line and a table with one row per service. Empty if there are no services. */
-export const serviceLines = (services: readonly RegionalServiceState[] = []): readonly Line[] => {
-  const rows = services.map((each) => [
-    serviceName(each),
-    each.region,
-    { text: each.state, style: styles[each.state] },
-    each.detail,
+export const formatServiceLines = (services: readonly RegionalServiceState[] = []): readonly Line[] => {
+  const rows = services.map((item) => [
+    formatServiceName(item),
+    item.region,
+    { text: item.state, style: styles[item.state] },
+    item.detail,
   ]);
   if (rows.length === 0) return [];
   return [
     '',
-    ...[...table(['ECS SERVICE', 'REGION', 'STATE', 'DETAIL'], rows), ...findingLines(services)].map(indented),
+    ...[...table(['ECS SERVICE', 'REGION', 'STATE', 'DETAIL'], rows), ...formatFindingLines(services)].map(indented),
   ];
 };
 
@@ -40,20 +40,20 @@ export const serviceLines = (services: readonly RegionalServiceState[] = []): re
  * The service warnings for an overview. Omits unreachable Regions and restarts in progress, which the overview's
  * headline and rows already show.
  */
-export const serviceWarnings = (services: readonly RegionalServiceState[] = []): readonly Line[] => [
+export const listServiceWarnings = (services: readonly RegionalServiceState[] = []): readonly Line[] => [
   ...listLaggingServices(services)
     .filter(({ state }) => state !== 'restarting')
-    .map((each) => ({ text: formatWarning(each), style: styles[each.state] })),
-  ...findingLines(services),
+    .map((item) => ({ text: formatWarning(item), style: styles[item.state] })),
+  ...formatFindingLines(services),
 ];
 
 /**
  * The cause of `unknown` is in the Region, not the service. Omitting the service name lets one line cover all caches.
  */
-const formatWarning = (each: RegionalServiceState): string =>
-  each.state === 'unknown'
-    ? `Cannot confirm that the ECS services in ${each.region} have the current endpoint: ${withFullStop(each.detail)}`
-    : formatServiceState(each);
+const formatWarning = (item: RegionalServiceState): string =>
+  item.state === 'unknown'
+    ? `Cannot confirm that the ECS services in ${item.region} have the current endpoint: ${withFullStop(item.detail)}`
+    : formatServiceState(item);
 
 /** A hundred services could each have a finding for the `latest` tag. */
 const maxFindings = 5;
@@ -62,26 +62,26 @@ const maxFindings = 5;
  * Lists the problems that would affect the next restart, most severe first. The row of a stuck service already shows
  * its cause.
  */
-const findingLines = (services: readonly RegionalServiceState[]): readonly Line[] => {
-  const found = services
+const formatFindingLines = (services: readonly RegionalServiceState[]): readonly Line[] => {
+  const sortedFindings = services
     .flatMap(({ region, state, findings = [] }) =>
       findings
-        .map((each) => ({ ...each, region, blocks: isBlocking(each) }))
+        .map((item) => ({ ...item, region, blocks: isBlocking(item) }))
         .filter(({ blocks }) => !blocks || state !== 'stuck'),
     )
     .toSorted((a, b) => Number(b.blocks) - Number(a.blocks));
-  const all = groupsBy(found, ({ reason, detail }) => `${reason}: ${detail}`);
-  const more = all.length - maxFindings;
+  const findingGroups = groupItems(sortedFindings, ({ reason, detail }) => `${reason}: ${detail}`);
+  const hiddenCount = findingGroups.length - maxFindings;
   return [
-    ...all.slice(0, maxFindings).map((group): Line => {
+    ...findingGroups.slice(0, maxFindings).map((group): Line => {
       const [{ reason, detail, blocks }] = group;
       const regions = group.map(({ region }) => region).join(' and ');
       return { text: `${reason} in ${regions}: ${detail}`, style: blocks ? 'bad' : 'warn' };
     }),
-    ...(more > 0 ? [warning(`${gdf} ready shows ${more} more.`)] : []),
+    ...(hiddenCount > 0 ? [warning(`${gdf} ready shows ${hiddenCount} more.`)] : []),
   ];
 };
 
 /** Builds the `services` field of the JSON output. Absent if there are no services. */
-export const serviceData = (services: readonly RegionalServiceState[] = []) =>
+export const toServicesJson = (services: readonly RegionalServiceState[] = []) =>
   services.length === 0 ? undefined : services.map(({ isSilent: _, isIdle: __, ...rest }) => rest);

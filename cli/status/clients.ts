@@ -4,97 +4,118 @@ import type { PublishedEndpoint } from '../../functions/contract/published-endpo
 import type { Region } from '../../functions/contract/region.ts';
 import type { Availability } from '../../functions/health/availability.ts';
 import { withCorrectedViews } from '../../functions/health/probe-signals.ts';
-import { buildLead, type Lead } from '../../functions/paging/lead/lead.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { endpointHosts, isGarbled, isHostOf, withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { buildHeadline, type Headline } from '../../functions/paging/lead/headline.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import {
+  findHighestEpochValue,
+  isHostOf,
+  isInvalidParameter,
+  listEndpointHosts,
+} from '../../functions/state/published-parameter.ts';
 import { type ClientReachability, evaluateTakeoverClients } from '../takeover/flag-status.ts';
 import { listOpenProblems, listPagedProblems } from './open-problems.ts';
-import { getReportedRole, type RegionReading } from './read-region.ts';
+import { getReportedRole, type RegionStatus } from './read-region.ts';
 import { findRegionByHost, type Status } from './read-status.ts';
 
 /** Evaluates the primary and each group of clients, excluding ECS services. Pure. */
 export const evaluateDatastoreClients = (status: Status): AvailabilityVerdict => {
   const { availability, datastore, regions, flag } = status;
-  const lead = getHighestPublished(regions)?.primaryRegion;
-  if (availability.state !== 'served' || lead === undefined) return availability;
+  const primary = getHighestPublished(regions)?.primaryRegion;
+  if (availability.state !== 'served' || primary === undefined) return availability;
   const record = evaluateDnsRecord(status);
   const groups: readonly ClientGroup[] = [
     ...evaluateParameters(regions),
-    ...(datastore.dns === 'none' ? [] : [{ kind: 'dns', name: datastore.dns.record, ...(record ?? served) } as const]),
+    ...(datastore.dns === 'none'
+      ? []
+      : [{ kind: 'dns', name: datastore.dns.record, ...(record ?? reachable) } as const]),
     ...(flag
-      ? [{ kind: 'dns', name: flag.name, ...(evaluateTakeoverClients(flag, { lead, record }) ?? served) } as const]
+      ? [
+          {
+            kind: 'dns',
+            name: flag.name,
+            ...(evaluateTakeoverClients(flag, { lead: primary, record }) ?? reachable),
+          } as const,
+        ]
       : []),
-    { kind: 'key', ...evaluateKey(regions, lead) },
+    { kind: 'key', ...evaluateKey(regions, primary) },
   ];
   return { ...availability, groups };
 };
 
 /** Write availability, regardless of whether the ECS services have the current endpoint. */
-export type ClientSummary = Pick<Lead, 'state' | 'line'>;
+export type ClientSummary = Pick<Headline, 'state' | 'line'>;
 
 /** Pure. */
 export const summariseClients = (status: Status): ClientSummary => {
-  const { state, line } = buildLead(
+  const { state, line } = buildHeadline(
     { clients: { ...evaluateDatastoreClients(status), services: [] } },
     status.datastore,
   );
   return { state, line };
 };
 
-const served: ClientReachability = { state: 'served' };
+const reachable: ClientReachability = { state: 'served' };
 
 /**
  * Finds the clients that are known not to be pointed to the primary, in the format that a Region would report. Pure.
  */
-export const findStrandedClients = (status: Status): Pick<Availability, 'misled' | 'dns'> => {
-  const misled = evaluateParameters(status.regions).flatMap(({ name, state }) => (state === 'unserved' ? name : []));
-  return { ...(misled.length > 0 && { misled }), dns: evaluateDnsClients(status) };
+export const findMisroutedClients = (status: Status): Pick<Availability, 'misled' | 'dns'> => {
+  const misroutedRegions = evaluateParameters(status.regions).flatMap(({ name, state }) =>
+    state === 'unserved' ? name : [],
+  );
+  return { ...(misroutedRegions.length > 0 && { misled: misroutedRegions }), dns: evaluateDnsClients(status) };
 };
 
 const evaluateDnsClients = (status: Status): DnsClients | undefined => {
   const { datastore, flag, regions } = status;
-  const lead = getHighestPublished(regions);
-  const [endpoint] = endpointHosts(lead);
-  if (datastore.dns === 'none' || !lead || !endpoint) return undefined;
+  const primary = getHighestPublished(regions);
+  const [endpoint] = listEndpointHosts(primary);
+  if (datastore.dns === 'none' || !primary || !endpoint) return undefined;
   const record = evaluateDnsRecord(status);
   const toDnsName = (
     name: string,
     clients: ClientReachability | undefined,
-    wrong: DnsName['state'],
+    misroutedState: DnsName['state'],
   ): DnsName | undefined =>
-    clients?.state === 'unknown' ? undefined : { name, state: clients?.state === 'unserved' ? wrong : 'right' };
-  const takeover = evaluateTakeoverClients(flag, { lead: lead.primaryRegion, record });
+    clients?.state === 'unknown'
+      ? undefined
+      : { name, state: clients?.state === 'unserved' ? misroutedState : 'right' };
+  const takeover = evaluateTakeoverClients(flag, { lead: primary.primaryRegion, record });
   return {
     endpoint,
     record: toDnsName(datastore.dns.record, record, 'elsewhere'),
-    takeover: flag && toDnsName(flag.name, takeover, valueIfAnswered(flag.isRaised) ? 'flagged' : 'elsewhere'),
+    takeover: flag && toDnsName(flag.name, takeover, valueOrUndefined(flag.isRaised) ? 'flagged' : 'elsewhere'),
   };
 };
 
 /** gdf cannot connect to the cache, so only the primary's Region knows the value of the key. */
-const evaluateKey = (regions: readonly RegionReading[], lead: Region): ClientReachability =>
-  listPagedProblems(regions).some(({ region, reason }) => region === lead && reason === 'PrimaryNotAnnounced')
-    ? { state: 'unknown', why: `the key does not point to ${lead}` }
-    : served;
+const evaluateKey = (regions: readonly RegionStatus[], primary: Region): ClientReachability =>
+  listPagedProblems(regions).some(({ region, reason }) => region === primary && reason === 'PrimaryNotAnnounced')
+    ? { state: 'unknown', why: `the key does not point to ${primary}` }
+    : reachable;
 
-const evaluateParameters = (
-  regions: readonly RegionReading[],
-): readonly (ClientGroup & { readonly name: Region })[] => {
-  const lead = getHighestPublished(regions)?.primaryRegion;
-  const original = valueIfAnswered(regions.find(({ region }) => region === lead)?.published);
-  return regions.flatMap((reading) =>
-    lead ? { kind: 'parameter', name: reading.region, ...evaluateParameter(reading, { lead, original }) } : [],
+const evaluateParameters = (regions: readonly RegionStatus[]): readonly (ClientGroup & { readonly name: Region })[] => {
+  const primary = getHighestPublished(regions)?.primaryRegion;
+  const primaryEndpoint = valueOrUndefined(regions.find(({ region }) => region === primary)?.published);
+  return regions.flatMap((regionState) =>
+    primary
+      ? {
+          kind: 'parameter',
+          name: regionState.region,
+          ...evaluateParameter(regionState, { lead: primary, original: primaryEndpoint }),
+        }
+      : [],
   );
 };
 
 /** The published endpoint with the highest epoch. */
-export const getHighestPublished = (regions: readonly RegionReading[]) =>
-  withHighestEpoch(regions.map(({ published }) => valueIfAnswered(published)));
+export const getHighestPublished = (regions: readonly RegionStatus[]) =>
+  findHighestEpochValue(regions.map(({ published }) => valueOrUndefined(published)));
 
 /** Lists the Regions that report themselves as PRIMARY, after correcting views that are merely out of date. */
 export const listSelfReportedPrimaries = ({ regions, readAt }: Status): readonly Region[] =>
-  withCorrectedViews(regions, readAt).flatMap((reading) =>
-    getReportedRole(reading) === 'PRIMARY' ? reading.region : [],
+  withCorrectedViews(regions, readAt).flatMap((regionState) =>
+    getReportedRole(regionState) === 'PRIMARY' ? regionState.region : [],
   );
 
 /**
@@ -102,17 +123,21 @@ export const listSelfReportedPrimaries = ({ regions, readAt }: Status): readonly
  * because no client can read it.
  */
 const evaluateParameter = (
-  { published }: RegionReading,
-  { lead, original }: { readonly lead: Region; readonly original: PublishedEndpoint | undefined },
+  { published }: RegionStatus,
+  {
+    lead: primary,
+    original: primaryEndpoint,
+  }: { readonly lead: Region; readonly original: PublishedEndpoint | undefined },
 ): ClientReachability => {
-  if (published.outcome === 'dark') return served;
-  if (isGarbled(published)) return { state: 'unserved', why: 'the parameter is invalid' };
+  if (published.outcome === 'dark') return reachable;
+  if (isInvalidParameter(published)) return { state: 'unserved', why: 'the parameter is invalid' };
   if (published.outcome !== 'answered') return { state: 'unknown', why: 'the parameter could not be read' };
   const { primaryRegion } = published.value ?? {};
-  const [host] = endpointHosts(published.value);
-  const isEdited = primaryRegion === lead && original?.primaryRegion === lead && !isHostOf(original, host);
+  const [host] = listEndpointHosts(published.value);
+  const isEdited =
+    primaryRegion === primary && primaryEndpoint?.primaryRegion === primary && !isHostOf(primaryEndpoint, host);
   const target = isEdited ? host : primaryRegion;
-  if (target === lead) return served;
+  if (target === primary) return reachable;
   return {
     state: 'unserved',
     why: `the parameter ${target === undefined ? 'does not exist yet' : `points to ${target}`}`,
@@ -124,14 +149,18 @@ const evaluateParameter = (
  * primary.
  */
 export const evaluateDnsRecord = ({ datastore: { dns }, record, regions }: Status): ClientReachability | undefined => {
-  const lead = getHighestPublished(regions);
-  if (dns === 'none' || record === undefined || lead === undefined) return undefined;
+  const primary = getHighestPublished(regions);
+  if (dns === 'none' || record === undefined || primary === undefined) return undefined;
   // The Route 53 control plane goes down with us-east-1, but the primary's Region can still resolve the DNS record.
-  const { standing = [] } = valueIfAnswered(regions.find(({ region }) => region === lead.primaryRegion)?.memory) ?? {};
-  if (record.outcome !== 'answered' && standing.some(({ reason, detail }) => reason === 'RecordNotChanged' && detail))
+  const { standing: activeAlerts = [] } =
+    valueOrUndefined(regions.find(({ region }) => region === primary.primaryRegion)?.memory) ?? {};
+  if (
+    record.outcome !== 'answered' &&
+    activeAlerts.some(({ reason, detail }) => reason === 'RecordNotChanged' && detail)
+  )
     return { state: 'unserved', why: 'the DNS record could not be updated' };
   if (record.outcome !== 'answered') return { state: 'unknown', why: 'Route 53 could not be read' };
-  if (isHostOf(lead, record.value)) return undefined;
+  if (isHostOf(primary, record.value)) return undefined;
   const target = findRegionByHost(record.value, regions) ?? record.value;
   return {
     state: 'unserved',

@@ -1,10 +1,10 @@
 import type { Datastore } from '../../functions/contract/config.ts';
 import type { ProbeMemory } from '../../functions/contract/journal.ts';
-import { lastMovedAt } from '../../functions/decision/heartbeat.ts';
+import { getLastProgressTime } from '../../functions/decision/heartbeat.ts';
 import { type Availability, evaluateAvailability } from '../../functions/health/availability.ts';
-import { type RegionReport, signalsFromProbes } from '../../functions/health/probe-signals.ts';
-import { clientsLine } from '../../functions/paging/lead/lead.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { getSignalsFromProbes, type RegionReport } from '../../functions/health/probe-signals.ts';
+import { formatClientsLine } from '../../functions/paging/lead/headline.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { pause } from '../concurrency.ts';
 import type { NamedDatastore } from '../datastores.ts';
 import type { Session } from '../session.ts';
@@ -14,7 +14,7 @@ import { readReport, withDeployedProfile } from './read-region.ts';
 /** Whether clients can write. If they can, `primary` is the Region that accepts their writes. */
 export type CurrentAvailability = Availability & { readonly primary?: string };
 
-export interface AvailabilityReading {
+export interface AvailabilitySnapshot {
   readonly reports: readonly RegionReport[];
   readonly clients: CurrentAvailability;
 }
@@ -32,26 +32,26 @@ const graceMs = 1000;
  */
 export const startAvailabilityRead = (
   session: Session,
-  [name, configured]: NamedDatastore,
-): (() => Promise<AvailabilityReading>) => {
-  const { promise: ended, resolve: end } = Promise.withResolvers<void>();
+  [name, datastoreConfig]: NamedDatastore,
+): (() => Promise<AvailabilitySnapshot>) => {
+  const { promise: graceExpired, resolve: expireGrace } = Promise.withResolvers<void>();
   const withTimeout: Session['withTimeout'] = (target, call) =>
     Promise.race([
       session.withTimeout(target, call),
-      ended.then(() => ({ outcome: 'unknown', detail: `${target} has not responded yet` }) as const),
+      graceExpired.then(() => ({ outcome: 'unknown', detail: `${target} has not responded yet` }) as const),
     ]);
-  const reading = Promise.all(
-    Object.keys(configured.replicationGroups).map((region) =>
-      readReport(session, { region, name, datastore: configured, withTimeout }),
+  const pendingReports = Promise.all(
+    Object.keys(datastoreConfig.replicationGroups).map((region) =>
+      readReport(session, { region, name, datastore: datastoreConfig, withTimeout }),
     ),
   );
   return async () => {
-    void pause(session, graceMs).then(end, end);
-    const reports = await reading;
+    void pause(session, graceMs).then(expireGrace, expireGrace);
+    const reports = await pendingReports;
     return {
       reports,
       clients: evaluateCurrentAvailability(reports, {
-        datastore: withDeployedProfile(configured, reports),
+        datastore: withDeployedProfile(datastoreConfig, reports),
         now: Date.now(),
       }),
     };
@@ -67,15 +67,15 @@ export const evaluateCurrentAvailability = (
   reports: readonly RegionReport[],
   context: { readonly datastore: Datastore; readonly now: number },
 ): CurrentAvailability => {
-  const signals = signalsFromProbes(reports.map(withoutFailedPromotion), context);
-  const found = evaluateAvailability(signals);
-  if (found.state !== 'served') return found;
-  const probes = reports.flatMap(({ probe }) => valueIfAnswered(probe) ?? []);
+  const signals = getSignalsFromProbes(reports.map(withoutFailedPromotion), context);
+  const availability = evaluateAvailability(signals);
+  if (availability.state !== 'served') return availability;
+  const probes = reports.flatMap(({ probe }) => valueOrUndefined(probe) ?? []);
   // If `Probe` went down together with its cache, its last check still looks healthy. Such a check is no newer than the
   // last replicated data.
-  const stoppedAt = Math.max(0, ...probes.filter(({ badSince }) => badSince !== undefined).map(lastMovedAt));
-  return !found.isDoubtful && probes.some((probe) => probe.lookedAt > stoppedAt && sawWrite(probe))
-    ? { ...found, primary: signals.primary }
+  const stoppedAt = Math.max(0, ...probes.filter(({ badSince }) => badSince !== undefined).map(getLastProgressTime));
+  return !availability.isDoubtful && probes.some((probe) => probe.lookedAt > stoppedAt && hasSuccessfulWrite(probe))
+    ? { ...availability, primary: signals.primary }
     : { state: 'unknown', detail: 'the last checks do not show a successful write' };
 };
 
@@ -90,13 +90,13 @@ const withoutFailedPromotion = (report: RegionReport): RegionReport => {
   return hasFailed ? { ...report, incident: { outcome: 'answered', value } } : report;
 };
 
-const sawWrite = ({ role, shards, lookedAt, primaryReachedAt }: ProbeMemory): boolean =>
+const hasSuccessfulWrite = ({ role, shards, lookedAt, primaryReachedAt }: ProbeMemory): boolean =>
   role === 'PRIMARY'
     ? shards.every(({ heartbeatMovedAt }) => heartbeatMovedAt === lookedAt)
     : primaryReachedAt === lookedAt;
 
 /** Warns an operator who is about to promote `target` while the primary is still accepting writes. Pure. */
-export const writablePrimaryWarning = (
+export const getWritablePrimaryWarning = (
   { datastore, target }: { readonly datastore: string; readonly target: string },
   clients: CurrentAvailability,
 ): readonly Line[] => {
@@ -104,5 +104,5 @@ export const writablePrimaryWarning = (
   if (primary === undefined) return [];
   const risk =
     primary === target ? '' : ` If ${target} takes over, any writes that have not been replicated to it will be lost.`;
-  return [{ text: `${datastore}: ${clientsLine(clients)}${risk}`, style: 'warn', of: clients }];
+  return [{ text: `${datastore}: ${formatClientsLine(clients)}${risk}`, style: 'warn', of: clients }];
 };

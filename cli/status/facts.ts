@@ -1,20 +1,20 @@
-import type { Activity, Caveat, Facts } from '../../functions/advice/facts.ts';
+import type { Activity, Facts, StatusCaveat } from '../../functions/advice/facts.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { isCallOpen, latestIntent } from '../../functions/decision/promoted.ts';
-import { recentCheck } from '../../functions/health/probe-signals.ts';
+import { getLatestIntent, isPromotionCallPending } from '../../functions/decision/promoted.ts';
+import { getRecentCheck } from '../../functions/health/probe-signals.ts';
 import { hasEnded } from '../../functions/paging/outage-log.ts';
-import { isCheckOverdue } from '../../functions/problems/memory.ts';
+import { isCheckOverdue } from '../../functions/problems/active-alerts.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
 import { getPendingApproval } from '../../functions/reconcile/approval-request.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { isAuthError } from '../../functions/shared/redis-errors.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
-import { isReconcile } from '../../functions/state/claim.ts';
-import { isGarbled } from '../../functions/state/published-parameter.ts';
-import { findStrandedClients, getHighestPublished, listSelfReportedPrimaries } from './clients.ts';
+import { isReconcileOwner } from '../../functions/state/lock.ts';
+import { isInvalidParameter } from '../../functions/state/published-parameter.ts';
+import { findMisroutedClients, getHighestPublished, listSelfReportedPrimaries } from './clients.ts';
 import { detectPartition, listFailoverProblems } from './failover-problems.ts';
-import { cooldownEnd, listActiveAlarms, listPagedProblems, regionInOutage } from './open-problems.ts';
-import { getReportedRole, type RegionReading } from './read-region.ts';
+import { findCooldownEnd, findRegionInOutage, listActiveAlarms, listPagedProblems } from './open-problems.ts';
+import { getReportedRole, type RegionStatus } from './read-region.ts';
 import type { Status } from './read-status.ts';
 import { findStandby } from './standby.ts';
 import { findUnreadSuccessor, isPausedByGameDay } from './stored-availability.ts';
@@ -22,33 +22,35 @@ import { findUnreadSuccessor, isPausedByGameDay } from './stored-availability.ts
 /** Collects the facts that the Regions have stored, and the list of sources that gdf could not read. Pure. */
 export const collectStatusFacts = (status: Status): Facts => {
   const { availability, datastore, regions, readAt: now } = status;
-  const leader = getHighestPublished(regions);
+  const currentPrimary = getHighestPublished(regions);
   const primaries = listSelfReportedPrimaries(status);
   const isContested = primaries.length > 1;
   const [primary] = primaries;
-  const probes = regions.flatMap((each) => recentCheck(each, { datastore, now })?.probe ?? []);
+  const probes = regions.flatMap((regionState) => getRecentCheck(regionState, { datastore, now })?.probe ?? []);
   // A recovering old primary also reports itself as PRIMARY, so the published Region must itself report that it was
   // replaced.
   const isReplaced = regions.some(
-    (each) => each.region === leader?.primaryRegion && getReportedRole(each) === 'SECONDARY',
+    (regionState) =>
+      regionState.region === currentPrimary?.primaryRegion && getReportedRole(regionState) === 'SECONDARY',
   );
   // The break-glass procedure publishes a cluster as soon as it accepts writes. The API may report its role much later.
-  const isAheadOfApi = leader?.byHand && regions.some(({ group }) => valueIfAnswered(group)?.status === 'modifying');
-  const { standby, leaving } = findStandby(status);
+  const isAheadOfApi =
+    currentPrimary?.byHand && regions.some(({ group }) => valueOrUndefined(group)?.status === 'modifying');
+  const { standby, leaving: detachingRegion } = findStandby(status);
   return {
-    availability: { ...availability, ...findStrandedClients(status) },
+    availability: { ...availability, ...findMisroutedClients(status) },
     primary,
     isPrimaryUnresponsive: probes.some(({ badSince }) => badSince !== undefined),
     isAuthRejected: probes.some(({ failedWrite }) => isAuthError(failedWrite?.refusal)),
     standby,
-    leaving,
-    others: regions.some(({ group }) => valueIfAnswered(group)?.status === 'primary-only') ? 'none' : undefined,
+    leaving: detachingRegion,
+    others: regions.some(({ group }) => valueOrUndefined(group)?.status === 'primary-only') ? 'none' : undefined,
     // gdf itself does not have a role. Regions whose role it could not read are listed in `unread`.
     blind: undefined,
-    separated: leader?.separated ? leader.primaryRegion : undefined,
-    successor: findUnreadSuccessor(regions)?.epoch.region ?? (isContested ? leader?.primaryRegion : undefined),
+    separated: currentPrimary?.separated ? currentPrimary.primaryRegion : undefined,
+    successor: findUnreadSuccessor(regions)?.epoch.region ?? (isContested ? currentPrimary?.primaryRegion : undefined),
     isContested,
-    unpublished: isReplaced && !isAheadOfApi && primary !== leader?.primaryRegion ? primary : undefined,
+    unpublished: isReplaced && !isAheadOfApi && primary !== currentPrimary?.primaryRegion ? primary : undefined,
     asking: filterRegions(
       regions,
       ({ incident }) => incident.outcome === 'answered' && getPendingApproval(incident.value, now),
@@ -63,114 +65,117 @@ export const collectStatusFacts = (status: Status): Facts => {
   };
 };
 
-const filterRegions = (regions: readonly RegionReading[], applies: (reading: RegionReading) => unknown): Region[] =>
-  regions.filter(applies).map(({ region }) => region);
+const filterRegions = (regions: readonly RegionStatus[], predicate: (regionState: RegionStatus) => unknown): Region[] =>
+  regions.filter(predicate).map(({ region }) => region);
 
 const findActivity = (status: Status): Activity | undefined => {
   const { regions, readAt } = status;
-  const [busyRegion] = filterRegions(regions, isClaimedByRun);
+  const [busyRegion] = filterRegions(regions, isLockedByRun);
   if (busyRegion) return { kind: 'run', region: busyRegion };
   if (isPausedByGameDay(status)) return { kind: 'gameDay' };
-  const leader = regions.find(({ region }) => region === getHighestPublished(regions)?.primaryRegion);
-  if (leader && wasJustPublished(leader, readAt)) return { kind: 'checks', region: leader.region };
-  const changes = regions.flatMap((reading) => findChange(reading, readAt) ?? []);
+  const currentPrimary = regions.find(({ region }) => region === getHighestPublished(regions)?.primaryRegion);
+  if (currentPrimary && wasJustPublished(currentPrimary, readAt))
+    return { kind: 'checks', region: currentPrimary.region };
+  const changes = regions.flatMap((regionState) => findChange(regionState, readAt) ?? []);
   return changes.find(({ kind }) => kind === 'promotion') ?? changes[0];
 };
 
 /** `Reconcile` also holds the lock for a few seconds during a pass. */
-const isClaimedByRun = ({ incident }: RegionReading): boolean => {
-  const { claim } = valueIfAnswered(incident) ?? {};
-  return claim !== undefined && !isReconcile(claim.owner);
+const isLockedByRun = ({ incident }: RegionStatus): boolean => {
+  const { claim: lock } = valueOrUndefined(incident) ?? {};
+  return lock !== undefined && !isReconcileOwner(lock.owner);
 };
 
 /** It takes two checks to see a new primary's heartbeat advance. With `economy`, that can take two minutes. */
-const wasJustPublished = ({ incident }: RegionReading, now: number): boolean => {
-  const publishedAt = valueIfAnswered(incident)?.intent?.publishedAt;
+const wasJustPublished = ({ incident }: RegionStatus, now: number): boolean => {
+  const publishedAt = valueOrUndefined(incident)?.intent?.publishedAt;
   return publishedAt !== undefined && now - Date.parse(publishedAt) <= 2 * minuteMs;
 };
 
-const findChange = (reading: RegionReading, now: number): Activity | undefined => {
-  const { region, group, incident, memory } = reading;
-  if (valueIfAnswered(group)?.status !== 'modifying') return undefined;
-  const intent = incident.outcome === 'answered' ? latestIntent(incident.value) : undefined;
-  const since = valueIfAnswered(memory)?.changingSince ?? now;
-  const calledAt = isCallOpen(intent) ? Date.parse(intent.calledAt) : undefined;
+const findChange = (regionState: RegionStatus, now: number): Activity | undefined => {
+  const { region, group, incident, memory: reconcileState } = regionState;
+  if (valueOrUndefined(group)?.status !== 'modifying') return undefined;
+  const intent = incident.outcome === 'answered' ? getLatestIntent(incident.value) : undefined;
+  const since = valueOrUndefined(reconcileState)?.changingSince ?? now;
+  const calledAt = isPromotionCallPending(intent) ? Date.parse(intent.calledAt) : undefined;
   // A change that started before the call is not that call's promotion. A cluster that has left the Global Datastore is
   // not being promoted either.
-  return calledAt !== undefined && calledAt <= since && getReportedRole(reading) !== undefined
+  return calledAt !== undefined && calledAt <= since && getReportedRole(regionState) !== undefined
     ? { kind: 'promotion', region, calledAt, ageMs: now - calledAt }
     : { kind: 'change', ageMs: now - since };
 };
 
 /** `gdf resume` deletes the automation switch but does not change the deployed mode. */
-const isPaused = ({ switch: parameter, automation: { automation }, deployed }: RegionReading): boolean =>
-  parameter !== undefined && automation !== 'unknown' && automation !== valueIfAnswered(deployed)?.automation;
+const isPaused = ({ switch: parameter, automation: { automation }, deployed }: RegionStatus): boolean =>
+  parameter !== undefined && automation !== 'unknown' && automation !== valueOrUndefined(deployed)?.automation;
 
 /**
  * Lists the warnings, most urgent first. They include everything that makes `gdf ready` fail, except open problems and
  * failed reads.
  */
-const listWarnings = (status: Status): readonly Caveat[] => {
+const listWarnings = (status: Status): readonly StatusCaveat[] => {
   const { regions } = status;
-  const inOutage = regionInOutage(regions);
-  const until = cooldownEnd(status);
+  const outageRegion = findRegionInOutage(regions);
+  const cooldownEndsAt = findCooldownEnd(status);
   // `probe-ran` may clear on its own.
   const alarms = listActiveAlarms(status).toSorted(
     (a, b) => Number(a.reason === 'probe-ran') - Number(b.reason === 'probe-ran'),
   );
   // A network partition or a blocker identifies a cause. Alarms and outages are only symptoms.
-  const recorded = regions.flatMap((reading) => findRecordedWarning(reading, status) ?? []);
-  const firing = regions.some((reading) => hasJustRecovered(reading, status.readAt)) ? [] : (status.firing ?? []);
-  const partitioned = filterRegions(regions, (reading) => detectPartition(reading, status).length > 0);
+  const recordedWarnings = regions.flatMap((regionState) => findRecordedWarning(regionState, status) ?? []);
+  const firingAlarms = regions.some((regionState) => hasJustRecovered(regionState, status.readAt))
+    ? []
+    : (status.firing ?? []);
+  const partitionedRegions = filterRegions(regions, (regionState) => detectPartition(regionState, status).length > 0);
   return [
-    ...partitioned.map((region): Caveat => ({ code: 'CheckLink', region })),
-    ...firing.map(({ name, region }): Caveat => ({ code: 'CheckClients', reason: name, region })),
-    ...recorded.filter(({ code }) => code === 'WatchObstacle'),
-    ...alarms.map(({ reason, region }): Caveat => ({ code: 'ReadAlarm', reason, region })),
-    ...(inOutage === undefined ? [] : [{ code: 'AwaitOutageEnd', region: inOutage } as const]),
-    ...recorded,
-    ...listUnreachableOldPrimaries(regions).map((region): Caveat => ({ code: 'AwaitRegion', region })),
-    ...(until === undefined ? [] : [{ code: 'EndCooldown', until } as const]),
+    ...partitionedRegions.map((region): StatusCaveat => ({ code: 'CheckLink', region })),
+    ...firingAlarms.map(({ name, region }): StatusCaveat => ({ code: 'CheckClients', reason: name, region })),
+    ...recordedWarnings.filter(({ code }) => code === 'WatchObstacle'),
+    ...alarms.map(({ reason, region }): StatusCaveat => ({ code: 'ReadAlarm', reason, region })),
+    ...(outageRegion === undefined ? [] : [{ code: 'AwaitOutageEnd', region: outageRegion } as const]),
+    ...recordedWarnings,
+    ...listUnreachableOldPrimaries(regions).map((region): StatusCaveat => ({ code: 'AwaitRegion', region })),
+    ...(cooldownEndsAt === undefined ? [] : [{ code: 'EndCooldown', until: cooldownEndsAt } as const]),
   ];
 };
 
 /** A client alarm clears a few minutes after the outage that triggered it. */
-const hasJustRecovered = ({ incident }: RegionReading, now: number): boolean => {
-  const servedSince = valueIfAnswered(incident)?.outage?.servedSince;
+const hasJustRecovered = ({ incident }: RegionStatus, now: number): boolean => {
+  const servedSince = valueOrUndefined(incident)?.outage?.servedSince;
   return servedSince !== undefined && now - Date.parse(servedSince) <= 5 * minuteMs;
 };
 
-const listUnreachableOldPrimaries = (regions: readonly RegionReading[]): readonly Region[] => {
-  const replaced = regions.flatMap(({ incident }) => {
-    const { outage } = valueIfAnswered(incident) ?? {};
+const listUnreachableOldPrimaries = (regions: readonly RegionStatus[]): readonly Region[] => {
+  const replacedRegions = regions.flatMap(({ incident }) => {
+    const { outage } = valueOrUndefined(incident) ?? {};
     return outage?.told.at(-1)?.topic === 'over' ? (outage.replaced ?? []) : [];
   });
-  return filterRegions(regions, ({ region, group }) => group.outcome === 'dark' && replaced.includes(region));
+  return filterRegions(regions, ({ region, group }) => group.outcome === 'dark' && replacedRegions.includes(region));
 };
 
-const findRecordedWarning = (reading: RegionReading, status: Status): Caveat | undefined => {
-  const { region, memory } = reading;
-  if (memory.outcome !== 'answered') return undefined;
-  const { checkedAheadAt, standing = [] } = memory.value ?? {};
+const findRecordedWarning = (regionState: RegionStatus, status: Status): StatusCaveat | undefined => {
+  const { region, memory: reconcileState } = regionState;
+  if (reconcileState.outcome !== 'answered') return undefined;
+  const { checkedAheadAt, standing: activeAlerts = [] } = reconcileState.value ?? {};
   if (isCheckOverdue(checkedAheadAt, status.readAt))
-    return { code: areChecksSuspended(reading, status.readAt) ? 'AwaitRecheck' : 'CheckReconcile', region };
-  const blocker = listFailoverProblems(reading, status).find(isBlocking);
+    return { code: areChecksSuspended(regionState, status.readAt) ? 'AwaitRecheck' : 'CheckReconcile', region };
+  const blocker = listFailoverProblems(regionState, status).find(isBlocking);
   if (blocker) return { code: 'WatchObstacle', reason: blocker.reason, region };
-  const ended = standing.find(({ pagedAt }) => pagedAt);
-  if (ended) return { code: 'AwaitEnd', reason: ended.reason, region };
+  const pagedAlert = activeAlerts.find(({ pagedAt }) => pagedAt);
+  if (pagedAlert) return { code: 'AwaitEnd', reason: pagedAlert.reason, region };
   return checkedAheadAt === undefined ? { code: 'AwaitReadiness', region } : undefined;
 };
 
 /** `Reconcile` skips its readiness checks during an outage and for a few minutes after the failover that ends it. */
-const areChecksSuspended = ({ incident }: RegionReading, now: number): boolean => {
-  const { outage } = valueIfAnswered(incident) ?? {};
+const areChecksSuspended = ({ incident }: RegionStatus, now: number): boolean => {
+  const { outage } = valueOrUndefined(incident) ?? {};
   return outage !== undefined && !hasEnded(outage, now);
 };
 
-const getDeploymentState = (regions: readonly RegionReading[]): Facts['deployed'] => {
-  if (regions.every(({ deployed }) => valueIfAnswered(deployed)?.isMissing)) return 'nothing';
-  const isEmpty = regions.every(({ published }) => published.outcome === 'answered' && !published.value);
-  return isEmpty ? 'unpublished' : undefined;
+const getDeploymentState = (regions: readonly RegionStatus[]): Facts['deployed'] => {
+  if (regions.every(({ deployed }) => valueOrUndefined(deployed)?.isMissing)) return 'nothing';
+  const isUnpublished = regions.every(({ published }) => published.outcome === 'answered' && !published.value);
+  return isUnpublished ? 'unpublished' : undefined;
 };
 
 const listUnreadSources = ({ regions, record, flag }: Status): readonly string[] => {
@@ -178,10 +183,10 @@ const listUnreadSources = ({ regions, record, flag }: Status): readonly string[]
     result !== undefined && result.outcome !== 'answered';
   const unreadRegions = filterRegions(
     regions,
-    ({ region, group, published, probe, incident, memory, alarms }) =>
+    ({ region, group, published, probe, incident, memory: reconcileState, alarms }) =>
       group.outcome === 'dark' ||
-      (isUnread(published) && !isGarbled(published)) ||
-      [probe, incident, memory, alarms].some(isUnread) ||
+      (isUnread(published) && !isInvalidParameter(published)) ||
+      [probe, incident, reconcileState, alarms].some(isUnread) ||
       (region === flag?.refuge && isUnread(flag.isRaised)),
   );
   return isUnread(record) ? [...unreadRegions, 'Route 53'] : unreadRegions;

@@ -1,4 +1,4 @@
-import { nextStep } from '../../functions/advice/next-step.ts';
+import { getNextStep } from '../../functions/advice/next-step.ts';
 import type { Step } from '../../functions/advice/step.ts';
 import { describeStepIfAny } from '../../functions/advice/step-text.ts';
 import { print } from '../../functions/contract/advice.ts';
@@ -6,9 +6,9 @@ import type { Config } from '../../functions/contract/config.ts';
 import type { Deployment } from '../../functions/contract/deployment.ts';
 import { reasonPlaceholder } from '../../functions/contract/placeholders.ts';
 import { rebuildSection } from '../../functions/shared/runbook-link.ts';
-import { runbookReference } from '../format-advice.ts';
+import { formatRunbookReference } from '../format-advice.ts';
 import { gdf } from '../programs.ts';
-import { retryHint } from '../retry-hint.ts';
+import { formatRetryHint } from '../retry-hint.ts';
 import { collectStatusFacts } from './facts.ts';
 import type { Status } from './read-status.ts';
 
@@ -20,7 +20,7 @@ export interface Hints {
 
 /** Describes the next step, including its command. Undefined if no action is needed. Pure. */
 export const describeNextStep = (status: Status, hints: Hints): string | undefined => {
-  const step = nextStep(collectStatusFacts(status));
+  const step = getNextStep(collectStatusFacts(status));
   const description = describeStepIfAny(step);
   return (
     description &&
@@ -33,10 +33,10 @@ const describeCommand = (
   { name, flags, config }: Hints & { readonly name: string },
 ): string | undefined => {
   const formatCommand = (command: string, options = ''): string => `${gdf} ${command} ${name}${options}${flags}`;
-  const see = (heading: string): string => `See: ${runbookReference(config, heading)}`;
+  const formatReference = (heading: string): string => `See: ${formatRunbookReference(config, heading)}`;
   switch (step.code) {
     case 'LookAgain':
-      return retryHint(`status ${name}`, flags);
+      return formatRetryHint(`status ${name}`, flags);
     case 'Answer':
       return `To respond: ${formatCommand('approve')}`;
     case 'AnswerThoughServed':
@@ -62,12 +62,12 @@ const describeCommand = (
     case 'EndCooldown':
       return `To end the cooldown: ${formatCommand('acknowledge')}`;
     case 'CorrectLogin':
-      return see('PrimaryOutOfReach');
+      return formatReference('PrimaryOutOfReach');
     case 'Rebuild':
-      return see(rebuildSection);
+      return formatReference(rebuildSection);
     case 'KeepWritersAway':
     case 'FindPrimary':
-      return see('RolesUnclear');
+      return formatReference('RolesUnclear');
     default:
       return undefined;
   }

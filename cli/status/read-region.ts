@@ -8,8 +8,8 @@ import type { ReconcileMemory } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { RegionReport } from '../../functions/health/probe-signals.ts';
 import type { CallResult, Parameter } from '../../functions/ports.ts';
-import { attempt, valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { readPublishedIn } from '../../functions/state/io/read-published.ts';
+import { attempt, valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { readRegionParameter } from '../../functions/state/io/read-published.ts';
 import type { PublishedResult } from '../../functions/state/observation.ts';
 import { markRefuted } from '../../functions/state/published-parameter.ts';
 import { hasOtherEndpoints } from '../../functions/state/reported-endpoints.ts';
@@ -17,7 +17,7 @@ import { openRegionJournal } from '../aws/region-journal.ts';
 import { type DeployedState, readDeployed } from '../deployed.ts';
 import { type DisplayedAutomation, getDisplayedAutomation } from '../operator/switch-text.ts';
 import type { Session } from '../session.ts';
-import { type PagedState, readPagedState } from './read-paged.ts';
+import { type PagingState, readPagingState } from './paging-state.ts';
 
 /** One Region's report on write availability. */
 interface Report extends RegionReport {
@@ -25,7 +25,7 @@ interface Report extends RegionReport {
 }
 
 /** A datastore's state as reported by one Region. Each read can fail independently. */
-export interface RegionReading extends Report, PagedState {
+export interface RegionStatus extends Report, PagingState {
   readonly automation: DisplayedAutomation;
   readonly switch?: Parameter | undefined;
   readonly acknowledged?: CallResult<Parameter | undefined>;
@@ -40,13 +40,13 @@ interface RegionalDatastore {
 }
 
 /** Reads all state from one Region concurrently. Read-only, never rejects, and returns within `--timeout`. */
-export const readRegion = async (session: Session, subject: RegionalDatastore): Promise<RegionReading> => {
-  const { region, name, datastore } = subject;
+export const readRegion = async (session: Session, target: RegionalDatastore): Promise<RegionStatus> => {
+  const { region, name, datastore } = target;
   const read = (parameter: string) =>
     session.withTimeout(region, parameters(session.world(region)).read(region, parameter));
-  const [report, paged, switchRead, acknowledged, lag] = await Promise.all([
-    readReport(session, subject),
-    readPagedState(session, region, name),
+  const [report, pagingState, switchRead, acknowledged, lag] = await Promise.all([
+    readReport(session, target),
+    readPagingState(session, region, name),
     read(deploymentNames(session.config).switchParameter(name)),
     read(deploymentNames(session.config).acknowledgedParameter(name)),
     session.withTimeout(
@@ -54,9 +54,9 @@ export const readRegion = async (session: Session, subject: RegionalDatastore): 
       readLag(session, { region, replicationGroupId: getReplicationGroupId(datastore, region) }),
     ),
   ]);
-  const configured = valueIfAnswered(report.deployed)?.automation;
-  const automation = getDisplayedAutomation({ configured, read: switchRead }, Date.now());
-  return { ...report, ...paged, automation, switch: valueIfAnswered(switchRead), acknowledged, lag };
+  const configuredValue = valueOrUndefined(report.deployed)?.automation;
+  const automation = getDisplayedAutomation({ configured: configuredValue, read: switchRead }, Date.now());
+  return { ...report, ...pagingState, automation, switch: valueOrUndefined(switchRead), acknowledged, lag };
 };
 
 /** The subset of `readRegion` that determines write availability. `withTimeout` applies a timeout to each call. */
@@ -70,37 +70,42 @@ export const readReport = async (
   }: RegionalDatastore & Partial<Pick<Session, 'withTimeout'>>,
 ): Promise<Report> => {
   const world = session.world(region);
-  const inRegion = <T>(call: Promise<CallResult<T>>): Promise<CallResult<T>> => withTimeout(region, call);
+  const withRegionTimeout = <T>(call: Promise<CallResult<T>>): Promise<CallResult<T>> => withTimeout(region, call);
   const journal = openRegionJournal(session, region);
-  const [group, stored, probe, incident, memory, deployed] = await Promise.all([
-    inRegion(singleAttemptTopology(world).readGroup(region, datastore.globalReplicationGroupId)),
-    inRegion(readPublishedIn({ parameters: parameters(world) }, { region, name })),
-    inRegion(attempt(async () => (await journal).readProbe(name))),
-    inRegion(attempt(async () => (await journal).readIncident(name))),
-    inRegion(attempt(async () => (await journal).readReconcile(name))),
-    inRegion(readDeployed(session, region, name)),
+  const [group, storedEndpoint, probe, incident, reconcileState, deployed] = await Promise.all([
+    withRegionTimeout(singleAttemptTopology(world).readGroup(region, datastore.globalReplicationGroupId)),
+    withRegionTimeout(readRegionParameter({ parameters: parameters(world) }, { region, name })),
+    withRegionTimeout(attempt(async () => (await journal).readProbe(name))),
+    withRegionTimeout(attempt(async () => (await journal).readIncident(name))),
+    withRegionTimeout(attempt(async () => (await journal).readReconcile(name))),
+    withRegionTimeout(readDeployed(session, region, name)),
   ]);
-  const published = discardIfEdited(stored, valueIfAnswered(memory)?.reported);
+  const published = discardIfEdited(storedEndpoint, valueOrUndefined(reconcileState)?.reported);
   return { region, group, published, deployed, probe, incident };
 };
 
 /**
  * A parameter that points to an unknown host says nothing about the datastore, and advice must never repeat that host.
  */
-const discardIfEdited = (published: PublishedResult, reported: ReconcileMemory['reported']): PublishedResult => {
-  const parameter = valueIfAnswered(published);
-  return parameter && hasOtherEndpoints(parameter, reported) ? markRefuted(parameter) : published;
+const discardIfEdited = (
+  published: PublishedResult,
+  reportedEndpoints: ReconcileMemory['reported'],
+): PublishedResult => {
+  const parameter = valueOrUndefined(published);
+  return parameter && hasOtherEndpoints(parameter, reportedEndpoints) ? markRefuted(parameter) : published;
 };
 
 /** Returns the datastore with its deployed profile, which determines the maximum age of a check. Pure. */
-export const withDeployedProfile = (configured: Datastore, reports: readonly Report[]): Datastore => {
-  const [profile = configured.profile] = reports.flatMap(({ deployed }) => valueIfAnswered(deployed)?.profile ?? []);
-  return { ...configured, profile };
+export const withDeployedProfile = (configuredValue: Datastore, reports: readonly Report[]): Datastore => {
+  const [profile = configuredValue.profile] = reports.flatMap(
+    ({ deployed }) => valueOrUndefined(deployed)?.profile ?? [],
+  );
+  return { ...configuredValue, profile };
 };
 
 /** The role that a Region reports for itself. */
-export const getReportedRole = ({ region, group }: RegionReading) =>
-  valueIfAnswered(group)?.members.find((member) => member.region === region)?.role;
+export const getReportedRole = ({ region, group }: RegionStatus) =>
+  valueOrUndefined(group)?.members.find((member) => member.region === region)?.role;
 
 const readLag = async (
   session: Session,
@@ -109,7 +114,7 @@ const readLag = async (
   const world = session.world(region);
   const member = await singleAttemptTopology(world).readMember(region, replicationGroupId);
   return member.outcome === 'answered'
-    ? monitoring(world).readReplicationLag(valueIfAnswered(member)?.nodes ?? [])
+    ? monitoring(world).readReplicationLag(valueOrUndefined(member)?.nodes ?? [])
     : member;
 };
 

@@ -6,15 +6,15 @@ import type { Availability } from '../../functions/health/availability.ts';
 import { findLatestIntent } from '../../functions/health/probe-signals.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { compareEpochs } from '../../functions/shared/epoch.ts';
-import { isHostOf, withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { findHighestEpochValue, isHostOf } from '../../functions/state/published-parameter.ts';
 import { readDnsTarget } from '../aws/dns-target.ts';
 import { type RunningGameDay, readGameDay } from '../in-progress/game-day.ts';
 import { evaluateServiceStates, readServices } from '../services/read-services.ts';
 import type { Session } from '../session.ts';
-import { type FlagReading, readFlag } from '../takeover/flag-status.ts';
-import { type RegionReading, readRegion, withDeployedProfile } from './read-region.ts';
+import { type FlagStatus, readFlag } from '../takeover/flag-status.ts';
+import { type RegionStatus, readRegion, withDeployedProfile } from './read-region.ts';
 import { evaluateStoredAvailability } from './stored-availability.ts';
 
 /** A datastore's state as reported by all of its Regions. */
@@ -23,10 +23,10 @@ export interface Status {
   readonly datastore: Datastore;
   readonly readAt: number;
   readonly availability: Availability;
-  readonly regions: readonly RegionReading[];
+  readonly regions: readonly RegionStatus[];
   /** The host that the DNS record points to. Absent if no DNS record is configured. */
   readonly record?: CallResult<string | undefined>;
-  readonly flag?: FlagReading | undefined;
+  readonly flag?: FlagStatus | undefined;
   readonly gameDay?: RunningGameDay | undefined;
   /** The client alarms that are in the ALARM state. A test write can succeed while applications are locked out. */
   readonly firing?: Datastore['clientAlarms'];
@@ -36,19 +36,19 @@ export interface Status {
 }
 
 /** Reads a datastore's state from all of its Regions concurrently. Read-only, and never rejects. */
-export const readStatus = async (session: Session, name: string, configured: Datastore): Promise<Status> => {
-  const { dns, replicationGroups } = configured;
+export const readStatus = async (session: Session, name: string, datastoreConfig: Datastore): Promise<Status> => {
+  const { dns, replicationGroups } = datastoreConfig;
   const members = Object.keys(replicationGroups);
-  const [regions, record, flag, gameDay, firing, services] = await Promise.all([
-    Promise.all(members.map((region) => readRegion(session, { region, name, datastore: configured }))),
+  const [regions, record, flag, gameDay, firingAlarms, services] = await Promise.all([
+    Promise.all(members.map((region) => readRegion(session, { region, name, datastore: datastoreConfig }))),
     dns === 'none' ? undefined : readDnsTarget(session, dns),
-    readFlag(session, name, configured),
-    readGameDay(session, [name, configured]),
-    readFiringAlarms(session, configured),
-    readServices(session, configured),
+    readFlag(session, name, datastoreConfig),
+    readGameDay(session, [name, datastoreConfig]),
+    readFiringAlarms(session, datastoreConfig),
+    readServices(session, datastoreConfig),
   ]);
   const readAt = Date.now();
-  const datastore = withDeployedProfile(configured, regions);
+  const datastore = withDeployedProfile(datastoreConfig, regions);
   return {
     name,
     datastore,
@@ -57,8 +57,8 @@ export const readStatus = async (session: Session, name: string, configured: Dat
     availability: evaluateStoredAvailability({ datastore, regions, readAt }),
     ...(record && { record }),
     flag,
-    gameDay: valueIfAnswered(gameDay),
-    firing,
+    gameDay: valueOrUndefined(gameDay),
+    firing: firingAlarms,
     services: evaluateServiceStates(services, regions),
     lastChange: findLastChange(regions),
   };
@@ -67,23 +67,24 @@ export const readStatus = async (session: Session, name: string, configured: Dat
 const readFiringAlarms = async (session: Session, { clientAlarms }: Datastore): Promise<Datastore['clientAlarms']> => {
   const read = clientAlarms.map(async (alarm) => {
     const { region, name } = alarm;
-    const found = await session.withTimeout(region, monitoring(session.world(region)).readAlarms(region, [name]));
-    return valueIfAnswered(found)?.[0]?.state === 'ALARM' ? [alarm] : [];
+    const result = await session.withTimeout(region, monitoring(session.world(region)).readAlarms(region, [name]));
+    return valueOrUndefined(result)?.[0]?.state === 'ALARM' ? [alarm] : [];
   });
   return (await Promise.all(read)).flat();
 };
 
-const findLastChange = (regions: readonly RegionReading[]): Status['lastChange'] => {
-  const recorded = findLatestIntent(regions);
-  const published = withHighestEpoch(regions.map((reading) => valueIfAnswered(reading.published)))?.epoch;
-  if (published === undefined || (recorded && compareEpochs(recorded.epoch, published) >= 0)) return recorded;
+const findLastChange = (regions: readonly RegionStatus[]): Status['lastChange'] => {
+  const recordedIntent = findLatestIntent(regions);
+  const published = findHighestEpochValue(regions.map((regionState) => valueOrUndefined(regionState.published)))?.epoch;
+  if (published === undefined || (recordedIntent && compareEpochs(recordedIntent.epoch, published) >= 0))
+    return recordedIntent;
   const isUnread = regions.some(
     ({ region, incident }) => region === published.region && incident.outcome !== 'answered',
   );
-  return isUnread ? { unreadIn: published.region } : recorded;
+  return isUnread ? { unreadIn: published.region } : recordedIntent;
 };
 
 /** Finds the Region whose published endpoint has this host. */
-export const findRegionByHost = (host: string | undefined, regions: readonly RegionReading[]): string | undefined =>
-  regions.flatMap(({ published }) => valueIfAnswered(published) ?? []).find((parameter) => isHostOf(parameter, host))
+export const findRegionByHost = (host: string | undefined, regions: readonly RegionStatus[]): string | undefined =>
+  regions.flatMap(({ published }) => valueOrUndefined(published) ?? []).find((parameter) => isHostOf(parameter, host))
     ?.primaryRegion;

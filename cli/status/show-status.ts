@@ -1,20 +1,20 @@
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { cacheStatusData, cacheStatusLines, isCacheHealthy } from '../caches/cache-status.ts';
-import { selectSubjects } from '../caches/read-cache.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { formatCacheStatusLines, isCacheHealthy, toCacheStatusJson } from '../caches/cache-status.ts';
+import { selectDatastoresAndCaches } from '../caches/read-cache.ts';
 import { readCaches } from '../caches/read-caches.ts';
 import { assertValidCredentials, explainRejections } from '../failure.ts';
-import { ignoredCachesWarning, type Readings } from '../overview/frame.ts';
-import { statusOverview } from '../overview/status-overview.ts';
-import { areAllServicesCurrent, serviceData } from '../services/service-status.ts';
+import { ignoredCachesWarning, type OverviewData } from '../overview/frame.ts';
+import { formatStatusOverview } from '../overview/status-overview.ts';
+import { areAllServicesCurrent, toServicesJson } from '../services/service-status.ts';
 import { type Connection, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import type { Line } from '../text.ts';
 import { canAllWrite } from './clients.ts';
 import { isLagCurrent } from './lag.ts';
 import { listOpenProblems } from './open-problems.ts';
-import { getReportedRole, type RegionReading } from './read-region.ts';
+import { getReportedRole, type RegionStatus } from './read-region.ts';
 import { readStatus, type Status } from './read-status.ts';
-import { statusLines } from './status-lines.ts';
+import { formatDatastoreStatus } from './status-lines.ts';
 
 /**
  * Returns a function that reads and prints the status of one datastore or of all datastores. That function returns the
@@ -25,10 +25,10 @@ export const showStatus = async (
   name: string | undefined,
 ): Promise<() => Promise<number>> => {
   const session = await openSession(connection);
-  const { datastores, caches } = selectSubjects(session.config, name, connection);
+  const { datastores, caches } = selectDatastoresAndCaches(session.config, name, connection);
   return async () => {
-    const [statuses, { readings, failures }] = await Promise.all([
-      Promise.all(datastores.map(([each, datastore]) => readStatus(session, each, datastore))),
+    const [statuses, { readings: cacheStates, failures }] = await Promise.all([
+      Promise.all(datastores.map(([item, datastore]) => readStatus(session, item, datastore))),
       readCaches(session, caches),
     ]);
     assertValidCredentials(
@@ -37,45 +37,45 @@ export const showStatus = async (
     );
     if (connection.watch) terminal.clear(...session.notices);
     if (connection.output === 'json')
-      terminal.printData([...statuses.map(statusData), ...readings.map(cacheStatusData)]);
-    else terminal.print(...formatStatus({ datastores: statuses, caches: readings }, session));
+      terminal.printData([...statuses.map(toStatusJson), ...cacheStates.map(toCacheStatusJson)]);
+    else terminal.print(...formatStatus({ datastores: statuses, caches: cacheStates }, session));
     terminal.say(...new Set([...statuses.flatMap((status) => describeFailures(session, status)), ...failures]));
-    const areCachesHealthy = readings.every(isCacheHealthy);
-    if (!statuses.every(isHealthy) || (caches.doCount && !areCachesHealthy)) return 1;
+    const areCachesHealthy = cacheStates.every(isCacheHealthy);
+    if (!statuses.every(isHealthy) || (caches.affectsExitStatus && !areCachesHealthy)) return 1;
     if (!areCachesHealthy) terminal.print(ignoredCachesWarning);
     return 0;
   };
 };
 
-const formatStatus = ({ datastores, caches }: Readings, session: Session): readonly Line[] =>
+const formatStatus = ({ datastores, caches }: OverviewData, session: Session): readonly Line[] =>
   datastores.length + caches.length > 1
-    ? statusOverview({ datastores, caches }, session)
+    ? formatStatusOverview({ datastores, caches }, session)
     : [
-        ...datastores.flatMap((each) => statusLines(each, session)),
-        ...caches.flatMap((each) => cacheStatusLines(each, session.flags)),
+        ...datastores.flatMap((item) => formatDatastoreStatus(item, session)),
+        ...caches.flatMap((item) => formatCacheStatusLines(item, session.flags)),
       ];
 
 const isHealthy = (status: Status): boolean => canAllWrite(status) && areAllServicesCurrent(status.services);
 
 /** Explains the failed reads. An unreachable Region is omitted, because its row already shows that. */
-const describeFailures = ({ place }: Session, { regions, record, flag }: Status): readonly string[] => [
+const describeFailures = ({ place: getCallTarget }: Session, { regions, record, flag }: Status): readonly string[] => [
   ...regions.flatMap(({ region, group, published, deployed, probe, incident, lag, alarms }) =>
-    explainRejections([group, published, deployed, probe, incident, lag, alarms], place(region)),
+    explainRejections([group, published, deployed, probe, incident, lag, alarms], getCallTarget(region)),
   ),
-  ...explainRejections([record], place('Route 53')),
-  ...(flag ? explainRejections([flag.isRaised], place(flag.refuge)) : []),
+  ...explainRejections([record], getCallTarget('Route 53')),
+  ...(flag ? explainRejections([flag.isRaised], getCallTarget(flag.refuge)) : []),
 ];
 
 /** Builds a datastore's status as JSON. */
-const statusData = (status: Status) => {
+const toStatusJson = (status: Status) => {
   const { name, availability, regions, record, lastChange, readAt } = status;
   return {
     datastore: name,
     readAt: new Date(readAt).toISOString(),
     clients: { ...availability, writer: undefined },
     canAllWrite: isHealthy(status),
-    services: serviceData(status.services),
-    regions: regions.map((reading) => regionData(reading, status)),
+    services: toServicesJson(status.services),
+    regions: regions.map((regionState) => toRegionJson(regionState, status)),
     record: record && (record.outcome === 'answered' ? record : { outcome: record.outcome, detail: record.detail }),
     flag: status.flag,
     lastChange,
@@ -83,22 +83,22 @@ const statusData = (status: Status) => {
   };
 };
 
-const regionData = (reading: RegionReading, status: Status) => {
-  const { region, group, published, automation, deployed, lag, probe, incident } = reading;
-  const isCurrent = isLagCurrent(reading, status);
+const toRegionJson = (regionState: RegionStatus, status: Status) => {
+  const { region, group, published, automation, deployed, lag, probe, incident } = regionState;
+  const isCurrent = isLagCurrent(regionState, status);
   return {
     region,
-    role: getReportedRole(reading),
+    role: getReportedRole(regionState),
     ...(group.outcome !== 'answered' && { failure: { outcome: group.outcome, detail: group.detail } }),
-    status: valueIfAnswered(group)?.status,
-    replicationLagSeconds: isCurrent ? valueIfAnswered(lag) : undefined,
-    heartbeatDelayMs: valueIfAnswered(probe)?.lastDelayMs,
+    status: valueOrUndefined(group)?.status,
+    replicationLagSeconds: isCurrent ? valueOrUndefined(lag) : undefined,
+    heartbeatDelayMs: valueOrUndefined(probe)?.lastDelayMs,
     isLagCurrent: isCurrent,
-    published: valueIfAnswered(published),
+    published: valueOrUndefined(published),
     automation,
-    differsFromFile: valueIfAnswered(deployed)?.isOther,
-    outage: valueIfAnswered(incident)?.outage,
-    claim: valueIfAnswered(incident)?.claim,
-    approval: valueIfAnswered(incident)?.approval,
+    differsFromFile: valueOrUndefined(deployed)?.isOther,
+    outage: valueOrUndefined(incident)?.outage,
+    claim: valueOrUndefined(incident)?.claim,
+    approval: valueOrUndefined(incident)?.approval,
   };
 };

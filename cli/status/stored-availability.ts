@@ -2,19 +2,19 @@ import type { Datastore } from '../../functions/contract/config.ts';
 import type { Successor } from '../../functions/contract/evidence.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { type Availability, evaluateAvailability } from '../../functions/health/availability.ts';
-import { hasWrittenTo, recentCheck, signalsFromProbes } from '../../functions/health/probe-signals.ts';
-import { isPausing } from '../../functions/paging/lead/game-day.ts';
-import { pagesSinceEnd } from '../../functions/paging/outage-log.ts';
+import { getRecentCheck, getSignalsFromProbes, hasWrittenTo } from '../../functions/health/probe-signals.ts';
+import { isGameDayPausing } from '../../functions/paging/lead/game-day.ts';
+import { listPagesSinceEnd } from '../../functions/paging/outage-log.ts';
 import { getOutageSeverity } from '../../functions/paging/severity.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { compareEpochs } from '../../functions/shared/epoch.ts';
 import { formatTime } from '../../functions/shared/time.ts';
-import { withHighestEpoch } from '../../functions/state/published-parameter.ts';
-import type { RegionReading } from './read-region.ts';
+import { findHighestEpochValue } from '../../functions/state/published-parameter.ts';
+import type { RegionStatus } from './read-region.ts';
 
 interface StoredState {
   readonly datastore: Datastore;
-  readonly regions: readonly RegionReading[];
+  readonly regions: readonly RegionStatus[];
   readonly readAt: number;
 }
 
@@ -23,36 +23,38 @@ interface StoredState {
  *
  * Invariant: while a Region is paging "cannot write" and its test writes are failing, clients are not `served`.
  */
-export const evaluateStoredAvailability = (stored: StoredState): Availability => {
-  const { datastore, regions, readAt: now } = stored;
-  if (isPausedByGameDay(stored)) return { state: 'unserved', detail: 'a game day has paused their writes' };
-  const signals = signalsFromProbes(regions, { datastore, now });
+export const evaluateStoredAvailability = (storedState: StoredState): Availability => {
+  const { datastore, regions, readAt: now } = storedState;
+  if (isPausedByGameDay(storedState)) return { state: 'unserved', detail: 'a game day has paused their writes' };
+  const signals = getSignalsFromProbes(regions, { datastore, now });
   const successor = findUnreadSuccessor(regions);
   if (successor) return evaluateAvailability({ ...signals, here: signals.primary, successor });
-  const checked = evaluateAvailability(signals);
-  if (checked.state === 'unserved') return checked;
-  const paged = regions.flatMap(
-    (reading) => evaluatePagedOutage(reading, { ...stored, primary: signals.primary }) ?? [],
+  const probeAvailability = evaluateAvailability(signals);
+  if (probeAvailability.state === 'unserved') return probeAvailability;
+  const pagedOutages = regions.flatMap(
+    (regionState) => evaluatePagedOutage(regionState, { ...storedState, primary: signals.primary }) ?? [],
   );
-  const outage = paged.find(({ verdict }) => verdict.state === 'unserved');
-  if (checked.state === 'unknown') return outage?.verdict ?? checked;
-  if (checked.isDoubtful) return (outage ?? paged[0])?.verdict ?? checked;
+  const outage = pagedOutages.find(({ verdict }) => verdict.state === 'unserved');
+  if (probeAvailability.state === 'unknown') return outage?.verdict ?? probeAvailability;
+  if (probeAvailability.isDoubtful) return (outage ?? pagedOutages[0])?.verdict ?? probeAvailability;
   // A test write has succeeded, so only the clients in the paging Region can be cut off.
-  return outage && outage.region !== signals.primary ? { ...checked, cutOff: outage.region } : checked;
+  return outage && outage.region !== signals.primary
+    ? { ...probeAvailability, cutOff: outage.region }
+    : probeAvailability;
 };
 
 /**
  * Returns the result of a Region's last pass for a paged outage. A pass also reads the witness and the client alarms.
  */
 const evaluatePagedOutage = (
-  reading: RegionReading,
+  regionState: RegionStatus,
   { datastore, readAt: now, primary }: StoredState & { readonly primary: Region },
 ): { readonly region: Region; readonly verdict: Availability } | undefined => {
-  const { region, incident, published } = reading;
-  const { outage } = valueIfAnswered(incident) ?? {};
-  if (!outage?.downSince || pagesSinceEnd(outage).length === 0) return undefined;
-  const check = recentCheck(reading, { datastore, now });
-  const { primaryRegion, promotedAt = '' } = valueIfAnswered(published) ?? {};
+  const { region, incident, published } = regionState;
+  const { outage } = valueOrUndefined(incident) ?? {};
+  if (!outage?.downSince || listPagesSinceEnd(outage).length === 0) return undefined;
+  const check = getRecentCheck(regionState, { datastore, now });
+  const { primaryRegion, promotedAt = '' } = valueOrUndefined(published) ?? {};
   const concernsOldPrimary = primaryRegion !== primary || promotedAt > outage.downSince;
   if (concernsOldPrimary || (check && hasWrittenTo(check, primary))) return undefined;
   const detail = `no test write from ${region} has succeeded since ${formatTime(outage.downSince)}`;
@@ -61,7 +63,7 @@ const evaluatePagedOutage = (
     { state: 'unserved', detail, where: region },
   ];
   const severity = outage.worst?.easedSince ? undefined : outage.worst?.gravity;
-  const verdict = severeStates.find((each) => getOutageSeverity(each, { isUnreachable: false }) === severity);
+  const verdict = severeStates.find((candidate) => getOutageSeverity(candidate, { isUnreachable: false }) === severity);
   return { region, verdict: verdict ?? { state: 'unknown', detail } };
 };
 
@@ -71,18 +73,18 @@ const evaluatePagedOutage = (
  */
 export const isPausedByGameDay = ({ regions, readAt }: StoredState): boolean =>
   regions.some(({ incident }) => {
-    const { gameDayPause: pause, intent } = valueIfAnswered(incident) ?? {};
-    return pause !== undefined && isPausing(pause, readAt) && (intent?.publishedAt ?? '') < pause.since;
+    const { gameDayPause: pause, intent } = valueOrUndefined(incident) ?? {};
+    return pause !== undefined && isGameDayPausing(pause, readAt) && (intent?.publishedAt ?? '') < pause.since;
   });
 
 /**
  * Finds a successor that the published primary knows about but that does not appear in any parameter that gdf can read.
  * Pure.
  */
-export const findUnreadSuccessor = (regions: readonly RegionReading[]): Successor | undefined => {
-  const latest = withHighestEpoch(regions.map(({ published }) => valueIfAnswered(published)));
-  const findReading = (name: string | undefined) => regions.find(({ region }) => region === name);
-  const successor = valueIfAnswered(findReading(latest?.primaryRegion)?.memory)?.successor;
-  if (!latest || !successor || compareEpochs(successor.epoch, latest.epoch) <= 0) return undefined;
-  return findReading(successor.epoch.region)?.published.outcome === 'answered' ? undefined : successor;
+export const findUnreadSuccessor = (regions: readonly RegionStatus[]): Successor | undefined => {
+  const latestEndpoint = findHighestEpochValue(regions.map(({ published }) => valueOrUndefined(published)));
+  const findRegionState = (name: string | undefined) => regions.find(({ region }) => region === name);
+  const successor = valueOrUndefined(findRegionState(latestEndpoint?.primaryRegion)?.memory)?.successor;
+  if (!latestEndpoint || !successor || compareEpochs(successor.epoch, latestEndpoint.epoch) <= 0) return undefined;
+  return findRegionState(successor.epoch.region)?.published.outcome === 'answered' ? undefined : successor;
 };

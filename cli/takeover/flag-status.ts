@@ -11,7 +11,7 @@ import type { Session } from '../session.ts';
  * The takeover flag for `dns.takeover`. gdf reads it from S3, because a laptop usually cannot resolve a private hosted
  * zone.
  */
-export interface FlagReading {
+export interface FlagStatus {
   readonly name: string;
   readonly refuge: Region;
   readonly isRaised: CallResult<boolean>;
@@ -22,7 +22,7 @@ export const readFlag = async (
   session: Session,
   name: string,
   datastore: Datastore,
-): Promise<FlagReading | undefined> => {
+): Promise<FlagStatus | undefined> => {
   const takeover = getTakeover(datastore);
   if (!takeover) return undefined;
   const read = attempt(async () => (await flags(session.world(takeover.region)).read(name)) !== undefined);
@@ -40,23 +40,25 @@ export interface ClientReachability extends Pick<Availability, 'state'> {
  * its flag either. Pure.
  */
 export const evaluateTakeoverClients = (
-  flag: FlagReading | undefined,
-  { lead, record }: { readonly lead: Region; readonly record: ClientReachability | undefined },
+  flag: FlagStatus | undefined,
+  { lead: primaryRegion, record }: { readonly lead: Region; readonly record: ClientReachability | undefined },
 ): ClientReachability | undefined => {
   if (!flag) return undefined;
-  const { refuge, isRaised } = flag;
+  const { refuge: takeoverRegion, isRaised } = flag;
   if (isRaised.outcome === 'answered' && isRaised.value)
-    return refuge === lead
+    return takeoverRegion === primaryRegion
       ? record && { state: 'served', why: 'the takeover flag points them there' }
-      : { state: 'unserved', why: `the takeover flag points them to ${refuge}` };
-  if (isRaised.outcome === 'answered' || (isRaised.outcome === 'dark' && refuge !== lead))
+      : { state: 'unserved', why: `the takeover flag points them to ${takeoverRegion}` };
+  if (isRaised.outcome === 'answered' || (isRaised.outcome === 'dark' && takeoverRegion !== primaryRegion))
     return record && { state: record.state, why: 'they resolve through that DNS record' };
-  if (refuge === lead && !record) return undefined;
+  if (takeoverRegion === primaryRegion && !record) return undefined;
   return { state: 'unknown', why: 'the takeover flag could not be read' };
 };
 
 /** Describes the takeover flag briefly. Pure. */
-export const flagText = ({ name, refuge, isRaised }: FlagReading): string => {
-  if (isRaised.outcome !== 'answered') return `not read in ${refuge}`;
-  return isRaised.value ? `raised: ${name} points to ${refuge}` : `not raised: ${name} resolves through the DNS record`;
+export const describeTakeoverFlag = ({ name, refuge: takeoverRegion, isRaised }: FlagStatus): string => {
+  if (isRaised.outcome !== 'answered') return `not read in ${takeoverRegion}`;
+  return isRaised.value
+    ? `raised: ${name} points to ${takeoverRegion}`
+    : `not raised: ${name} resolves through the DNS record`;
 };

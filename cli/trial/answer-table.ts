@@ -1,13 +1,13 @@
 import { type Line, type Piece, table } from '../text.ts';
-import type { Answers } from './answers.ts';
+import type { TrialResults } from './answers.ts';
 import { assumedDelays } from './assumed-delays.ts';
 
-type Unknowns = {
-  readonly [Key in keyof Answers]: readonly [question: string, assumed: NonNullable<Answers[Key]>];
+type Assumptions = {
+  readonly [Key in keyof TrialResults]: readonly [question: string, assumed: NonNullable<TrialResults[Key]>];
 };
 
 /** Undocumented AWS behaviour and the sandbox's assumption about it. docs/trial.md explains why each item matters. */
-const unknowns: Unknowns = {
+const assumptions: Assumptions = {
   promotionGranted: ['IAM allows the promotion call', 'both ways'],
   pauseIsProven: ['a write pause can be verified', true],
   pausedNodeStays: ['ElastiCache keeps a paused node', true],
@@ -22,36 +22,36 @@ const unknowns: Unknowns = {
   modifyingSeconds: ['the status stays modifying after that', assumedDelays.promotionSettled / 1000],
 };
 
-type Answer = Answers[keyof Answers];
+type TrialValue = TrialResults[keyof TrialResults];
 
-const formatAnswer = (answer: Answer): string => {
-  if (answer === null) return 'not observed';
-  if (typeof answer === 'boolean') return answer ? 'yes' : 'no';
-  return typeof answer === 'number' ? `${answer} s` : answer;
+const formatValue = (value: TrialValue): string => {
+  if (value === null) return 'not observed';
+  if (typeof value === 'boolean') return value ? 'yes' : 'no';
+  return typeof value === 'number' ? `${value} s` : value;
 };
 
 /** Times are measured by polling, so they are accurate only to within a few seconds. */
-const differs = (answer: Answer, assumed: Answer): boolean => {
-  if (typeof answer === 'number' && typeof assumed === 'number')
-    return Math.abs(answer - assumed) > Math.max(10, assumed / 4);
-  return answer !== null && answer !== 'one way' && answer !== assumed;
+const differsFromAssumption = (value: TrialValue, assumedValue: TrialValue): boolean => {
+  if (typeof value === 'number' && typeof assumedValue === 'number')
+    return Math.abs(value - assumedValue) > Math.max(10, assumedValue / 4);
+  return value !== null && value !== 'one way' && value !== assumedValue;
 };
 
 /** Builds the table at the end of a trial. `source` is the title of the results column. Pure. */
-export const answerTable = (answers: Answers, source: 'THIS ACCOUNT' | 'THIS SANDBOX'): readonly Line[] => {
-  const rows = Object.entries(unknowns).map(([key, [question, assumed]]): readonly Piece[] => {
-    const answer: Answer = Reflect.get(answers, key);
-    const mark = differs(answer, assumed) ? [{ text: 'differs', style: 'warn' } as const] : [];
+export const formatTrialResults = (results: TrialResults, source: 'THIS ACCOUNT' | 'THIS SANDBOX'): readonly Line[] => {
+  const rows = Object.entries(assumptions).map(([key, [question, assumedValue]]): readonly Piece[] => {
+    const value: TrialValue = Reflect.get(results, key);
+    const driftCell = differsFromAssumption(value, assumedValue) ? [{ text: 'differs', style: 'warn' } as const] : [];
     return [
       question,
-      { text: formatAnswer(answer), style: answer === null ? 'dim' : undefined },
-      formatAnswer(assumed),
-      ...mark,
+      { text: formatValue(value), style: value === null ? 'dim' : undefined },
+      formatValue(assumedValue),
+      ...driftCell,
     ];
   });
   const outageRow: readonly Piece[] = [
     'a promotion works while a Region is unreachable',
-    { text: formatAnswer(null), style: 'dim' },
+    { text: formatValue(null), style: 'dim' },
     'yes',
   ];
   return table(['UNDOCUMENTED BEHAVIOUR', source, 'ASSUMED'], [...rows, outageRow]);

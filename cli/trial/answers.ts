@@ -4,7 +4,7 @@ import type { GameDayMove } from '../../functions/contract/game-day.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { getLastPromotionCheck, type RunState } from '../../functions/contract/run-state.ts';
 import { parseDeniedAction } from '../../functions/shared/denial.ts';
-import { errorMessage } from '../../functions/shared/errors.ts';
+import { getCaughtErrorMessage } from '../../functions/shared/errors.ts';
 import type { Sample } from './watch-group.ts';
 
 /** The observations from a trial, even if it did not finish. */
@@ -24,7 +24,7 @@ export interface TrialObservations {
  * The results for an account. They contain only numbers and fixed words, so that they are safe to share. Null means not
  * observed.
  */
-export interface Answers {
+export interface TrialResults {
   readonly promotionGranted: 'both ways' | 'one way' | 'no' | null;
   readonly pauseIsProven: boolean | null;
   readonly pausedNodeStays: boolean | null;
@@ -43,25 +43,25 @@ export interface Answers {
  * Derives the results from the observations. Each result needs positive evidence, so the absence of an error proves
  * nothing. Pure.
  */
-export const deriveTrialAnswers = (observations: TrialObservations): Answers => {
+export const deriveTrialResults = (observations: TrialObservations): TrialResults => {
   const { runs, outage, readiness = [] } = observations;
   const fences = [...runs.map(getLastFence), outage?.held?.fence].flatMap((fence) => fence ?? []);
-  const hasHeld = fences.some(({ demotedAt, broken }) => demotedAt !== undefined && broken === undefined);
-  const heldUnless = (cause: Fence['brokenBy']): boolean | null =>
-    fences.some(({ brokenBy }) => brokenBy === cause) ? false : hasHeld || null;
+  const wasFenceVerified = fences.some(({ demotedAt, broken }) => demotedAt !== undefined && broken === undefined);
+  const evaluateFence = (cause: Fence['brokenBy']): boolean | null =>
+    fences.some(({ brokenBy }) => brokenBy === cause) ? false : wasFenceVerified || null;
   const reportsMaster = readiness.some(({ reason }) => reason === 'SecondarySaysMaster');
   const { stoppedAtOffset, isOffsetStill = null } = outage?.held?.secondary ?? {};
   return {
     promotionGranted: evaluatePermission(runs),
-    pauseIsProven: heldUnless('Count'),
-    pausedNodeStays: heldUnless('Replaced'),
-    oldNodesGoOn: heldUnless('Restarted'),
-    secondaryRole: reportsMaster ? 'master' : hasHeld ? 'replica' : null,
+    pauseIsProven: evaluateFence('Count'),
+    pausedNodeStays: evaluateFence('Replaced'),
+    oldNodesGoOn: evaluateFence('Restarted'),
+    secondaryRole: reportsMaster ? 'master' : wasFenceVerified ? 'replica' : null,
     // A fence is established only after its marker has been read on every shard of the secondary.
     clusterSecondaryReads: fences.some(({ at }) => at.cluster) || null,
     pauseStopsReplication: stoppedAtOffset !== undefined || (outage?.end === 'ReplicationWentOn' ? false : null),
     stoppedOffsetIsStill: isOffsetStill,
-    writableSeconds: runs.map(writableSeconds).find((seconds) => seconds !== null) ?? null,
+    writableSeconds: runs.map(getWritableSeconds).find((seconds) => seconds !== null) ?? null,
     ...measureTimes(observations),
   };
 };
@@ -69,25 +69,27 @@ export const deriveTrialAnswers = (observations: TrialObservations): Answers => 
 const getLastFence = (state: RunState): Fence | undefined =>
   state.verification?.fence ?? getLastPromotionCheck(state)?.fence ?? state.promotion?.fence;
 
-const evaluatePermission = (runs: readonly RunState[]): Answers['promotionGranted'] => {
+const evaluatePermission = (runs: readonly RunState[]): TrialResults['promotionGranted'] => {
   const isDenied = runs.some(({ promotionError, error }) =>
     [promotionError, error].some(
-      (each) => each && parseDeniedAction(errorMessage(each))?.action === 'elasticache:FailoverGlobalReplicationGroup',
+      (failure) =>
+        failure &&
+        parseDeniedAction(getCaughtErrorMessage(failure))?.action === 'elasticache:FailoverGlobalReplicationGroup',
     ),
   );
   if (isDenied) return 'no';
-  const promoted = new Set(
+  const promotedRegions = new Set(
     runs.flatMap(({ promotion, check }) => (promotion && check?.done ? check.epoch.region : [])),
   );
-  if (promoted.size === 0) return null;
-  return promoted.size === 1 ? 'one way' : 'both ways';
+  if (promotedRegions.size === 0) return null;
+  return promotedRegions.size === 1 ? 'one way' : 'both ways';
 };
 
 /** With two members, a run is done as soon as every shard accepts writes. */
-const writableSeconds = ({ promotion, check }: RunState): number | null =>
-  promotion && check?.visibleAt ? secondsBetween(Date.parse(promotion.calledAt), Date.parse(check.visibleAt)) : null;
+const getWritableSeconds = ({ promotion, check }: RunState): number | null =>
+  promotion && check?.visibleAt ? getElapsedSeconds(Date.parse(promotion.calledAt), Date.parse(check.visibleAt)) : null;
 
-const secondsBetween = (from: number | undefined, to: number | undefined): number | null =>
+const getElapsedSeconds = (from: number | undefined, to: number | undefined): number | null =>
   from === undefined || to === undefined ? null : Math.max(0, Math.round((to - from) / 1000));
 
 /**
@@ -95,25 +97,27 @@ const secondsBetween = (from: number | undefined, to: number | undefined): numbe
  */
 const maxGapMs = 10_000;
 
-type Times = Pick<Answers, 'rolesShownSeconds' | 'otherRegionSeconds' | 'modifyingSeconds'>;
+type Times = Pick<TrialResults, 'rolesShownSeconds' | 'otherRegionSeconds' | 'modifyingSeconds'>;
 
 /** Measures the first promotion as reported by the ElastiCache API. */
-const measureTimes = ({ samples, home, away }: TrialObservations): Times => {
-  const first = (region: Region, predicate: (sample: Sample) => boolean): number | undefined => {
-    const regionSamples = samples.filter((each) => each.region === region);
+const measureTimes = ({ samples, home, away: targetRegion }: TrialObservations): Times => {
+  const findFirstTime = (region: Region, predicate: (sample: Sample) => boolean): number | undefined => {
+    const regionSamples = samples.filter((failure) => failure.region === region);
     const index = regionSamples.findIndex(predicate);
-    const [before, found] = [regionSamples[index - 1], regionSamples[index]];
-    return before && found && found.at - before.at <= maxGapMs ? found.at : undefined;
+    const [previousSample, matchingSample] = [regionSamples[index - 1], regionSamples[index]];
+    return previousSample && matchingSample && matchingSample.at - previousSample.at <= maxGapMs
+      ? matchingSample.at
+      : undefined;
   };
-  const isMoved = ({ primary }: Sample): boolean => primary === away;
-  const shownAt = first(away, isMoved);
+  const isMoved = ({ primary }: Sample): boolean => primary === targetRegion;
+  const reportedAt = findFirstTime(targetRegion, isMoved);
   // The Global Datastore may still have been `modifying` when the trial started.
-  const stableAt = samples.find(({ region, status }) => region === away && status !== 'modifying')?.at ?? 0;
-  const calledAt = first(away, ({ status, at }) => status === 'modifying' && at > stableAt);
-  const settledAt = first(away, (sample) => isMoved(sample) && sample.status !== 'modifying');
+  const stableAt = samples.find(({ region, status }) => region === targetRegion && status !== 'modifying')?.at ?? 0;
+  const calledAt = findFirstTime(targetRegion, ({ status, at }) => status === 'modifying' && at > stableAt);
+  const settledAt = findFirstTime(targetRegion, (sample) => isMoved(sample) && sample.status !== 'modifying');
   return {
-    rolesShownSeconds: secondsBetween(calledAt, shownAt),
-    otherRegionSeconds: secondsBetween(shownAt, first(home, isMoved)),
-    modifyingSeconds: secondsBetween(shownAt, settledAt),
+    rolesShownSeconds: getElapsedSeconds(calledAt, reportedAt),
+    otherRegionSeconds: getElapsedSeconds(reportedAt, findFirstTime(home, isMoved)),
+    modifyingSeconds: getElapsedSeconds(reportedAt, settledAt),
   };
 };

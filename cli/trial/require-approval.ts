@@ -3,13 +3,13 @@ import { parameters } from '../../functions/aws/parameters.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { Automation } from '../../functions/contract/policy.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { getEffectiveAutomation } from '../../functions/state/automation-switch.ts';
 import { callWithTimeout } from '../aws/connect-to-aws.ts';
 import { mutateOrExplain } from '../failure.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
-import { timeText } from '../text.ts';
+import { formatCompactTime } from '../text.ts';
 
 interface ApprovalModeOptions {
   readonly name: string;
@@ -28,23 +28,24 @@ interface ApprovalModeOptions {
 export const withApprovalRequired = async <T>(
   session: Session,
   options: ApprovalModeOptions,
-  work: () => Promise<T>,
+  operation: () => Promise<T>,
 ): Promise<T> => {
-  const { name, region, configured, by, ms } = options;
+  const { name, region, configured: configuredMode, by, ms: durationMs } = options;
   const port = parameters(session.world(region));
   const Name = deploymentNames(session.config).switchParameter(name);
   const read = () => session.withTimeout(region, port.read(region, Name));
-  if (getEffectiveAutomation(configured, { read: await read(), now: new Date() }).automation !== 'auto') return work();
-  const until = new Date(Date.now() + ms).toISOString();
+  if (getEffectiveAutomation(configuredMode, { read: await read(), now: new Date() }).automation !== 'auto')
+    return operation();
+  const until = new Date(Date.now() + durationMs).toISOString();
   const value = JSON.stringify({ automation: 'approve', reason: 'a trial', by, until });
-  const expiryNotice = `The automation switch in ${region} expires at ${timeText(until, Date.now())}.`;
+  const expiryNotice = `The automation switch in ${region} expires at ${formatCompactTime(until, Date.now())}.`;
   await mutateOrExplain(session.place(region), expiryNotice, () => port.write(Name, value));
   terminal.say(`Automation in ${region} is set to approve for this outage. ${expiryNotice}`);
   try {
-    return await work();
+    return await operation();
   } finally {
     // Someone may have paused automation in the meantime.
-    if (valueIfAnswered(await read())?.value === value)
+    if (valueOrUndefined(await read())?.value === value)
       await callWithTimeout(session, region, () =>
         session.connect(SSMClient, region).send(new DeleteParameterCommand({ Name })),
       );

@@ -2,18 +2,18 @@ import { accessSync, constants, existsSync, statSync, writeFileSync } from 'node
 import { dirname, resolve } from 'node:path';
 import type { OutageReport } from '../../functions/contract/game-day.ts';
 import { getGameDayTarget } from '../../functions/contract/game-day-setup.ts';
-import { outageLine } from '../../functions/game-day/outage-pages.ts';
+import { describeOutagePhases } from '../../functions/game-day/outage-pages.ts';
 import { resolveDatastore } from '../datastores.ts';
-import { resolveOperatorName } from '../operator/person.ts';
-import { version } from '../programs.ts';
+import { resolveOperatorName } from '../operator/operator-name.ts';
+import { readVersion } from '../programs.ts';
 import { readOutageLimit } from '../runs/game-day-outage.ts';
 import { assertInteractive, confirm } from '../runs/prompts.ts';
 import { type ChangeOptions, openSession } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import type { Line } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
-import { answerTable } from './answer-table.ts';
-import { deriveTrialAnswers } from './answers.ts';
+import { formatTrialResults } from './answer-table.ts';
+import { deriveTrialResults } from './answers.ts';
 import { type Findings, runPreflightChecks, runTrialSteps, type Trial } from './steps.ts';
 import { watchGroup } from './watch-group.ts';
 
@@ -27,9 +27,9 @@ export const runTrial = async (options: Options, requestedName: string): Promise
   if (!options.dryRun) assertInteractive(options.yes);
   const file = resolveWritableFile(options.to);
   const trial = await openTrial(options, requestedName);
-  const { session, name, datastore, home, away } = trial;
+  const { session, name, datastore, home, away: targetRegion } = trial;
   const findings: Findings = { runs: [] };
-  terminal.say(...warningLines(trial));
+  terminal.say(...formatWarningLines(trial));
   if (options.dryRun) {
     const isReady = await runPreflightChecks(trial, findings);
     if (options.output === 'json') terminal.printData({ isReady });
@@ -38,14 +38,17 @@ export const runTrial = async (options: Options, requestedName: string): Promise
   }
   if (!options.yes) await confirm(`Continue only if ${name} can tolerate these write pauses.`, name);
 
-  const watch = watchGroup(session, { id: datastore.globalReplicationGroupId, regions: [home, away] });
+  const watcher = watchGroup(session, { id: datastore.globalReplicationGroupId, regions: [home, targetRegion] });
   try {
-    await runTrialSteps(trial, { findings, watch });
+    await runTrialSteps(trial, { findings, watch: watcher });
   } finally {
-    await watch.stop();
+    await watcher.stop();
     const { readiness, runs, outage, verdicts } = findings;
-    const answers = deriveTrialAnswers({ home, away, readiness, runs, outage, samples: watch.samples });
-    report({ answers, ...verdicts }, { file, isSandbox: options.sandbox === true, output: options.output });
+    const results = deriveTrialResults({ home, away: targetRegion, readiness, runs, outage, samples: watcher.samples });
+    reportResults(
+      { answers: results, ...verdicts },
+      { file, isSandbox: options.sandbox === true, output: options.output },
+    );
   }
   return findings.verdicts?.gameDayWithOutage === 'passed' ? 0 : 1;
 };
@@ -53,14 +56,14 @@ export const runTrial = async (options: Options, requestedName: string): Promise
 const openTrial = async (options: Options, requestedName: string): Promise<Trial> => {
   const session = await openSession(options);
   const [name, datastore] = resolveDatastore(session.config, requestedName);
-  const [home, away] = [datastore.gameDays?.home, getGameDayTarget(datastore)];
-  if (home === undefined || away === undefined)
+  const [home, targetRegion] = [datastore.gameDays?.home, getGameDayTarget(datastore)];
+  if (home === undefined || targetRegion === undefined)
     throw new UsageError(
       `${name} does not have gameDays in your configuration file: add the setting with an outageLimit and deploy`,
     );
-  const limit = await readOutageLimit(session, { name, datastore, region: away });
+  const limit = await readOutageLimit(session, { name, datastore, region: targetRegion });
   const by = options.dryRun ? (options.by ?? '') : await resolveOperatorName(options.by);
-  return { session, name, datastore, home, away, limit, by, yes: options.yes };
+  return { session, name, datastore, home, away: targetRegion, limit, by, yes: options.yes };
 };
 
 /** The file is written only after 20 minutes, so an invalid path is rejected up front. */
@@ -78,37 +81,43 @@ const resolveWritableFile = (fileName: string): string => {
   }
 };
 
-const warningLines = ({ name, home, away, limit, datastore: { policy } }: Trial): readonly Line[] => [
-  `The trial moves ${name} from ${home} to ${away} and back, twice.`,
+const formatWarningLines = ({
+  name,
+  home,
+  away: targetRegion,
+  limit,
+  datastore: { policy },
+}: Trial): readonly Line[] => [
+  `The trial moves ${name} from ${home} to ${targetRegion} and back, twice.`,
   'It takes about 20 minutes, and writes pause four times:',
   '  three times for a promotion, which can take a minute or two',
   `  once for an outage of ${policy.persistence} to ${limit} s, and the promotion after it`,
   { text: 'Stopping a game day execution can lose writes. Ctrl-C stops only gdf.', style: 'warn' },
 ];
 
-type Result = { readonly answers: ReturnType<typeof deriveTrialAnswers> } & Findings['verdicts'];
+type Result = { readonly answers: ReturnType<typeof deriveTrialResults> } & Findings['verdicts'];
 
-const report = (
-  { answers, gameDay, gameDayWithOutage, outage }: Result,
+const reportResults = (
+  { answers: results, gameDay, gameDayWithOutage, outage }: Result,
   { file, isSandbox, output }: { file: string; isSandbox: boolean; output: ChangeOptions['output'] },
 ): void => {
   const data = {
     version: 1,
-    gdf: version(),
+    gdf: readVersion(),
     isSandbox,
     gameDay: gameDay ?? null,
     gameDayWithOutage: gameDayWithOutage ?? null,
     outage: outage ? pickShareableFields(outage) : null,
-    answers,
+    answers: results,
   };
   if (output === 'json') terminal.printData(data);
   else
     terminal.print(
       '',
-      ...(outage ? [outageLine(outage), ''] : []),
-      ...answerTable(answers, isSandbox ? 'THIS SANDBOX' : 'THIS ACCOUNT'),
+      ...(outage ? [describeOutagePhases(outage), ''] : []),
+      ...formatTrialResults(results, isSandbox ? 'THIS SANDBOX' : 'THIS ACCOUNT'),
     );
-  if (existsSync(file) && Object.values(answers).every((answer) => answer === null))
+  if (existsSync(file) && Object.values(results).every((value) => value === null))
     terminal.say('', `The trial did not produce any results, so ${file} was not changed.`);
   else {
     writeFileSync(file, `${JSON.stringify(data, undefined, 2)}\n`);

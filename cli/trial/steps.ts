@@ -1,17 +1,17 @@
 import type { Datastore } from '../../functions/contract/config.ts';
 import { Outcome } from '../../functions/contract/execution.ts';
 import { type GameDayMove, GameDayReport, GameDayState, type OutageReport } from '../../functions/contract/game-day.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { pause } from '../concurrency.ts';
 import type { NamedDatastore } from '../datastores.ts';
-import { isReady, readinessLines, readReadiness } from '../ready/datastore-readiness.ts';
+import { formatReadinessLines, isReady, readReadiness } from '../ready/datastore-readiness.ts';
 import { followRun } from '../runs/follow-run.ts';
 import { handleGameDayOutage } from '../runs/game-day-outage.ts';
 import { failoverWorkflow } from '../runs/move-primary.ts';
-import { pageLines } from '../runs/page-lines.ts';
+import { formatPageForTerminal } from '../runs/page-lines.ts';
 import { gameDayWorkflow } from '../runs/run-game-day.ts';
 import { type FinishedRun, type Request, runWorkflow, type Workflow } from '../runs/run-workflow.ts';
 import type { Session } from '../session.ts';
@@ -44,20 +44,20 @@ export interface Findings {
   };
 }
 
-type Watch = ReturnType<typeof watchGroup>;
+type GroupWatcher = ReturnType<typeof watchGroup>;
 
-const heading = (step: number, text: string): void =>
+const printHeading = (step: number, text: string): void =>
   terminal.say('', { text: `${step} of 4: ${text}`, style: 'strong' });
 
 /** The findings that running the trial resolves. */
 const resolvedByTrial: readonly string[] = ['RehearsalOverdue', 'PromotionUntried'];
 
 /** Right after a deployment, `Reconcile` needs a few passes to complete its first check. */
-const waitForFirstCheck = async (session: Session, selected: NamedDatastore, region: Region) => {
-  const end = Date.now() + 3 * minuteMs;
+const waitForFirstCheck = async (session: Session, namedDatastore: NamedDatastore, region: Region) => {
+  const deadline = Date.now() + 3 * minuteMs;
   for (let isFirst = true; ; isFirst = false) {
-    const readiness = await readReadiness(session, selected, region);
-    if (readiness.checkedAt !== undefined || readiness.failure || Date.now() > end) return readiness;
+    const readiness = await readReadiness(session, namedDatastore, region);
+    if (readiness.checkedAt !== undefined || readiness.failure || Date.now() > deadline) return readiness;
     if (isFirst) terminal.say(`Waiting for the first check in ${region}.`);
     await pause(session, 5000);
   }
@@ -65,50 +65,55 @@ const waitForFirstCheck = async (session: Session, selected: NamedDatastore, reg
 
 /** Runs the read-only steps. Returns whether a game day can follow. */
 export const runPreflightChecks = async (trial: Trial, findings: Findings): Promise<boolean> => {
-  const { session, name, datastore, home, away } = trial;
-  heading(1, 'readiness for a failover');
-  const all = await Promise.all([home, away].map((region) => waitForFirstCheck(session, [name, datastore], region)));
-  for (const { findings: found, ...rest } of all)
+  const { session, name, datastore, home, away: targetRegion } = trial;
+  printHeading(1, 'readiness for a failover');
+  const results = await Promise.all(
+    [home, targetRegion].map((region) => waitForFirstCheck(session, [name, datastore], region)),
+  );
+  for (const { findings: regionFindings, ...rest } of results)
     terminal.say(
-      ...readinessLines(session, {
+      ...formatReadinessLines(session, {
         ...rest,
-        findings: found.filter(({ reason }) => !resolvedByTrial.includes(reason)),
+        findings: regionFindings.filter(({ reason }) => !resolvedByTrial.includes(reason)),
       }),
     );
-  if (!all.every((each) => isReady(each, Date.now()))) return false;
+  if (!results.every((result) => isReady(result, Date.now()))) return false;
 
-  heading(2, 'a switchover dry run');
+  printHeading(2, 'a switchover dry run');
   const request = { datastore: name, mode: 'switchover', dryRun: true };
   const { result, page, output, state } = await runWorkflow(session, {
     workflow: failoverWorkflow,
-    region: away,
+    region: targetRegion,
     request,
   });
-  findings.readiness = parseKnownParts(Outcome, output)?.readiness;
+  findings.readiness = parseLenient(Outcome, output)?.readiness;
   if (result === 'done') return true;
-  const isEmpty = parseKnownParts(RunState, state)?.assessment?.evidence.target.faultCodes?.includes('NoKeys');
-  const empty = `An empty cache is never promoted. Write one key to each shard of ${name} in ${home}, and start the trial again.`;
-  terminal.say('', ...(isEmpty ? [empty] : pageLines(page, session)));
+  const isEmpty = parseLenient(RunState, state)?.assessment?.evidence.target.faultCodes?.includes('NoKeys');
+  const emptyCacheMessage = `An empty cache is never promoted. Write one key to each shard of ${name} in ${home}, and start the trial again.`;
+  terminal.say('', ...(isEmpty ? [emptyCacheMessage] : formatPageForTerminal(page, session)));
   return false;
 };
 
 /** Runs the steps of a trial until one fails. */
-export const runTrialSteps = async (trial: Trial, { findings, watch }: { findings: Findings; watch: Watch }) => {
-  const { session, name, datastore, away, limit, by, yes } = trial;
-  await waitUntilAvailable(session, watch);
+export const runTrialSteps = async (
+  trial: Trial,
+  { findings, watch: watcher }: { findings: Findings; watch: GroupWatcher },
+) => {
+  const { session, name, datastore, away: targetRegion, limit, by, yes } = trial;
+  await waitUntilAvailable(session, watcher);
   if (!(await runPreflightChecks(trial, findings))) return;
 
-  heading(3, 'a game day');
-  const plain = await runGameDayStep(trial, { findings, workflow: gameDayWorkflow, request: {} });
-  findings.verdicts = { gameDay: plain.report?.verdict };
-  if (plain.report?.verdict !== 'passed') return;
+  printHeading(3, 'a game day');
+  const basicGameDay = await runGameDayStep(trial, { findings, workflow: gameDayWorkflow, request: {} });
+  findings.verdicts = { gameDay: basicGameDay.report?.verdict };
+  if (basicGameDay.report?.verdict !== 'passed') return;
 
-  heading(4, 'a game day with an outage');
-  await waitUntilAvailable(session, watch);
+  printHeading(4, 'a game day with an outage');
+  await waitUntilAvailable(session, watcher);
   const { onStep, finish } = handleGameDayOutage(session, { by, approval: yes ? 'give' : 'ask' });
   const approvalOptions = {
     name,
-    region: away,
+    region: targetRegion,
     configured: datastore.policy.automation,
     by,
     ms: limit * 1000 + 5 * minuteMs,
@@ -139,19 +144,19 @@ const runGameDayStep = async (
     request: { datastore: name, soak: 0, reason: 'a trial', requestedBy: by, ...request },
   };
   const dryRunResult = await retryDryRun(session, plan);
-  const ended = dryRunResult.result === 'done' ? await runWorkflow(session, plan) : dryRunResult;
-  terminal.say('', ...pageLines(ended.page, session));
-  const report = parseKnownParts(GameDayReport, ended.output);
+  const finishedRun = dryRunResult.result === 'done' ? await runWorkflow(session, plan) : dryRunResult;
+  terminal.say('', ...formatPageForTerminal(finishedRun.page, session));
+  const report = parseLenient(GameDayReport, finishedRun.output);
   for (const executionArn of report?.executions ?? []) {
-    const state = parseKnownParts(RunState, (await followRun(session, { executionArn }, () => {})).state);
+    const state = parseLenient(RunState, (await followRun(session, { executionArn }, () => {})).state);
     if (state) findings.runs.push(state);
   }
-  return { report, state: parseKnownParts(GameDayState, ended.state) };
+  return { report, state: parseLenient(GameDayState, finishedRun.state) };
 };
 
 /** After a switchover, the Regions need up to a minute to agree. */
 const retryDryRun = async (session: Session, plan: Parameters<typeof runWorkflow>[1]): Promise<FinishedRun> => {
-  const workflow = { ...plan.workflow, detailOf: () => undefined };
+  const workflow = { ...plan.workflow, describeStep: () => undefined };
   for (let attempt = 1; ; attempt++) {
     const dryRunResult = await runWorkflow(session, { ...plan, workflow, request: { ...plan.request, dryRun: true } });
     if (dryRunResult.result !== 'held' || attempt === 4) return dryRunResult;
@@ -164,9 +169,9 @@ const retryDryRun = async (session: Session, plan: Parameters<typeof runWorkflow
 const maxModifyingMs = 15 * minuteMs;
 
 /** ElastiCache rejects a promotion until the previous one has settled. */
-const waitUntilAvailable = async (session: Session, watch: Watch): Promise<void> => {
-  const end = Date.now() + maxModifyingMs;
+const waitUntilAvailable = async (session: Session, watcher: GroupWatcher): Promise<void> => {
+  const deadline = Date.now() + maxModifyingMs;
   await pause(session, 3000);
-  if (watch.isModifying()) terminal.say('Waiting for the Global Datastore to become available again.');
-  while (watch.isModifying() && Date.now() < end) await pause(session, 1000);
+  if (watcher.isModifying()) terminal.say('Waiting for the Global Datastore to become available again.');
+  while (watcher.isModifying() && Date.now() < deadline) await pause(session, 1000);
 };

@@ -1,7 +1,7 @@
 import { topology } from '../../functions/aws/topology.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { onlyPrimary } from '../../functions/state/roles.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { getSinglePrimary } from '../../functions/state/roles.ts';
 import { pause } from '../concurrency.ts';
 import type { Session } from '../session.ts';
 
@@ -22,20 +22,20 @@ export const watchGroup = (session: Session, { id, regions }: { id: string; regi
   const pollRegion = async (region: Region): Promise<void> => {
     const port = topology(session.world(region));
     while (!isStopped) {
-      const view = valueIfAnswered(await session.withTimeout(region, port.readGroup(region, id)));
-      if (view) samples.push({ at: Date.now(), region, status: view.status, primary: onlyPrimary(view) });
+      const view = valueOrUndefined(await session.withTimeout(region, port.readGroup(region, id)));
+      if (view) samples.push({ at: Date.now(), region, status: view.status, primary: getSinglePrimary(view) });
       await pause(session, pollMs);
     }
   };
-  const watching = Promise.allSettled(regions.map(pollRegion));
+  const pollLoops = Promise.allSettled(regions.map(pollRegion));
   return {
     samples: samples as readonly Sample[],
     /** Whether the latest sample from any Region shows a modification in progress. */
     isModifying: (): boolean =>
-      regions.some((region) => samples.findLast((each) => each.region === region)?.status === 'modifying'),
+      regions.some((region) => samples.findLast((sample) => sample.region === region)?.status === 'modifying'),
     stop: async (): Promise<void> => {
       isStopped = true;
-      await watching;
+      await pollLoops;
     },
   };
 };

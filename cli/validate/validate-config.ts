@@ -1,11 +1,17 @@
-import { joined, print } from '../../functions/contract/advice.ts';
+import { joinAdvice, print } from '../../functions/contract/advice.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
-import { protectedCaches } from '../../functions/contract/protected-caches.ts';
-import { pathWarning, serviceWarning } from '../../functions/paging/lead/reach.ts';
+import { listConfiguredCaches } from '../../functions/contract/protected-caches.ts';
+import { getPathWarning, getServiceWarning } from '../../functions/paging/lead/reachability.ts';
 import { loadCdk } from '../../infra/load-cdk.ts';
 import { NotSynthesised } from '../../infra/not-synthesised.ts';
 import { synthesise } from '../../infra/synthesise.ts';
-import { type ConfigChoice, deploymentNotice, findConfigFile, readSelectedConfig, UnusableConfig } from '../config.ts';
+import {
+  type ConfigSelection,
+  findConfigFile,
+  formatDeploymentNotice,
+  readSelectedConfig,
+  UnusableConfig,
+} from '../config.ts';
 import { capitaliseFirst } from '../options.ts';
 import { gdf } from '../programs.ts';
 import type { Connection } from '../session.ts';
@@ -28,23 +34,23 @@ interface Findings {
  */
 export const validateConfig = async ({
   output,
-  ...choice
-}: ConfigChoice & Pick<Connection, 'output'>): Promise<number> => {
-  const { config, mistakes } = await read(choice);
-  if (config) terminal.say(...deploymentNotice(config, choice));
-  const found =
-    config && mistakes.length === 0
+  ...selection
+}: ConfigSelection & Pick<Connection, 'output'>): Promise<number> => {
+  const { config, mistakes: errors } = await readConfigWithErrors(selection);
+  if (config) terminal.say(...formatDeploymentNotice(config, selection));
+  const findings =
+    config && errors.length === 0
       ? await checkStacks(config)
-      : { ...withoutStacks('Fix the errors first.'), problems: mistakes };
-  const file = choice.config ?? findConfigFile(choice.deployment);
-  const valid = found.problems.length === 0;
-  if (output === 'json') terminal.printData({ file, valid, ...found });
-  else if (!valid) terminal.print(...found.problems.map((problem) => `${file}: ${problem}`));
+      : { ...buildUnsynthesisedResult('Fix the errors first.'), problems: errors };
+  const file = selection.config ?? findConfigFile(selection.deployment);
+  const valid = findings.problems.length === 0;
+  if (output === 'json') terminal.printData({ file, valid, ...findings });
+  else if (!valid) terminal.print(...findings.problems.map((problem) => `${file}: ${problem}`));
   else
     terminal.print(
-      `${file} is valid${found.synthesised ? ', and its stacks synthesise successfully' : ''}.`,
-      ...found.warnings.map((warning) => ({ text: `Warning: ${warning}`, style: 'warn' as const })),
-      ...found.notChecked.map((what) => `Not checked: ${what}`),
+      `${file} is valid${findings.synthesised ? ', and its stacks synthesise successfully' : ''}.`,
+      ...findings.warnings.map((warning) => ({ text: `Warning: ${warning}`, style: 'warn' as const })),
+      ...findings.notChecked.map((item) => `Not checked: ${item}`),
     );
   return valid ? 0 : 1;
 };
@@ -53,12 +59,12 @@ export const validateConfig = async ({
  * Other commands only warn about a duplicate key. Here it is an error, because nobody reads the output of a pipeline
  * that passes.
  */
-const read = async (
-  choice: ConfigChoice,
+const readConfigWithErrors = async (
+  selection: ConfigSelection,
 ): Promise<{ readonly config?: Config; readonly mistakes: readonly string[] }> => {
   const duplicates: string[] = [];
   try {
-    return { config: await readSelectedConfig(choice, (line) => duplicates.push(line)), mistakes: duplicates };
+    return { config: await readSelectedConfig(selection, (line) => duplicates.push(line)), mistakes: duplicates };
   } catch (error) {
     if (!(error instanceof UnusableConfig)) throw error;
     return { mistakes: [...duplicates, ...error.problems] };
@@ -66,12 +72,15 @@ const read = async (
 };
 
 const checkStacks = async (config: Config): Promise<Findings> => {
-  const withoutIds = networksWithoutIds(config);
-  const warnings = [...withoutIds, ...pagingWarnings(config), ...serviceWarnings(config)];
-  if (withoutIds.length > 0)
-    return { ...withoutStacks('Their VPC is defined only in your CDK app, so run cdk synth there.'), warnings };
-  const missingCdk = await catchSynthesisError(loadCdk());
-  if (missingCdk !== undefined) return { ...withoutStacks(capitaliseFirst(missingCdk)), warnings };
+  const missingIdWarnings = findNetworksWithoutIds(config);
+  const warnings = [...missingIdWarnings, ...getPagingWarnings(config), ...getServiceWarnings(config)];
+  if (missingIdWarnings.length > 0)
+    return {
+      ...buildUnsynthesisedResult('Their VPC is defined only in your CDK app, so run cdk synth there.'),
+      warnings,
+    };
+  const cdkLoadError = await catchSynthesisError(loadCdk());
+  if (cdkLoadError !== undefined) return { ...buildUnsynthesisedResult(capitaliseFirst(cdkLoadError)), warnings };
   const problem = await catchSynthesisError(synthesise(config));
   return {
     synthesised: problem === undefined,
@@ -82,19 +91,19 @@ const checkStacks = async (config: Config): Promise<Findings> => {
 };
 
 /** Warns ahead of an outage if a cutover would not help any of the listed services. */
-const serviceWarnings = (config: Config): readonly string[] =>
-  protectedCaches(config).flatMap(([name, cache]) =>
+const getServiceWarnings = (config: Config): readonly string[] =>
+  listConfiguredCaches(config).flatMap(([name, cache]) =>
     Object.keys(cache.replicationGroups).flatMap((to) => {
       const move = { stage: 'offered', to } as const;
-      const warning = serviceWarning(cache, move);
-      const line = warning && print(config, joined([warning, pathWarning(cache, move) ?? ''], ' '));
+      const warning = getServiceWarning(cache, move);
+      const line = warning && print(config, joinAdvice([warning, getPathWarning(cache, move) ?? ''], ' '));
       return line ? `${name}: ${line} See docs/restart.md#without-peering` : [];
     }),
   );
 
-const catchSynthesisError = async (work: Promise<unknown>): Promise<string | undefined> => {
+const catchSynthesisError = async (operation: Promise<unknown>): Promise<string | undefined> => {
   try {
-    await work;
+    await operation;
     return undefined;
   } catch (error) {
     if (!(error instanceof NotSynthesised)) throw error;
@@ -104,22 +113,22 @@ const catchSynthesisError = async (work: Promise<unknown>): Promise<string | und
 
 const resourcesNotChecked = `whether the clusters, networks, secrets and DNS records exist in AWS. After you deploy, run ${gdf} ready.`;
 
-const withoutStacks = (remedy: string): Findings => ({
+const buildUnsynthesisedResult = (suggestion: string): Findings => ({
   synthesised: false,
   problems: [],
   warnings: [],
-  notChecked: [`whether the stacks synthesise and fit within AWS size limits. ${remedy}`, resourcesNotChecked],
+  notChecked: [`whether the stacks synthesise and fit within AWS size limits. ${suggestion}`, resourcesNotChecked],
 });
 
 /** Only a warning, because the user may subscribe to the topic outside the configuration. */
-const pagingWarnings = ({ pageTo, pager, chat }: Config): readonly string[] =>
+const getPagingWarnings = ({ pageTo, pager, chat }: Config): readonly string[] =>
   pageTo.length > 0 || pager || chat
     ? []
     : [
         'pageTo: is empty, and neither pager nor chat is set, so nobody would be paged. Add an address, unless you subscribe to the topic yourself: see docs/paging.md',
       ];
 
-const networksWithoutIds = (config: Config): readonly string[] =>
+const findNetworksWithoutIds = (config: Config): readonly string[] =>
   (['datastores', 'backups'] as const).flatMap((kind) =>
     Object.entries<Pick<Datastore, 'network'>>(config[kind] ?? {}).flatMap(([name, { network }]) =>
       Object.entries(network)

@@ -9,7 +9,7 @@ export interface ExtraObservations {
   /** No other Region responds. Either they are down, or this Region is isolated and another Region may take over. */
   readonly isAlone: boolean;
   /** The preferred standby Region is unreachable from this Region. Advice does not need a witness to confirm that. */
-  readonly isPreferredUnreachable: boolean;
+  readonly isPreferredStandbyUnreachable: boolean;
   /** This Region is the primary, and its cache rejects our credentials. */
   readonly isAuthRejected: boolean;
   /** The reason why this secondary's cache could not be read, such as rejected credentials. */
@@ -28,7 +28,7 @@ export const getExtraObservations = (
     region !== undefined && observation.groups.get(region)?.outcome === 'dark';
   return {
     isAlone: isIsolated(observation),
-    isPreferredUnreachable: isUnreachable(preferred),
+    isPreferredStandbyUnreachable: isUnreachable(preferred),
     isAuthRejected: roles.here === 'PRIMARY' && describeLocalAuthFailure(observation.touch) !== undefined,
     unread: roles.here === 'SECONDARY' ? findUntestedReason(observation) : undefined,
     unpublished: situation.name === 'unpublished' && !isUnreachable(roles.primary) ? roles.primary : undefined,

@@ -6,7 +6,7 @@ import type { Facts } from './facts.ts';
  * Builds the facts for a page that has no current evidence. `separated` is the Region whose standalone cluster the run
  * published. Pure.
  */
-export const factsFromAvailability = (availability: Availability, separated: Region | undefined): Facts => ({
+export const buildFactsFromAvailability = (availability: Availability, separated: Region | undefined): Facts => ({
   availability,
   primary: undefined,
   isPrimaryUnresponsive: false,

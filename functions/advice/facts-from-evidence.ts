@@ -1,6 +1,6 @@
 import type { Evidence } from '../contract/evidence.ts';
 import { type Availability, evaluateAvailability } from '../health/availability.ts';
-import { signalsFromEvidence } from '../health/signals.ts';
+import { getSignalsFromEvidence } from '../health/signals.ts';
 import { describePrimaryMismatch } from '../state/roles.ts';
 import type { ExtraObservations } from './extra-observations.ts';
 import type { Activity, Facts, Standby } from './facts.ts';
@@ -15,28 +15,28 @@ interface ReconcileContext {
  * Builds the facts from one assessment by a run or by `Reconcile`. Without `context`, availability is derived from the
  * evidence. Pure.
  */
-export const factsFromEvidence = (evidence: Evidence, context?: ReconcileContext): Facts => {
+export const buildFactsFromEvidence = (evidence: Evidence, context?: ReconcileContext): Facts => {
   const { here, roles, change, separated, confirmations } = evidence;
-  const { availability, beside } = context ?? {
-    availability: evaluateAvailability(signalsFromEvidence(evidence)),
+  const { availability, beside: extraObservations } = context ?? {
+    availability: evaluateAvailability(getSignalsFromEvidence(evidence)),
     beside: undefined,
   };
-  const { refusal = confirmations.find((each) => each.refusal)?.refusal } = availability;
+  const { refusal = confirmations.find((confirmation) => confirmation.refusal)?.refusal } = availability;
   const hasNoSecondary = change?.status === 'primary-only';
   return {
     availability: { ...availability, ...(refusal && { refusal }) },
     primary: roles.primary,
     isPrimaryUnresponsive: isPrimaryUnresponsive(evidence),
-    isAuthRejected: beside?.isAuthRejected || confirmations.some(({ code }) => code === 'LoginRefused'),
-    standby: roles.here === 'SECONDARY' ? getStandby(evidence, beside) : undefined,
-    others: hasNoSecondary ? 'none' : beside?.isAlone ? 'silent' : undefined,
+    isAuthRejected: extraObservations?.isAuthRejected || confirmations.some(({ code }) => code === 'LoginRefused'),
+    standby: roles.here === 'SECONDARY' ? getStandby(evidence, extraObservations) : undefined,
+    others: hasNoSecondary ? 'none' : extraObservations?.isAlone ? 'silent' : undefined,
     blind: roles.here === 'unknown' ? here : undefined,
     separated,
     leaving: evidence.isLeaving && roles.expected !== here ? here : undefined,
     successor: roles.here === 'PRIMARY' ? evidence.successor?.epoch.region : undefined,
     isContested: roles.disagree.length > 0,
     // A run's evidence only includes the local parameter, which may simply be lagging.
-    unpublished: beside?.unpublished,
+    unpublished: extraObservations?.unpublished,
     activity: hasNoSecondary ? undefined : getActivity(evidence, refusal),
     // Approval requests, problems and the automation switch are paged separately.
     asking: [],
@@ -59,7 +59,7 @@ const isPrimaryUnresponsive = ({ badSince, change, dataArriving, confirmations }
   );
 };
 
-const getStandby = (evidence: Evidence, beside: ExtraObservations | undefined): Standby => {
+const getStandby = (evidence: Evidence, extraObservations: ExtraObservations | undefined): Standby => {
   const { here, target, trigger, preferred, preferredUnable, dataArriving } = evidence;
   const { faultCodes = [] } = target;
   // Neither the standby's keys nor its heartbeat can be read. A run could promote it, but could never verify that it
@@ -67,10 +67,10 @@ const getStandby = (evidence: Evidence, beside: ExtraObservations | undefined): 
   const isLockedOut = faultCodes.includes('Unread') && dataArriving.verdict === 'unknown';
   // An operator who starts a run has already chosen the Region.
   const isSecondChoice = trigger === 'automatic' && preferred !== here;
-  const isPreferredEligible = preferredUnable === undefined && !beside?.isPreferredUnreachable;
+  const isPreferredEligible = preferredUnable === undefined && !extraObservations?.isPreferredStandbyUnreachable;
   return {
     region: here,
-    isDown: beside?.unread !== undefined || isLockedOut || faultCodes.includes('CacheDown'),
+    isDown: extraObservations?.unread !== undefined || isLockedOut || faultCodes.includes('CacheDown'),
     after: isSecondChoice && isPreferredEligible ? preferred : undefined,
   };
 };
@@ -86,6 +86,6 @@ const getActivity = (
   // primary.
   const isDemoted = refusal === 'READONLY' && !describePrimaryMismatch(roles.primary, roles.expected);
   const isReplaced = roles.disagree.length > 0 || isDemoted;
-  const isTakenOver = roles.here === 'SECONDARY' && isReplaced && dataArriving.verdict === 'arriving';
-  return isTakenOver ? { kind: 'takeover' } : { kind: 'change', ageMs: readAt - since };
+  const isTakeoverInProgress = roles.here === 'SECONDARY' && isReplaced && dataArriving.verdict === 'arriving';
+  return isTakeoverInProgress ? { kind: 'takeover' } : { kind: 'change', ageMs: readAt - since };
 };

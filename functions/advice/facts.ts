@@ -50,7 +50,7 @@ export interface Facts {
   /** A Region whose automation switch restricts automation. */
   readonly paused: Region | undefined;
   /** Anything else that prevents an all-clear although clients can write. */
-  readonly caveat: Caveat | undefined;
+  readonly caveat: StatusCaveat | undefined;
 
   /**
    * Set by gdf. `nothing`: the datastore is not deployed in any Region. `unpublished`: no Region has published its
@@ -85,7 +85,7 @@ export interface RegionalIssue {
   readonly region: Region;
 }
 
-export type Caveat =
+export type StatusCaveat =
   | ({ readonly code: 'CheckClients' | 'ReadAlarm' | 'WatchObstacle' | 'AwaitEnd' } & RegionalIssue)
   | {
       readonly code:

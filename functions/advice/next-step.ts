@@ -1,6 +1,6 @@
 import type { Region } from '../contract/region.ts';
-import { getProblemDefinition, isDaily } from '../problems/problem.ts';
-import { areAnyStranded } from '../publication/dns-lines.ts';
+import { getProblemDefinition, isPagedDaily } from '../problems/problem.ts';
+import { hasStaleDnsClients } from '../publication/dns-advice.ts';
 import { isFull } from '../shared/redis-errors.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { Facts, StoppedRun } from './facts.ts';
@@ -12,10 +12,10 @@ import type { Step } from './step.ts';
  *
  * Invariants, checked by test/functions/advice/next-step.test.ts:
  *
- * 1. A step only suggests a failover if `failoverTarget` allows it.
+ * 1. A step only suggests a failover if `getFailoverTarget` allows it.
  * 2. `Nothing` requires proof that all clients can write.
  */
-export const nextStep = (facts: Facts): Step => {
+export const getNextStep = (facts: Facts): Step => {
   const step =
     adviseBeforeFirstUse(facts) ??
     adviseOnApproval(facts) ??
@@ -27,7 +27,7 @@ export const nextStep = (facts: Facts): Step => {
  * Returns the Region that an operator may be advised to fail over to. A failover loses data, so this requires evidence
  * that the primary is failing and a standby that was read successfully. A failed read is not evidence of failure.
  */
-export const failoverTarget = (facts: Facts): Region | undefined => {
+export const getFailoverTarget = (facts: Facts): Region | undefined => {
   const { availability, isPrimaryUnresponsive, standby, separated, unpublished } = facts;
   const hasFailureEvidence =
     availability.state === 'unserved' || (availability.state === 'unknown' && isPrimaryUnresponsive);
@@ -37,14 +37,14 @@ export const failoverTarget = (facts: Facts): Region | undefined => {
 };
 
 /** A change that takes longer than this may never finish while the primary is down. */
-const usualChangeMs = 10 * minuteMs;
+const typicalModificationMs = 10 * minuteMs;
 
 /** Returns the step to take if a failover cannot help, or undefined if a failover might help. */
 export const findFailoverAlternative = ({ availability, activity, standby, leaving }: Facts): Step | undefined => {
   if (activity?.kind === 'promotion') {
     const { region, calledAt, ageMs } = activity;
-    return ageMs < usualChangeMs
-      ? { code: 'AwaitPromotion', region, calledAt, until: calledAt + usualChangeMs }
+    return ageMs < typicalModificationMs
+      ? { code: 'AwaitPromotion', region, calledAt, until: calledAt + typicalModificationMs }
       : { code: 'CallSupport', region, calledAt };
   }
   if (activity?.kind === 'takeover') return { code: 'FollowTakeover' };
@@ -64,8 +64,8 @@ const adviseBeforeFirstUse = ({ deployed, problem }: Facts): Step | undefined =>
   return deployed && (problem ? { code: 'Correct', ...problem } : { code: 'AwaitPublication' });
 };
 
-const adviseOnApproval = ({ asking: [region, another], availability }: Facts): Step | undefined => {
-  if (another) return { code: 'ChooseRequest' };
+const adviseOnApproval = ({ asking: [region, secondRegion], availability }: Facts): Step | undefined => {
+  if (secondRegion) return { code: 'ChooseRequest' };
   if (region === undefined) return undefined;
   const canWrite = availability.state === 'served' && !availability.isDoubtful;
   return { code: canWrite ? 'AnswerThoughServed' : 'Answer', region };
@@ -74,11 +74,11 @@ const adviseOnApproval = ({ asking: [region, another], availability }: Facts): S
 const adviseWhenUnavailable = (facts: Facts): Step =>
   adviseOnActivity(facts) ??
   adviseWhenSeparated(facts) ??
-  protectWrites(facts) ??
-  pointToPrimary(facts) ??
+  adviseOnWriteLoss(facts) ??
+  adviseOnUnpublishedPrimary(facts) ??
   adviseWhenLockedOut(facts) ??
   findFailoverAlternative(facts) ??
-  endOutage(facts);
+  adviseOnOutage(facts);
 
 const adviseOnActivity = ({ activity, availability }: Facts): Step | undefined => {
   if (activity?.kind === 'run') return { code: 'FollowRun', region: activity.region };
@@ -95,39 +95,42 @@ const adviseWhenSeparated = ({ separated: region, availability }: Facts): Step |
 };
 
 /** Stopping writes that will be discarded is more urgent than any problem that can be fixed later. */
-const protectWrites = ({ problem, successor }: Facts): Step | undefined => {
-  if (problem && getProblemDefinition(problem).afterLoss) return { code: 'Correct', ...problem };
+const adviseOnWriteLoss = ({ problem, successor }: Facts): Step | undefined => {
+  if (problem && getProblemDefinition(problem).dataLossFollowUp) return { code: 'Correct', ...problem };
   return successor === undefined ? undefined : { code: 'KeepWritersAway', region: successor };
 };
 
-const pointToPrimary = (facts: Facts): Step | undefined =>
-  facts.unpublished === undefined ? undefined : (knownCause(facts) ?? { code: 'Publish', region: facts.unpublished });
+const adviseOnUnpublishedPrimary = (facts: Facts): Step | undefined =>
+  facts.unpublished === undefined
+    ? undefined
+    : (adviseOnKnownCause(facts) ?? { code: 'Publish', region: facts.unpublished });
 
 /** `Reconcile` has reported why it is not pointing clients to the primary. */
-const knownCause = ({ problem }: Facts): Step | undefined =>
-  problem && !isDaily(problem) ? { code: 'Correct', ...problem } : undefined;
+const adviseOnKnownCause = ({ problem }: Facts): Step | undefined =>
+  problem && !isPagedDaily(problem) ? { code: 'Correct', ...problem } : undefined;
 
 /** A primary that rejects credentials is still running. */
 const adviseWhenLockedOut = ({ isAuthRejected, availability }: Facts): Step | undefined =>
   isAuthRejected && availability.state === 'unknown' ? { code: 'CorrectLogin' } : undefined;
 
-const endOutage = (facts: Facts): Step => {
+const adviseOnOutage = (facts: Facts): Step => {
   const { availability, primary, standby, activity, others, blind } = facts;
-  const isCertain = availability.state === 'unserved';
+  const isOutageConfirmed = availability.state === 'unserved';
   if (blind) return { code: 'AskOtherRegions', region: blind };
-  const region = failoverTarget(facts);
+  const region = getFailoverTarget(facts);
   if (region && standby?.after) return { code: 'DeferTo', region, preferred: standby.after };
-  if (activity?.kind === 'change' && activity.ageMs < usualChangeMs) return { code: 'AwaitChange' };
+  if (activity?.kind === 'change' && activity.ageMs < typicalModificationMs) return { code: 'AwaitChange' };
   if (facts.isContested) return { code: 'FindPrimary' };
-  if (region) return { code: isCertain ? 'FailOver' : 'FailOverIfLost', region };
-  if (!isCertain || primary === undefined) return investigate(facts);
+  if (region) return { code: isOutageConfirmed ? 'FailOver' : 'FailOverIfLost', region };
+  if (!isOutageConfirmed || primary === undefined) return adviseInvestigation(facts);
   if (others === undefined) return { code: 'RepairPrimary', region: primary };
   return { code: others === 'none' ? 'RepairOnlyCluster' : 'RepairUnlessCutOff', region: primary };
 };
 
-const investigate = (facts: Facts): Step => retryFailedReads(facts) ?? knownCause(facts) ?? { code: 'AskClients' };
+const adviseInvestigation = (facts: Facts): Step =>
+  adviseOnFailedReads(facts) ?? adviseOnKnownCause(facts) ?? { code: 'AskClients' };
 
-const retryFailedReads = ({ unread }: Facts): Step | undefined =>
+const adviseOnFailedReads = ({ unread }: Facts): Step | undefined =>
   unread.length > 0 ? { code: 'LookAgain', unread } : undefined;
 
 /**
@@ -137,17 +140,17 @@ const retryFailedReads = ({ unread }: Facts): Step | undefined =>
 const adviseWhenAvailable = (facts: Facts): Step => {
   const { separated, isContested, problem, paused, caveat } = facts;
   if (separated) return { code: 'Rebuild', region: separated };
-  const urgent = protectWrites(facts) ?? (isContested ? { code: 'FindPrimary' } : redirectStrandedClients(facts));
-  if (urgent) return urgent;
+  const urgentStep = adviseOnWriteLoss(facts) ?? (isContested ? { code: 'FindPrimary' } : adviseOnStaleClients(facts));
+  if (urgentStep) return urgentStep;
   if (problem) return { code: 'Correct', ...problem };
   if (caveat && caveat.code !== 'EndCooldown') return caveat;
-  return retryFailedReads(facts) ?? (paused ? { code: 'Resume', region: paused } : (caveat ?? { code: 'Nothing' }));
+  return adviseOnFailedReads(facts) ?? (paused ? { code: 'Resume', region: paused } : (caveat ?? { code: 'Nothing' }));
 };
 
-const redirectStrandedClients = (facts: Facts): Step | undefined => {
+const adviseOnStaleClients = (facts: Facts): Step | undefined => {
   const { dns, misled, cutOff } = facts.availability;
   if (cutOff) return { code: 'RepairLink', region: cutOff };
-  const manualStep: Step | undefined = areAnyStranded(dns)
+  const manualStep: Step | undefined = hasStaleDnsClients(dns)
     ? { code: 'PointDnsClients', dns }
     : misled && { code: 'PointClients', misled };
   if (!manualStep) return undefined;

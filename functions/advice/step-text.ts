@@ -1,31 +1,31 @@
 import { type Advice, advice, gdf, stackName, withStatement } from '../contract/advice.ts';
 import type { Region } from '../contract/region.ts';
 import { getProblemDefinition } from '../problems/problem.ts';
-import { strandedTodo } from '../publication/dns-lines.ts';
+import { getStaleDnsAction } from '../publication/dns-advice.ts';
 import { formatTime } from '../shared/time.ts';
 import type { Step, StepCode } from './step.ts';
 
-type Task = Exclude<StepCode, 'Nothing'>;
+type ActionableStepCode = Exclude<StepCode, 'Nothing'>;
 
 /** Returns the text of a step. Pages and the terminal use the same text, and each adds its own commands. */
-export const describeStep = <Code extends Task>(step: Step<Code>): Advice =>
+export const describeStep = <Code extends ActionableStepCode>(step: Step<Code>): Advice =>
   withStatement('Step', stepTexts[step.code](step), step.code);
 
 /**
- * Like `describeStep`, but accepts any step. `Nothing` has no text, because only `buildLead` may say
+ * Like `describeStep`, but accepts any step. `Nothing` has no text, because only `buildHeadline` may say
  * that there is nothing to do.
  */
 export const describeStepIfAny = (step: Step): Advice | undefined =>
   step.code === 'Nothing' ? undefined : describeStep(step);
 
-export const freeMemory =
+export const freeMemoryAdvice =
   'Free memory in the cache: delete keys, let it evict keys (maxmemory-policy), or use larger nodes.';
 
 /** `probe-ran` also fires on missing data, until a Region's first health checks have reached CloudWatch. */
-export const waitForFirstChecks = (region: Region): string =>
+export const formatFirstChecksHint = (region: Region): string =>
   `If ${region} was just deployed or has just recovered, wait ten minutes.`;
 
-const stepTexts: { readonly [Code in Task]: (step: Step<Code>) => Advice } = {
+const stepTexts: { readonly [Code in ActionableStepCode]: (step: Step<Code>) => Advice } = {
   LookAgain: ({ unread }) => `${new Intl.ListFormat('en-GB').format(unread)} could not be read from here.`,
   Deploy: () => advice`Deploy this datastore: npx cdk deploy "${stackName('*')}", or apply the export.`,
   AwaitPublication: () => 'After a first deployment, wait for Reconcile, which runs every minute.',
@@ -50,7 +50,7 @@ const stepTexts: { readonly [Code in Task]: (step: Step<Code>) => Advice } = {
   Publish: ({ region }) => `If this persists for two minutes, point clients to ${region}, which is the primary.`,
   PointClients: ({ misled }) =>
     `If this persists for three minutes, manually point the clients that read the parameter in ${misled.join(' and ')} to the primary.`,
-  PointDnsClients: ({ dns }) => strandedTodo(dns),
+  PointDnsClients: ({ dns }) => getStaleDnsAction(dns),
 
   FailOver: ({ region }) => `Decide whether to fail over to ${region}.`,
   FailOverIfLost: ({ region }) =>
@@ -64,7 +64,7 @@ const stepTexts: { readonly [Code in Task]: (step: Step<Code>) => Advice } = {
     `Check for a page from another Region, and check the AWS Health Dashboard. ${region} cannot read its own role, so it cannot take over.`,
   CorrectLogin: () =>
     'The primary is rejecting the health checks. Check their secret in each Region and the permissions of their cache user. Clients with other credentials may still be able to write.',
-  FreeMemory: () => `${freeMemory} A failover does not help.`,
+  FreeMemory: () => `${freeMemoryAdvice} A failover does not help.`,
   CloseConnections: () =>
     'Close idle or leaked connections to the primary: it is not accepting new connections. A failover does not help.',
   RepairLink: ({ region }) =>
@@ -86,7 +86,7 @@ const stepTexts: { readonly [Code in Task]: (step: Step<Code>) => Advice } = {
     `Your client alarm ${reason} is firing in ${region}. If this persists, check your applications' network access and credentials.`,
   ReadAlarm: ({ reason, region }) =>
     reason === 'probe-ran'
-      ? `${waitForFirstChecks(region)} Otherwise follow the runbook for probe-ran.`
+      ? `${formatFirstChecksHint(region)} Otherwise follow the runbook for probe-ran.`
       : `The alarm ${reason} is firing in ${region}. Follow the runbook for that alarm.`,
   WatchObstacle: ({ reason, region }) => `${reason} in ${region} would currently block a failover.`,
   AwaitEnd: ({ reason }) =>

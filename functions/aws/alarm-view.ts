@@ -19,8 +19,8 @@ export interface AlarmMetric {
 export const getAlarmMetric = (alarm: MetricAlarm): AlarmMetric | undefined => {
   const { Namespace, MetricName, Dimensions, Period, Statistic, ExtendedStatistic, Unit, Metrics } = alarm;
   if (Metrics !== undefined && Metrics.length > 0) {
-    const watched = Metrics.find((query) => query.ReturnData !== false && query.Id !== alarm.ThresholdMetricId);
-    return watched?.Id === undefined ? undefined : { queries: Metrics, id: watched.Id };
+    const evaluatedMetric = Metrics.find((query) => query.ReturnData !== false && query.Id !== alarm.ThresholdMetricId);
+    return evaluatedMetric?.Id === undefined ? undefined : { queries: Metrics, id: evaluatedMetric.Id };
   }
   if (MetricName === undefined || Period === undefined) return undefined;
   return {
@@ -40,7 +40,7 @@ export const getAlarmMetric = (alarm: MetricAlarm): AlarmMetric | undefined => {
 };
 
 /** The longest period of the queries, in seconds. An expression without a period counts as 60 s. */
-export const longestPeriod = ({ queries }: AlarmMetric): number =>
+export const getLongestPeriod = ({ queries }: AlarmMetric): number =>
   Math.max(...queries.map((query) => query.MetricStat?.Period ?? query.Period ?? 60));
 
 /** Throws on an unknown state, which must not be mistaken for evidence that the alarm is not OK. */
@@ -49,8 +49,8 @@ const parseAlarmState = (state: unknown): AlarmView['state'] => {
   throw new Error('AWS returned an unknown alarm state');
 };
 
-export const metricView = (alarm: MetricAlarm, points: readonly DataPoint[]): AlarmView => {
-  const watched = getAlarmMetric(alarm);
+export const toMetricAlarmView = (alarm: MetricAlarm, points: readonly DataPoint[]): AlarmView => {
+  const evaluatedMetric = getAlarmMetric(alarm);
   return {
     name: requireField(alarm.AlarmName, "an alarm's name"),
     state: parseAlarmState(alarm.StateValue),
@@ -59,13 +59,13 @@ export const metricView = (alarm: MetricAlarm, points: readonly DataPoint[]): Al
       const breaches = isBreaching(alarm, point.value);
       return breaches === undefined ? point : { ...point, breaches };
     }),
-    ...(watched && { periodSeconds: longestPeriod(watched) }),
-    ...((!watched || isBreaching(alarm, 0) === undefined) && { isUnverifiable: true as const }),
+    ...(evaluatedMetric && { periodSeconds: getLongestPeriod(evaluatedMetric) }),
+    ...((!evaluatedMetric || isBreaching(alarm, 0) === undefined) && { isUnverifiable: true as const }),
     children: [],
   };
 };
 
-export const compositeView = (alarm: CompositeAlarm): AlarmView => ({
+export const toCompositeAlarmView = (alarm: CompositeAlarm): AlarmView => ({
   name: requireField(alarm.AlarmName, "an alarm's name"),
   state: parseAlarmState(alarm.StateValue),
   kind: 'composite',
@@ -75,7 +75,7 @@ export const compositeView = (alarm: CompositeAlarm): AlarmView => ({
 });
 
 /** A log alarm evaluates a scheduled query, whose results are not stored in a metric. */
-export const logView = (alarm: LogAlarm): AlarmView => ({
+export const toLogAlarmView = (alarm: LogAlarm): AlarmView => ({
   name: requireField(alarm.AlarmName, "an alarm's name"),
   state: parseAlarmState(alarm.StateValue),
   kind: 'log',
@@ -104,13 +104,13 @@ const isBreaching = ({ ComparisonOperator, Threshold }: MetricAlarm, value: numb
   }
 };
 
-const quoted = `"[^"]*"|'[^']*'`;
+const quotedPattern = `"[^"]*"|'[^']*'`;
 /** Matches `ALARM(a)` or `AT_LEAST(2, NOT OK, (a, b))`. The capture groups contain the single name or the list. */
 const alarmReference = new RegExp(
-  String.raw`\b(?:ALARM|OK|INSUFFICIENT_DATA)\s*\(\s*(${quoted}|[^)"']*?)\s*\)|\bAT_LEAST\s*\([^(]*\(((?:${quoted}|[^)"'])*)\)`,
+  String.raw`\b(?:ALARM|OK|INSUFFICIENT_DATA)\s*\(\s*(${quotedPattern}|[^)"']*?)\s*\)|\bAT_LEAST\s*\([^(]*\(((?:${quotedPattern}|[^)"'])*)\)`,
   'gi',
 );
-const listItem = new RegExp(String.raw`${quoted}|[^,\s][^,]*`, 'g');
+const listItem = new RegExp(String.raw`${quotedPattern}|[^,\s][^,]*`, 'g');
 
 /**
  * Extracts the alarm names from a rule such as
@@ -119,7 +119,7 @@ const listItem = new RegExp(String.raw`${quoted}|[^,\s][^,]*`, 'g');
  */
 export const parseChildAlarms = (rule: string): readonly string[] => {
   const names = [...rule.matchAll(alarmReference)]
-    .flatMap(([, one, list]) => one ?? list?.match(listItem) ?? [])
+    .flatMap(([, singleName, list]) => singleName ?? list?.match(listItem) ?? [])
     .map((name) => name.trim().replace(/^(["'])(.*)\1$/, '$2'));
   return [...new Set(names.map((name) => name.replace(/^arn:[\w-]+:cloudwatch:[^:]*:\d*:alarm:/, '')))];
 };

@@ -11,17 +11,19 @@ import { createClientCache } from './clients.ts';
 
 /** The runs in this Region that are waiting for approval. */
 export const approvalRequests: Adapter<ApprovalRequests> = (runtime) =>
-  approvalRequestsWithClient(createClientCache(runtime, (options) => new SFNClient(options))(runtime.settings.region));
+  createApprovalRequests(createClientCache(runtime, (options) => new SFNClient(options))(runtime.settings.region));
 
 /** Builds the same adapter from an existing client, because gdf uses its own timeouts. */
-export const approvalRequestsWithClient = (client: SFNClient): ApprovalRequests => ({
+export const createApprovalRequests = (client: SFNClient): ApprovalRequests => ({
   read: async (executionArn) => {
     const { events = [] } = await client.send(new GetExecutionHistoryCommand({ executionArn, reverseOrder: true }));
-    const waiting = events.findIndex(({ type }) => type === 'TaskScheduled');
+    const taskIndex = events.findIndex(({ type }) => type === 'TaskScheduled');
     const hasFinished = events
-      .slice(0, waiting)
+      .slice(0, taskIndex)
       .some(({ type }) => /^(Execution|TaskStateExited|TaskFailed|TaskTimedOut)/.test(type ?? ''));
-    const { state, token } = Object(Object(parseJson(events[waiting]?.taskScheduledEventDetails?.parameters)).Payload);
+    const { state, token } = Object(
+      Object(parseJson(events[taskIndex]?.taskScheduledEventDetails?.parameters)).Payload,
+    );
     // Only a step that requests approval receives a task token.
     return hasFinished || typeof token !== 'string' ? undefined : { state, token };
   },

@@ -4,13 +4,13 @@ import type { Runtime } from '../middleware/runtime.ts';
 import type { Transport } from '../middleware/transport.ts';
 import { isDenial } from '../shared/call-result.ts';
 import type { CallProfile } from './deadlines.ts';
-import { deadlines, profileFor } from './deadlines.ts';
+import { deadlines, getCallProfile } from './deadlines.ts';
 
 /**
  * Builds the SDK client options for one Region. Timeouts are enforced, whereas by default the SDK only logs a warning
  * when one is exceeded.
  */
-export const clientOptions = (
+export const buildClientOptions = (
   { transport, credentials, log }: Pick<Runtime, 'transport' | 'credentials' | 'log'>,
   region: Region,
   profile: CallProfile,
@@ -18,7 +18,7 @@ export const clientOptions = (
   region,
   maxAttempts: deadlines[profile].maxAttempts,
   requestHandler: (transport ?? httpsTransport)(deadlines[profile]),
-  logger: denialsOnly(log),
+  logger: createDenialLogger(log),
   ...(credentials && { credentials }),
 });
 
@@ -26,7 +26,7 @@ export const clientOptions = (
  * Discards all SDK log output except for permission errors. A caller may treat a denied call as "unknown" and block the
  * run, and operators must be able to see why.
  */
-const denialsOnly = (log: Runtime['log']): Logger => ({
+const createDenialLogger = (log: Runtime['log']): Logger => ({
   trace: () => {},
   debug: () => {},
   info: () => {},
@@ -57,13 +57,13 @@ const httpsTransport: Transport = ({ connectionTimeout, requestTimeout, maxAttem
 /** Creates one client per Region and call profile, on first use. */
 export const createClientCache = <Client>(
   runtime: Runtime,
-  create: (options: ReturnType<typeof clientOptions>) => Client,
+  create: (options: ReturnType<typeof buildClientOptions>) => Client,
 ): ((region: Region, profile?: CallProfile) => Client) => {
   const cache = new Map<string, Client>();
 
-  return (region, profile = profileFor(runtime, region)) => {
+  return (region, profile = getCallProfile(runtime, region)) => {
     const key = `${region} ${profile}`;
-    const client = cache.get(key) ?? create(clientOptions(runtime, region, profile));
+    const client = cache.get(key) ?? create(buildClientOptions(runtime, region, profile));
     cache.set(key, client);
     return client;
   };

@@ -7,10 +7,10 @@ import {
 } from '@aws-sdk/client-elasticache';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { ClusterSettings } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { readWhileThrottled, whileThrottled } from '../shared/while-throttled.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { retryReadWhileThrottled, retryWhileThrottled } from '../shared/retry-throttled.ts';
 import { createClientCache } from './clients.ts';
-import { allItems } from './paginate.ts';
+import { readAllItems } from './paginate.ts';
 import { ignoreError, requireField } from './responses.ts';
 import { singleAttemptTopology } from './topology.ts';
 
@@ -23,27 +23,27 @@ export const clusterSettings: Adapter<ClusterSettings> = (runtime) => {
   const { readMember } = singleAttemptTopology(runtime);
   return {
     memberOf: async (region, id) => {
-      const read = await readWhileThrottled(runtime, () => readMember(region, id));
-      if (read.outcome === 'refused') throw Object.assign(new Error(read.detail), { name: read.code });
-      return valueIfAnswered(read);
+      const result = await retryReadWhileThrottled(runtime, () => readMember(region, id));
+      if (result.outcome === 'refused') throw Object.assign(new Error(result.detail), { name: result.code });
+      return valueOrUndefined(result);
     },
 
     parametersOf: async (CacheClusterId) => {
       const client = clients(runtime.settings.region, 'there');
-      const { CacheClusters } = await whileThrottled(runtime, () =>
+      const { CacheClusters } = await retryWhileThrottled(runtime, () =>
         client.send(new DescribeCacheClustersCommand({ CacheClusterId })),
       );
       const name = requireField(CacheClusters?.[0]?.CacheParameterGroup?.CacheParameterGroupName, 'a parameter group');
-      const all = await allItems('Parameters', (Marker) =>
-        whileThrottled(runtime, () =>
+      const items = await readAllItems('Parameters', (Marker) =>
+        retryWhileThrottled(runtime, () =>
           client.send(new DescribeCacheParametersCommand({ CacheParameterGroupName: name, Marker })),
         ),
       );
-      return { name, values: new Map(all.map((each) => [each.ParameterName, each.ParameterValue])) };
+      return { name, values: new Map(items.map((parameter) => [parameter.ParameterName, parameter.ParameterValue])) };
     },
 
-    usersOf: async (region, id) =>
-      (await whileThrottled(runtime, () => readUserGroup(clients(region, 'there'), id)))?.users ?? [],
+    listUsers: async (region, id) =>
+      (await retryWhileThrottled(runtime, () => readUserGroup(clients(region, 'there'), id)))?.users ?? [],
   };
 };
 
@@ -53,7 +53,7 @@ export const readUserGroup = async (client: ElastiCacheClient, id: string) => {
   const [group] = (await ignoreError('UserGroupNotFoundFault', client.send(command)))?.UserGroups ?? [];
   if (!group) return undefined;
   // A group lists the IDs of its users, and a user's name may differ from its ID.
-  const all = await allItems('Users', (Marker) => client.send(new DescribeUsersCommand({ Marker })));
-  const users = all.filter(({ UserId = '' }) => group.UserIds?.includes(UserId));
+  const items = await readAllItems('Users', (Marker) => client.send(new DescribeUsersCommand({ Marker })));
+  const users = items.filter(({ UserId = '' }) => group.UserIds?.includes(UserId));
   return { status: requireField(group.Status, 'a status'), users: users.flatMap(({ UserName }) => UserName ?? []) };
 };

@@ -1,6 +1,6 @@
 import { ElastiCacheClient, ListTagsForResourceCommand } from '@aws-sdk/client-elasticache';
 import type { Clusters } from '../backup-ports.ts';
-import { partitionOf } from '../contract/aws-regions.ts';
+import { getRegionPartition } from '../contract/aws-regions.ts';
 import { ClusterRefused } from '../contract/errors.ts';
 import { getClusterKind } from '../contract/kinds.ts';
 import type { Adapter } from '../middleware/runtime.ts';
@@ -16,7 +16,7 @@ import { hasErrorName, requireField } from './responses.ts';
  * `resource` is the resource type in an ARN. A standalone node is restored as a replication group, and nodes are never
  * deleted.
  */
-const kinds = {
+const operationsByKind = {
   group: {
     read: readGroup,
     engine: readGroupEngine,
@@ -39,29 +39,32 @@ const kinds = {
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-seeding-redis.html
  */
 export const clusters: Adapter<Clusters> = (runtime) => {
-  const { region: here, config } = runtime.settings;
-  const clientFor = createClientCache(runtime, (options) => new ElastiCacheClient(options));
-  const client = clientFor(here);
-  const callsFor = (id: string, region = here) => kinds[getClusterKind(config, { region, id }) ?? 'group'];
+  const { region: localRegion, config } = runtime.settings;
+  const getClient = createClientCache(runtime, (options) => new ElastiCacheClient(options));
+  const client = getClient(localRegion);
+  const getOperations = (id: string, region = localRegion) =>
+    operationsByKind[getClusterKind(config, { region, id }) ?? 'group'];
   return {
-    read: (id, region = here) => callsFor(id, region).read(clientFor(region), id).catch(ignoreIfAbsent),
+    read: (id, region = localRegion) => getOperations(id, region).read(getClient(region), id).catch(ignoreIfAbsent),
 
-    engine: (id, region) => callsFor(id, region).engine(clientFor(region), id),
+    engine: (id, region) => getOperations(id, region).engine(getClient(region), id),
 
     tags: async (id) => {
       const { resource } =
-        callsFor(id) === kinds.node && !(await isStandaloneNode(client, id)) ? kinds.group : callsFor(id);
-      const ResourceName = `arn:${partitionOf(here) ?? 'aws'}:elasticache:${here}:${config.account}:${resource}:${id}`;
+        getOperations(id) === operationsByKind.node && !(await isStandaloneNode(client, id))
+          ? operationsByKind.group
+          : getOperations(id);
+      const ResourceName = `arn:${getRegionPartition(localRegion) ?? 'aws'}:elasticache:${localRegion}:${config.account}:${resource}:${id}`;
       const { TagList = [] } = await client.send(new ListTagsForResourceCommand({ ResourceName }));
       return Object.fromEntries(TagList.map(({ Key, Value = '' }) => [requireField(Key, 'the key of a tag'), Value]));
     },
 
     create: async (request, authToken) => {
-      await callsFor(request.replicationGroupId).create(client, request, authToken).catch(throwIfRejected);
+      await getOperations(request.replicationGroupId).create(client, request, authToken).catch(throwIfRejected);
     },
 
     remove: async (id) => {
-      await callsFor(id).remove(client, id).catch(ignoreIfAbsent);
+      await getOperations(id).remove(client, id).catch(ignoreIfAbsent);
     },
   };
 };

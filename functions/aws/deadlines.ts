@@ -27,5 +27,5 @@ export const deadlines = {
 export type CallProfile = keyof typeof deadlines;
 
 /** Returns `here` for the Region in which this code is running, and `there` for any other Region. */
-export const profileFor = ({ settings }: Runtime, region: Region): 'here' | 'there' =>
+export const getCallProfile = ({ settings }: Runtime, region: Region): 'here' | 'there' =>
   region === settings.region ? 'here' : 'there';

@@ -23,13 +23,13 @@ export const isSecurityGroupInVpc = async (client: ElastiCacheClient, { id, vpc 
  * empty list instead of an error. `endpoint` overrides the EC2 endpoint URL.
  */
 export const readSubnet = async (client: ElastiCacheClient, id: string, endpoint?: string) => {
-  const form = {
+  const parameters = {
     Action: 'DescribeSubnets',
     Version: '2016-11-15',
     'Filter.1.Name': 'subnet-id',
     'Filter.1.Value.1': id,
   };
-  const { DescribeSubnetsResponse: result } = await callEc2(client, form, endpoint);
+  const { DescribeSubnetsResponse: result } = await callEc2(client, parameters, endpoint);
   const subnet = result.subnetSet?.item;
   if (subnet?.subnetId !== id) return undefined;
   const range: string | undefined = subnet.cidrBlock;
@@ -57,8 +57,8 @@ export const readSecurityGroup = async (
   endpoint?: string,
 ): Promise<SecurityGroupRules | undefined> => {
   const filter = { 'Filter.1.Name': 'group-id', 'Filter.1.Value.1': id };
-  const form = { Action: 'DescribeSecurityGroups', Version: '2016-11-15', ...filter };
-  const { DescribeSecurityGroupsResponse: result } = await callEc2(client, form, endpoint);
+  const parameters = { Action: 'DescribeSecurityGroups', Version: '2016-11-15', ...filter };
+  const { DescribeSecurityGroupsResponse: result } = await callEc2(client, parameters, endpoint);
   const group = result.securityGroupInfo?.item;
   if (group?.groupId !== id || group.ipPermissions === undefined) return undefined;
   return { ingress: parseRules(group.ipPermissions), egress: parseRules(group.ipPermissionsEgress) };
@@ -78,13 +78,13 @@ const parseRules = (permissions: unknown): readonly SecurityRule[] =>
 const toItems = (list: unknown): readonly Record<string, unknown>[] => [Object(list).item ?? []].flat();
 
 /** Calls EC2 with the Region, signer and timeouts of another client. The EC2 client would add 570 KB to a bundle. */
-const callEc2 = async ({ config }: ElastiCacheClient, form: Record<string, string>, endpoint?: string) => {
+const callEc2 = async ({ config }: ElastiCacheClient, parameters: Record<string, string>, endpoint?: string) => {
   const signingRegion = await config.region();
   const { url } = config.endpointProvider({ Region: signingRegion, UseFIPS: false, UseDualStack: false });
   const { protocol, host, hostname, port, pathname } = new URL(
     endpoint ?? `https://${url.hostname.replace(/^[^.]+/, 'ec2')}`,
   );
-  const body = new URLSearchParams(form).toString();
+  const body = new URLSearchParams(parameters).toString();
   const headers = {
     host,
     'content-type': 'application/x-www-form-urlencoded',
@@ -92,8 +92,8 @@ const callEc2 = async ({ config }: ElastiCacheClient, form: Record<string, strin
   };
   const target = { protocol, hostname, ...(port && { port: Number(port) }), path: pathname };
   const request = new HttpRequest({ method: 'POST', ...target, headers, body });
-  const signed = await (await config.signer()).sign(request, { signingRegion, signingService: 'ec2' });
-  const { response } = await config.requestHandler.handle(new HttpRequest(signed));
+  const signedRequest = await (await config.signer()).sign(request, { signingRegion, signingService: 'ec2' });
+  const { response } = await config.requestHandler.handle(new HttpRequest(signedRequest));
   const text = (await collectBody(response.body, config)).transformToString();
   if (response.statusCode === 200) return parseXML(text);
   const { Code: name = 'Error', Message: message } = parseError(text);

@@ -11,10 +11,10 @@ import {
 import type { Adapter } from '../middleware/runtime.ts';
 import type { ContainerView, DeploymentView, Ecs, ServiceView } from '../restart-ports.ts';
 import { attempt } from '../shared/call-result.ts';
-import { clusterIdFromHost, extractHosts } from '../shared/host.ts';
-import { whileThrottled } from '../shared/while-throttled.ts';
+import { extractHosts, parseClusterIdFromHost } from '../shared/host.ts';
+import { retryWhileThrottled } from '../shared/retry-throttled.ts';
+import { createBatchedReader } from './batched-reader.ts';
 import { createClientCache } from './clients.ts';
-import { inBatches } from './in-batches.ts';
 import { ignoreError, requireField } from './responses.ts';
 
 /** The maximum number of services in one `DescribeServices` call. */
@@ -28,17 +28,23 @@ export const ecs: Adapter<Ecs> = (runtime) => {
   const { region } = runtime.settings;
   const client = createClientCache(runtime, (options) => new ECSClient(options));
 
-  const describe = inBatches(runtime, maxServices, async (cluster: string, names: readonly string[]) => {
-    const command = new DescribeServicesCommand({ cluster, services: [...names] });
-    const { services = [], failures = [] } = {
-      ...(await ignoreError('ClusterNotFoundException', client(region).send(command))),
-    };
-    const failure = failures.find(({ reason }) => reason !== 'MISSING');
-    if (failure) throw new Error(`ECS could not describe ${failure.arn}: ${failure.reason}`);
-    // ECS keeps listing a deleted service for a while, even alongside a new service with the same name.
-    const active = services.filter(({ status }) => status === 'ACTIVE');
-    return new Map(active.map((each) => [requireField(each.serviceName, 'a name'), toServiceView(each)]));
-  });
+  const describeService = createBatchedReader(
+    runtime,
+    maxServices,
+    async (cluster: string, names: readonly string[]) => {
+      const command = new DescribeServicesCommand({ cluster, services: [...names] });
+      const { services = [], failures = [] } = {
+        ...(await ignoreError('ClusterNotFoundException', client(region).send(command))),
+      };
+      const failure = failures.find(({ reason }) => reason !== 'MISSING');
+      if (failure) throw new Error(`ECS could not describe ${failure.arn}: ${failure.reason}`);
+      // ECS keeps listing a deleted service for a while, even alongside a new service with the same name.
+      const activeServices = services.filter(({ status }) => status === 'ACTIVE');
+      return new Map(
+        activeServices.map((service) => [requireField(service.serviceName, 'a name'), toServiceView(service)]),
+      );
+    },
+  );
   // Task definition revisions are immutable, so they can be cached.
   const definitions = new Map<string, readonly ContainerView[]>();
   const readContainers = async (arn: string): Promise<readonly ContainerView[]> => {
@@ -49,7 +55,7 @@ export const ecs: Adapter<Ecs> = (runtime) => {
   };
 
   return {
-    read: ({ cluster, service }) => attempt(() => describe(cluster, service)),
+    read: ({ cluster, service }) => attempt(() => describeService(cluster, service)),
 
     readContainers: (arn) => attempt(async () => definitions.get(arn) ?? readContainers(arn)),
 
@@ -68,7 +74,7 @@ export const ecs: Adapter<Ecs> = (runtime) => {
 
     restart: ({ cluster, service }) =>
       attempt(async () => {
-        const response = await whileThrottled(runtime, () =>
+        const response = await retryWhileThrottled(runtime, () =>
           client(region, 'restart').send(new UpdateServiceCommand({ cluster, service, forceNewDeployment: true })),
         );
         return response.service?.deployments?.find(({ status }) => status === 'PRIMARY')?.id;
@@ -112,7 +118,7 @@ const toContainerView = (container: ContainerDefinition): ContainerView => {
     image: requireField(container.image, 'an image'),
     reads: secrets.flatMap(({ valueFrom }) => valueFrom ?? []),
     fixedHosts: texts.flatMap(({ name: variable, value = '' }) =>
-      extractHosts(value, (host) => clusterIdFromHost(host) !== undefined).map((host) => ({ variable, host })),
+      extractHosts(value, (host) => parseClusterIdFromHost(host) !== undefined).map((host) => ({ variable, host })),
     ),
   };
 };

@@ -1,7 +1,7 @@
 import { DescribeExecutionCommand, SFNClient, StartExecutionCommand } from '@aws-sdk/client-sfn';
 import { variables } from '../contract/settings.ts';
 import type { Adapter } from '../middleware/runtime.ts';
-import { required } from '../middleware/settings.ts';
+import { requireSetting } from '../middleware/settings.ts';
 import type { Executions } from '../ports.ts';
 import { createClientCache } from './clients.ts';
 import { ignoreError, requireField } from './responses.ts';
@@ -20,7 +20,7 @@ export const executions: Adapter<Executions> = (runtime) => {
   return {
     start: async (name, input) => {
       const command = new StartExecutionCommand({
-        stateMachineArn: required(stateMachineArn, variables.stateMachineArn),
+        stateMachineArn: requireSetting(stateMachineArn, variables.stateMachineArn),
         name,
         input,
       });
@@ -31,10 +31,10 @@ export const executions: Adapter<Executions> = (runtime) => {
 
     status: async (executionArn) => {
       const command = new DescribeExecutionCommand({ executionArn });
-      const found = await ignoreError('ExecutionDoesNotExist', client(region).send(command));
-      if (!found) return { state: 'gone' };
-      return hasEnded(found.status)
-        ? { state: 'ended', at: requireField(found.stopDate, 'a stop date') }
+      const execution = await ignoreError('ExecutionDoesNotExist', client(region).send(command));
+      if (!execution) return { state: 'gone' };
+      return hasEnded(execution.status)
+        ? { state: 'ended', at: requireField(execution.stopDate, 'a stop date') }
         : { state: 'running' };
     },
   };

@@ -1,6 +1,6 @@
 import { GetAccountSettingsCommand, InvokeCommand, LambdaClient } from '@aws-sdk/client-lambda';
 import * as z from 'zod';
-import { type ReconcileRequest, RegionInfo } from '../contract/between-regions.ts';
+import { type ReconcileRequest, RegionInfo } from '../contract/cross-region.ts';
 import { deploymentNames } from '../contract/deployment.ts';
 import { SettingMissing } from '../contract/errors.ts';
 import { FenceResponse } from '../contract/fence.ts';
@@ -30,18 +30,19 @@ export const functions: Adapter<Functions> = (runtime) => {
     if (FunctionError !== undefined) throw toFunctionError(callee.name, response);
     return schema.parse(response);
   };
-  const [sharedQueries, sharedNudges] = [deduplicateCalls<RegionInfo>(), deduplicateCalls<unknown>()];
-  const queryReconcile = (other: Region, datastore?: string): Promise<RegionInfo> => {
+  const [sharedQueries, sharedTriggers] = [deduplicateCalls<RegionInfo>(), deduplicateCalls<unknown>()];
+  const queryReconcile = (otherRegion: Region, datastore?: string): Promise<RegionInfo> => {
     const request: ReconcileRequest = { about: 'deployment', datastore };
-    return sharedQueries([other, request], () =>
-      invoke({ in: other, name: deploymentNames(config).reconcile }, request, RegionInfo),
+    return sharedQueries([otherRegion, request], () =>
+      invoke({ in: otherRegion, name: deploymentNames(config).reconcile }, request, RegionInfo),
     );
   };
 
   return {
-    touch: (datastore, request, there) => {
-      const where = there === undefined ? { in: region } : ({ in: there, profile: 'testWrite' } as const);
-      return invoke({ ...where, name: names.touchCache(datastore) }, request, TouchResponse);
+    touch: (datastore, request, remoteRegion) => {
+      const location =
+        remoteRegion === undefined ? { in: region } : ({ in: remoteRegion, profile: 'testWrite' } as const);
+      return invoke({ ...location, name: names.touchCache(datastore) }, request, TouchResponse);
     },
 
     witness: async (request) => {
@@ -49,14 +50,14 @@ export const functions: Adapter<Functions> = (runtime) => {
       return invoke({ in: config.witness, name: deploymentNames(config).witness }, request, WitnessResponse);
     },
 
-    fence: async (there, request) => {
-      const callee = { in: there, name: names.fenceCache(request.datastore) };
-      const { count, ...plain } = request;
-      if (!count) return invoke(callee, plain, FenceResponse);
+    fence: async (remoteRegion, request) => {
+      const callee = { in: remoteRegion, name: names.fenceCache(request.datastore) };
+      const { count, ...baseRequest } = request;
+      if (!count) return invoke(callee, baseRequest, FenceResponse);
       // An earlier version would fail on `count`. If `warmUp` is also present, that version does nothing and returns
       // `warm`.
       const response = await invoke(callee, { ...request, warmUp: false }, FenceResponse.or(z.literal('warm')));
-      return response === 'warm' ? invoke(callee, plain, FenceResponse) : response;
+      return response === 'warm' ? invoke(callee, baseRequest, FenceResponse) : response;
     },
 
     warmFence: async (datastore) => {
@@ -64,22 +65,23 @@ export const functions: Adapter<Functions> = (runtime) => {
       await client(region, 'here').send(new InvokeCommand({ ...event, Payload: JSON.stringify({ warmUp: true }) }));
     },
 
-    nudge: async (other, input = {}) => {
+    triggerReconcile: async (otherRegion, input = {}) => {
       const event = {
         FunctionName: deploymentNames(config).reconcile,
         InvocationType: 'Event',
         Payload: JSON.stringify(input),
       } as const;
-      await sharedNudges([other, input], () => client(other, 'there').send(new InvokeCommand(event)));
+      await sharedTriggers([otherRegion, input], () => client(otherRegion, 'there').send(new InvokeCommand(event)));
     },
 
-    getDeploymentId: async (other) => (await queryReconcile(other)).deployment,
-    announcesPrimaryIn: async (other, datastore) =>
-      (await queryReconcile(other)).announces?.includes(datastore) ?? false,
-    usesClockEpochsIn: async (other) => (await queryReconcile(other)).datesMoves ?? false,
-    listFailoverBlockers: async (other, datastore) => (await queryReconcile(other, datastore)).obstacles ?? [],
-    getIneligibilityReason: async (other, datastore) => (await queryReconcile(other, datastore)).inability,
-    pauseIn: async (other, datastore) => (await queryReconcile(other, datastore)).gameDayPause,
+    getDeploymentId: async (otherRegion) => (await queryReconcile(otherRegion)).deployment,
+    isAnnouncingPrimary: async (otherRegion, datastore) =>
+      (await queryReconcile(otherRegion)).announces?.includes(datastore) ?? false,
+    usesClockEpochs: async (otherRegion) => (await queryReconcile(otherRegion)).datesMoves ?? false,
+    listFailoverBlockers: async (otherRegion, datastore) =>
+      (await queryReconcile(otherRegion, datastore)).obstacles ?? [],
+    getIneligibilityReason: async (otherRegion, datastore) => (await queryReconcile(otherRegion, datastore)).inability,
+    getGameDayPause: async (otherRegion, datastore) => (await queryReconcile(otherRegion, datastore)).gameDayPause,
 
     concurrency: async () => {
       const { AccountLimit } = await client(region, 'here').send(new GetAccountSettingsCommand({}));
@@ -95,9 +97,9 @@ const deduplicateCalls = <T>(): ((identity: unknown, call: () => Promise<T>) => 
   const inFlight = new Map<string, Promise<T>>();
   return (identity, call) => {
     const key = JSON.stringify(identity);
-    const sent = inFlight.get(key) ?? call().finally(() => inFlight.delete(key));
-    inFlight.set(key, sent);
-    return sent;
+    const pendingCall = inFlight.get(key) ?? call().finally(() => inFlight.delete(key));
+    inFlight.set(key, pendingCall);
+    return pendingCall;
   };
 };
 

@@ -11,7 +11,7 @@ const validSeconds = 900;
  * Builds the password for IAM authentication with a cache: a presigned `connect` request without the scheme. It is
  * computed locally, without calling AWS. https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/auth-iam.html
  */
-export const iamToken = async (
+export const generateIamToken = async (
   { user, cache, region, kind }: { user: string; cache: string; region: string; kind?: Kind | undefined },
   { credentials, now }: { credentials: Credentials; now: Date },
 ): Promise<string> => {

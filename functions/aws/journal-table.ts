@@ -3,7 +3,7 @@ import type * as z from 'zod';
 import { formatZodIssues } from '../contract/problems.ts';
 import { variables } from '../contract/settings.ts';
 import type { Runtime } from '../middleware/runtime.ts';
-import { required } from '../middleware/settings.ts';
+import { requireSetting } from '../middleware/settings.ts';
 import { createClientCache } from './clients.ts';
 import { fromItem, toAttribute, toItem } from './items.ts';
 import { ignoreError } from './responses.ts';
@@ -15,7 +15,7 @@ interface Key {
 }
 
 /** A conditional update. `#name` refers to an attribute, and `:name` to a member of `values`. */
-interface Change {
+interface ConditionalUpdate {
   readonly set?: string;
   readonly remove?: string;
   readonly when: string;
@@ -25,7 +25,7 @@ interface Change {
 /** The journal table in this Region. Items are read whole and validated against a schema. Updates are conditional. */
 export const journalTable = (runtime: Runtime) => {
   const { region, journalTable } = runtime.settings;
-  const TableName = required(journalTable, variables.journalTable);
+  const TableName = requireSetting(journalTable, variables.journalTable);
   const client = createClientCache(runtime, (options) => new DynamoDBClient(options));
 
   return {
@@ -49,29 +49,33 @@ export const journalTable = (runtime: Runtime) => {
     },
 
     /** Like `write`, but does nothing if the item exists and the given attribute no longer has the expected value. */
-    replace: async (key: Key, members: object, { member, was }: { member: string; was: unknown }): Promise<void> => {
+    replace: async (
+      key: Key,
+      members: object,
+      { member, was: expectedValue }: { member: string; was: unknown },
+    ): Promise<void> => {
       const command = new PutItemCommand({
         TableName,
         Item: toItem({ ...members, ...key }),
-        ConditionExpression: `attribute_not_exists(#member)${was === undefined ? '' : ' OR #member = :was'}`,
+        ConditionExpression: `attribute_not_exists(#member)${expectedValue === undefined ? '' : ' OR #member = :was'}`,
         ExpressionAttributeNames: { '#member': member },
-        ...(was !== undefined && { ExpressionAttributeValues: { ':was': toAttribute(was) } }),
+        ...(expectedValue !== undefined && { ExpressionAttributeValues: { ':was': toAttribute(expectedValue) } }),
       });
       await ignoreError('ConditionalCheckFailedException', client(region).send(command));
     },
 
     /** An atomic compare-and-set. Returns false if the condition failed and nothing was written. */
-    change: async (key: Key, { set, remove, when, values }: Change): Promise<boolean> => {
+    change: async (key: Key, { set, remove, when: condition, values }: ConditionalUpdate): Promise<boolean> => {
       const update = [set && `SET ${set}`, remove && `REMOVE ${remove}`].filter(Boolean).join(' ');
       const definedValues = Object.entries(values).filter(([, value]) => value !== undefined);
       const command = new UpdateItemCommand({
         TableName,
         Key: toItem(key),
         UpdateExpression: update,
-        ConditionExpression: when,
+        ConditionExpression: condition,
         // Every attribute name uses a placeholder, because many of them are reserved words in DynamoDB.
         ExpressionAttributeNames: Object.fromEntries(
-          [...`${update} ${when}`.matchAll(/#(\w+)/g)].map(([placeholder, name]) => [placeholder, name ?? '']),
+          [...`${update} ${condition}`.matchAll(/#(\w+)/g)].map(([placeholder, name]) => [placeholder, name ?? '']),
         ),
         ...(definedValues.length > 0 && {
           ExpressionAttributeValues: Object.fromEntries(

@@ -5,7 +5,7 @@ import type { Adapter } from '../middleware/runtime.ts';
 import type { Journal } from '../ports.ts';
 import { journalTable } from './journal-table.ts';
 
-const noteDays = 90;
+const noteRetentionDays = 90;
 const Note = z.object({ text: z.string() });
 const Address = z.object({ address: z.string() });
 
@@ -13,11 +13,11 @@ const Address = z.object({ address: z.string() });
  * The stored epoch is lower than the new one. The comparison is part of the condition, so that no other writer can
  * intervene.
  */
-const isHigher = `(attribute_not_exists(#epoch) OR #epoch.#counter < :counter
+const higherEpochCondition = `(attribute_not_exists(#epoch) OR #epoch.#counter < :counter
   OR (#epoch.#counter = :counter AND #epoch.#region < :region))`;
 
 /** The stored intent equals the one being written: our earlier attempt succeeded, but its response was lost. */
-const isOurAttempt = `(#intent.#owner = :owner AND #intent.#calledAt = :calledAt
+const sameAttemptCondition = `(#intent.#owner = :owner AND #intent.#calledAt = :calledAt
   AND #intent.#epoch.#counter = :counter AND #intent.#epoch.#region = :region
   AND attribute_not_exists(#intent.#verifiedAt) AND attribute_not_exists(#intent.#publishedAt))`;
 
@@ -25,34 +25,34 @@ const isOurAttempt = `(#intent.#owner = :owner AND #intent.#calledAt = :calledAt
  * The approval request is open: it is the request that the caller read, it has not been declined, and it has not
  * expired. It must be unused, except by our own earlier attempt.
  */
-const isOpenRequest = `#approval.#owner = :owner AND #approval.#askedAt = :askedAt
+const openRequestCondition = `#approval.#owner = :owner AND #approval.#askedAt = :askedAt
   AND #approval.#expiresAt >= :calledAt AND attribute_not_exists(#approval.#declinedAt)
   AND (attribute_not_exists(#approval.#usedAt) OR #approval.#usedAt = :calledAt)`;
 
-const isIntentForEpoch = '#intent.#epoch.#counter = :counter AND #intent.#epoch.#region = :region';
+const intentEpochCondition = '#intent.#epoch.#counter = :counter AND #intent.#epoch.#region = :region';
 
 /** DynamoDB, one table per Region. https://docs.aws.amazon.com/amazondynamodb/latest/APIReference/ */
 export const journal: Adapter<Journal> = (runtime) => {
   const table = journalTable(runtime);
-  const incident = (datastore: string) => ({ datastore, item: 'incident' });
+  const getIncidentKey = (datastore: string) => ({ datastore, item: 'incident' });
 
   return {
-    readIncident: async (datastore) => (await table.read(incident(datastore), Incident)) ?? { datastore },
+    readIncident: async (datastore) => (await table.read(getIncidentKey(datastore), Incident)) ?? { datastore },
 
     /**
      * Acquires the lock only if it is free, already ours, or unchanged since the caller read it. This guarantees that
      * there are never two owners (N10). `yielding` is also compared, because the lock cannot be preempted once its
      * owner has stopped waiting.
      */
-    claim: (datastore, { claim, from }) => {
-      const isSameClaim =
+    claim: (datastore, { claim: lock, from }) => {
+      const sameLockCondition =
         '#claim.#owner = :fromOwner AND #claim.#since = :fromSince AND #claim.#yielding = :fromYielding';
-      return table.change(incident(datastore), {
+      return table.change(getIncidentKey(datastore), {
         set: '#claim = :claim',
-        when: `attribute_not_exists(#claim) OR #claim.#owner = :owner${from === undefined ? '' : ` OR (${isSameClaim})`}`,
+        when: `attribute_not_exists(#claim) OR #claim.#owner = :owner${from === undefined ? '' : ` OR (${sameLockCondition})`}`,
         values: {
-          claim,
-          owner: claim.owner,
+          claim: lock,
+          owner: lock.owner,
           fromOwner: from?.owner,
           fromSince: from?.since,
           fromYielding: from?.yielding,
@@ -60,18 +60,18 @@ export const journal: Adapter<Journal> = (runtime) => {
       });
     },
 
-    setYielding: (datastore, owner, yielding) =>
-      table.change(incident(datastore), {
+    setPreemptible: (datastore, owner, isPreemptible) =>
+      table.change(getIncidentKey(datastore), {
         set: '#claim.#yielding = :yielding',
         when: '#claim.#owner = :owner',
-        values: { owner, yielding },
+        values: { owner, yielding: isPreemptible },
       }),
 
-    recordObsoleteRequest: (datastore, owner, mootAt) =>
-      table.change(incident(datastore), {
+    recordObsoleteRequest: (datastore, owner, obsoleteAt) =>
+      table.change(getIncidentKey(datastore), {
         set: '#claim.#mootAt = :mootAt',
         when: '#claim.#owner = :owner',
-        values: { owner, mootAt },
+        values: { owner, mootAt: obsoleteAt },
       }),
 
     /**
@@ -79,7 +79,7 @@ export const journal: Adapter<Journal> = (runtime) => {
      * may have succeeded even though its response was lost.
      */
     release: (datastore, owner) =>
-      table.change(incident(datastore), {
+      table.change(getIncidentKey(datastore), {
         remove: '#claim',
         when: 'attribute_not_exists(#claim) OR #claim.#owner = :owner',
         values: { owner },
@@ -87,35 +87,35 @@ export const journal: Adapter<Journal> = (runtime) => {
 
     /** Allows one promotion call per epoch (N12), only by the lock owner (N10), and only with a higher epoch. */
     accept: (datastore, intent, approval) =>
-      table.change(incident(datastore), {
+      table.change(getIncidentKey(datastore), {
         set: `#intent = :intent, #epoch = :epoch${approval ? ', #approval.#usedAt = :calledAt' : ''}`,
-        when: `#claim.#owner = :owner AND (${isHigher} OR ${isOurAttempt})${approval ? ` AND ${isOpenRequest}` : ''}`,
+        when: `#claim.#owner = :owner AND (${higherEpochCondition} OR ${sameAttemptCondition})${approval ? ` AND ${openRequestCondition}` : ''}`,
         values: {
           intent,
           epoch: intent.epoch,
           owner: intent.owner,
           calledAt: intent.calledAt,
           askedAt: approval?.askedAt,
-          ...epochValues(intent.epoch),
+          ...toEpochValues(intent.epoch),
         },
       }),
 
     ask: (datastore, request) =>
-      table.change(incident(datastore), {
+      table.change(getIncidentKey(datastore), {
         set: '#approval = :approval, #claim.#yielding = :yielding',
         when: '#claim.#owner = :owner',
         values: { owner: request.owner, approval: request, yielding: true },
       }),
 
     withdraw: (datastore, owner, at) =>
-      table.change(incident(datastore), {
+      table.change(getIncidentKey(datastore), {
         set: '#approval.#expiresAt = :at',
         when: '#approval.#owner = :owner AND #approval.#expiresAt > :at',
         values: { owner, at },
       }),
 
     recordDecline: (datastore, owner, declinedAt) =>
-      table.change(incident(datastore), {
+      table.change(getIncidentKey(datastore), {
         set: '#approval.#declinedAt = :declinedAt',
         when: '#approval.#owner = :owner AND attribute_not_exists(#approval.#usedAt)',
         values: { owner, declinedAt },
@@ -126,41 +126,41 @@ export const journal: Adapter<Journal> = (runtime) => {
      * response may have been lost.
      */
     recordSeparation: (datastore, epoch, { calledAt, approval: { owner, askedAt } }) =>
-      table.change(incident(datastore), {
+      table.change(getIncidentKey(datastore), {
         set: '#intent.#separateCalledAt = :calledAt, #approval.#usedAt = :calledAt',
-        when: `#claim.#owner = :owner AND #intent.#owner = :owner AND ${isIntentForEpoch} AND ${isOpenRequest}
+        when: `#claim.#owner = :owner AND #intent.#owner = :owner AND ${intentEpochCondition} AND ${openRequestCondition}
           AND (attribute_not_exists(#intent.#separateCalledAt) OR #intent.#separateCalledAt = :calledAt)`,
-        values: { owner, calledAt, askedAt, ...epochValues(epoch) },
+        values: { owner, calledAt, askedAt, ...toEpochValues(epoch) },
       }),
 
     /** Progress is tied to an epoch, so that a late writer cannot mark a newer intent as done. */
     recordProgress: async (datastore, epoch, progress) => {
       const entries = Object.entries(progress).filter(([, at]) => at !== undefined);
       if (entries.length === 0) return true;
-      return table.change(incident(datastore), {
+      return table.change(getIncidentKey(datastore), {
         set: entries.map(([name]) => `#intent.#${name} = :${name}`).join(', '),
-        when: isIntentForEpoch,
-        values: { ...Object.fromEntries(entries), ...epochValues(epoch) },
+        when: intentEpochCondition,
+        values: { ...Object.fromEntries(entries), ...toEpochValues(epoch) },
       });
     },
 
-    rememberEpoch: async (datastore, epoch) => {
-      await table.change(incident(datastore), {
+    storeEpoch: async (datastore, epoch) => {
+      await table.change(getIncidentKey(datastore), {
         set: '#epoch = :epoch',
-        when: isHigher,
-        values: { epoch, ...epochValues(epoch) },
+        when: higherEpochCondition,
+        values: { epoch, ...toEpochValues(epoch) },
       });
     },
 
-    changeOutage: (datastore, { from, to }) =>
-      table.change(incident(datastore), {
+    updateOutage: (datastore, { from, to }) =>
+      table.change(getIncidentKey(datastore), {
         ...(to ? { set: '#outage = :outage' } : { remove: '#outage' }),
         when: from ? '#outage.#revision = :revision' : 'attribute_not_exists(#outage)',
         values: { outage: to, revision: from?.revision },
       }),
 
     recordPause: async (datastore, pause) => {
-      await table.change(incident(datastore), {
+      await table.change(getIncidentKey(datastore), {
         set: '#gameDayPause = :pause',
         when: 'attribute_not_exists(#gameDayPause) OR #gameDayPause.#since <= :since',
         values: { pause, since: pause.since },
@@ -168,25 +168,25 @@ export const journal: Adapter<Journal> = (runtime) => {
     },
 
     readProbe: (datastore) => table.read({ datastore, item: 'probe' }, ProbeMemory),
-    writeProbe: (memory, before) =>
-      table.replace({ datastore: memory.datastore, item: 'probe' }, memory, {
+    writeProbe: (state, previousState) =>
+      table.replace({ datastore: state.datastore, item: 'probe' }, state, {
         member: 'lookedAt',
-        was: before?.lookedAt,
+        was: previousState?.lookedAt,
       }),
     readAddress: async (datastore, region) =>
       (await table.read({ datastore, item: `address#${region}` }, Address))?.address,
     writeAddress: (datastore, region, address) => table.write({ datastore, item: `address#${region}` }, { address }),
     readReconcile: (datastore) => table.read({ datastore, item: 'reconcile' }, ReconcileMemory),
-    writeReconcile: (memory) => table.write({ datastore: memory.datastore, item: 'reconcile' }, memory),
+    writeReconcile: (state) => table.write({ datastore: state.datastore, item: 'reconcile' }, state),
 
     note: (datastore, key, text) =>
       table.write(
         { datastore, item: `note#${key}` },
-        { text, expiresAt: Math.floor(runtime.clock.now().getTime() / 1000) + noteDays * 86_400 },
+        { text, expiresAt: Math.floor(runtime.clock.now().getTime() / 1000) + noteRetentionDays * 86_400 },
       ),
     keep: (datastore, key, text) => table.write({ datastore, item: `note#${key}` }, { text }),
     readNote: async (datastore, key) => (await table.read({ datastore, item: `note#${key}` }, Note))?.text,
   };
 };
 
-const epochValues = ({ counter, region }: Epoch) => ({ counter, region });
+const toEpochValues = ({ counter, region }: Epoch) => ({ counter, region });

@@ -1,5 +1,5 @@
 import { type CloudWatchClient, GetMetricDataCommand, type MetricDataQuery } from '@aws-sdk/client-cloudwatch';
-import { allPages } from './paginate.ts';
+import { readAllPages } from './paginate.ts';
 import { requireField } from './responses.ts';
 
 export interface DataPoint {
@@ -20,7 +20,7 @@ export const readMetricData = async (
 ): Promise<ReadonlyMap<string, readonly DataPoint[]>> => {
   if (queries.length > maxQueries) throw new Error(`${queries.length} queries exceed the limit of ${maxQueries}`);
 
-  const pages = await allPages(
+  const pages = await readAllPages(
     (NextToken) =>
       client.send(
         new GetMetricDataCommand({
@@ -38,18 +38,18 @@ export const readMetricData = async (
   for (const result of pages.flatMap((page) => page.MetricDataResults ?? [])) {
     const { Id, Timestamps = [], Values = [], StatusCode } = result;
     if (StatusCode === 'InternalError' || StatusCode === 'Forbidden') throw new Error(`${Id}: ${StatusCode}`);
-    const more = Timestamps.map((at, index) => ({
+    const newPoints = Timestamps.map((at, index) => ({
       at: requireField(at, 'a time'),
       value: requireField(Values[index], 'a value'),
     }));
     const id = requireField(Id, 'a query id');
-    points.set(id, [...(points.get(id) ?? []), ...more]);
+    points.set(id, [...(points.get(id) ?? []), ...newPoints]);
   }
   return points;
 };
 
 /** Identifies a metric of one ElastiCache node. With Valkey and Redis, each node is a single-node cache cluster. */
-export const nodeMetric = (MetricName: string, node: string) => ({
+export const buildNodeMetric = (MetricName: string, node: string) => ({
   Namespace: 'AWS/ElastiCache',
   MetricName,
   Dimensions: [

@@ -8,7 +8,7 @@ import {
 import type { Objects } from '../backup-ports.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import { createClientCache } from './clients.ts';
-import { allPages } from './paginate.ts';
+import { readAllPages } from './paginate.ts';
 import { requireField } from './responses.ts';
 
 /**
@@ -19,13 +19,13 @@ const maxBytes = 4_000_000;
 
 /** S3. https://docs.aws.amazon.com/AmazonS3/latest/API/ */
 export const objects: Adapter<Objects> = (runtime) => {
-  const clientFor = createClientCache(runtime, (options) => new S3Client(options));
-  const here = runtime.settings.region;
-  const client = clientFor(here);
+  const getClient = createClientCache(runtime, (options) => new S3Client(options));
+  const localRegion = runtime.settings.region;
+  const client = getClient(localRegion);
   return {
-    list: async (Bucket, Prefix, region = here) => {
-      const pages = await allPages(
-        (ContinuationToken) => clientFor(region).send(new ListObjectsV2Command({ Bucket, Prefix, ContinuationToken })),
+    list: async (Bucket, Prefix, region = localRegion) => {
+      const pages = await readAllPages(
+        (ContinuationToken) => getClient(region).send(new ListObjectsV2Command({ Bucket, Prefix, ContinuationToken })),
         (page) => page.NextContinuationToken,
       );
       return pages
@@ -38,8 +38,8 @@ export const objects: Adapter<Objects> = (runtime) => {
         }));
     },
 
-    read: async (Bucket, Key, region = here) => {
-      const { Body, ContentLength } = await clientFor(region).send(new GetObjectCommand({ Bucket, Key }));
+    read: async (Bucket, Key, region = localRegion) => {
+      const { Body, ContentLength } = await getClient(region).send(new GetObjectCommand({ Bucket, Key }));
       const body = requireField(Body, 'a body');
       if (requireField(ContentLength, 'a size') <= maxBytes) return body.transformToString();
       // Aborting the request instead would raise an unhandled error on the stream.

@@ -11,12 +11,12 @@ export interface SnsMessage {
  * SNS accepts 262,144 bytes. A UTF-16 code unit takes at most three bytes, even in JSON, because a page contains no
  * control characters. https://docs.aws.amazon.com/sns/latest/api/API_Publish.html
  */
-const maxBody = 80_000;
+const maxBodyLength = 80_000;
 
 /** Formats the page as plain text, for email and custom subscribers. */
 export const formatPlain = ({ subject, body }: Message): SnsMessage => ({
-  Subject: subjectLine(subject),
-  Message: truncate(body, maxBody),
+  Subject: formatSubject(subject),
+  Message: truncate(body, maxBodyLength),
 });
 
 /** Sentences that explain how an incident gets resolved. */
@@ -41,24 +41,34 @@ export const formatForPager = (
   { subject, body, pager: { opens, resolves } }: Message,
   context: SendContext,
 ): SnsMessage[] => {
-  const [lead = '', ...rest] = body.split('\n\n');
-  const change = (AlarmName: string, NewStateValue: 'ALARM' | 'OK', paragraphs: readonly string[]): SnsMessage => ({
-    Subject: subjectLine(`${NewStateValue}: ${subject.replace(/^(ALARM|OK): /, '')}`),
+  const [headline = '', ...rest] = body.split('\n\n');
+  const buildStateChange = (
+    AlarmName: string,
+    NewStateValue: 'ALARM' | 'OK',
+    paragraphs: readonly string[],
+  ): SnsMessage => ({
+    Subject: formatSubject(`${NewStateValue}: ${subject.replace(/^(ALARM|OK): /, '')}`),
     Message: JSON.stringify({
       AlarmName,
       NewStateValue,
       OldStateValue: NewStateValue === 'OK' ? 'ALARM' : 'OK',
       // This is the maximum length of a reason in CloudWatch.
-      NewStateReason: truncate(`${subject}. ${lead.replaceAll('\n', ' ')}`, 1023),
-      AlarmDescription: truncate([subject, ...paragraphs].join('\n\n'), maxBody),
-      ...alarmFields({ name: AlarmName, subject }, context),
+      NewStateReason: truncate(`${subject}. ${headline.replaceAll('\n', ' ')}`, 1023),
+      AlarmDescription: truncate([subject, ...paragraphs].join('\n\n'), maxBodyLength),
+      ...buildAlarmFields({ name: AlarmName, subject }, context),
     }),
   });
   return [
     ...(opens
-      ? [change(opens.key, 'ALARM', [truncate(lead, maxBody / 2), resolutionNotes[opens.closedBy], ...rest])]
+      ? [
+          buildStateChange(opens.key, 'ALARM', [
+            truncate(headline, maxBodyLength / 2),
+            resolutionNotes[opens.closedBy],
+            ...rest,
+          ]),
+        ]
       : []),
-    ...resolves.map((key) => change(key, 'OK', [lead])),
+    ...resolves.map((key) => buildStateChange(key, 'OK', [headline])),
   ];
 };
 
@@ -73,18 +83,18 @@ export const formatCompositeTest = (context: SendContext): SnsMessage => {
   const {
     Trigger: _,
     AlarmConfigurationUpdatedTimestamp: __,
-    ...common
-  } = alarmFields({ name, subject: name }, context);
+    ...commonFields
+  } = buildAlarmFields({ name, subject: name }, context);
   const reason = 'This is a test. It shows that the pager accepts composite alarms.';
   return {
-    Subject: subjectLine(`ALARM: "${name}" in ${common.Region}`),
+    Subject: formatSubject(`ALARM: "${name}" in ${commonFields.Region}`),
     Message: JSON.stringify({
       AlarmName: name,
       AlarmDescription: `${reason} ${resolutionNotes.person}`,
       NewStateValue: 'ALARM',
       OldStateValue: 'OK',
       NewStateReason: reason,
-      ...common,
+      ...commonFields,
       AlarmRule: 'TRUE',
       TriggeringChildren: [],
     }),
@@ -95,7 +105,7 @@ export const formatCompositeTest = (context: SendContext): SnsMessage => {
  * The remaining members of a CloudWatch notification. The alarm does not exist, but some pagers drop a message if any
  * member is missing.
  */
-const alarmFields = ({ name, subject }: { name: string; subject: string }, { topicArn, now }: SendContext) => {
+const buildAlarmFields = ({ name, subject }: { name: string; subject: string }, { topicArn, now }: SendContext) => {
   const [, partition, , region, account] = topicArn.split(':');
   const time = now.toISOString().replace('Z', '+0000');
   return {
@@ -129,7 +139,7 @@ const alarmFields = ({ name, subject }: { name: string; subject: string }, { top
 /** https://docs.aws.amazon.com/chatbot/latest/adminguide/custom-notifs.html */
 const chatLimits = { title: 250, description: 8000, nextStep: 350 };
 
-const fence = '```';
+const codeFence = '```';
 
 /**
  * Formats the page as a custom notification for Amazon Q Developer in chat applications. Slack and Teams use different
@@ -142,9 +152,9 @@ export const formatForChat = (
 ): SnsMessage => {
   // Only links to the runbook stay clickable.
   const link = `${runbook}#`;
-  const [lead = '', ...rest] = body.split(link).map(sanitize).join(link).split('\n\n');
-  const prose = truncate(escapeStyling(lead).replaceAll('\n', '\n\n'), chatLimits.description / 2);
-  const room = chatLimits.description - `${prose}\n\n${fence}\n\n${fence}`.length;
+  const [headline = '', ...rest] = body.split(link).map(sanitize).join(link).split('\n\n');
+  const prose = truncate(escapeStyling(headline).replaceAll('\n', '\n\n'), chatLimits.description / 2);
+  const remainingLength = chatLimits.description - `${prose}\n\n${codeFence}\n\n${codeFence}`.length;
   const sections = (body.split('\n').at(-1) ?? '').split(/,? /).filter((word) => word.startsWith(link));
   return {
     Message: JSON.stringify({
@@ -153,7 +163,7 @@ export const formatForChat = (
       content: {
         textType: 'client-markdown',
         title: truncate(escapeStyling(sanitize(subject)), chatLimits.title),
-        description: `${prose}\n\n${fence}\n${truncate(rest.join('\n\n'), room)}\n${fence}`,
+        description: `${prose}\n\n${codeFence}\n${truncate(rest.join('\n\n'), remainingLength)}\n${codeFence}`,
         nextSteps: [
           ...links.filter(({ length }) => length <= chatLimits.nextStep),
           ...sections.map((section) => truncate(section, chatLimits.nextStep)),
@@ -182,7 +192,7 @@ const escapeStyling = (text: string): string =>
     .replace(/(?<![a-z0-9])_/gi, 'ˍ');
 
 /** SNS accepts a subject of at most 100 printable ASCII characters. */
-const subjectLine = (subject: string): string => subject.replace(/[^\x21-\x7e]+/g, ' ').slice(0, 100);
+const formatSubject = (subject: string): string => subject.replace(/[^\x21-\x7e]+/g, ' ').slice(0, 100);
 
 /** Truncates text to `max` code units, marks it as cut, and never splits a surrogate pair. */
 const truncate = (text: string, max: number): string =>

@@ -8,9 +8,9 @@ const maxPages = 50;
  * Reads all pages of a response. If one page fails, the whole call fails, because a partial result must never look
  * complete. `getNextMarker` returns the marker for the next page, or nothing on the last page.
  */
-export const allPages = async <Page>(
+export const readAllPages = async <Page>(
   fetchPage: (marker: string | undefined) => Promise<Page>,
-  next: (page: Page) => string | undefined,
+  getNextMarker: (page: Page) => string | undefined,
 ): Promise<readonly Page[]> => {
   const pages: Page[] = [];
   let marker: string | undefined;
@@ -19,7 +19,7 @@ export const allPages = async <Page>(
     const page = await fetchPage(marker);
     pages.push(page);
     // Some services return an empty marker on the last page.
-    marker = next(page) || undefined;
+    marker = getNextMarker(page) || undefined;
   } while (marker !== undefined);
   return pages;
 };
@@ -30,8 +30,10 @@ export type Listing<Member extends string> = { [Key in Member]?: unknown[] | und
 };
 
 /** Returns the items from all pages of an ElastiCache list response. */
-export const allItems = async <Member extends string, Page extends Listing<Member>>(
+export const readAllItems = async <Member extends string, Page extends Listing<Member>>(
   member: Member,
   fetchPage: (Marker: string | undefined) => Promise<Page>,
 ) =>
-  (await allPages(fetchPage, (page) => page.Marker)).flatMap((page) => page[member] ?? []) as NonNullable<Page[Member]>;
+  (await readAllPages(fetchPage, (page) => page.Marker)).flatMap((page) => page[member] ?? []) as NonNullable<
+    Page[Member]
+  >;

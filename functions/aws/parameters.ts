@@ -4,9 +4,9 @@ import type { Region } from '../contract/region.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { Parameters, Parameter as View } from '../ports.ts';
 import { attempt } from '../shared/call-result.ts';
-import { whileThrottled } from '../shared/while-throttled.ts';
+import { retryWhileThrottled } from '../shared/retry-throttled.ts';
+import { createBatchedReader } from './batched-reader.ts';
 import { createClientCache } from './clients.ts';
-import { inBatches } from './in-batches.ts';
 import { requireField } from './responses.ts';
 
 /** The maximum number of names in one `GetParameters` call. */
@@ -29,15 +29,20 @@ export const parameters: Adapter<Parameters> = (runtime) => {
       new GetParametersCommand({ Names: [...names] }),
     );
     // A version is requested as `name:3`. The response returns `:3` as the selector.
-    const found = new Map(
-      Parameters.map((each) => [`${requireField(each.Name, 'a name')}${each.Selector ?? ''}`, each]),
+    const parametersByName = new Map(
+      Parameters.map((parameter) => [
+        `${requireField(parameter.Name, 'a name')}${parameter.Selector ?? ''}`,
+        parameter,
+      ]),
     );
-    const isComplete = names.every((name) => found.has(name) || InvalidParameters.includes(name));
+    const isComplete = names.every((name) => parametersByName.has(name) || InvalidParameters.includes(name));
     if (!isComplete) throw new Error('the AWS response is missing some of the parameters');
-    return found;
+    return parametersByName;
   };
-  const read = inBatches(runtime, maxNames, (region: Region, names: readonly string[]) =>
-    region === settings.region ? whileThrottled(fastRetries, () => readBatch(region, names)) : readBatch(region, names),
+  const read = createBatchedReader(runtime, maxNames, (region: Region, names: readonly string[]) =>
+    region === settings.region
+      ? retryWhileThrottled(fastRetries, () => readBatch(region, names))
+      : readBatch(region, names),
   );
   const readOne: Parameters['read'] = (region, name) => attempt(async () => toParameterView(await read(region, name)));
   const { switchParameter, acknowledgedParameter } = deploymentNames(settings.config);
@@ -48,7 +53,7 @@ export const parameters: Adapter<Parameters> = (runtime) => {
     readAcknowledgement: (region, datastore) => readOne(region, acknowledgedParameter(datastore)),
 
     write: async (Name, Value) => {
-      const { Version } = await whileThrottled(runtime, () =>
+      const { Version } = await retryWhileThrottled(runtime, () =>
         client(settings.region).send(new PutParameterCommand({ Name, Value, Type: 'String', Overwrite: true })),
       );
       return requireField(Version, 'a version');

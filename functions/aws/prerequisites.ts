@@ -16,7 +16,7 @@ import type { Adapter } from '../middleware/runtime.ts';
 import { createClientCache } from './clients.ts';
 import { readUserGroup } from './cluster-settings.ts';
 import { isSecurityGroupInVpc, readSubnet } from './ec2.ts';
-import { allItems } from './paginate.ts';
+import { readAllItems } from './paginate.ts';
 import { ignoreError, requireField } from './responses.ts';
 
 /**
@@ -46,24 +46,28 @@ export const prerequisites: Adapter<Prerequisites> = (runtime) => {
     userGroup: (id) => readUserGroup(client, id),
 
     versions: async (Engine) => {
-      const all = await allItems('CacheEngineVersions', (Marker) =>
+      const versions = await readAllItems('CacheEngineVersions', (Marker) =>
         client.send(new DescribeCacheEngineVersionsCommand({ Engine, Marker })),
       );
-      return all.map((each) => ({ version: each.EngineVersion ?? '', family: each.CacheParameterGroupFamily ?? '' }));
+      return versions.map((version) => ({
+        version: version.EngineVersion ?? '',
+        family: version.CacheParameterGroupFamily ?? '',
+      }));
     },
 
-    familyOf: async (name) => {
+    getParameterGroupFamily: async (name) => {
       const command = new DescribeCacheParameterGroupsCommand({ CacheParameterGroupName: name.toLowerCase() });
-      const found = await ignoreError('CacheParameterGroupNotFoundFault', client.send(command));
-      return found && requireField(found.CacheParameterGroups?.[0]?.CacheParameterGroupFamily, 'a family');
+      const response = await ignoreError('CacheParameterGroupNotFoundFault', client.send(command));
+      return response && requireField(response.CacheParameterGroups?.[0]?.CacheParameterGroupFamily, 'a family');
     },
 
-    keyState: async (KeyId) => {
-      const found = await ignoreError('NotFoundException', kms.send(new DescribeKeyCommand({ KeyId })));
-      return found && requireField(found.KeyMetadata?.KeyState, 'a key state');
+    getKeyState: async (KeyId) => {
+      const response = await ignoreError('NotFoundException', kms.send(new DescribeKeyCommand({ KeyId })));
+      return response && requireField(response.KeyMetadata?.KeyState, 'a key state');
     },
 
-    hasFunction: async (arn) => (await ignoreError('ResourceNotFoundException', lookUp(lambda, arn))) !== undefined,
+    hasFunction: async (arn) =>
+      (await ignoreError('ResourceNotFoundException', probeFunction(lambda, arn))) !== undefined,
   };
 };
 
@@ -71,7 +75,7 @@ export const prerequisites: Adapter<Prerequisites> = (runtime) => {
  * `GetFunction` would expose the function's code and environment, and a dry run of `Invoke` requires permission to
  * invoke it. These calls only expose a few settings.
  */
-const lookUp = (lambda: LambdaClient, arn: string): Promise<object> => {
+const probeFunction = (lambda: LambdaClient, arn: string): Promise<object> => {
   const parts = arn.split(':');
   const [FunctionName, Qualifier] = [parts.slice(0, 7).join(':'), parts[7]];
   if (Qualifier === undefined) return lambda.send(new GetFunctionConcurrencyCommand({ FunctionName }));

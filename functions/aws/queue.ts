@@ -1,7 +1,7 @@
 import { SendMessageBatchCommand, SQSClient } from '@aws-sdk/client-sqs';
 import { variables } from '../contract/settings.ts';
 import type { Adapter } from '../middleware/runtime.ts';
-import { required } from '../middleware/settings.ts';
+import { requireSetting } from '../middleware/settings.ts';
 import type { Queue } from '../ports.ts';
 import { createClientCache } from './clients.ts';
 
@@ -13,9 +13,9 @@ export const queue: Adapter<Queue> = (runtime) => {
 
   return {
     send: async (messages) => {
-      const { Failed: [rejected] = [] } = await client(region).send(
+      const { Failed: [failedEntry] = [] } = await client(region).send(
         new SendMessageBatchCommand({
-          QueueUrl: required(queueUrl, variables.queueUrl),
+          QueueUrl: requireSetting(queueUrl, variables.queueUrl),
           Entries: messages.map(({ body, delaySeconds }, index) => ({
             Id: String(index),
             MessageBody: body,
@@ -24,7 +24,7 @@ export const queue: Adapter<Queue> = (runtime) => {
         }),
       );
       // SQS returns status 200 even if it rejects a message.
-      if (rejected) throw new Error(`SQS rejected a message: ${rejected.Message ?? rejected.Code}`);
+      if (failedEntry) throw new Error(`SQS rejected a message: ${failedEntry.Message ?? failedEntry.Code}`);
     },
   };
 };

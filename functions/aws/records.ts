@@ -10,13 +10,13 @@ import {
 } from '@aws-sdk/client-route-53';
 import { RecordBusy, RecordConflict } from '../contract/errors.ts';
 import type { Adapter } from '../middleware/runtime.ts';
-import type { RecordSet, Records } from '../ports.ts';
+import type { DnsRecords, RecordSet } from '../ports.ts';
 import { isThrottled } from '../shared/call-result.ts';
 import { getErrorMessage } from '../shared/errors.ts';
 import { normalizeHost } from '../shared/host.ts';
-import { whileThrottled } from '../shared/while-throttled.ts';
+import { retryWhileThrottled } from '../shared/retry-throttled.ts';
+import { createBatchedReader } from './batched-reader.ts';
 import { createClientCache } from './clients.ts';
-import { inBatches } from './in-batches.ts';
 import { hasErrorName, requireField } from './responses.ts';
 
 /** The maximum number of names that are looked up in one listing of a zone. */
@@ -33,15 +33,15 @@ const retryLimits = { maxRetryMs: 8000, maxPauseMs: 2000 };
  * Route 53. The SDK locates the control plane from this Region's partition. Only throttled calls are retried: after a
  * lost response, the DNS record must be read first. https://docs.aws.amazon.com/Route53/latest/APIReference/
  */
-export const records: Adapter<Records> = (runtime) => {
+export const records: Adapter<DnsRecords> = (runtime) => {
   const clients = createClientCache(runtime, (options) => new Route53Client(options));
-  const client = () => clients(runtime.settings.region, 'route53');
+  const getClient = () => clients(runtime.settings.region, 'route53');
   const withRetries = <T>(call: () => Promise<T>): Promise<T> =>
-    whileThrottled({ clock: runtime.clock, ...retryLimits }, call).catch((error: unknown) => {
+    retryWhileThrottled({ clock: runtime.clock, ...retryLimits }, call).catch((error: unknown) => {
       throw isThrottled(error) ? new RecordBusy(getErrorMessage(error), { cause: error }) : error;
     });
-  const readBatched = inBatches(runtime, maxNames, (zone, names) =>
-    readRecordSets((command) => withRetries(() => client().send(command)), { zone, names }),
+  const readBatched = createBatchedReader(runtime, maxNames, (zone, names) =>
+    readRecordSets((command) => withRetries(() => getClient().send(command)), { zone, names }),
   );
 
   return {
@@ -50,7 +50,7 @@ export const records: Adapter<Records> = (runtime) => {
     // The response is sorted and starts at the given name, so the relevant names are on the first page.
     protected: async (HostedZoneId, StartRecordName) => {
       const { ResourceRecordSetProtections } = await withRetries(() =>
-        client().send(new ListResourceRecordSetProtectionsCommand({ HostedZoneId, StartRecordName })),
+        getClient().send(new ListResourceRecordSetProtectionsCommand({ HostedZoneId, StartRecordName })),
       );
       return requireField(ResourceRecordSetProtections, 'protections').map(({ RecordName }) =>
         normalizeHost(RecordName ?? ''),
@@ -61,7 +61,7 @@ export const records: Adapter<Records> = (runtime) => {
       const Changes = [...remove.map(toChange('DELETE')), ...create.map(toChange('CREATE'))];
       try {
         const { ChangeInfo } = await withRetries(() =>
-          client().send(new ChangeResourceRecordSetsCommand({ HostedZoneId, ChangeBatch: { Changes } })),
+          getClient().send(new ChangeResourceRecordSetsCommand({ HostedZoneId, ChangeBatch: { Changes } })),
         );
         return requireField(ChangeInfo?.Id, "the change's id");
       } catch (error) {
@@ -73,7 +73,7 @@ export const records: Adapter<Records> = (runtime) => {
 };
 
 type Send = (command: ListResourceRecordSetsCommand) => Promise<ListResourceRecordSetsCommandOutput>;
-type StartAt = Omit<ListResourceRecordSetsCommandInput, 'HostedZoneId' | 'MaxItems'>;
+type ListPosition = Omit<ListResourceRecordSetsCommandInput, 'HostedZoneId' | 'MaxItems'>;
 
 /**
  * Reads all record sets for these names, keyed by name. Route 53 lists a zone in sorted order, 300 sets per page, so
@@ -84,32 +84,35 @@ const readRecordSets = async (
   send: Send,
   { zone, names }: { readonly zone: string; readonly names: readonly string[] },
 ): Promise<ReadonlyMap<string, readonly ResourceRecordSet[]>> => {
-  const wanted = names.map(normalizeHost).toSorted((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
-  const found = new Map<string, ResourceRecordSet[]>(wanted.map((name) => [name, []]));
-  let start: StartAt | undefined = { StartRecordName: wanted[0] };
+  const sortedNames = names.map(normalizeHost).toSorted((a, b) => (getSortKey(a) < getSortKey(b) ? -1 : 1));
+  const setsByName = new Map<string, ResourceRecordSet[]>(sortedNames.map((name) => [name, []]));
+  let start: ListPosition | undefined = { StartRecordName: sortedNames[0] };
   while (start !== undefined) {
     const page = await send(new ListResourceRecordSetsCommand({ HostedZoneId: zone, ...start }));
     for (const set of requireField(page.ResourceRecordSets, 'record sets'))
-      found.get(normalizeHost(set.Name ?? ''))?.push(set);
-    start = page.IsTruncated === true ? nextStart(page, wanted) : undefined;
+      setsByName.get(normalizeHost(set.Name ?? ''))?.push(set);
+    start = page.IsTruncated === true ? getNextStart(page, sortedNames) : undefined;
   }
-  return found;
+  return setsByName;
 };
 
 /**
  * Returns the position at which to continue listing. This is the next record set of a name that spans pages, or
  * otherwise the first requested name after this page.
  */
-const nextStart = (page: ListResourceRecordSetsCommandOutput, wanted: readonly string[]): StartAt | undefined => {
-  const next = normalizeHost(requireField(page.NextRecordName, 'the next name'));
-  const name = wanted.find((each) => sortKey(each) >= sortKey(next));
-  if (name !== next) return name === undefined ? undefined : { StartRecordName: name };
+const getNextStart = (
+  page: ListResourceRecordSetsCommandOutput,
+  sortedNames: readonly string[],
+): ListPosition | undefined => {
+  const nextName = normalizeHost(requireField(page.NextRecordName, 'the next name'));
+  const name = sortedNames.find((candidate) => getSortKey(candidate) >= getSortKey(nextName));
+  if (name !== nextName) return name === undefined ? undefined : { StartRecordName: name };
   const { NextRecordType: StartRecordType, NextRecordIdentifier: StartRecordIdentifier } = page;
   return { StartRecordName: name, StartRecordType, StartRecordIdentifier };
 };
 
 /** The sort key of a name. Route 53 lists `www.example.com` as `com.example.www.`. */
-const sortKey = (name: string): string => `${name.split('.').toReversed().join('.')}.`;
+const getSortKey = (name: string): string => `${name.split('.').toReversed().join('.')}.`;
 
 /**
  * Returns the reason if Route 53 rejected the batch itself, because the DNS record changed since it was read or is
@@ -129,11 +132,11 @@ const toRecordSet = (set: ResourceRecordSet): RecordSet => ({
   // `routed`, so that nothing modifies it.
   type: set.Type === 'TXT' ? 'TXT' : 'CNAME',
   ttl: set.TTL ?? 0,
-  values: isPlain(set) ? (set.ResourceRecords ?? []).map(({ Value }) => requireField(Value, 'a value')) : [],
-  routed: !isPlain(set) || set.SetIdentifier !== undefined || set.HealthCheckId !== undefined,
+  values: isSimpleRecord(set) ? (set.ResourceRecords ?? []).map(({ Value }) => requireField(Value, 'a value')) : [],
+  routed: !isSimpleRecord(set) || set.SetIdentifier !== undefined || set.HealthCheckId !== undefined,
 });
 
-const isPlain = ({ Type, AliasTarget }: ResourceRecordSet): boolean =>
+const isSimpleRecord = ({ Type, AliasTarget }: ResourceRecordSet): boolean =>
   AliasTarget === undefined && (Type === 'CNAME' || Type === 'TXT');
 
 const toChange =

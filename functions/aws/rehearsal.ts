@@ -1,6 +1,6 @@
 import { CloudWatchClient, SetAlarmStateCommand } from '@aws-sdk/client-cloudwatch';
 import { DescribeExecutionCommand, SFNClient, StartExecutionCommand } from '@aws-sdk/client-sfn';
-import { partitionOf } from '../contract/aws-regions.ts';
+import { getRegionPartition } from '../contract/aws-regions.ts';
 import { deploymentNames } from '../contract/deployment.ts';
 import { metrics, names } from '../contract/names.ts';
 import type { Adapter } from '../middleware/runtime.ts';
@@ -33,7 +33,7 @@ export const rehearsal: Adapter<Rehearsal> = (runtime) => {
     },
 
     start: async (targetRegion, name, input) => {
-      const prefix = `arn:${partitionOf(targetRegion) ?? 'aws'}:states:${targetRegion}:${config.account}`;
+      const prefix = `arn:${getRegionPartition(targetRegion) ?? 'aws'}:states:${targetRegion}:${config.account}`;
       const machine = deploymentNames(runtime.settings.config).machine(names.stateMachine);
       const stateMachineArn = `${prefix}:stateMachine:${machine}`;
       const command = new StartExecutionCommand({ stateMachineArn, name, input });

@@ -1,6 +1,6 @@
 import { DescribeExecutionCommand, ListExecutionsCommand, SFNClient } from '@aws-sdk/client-sfn';
 import type { RestoreExecution, Restores } from '../backup-ports.ts';
-import { partitionOf } from '../contract/aws-regions.ts';
+import { getRegionPartition } from '../contract/aws-regions.ts';
 import { deploymentNames } from '../contract/deployment.ts';
 import { names } from '../contract/names.ts';
 import { parseJson } from '../contract/parse-json.ts';
@@ -22,17 +22,17 @@ const stoppedWithinMs = 10 * minuteMs;
 export const restores: Adapter<Restores> = (runtime) => {
   const client = createClientCache(runtime, (options) => new SFNClient(options));
 
-  const describe = async (region: Region, arn: string, status: string): Promise<RestoreExecution[]> => {
-    const found = await ignoreError(
+  const describeRestore = async (region: Region, arn: string, status: string): Promise<RestoreExecution[]> => {
+    const execution = await ignoreError(
       'ExecutionDoesNotExist',
       client(region).send(new DescribeExecutionCommand({ executionArn: arn })),
     );
     // The other Region may run a later release that accepts more members.
-    const { data: request } = RestoreRequest.loose().safeParse(parseJson(found?.input));
-    if (found?.status !== status || !request || request.dryRun || request.test) return [];
-    const startedAt = requireField(found.startDate, 'a start date').toISOString();
-    const stopped = found.stopDate && { stoppedAt: found.stopDate.toISOString() };
-    return [{ cache: request.cache, region, arn, asked: RestoreOptions.parse(request), startedAt, ...stopped }];
+    const { data: request } = RestoreRequest.loose().safeParse(parseJson(execution?.input));
+    if (execution?.status !== status || !request || request.dryRun || request.test) return [];
+    const startedAt = requireField(execution.startDate, 'a start date').toISOString();
+    const stopFields = execution.stopDate && { stoppedAt: execution.stopDate.toISOString() };
+    return [{ cache: request.cache, region, arn, asked: RestoreOptions.parse(request), startedAt, ...stopFields }];
   };
 
   return {
@@ -40,14 +40,16 @@ export const restores: Adapter<Restores> = (runtime) => {
       attempt(async () => {
         const { account } = runtime.settings.config;
         const machine = deploymentNames(runtime.settings.config).machine(names.restore);
-        const stateMachineArn = `arn:${partitionOf(region) ?? 'aws'}:states:${region}:${account}:stateMachine:${machine}`;
+        const stateMachineArn = `arn:${getRegionPartition(region) ?? 'aws'}:states:${region}:${account}:stateMachine:${machine}`;
         const { executions = [] } = await client(region).send(
           new ListExecutionsCommand({ stateMachineArn, statusFilter: status }),
         );
         const since = runtime.clock.now().getTime() - stoppedWithinMs;
-        const recent = executions.filter(({ stopDate }) => !stopDate || stopDate.getTime() > since);
+        const recentExecutions = executions.filter(({ stopDate }) => !stopDate || stopDate.getTime() > since);
         const runs = await Promise.all(
-          recent.map(({ executionArn }) => describe(region, requireField(executionArn, 'an ARN'), status)),
+          recentExecutions.map(({ executionArn }) =>
+            describeRestore(region, requireField(executionArn, 'an ARN'), status),
+          ),
         );
         return runs.flat();
       }),

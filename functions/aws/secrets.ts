@@ -9,7 +9,7 @@ import type { Adapter } from '../middleware/runtime.ts';
 import type { Secrets } from '../ports.ts';
 import { minuteMs } from '../shared/time.ts';
 import { createClientCache } from './clients.ts';
-import { iamToken } from './iam-token.ts';
+import { generateIamToken } from './iam-token.ts';
 
 const Secret = z.object({ username: z.string().optional(), password: z.string() });
 
@@ -30,12 +30,12 @@ const parseCredentials = (text: string): Credentials | undefined => {
  * also contain passwords for other systems, so keys such as `token` or `db_password` are never used.
  */
 const parseAlternativeKeys = (json: unknown): Credentials | undefined => {
-  const valuesMatching = (keyPattern: RegExp): readonly unknown[] => {
-    const found = Object.entries(Object(json)).filter(([key]) => keyPattern.test(key.replace(/[-_]/g, '')));
-    return [...new Set(found.map(([, value]) => value))];
+  const findValues = (keyPattern: RegExp): readonly unknown[] => {
+    const entries = Object.entries(Object(json)).filter(([key]) => keyPattern.test(key.replace(/[-_]/g, '')));
+    return [...new Set(entries.map(([, value]) => value))];
   };
-  const passwords = valuesMatching(/^(redis|valkey)?(password|authtoken)$/i);
-  const users = valuesMatching(/^(redis|valkey)?user(name)?$/i);
+  const passwords = findValues(/^(redis|valkey)?(password|authtoken)$/i);
+  const users = findValues(/^(redis|valkey)?user(name)?$/i);
   if (passwords.length > 1 || users.length > 1) return undefined;
   return Secret.safeParse({ password: passwords[0], ...(users.length > 0 && { username: users[0] }) }).data;
 };
@@ -50,8 +50,8 @@ export const secrets: Adapter<Secrets> = (runtime) => {
 
   const read = async (SecretId: string): Promise<Credentials> => {
     const { SecretString } = await client(region).send(new GetSecretValueCommand({ SecretId }));
-    const login = parseCredentials(SecretString?.trim() ?? '');
-    if (login) return login;
+    const cacheCredentials = parseCredentials(SecretString?.trim() ?? '');
+    if (cacheCredentials) return cacheCredentials;
     throw new SettingMissing(
       `${SecretId}: expected only the AUTH token, or JSON with "password" and, optionally, "username"`,
     );
@@ -62,21 +62,25 @@ export const secrets: Adapter<Secrets> = (runtime) => {
       const datastore = getCacheConfig(config, name);
       const { auth } = datastore.access;
       if (auth === 'none') return undefined;
-      if ('secret' in auth) return read(settingFor(auth.secret, { name: `${name}.access.auth.secret`, region }));
+      if ('secret' in auth)
+        return read(getRegionalSetting(auth.secret, { name: `${name}.access.auth.secret`, region }));
 
       // ElastiCache stores user IDs in lower case, and an IAM-enabled user's name must equal its ID.
       const user = auth.iam.user.toLowerCase();
       const setting = { name: `${name}.replicationGroups`, region: cacheRegion };
-      const cache = cluster ?? settingFor(datastore.replicationGroups, setting);
+      const cache = cluster ?? getRegionalSetting(datastore.replicationGroups, setting);
       // The token is signed with the same credentials as our calls to AWS.
       const credentials = await client(region).config.credentials();
-      const subject = {
+      const tokenRequest = {
         user,
         cache,
         region: cacheRegion,
         kind: getClusterKind(config, { region: cacheRegion, id: cache }),
       };
-      return { username: user, password: await iamToken(subject, { credentials, now: runtime.clock.now() }) };
+      return {
+        username: user,
+        password: await generateIamToken(tokenRequest, { credentials, now: runtime.clock.now() }),
+      };
     },
   };
 };
@@ -85,7 +89,7 @@ export const secrets: Adapter<Secrets> = (runtime) => {
  * Credentials are cached until the next five-minute mark on the clock. The functions in all Regions therefore pick up a
  * changed secret at about the same time, and rarely use different passwords for long.
  */
-const cachePeriod = (now: Date): number => Math.floor(now.getTime() / (5 * minuteMs));
+const getCachePeriod = (now: Date): number => Math.floor(now.getTime() / (5 * minuteMs));
 
 /**
  * A variant of `secrets` for the periodic checks that caches credentials, because AWS charges for every read. A failed
@@ -94,19 +98,20 @@ const cachePeriod = (now: Date): number => Math.floor(now.getTime() / (5 * minut
 export const cachingSecrets: Adapter<Secrets> = (runtime) => {
   const { clock, settings } = runtime;
   const { credentials } = secrets(runtime);
-  const logins = new Map<string, { readonly login: Credentials | undefined; readonly period: number }>();
+  const credentialCache = new Map<string, { readonly login: Credentials | undefined; readonly period: number }>();
 
   return {
     credentials: async (name, ...cache) => {
-      logins.delete(name);
-      const login = await credentials(name, ...cache);
+      credentialCache.delete(name);
+      const cacheCredentials = await credentials(name, ...cache);
       const { auth } = getCacheConfig(settings.config, name).access;
-      if (auth !== 'none' && 'secret' in auth) logins.set(name, { login, period: cachePeriod(clock.now()) });
-      return login;
+      if (auth !== 'none' && 'secret' in auth)
+        credentialCache.set(name, { login: cacheCredentials, period: getCachePeriod(clock.now()) });
+      return cacheCredentials;
     },
     kept: (name) => {
-      const cached = logins.get(name);
-      return cached?.period === cachePeriod(clock.now()) ? cached.login : undefined;
+      const entry = credentialCache.get(name);
+      return entry?.period === getCachePeriod(clock.now()) ? entry.login : undefined;
     },
   };
 };
@@ -117,7 +122,10 @@ const getCacheConfig = ({ datastores, backups }: Config, name: string) => {
   return cache;
 };
 
-const settingFor = (values: Readonly<Record<string, string>>, setting: { name: string; region: string }): string => {
+const getRegionalSetting = (
+  values: Readonly<Record<string, string>>,
+  setting: { name: string; region: string },
+): string => {
   const value = values[setting.region];
   if (value === undefined)
     throw new SettingMissing(`datastores.${setting.name}.${setting.region}: not in failover.config.ts`);

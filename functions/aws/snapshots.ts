@@ -3,21 +3,21 @@ import type { Snapshots } from '../backup-ports.ts';
 import { getBackupKind, getClusterKind } from '../contract/kinds.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import { createClientCache } from './clients.ts';
-import { nodeSnapshots } from './kinds/node-snapshots.ts';
-import { serverlessSnapshots } from './kinds/serverless-snapshots.ts';
+import { createNodeSnapshots } from './kinds/node-snapshots.ts';
+import { createServerlessSnapshots } from './kinds/serverless-snapshots.ts';
 
 /** ElastiCache snapshots for every kind of cache. */
 export const snapshots: Adapter<Snapshots> = (runtime) => {
   const { region, config } = runtime.settings;
   const client = createClientCache(runtime, (options) => new ElastiCacheClient(options))(region);
-  const nodeAdapter = nodeSnapshots(client, (id) => getClusterKind(config, { region, id }) === 'node');
-  const adapterFor = (name: string): Snapshots =>
-    getBackupKind(config, name) === 'serverless' ? serverlessSnapshots(client) : nodeAdapter;
+  const nodeAdapter = createNodeSnapshots(client, (id) => getClusterKind(config, { region, id }) === 'node');
+  const getAdapter = (name: string): Snapshots =>
+    getBackupKind(config, name) === 'serverless' ? createServerlessSnapshots(client) : nodeAdapter;
   return {
-    read: (name) => adapterFor(name).read(name),
-    take: (name, id, role) => adapterFor(name).take(name, id, role).catch(ignoreIfInProgress),
-    export: (name, bucket) => adapterFor(name).export(name, bucket).catch(ignoreIfInProgress),
-    remove: (name) => adapterFor(name).remove(name),
+    read: (name) => getAdapter(name).read(name),
+    take: (name, id, role) => getAdapter(name).take(name, id, role).catch(ignoreIfInProgress),
+    export: (name, bucket) => getAdapter(name).export(name, bucket).catch(ignoreIfInProgress),
+    remove: (name) => getAdapter(name).remove(name),
   };
 };
 

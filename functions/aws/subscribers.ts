@@ -18,8 +18,10 @@ export const subscribers: Adapter<Subscribers> = (runtime) => {
   };
 
   return {
-    count: async (only) => {
-      const counts = await Promise.all((only ? [only] : listChannels(runtime)).map(countConfirmed));
+    count: async (selectedChannel) => {
+      const counts = await Promise.all(
+        (selectedChannel ? [selectedChannel] : listChannels(runtime)).map(countConfirmed),
+      );
       return counts.reduce((sum, count) => sum + count, 0);
     },
   };

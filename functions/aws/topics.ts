@@ -2,11 +2,11 @@ import { PublishCommand, SNSClient } from '@aws-sdk/client-sns';
 import { type Audience, advice, gdf, print, runbookSection } from '../contract/advice.ts';
 import type { Message } from '../contract/message.ts';
 import { type Channel, channels, pagedLogLine } from '../contract/names.ts';
-import { plainLine } from '../contract/plain-line.ts';
 import type { Region } from '../contract/region.ts';
+import { sanitiseLine } from '../contract/sanitise-line.ts';
 import { variables } from '../contract/settings.ts';
 import type { Adapter, Runtime } from '../middleware/runtime.ts';
-import { required } from '../middleware/settings.ts';
+import { requireSetting } from '../middleware/settings.ts';
 import type { Pager } from '../ports.ts';
 import { describeError } from '../shared/errors.ts';
 import { withFullStop } from '../shared/sentence.ts';
@@ -30,24 +30,28 @@ export const topics: Adapter<Topics> = (runtime) => {
   const { region, config } = runtime.settings;
   const client = createClientCache(runtime, (options) => new SNSClient(options));
 
-  const publish = async (channel: Channel, form: SnsMessage): Promise<PublishResult> => {
+  const publish = async (channel: Channel, snsMessage: SnsMessage): Promise<PublishResult> => {
     const TopicArn = getTopicArns(runtime)[channel];
     try {
-      await client(region).send(new PublishCommand({ TopicArn, ...form }));
+      await client(region).send(new PublishCommand({ TopicArn, ...snsMessage }));
       return { channel };
     } catch (failure) {
       runtime.log.warn('a topic did not take a page', { topic: TopicArn, reason: describeError(failure) });
       return { channel, failure };
     }
   };
-  const send = (forms: Partial<Record<Channel, readonly SnsMessage[]>>): Promise<readonly PublishResult[]> =>
+  const send = (
+    messagesByChannel: Partial<Record<Channel, readonly SnsMessage[]>>,
+  ): Promise<readonly PublishResult[]> =>
     Promise.all(
-      listChannels(runtime).flatMap((channel) => forms[channel]?.map((form) => publish(channel, form)) ?? []),
+      listChannels(runtime).flatMap(
+        (channel) => messagesByChannel[channel]?.map((snsMessage) => publish(channel, snsMessage)) ?? [],
+      ),
     );
-  const sendContext = () => ({ topicArn: getTopicArns(runtime).plain, now: runtime.clock.now() });
+  const getSendContext = () => ({ topicArn: getTopicArns(runtime).plain, now: runtime.clock.now() });
   const formatAll = (message: Message) => ({
     plain: [formatPlain(message)],
-    pager: formatForPager(message, sendContext()),
+    pager: formatForPager(message, getSendContext()),
     chat: [formatForChat(message, config.runbook)],
   });
 
@@ -55,7 +59,7 @@ export const topics: Adapter<Topics> = (runtime) => {
     page: async (message) => {
       const results = await send(formatAll(message));
       const wasAccepted = (channel: Channel): boolean =>
-        results.some((each) => each.channel === channel) && !findFailure(results, channel);
+        results.some((result) => result.channel === channel) && !findFailure(results, channel);
       // A chat message does not open an incident.
       if (!wasAccepted('plain') && !wasAccepted(message.pager.opens ? 'pager' : 'chat'))
         throw findFailure(results, 'plain');
@@ -70,9 +74,9 @@ export const topics: Adapter<Topics> = (runtime) => {
       if (failure) throw failure;
     },
     test: async (message) => {
-      const forms = formatAll(message);
-      const composite = config.fewerWakes ? [formatCompositeTest(sendContext())] : [];
-      const results = await send({ ...forms, pager: [...forms.pager, ...composite] });
+      const messagesByChannel = formatAll(message);
+      const compositeMessages = config.fewerWakes ? [formatCompositeTest(getSendContext())] : [];
+      const results = await send({ ...messagesByChannel, pager: [...messagesByChannel.pager, ...compositeMessages] });
       return listChannels(runtime).map((channel) => {
         const failure = findFailure(results, channel);
         return { channel, failure: failure ? describeError(failure) : undefined };
@@ -82,7 +86,7 @@ export const topics: Adapter<Topics> = (runtime) => {
 };
 
 const findFailure = (results: readonly PublishResult[], channel: Channel): unknown =>
-  results.find((each) => each.channel === channel && each.failure)?.failure;
+  results.find((result) => result.channel === channel && result.failure)?.failure;
 
 /**
  * Builds the notice for the other topics that publishing to the pager topic failed. The notice is not sent to the
@@ -96,7 +100,7 @@ export const buildNotPagedNotice = (
     `The pager probably did not alert anyone to this page: ${withFullStop(subject)}`,
     'Contact the on-call engineer.',
     '',
-    withFullStop(`The pager topic in ${region} did not accept it: ${plainLine(reason)}`),
+    withFullStop(`The pager topic in ${region} did not accept it: ${sanitiseLine(reason)}`),
     print(config, advice`The page will not be resent. Fix the topic, then test it: ${gdf('ready --page')}`),
     '',
     print(config, advice`Runbook: ${runbookSection('Test the pages')}`),
@@ -108,7 +112,7 @@ export const buildNotPagedNotice = (
 export const getTopicArns = ({
   settings,
 }: Runtime): Readonly<Record<Channel, string | undefined> & { plain: string }> => ({
-  plain: required(settings.topicArn, variables.topicArn),
+  plain: requireSetting(settings.topicArn, variables.topicArn),
   pager: settings.pagerTopicArn,
   chat: settings.chatTopicArn,
 });

@@ -9,19 +9,19 @@ import type { Region } from '../contract/region.ts';
 import type { Adapter, Runtime } from '../middleware/runtime.ts';
 import type { GroupView, Topology } from '../ports.ts';
 import { attempt } from '../shared/call-result.ts';
-import { whileThrottled } from '../shared/while-throttled.ts';
+import { retryWhileThrottled } from '../shared/retry-throttled.ts';
 import { createClientCache } from './clients.ts';
 import type { CallProfile } from './deadlines.ts';
-import { profileFor } from './deadlines.ts';
+import { getCallProfile } from './deadlines.ts';
 import { readGroupMember } from './kinds/group.ts';
 import { readNodeMember } from './kinds/node.ts';
 import { readServerlessMember } from './kinds/serverless.ts';
-import { allItems } from './paginate.ts';
+import { readAllItems } from './paginate.ts';
 import { requireField } from './responses.ts';
 
 /** The ElastiCache API. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/ */
 export const topology: Adapter<Topology> = (runtime) =>
-  createTopology(runtime, (region) => profileFor(runtime, region));
+  createTopology(runtime, (region) => getCallProfile(runtime, region));
 
 /** A variant for the witness, which gives its own Region the same single short attempt as any other Region. */
 export const singleAttemptTopology: Adapter<Topology> = (runtime) => createTopology(runtime, () => 'there');
@@ -30,37 +30,37 @@ const memberReaders = { group: readGroupMember, node: readNodeMember, serverless
 
 const createTopology = (runtime: Runtime, chooseProfile: (region: Region) => CallProfile): Topology => {
   const clients = createClientCache(runtime, (options) => new ElastiCacheClient(options));
-  const client = (region: Region) => clients(region, chooseProfile(region));
+  const getClient = (region: Region) => clients(region, chooseProfile(region));
   // A run that cannot read its own Region is blocked. Throttled calls are therefore retried, because other datastores'
   // runs may be using the quota.
   const read = <T>(region: Region, call: () => Promise<T>) =>
-    attempt(() => (chooseProfile(region) === 'here' ? whileThrottled(runtime, call) : call()));
+    attempt(() => (chooseProfile(region) === 'here' ? retryWhileThrottled(runtime, call) : call()));
 
   return {
     readGroup: (region, GlobalReplicationGroupId) =>
       read(region, async () => {
         // Without ShowMemberInfo, the response does not include members.
-        const groups = await allItems('GlobalReplicationGroups', (Marker) =>
-          client(region).send(
+        const groups = await readAllItems('GlobalReplicationGroups', (Marker) =>
+          getClient(region).send(
             new DescribeGlobalReplicationGroupsCommand({ GlobalReplicationGroupId, ShowMemberInfo: true, Marker }),
           ),
         );
-        const found = groups.find((group) => group.GlobalReplicationGroupId === GlobalReplicationGroupId);
-        return groupView(requireField(found, 'the group'));
+        const globalGroup = groups.find((group) => group.GlobalReplicationGroupId === GlobalReplicationGroupId);
+        return toGroupView(requireField(globalGroup, 'the group'));
       }),
 
     readMember: (region, id) =>
       read(region, () =>
-        memberReaders[getClusterKind(runtime.settings.config, { region, id }) ?? 'group'](client(region), id),
+        memberReaders[getClusterKind(runtime.settings.config, { region, id }) ?? 'group'](getClient(region), id),
       ),
 
     promote: async ({ globalReplicationGroupId, replicationGroupId }) => {
-      const here = runtime.settings.region;
-      await clients(here, 'promotion').send(
+      const localRegion = runtime.settings.region;
+      await clients(localRegion, 'promotion').send(
         // The Region and the ID both identify the member to promote.
         new FailoverGlobalReplicationGroupCommand({
           GlobalReplicationGroupId: globalReplicationGroupId,
-          PrimaryRegion: here,
+          PrimaryRegion: localRegion,
           PrimaryReplicationGroupId: replicationGroupId,
         }),
       );
@@ -68,7 +68,7 @@ const createTopology = (runtime: Runtime, chooseProfile: (region: Region) => Cal
   };
 };
 
-const groupView = ({ Status, Members }: GlobalReplicationGroup): GroupView => ({
+const toGroupView = ({ Status, Members }: GlobalReplicationGroup): GroupView => ({
   status: requireField(Status, 'a status'),
   members: requireField(Members, 'members').map((member) => ({
     region: requireField(member.ReplicationGroupRegion, "a member's Region"),

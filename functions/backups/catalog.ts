@@ -1,14 +1,14 @@
 import {
-  clusterIdsInRegion,
   getTestClusterId,
   listCacheClusters,
+  listClusterIdsInRegion,
   type WithClusters,
 } from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import type { Config } from '../contract/config.ts';
 import { UnknownDatastore } from '../contract/errors.ts';
 import type { Region } from '../contract/region.ts';
-import type { OpenedRestore } from '../contract/restore.ts';
+import type { StartedRestore } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { isEndpointOf } from '../shared/host.ts';
 
@@ -18,10 +18,10 @@ import { isEndpointOf } from '../shared/host.ts';
  */
 
 /** For example, `catalog-202612222004`. The ElastiCache snapshot has this name, and all file names begin with it. */
-export const backupName = (cache: string, at: Date): string =>
+export const buildBackupName = (cache: string, at: Date): string =>
   `${cache}-${at.toISOString().slice(0, 16).replace(/\D/g, '')}`;
 
-export const manifestKey = (backup: string): string => `${backup}.json`;
+export const getManifestKey = (backup: string): string => `${backup}.json`;
 
 /**
  * The part of a file's key after the backup name. ElastiCache adds a suffix for each shard. One export of a serverless
@@ -54,8 +54,8 @@ export const parseBackupName = (cache: string, key: string): string | undefined 
 export const getBackedUpCache = ({ backups = {} }: Config, name: string): BackedUpCache => {
   const cache = Object.hasOwn(backups, name) ? backups[name] : undefined;
   if (cache) return cache;
-  const configured = Object.keys(backups).join(', ') || 'none';
-  throw new UnknownDatastore(`no cache under backups is named ${JSON.stringify(name)}; configured: ${configured}`);
+  const configuredNames = Object.keys(backups).join(', ') || 'none';
+  throw new UnknownDatastore(`no cache under backups is named ${JSON.stringify(name)}; configured: ${configuredNames}`);
 };
 
 /** Returns a Region's cluster ID from `replicationGroups`. */
@@ -82,11 +82,11 @@ export const listRegionCaches = ({ backups = {} }: Config, region: string): [str
 /** Returns the cluster that a run works on. A payload can only choose one of the configured IDs. */
 export const getRunClusterId = (
   { config, region }: Pick<Settings, 'config' | 'region'>,
-  { cache: name, test, replicationGroupId }: Pick<OpenedRestore, 'cache' | 'test' | 'replicationGroupId'>,
+  { cache: name, test, replicationGroupId }: Pick<StartedRestore, 'cache' | 'test' | 'replicationGroupId'>,
 ): string => {
   if (test) return getTestClusterId(config, name);
   const cache = getBackedUpCache(config, name);
-  return clusterIdsInRegion(cache, region).includes(replicationGroupId)
+  return listClusterIdsInRegion(cache, region).includes(replicationGroupId)
     ? replicationGroupId
     : getConfiguredClusterId(cache, region);
 };
@@ -96,7 +96,8 @@ export const getRunClusterId = (
  * snapshot, which happens daily, can take hours, and may begin right after the cluster is created.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups.html#backups-constraints
  */
-export const isUsable = (status: string | undefined): boolean => status === 'available' || status === 'snapshotting';
+export const isUsableStatus = (status: string | undefined): boolean =>
+  status === 'available' || status === 'snapshotting';
 
 /** A cache under `backups`, together with the local Region. */
 export interface LocalCache {

@@ -1,12 +1,12 @@
 import type { BackedUpCache } from '../contract/backups.ts';
-import { intervalMs } from '../contract/backups.ts';
-import { emptyOrigin, type UsedRestore } from '../contract/lineage.ts';
+import { parseIntervalMs } from '../contract/backups.ts';
+import { type CompletedCutover, emptyOrigin } from '../contract/lineage.ts';
 import type { Manifest } from '../contract/manifest.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { dayMs, formatDateTime } from '../shared/time.ts';
 
 /** A backup found in one of this Region's buckets. */
-export interface FoundBackup {
+export interface StoredBackup {
   readonly name: string;
   readonly bucket: string;
   /** The keys of all its files, including the manifest. */
@@ -30,20 +30,20 @@ export interface FoundBackup {
    * The backup comes from a Global Datastore. No client follows a parameter under this cache's name, even if one
    * exists.
    */
-  readonly isOfDatastore?: boolean;
+  readonly isDatastoreBackup?: boolean;
   /** The restore that rolled back to this backup or to an older one. */
-  readonly rollback?: UsedRestore;
+  readonly rollback?: CompletedCutover;
 }
 
 /** A backup that may be restored. */
-export interface CompleteBackup extends FoundBackup {
+export interface CompleteBackup extends StoredBackup {
   readonly manifest: Manifest;
 }
 
-export const isComplete = (backup: FoundBackup): backup is CompleteBackup =>
+export const isComplete = (backup: StoredBackup): backup is CompleteBackup =>
   backup.manifest !== undefined && backup.missing.length === 0;
 
-const newestFirst = (a: FoundBackup, b: FoundBackup): number => b.at - a.at;
+const newestFirst = (a: StoredBackup, b: StoredBackup): number => b.at - a.at;
 
 /**
  * Marks backups as suspect if they were taken from a cluster that clients had already left. A partitioned Region does
@@ -51,17 +51,17 @@ const newestFirst = (a: FoundBackup, b: FoundBackup): number => b.at - a.at;
  * parameter.
  */
 export const markAbandonedClusterBackups = (
-  found: readonly FoundBackup[],
+  backups: readonly StoredBackup[],
   inUse: Pick<PublishedEndpoint, 'primaryRegion' | 'promotedAt'> | undefined,
-): readonly FoundBackup[] =>
-  found.map((backup) => {
-    const { manifest, at, isOfDatastore } = backup;
-    if (isOfDatastore || !inUse) return backup;
+): readonly StoredBackup[] =>
+  backups.map((backup) => {
+    const { manifest, at, isDatastoreBackup } = backup;
+    if (isDatastoreBackup || !inUse) return backup;
     const { primaryRegion, promotedAt } = inUse;
     if (!manifest || manifest.region === primaryRegion || promotedAt === undefined || at <= Date.parse(promotedAt))
       return backup;
-    const doubt = `it comes from the cluster in ${manifest.region}, but clients have used ${primaryRegion} since ${formatDateTime(promotedAt)}`;
-    return { ...backup, manifest: { ...manifest, doubt } };
+    const suspectReason = `it comes from the cluster in ${manifest.region}, but clients have used ${primaryRegion} since ${formatDateTime(promotedAt)}`;
+    return { ...backup, manifest: { ...manifest, doubt: suspectReason } };
   });
 
 /**
@@ -69,62 +69,68 @@ export const markAbandonedClusterBackups = (
  * the operator chose is never suspect. For each backup, the most recent decision applies.
  */
 export const markSkippedBackups = (
-  found: readonly FoundBackup[],
-  restores: readonly UsedRestore[],
-): readonly FoundBackup[] =>
-  found.map((backup) => {
+  backups: readonly StoredBackup[],
+  restores: readonly CompletedCutover[],
+): readonly StoredBackup[] =>
+  backups.map((backup) => {
     if (!backup.manifest) return backup;
-    const { doubt: own, ...manifest } = backup.manifest;
-    const last = restores
+    const { doubt: existingReason, ...manifest } = backup.manifest;
+    const lastRestore = restores
       .filter(({ dataFrom }) => backup.at >= Date.parse(dataFrom))
       .filter(({ region, openedAt, usedAt }) => backup.at < Date.parse(region === manifest.region ? openedAt : usedAt))
       .sort((a, b) => b.usedAt.localeCompare(a.usedAt))[0];
-    if (!last) return backup;
-    if (last.dataFrom === manifest.dataFrom) return { ...backup, manifest, ...(last.isRollback && { rollback: last }) };
-    const replacement = last.backup === emptyOrigin ? 'an empty cache' : `the older backup ${last.backup}`;
-    const doubt = own ?? `clients were moved to ${replacement} on ${formatDateTime(last.usedAt)}`;
-    return { ...backup, manifest: { ...manifest, doubt }, rollback: last };
+    if (!lastRestore) return backup;
+    if (lastRestore.dataFrom === manifest.dataFrom)
+      return { ...backup, manifest, ...(lastRestore.isRollback && { rollback: lastRestore }) };
+    const replacement =
+      lastRestore.backup === emptyOrigin ? 'an empty cache' : `the older backup ${lastRestore.backup}`;
+    const suspectReason =
+      existingReason ?? `clients were moved to ${replacement} on ${formatDateTime(lastRestore.usedAt)}`;
+    return { ...backup, manifest: { ...manifest, doubt: suspectReason }, rollback: lastRestore };
   });
 
 /** Returns the backup that is restored by default: the latest complete backup that is not suspect. */
-export const findLatestGoodBackup = (found: readonly FoundBackup[]): CompleteBackup | undefined =>
-  found
+export const findLatestGoodBackup = (backups: readonly StoredBackup[]): CompleteBackup | undefined =>
+  backups
     .filter(isComplete)
     .filter(({ manifest }) => manifest.doubt === undefined)
     .sort(newestFirst)[0];
 
 /** Returns the backup to restore, or the reason that there is none. */
 export const chooseBackup = (
-  found: readonly FoundBackup[],
-  requested: string | undefined,
+  backups: readonly StoredBackup[],
+  requestedName: string | undefined,
 ): CompleteBackup | { readonly none: string } => {
-  if (requested === undefined)
+  if (requestedName === undefined)
     return (
-      findLatestGoodBackup(found) ?? {
-        none: `there is no complete backup in this Region${found.length > 0 ? `: ${describeUnusable(found)}` : ''}`,
+      findLatestGoodBackup(backups) ?? {
+        none: `there is no complete backup in this Region${backups.length > 0 ? `: ${describeUnusable(backups)}` : ''}`,
       }
     );
   // During the minute of a cutover, both Regions may create a backup with the same name.
-  const named = found.filter(({ name }) => name === requested).sort(newestFirst);
-  const names = found.map(({ name }) => name).sort();
+  const matches = backups.filter(({ name }) => name === requestedName).sort(newestFirst);
+  const names = backups.map(({ name }) => name).sort();
   return (
-    named.find(isComplete) ?? {
+    matches.find(isComplete) ?? {
       none:
-        named.length > 0
-          ? describeUnusable(named)
-          : `there is no backup ${requested} in this Region; available backups: ${names.join(', ') || 'none'}`,
+        matches.length > 0
+          ? describeUnusable(matches)
+          : `there is no backup ${requestedName} in this Region; available backups: ${names.join(', ') || 'none'}`,
     }
   );
 };
 
 /** Explains why backups newer than the chosen one were skipped. Undefined if there are none. */
-export const explainSkippedBackups = (found: readonly FoundBackup[], chosen: FoundBackup): string | undefined => {
-  const newer = found.filter(({ at }) => at > chosen.at);
-  return newer.length > 0 ? describeUnusable(newer) : undefined;
+export const explainSkippedBackups = (
+  backups: readonly StoredBackup[],
+  selectedBackup: StoredBackup,
+): string | undefined => {
+  const newerBackups = backups.filter(({ at }) => at > selectedBackup.at);
+  return newerBackups.length > 0 ? describeUnusable(newerBackups) : undefined;
 };
 
-const describeUnusable = (found: readonly FoundBackup[]): string =>
-  found
+const describeUnusable = (backups: readonly StoredBackup[]): string =>
+  backups
     .toSorted(newestFirst)
     .slice(0, 3)
     .map(({ name, manifest, missing }) => {
@@ -139,10 +145,10 @@ const describeUnusable = (found: readonly FoundBackup[]): string =>
  * If all nodes fail, they restart with no data, and the empty cache is backed up as usual. A backup with fewer than
  * half the keys of the previous one is therefore suspect: it is kept, but restored only if requested by name.
  */
-export const checkKeyCountDrop = (keys: number | undefined, before: Manifest | undefined): string | undefined =>
-  keys === undefined || before?.keys === undefined || keys * 2 >= before.keys
+export const checkKeyCountDrop = (keys: number | undefined, previous: Manifest | undefined): string | undefined =>
+  keys === undefined || previous?.keys === undefined || keys * 2 >= previous.keys
     ? undefined
-    : `it has ${keys} keys, but ${before.backup} had ${before.keys}`;
+    : `it has ${keys} keys, but ${previous.backup} had ${previous.keys}`;
 
 /**
  * Like `checkKeyCountDrop`, but based on file size. Keys cannot be counted on nodes that have just failed, and a cache
@@ -150,11 +156,11 @@ export const checkKeyCountDrop = (keys: number | undefined, before: Manifest | u
  */
 export const checkSizeDrop = (
   backup: Pick<Manifest, 'shards'>,
-  before: Pick<Manifest, 'backup' | 'shards'> | undefined,
+  previous: Pick<Manifest, 'backup' | 'shards'> | undefined,
 ): string | undefined =>
-  before === undefined || getBackupBytes(backup) * 10 >= getBackupBytes(before)
+  previous === undefined || getBackupBytes(backup) * 10 >= getBackupBytes(previous)
     ? undefined
-    : `it has ${getBackupBytes(backup)} bytes, but ${before.backup} had ${getBackupBytes(before)}`;
+    : `it has ${getBackupBytes(backup)} bytes, but ${previous.backup} had ${getBackupBytes(previous)}`;
 
 export const getBackupBytes = ({ shards }: Pick<Manifest, 'shards'>): number =>
   shards.reduce((sum, { bytes }) => sum + bytes, 0);
@@ -165,16 +171,19 @@ export const getBackupBytes = ({ shards }: Pick<Manifest, 'shards'>): number =>
  * deleted, because a few manual backups of already corrupted data would otherwise push out all the good ones.
  */
 export const listExpiredBackups = (
-  found: readonly FoundBackup[],
+  backups: readonly StoredBackup[],
   { keep, every, now }: Pick<BackedUpCache, 'keep' | 'every'> & { readonly now: Date },
-): readonly FoundBackup[] => {
-  const newest = findLatestGoodBackup(found);
-  const replaced = [
-    found.filter((each) => isComplete(each) && each.manifest.doubt === undefined),
-    found.filter((each) => isComplete(each) && each.manifest.doubt !== undefined),
+): readonly StoredBackup[] => {
+  const latestGoodBackup = findLatestGoodBackup(backups);
+  const supersededBackups = [
+    backups.filter((backup) => isComplete(backup) && backup.manifest.doubt === undefined),
+    backups.filter((backup) => isComplete(backup) && backup.manifest.doubt !== undefined),
   ].flatMap((group) => group.toSorted(newestFirst).slice(keep));
   // A slow export may still add files. No run lasts longer than a day.
-  const isAbandoned = ({ at }: FoundBackup) => newest !== undefined && at < newest.at && now.getTime() - at >= dayMs;
-  const unfinished = found.filter((each) => !isComplete(each) && isAbandoned(each));
-  return [...replaced, ...unfinished].filter(({ at }) => now.getTime() - at >= keep * intervalMs(every));
+  const isAbandoned = ({ at }: StoredBackup) =>
+    latestGoodBackup !== undefined && at < latestGoodBackup.at && now.getTime() - at >= dayMs;
+  const unfinishedBackups = backups.filter((backup) => !isComplete(backup) && isAbandoned(backup));
+  return [...supersededBackups, ...unfinishedBackups].filter(
+    ({ at }) => now.getTime() - at >= keep * parseIntervalMs(every),
+  );
 };

@@ -1,7 +1,7 @@
-import { type Cluster, clusterIdsInRegion, getSpareId, type WithClusters } from '../contract/backup-clusters.ts';
+import { type Cluster, getSpareId, listClusterIdsInRegion, type WithClusters } from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import type { ClusterInUse } from '../contract/restore.ts';
-import { getFirstCluster } from '../state/named-cluster.ts';
+import { getFirstCluster } from '../state/published-cluster.ts';
 
 /** Identifies and compares the clusters of a cache. */
 
@@ -9,9 +9,9 @@ export const isSameCluster = (a: Cluster | undefined, b: Cluster): boolean => a?
 
 /** Returns the other cluster in the same Region, or undefined if that Region has no spare. */
 export const getSiblingCluster = (cache: WithClusters, { region, id }: Cluster): Cluster | undefined =>
-  clusterIdsInRegion(cache, region)
-    .map((each) => ({ region, id: each }))
-    .find((each) => each.id !== id);
+  listClusterIdsInRegion(cache, region)
+    .map((candidate) => ({ region, id: candidate }))
+    .find((candidate) => candidate.id !== id);
 
 /**
  * Returns the ID if the cluster is a spare. The first cluster keeps the journal records that it had before its Region
@@ -24,7 +24,7 @@ export const getIdIfSpare = (cache: WithClusters, { region, id }: Cluster): stri
  * Returns the ID only if the Region alone does not identify the cluster. Earlier releases reject a request that
  * contains an ID.
  */
-export const idIfNeeded = (cache: WithClusters, { region, id }: Cluster): string | undefined =>
+export const getIdIfAmbiguous = (cache: WithClusters, { region, id }: Cluster): string | undefined =>
   getSpareId(cache, region) === undefined ? undefined : id;
 
 /** Converts a `ClusterInUse` to the cluster that it refers to. */
@@ -48,9 +48,10 @@ export const withKnownSpares = (
   cache: BackedUpCache,
   { reported, inUse }: { readonly reported: readonly Cluster[]; readonly inUse: Cluster | undefined },
 ): BackedUpCache => {
-  const known = Object.entries(cache.restore).map(([region, { spare: id, ...settings }]) => {
-    const isKnown = id !== undefined && [...reported, inUse].some((each) => isSameCluster(each, { region, id }));
-    return [region, { ...settings, ...(isKnown && { spare: id }) }] as const;
+  const entries = Object.entries(cache.restore).map(([region, { spare: id, ...settings }]) => {
+    const isSpareRecognised =
+      id !== undefined && [...reported, inUse].some((candidate) => isSameCluster(candidate, { region, id }));
+    return [region, { ...settings, ...(isSpareRecognised && { spare: id }) }] as const;
   });
-  return { ...cache, restore: Object.fromEntries(known) };
+  return { ...cache, restore: Object.fromEntries(entries) };
 };

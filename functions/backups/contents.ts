@@ -1,29 +1,29 @@
-import type { Contents } from '../contract/backup-run.ts';
+import type { CacheContents } from '../contract/backup-run.ts';
 import { minuteMs } from '../shared/time.ts';
 
 /** Even an empty cache has two keys in each shard: the test write and ElastiCache's timestamp. */
-export const ownKeysPerShard = 2;
+export const internalKeysPerShard = 2;
 
 /**
  * Sums the contents of all shards. Returns an empty object if any shard could not be counted, and only `keys` if any
  * shard does not report expiring keys.
  */
-export const sumShardContents = (shards: readonly Contents[]): Contents => {
+export const sumShardContents = (shards: readonly CacheContents[]): CacheContents => {
   if (shards.length === 0 || shards.some(({ keys }) => keys === undefined)) return {};
-  const sum = (of: (shard: Contents) => number | undefined) =>
-    shards.reduce((total, shard) => total + Number(of(shard)), 0);
+  const sum = (getValue: (shard: CacheContents) => number | undefined) =>
+    shards.reduce((total, shard) => total + Number(getValue(shard)), 0);
   const keys = sum((shard) => shard.keys);
   if (shards.some(({ expiring }) => expiring === undefined)) return { keys };
   const expiring = sum((shard) => shard.expiring);
-  const ttl = sum((shard) => Number(shard.expiring) * (shard.averageTtlMs ?? 0));
-  const averageTtlMs = expiring === 0 ? 0 : Math.round(ttl / expiring);
+  const totalTtlMs = sum((shard) => Number(shard.expiring) * (shard.averageTtlMs ?? 0));
+  const averageTtlMs = expiring === 0 ? 0 : Math.round(totalTtlMs / expiring);
   // Discarding the other shards' average would hide a flush from `mayHaveExpired`.
   const withUnknownTtl = sum((shard) => (shard.averageTtlMs ? 0 : shard.expiring));
   return { keys, expiring, averageTtlMs, ...(withUnknownTtl > 0 && { withUnknownTtl }) };
 };
 
 /** An upper bound: out of `keys`, at most `atMost` have not expired. */
-export interface Bound {
+export interface KeyCountBound {
   readonly keys: number;
   readonly atMost: number;
 }
@@ -36,16 +36,16 @@ export interface Bound {
  * Measure a backup's age from `dataFrom`, not from the earlier key count, because clients kept refreshing the keys
  * until then.
  */
-export const getRemainingKeysBound = (contents: Contents, ageMs: number): Bound | undefined => {
+export const getRemainingKeysBound = (contents: CacheContents, ageMs: number): KeyCountBound | undefined => {
   const { keys, expiring, averageTtlMs = 0, withUnknownTtl = 0 } = contents;
   if (keys === undefined || expiring === undefined || (expiring > 0 && averageTtlMs === 0)) return undefined;
   const maxSurviving = Math.ceil((expiring * averageTtlMs) / Math.max(1, ageMs));
-  const expired = Math.max(0, expiring - withUnknownTtl - maxSurviving);
+  const minExpired = Math.max(0, expiring - withUnknownTtl - maxSurviving);
   // `keys` and `expiring` come from separate commands, so `expiring` may be the larger.
-  return { keys, atMost: Math.max(0, keys - expired) };
+  return { keys, atMost: Math.max(0, keys - minExpired) };
 };
 
-export const isMostlyExpired = ({ keys, atMost }: Bound): boolean => atMost * 2 < keys;
+export const isMostlyExpired = ({ keys, atMost }: KeyCountBound): boolean => atMost * 2 < keys;
 
 /** The server estimates the average TTL from samples, so the value lags. */
 const estimateLagMs = minuteMs;
@@ -55,12 +55,12 @@ const estimateLagMs = minuteMs;
  * reduces each key's TTL by at most the elapsed time, however the TTLs are distributed. A deletion, by contrast,
  * removes a key's entire TTL.
  */
-export const mayHaveExpired = (before: Contents, now: Contents, elapsedMs: number): boolean => {
+export const mayHaveExpired = (before: CacheContents, now: CacheContents, elapsedMs: number): boolean => {
   const { keys = 0, expiring = 0, averageTtlMs = 0 } = before;
   if (now.keys === undefined || now.expiring === undefined) return false;
   if (expiring === 0 || now.keys * 2 < keys - expiring) return false;
-  const dueMs = expiring * (averageTtlMs - elapsedMs - estimateLagMs);
+  const expectedTotalTtlMs = expiring * (averageTtlMs - elapsedMs - estimateLagMs);
   // A replica does not estimate the average, and reports zero.
-  if (!now.averageTtlMs) return now.expiring > 0 || dueMs <= 0;
-  return now.expiring * now.averageTtlMs * 2 >= dueMs;
+  if (!now.averageTtlMs) return now.expiring > 0 || expectedTotalTtlMs <= 0;
+  return now.expiring * now.averageTtlMs * 2 >= expectedTotalTtlMs;
 };

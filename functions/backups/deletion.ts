@@ -1,7 +1,7 @@
 import { type AwsCommand, aws } from '../contract/advice.ts';
 import type { Cluster } from '../contract/backup-clusters.ts';
 import type { Kind } from '../contract/backups.ts';
-import { backupName } from './catalog.ts';
+import { buildBackupName } from './catalog.ts';
 
 /**
  * The commands that an operator runs to delete a cluster. ElastiCache has different commands for each kind of cluster.
@@ -39,21 +39,24 @@ const getCliTerms = ({ kind }: TypedCluster) => cliTerms[kind ?? 'group'];
 const buildCommand = (cluster: TypedCluster, verb: string): string =>
   `elasticache ${verb} --region ${cluster.region} ${getCliTerms(cluster).id} ${cluster.id}`;
 
-const deletion = (cluster: TypedCluster): string => buildCommand(cluster, `delete-${getCliTerms(cluster).noun}`);
+const formatDeleteCommand = (cluster: TypedCluster): string =>
+  buildCommand(cluster, `delete-${getCliTerms(cluster).noun}`);
 
-export const buildDeleteCommand = (cluster: TypedCluster): AwsCommand => aws(deletion(cluster));
+export const buildDeleteCommand = (cluster: TypedCluster): AwsCommand => aws(formatDeleteCommand(cluster));
 
 /**
  * The delete command with a final snapshot, for a cluster that contains client data. A snapshot name has at most 40
  * characters and no consecutive hyphens.
  */
 export const buildDeleteWithSnapshot = (cluster: TypedCluster, now: Date): AwsCommand => {
-  const snapshot = backupName(`final-${cluster.id}`.slice(0, 27).replace(/-$/, ''), now);
-  return aws(`${deletion(cluster)} ${getCliTerms(cluster).snapshot} ${snapshot}`);
+  const snapshot = buildBackupName(`final-${cluster.id}`.slice(0, 27).replace(/-$/, ''), now);
+  return aws(`${formatDeleteCommand(cluster)} ${getCliTerms(cluster).snapshot} ${snapshot}`);
 };
 
 /** Tells the operator how to wait for a deletion to finish. `how` is a sentence without its full stop. */
-export const awaitDeletion = (cluster: TypedCluster): { readonly how: string; readonly command: AwsCommand } => {
+export const buildDeletionWaitStep = (
+  cluster: TypedCluster,
+): { readonly how: string; readonly command: AwsCommand } => {
   const { wait } = getCliTerms(cluster);
   return {
     how: wait.startsWith('wait')

@@ -3,7 +3,7 @@ import type { RestoreReport } from '../contract/restore.ts';
 import { isWarning } from './checks/findings.ts';
 
 /** Summarises a backup's outcome in one sentence. */
-export const backupSummary = ({ cache, region, outcome }: BackupReport): string =>
+export const formatBackupSummary = ({ cache, region, outcome }: BackupReport): string =>
   ({
     complete: `The backup of ${cache} in ${region} is complete.`,
     doubtful: `The backup of ${cache} in ${region} is suspect.`,
@@ -13,7 +13,7 @@ export const backupSummary = ({ cache, region, outcome }: BackupReport): string 
   })[outcome];
 
 /** Summarises a restore's outcome in one sentence. */
-export const restoreSummary = ({
+export const formatRestoreSummary = ({
   cache,
   region,
   outcome,
@@ -23,17 +23,17 @@ export const restoreSummary = ({
   findings,
   asked,
 }: RestoreReport): string => {
-  const clear = findings?.some(isWarning)
+  const unblockedText = findings?.some(isWarning)
     ? "a real run would start, but 'notes' begins with a warning"
     : 'nothing would block a real run';
-  const done = {
+  const summary = {
     restored: `${cache} was restored in ${region}${asked?.empty ? ' without data' : ''}, and its parameter points to ${endpoint}`,
     published: `The parameter for ${cache} points to its cluster in ${region}, ${endpoint}`,
-    planned: `Dry run: ${obstacles.length > 0 ? 'a real run would stop or fail' : clear}`,
+    planned: `Dry run: ${obstacles.length > 0 ? 'a real run would stop or fail' : unblockedText}`,
     passed: `The restore test of ${cache} in ${region} passed`,
     held: `The run stopped without moving the clients of ${cache}`,
     yielded: `The restore test of ${cache} in ${region} ended early`,
     failed: `The run for ${cache} in ${region} failed`,
   }[outcome];
-  return degraded.length > 0 ? `${done}; 'degraded' lists what did not work.` : `${done}.`;
+  return degraded.length > 0 ? `${summary}; 'degraded' lists what did not work.` : `${summary}.`;
 };

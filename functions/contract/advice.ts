@@ -6,9 +6,9 @@ import type { Statement } from './statement.ts';
  * Human-readable text. Its commands and names remain structured data until `print` knows the audience. A plain string
  * is printed verbatim, so it may contain user input but must not contain a command.
  */
-export type Advice = string | Reference | Composed | Unprinted;
+export type Advice = string | Reference | ComposedAdvice | UnrenderedAdvice;
 
-interface Composed {
+interface ComposedAdvice {
   readonly parts: readonly (string | Reference)[];
   readonly statements: readonly Statement[];
 }
@@ -23,7 +23,7 @@ export interface Reference<Kind extends keyof typeof printers = keyof typeof pri
  * No value has this type. Including a symbol in the `Advice` union makes it a compile error to use advice in an
  * ordinary template literal.
  */
-type Unprinted = symbol & { readonly needsPrint: true };
+type UnrenderedAdvice = symbol & { readonly needsPrint: true };
 
 /** The reader of advice. For pages and alarms, the configuration serves as the audience. */
 export interface Audience extends Deployment {
@@ -54,19 +54,19 @@ const printers = {
 
 /** Renders advice as text. Pure. */
 export const print = (audience: Audience, text: Advice): string =>
-  adviceParts(text)
+  getAdviceParts(text)
     .map((part) => (typeof part === 'string' ? part : printers[part.kind](part.value, audience)))
     .join('');
 
 /** Returns the plain strings and references in a piece of advice, in order. */
-export const adviceParts = (text: Advice): readonly (string | Reference)[] => {
+export const getAdviceParts = (text: Advice): readonly (string | Reference)[] => {
   if (typeof text === 'symbol') return [];
   return typeof text === 'object' && 'parts' in text ? text.parts : [text];
 };
 
 /** The tag for template literals that contain advice: advice`Run ${gdf('status')}.` */
 export const advice = (strings: TemplateStringsArray, ...values: readonly (Advice | number)[]): Advice =>
-  joined(
+  joinAdvice(
     strings.flatMap((text, index) => {
       const value = values[index] ?? '';
       return [text, typeof value === 'number' ? String(value) : value];
@@ -74,9 +74,9 @@ export const advice = (strings: TemplateStringsArray, ...values: readonly (Advic
   );
 
 /** Joins several pieces of advice. The result is a plain string unless it contains a reference or a statement. */
-export const joined = (pieces: readonly Advice[], separator = ''): Advice => {
+export const joinAdvice = (pieces: readonly Advice[], separator = ''): Advice => {
   const parts: (string | Reference)[] = [];
-  for (const part of pieces.flatMap((piece, index) => [index === 0 ? '' : separator, ...adviceParts(piece)])) {
+  for (const part of pieces.flatMap((piece, index) => [index === 0 ? '' : separator, ...getAdviceParts(piece)])) {
     const last = parts.at(-1);
     if (typeof part === 'string' && typeof last === 'string') parts[parts.length - 1] = last + part;
     else if (part !== '') parts.push(part);
@@ -86,49 +86,49 @@ export const joined = (pieces: readonly Advice[], separator = ''): Advice => {
 };
 
 /** Attaches a code that identifies what the text says. Programs read the code, so the wording is free to change. */
-export const withStatement = (code: Statement['code'], words: Advice, value?: Statement['value']): Advice => ({
-  parts: adviceParts(words),
-  statements: [{ code, value }, ...getStatements(words)],
+export const withStatement = (code: Statement['code'], text: Advice, value?: Statement['value']): Advice => ({
+  parts: getAdviceParts(text),
+  statements: [{ code, value }, ...getStatements(text)],
 });
 
 export const getStatements = (text: Advice): readonly Statement[] =>
   typeof text === 'object' && 'statements' in text ? text.statements : [];
 
-const referenceTo =
+const createReferenceBuilder =
   <Kind extends Reference['kind']>(kind: Kind) =>
-  (value: string): Reference<Kind> | Unprinted => ({ kind, value });
+  (value: string): Reference<Kind> | UnrenderedAdvice => ({ kind, value });
 
 /** A gdf command, without the program name: `gdf('status sessions')`. */
-export const gdf = referenceTo('gdf');
+export const gdf = createReferenceBuilder('gdf');
 
 /** An AWS CLI command, without the program name. */
-export const aws = referenceTo('aws');
+export const aws = createReferenceBuilder('aws');
 export type AwsCommand = ReturnType<typeof aws>;
 
 /**
  * Renders a command for text that is stored. AWS CLI commands are the same in every deployment, so no audience is
  * needed.
  */
-export const awsText = (command: AwsCommand): string => print({ account: '' }, command);
+export const formatAwsCommand = (command: AwsCommand): string => print({ account: '' }, command);
 
 /** The state machine name for a workflow, such as `names.restore`. */
-export const machineName = referenceTo('machine');
+export const machineName = createReferenceBuilder('machine');
 
 /** A stack name, given the part that follows `failover-`. */
-export const stackName = referenceTo('stack');
+export const stackName = createReferenceBuilder('stack');
 
 /** The names of the datastore parameters that operators write. */
-export const switchName = referenceTo('switch');
-export const acknowledgedName = referenceTo('acknowledged');
+export const switchName = createReferenceBuilder('switch');
+export const acknowledgedName = createReferenceBuilder('acknowledged');
 
 /**
  * A link to the runbook section with the given heading. Each guard, failure and difference has a section named after
  * it.
  */
-export const runbookSection = referenceTo('runbook');
+export const runbookSection = createReferenceBuilder('runbook');
 
 /** Text that contains user input. Pages never scan it for cache error codes. */
-export const quoted = referenceTo('quoted');
+export const quoted = createReferenceBuilder('quoted');
 
 /** Converts a heading to an anchor, following GitHub's rules. */
 export const toAnchor = (heading: string): string =>

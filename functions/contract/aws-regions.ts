@@ -51,7 +51,7 @@ export const awsRegions: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Returns a Region's partition. Undefined if the Region does not exist or is newer than this list. */
-export const partitionOf = (region: string): string | undefined =>
+export const getRegionPartition = (region: string): string | undefined =>
   Object.keys(awsRegions).find((partition) => awsRegions[partition]?.includes(region));
 
 /**

@@ -1,27 +1,27 @@
-import { areIdsAmbiguous, clusterIdsInRegion, isTestedInRegion, type WithClusters } from './backup-clusters.ts';
-import { type BackedUpCache, intervalMs } from './backups.ts';
+import { areIdsAmbiguous, isTestedInRegion, listClusterIdsInRegion, type WithClusters } from './backup-clusters.ts';
+import { type BackedUpCache, parseIntervalMs } from './backups.ts';
 import type { Datastore } from './config.ts';
 import { type ConfigScope, checkAccess, checkNetwork, checkUnlistedRegions } from './config-checks.ts';
 import { type ConfigProblem, formatConfigValue, listOrNone, withPathPrefix } from './config-problem.ts';
 import { checkServices, hasServices } from './ecs-services.ts';
 import { checkKind } from './kind-checks.ts';
-import { checkGroupId, checkSchedule, checkValues } from './unusable-values.ts';
+import { checkGroupId, checkSchedule, checkValues } from './value-checks.ts';
 
 type Named<T> = readonly [string, T];
 
 /** Finds all inconsistencies within each backed-up cache, between the caches, and with the datastores. */
 export const checkBackups = (
   backups: readonly Named<BackedUpCache>[],
-  { surroundings, datastores }: { surroundings: ConfigScope; datastores: readonly Named<Datastore>[] },
+  { surroundings: scope, datastores }: { surroundings: ConfigScope; datastores: readonly Named<Datastore>[] },
 ): readonly ConfigProblem[] => [
   ...backups.flatMap(([name, cache]) =>
     [
-      ...checkRegions(cache, surroundings),
+      ...checkRegions(cache, scope),
       ...checkKind(cache, [...datastores, ...backups.filter(([other]) => other !== name)]),
       ...checkUserGroups(cache),
       ...checkAccess(cache),
-      ...checkTimes(cache),
-      ...checkTests(cache),
+      ...checkBackupSchedule(cache),
+      ...checkTestSchedules(cache),
       ...checkValues(cache),
       ...checkServices(cache),
       ...checkCopy(cache, datastores),
@@ -35,14 +35,14 @@ export const checkBackups = (
  * A cron expression restarts every day and every month, so it can only express an interval that divides evenly into a
  * day.
  */
-const checkTimes = ({ every, at }: BackedUpCache): readonly ConfigProblem[] => {
-  if (at === undefined || intervalMs('1d') % intervalMs(every) === 0) return [];
+const checkBackupSchedule = ({ every, at }: BackedUpCache): readonly ConfigProblem[] => {
+  if (at === undefined || parseIntervalMs('1d') % parseIntervalMs(every) === 0) return [];
   const expected =
     "'2h', '3h', '4h', '6h', '8h', '12h', '24h' or '1d' together with at, which repeats daily (or remove at)";
   return [{ path: ['every'], expected, got: formatConfigValue(every) }];
 };
 
-const checkTests = (cache: BackedUpCache): readonly ConfigProblem[] =>
+const checkTestSchedules = (cache: BackedUpCache): readonly ConfigProblem[] =>
   Object.entries(cache.restore).flatMap(([region, { testSchedule }]) => {
     const path = ['restore', region, 'testSchedule'];
     return testSchedule === undefined || isTestedInRegion(cache, region)
@@ -78,14 +78,14 @@ const findSourceDatastore = (
   datastores: Caches['datastores'],
 ): string | undefined =>
   datastores.find(
-    ([, each]) => home in replicationGroups && each.replicationGroups[home] === replicationGroups[home],
+    ([, datastore]) => home in replicationGroups && datastore.replicationGroups[home] === replicationGroups[home],
   )?.[0];
 
 /** A copy of a datastore does not publish a host. */
 const checkCopy = (cache: BackedUpCache, datastores: Caches['datastores']): readonly ConfigProblem[] => {
-  const original = findSourceDatastore(cache, datastores);
-  if (original === undefined || !hasServices(cache)) return [];
-  const expected = `the services under datastores.${original}, because this is a copy of that datastore and has no clients`;
+  const sourceDatastore = findSourceDatastore(cache, datastores);
+  if (sourceDatastore === undefined || !hasServices(cache)) return [];
+  const expected = `the services under datastores.${sourceDatastore}, because this is a copy of that datastore and has no clients`;
   return [{ path: ['ecsServices'], expected, got: 'services on the copy' }];
 };
 
@@ -102,34 +102,34 @@ const checkSpares = (
   { backups, datastores }: Caches,
 ): readonly ConfigProblem[] => {
   const { replicationGroups, restore } = cache;
-  const original = findSourceDatastore(cache, datastores);
+  const sourceDatastore = findSourceDatastore(cache, datastores);
   const others: readonly Named<WithClusters>[] = [...datastores, ...backups.filter(([other]) => other !== name)];
   return Object.entries(restore).flatMap(([region, { spare }]) => {
     if (spare === undefined) return [];
     const path = ['restore', region, 'spare'];
     const reject = (expected: string) => [{ path, expected, got: formatConfigValue(spare) }];
-    const first = replicationGroups[region];
-    const [owner] = others.find(([, other]) => clusterIdsInRegion(other, region).includes(spare)) ?? [];
-    if (original !== undefined)
+    const firstId = replicationGroups[region];
+    const [owner] = others.find(([, other]) => listClusterIdsInRegion(other, region).includes(spare)) ?? [];
+    if (sourceDatastore !== undefined)
       return reject(
-        `none, because this is a copy of the datastore ${original}, and restoring it does not move clients`,
+        `none, because this is a copy of the datastore ${sourceDatastore}, and restoring it does not move clients`,
       );
-    if (spare === first) return reject(`a different id from the one in replicationGroups, such as ${first}-b`);
+    if (spare === firstId) return reject(`a different id from the one in replicationGroups, such as ${firstId}-b`);
     if (owner !== undefined) return reject(`an id that ${owner} does not use in ${region}`);
-    if (first !== undefined && areIdsAmbiguous(first, spare))
-      return reject(`an id that differs from ${first} by more than -ro, which identifies the reader endpoint`);
+    if (firstId !== undefined && areIdsAmbiguous(firstId, spare))
+      return reject(`an id that differs from ${firstId} by more than -ro, which identifies the reader endpoint`);
     return checkGroupId(path, spare);
   });
 };
 
-const checkRegions = (cache: BackedUpCache, surroundings: ConfigScope): readonly ConfigProblem[] => {
+const checkRegions = (cache: BackedUpCache, scope: ConfigScope): readonly ConfigProblem[] => {
   const { home, replicationGroups, restore } = cache;
-  const found = Object.keys(replicationGroups);
-  const others = found.filter((region) => region !== home);
-  const hasTwoRegions = found.length === 2 && others.length === 1;
+  const regions = Object.keys(replicationGroups);
+  const others = regions.filter((region) => region !== home);
+  const hasTwoRegions = regions.length === 2 && others.length === 1;
   // Without exactly two Regions, it is unclear which one is the recovery Region.
-  const missing = hasTwoRegions ? others.filter((region) => restore[region] === undefined) : [];
-  const extra = Object.keys(restore).filter((region) => !found.includes(region));
+  const missingRegions = hasTwoRegions ? others.filter((region) => restore[region] === undefined) : [];
+  const extraRegions = Object.keys(restore).filter((region) => !regions.includes(region));
   const wrongRegionArns = Object.entries(restore).flatMap(([region, { warmUp, kmsKey }]) =>
     Object.entries({ warmUp, kmsKey }).flatMap(([key, arn]) =>
       arn === undefined || arn.split(':')[3] === region
@@ -140,16 +140,16 @@ const checkRegions = (cache: BackedUpCache, surroundings: ConfigScope): readonly
   return [
     ...(hasTwoRegions
       ? []
-      : [{ path: ['replicationGroups'], expected: `${home} and one other Region`, got: listOrNone(found) }]),
-    ...checkUnlistedRegions(found, surroundings),
-    ...missing.map((region) => ({
+      : [{ path: ['replicationGroups'], expected: `${home} and one other Region`, got: listOrNone(regions) }]),
+    ...checkUnlistedRegions(regions, scope),
+    ...missingRegions.map((region) => ({
       path: ['restore', region],
       expected: `the ${cache.kind === 'serverless' ? 'subnets' : 'subnet group'} and security groups of the restored cluster`,
       got: 'nothing',
     })),
-    ...extra.map((region) => ({
+    ...extraRegions.map((region) => ({
       path: ['restore', region],
-      expected: `a Region listed in replicationGroups (${listOrNone(found)})`,
+      expected: `a Region listed in replicationGroups (${listOrNone(regions)})`,
       got: formatConfigValue(region),
     })),
     ...wrongRegionArns,
@@ -165,24 +165,24 @@ const checkNames = (
   backups: readonly Named<BackedUpCache>[],
   datastores: readonly Named<Datastore>[],
 ): readonly ConfigProblem[] => {
-  const taken = new Set(datastores.map(([name]) => name));
+  const datastoreNames = new Set(datastores.map(([name]) => name));
   const records = new Map(
     datastores.flatMap(([name, { dns }]) => (dns === 'none' ? [] : [[dns.record, name] as const])),
   );
   return backups.flatMap(([name, { dns }]) => {
-    const shorter = backups.find(([other]) => name.startsWith(`${other}-`));
+    const prefixCache = backups.find(([other]) => name.startsWith(`${other}-`));
     const record = dns === 'none' ? undefined : dns.record;
     const owner = record === undefined ? undefined : records.get(record);
     if (record !== undefined) records.set(record, name);
     return [
-      ...(taken.has(name)
+      ...(datastoreNames.has(name)
         ? [{ path: [], expected: 'a name that no datastore uses', got: formatConfigValue(name) }]
         : []),
-      ...(shorter
+      ...(prefixCache
         ? [
             {
               path: [],
-              expected: `a name that does not begin with ${shorter[0]}-, which is the prefix of that cache's backups`,
+              expected: `a name that does not begin with ${prefixCache[0]}-, which is the prefix of that cache's backups`,
               got: formatConfigValue(name),
             },
           ]

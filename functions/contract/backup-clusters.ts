@@ -12,12 +12,14 @@ export type Cluster = Readonly<z.infer<typeof Cluster>>;
 export type WithClusters = Pick<BackedUpCache, 'replicationGroups'> & Partial<Pick<BackedUpCache, 'restore'>>;
 
 /** Lists the ids that a cache's clusters may have in a Region: first the id in `replicationGroups`, then the spare. */
-export const clusterIdsInRegion = ({ replicationGroups, restore }: WithClusters, region: Region): readonly string[] =>
-  [replicationGroups[region], restore?.[region]?.spare].filter((id) => id !== undefined);
+export const listClusterIdsInRegion = (
+  { replicationGroups, restore }: WithClusters,
+  region: Region,
+): readonly string[] => [replicationGroups[region], restore?.[region]?.spare].filter((id) => id !== undefined);
 
 export const listCacheClusters = (cache: WithClusters): readonly Cluster[] =>
   Object.keys(cache.replicationGroups).flatMap((region) =>
-    clusterIdsInRegion(cache, region).map((id) => ({ region, id })),
+    listClusterIdsInRegion(cache, region).map((id) => ({ region, id })),
   );
 
 export const getSpareId = ({ restore }: WithClusters, region: Region): string | undefined => restore?.[region]?.spare;
@@ -25,7 +27,7 @@ export const getSpareId = ({ restore }: WithClusters, region: Region): string | 
 /**
  * Two clusters in a Region are distinguished by their hosts, and the reader host of `catalog` begins with `catalog-ro`.
  */
-export const areIdsAmbiguous = (one: string, other: string): boolean => one === `${other}-ro` || other === `${one}-ro`;
+export const areIdsAmbiguous = (a: string, b: string): boolean => a === `${b}-ro` || b === `${a}-ro`;
 
 export const listSpareClusters = (cache: WithClusters): readonly Cluster[] =>
   listCacheClusters(cache).filter(({ region, id }) => id === getSpareId(cache, region));
@@ -45,17 +47,17 @@ export const findBackedUpDatastore = (
  * copy. Empty if the Region has no such cluster.
  */
 export const listBackupSources = (config: Config, cache: BackedUpCache, region: string): readonly string[] =>
-  clusterIdsInRegion(config.datastores[findBackedUpDatastore(config, cache) ?? ''] ?? cache, region);
+  listClusterIdsInRegion(config.datastores[findBackedUpDatastore(config, cache) ?? ''] ?? cache, region);
 
 /**
  * Returns the id of the cluster that a restore test creates. It never equals a configured id, because the test cluster
  * may be deleted. A cache name has at most 24 characters and an id at most 40, which leaves room for a numeric suffix.
  */
 export const getTestClusterId = ({ datastores, backups = {} }: Config, name: string): string => {
-  const configured = [...Object.values(datastores), ...Object.values(backups)];
-  const taken = new Set(configured.flatMap(listCacheClusters).map(({ id }) => id));
+  const caches = [...Object.values(datastores), ...Object.values(backups)];
+  const usedIds = new Set(caches.flatMap(listCacheClusters).map(({ id }) => id));
   let id = `${testPrefix}${name}`;
-  for (let number = 2; taken.has(id); number++) id = `${testPrefix}${name}-${number}`;
+  for (let number = 2; usedIds.has(id); number++) id = `${testPrefix}${name}-${number}`;
   return id;
 };
 

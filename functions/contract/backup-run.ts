@@ -27,14 +27,14 @@ export const BackupRequest = z.strictObject({
 });
 
 /** The contents of the cache when the backup began. */
-export const Contents = Manifest.pick({
+export const CacheContents = Manifest.pick({
   keys: true,
   expiring: true,
   averageTtlMs: true,
   withUnknownTtl: true,
   hasHeartbeat: true,
 });
-export type Contents = z.infer<typeof Contents>;
+export type CacheContents = z.infer<typeof CacheContents>;
 
 /** Output of `OpenBackup`. Every later state uses it. */
 export const Backup = z
@@ -58,7 +58,7 @@ export const Backup = z
       .strictObject({
         replicationGroupId: z.string(),
         ...Manifest.pick({ cluster: true, port: true, replicas: true }).shape,
-        contents: Contents,
+        contents: CacheContents,
       })
       .optional(),
   })

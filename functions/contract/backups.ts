@@ -32,7 +32,7 @@ const Interval = z
   .regex(/^([2-9]|1\d|2[0-4])h$|^([1-9]|[12]\d|30)d$/, "expected '2h' to '24h', or '1d' to '30d'");
 
 /** The length of an interval in milliseconds. */
-export const intervalMs = (every: string): number =>
+export const parseIntervalMs = (every: string): number =>
   Number.parseInt(every, 10) * (every.endsWith('d') ? 24 : 1) * hourMs;
 
 const timeOfDayMessage = "expected a time of day in UTC, written as '03:00'";

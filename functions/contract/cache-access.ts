@@ -125,4 +125,4 @@ export const fullCoreMemoryMb = 1769;
  * The default for `functionMemory`, in MB. TLS requires a handshake per shard, and Lambda allocates CPU in proportion
  * to memory.
  */
-export const defaultMemory = ({ tls }: Pick<Access, 'tls'>): number => (tls ? 1024 : 256);
+export const getDefaultMemoryMb = ({ tls }: Pick<Access, 'tls'>): number => (tls ? 1024 : 256);

@@ -1,12 +1,12 @@
 import { findExhaustedPartition } from './aws-regions.ts';
 import type { Datastore } from './config.ts';
 import { type ConfigProblem, formatConfigValue, listOrNone } from './config-problem.ts';
-import { canConfirm, waysToConfirm } from './confirmations.ts';
+import { canConfirm, listConfirmationOptions } from './confirmations.ts';
 import { checkServices } from './ecs-services.ts';
 import { names } from './names.ts';
 import { minLossLimitSeconds } from './policy.ts';
 import type { Region } from './region.ts';
-import { checkSchedule, checkValues } from './unusable-values.ts';
+import { checkSchedule, checkValues } from './value-checks.ts';
 
 /**
  * The top-level settings that a datastore is checked against. An invalid setting is absent here, because the schema
@@ -22,17 +22,23 @@ type DatastoreCheck = (datastore: Datastore, scope: ConfigScope) => readonly Con
 /** Finds all inconsistencies within one datastore. Paths are relative to the datastore. */
 export const checkDatastore: DatastoreCheck = (datastore, scope) => checks.flatMap((check) => check(datastore, scope));
 
-const memberRegions = (datastore: Datastore): readonly Region[] => Object.keys(datastore.replicationGroups);
+const listMemberRegions = (datastore: Datastore): readonly Region[] => Object.keys(datastore.replicationGroups);
 
 /** A Global Datastore has one primary and at most two secondaries. */
-const members: DatastoreCheck = (datastore, scope) => {
-  const found = memberRegions(datastore);
+const checkMembers: DatastoreCheck = (datastore, scope) => {
+  const configuredRegions = listMemberRegions(datastore);
   const path = ['replicationGroups'];
   return [
-    ...(found.length < 2 || found.length > 3
-      ? [{ path, expected: 'a replication group in 2 or 3 Regions', got: `${found.length}: ${listOrNone(found)}` }]
+    ...(configuredRegions.length < 2 || configuredRegions.length > 3
+      ? [
+          {
+            path,
+            expected: 'a replication group in 2 or 3 Regions',
+            got: `${configuredRegions.length}: ${listOrNone(configuredRegions)}`,
+          },
+        ]
       : []),
-    ...checkUnlistedRegions(found, scope),
+    ...checkUnlistedRegions(configuredRegions, scope),
   ];
 };
 
@@ -42,15 +48,16 @@ export const checkNetwork = (cache: Pick<Datastore, 'network' | 'replicationGrou
     what: 'a network in each Region of replicationGroups and no other',
   });
 
-const preference: DatastoreCheck = ({ preference, replicationGroups }) => {
-  const members = Object.keys(replicationGroups);
-  const complete = preference.length === members.length && members.every((region) => preference.includes(region));
-  if (complete) return [];
+const checkPreference: DatastoreCheck = ({ preference: checkPreference, replicationGroups }) => {
+  const checkMembers = Object.keys(replicationGroups);
+  const isComplete =
+    checkPreference.length === checkMembers.length && checkMembers.every((region) => checkPreference.includes(region));
+  if (isComplete) return [];
   return [
     {
       path: ['preference'],
-      expected: `each of ${listOrNone(members)} once, in failover order`,
-      got: formatConfigValue(preference),
+      expected: `each of ${listOrNone(checkMembers)} once, in failover order`,
+      got: formatConfigValue(checkPreference),
     },
   ];
 };
@@ -126,30 +133,30 @@ const checkRecordLength = ({ dns }: CacheAccessSettings): readonly ConfigProblem
  */
 const checkConfirmations: DatastoreCheck = (datastore, { witness }) => {
   if (datastore.policy.automation !== 'auto') return [];
-  const regions = memberRegions(datastore);
+  const regions = listMemberRegions(datastore);
   const pairs = regions.flatMap((target) =>
     regions
       .filter((primary) => primary !== target)
       .map((primary) => ({ target, primary, hasWitness: witness !== undefined })),
   );
   if (pairs.every((pair) => canConfirm(datastore, pair))) return [];
-  const ways = waysToConfirm(datastore, pairs);
+  const options = listConfirmationOptions(datastore, pairs);
   const addition =
-    ways.length > 0
-      ? `one more way to confirm an outage: ${ways.join(', or ')}`
+    options.length > 0
+      ? `one more way to confirm an outage: ${options.join(', or ')}`
       : 'two ways to confirm an outage: add a witness, and a client alarm in a Region without members';
   const exhaustedPartition = findExhaustedPartition(regions);
-  const need = exhaustedPartition
+  const requirement = exhaustedPartition
     ? `a third Region to confirm an outage, and the partition ${exhaustedPartition} has none`
     : addition;
-  return [{ path: ['policy', 'automation'], expected: "'approve'", got: `'auto', which needs ${need}` }];
+  return [{ path: ['policy', 'automation'], expected: "'approve'", got: `'auto', which needs ${requirement}` }];
 };
 
 /** A game day moves the primary back to `home`, so `home` must be a member. */
-const gameDays: DatastoreCheck = ({ gameDays, replicationGroups }) => {
-  if (!gameDays || replicationGroups[gameDays.home] !== undefined) return [];
+const checkGameDayHome: DatastoreCheck = ({ gameDays: checkGameDayHome, replicationGroups }) => {
+  if (!checkGameDayHome || replicationGroups[checkGameDayHome.home] !== undefined) return [];
   const expected = `one of the Regions in replicationGroups (${listOrNone(Object.keys(replicationGroups))})`;
-  return [{ path: ['gameDays', 'home'], expected, got: formatConfigValue(gameDays.home) }];
+  return [{ path: ['gameDays', 'home'], expected, got: formatConfigValue(checkGameDayHome.home) }];
 };
 
 /**
@@ -158,27 +165,27 @@ const gameDays: DatastoreCheck = ({ gameDays, replicationGroups }) => {
 const outageMarginSeconds = 180;
 
 /** A third member would keep replicating from the primary, and could also be promoted. */
-const checkOutageLimit: DatastoreCheck = ({ gameDays, policy, replicationGroups }) => {
-  if (gameDays?.outageLimit === undefined) return [];
-  const problem = { path: ['gameDays', 'outageLimit'], got: formatConfigValue(gameDays.outageLimit) };
+const checkOutageLimit: DatastoreCheck = ({ gameDays: checkGameDayHome, policy, replicationGroups }) => {
+  if (checkGameDayHome?.outageLimit === undefined) return [];
+  const problem = { path: ['gameDays', 'outageLimit'], got: formatConfigValue(checkGameDayHome.outageLimit) };
   if (Object.keys(replicationGroups).length > 2)
     return [{ ...problem, expected: 'nothing, because a game day with an outage needs a datastore with two members' }];
   const minimum = policy.persistence + outageMarginSeconds;
   const expected = `at least ${minimum}, which is policy.persistence plus ${outageMarginSeconds} s`;
-  return gameDays.outageLimit < minimum ? [{ ...problem, expected }] : [];
+  return checkGameDayHome.outageLimit < minimum ? [{ ...problem, expected }] : [];
 };
 
-const checkGameDaySchedule: DatastoreCheck = ({ gameDays }) =>
-  checkSchedule(['gameDays', 'schedule'], gameDays?.schedule);
+const checkGameDaySchedule: DatastoreCheck = ({ gameDays: checkGameDayHome }) =>
+  checkSchedule(['gameDays', 'schedule'], checkGameDayHome?.schedule);
 
 const checks: readonly DatastoreCheck[] = [
-  members,
+  checkMembers,
   checkNetwork,
-  preference,
+  checkPreference,
   checkAccess,
   checkLossLimit,
   checkConfirmations,
-  gameDays,
+  checkGameDayHome,
   checkOutageLimit,
   checkGameDaySchedule,
   checkServices,
@@ -187,17 +194,17 @@ const checks: readonly DatastoreCheck[] = [
 
 const checkSameRegions = (
   path: readonly string[],
-  found: readonly string[],
-  { members, what }: { readonly members: readonly string[]; readonly what: string },
+  configuredRegions: readonly string[],
+  { members: checkMembers, what: expected }: { readonly members: readonly string[]; readonly what: string },
 ): readonly ConfigProblem[] => {
-  const missing = members.filter((region) => !found.includes(region));
-  const extra = found.filter((region) => !members.includes(region));
+  const missing = checkMembers.filter((region) => !configuredRegions.includes(region));
+  const extra = configuredRegions.filter((region) => !checkMembers.includes(region));
   if (missing.length + extra.length === 0) return [];
-  const wrong = [
+  const mismatches = [
     ...(missing.length > 0 ? [`none for ${listOrNone(missing)}`] : []),
     ...(extra.length > 0 ? [`one for ${listOrNone(extra)}`] : []),
   ];
-  return [{ path, expected: what, got: wrong.join(' and ') }];
+  return [{ path, expected, got: mismatches.join(' and ') }];
 };
 
 /**
@@ -205,10 +212,10 @@ const checkSameRegions = (
  * invalid.
  */
 export const checkUnlistedRegions = (
-  found: readonly Region[],
-  { regions = found }: ConfigScope,
+  configuredRegions: readonly Region[],
+  { regions = configuredRegions }: ConfigScope,
 ): readonly ConfigProblem[] =>
-  found
+  configuredRegions
     .filter((region) => !regions.includes(region))
     .map((region) => ({
       path: ['replicationGroups', region],

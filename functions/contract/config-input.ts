@@ -263,7 +263,7 @@ type AccessInput = {
    * The authentication method: `'none'`, `{ secret: { <Region>: <ARN> } }` or `{ iam: { user } }`.
    * @default 'none'
    */
-  auth?: 'none' | SecretLoginInput | IamLoginInput | undefined;
+  auth?: 'none' | SecretAuthInput | IamAuthInput | undefined;
   /**
    * The certificate of a private certificate authority, in PEM format. Not required for the certificates that
    * ElastiCache issues.
@@ -271,7 +271,7 @@ type AccessInput = {
   ca?: string | undefined;
 };
 
-type SecretLoginInput = {
+type SecretAuthInput = {
   /**
    * The complete ARN of a secret in each of the cache's Regions. The secret contains either a bare AUTH token or
    * `{"username": "…", "password": "…"}`, where the user name is optional. All secrets must contain the same
@@ -281,7 +281,7 @@ type SecretLoginInput = {
   secret: Record<string, string>;
 };
 
-type IamLoginInput = {
+type IamAuthInput = {
   /** IAM authentication. Requires `tls: true`. */
   iam: IamUserInput;
 };

@@ -1,5 +1,5 @@
 import type * as z from 'zod';
-import { shortLine } from './plain-line.ts';
+import { truncateLine } from './sanitise-line.ts';
 
 /** A human-readable description of one problem in a configuration. */
 export interface ConfigProblem {
@@ -12,12 +12,12 @@ export interface ConfigProblem {
  * Formats a problem as `datastores.sessions.policy.lossLimit: expected …, got …`. The result is always one line,
  * whatever the value contains.
  */
-export const problemLine = ({ path, expected, got }: ConfigProblem): string =>
-  shortLine(`${path.length === 0 ? '' : `${dottedPath(path)}: `}expected ${expected}, got ${got}`, 2000);
+export const formatConfigProblem = ({ path, expected, got }: ConfigProblem): string =>
+  truncateLine(`${path.length === 0 ? '' : `${formatConfigPath(path)}: `}expected ${expected}, got ${got}`, 2000);
 
 /** Lists everything in `input` that the schema rejects. */
-export const schemaProblems = (error: z.core.$ZodError, input: unknown): readonly ConfigProblem[] =>
-  error.issues.flatMap((issue) => fromIssue(issue, input));
+export const listSchemaProblems = (error: z.core.$ZodError, input: unknown): readonly ConfigProblem[] =>
+  error.issues.flatMap((issue) => toProblems(issue, input));
 
 /** Formats a value as one short line. */
 export const formatConfigValue = (value: unknown): string => {
@@ -38,40 +38,40 @@ const stringify = (value: unknown): string => {
 export const listOrNone = (words: readonly string[]): string => (words.length === 0 ? 'none' : words.join(', '));
 
 /** Formats a path as `clientAlarms[0].name`. Long keys are truncated to leave room for the problem itself. */
-export const dottedPath = (path: ConfigProblem['path']): string =>
+export const formatConfigPath = (path: ConfigProblem['path']): string =>
   path
     .map((key, index) =>
-      typeof key === 'number' ? `[${key}]` : `${index === 0 ? '' : '.'}${shortLine(String(key), 100)}`,
+      typeof key === 'number' ? `[${key}]` : `${index === 0 ? '' : '.'}${truncateLine(String(key), 100)}`,
     )
     .join('');
 
 const maxLines = 20;
 
 /** Limits a list to a readable length. If lines are dropped, a final line reports the total number of items. */
-export const limitLines = (lines: readonly string[], what: string): readonly string[] =>
+export const limitLines = (lines: readonly string[], itemName: string): readonly string[] =>
   lines.length > maxLines
-    ? [...lines.slice(0, maxLines), `showing the first ${maxLines} of ${lines.length} ${what}`]
+    ? [...lines.slice(0, maxLines), `showing the first ${maxLines} of ${lines.length} ${itemName}`]
     : lines;
 
-const fromIssue = (issue: z.core.$ZodIssue, input: unknown): readonly ConfigProblem[] => {
-  const found = formatConfigValue(valueAt(input, issue.path));
+const toProblems = (issue: z.core.$ZodIssue, input: unknown): readonly ConfigProblem[] => {
+  const actual = formatConfigValue(getValueAtPath(input, issue.path));
   switch (issue.code) {
     case 'unrecognized_keys':
       return issue.keys.map((key) => ({
         path: [...issue.path, key],
         expected: 'no such member (is it misspelt?)',
-        got: formatConfigValue(valueAt(input, [...issue.path, key])),
+        got: formatConfigValue(getValueAtPath(input, [...issue.path, key])),
       }));
     case 'invalid_key':
       return issue.issues.map((inner) => ({
         path: issue.path,
-        expected: `a key that is ${expectation(inner)}`,
+        expected: `a key that is ${describeExpectation(inner)}`,
         got: formatConfigValue(issue.path.at(-1)),
       }));
     case 'invalid_union':
-      return fromUnion(issue, input);
+      return toUnionProblems(issue, input);
     default:
-      return [{ path: issue.path, expected: expectation(issue), got: found }];
+      return [{ path: issue.path, expected: describeExpectation(issue), got: actual }];
   }
 };
 
@@ -79,19 +79,21 @@ const fromIssue = (issue: z.core.$ZodIssue, input: unknown): readonly ConfigProb
  * Reports only the union branch that the user most likely intended: the one that accepts this kind of value, has no
  * unknown members if possible, and has the fewest problems.
  */
-const fromUnion = (issue: z.core.$ZodIssueInvalidUnion, input: unknown): readonly ConfigProblem[] => {
+const toUnionProblems = (issue: z.core.$ZodIssueInvalidUnion, input: unknown): readonly ConfigProblem[] => {
   const isRoot = (inner: z.core.$ZodIssue) => inner.path.length === 0;
-  const intended = issue.errors
+  const intendedBranch = issue.errors
     .filter((branch) => !branch.some((inner) => isRoot(inner) && inner.code !== 'unrecognized_keys'))
     .toSorted((a, b) => Number(a.some(isRoot)) - Number(b.some(isRoot)) || a.length - b.length)[0];
-  if (intended)
-    return intended.flatMap((inner) => fromIssue({ ...inner, path: [...issue.path, ...inner.path] }, input));
+  if (intendedBranch)
+    return intendedBranch.flatMap((inner) => toProblems({ ...inner, path: [...issue.path, ...inner.path] }, input));
 
-  const choices = [...new Set(issue.errors.flatMap((branch) => branch.filter(isRoot).map(expectation)))];
-  return [{ path: issue.path, expected: choices.join(' or '), got: formatConfigValue(valueAt(input, issue.path)) }];
+  const choices = [...new Set(issue.errors.flatMap((branch) => branch.filter(isRoot).map(describeExpectation)))];
+  return [
+    { path: issue.path, expected: choices.join(' or '), got: formatConfigValue(getValueAtPath(input, issue.path)) },
+  ];
 };
 
-const expectation = (issue: z.core.$ZodIssue): string => {
+const describeExpectation = (issue: z.core.$ZodIssue): string => {
   // A schema's custom message is more informative than a type name or a list of values.
   const isMismatch = issue.code === 'invalid_type' || issue.code === 'invalid_value';
   if (isMismatch && issue.message.startsWith('expected ')) return issue.message.replace('expected ', '');
@@ -101,9 +103,9 @@ const expectation = (issue: z.core.$ZodIssue): string => {
     case 'invalid_value':
       return issue.values.map((value) => `'${String(value)}'`).join(' or ');
     case 'too_small':
-      return `at least ${issue.minimum}${unit(issue.origin)}`;
+      return `at least ${issue.minimum}${getUnit(issue.origin)}`;
     case 'too_big':
-      return `at most ${issue.maximum}${unit(issue.origin)}`;
+      return `at most ${issue.maximum}${getUnit(issue.origin)}`;
     default:
       return issue.message
         .replace(/^expected /, '')
@@ -121,9 +123,10 @@ const typeNames: Readonly<Record<string, string>> = {
   boolean: 'true or false',
 };
 
-const unit = (origin: string): string => (origin === 'array' ? ' of them' : origin === 'string' ? ' characters' : '');
+const getUnit = (origin: string): string =>
+  origin === 'array' ? ' of them' : origin === 'string' ? ' characters' : '';
 
-const valueAt = (value: unknown, path: readonly PropertyKey[]): unknown =>
+const getValueAtPath = (value: unknown, path: readonly PropertyKey[]): unknown =>
   path.reduce<unknown>(
     (inner, key) => (typeof inner === 'object' && inner !== null ? Reflect.get(inner, key) : undefined),
     value,

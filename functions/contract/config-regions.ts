@@ -1,4 +1,4 @@
-import { partitionOf } from './aws-regions.ts';
+import { getRegionPartition } from './aws-regions.ts';
 import type { Datastore } from './config.ts';
 import type { ConfigScope } from './config-checks.ts';
 import { type ConfigProblem, formatConfigValue, listOrNone } from './config-problem.ts';
@@ -18,19 +18,24 @@ interface ConfiguredCaches {
 /** Finds the problems with a configuration's Regions. */
 export const checkRegions = (scope: ConfigScope, inUse: ConfiguredCaches): readonly ConfigProblem[] => [
   ...checkRegionList(scope, inUse),
-  ...checkPartition([...deploymentRegions(scope), ...clientAlarmRegions(inUse.whole)]),
+  ...checkPartition([...listDeploymentRegions(scope), ...listClientAlarmRegions(inUse.whole)]),
 ];
 
 const checkRegionList = (
   { regions = [], witness }: ConfigScope,
-  { whole, backedUp, complete }: ConfiguredCaches,
+  { whole: datastores, backedUp, complete }: ConfiguredCaches,
 ): readonly ConfigProblem[] => {
-  const inUse = new Set([...whole.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups)), ...backedUp]);
-  const unused = complete ? regions.filter((region) => !inUse.has(region)) : [];
+  const inUse = new Set([
+    ...datastores.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups)),
+    ...backedUp,
+  ]);
+  const unusedRegions = complete ? regions.filter((region) => !inUse.has(region)) : [];
   const duplicates = regions.filter((region, index) => regions.indexOf(region) !== index);
   const expected = 'each Region that has a datastore member, listed once';
   return [
-    ...(unused.length > 0 ? [{ path: ['regions'], expected, got: `${listOrNone(unused)}, which has none` }] : []),
+    ...(unusedRegions.length > 0
+      ? [{ path: ['regions'], expected, got: `${listOrNone(unusedRegions)}, which has none` }]
+      : []),
     ...(duplicates.length > 0 ? [{ path: ['regions'], expected, got: `${listOrNone(duplicates)} twice` }] : []),
     ...(witness !== undefined && (regions.includes(witness) || inUse.has(witness))
       ? [
@@ -49,13 +54,13 @@ interface RegionReference {
   readonly region: Region;
 }
 
-const deploymentRegions = ({ regions = [], witness }: ConfigScope): readonly RegionReference[] => [
+const listDeploymentRegions = ({ regions = [], witness }: ConfigScope): readonly RegionReference[] => [
   ...regions.map((region, index) => ({ path: ['regions', index], region })),
   ...(witness === undefined ? [] : [{ path: ['witness'], region: witness }]),
 ];
 
-const clientAlarmRegions = (whole: readonly NamedDatastore[]): readonly RegionReference[] =>
-  whole.flatMap(([name, { clientAlarms }]) =>
+const listClientAlarmRegions = (datastores: readonly NamedDatastore[]): readonly RegionReference[] =>
+  datastores.flatMap(([name, { clientAlarms }]) =>
     clientAlarms.map(({ region }, index) => ({
       path: ['datastores', name, 'clientAlarms', index, 'region'],
       region,
@@ -67,10 +72,10 @@ const clientAlarmRegions = (whole: readonly NamedDatastore[]): readonly RegionRe
  * partitions.
  */
 const checkPartition = (references: readonly RegionReference[]): readonly ConfigProblem[] => {
-  const [first] = references.filter(({ region }) => partitionOf(region) !== undefined);
-  const home = first && partitionOf(first.region);
+  const [first] = references.filter(({ region }) => getRegionPartition(region) !== undefined);
+  const firstPartition = first && getRegionPartition(first.region);
   return references.flatMap(({ path, region }) => {
-    const partition = partitionOf(region);
+    const partition = getRegionPartition(region);
     if (partition === undefined)
       return [
         {
@@ -79,9 +84,13 @@ const checkPartition = (references: readonly RegionReference[]): readonly Config
           got: formatConfigValue(region),
         },
       ];
-    if (partition === home) return [];
+    if (partition === firstPartition) return [];
     return [
-      { path, expected: `a Region in the partition ${home}, like ${first?.region}`, got: formatConfigValue(region) },
+      {
+        path,
+        expected: `a Region in the partition ${firstPartition}, like ${first?.region}`,
+        got: formatConfigValue(region),
+      },
     ];
   });
 };

@@ -2,7 +2,7 @@ import type { Datastore } from './config.ts';
 import type { Region } from './region.ts';
 
 /** A possible failover in which `target` takes over from `primary`. A witness is a Region that checks from outside. */
-export interface Succession {
+export interface FailoverPair {
   readonly target: Region;
   readonly primary: Region;
   readonly hasWitness: boolean;
@@ -10,7 +10,7 @@ export interface Succession {
 
 /** The sources of outage confirmation, out of three, that the configuration provides for one failover. */
 interface Sources {
-  readonly hasPath: boolean;
+  readonly hasNetworkPath: boolean;
   readonly hasWitness: boolean;
   /**
    * The location of the best client alarm, relative to the target Region. An alarm in the primary Region goes down with
@@ -20,34 +20,34 @@ interface Sources {
 }
 
 /** Whether the configuration has enough ways to confirm an outage for an automatic failover. */
-export const canConfirm = (datastore: Datastore, succession: Succession): boolean =>
-  areEnough(getSources(datastore, succession));
+export const canConfirm = (datastore: Datastore, pair: FailoverPair): boolean =>
+  hasEnoughSources(getSources(datastore, pair));
 
 /**
  * Lists the additions that would each, on its own, allow all of these failovers to be automatic. Empty if no single
  * addition is enough.
  */
-export const waysToConfirm = (datastore: Datastore, successions: readonly Succession[]): readonly string[] =>
+export const listConfirmationOptions = (datastore: Datastore, pairs: readonly FailoverPair[]): readonly string[] =>
   additions
-    .filter(({ adds }) => successions.every((each) => areEnough({ ...getSources(datastore, each), ...adds })))
+    .filter(({ adds }) => pairs.every((pair) => hasEnoughSources({ ...getSources(datastore, pair), ...adds })))
     .map(({ remedy }) => remedy);
 
 const additions: readonly { readonly adds: Partial<Sources>; readonly remedy: string }[] = [
   { adds: { hasWitness: true }, remedy: 'add a witness' },
   { adds: { alarm: 'outside' }, remedy: 'add a client alarm in a Region without members' },
-  { adds: { hasPath: true }, remedy: 'set reachesOthers in each network if the VPCs are peered' },
+  { adds: { hasNetworkPath: true }, remedy: 'set reachesOthers in each network if the VPCs are peered' },
 ];
 
 /** An automatic promotion requires two confirmations, at least one of them from outside the target Region. */
-const areEnough = ({ hasPath, hasWitness, alarm }: Sources): boolean =>
-  [hasPath, hasWitness, alarm].filter(Boolean).length >= 2 && (hasWitness || alarm === 'outside');
+const hasEnoughSources = ({ hasNetworkPath, hasWitness, alarm }: Sources): boolean =>
+  [hasNetworkPath, hasWitness, alarm].filter(Boolean).length >= 2 && (hasWitness || alarm === 'outside');
 
-const getSources = ({ network, clientAlarms }: Datastore, { target, primary, hasWitness }: Succession): Sources => {
-  const surviving = clientAlarms.filter(({ region }) => region !== primary);
-  const location = surviving.some(({ region }) => region !== target) ? 'outside' : 'inside';
+const getSources = ({ network, clientAlarms }: Datastore, { target, primary, hasWitness }: FailoverPair): Sources => {
+  const survivingAlarms = clientAlarms.filter(({ region }) => region !== primary);
+  const location = survivingAlarms.some(({ region }) => region !== target) ? 'outside' : 'inside';
   return {
-    hasPath: network[target]?.reachesOthers === true,
+    hasNetworkPath: network[target]?.reachesOthers === true,
     hasWitness,
-    alarm: surviving.length > 0 ? location : undefined,
+    alarm: survivingAlarms.length > 0 ? location : undefined,
   };
 };

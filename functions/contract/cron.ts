@@ -24,7 +24,7 @@ const maxLength = 256;
  * definitely invalid, because an expression that is already deployed must stay valid. The year is optional.
  * https://docs.aws.amazon.com/scheduler/latest/UserGuide/schedule-types.html#cron-based
  */
-export const expectedCron = (expression: string): string | undefined => {
+export const validateCron = (expression: string): string | undefined => {
   if (expression.length > maxLength) return `at most ${maxLength} characters`;
   const values = expression.slice('cron('.length, -1).trim().split(/\s+/);
   const [, , dayOfMonth, , dayOfWeek] = values;
@@ -32,8 +32,11 @@ export const expectedCron = (expression: string): string | undefined => {
     return 'minutes, hours, day of the month, month, day of the week and year, such as cron(0 10 ? * TUE#1 *)';
   if (dayOfMonth !== '?' && dayOfWeek !== '?')
     return '? as the day of the month or as the day of the week, such as cron(0 10 ? * TUE *) or cron(0 10 1 * ? *)';
-  const wrong = fields.find((field, index) => !isValidField(values[index] ?? '*', field));
-  return wrong && `${wrong.name} from ${wrong.min} to ${wrong.max}${wrong.or ? ` or ${wrong.or}` : ''}`;
+  const invalidField = fields.find((field, index) => !isValidField(values[index] ?? '*', field));
+  return (
+    invalidField &&
+    `${invalidField.name} from ${invalidField.min} to ${invalidField.max}${invalidField.or ? ` or ${invalidField.or}` : ''}`
+  );
 };
 
 /** The number in `/15`, `#2` or `L-3` is a step or offset, not a value of the field. */

@@ -3,7 +3,13 @@ import { checkBackups } from './backup-checks.ts';
 import { BackedUpCache } from './backups.ts';
 import { Config, type ConfigInput, Datastore } from './config.ts';
 import { type ConfigScope, checkDatastore } from './config-checks.ts';
-import { type ConfigProblem, limitLines, problemLine, schemaProblems, withPathPrefix } from './config-problem.ts';
+import {
+  type ConfigProblem,
+  formatConfigProblem,
+  limitLines,
+  listSchemaProblems,
+  withPathPrefix,
+} from './config-problem.ts';
 import { checkRegions, type NamedDatastore } from './config-regions.ts';
 import { findCdkTokens } from './config-tokens.ts';
 import { checkServiceCount } from './ecs-services.ts';
@@ -33,11 +39,11 @@ export const defineConfig = (input: ConfigInput): Config => {
     tokens.length > 0
       ? tokens
       : [
-          ...(parsed.success ? [] : schemaProblems(parsed.error, input)),
+          ...(parsed.success ? [] : listSchemaProblems(parsed.error, input)),
           ...findInconsistencies(input, parsed.error?.issues ?? []),
         ];
   if (parsed.success && problems.length === 0) return parsed.data;
-  const invalid = new InvalidConfig(limitLines(problems.map(problemLine), 'problems'));
+  const invalid = new InvalidConfig(limitLines(problems.map(formatConfigProblem), 'problems'));
   // The stack trace begins at the caller, because the error is in the caller's file.
   Error.captureStackTrace(invalid, defineConfig);
   throw invalid;
@@ -46,29 +52,32 @@ export const defineConfig = (input: ConfigInput): Config => {
 /** Cross-checks every part that is valid on its own, so that one invalid part does not hide problems in the others. */
 const findInconsistencies = (input: unknown, invalid: readonly z.core.$ZodIssue[]): readonly ConfigProblem[] => {
   const scope: ConfigScope = {
-    regions: Config.shape.regions.safeParse(member(input, 'regions')).data,
-    witness: Config.shape.witness.safeParse(member(input, 'witness')).data,
+    regions: Config.shape.regions.safeParse(getProperty(input, 'regions')).data,
+    witness: Config.shape.witness.safeParse(getProperty(input, 'witness')).data,
   };
-  const whole = validEntries(member(input, 'datastores'), Datastore);
-  const backups = validEntries(member(input, 'backups'), BackedUpCache);
-  const tooMany = [
-    ...checkCount(whole, 'datastores'),
+  const validDatastores = listValidEntries(getProperty(input, 'datastores'), Datastore);
+  const backups = listValidEntries(getProperty(input, 'backups'), BackedUpCache);
+  const countProblems = [
+    ...checkCount(validDatastores, 'datastores'),
     ...checkCount(backups, 'backups'),
-    ...checkServiceCount([...whole, ...backups].map(([, cache]) => cache)),
+    ...checkServiceCount([...validDatastores, ...backups].map(([, cache]) => cache)),
   ];
   // The other checks compare every pair of caches, which is slow if there are thousands.
-  if (tooMany.length > 0) return tooMany;
+  if (countProblems.length > 0) return countProblems;
   const backedUp = backups.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups));
   const cacheProblems = [
-    ...checkBackups(backups, { surroundings: scope, datastores: whole }),
-    ...whole.flatMap(([name, datastore]) => checkDatastore(datastore, scope).map(withPathPrefix('datastores', name))),
+    ...checkBackups(backups, { surroundings: scope, datastores: validDatastores }),
+    ...validDatastores.flatMap(([name, datastore]) =>
+      checkDatastore(datastore, scope).map(withPathPrefix('datastores', name)),
+    ),
   ];
-  const complete = !mayHideCache(invalid) && !cacheProblems.some(({ path }) => path[2] === 'replicationGroups');
+  const areAllRegionsKnown =
+    !mayHideCache(invalid) && !cacheProblems.some(({ path }) => path[2] === 'replicationGroups');
   return [
-    ...checkRegions(scope, { whole, backedUp, complete }),
+    ...checkRegions(scope, { whole: validDatastores, backedUp, complete: areAllRegionsKnown }),
     ...cacheProblems,
-    ...checkTakeovers(whole, backups),
-    ...checkUnique(whole),
+    ...checkTakeovers(validDatastores, backups),
+    ...checkUnique(validDatastores),
   ];
 };
 
@@ -108,7 +117,7 @@ const checkCount = (
   const { max, expected } = limits[setting];
   const members = caches.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups));
   return [...new Set(members)]
-    .map((region) => ({ region, count: members.filter((each) => each === region).length }))
+    .map((region) => ({ region, count: members.filter((memberRegion) => memberRegion === region).length }))
     .filter(({ count }) => count > max)
     .map(({ region, count }) => ({ path: [setting], expected: expected(region), got: String(count) }));
 };
@@ -117,24 +126,30 @@ const checkCount = (
  * Two datastores that share one of these values would overwrite each other's published endpoint or promote each other's
  * clusters.
  */
-const checkUnique = (whole: readonly NamedDatastore[]): readonly ConfigProblem[] => [
-  ...findDuplicates(whole, { path: ['globalReplicationGroupId'], keys: (it) => [it.globalReplicationGroupId] }),
-  ...findDuplicates(whole, { path: ['dns', 'record'], keys: ({ dns }) => (dns === 'none' ? [] : [dns.record]) }),
-  ...findDuplicates(whole, {
+const checkUnique = (validDatastores: readonly NamedDatastore[]): readonly ConfigProblem[] => [
+  ...findDuplicates(validDatastores, {
+    path: ['globalReplicationGroupId'],
+    keys: (datastore) => [datastore.globalReplicationGroupId],
+  }),
+  ...findDuplicates(validDatastores, {
+    path: ['dns', 'record'],
+    keys: ({ dns }) => (dns === 'none' ? [] : [dns.record]),
+  }),
+  ...findDuplicates(validDatastores, {
     path: ['replicationGroups'],
-    keys: (it) => Object.entries(it.replicationGroups).map(([region, id]) => `${id} in ${region}`),
+    keys: (datastore) => Object.entries(datastore.replicationGroups).map(([region, id]) => `${id} in ${region}`),
   }),
 ];
 
 const findDuplicates = (
-  whole: readonly NamedDatastore[],
+  validDatastores: readonly NamedDatastore[],
   { path, keys }: { readonly path: readonly string[]; readonly keys: (datastore: Datastore) => readonly string[] },
 ): readonly ConfigProblem[] => {
-  const first = new Map<string, string>();
-  return whole.flatMap(([name, datastore]) =>
+  const ownerByKey = new Map<string, string>();
+  return validDatastores.flatMap(([name, datastore]) =>
     keys(datastore).flatMap((key) => {
-      const owner = first.get(key);
-      if (owner === undefined) first.set(key, name);
+      const owner = ownerByKey.get(key);
+      if (owner === undefined) ownerByKey.set(key, name);
       if (owner === undefined) return [];
       return [
         {
@@ -147,11 +162,11 @@ const findDuplicates = (
   );
 };
 
-const member = (value: unknown, key: string): unknown =>
+const getProperty = (value: unknown, key: string): unknown =>
   typeof value === 'object' && value !== null ? Reflect.get(value, key) : undefined;
 
 /** Returns the entries of a record that are valid on their own, with their names. */
-const validEntries = <T>(record: unknown, schema: z.ZodType<T>): readonly (readonly [string, T])[] =>
+const listValidEntries = <T>(record: unknown, schema: z.ZodType<T>): readonly (readonly [string, T])[] =>
   Object.entries(Object(record)).flatMap(([name, value]) => {
     const { data } = schema.safeParse(value);
     return data ? [[name, data] as const] : [];

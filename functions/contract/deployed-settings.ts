@@ -4,7 +4,7 @@ import type { Config, Datastore } from './config.ts';
 import { Automation, Profile } from './policy.ts';
 
 /** The first part of the `DEPLOYMENT` variable. It shows whether two configurations are identical. */
-export const configurationHash = (config: Config): string =>
+export const hashConfiguration = (config: Config): string =>
   createHash('sha256').update(JSON.stringify(config)).digest('hex').slice(0, 12);
 
 /**

@@ -9,13 +9,13 @@ export type Deployment = Pick<Config, 'account' | 'name'>;
 export const unnamedDeployment: Deployment = { account: '' };
 
 /** Returns the prefix of a deployment's resource names, such as `staging-`. Empty for the unnamed deployment. */
-export const deploymentPrefix = ({ name }: Deployment): string => (name === undefined ? '' : `${name}-`);
+export const getDeploymentPrefix = ({ name }: Deployment): string => (name === undefined ? '' : `${name}-`);
 
 /**
  * Returns the fixed names that are specific to a deployment. The names in `names.ts` are the same in every deployment.
  */
 export const deploymentNames = (deployment: Deployment) => {
-  const prefix = deploymentPrefix(deployment);
+  const prefix = getDeploymentPrefix(deployment);
   const stem = `${prefix}failover`;
   // Bucket names must be globally unique.
   const bucket = (kind: string) => (region: Region) => `${stem}-${kind}-${deployment.account}-${region}`;

@@ -5,12 +5,12 @@ import { Region } from './region.ts';
 /** The `ecsServices` setting, which lists the services to restart when their Region publishes a new host. */
 
 /** https://docs.aws.amazon.com/AmazonECS/latest/APIReference/API_CreateService.html */
-const ecsName = (what: string) =>
+const ecsName = (resource: string) =>
   z.string().regex(/^[\w-]{1,255}$/, {
     error: ({ input }) =>
       String(input).startsWith('arn:')
-        ? `expected the name of an ECS ${what}, not its ARN`
-        : `expected the name of an ECS ${what}: 1 to 255 letters, digits, hyphens and underscores`,
+        ? `expected the name of an ECS ${resource}, not its ARN`
+        : `expected the name of an ECS ${resource}: 1 to 255 letters, digits, hyphens and underscores`,
   });
 
 export const EcsService = z.strictObject({ cluster: ecsName('cluster'), service: ecsName('service') });
@@ -32,7 +32,7 @@ export interface WithServices {
 }
 
 /** The name of a service in pages and in the journal, such as `production/web`. */
-export const serviceName = ({ cluster, service }: EcsService): string => `${cluster}/${service}`;
+export const formatServiceName = ({ cluster, service }: EcsService): string => `${cluster}/${service}`;
 
 /** Lists the services of a datastore or cache in one Region. */
 export const listEcsServices = (
@@ -41,10 +41,11 @@ export const listEcsServices = (
 ): readonly EcsService[] => ecsServices?.[region] ?? [];
 
 /** Lists the Regions in which a datastore or cache has services. */
-export const regionsWithServices = (cache: Pick<WithServices, 'ecsServices'>): readonly Region[] =>
+export const listRegionsWithServices = (cache: Pick<WithServices, 'ecsServices'>): readonly Region[] =>
   Object.keys(cache.ecsServices ?? {}).filter((region) => listEcsServices(cache, region).length > 0);
 
-export const hasServices = (cache: Pick<WithServices, 'ecsServices'>): boolean => regionsWithServices(cache).length > 0;
+export const hasServices = (cache: Pick<WithServices, 'ecsServices'>): boolean =>
+  listRegionsWithServices(cache).length > 0;
 
 /** Only the Regions in `replicationGroups` publish the host. Paths are relative to the datastore or cache. */
 export const checkServices = ({ ecsServices = {}, replicationGroups }: WithServices): readonly ConfigProblem[] =>
@@ -59,18 +60,18 @@ export const checkServices = ({ ecsServices = {}, replicationGroups }: WithServi
           got: formatConfigValue(region),
         },
       ];
-    const seen = new Set<string>();
-    return services.map(serviceName).flatMap((name, index) => {
-      if (seen.has(name)) return [{ path: [...path, index], expected: 'each service once', got: `${name} again` }];
-      seen.add(name);
+    const seenNames = new Set<string>();
+    return services.map(formatServiceName).flatMap((name, index) => {
+      if (seenNames.has(name)) return [{ path: [...path, index], expected: 'each service once', got: `${name} again` }];
+      seenNames.add(name);
       return [];
     });
   });
 
 /** A service that is listed by several caches counts once. */
 export const checkServiceCount = (caches: readonly WithServices[]): readonly ConfigProblem[] =>
-  [...new Set(caches.flatMap(regionsWithServices))].flatMap((region) => {
-    const { size } = new Set(caches.flatMap((cache) => listEcsServices(cache, region).map(serviceName)));
+  [...new Set(caches.flatMap(listRegionsWithServices))].flatMap((region) => {
+    const { size } = new Set(caches.flatMap((cache) => listEcsServices(cache, region).map(formatServiceName)));
     const expected = `at most ${maxServices} ecsServices in ${region}: move the rest to a separate deployment`;
     return size > maxServices ? [{ path: [], expected, got: String(size) }] : [];
   });

@@ -1,4 +1,4 @@
-import { filledIn } from './placeholders.ts';
+import { discardPlaceholder } from './placeholders.ts';
 import type { CaughtError } from './run-state.ts';
 
 const errorCodes = [
@@ -35,10 +35,10 @@ export const withCode = (code: ErrorCode | undefined, message: string): string =
  */
 export const parseCause = (error: CaughtError | undefined): { readonly code?: ErrorCode; readonly message: string } => {
   // For a decline, the cause is the text that the operator pasted.
-  const Cause = filledIn(error?.Cause) ?? 'no cause was given';
+  const Cause = discardPlaceholder(error?.Cause) ?? 'no cause was given';
   try {
     const message = String(JSON.parse(Cause).errorMessage ?? Cause);
-    const code = errorCodes.find((each) => message.startsWith(withCode(each, '')));
+    const code = errorCodes.find((candidate) => message.startsWith(withCode(candidate, '')));
     return { code, message: message.slice(withCode(code, '').length) };
   } catch {
     return { message: Cause };

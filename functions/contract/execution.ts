@@ -10,7 +10,7 @@ import { Guard } from './request.ts';
 /**
  * The running execution, as Step Functions reports it. A redrive keeps the ARN, so `redrive` counts the redrives. It is
  * 0 or absent before the first one. In a run, `id` identifies the lock owner and changes with each redrive. See
- * `getLockOwner` in state/claim.ts.
+ * `getLockOwner` in state/lock.ts.
  */
 export const Execution = z.object({
   id: z.string().min(1),
@@ -104,8 +104,8 @@ export const Promotion = z.strictObject({
 export type Promotion = z.infer<typeof Promotion>;
 
 /** Output of `SeparateRegion`. */
-export const Separation = z.strictObject({ epoch: Epoch, calledAt: Instant, approvedBy: z.string() });
-export type Separation = z.infer<typeof Separation>;
+export const SeparationResult = z.strictObject({ epoch: Epoch, calledAt: Instant, approvedBy: z.string() });
+export type SeparationResult = z.infer<typeof SeparationResult>;
 
 /** Output of `CheckPromotion`. */
 export const PromotionCheck = z.strictObject({
@@ -181,8 +181,8 @@ export type Verification = z.infer<typeof Verification>;
  * - `ApprovalDeclined`: an operator declined the approval request.
  * - `Unanswered`: the approval request expired.
  */
-export const HoldName = z.enum(['PlanChanged', 'ClaimLost', 'ClaimRefused', 'ApprovalDeclined', 'Unanswered']);
-export type HoldName = z.infer<typeof HoldName>;
+export const BlockReason = z.enum(['PlanChanged', 'ClaimLost', 'ClaimRefused', 'ApprovalDeclined', 'Unanswered']);
+export type BlockReason = z.infer<typeof BlockReason>;
 
 /** The result of a run. It appears in the execution output, the event, the page and the report. */
 export const Outcome = z.strictObject({
@@ -220,7 +220,7 @@ export const Outcome = z.strictObject({
   rpoBoundMs: z.number().optional(),
   objections: Decision.shape.objections,
   /** The reason why the run was held, if it was not a guard. The runbook has a section with this name. */
-  heldBy: HoldName.optional(),
+  heldBy: BlockReason.optional(),
   /** The guards that an override bypassed. Absent if there were none. */
   waived: Decision.shape.waived.optional(),
   /** The name that the approver provided. */

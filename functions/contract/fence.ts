@@ -51,11 +51,11 @@ export const maxLeaseMs = 15_000;
  * The number of changes to a node's data since its last save, and the time of that save as a Unix timestamp in seconds.
  * Writes increase the count. Other traffic in the replication stream does not.
  */
-const Changes = z.strictObject({ count: z.number().int(), savedAt: z.number().int() });
-export type Changes = z.infer<typeof Changes>;
+const ChangeCount = z.strictObject({ count: z.number().int(), savedAt: z.number().int() });
+export type ChangeCount = z.infer<typeof ChangeCount>;
 
 /** The change count of each shard at the time its fence was raised. */
-export const FenceChanges = z.record(z.string(), Changes);
+export const FenceChanges = z.record(z.string(), ChangeCount);
 
 /** One shard, as its node reports it. */
 const FencedShard = z.strictObject({
@@ -71,9 +71,9 @@ const FencedShard = z.strictObject({
   process: z.string().optional(),
   /** The node's position in its replication stream, in bytes. */
   position: z.number().int().optional(),
-  changes: Changes.optional(),
+  changes: ChangeCount.optional(),
   /** Only in the response to `plug`: the change count immediately before its write. */
-  changesBefore: Changes.optional(),
+  changesBefore: ChangeCount.optional(),
   /** The error code of a rejected command, such as OOM. */
   refusal: z.string().optional(),
 });

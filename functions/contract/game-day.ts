@@ -35,13 +35,13 @@ export const GameDay = GameDayRequest.extend({
 export type GameDay = z.infer<typeof GameDay>;
 
 /** Output of `TryAlarmPath`. */
-export const AlarmTrial = z.strictObject({
+export const AlarmPathResult = z.strictObject({
   isOver: z.boolean(),
   since: Instant,
   /** The time from forcing the alarms until `ReceiveAlarm` responded. Absent if it did not respond. */
   passedMs: z.number().optional(),
 });
-export type AlarmTrial = z.infer<typeof AlarmTrial>;
+export type AlarmPathResult = z.infer<typeof AlarmPathResult>;
 
 /**
  * The ways in which a game day's outage can end. `Promoted`: a run requested the promotion, and it has been published.
@@ -92,7 +92,7 @@ const RecordedCall = z.strictObject({
 });
 
 /** The state that `HoldOutage` passes from one round to the next, once writes are paused. */
-export const HeldOutage = z.strictObject({
+export const SimulatedOutage = z.strictObject({
   fence: Fence,
   secondary: PausedSecondary,
   /** The times of the first failed check and of the first approval request. */
@@ -106,7 +106,7 @@ export const HeldOutage = z.strictObject({
    */
   givenUp: z.strictObject({ end: OutageEnd, detail: z.string() }).optional(),
 });
-export type HeldOutage = z.infer<typeof HeldOutage>;
+export type SimulatedOutage = z.infer<typeof SimulatedOutage>;
 
 /** Output of `MoveAway`, `HoldOutage` and `MoveHome`: the result of the run that moved the primary. */
 export const GameDayMove = z.strictObject({
@@ -131,7 +131,7 @@ export const GameDayMove = z.strictObject({
   /**
    * The remaining members are only set by `HoldOutage`, except that `MoveHome` can also end with `PromotedByOthers`.
    */
-  held: HeldOutage.optional(),
+  held: SimulatedOutage.optional(),
   end: OutageEnd.optional(),
   /** Whether a test write succeeded at the end of an outage that is not followed by a soak. */
   isServed: z.boolean().optional(),
@@ -170,7 +170,7 @@ export type Rollouts = z.infer<typeof Rollouts>;
 /** The workflow's state. Each step adds its output. */
 export const GameDayState = z.object({
   day: GameDay,
-  alarm: AlarmTrial.optional(),
+  alarm: AlarmPathResult.optional(),
   movedAway: GameDayMove.optional(),
   soak: Soak.optional(),
   movedHome: GameDayMove.optional(),
@@ -182,13 +182,13 @@ export const GameDayInput = z.object({ state: GameDayState });
 export type GameDayInput = z.infer<typeof GameDayInput>;
 
 /** The input if `OpenGameDay` failed: the requested datastore and the error. */
-export const UnopenedGameDay = z.object({
+export const FailedGameDayStart = z.object({
   state: z.object({ datastore: DatastoreName, error: CaughtError }),
   execution: Execution,
 });
-export type UnopenedGameDay = z.infer<typeof UnopenedGameDay>;
-export const JudgeGameDayInput = z.union([GameDayInput, UnopenedGameDay]);
-export type JudgeGameDayInput = z.infer<typeof JudgeGameDayInput>;
+export type FailedGameDayStart = z.infer<typeof FailedGameDayStart>;
+export const EvaluateGameDayInput = z.union([GameDayInput, FailedGameDayStart]);
+export type EvaluateGameDayInput = z.infer<typeof EvaluateGameDayInput>;
 
 const Criterion = z.strictObject({
   criterion: z.string(),

@@ -3,7 +3,7 @@ import { ApprovalRequest } from './approval.ts';
 import { Epoch } from './epoch.ts';
 import { Successor } from './evidence.ts';
 import { Fence, FenceChanges } from './fence.ts';
-import { Gaps } from './gaps.ts';
+import { AvailabilityGaps } from './gaps.ts';
 import { Acknowledgement } from './operator-parameters.ts';
 import { DatastoreName, Instant, Region } from './region.ts';
 
@@ -21,7 +21,7 @@ import { DatastoreName, Instant, Region } from './region.ts';
  * The lock that determines who may change a datastore in this Region. A compare-and-set on the lock excludes all other
  * writers.
  */
-export const Claim = z.object({
+export const DatastoreLock = z.object({
   /**
    * An execution ARN, followed by the redrive number if there is one (see `getLockOwner`), or `reconcile/<request id>`.
    */
@@ -38,7 +38,7 @@ export const Claim = z.object({
    */
   mootAt: Instant.optional(),
 });
-export type Claim = z.infer<typeof Claim>;
+export type DatastoreLock = z.infer<typeof DatastoreLock>;
 
 /** The data loss that is reported to operators for a promotion. An absent member is unknown. */
 export const ExpectedLoss = z.object({
@@ -169,7 +169,7 @@ export type GameDayPause = z.infer<typeof GameDayPause>;
 /** The single item per datastore that both runs and `Reconcile` update. */
 export const Incident = z.object({
   datastore: DatastoreName,
-  claim: Claim.optional(),
+  claim: DatastoreLock.optional(),
   intent: Intent.optional(),
   /** The highest epoch that this Region has ever accepted. */
   epoch: Epoch.optional(),
@@ -183,7 +183,7 @@ export const Incident = z.object({
 export type Incident = z.infer<typeof Incident>;
 
 /** The state that `Probe` keeps for one shard. Times are Unix timestamps in milliseconds on this Region's clock. */
-const ShardMemory = z.object({
+const ShardState = z.object({
   shard: z.string(),
   heartbeatCount: z.number().int().optional(),
   heartbeatMovedAt: z.number().optional(),
@@ -223,14 +223,14 @@ const ShardMemory = z.object({
   /** The last time that the heartbeat was read. */
   readAt: z.number().optional(),
 });
-export type ShardMemory = z.infer<typeof ShardMemory>;
+export type ShardState = z.infer<typeof ShardState>;
 
 /** The state that `Probe` keeps between checks. */
 export const ProbeMemory = z.object({
   datastore: DatastoreName,
   lookedAt: z.number(),
   role: z.enum(['PRIMARY', 'SECONDARY', 'unknown']),
-  shards: z.array(ShardMemory),
+  shards: z.array(ShardState),
   /** The delay of the last heartbeat that arrived, measured while data was flowing. */
   lastDelayMs: z.number().optional(),
   /** The part of that delay during which no check ran. The heartbeat may have arrived at the start of that period. */
@@ -255,7 +255,7 @@ export const ProbeMemory = z.object({
    * reset it.
    */
   stoppedSince: z.number().optional(),
-  gaps: Gaps.optional().catch(undefined),
+  gaps: AvailabilityGaps.optional().catch(undefined),
   /** The due time of the last check that was started by a queue message. */
   queueDueAt: z.number().optional(),
   /** The time since which `Probe` has been sleeping between checks, because the queue is not starting them. */
@@ -339,7 +339,7 @@ export const ReconcileMemory = z.object({
   lastAttemptAt: Instant.optional(),
   /** The action that a run would take, as last predicted by `Reconcile`. A change ends the backoff between runs. */
   prospect: z.string().optional(),
-  /** The active alerts. See problems/memory.ts. */
+  /** The active alerts. See problems/active-alerts.ts. */
   standing: z.array(ActiveAlert).readonly().optional(),
   /** The start of the change that the Global Datastore's status reports, as a Unix timestamp in milliseconds. */
   changingSince: z.number().optional(),
@@ -372,7 +372,7 @@ export type ReconcileMemory = z.infer<typeof ReconcileMemory>;
  * The state that `Reconcile` keeps about its Region's role: whether the Region was observed as SECONDARY, and the
  * highest epoch that could be read at that time.
  */
-export type RoleMemory = Pick<ReconcileMemory, 'sawItselfSecondary' | 'secondaryAtEpoch' | 'demotedUnder'>;
+export type RoleState = Pick<ReconcileMemory, 'sawItselfSecondary' | 'secondaryAtEpoch' | 'demotedUnder'>;
 
 type StoredFence = Pick<Intent, 'fence' | 'fenceChanges'>;
 

@@ -1,4 +1,4 @@
-import { clusterIdsInRegion, isTestedInRegion, type WithClusters } from './backup-clusters.ts';
+import { isTestedInRegion, listClusterIdsInRegion, type WithClusters } from './backup-clusters.ts';
 import type { BackedUpCache, Restore } from './backups.ts';
 import { type ConfigProblem, formatConfigValue, withPathPrefix } from './config-problem.ts';
 import { maxIdLength } from './kinds.ts';
@@ -10,15 +10,17 @@ type OtherCaches = readonly (readonly [string, WithClusters])[];
  * relative to the cache.
  */
 export const checkKind = (cache: BackedUpCache, others: OtherCaches): readonly ConfigProblem[] => [
-  ...(cache.kind === 'serverless' ? checkServerless(cache) : checkNodes(cache)),
-  ...checkLengths(cache),
+  ...(cache.kind === 'serverless' ? checkServerless(cache) : checkNodeBased(cache)),
+  ...checkIdLengths(cache),
   ...(cache.kind === undefined ? [] : checkUniqueIds(cache, others)),
 ];
 
 /** If none of the settings suit a serverless cache, `kind` itself is reported as the error. */
 const checkServerless = (cache: BackedUpCache): readonly ConfigProblem[] => {
-  const all = Object.values(cache.restore);
-  return !cache.access.tls && all.length > 0 && all.every(({ subnets, subnetGroup }) => subnetGroup && !subnets)
+  const restoreSettings = Object.values(cache.restore);
+  return !cache.access.tls &&
+    restoreSettings.length > 0 &&
+    restoreSettings.every(({ subnets, subnetGroup }) => subnetGroup && !subnets)
     ? [
         problem(
           ['kind'],
@@ -65,10 +67,14 @@ const needsUserGroup = (cache: BackedUpCache, region: string): boolean => {
   return auth !== 'none' && ('secret' in auth || !isTestedInRegion(cache, region));
 };
 
-const checkNodes = (cache: BackedUpCache): readonly ConfigProblem[] => {
+const checkNodeBased = (cache: BackedUpCache): readonly ConfigProblem[] => {
   const { kind, restore, clusterMode } = cache;
-  const all = Object.values(restore);
-  if (kind === undefined && all.length > 0 && all.every(({ subnets, subnetGroup }) => subnets && !subnetGroup))
+  const restoreSettings = Object.values(restore);
+  if (
+    kind === undefined &&
+    restoreSettings.length > 0 &&
+    restoreSettings.every(({ subnets, subnetGroup }) => subnets && !subnetGroup)
+  )
     return [problem(['kind'], "'serverless', because restore has subnets (other caches need a subnetGroup)")];
   return [
     ...(kind === 'node' && clusterMode
@@ -82,12 +88,12 @@ const checkNodes = (cache: BackedUpCache): readonly ConfigProblem[] => {
   ];
 };
 
-const checkLengths = ({ kind, home, replicationGroups }: BackedUpCache): readonly ConfigProblem[] =>
+const checkIdLengths = ({ kind, home, replicationGroups }: BackedUpCache): readonly ConfigProblem[] =>
   Object.entries(replicationGroups)
     .filter(([region, id]) => id.length > maxIdLength && !(kind === 'node' && region === home))
     .map(([region, id]) => {
-      const why = region === home ? "unless kind is 'node'" : 'because a restore creates a cluster with this id';
-      return problem(['replicationGroups', region], `an id of up to ${maxIdLength} characters, ${why}`, id);
+      const qualifier = region === home ? "unless kind is 'node'" : 'because a restore creates a cluster with this id';
+      return problem(['replicationGroups', region], `an id of up to ${maxIdLength} characters, ${qualifier}`, id);
     });
 
 /**
@@ -96,7 +102,7 @@ const checkLengths = ({ kind, home, replicationGroups }: BackedUpCache): readonl
  */
 const checkUniqueIds = ({ replicationGroups }: BackedUpCache, others: OtherCaches): readonly ConfigProblem[] =>
   Object.entries(replicationGroups).flatMap(([region, id]) => {
-    const [owner] = others.find(([, other]) => clusterIdsInRegion(other, region).includes(id)) ?? [];
+    const [owner] = others.find(([, other]) => listClusterIdsInRegion(other, region).includes(id)) ?? [];
     const expected = `an id that ${owner} does not use in ${region}, even if the two caches are of different kinds`;
     return owner === undefined ? [] : [problem(['replicationGroups', region], expected, id)];
   });

@@ -1,4 +1,4 @@
-import { type Cluster, clusterIdsInRegion, getTestClusterId } from './backup-clusters.ts';
+import { type Cluster, getTestClusterId, listClusterIdsInRegion } from './backup-clusters.ts';
 import type { BackedUpCache, Kind } from './backups.ts';
 import type { Config } from './config.ts';
 
@@ -17,7 +17,7 @@ interface Traits {
    * There are no known reports of restoring this kind from S3, so only a test in the user's account can show that it
    * works.
    */
-  readonly needsProof: boolean;
+  readonly requiresRestoreTest: boolean;
   /** The kind of cache that a restore creates. */
   readonly restoredAs: Kind | undefined;
 }
@@ -26,8 +26,8 @@ type WithKind = Pick<BackedUpCache, 'kind'>;
 
 export const getKindTraits = ({ kind }: WithKind): Traits =>
   kind === 'serverless'
-    ? { hasNodes: false, needsProof: true, restoredAs: kind }
-    : { hasNodes: true, needsProof: false, restoredAs: undefined };
+    ? { hasNodes: false, requiresRestoreTest: true, restoredAs: kind }
+    : { hasNodes: true, requiresRestoreTest: false, restoredAs: undefined };
 
 /**
  * The maximum id length for a replication group or a serverless cache. A standalone node's id can have 50 characters.
@@ -42,8 +42,8 @@ export const getClusterKind = (config: Config, { region, id }: Cluster): Kind | 
   for (const [name, cache] of Object.entries({ ...config.backups })) {
     if (cache.kind === undefined) continue;
     if (region === cache.home && id === cache.replicationGroups[region]) return cache.kind;
-    const isOwn = clusterIdsInRegion(cache, region).includes(id) || id === getTestClusterId(config, name);
-    if (isOwn) return getKindTraits(cache).restoredAs;
+    const belongsToCache = listClusterIdsInRegion(cache, region).includes(id) || id === getTestClusterId(config, name);
+    if (belongsToCache) return getKindTraits(cache).restoredAs;
   }
   return undefined;
 };
@@ -72,4 +72,4 @@ export const isPasswordTested = (cache: BackedUpCache, region: string): boolean 
  * The key of the file that records that a restore test has loaded this cache's data. It is stored next to the backups,
  * so S3 replicates it to the other Region. No release mistakes it for a backup, because its name has no timestamp.
  */
-export const proofKey = (cache: string): string => `${cache}-proof.json`;
+export const getRestoreTestKey = (cache: string): string => `${cache}-proof.json`;

@@ -38,12 +38,12 @@ export type RestoredCluster = z.infer<typeof RestoredCluster>;
  * The restored clusters in one Region that clients were moved to. The file is stored next to the backups and replicated
  * with them.
  */
-export const UsedRestores = z.array(RestoredCluster.required({ usedAt: true }));
-export type UsedRestore = z.infer<typeof UsedRestores>[number];
+export const CompletedCutovers = z.array(RestoredCluster.required({ usedAt: true }));
+export type CompletedCutover = z.infer<typeof CompletedCutovers>[number];
 
 /** A loss of keys that was paged as `DATA LOST`. It occurred after `since` and was detected at `at`. */
-const Loss = z.object({ since: Instant, at: Instant, isFlush: z.boolean() });
-export type Loss = z.infer<typeof Loss>;
+const KeyLoss = z.object({ since: Instant, at: Instant, isFlush: z.boolean() });
+export type KeyLoss = z.infer<typeof KeyLoss>;
 
 /** The contents of a shard at the time of a check. */
 const ShardContents = z.object({
@@ -63,19 +63,19 @@ export const ClusterRecord = z.object({
   /** The time of that check. Absent if no key expires, so that an idle cache's record does not change. */
   at: Instant.optional(),
   /** The most recent losses since clients moved to the cluster, oldest first. */
-  losses: z.array(Loss).readonly().optional(),
+  losses: z.array(KeyLoss).readonly().optional(),
   /** Set from the creation of a cluster until it is added to `CompletedCutovers`. */
   restored: RestoredCluster.optional(),
 });
 export type ClusterRecord = z.infer<typeof ClusterRecord>;
 
 /** The key of the `CompletedCutovers` file. No release mistakes it for a backup, because its name has no timestamp. */
-export const restoresKey = (cache: string): string => `${cache}-restores.json`;
+export const getRestoresKey = (cache: string): string => `${cache}-restores.json`;
 
 const maxLosses = 5;
 
 /** Adds a loss, unless it is already recorded. */
-export const withLoss = ({ losses = [], ...record }: ClusterRecord, loss: Loss): ClusterRecord => ({
+export const withLoss = ({ losses = [], ...record }: ClusterRecord, loss: KeyLoss): ClusterRecord => ({
   ...record,
   losses: [...losses.filter(({ at }) => at !== loss.at), loss].slice(-maxLosses),
 });

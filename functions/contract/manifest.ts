@@ -35,7 +35,7 @@ export type Limits = z.infer<typeof Limits>;
 /**
  * The settings of the backed-up cluster that carry over to the restored cluster. The backup files do not contain them.
  */
-export const KeptSettings = z.object({
+export const InheritedSettings = z.object({
   /** `sync` or `async`. Absent if the cluster has no transactional log. */
   durability: z.string().optional(),
   snapshotRetentionDays: count.optional(),
@@ -52,10 +52,10 @@ export const KeptSettings = z.object({
   tags: Tags.optional().catch(undefined),
   logs: z.array(LogDelivery).optional().catch(undefined),
 });
-export type KeptSettings = z.infer<typeof KeptSettings>;
+export type InheritedSettings = z.infer<typeof InheritedSettings>;
 
 /** All settings that a backup records. The additional settings depend on resources in the cluster's Region. */
-export const ClusterSettings = KeptSettings.extend({
+export const ClusterSettings = InheritedSettings.extend({
   /** Absent for a default parameter group. */
   parameterGroup: z.string().optional(),
   userGroup: z.string().optional(),
@@ -66,7 +66,7 @@ export const ClusterSettings = KeptSettings.extend({
   /** Older releases do not support `logs`, and use this member to report that log delivery was not restored. */
   deliversLogs: z.boolean().optional(),
   /** The `logs` that the cache last had in its other Region. They are reapplied when it moves back there. */
-  logsElsewhere: KeptSettings.shape.logs,
+  logsElsewhere: InheritedSettings.shape.logs,
   areTagsUnknown: z.boolean().optional(),
   tls: z.boolean().optional(),
 });

@@ -18,11 +18,11 @@ export interface Message {
     /** Pages with the same thread belong together. */
     readonly thread: string | undefined;
   };
-  readonly pager: Incidents;
+  readonly pager: IncidentChanges;
 }
 
 /** The effect of a page on the pager's incidents. Pages with the same dedup key are added to the same incident. */
-export interface Incidents {
+export interface IncidentChanges {
   /** The incident to open, and whether a later page or an operator resolves it. */
   readonly opens?: { readonly key: string; readonly closedBy: 'page' | 'person' } | undefined;
   /** The dedup keys to resolve. A pager ignores a key that has no open incident. */
@@ -30,7 +30,7 @@ export interface Incidents {
 }
 
 /** A machine-readable form of the `why` of a request or command. */
-export interface Terms {
+export interface RequestMetadata {
   readonly purpose?: Purpose | undefined;
   /** `if`: the operator must check something first. `once`: the operator must wait for something. */
   readonly condition?: 'if' | 'once' | undefined;
@@ -57,7 +57,7 @@ export type Purpose =
   | 'TryAnyway';
 
 /** An execution that an operator can start, with its purpose. */
-export interface PageRequest extends Terms {
+export interface PageRequest extends RequestMetadata {
   readonly why: string;
   readonly region: Region;
   /** The state machine, if it is not `failover`. */
@@ -66,7 +66,7 @@ export interface PageRequest extends Terms {
 }
 
 /** A command to paste, with its purpose. */
-export interface PageCommand extends Terms {
+export interface PageCommand extends RequestMetadata {
   readonly why: Advice;
   /** The equivalent gdf command, if there is one. */
   readonly gdf?: Advice | undefined;

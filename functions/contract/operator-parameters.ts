@@ -6,7 +6,7 @@ const by = z.string().min(1).max(200);
 const reason = z.string().min(1).max(500);
 
 /** A timestamp as users write it: with or without milliseconds, and in UTC or with an offset. */
-const plainInstant = z.iso
+const UserTimestamp = z.iso
   .datetime({
     offset: true,
     error: 'expected a time with a time zone, such as 2026-12-31T17:00:00Z',
@@ -22,7 +22,7 @@ export const Switch = z.strictObject({
   reason: reason.optional(),
   by: by.optional(),
   /** The time at which the switch expires and the configured automation applies again. */
-  until: plainInstant.optional(),
+  until: UserTimestamp.optional(),
 });
 export type Switch = z.infer<typeof Switch>;
 
@@ -34,7 +34,7 @@ export type Switch = z.infer<typeof Switch>;
 export const Acknowledgement = z.strictObject({
   epoch: Epoch.shape.counter,
   region: Epoch.shape.region,
-  promotedAt: plainInstant,
+  promotedAt: UserTimestamp,
   by,
   reason: reason.optional(),
 });

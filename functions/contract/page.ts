@@ -44,7 +44,7 @@ export type PageKind = keyof typeof subjectPrefixes;
  * Used instead of a cache name, in dedup keys and in the journal, for anything that concerns several caches. Real names
  * never begin with `_`.
  */
-export const severalCaches = '_caches';
+export const multiCacheKey = '_caches';
 
 /**
  * The content of a page, as data. `composePage` adds the statements that the evidence supports, and `renderPage` turns

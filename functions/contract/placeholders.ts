@@ -12,15 +12,15 @@ export const initPlaceholder = 'FILL IN';
 export const anonymousApprover = 'somebody who gave no name';
 
 /** Returns a user-provided name or reason, or undefined if it is blank or still a placeholder. */
-export const filledIn = (text: string | undefined): string | undefined =>
+export const discardPlaceholder = (text: string | undefined): string | undefined =>
   ['', namePlaceholder, reasonPlaceholder].includes(text?.trim().toUpperCase() ?? '') ? undefined : text;
 
 /** Removes the name and reason from a workflow input if they were not filled in. */
 export const withoutPlaceholders = <Input extends object>(input: Input): Input => {
-  const rest = { ...input };
+  const result = { ...input };
   for (const member of ['reason', 'requestedBy']) {
-    const value: unknown = Reflect.get(rest, member);
-    if (typeof value === 'string' && filledIn(value) === undefined) Reflect.deleteProperty(rest, member);
+    const value: unknown = Reflect.get(result, member);
+    if (typeof value === 'string' && discardPlaceholder(value) === undefined) Reflect.deleteProperty(result, member);
   }
-  return rest;
+  return result;
 };

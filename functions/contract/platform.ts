@@ -53,7 +53,7 @@ const retentionDays = [
 export const LogRetention = z
   .number()
   .refine(
-    (days) => retentionDays.some((each) => each === days),
+    (days) => retentionDays.some((allowed) => allowed === days),
     `expected a number of days that CloudWatch Logs supports (${retentionDays.join(', ')})`,
   );
 

@@ -2,7 +2,7 @@ import type * as z from 'zod';
 import { toDotPath } from 'zod/v4/core';
 import { InvalidRequest } from './errors.ts';
 import { withoutPlaceholders } from './placeholders.ts';
-import { shortLine } from './plain-line.ts';
+import { truncateLine } from './sanitise-line.ts';
 
 /** An issue may quote every key of the input. These limits leave room for a hint within an error's 4000 characters. */
 const maxIssues = 8;
@@ -13,10 +13,10 @@ const maxIssueLength = 400;
  * `rootName` is used as the path.
  */
 export const formatZodIssues = ({ issues }: z.ZodError, rootName: string): string => {
-  const first = issues
+  const firstIssues = issues
     .slice(0, maxIssues)
-    .map(({ path, message }) => shortLine(`${toDotPath(path) || rootName}: ${message}`, maxIssueLength));
-  return [...first, ...(issues.length > maxIssues ? [`${issues.length} problems in total`] : [])].join('; ');
+    .map(({ path, message }) => truncateLine(`${toDotPath(path) || rootName}: ${message}`, maxIssueLength));
+  return [...firstIssues, ...(issues.length > maxIssues ? [`${issues.length} problems in total`] : [])].join('; ');
 };
 
 /** Parses a workflow request. Throws `InvalidRequest` with the problems, the known fields and the hints. */

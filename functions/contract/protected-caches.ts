@@ -1,10 +1,10 @@
 import type { BackedUpCache } from './backups.ts';
 import type { Config, Datastore } from './config.ts';
-import { type EcsService, listEcsServices, serviceName } from './ecs-services.ts';
+import { type EcsService, formatServiceName, listEcsServices } from './ecs-services.ts';
 import type { DatastoreName, Region } from './region.ts';
 
 /** Lists the datastores and the caches under `backups`. Their names are unique. */
-export const protectedCaches = ({
+export const listConfiguredCaches = ({
   datastores,
   backups,
 }: Pick<Config, 'datastores' | 'backups'>): readonly (readonly [string, Datastore | BackedUpCache])[] =>
@@ -18,10 +18,10 @@ export interface ListedService extends EcsService {
 /** Lists the services in a Region, without duplicates. */
 export const listServicesInRegion = (config: Config, region: Region): readonly ListedService[] => {
   const byName = new Map<string, ListedService>();
-  for (const [name, cache] of protectedCaches(config))
+  for (const [name, cache] of listConfiguredCaches(config))
     for (const service of listEcsServices(cache, region)) {
-      const existing = byName.get(serviceName(service));
-      byName.set(serviceName(service), { ...service, caches: existing ? [...existing.caches, name] : [name] });
+      const existing = byName.get(formatServiceName(service));
+      byName.set(formatServiceName(service), { ...service, caches: existing ? [...existing.caches, name] : [name] });
     }
   return [...byName.values()];
 };

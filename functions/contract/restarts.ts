@@ -67,7 +67,7 @@ const ServiceRecord = z.object({
 export type ServiceRecord = z.infer<typeof ServiceRecord>;
 
 /** A host that this Region publishes. Both times come from Parameter Store. */
-const Host = z.object({
+const PublishedHost = z.object({
   address: z.string(),
   /**
    * The Region of the host's cluster, and the plain parameters that contain its hosts. They are recorded because the
@@ -86,7 +86,7 @@ const Host = z.object({
    */
   isReplaced: z.literal(true).optional(),
 });
-export type Host = z.infer<typeof Host>;
+export type PublishedHost = z.infer<typeof PublishedHost>;
 
 export const RestartRecord = z.object({
   /**
@@ -96,7 +96,7 @@ export const RestartRecord = z.object({
   /** The last time that the once-a-minute pass checked the services, accurate to a few minutes. */
   checkedAt: Instant.optional(),
   /** Keyed by datastore or cache. */
-  hosts: z.record(z.string(), Host),
+  hosts: z.record(z.string(), PublishedHost),
   /** Keyed by `formatServiceName`. */
   services: z.record(z.string(), ServiceRecord),
   /**

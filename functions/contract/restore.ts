@@ -3,7 +3,7 @@ import { CacheName, Kind, NodeType } from './backups.ts';
 import { ClusterId } from './cache-access.ts';
 import { DnsClients } from './dns-clients.ts';
 import { Execution } from './execution.ts';
-import { KeptSettings, Manifest } from './manifest.ts';
+import { InheritedSettings, Manifest } from './manifest.ts';
 import { PublishedEndpoint } from './published-endpoint.ts';
 import { Instant, Region } from './region.ts';
 import { LastTests, RestoreFinding, TestMeasurements } from './restore-checks.ts';
@@ -90,14 +90,14 @@ export const CreateClusterRequest = z.strictObject({
   parameterGroup: z.string().optional(),
   userGroups: z.array(z.string()).optional(),
   kmsKey: z.string().optional(),
-  kept: KeptSettings.optional(),
+  kept: InheritedSettings.optional(),
   /** The name of the execution, if the cluster is only for a test. */
   testedBy: z.string().optional(),
 });
 export type CreateClusterRequest = z.infer<typeof CreateClusterRequest>;
 
 /** Output of `OpenRestore`. */
-export const OpenedRestore = RestoreRequest.extend({
+export const StartedRestore = RestoreRequest.extend({
   region: Region,
   execution: Execution,
   openedAt: Instant,
@@ -140,7 +140,7 @@ export const OpenedRestore = RestoreRequest.extend({
   /** The function that warms up the cache before clients are moved to it. */
   warmUp: z.string().optional(),
 });
-export type OpenedRestore = z.infer<typeof OpenedRestore>;
+export type StartedRestore = z.infer<typeof StartedRestore>;
 
 /** Output of `CreateCluster` and `CheckCluster`. */
 export const ClusterCheck = z.strictObject({
@@ -172,7 +172,7 @@ export type WarmUpResult = z.infer<typeof WarmUpResult>;
 /**
  * Output of `PublishCache`. `held` is set if the home Region is serving clients, in which case an operator must decide.
  */
-export const CachePublished = z.strictObject({
+export const CachePublishResult = z.strictObject({
   held: z.string().optional(),
   /** With `held`: there is no proof that clients can write to the cluster that they remain on. */
   isDown: z.boolean().optional(),
@@ -183,15 +183,15 @@ export const CachePublished = z.strictObject({
   record: PublishedEndpoint.optional(),
   degraded: z.array(z.string()),
 });
-export type CachePublished = z.infer<typeof CachePublished>;
+export type CachePublishResult = z.infer<typeof CachePublishResult>;
 
 export const RestoreState = z.object({
-  restore: OpenedRestore,
+  restore: StartedRestore,
   /** The output of `CreateCluster`, which is kept separately because each check overwrites `cluster`. */
   created: ClusterCheck.optional(),
   cluster: ClusterCheck.optional(),
   warm: WarmUpResult.optional(),
-  published: CachePublished.optional(),
+  published: CachePublishResult.optional(),
   error: CaughtError.optional(),
 });
 export type RestoreState = z.infer<typeof RestoreState>;

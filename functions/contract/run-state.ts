@@ -8,7 +8,7 @@ import {
   Promotion,
   PromotionCheck,
   Run,
-  Separation,
+  SeparationResult,
   Verification,
 } from './execution.ts';
 
@@ -31,7 +31,7 @@ export const RunState = z.object({
   promotionError: CaughtError.optional(),
   /** The operator's response to the separation request. It is validated where it is used. */
   separationApproval: z.unknown().optional(),
-  separation: Separation.optional(),
+  separation: SeparationResult.optional(),
   /** The reason why the separation was not approved, or the error from the step that requests it. */
   separationError: CaughtError.optional(),
   check: PromotionCheck.optional(),

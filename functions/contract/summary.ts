@@ -6,6 +6,6 @@ export const withSummary = <Output extends { readonly reason: string }>(
   summary: string,
   output: Output,
 ): Output & { readonly summary: string } => {
-  const next = Object.entries(output).filter(([member]) => ['outcome', 'verdict', 'reason'].includes(member));
-  return { summary, ...Object.fromEntries(next), ...output };
+  const leadingMembers = Object.entries(output).filter(([member]) => ['outcome', 'verdict', 'reason'].includes(member));
+  return { summary, ...Object.fromEntries(leadingMembers), ...output };
 };

@@ -1,4 +1,4 @@
-import { partitionOf } from './aws-regions.ts';
+import { getRegionPartition } from './aws-regions.ts';
 import type { Dns, Takeover } from './cache-access.ts';
 import { type ConfigProblem, formatConfigValue, listOrNone } from './config-problem.ts';
 import { names } from './names.ts';
@@ -31,9 +31,9 @@ export const checkTakeovers = (datastores: Caches, backups: Caches): readonly Co
     if (!takeover) return [];
     const others = [...datastores, ...backups].filter(([other]) => other !== name);
     const expectations = {
-      name: expectedName(takeover, { datastore, others }),
-      region: expectedRegion(takeover, datastore),
-      endpoint: expectedEndpoint(takeover, datastore),
+      name: validateName(takeover, { datastore, others }),
+      region: validateRegion(takeover, datastore),
+      endpoint: validateEndpoint(takeover, datastore),
     };
     return (['name', 'region', 'endpoint'] as const).flatMap((member) => {
       const expected = expectations[member];
@@ -53,7 +53,7 @@ export const checkTakeovers = (datastores: Caches, backups: Caches): readonly Co
 /** A DNS name has at most 253 characters (RFC 1035 §2.3.4), and the canary's name is longer than the takeover name. */
 const maxNameLength = 253 - names.canaryRecord('').length;
 
-const expectedName = (
+const validateName = (
   { name }: Takeover,
   { datastore: { dns }, others }: { readonly datastore: Cache; readonly others: Caches },
 ): string | undefined => {
@@ -67,23 +67,25 @@ const expectedName = (
   return owner === undefined ? undefined : `a name that ${owner} does not use`;
 };
 
-const expectedRegion = ({ region }: Takeover, { replicationGroups }: Cache): string | undefined => {
+const validateRegion = ({ region }: Takeover, { replicationGroups }: Cache): string | undefined => {
   const candidates = Object.keys(replicationGroups).filter((member) => member !== route53Region);
   if (!candidates.includes(region)) return `a member Region other than ${route53Region} (${listOrNone(candidates)})`;
   // In other partitions, the health checkers' addresses and the control plane's location are different.
-  return (partitionOf(region) ?? 'aws') === 'aws' ? undefined : 'a Region in the aws partition';
+  return (getRegionPartition(region) ?? 'aws') === 'aws' ? undefined : 'a Region in the aws partition';
 };
 
 /**
  * Only rejects values that are definitely wrong. The takeover Region later compares the value with what ElastiCache
  * reports. https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Endpoints.html
  */
-const expectedEndpoint = ({ region, endpoint }: Takeover, { replicationGroups }: Cache): string | undefined => {
+const validateEndpoint = ({ region, endpoint }: Takeover, { replicationGroups }: Cache): string | undefined => {
   const id = replicationGroups[region];
   const labels = endpoint.split('.').slice(0, 2);
   const isReader = labels[0] === `${id}-ro` || (labels[0] === 'replica' && id !== 'replica');
   const isOtherCluster =
-    id !== undefined && !labels.includes(id) && Object.values(replicationGroups).some((each) => labels.includes(each));
+    id !== undefined &&
+    !labels.includes(id) &&
+    Object.values(replicationGroups).some((clusterId) => labels.includes(clusterId));
   return endpoint.endsWith('.cache.amazonaws.com') && !isReader && !isOtherCluster
     ? undefined
     : `the primary endpoint of the cluster in ${region}, or its configuration endpoint in cluster mode`;

@@ -54,21 +54,21 @@ export type TouchRequest = z.infer<typeof TouchRequest>;
  * Builds the request for the spares that a Region knows about. It uses no new members, because earlier releases reject
  * them in both requests and responses. Earlier releases accept this request, but never send it.
  */
-export const sparesRequest = (cache: string): TouchRequest => ({ datastore: `spares of ${cache}` });
+export const buildSparesRequest = (cache: string): TouchRequest => ({ datastore: `spares of ${cache}` });
 
 /**
  * `alive`: the cache responded, even if with an error. `unreachable`: DNS, the connection or TLS failed, or the
  * response timed out. `unknown`: no conclusion is possible.
  */
-export const Reach = z.enum(['alive', 'unreachable', 'unknown']);
-export type Reach = z.infer<typeof Reach>;
+export const Reachability = z.enum(['alive', 'unreachable', 'unknown']);
+export type Reachability = z.infer<typeof Reachability>;
 
 /**
  * The reason why time ran out before every shard was done. `working`: the function itself was too slow, which says
  * nothing about the cache. `waiting`: the responses were too slow.
  */
-export const CutShort = z.enum(['working', 'waiting']);
-export type CutShort = z.infer<typeof CutShort>;
+export const TimeoutCause = z.enum(['working', 'waiting']);
+export type TimeoutCause = z.infer<typeof TimeoutCause>;
 
 /** If `epoch` is absent, the key is missing, contains something else, or cannot be read. */
 export const Announcement = z.strictObject({ epoch: Epoch.optional(), refusal: z.string().optional() });
@@ -129,17 +129,17 @@ export const TouchResponse = z.strictObject({
   seenAt: z.number(),
   local: z
     .strictObject({
-      reach: Reach,
+      reach: Reachability,
       /** The error code if the cache rejected the request to list its shards. The response then contains no shards. */
       refusal: z.string().optional(),
       detail: z.string().optional(),
-      cutShort: CutShort.optional(),
+      cutShort: TimeoutCause.optional(),
       shards: z.array(ShardReading),
     })
     .optional(),
   remote: z
     .strictObject({
-      reach: Reach,
+      reach: Reachability,
       /** Whether every shard accepted the write. */
       wrote: z.boolean(),
       /** The error code of a rejected command. READONLY means that the published primary is no longer the primary. */
@@ -147,7 +147,7 @@ export const TouchResponse = z.strictObject({
       /** The published host, or a shard's host, does not exist in DNS. */
       code: z.literal('NoSuchHost').optional(),
       detail: z.string().optional(),
-      cutShort: CutShort.optional(),
+      cutShort: TimeoutCause.optional(),
       /**
        * The shards that were observed not to accept writes while the cache as a whole responds. Earlier releases omit
        * this.
@@ -157,7 +157,7 @@ export const TouchResponse = z.strictObject({
       delegatedTo: Region.optional(),
     })
     .optional(),
-  control: z.strictObject({ reach: Reach }).optional(),
+  control: z.strictObject({ reach: Reachability }).optional(),
   names: z.array(DnsLookup).optional(),
   /**
    * The same as in `RegionInfo`. Only present in the response to a request with an empty list of names. Every release

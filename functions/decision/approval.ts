@@ -6,10 +6,10 @@ import type { Assessment, Run } from '../contract/execution.ts';
 import type { Policy } from '../contract/policy.ts';
 import { formatZodIssues } from '../contract/problems.ts';
 import { guards } from '../contract/request.ts';
-import { nextEpoch } from '../shared/epoch.ts';
+import { getNextEpoch } from '../shared/epoch.ts';
 import { formatTime, formatUpperBound } from '../shared/time.ts';
 import { checkTwoPersonRule, namePlaceholder, parsePrincipal } from '../state/principal.ts';
-import { reportedLoss } from './data-loss.ts';
+import { getReportedLossMs } from './data-loss.ts';
 import { dataLosingGuards } from './guards.ts';
 
 /** Lists what an approver is asked to accept: every blocking guard, and every waiver that may lose data. */
@@ -26,14 +26,14 @@ export const proposePromotion = (
   datastore: string,
   { decision, evidence }: Pick<Assessment, 'decision' | 'evidence'>,
 ): ApprovalTerms => {
-  const blocking = new Set(listGuardsToApprove(decision).map(({ guard }) => guard));
+  const blockingGuards = new Set(listGuardsToApprove(decision).map(({ guard }) => guard));
   return {
     action: 'promote',
     datastore,
     target: evidence.here,
-    epoch: proposedEpoch(evidence).counter,
-    waives: guards.filter((guard) => blocking.has(guard)),
-    lossBoundMs: reportedLoss(evidence) ?? 'unknown',
+    epoch: getProposedEpoch(evidence).counter,
+    waives: guards.filter((guard) => blockingGuards.has(guard)),
+    lossBoundMs: getReportedLossMs(evidence) ?? 'unknown',
   };
 };
 
@@ -50,7 +50,7 @@ export const proposeSeparation = (
   target: evidence.here,
   epoch: epoch.counter,
   waives: [],
-  lossBoundMs: reportedLoss(evidence) ?? 'unknown',
+  lossBoundMs: getReportedLossMs(evidence) ?? 'unknown',
 });
 
 /**
@@ -58,16 +58,16 @@ export const proposeSeparation = (
  * margin is needed because each assessment measures a slightly different loss. If the old primary may accept writes
  * until it is demoted, the loss is `unknown`, and the approver is told so.
  */
-export const withLossMargin = (proposed: ApprovalTerms, { lossLimit }: Pick<Policy, 'lossLimit'>): ApprovalTerms =>
-  proposed.lossBoundMs === 'unknown' ? proposed : { ...proposed, lossBoundMs: proposed.lossBoundMs + lossLimit * 1000 };
+export const withLossMargin = (terms: ApprovalTerms, { lossLimit }: Pick<Policy, 'lossLimit'>): ApprovalTerms =>
+  terms.lossBoundMs === 'unknown' ? terms : { ...terms, lossBoundMs: terms.lossBoundMs + lossLimit * 1000 };
 
 /** Builds the approval request that is stored in the journal. */
 export const buildApprovalRequest = (
-  asked: ApprovalTerms,
+  requestedTerms: ApprovalTerms,
   { owner, now, seconds }: { owner: string; now: Date; seconds: number },
 ): ApprovalRequest => ({
   owner,
-  asked,
+  asked: requestedTerms,
   askedAt: now.toISOString(),
   expiresAt: new Date(now.getTime() + seconds * 1000).toISOString(),
 });
@@ -78,7 +78,7 @@ export const buildApprovalRequest = (
  * does not waive a data loss guard may have no named requester, but can still request a separation. Anyone who gives a
  * name can approve that request.
  */
-export const needsSecondPerson = (
+export const needsSecondApprover = (
   { trigger, requestedBy }: Pick<Run, 'trigger' | 'requestedBy'>,
   action: ApprovedAction,
 ): boolean => trigger === 'manual' && (action === 'promote' || !('problem' in parsePrincipal(requestedBy)));
@@ -87,15 +87,15 @@ export const needsSecondPerson = (
  * Returns the lowest epoch that the promotion can take. An approval is bound to this epoch because it does not depend
  * on the time.
  */
-const proposedEpoch = ({ proposedEpoch, highestEpoch, here }: Evidence): Epoch =>
-  proposedEpoch ?? nextEpoch(highestEpoch, here);
+const getProposedEpoch = ({ proposedEpoch: getProposedEpoch, highestEpoch, here }: Evidence): Epoch =>
+  getProposedEpoch ?? getNextEpoch(highestEpoch, here);
 
 interface ApprovalContext {
   readonly run: Run;
   /** The request as currently stored in the journal. */
   readonly request: ApprovalRequest | undefined;
   /** The change that is about to be made, according to the final assessment. */
-  readonly doing: ApprovalTerms;
+  readonly pendingChange: ApprovalTerms;
   readonly now: Date;
 }
 
@@ -104,21 +104,24 @@ interface ApprovalContext {
  * this run, be open and unexpired, and cover exactly the change that is about to be made. Throws `InvalidRequest` if
  * the approval is invalid, or `PlanChanged` if the situation has changed. In both cases, nothing has been changed yet.
  */
-export const validateApproval = (answer: Approval, { run, request, doing, now }: ApprovalContext): ApprovalRequest => {
-  const approverProblem = needsSecondPerson(run, doing.action)
-    ? checkTwoPersonRule(run.requestedBy, answer.approvedBy)
-    : checkApproverName(answer);
+export const validateApproval = (
+  approval: Approval,
+  { run, request, pendingChange, now }: ApprovalContext,
+): ApprovalRequest => {
+  const approverProblem = needsSecondApprover(run, pendingChange.action)
+    ? checkTwoPersonRule(run.requestedBy, approval.approvedBy)
+    : checkApproverName(approval);
   if (approverProblem) throw new InvalidRequest(`approval: ${approverProblem}`);
   if (request?.owner !== run.execution.id || request.declinedAt)
     throw new PlanChanged('this run no longer has an open approval request');
   if (request.usedAt)
     throw new PlanChanged(`the approval was already used at ${formatTime(request.usedAt)} and is only valid once`);
-  const mismatch = describeMismatch(answer, request.asked);
+  const mismatch = describeMismatch(approval, request.asked);
   if (mismatch)
     throw new InvalidRequest(`approval: ${mismatch}; send the JSON from the page unchanged, except for your name`);
   if (now.getTime() > Date.parse(request.expiresAt))
     throw new PlanChanged(`the approval expired at ${formatTime(request.expiresAt)}`);
-  const outdatedReason = checkStillCurrent(request.asked, doing);
+  const outdatedReason = checkStillCurrent(request.asked, pendingChange);
   if (outdatedReason) throw new PlanChanged(outdatedReason);
   return request;
 };
@@ -129,31 +132,38 @@ export const validateApproval = (answer: Approval, { run, request, doing, now }:
  */
 const checkApproverName = ({ action, approvedBy }: Approval): string | undefined => {
   if (action === 'promote' && approvedBy === namePlaceholder) return undefined;
-  const person = parsePrincipal(approvedBy);
-  return 'problem' in person ? `approvedBy: ${person.problem}` : undefined;
+  const principal = parsePrincipal(approvedBy);
+  return 'problem' in principal ? `approvedBy: ${principal.problem}` : undefined;
 };
 
-const members = ['action', 'datastore', 'target', 'epoch', 'lossBoundMs'] as const;
+const comparedFields = ['action', 'datastore', 'target', 'epoch', 'lossBoundMs'] as const;
 
 /** Describes the first field in which the approval differs from the request. */
-const describeMismatch = (answer: ApprovalTerms, asked: ApprovalTerms): string | undefined => {
-  const other = members.find((member) => answer[member] !== asked[member]);
-  if (other) return `${other}: ${answer[other]} was approved, but ${asked[other]} was requested`;
-  if (sameGuards(answer, asked)) return undefined;
-  return `waives: [${answer.waives.join(', ')}] was approved, but [${asked.waives.join(', ')}] was requested`;
+const describeMismatch = (approval: ApprovalTerms, requestedTerms: ApprovalTerms): string | undefined => {
+  const differingField = comparedFields.find((member) => approval[member] !== requestedTerms[member]);
+  if (differingField)
+    return `${differingField}: ${approval[differingField]} was approved, but ${requestedTerms[differingField]} was requested`;
+  if (haveSameGuards(approval, requestedTerms)) return undefined;
+  return `waives: [${approval.waives.join(', ')}] was approved, but [${requestedTerms.waives.join(', ')}] was requested`;
 };
 
-const sameGuards = (a: Pick<ApprovalTerms, 'waives'>, b: Pick<ApprovalTerms, 'waives'>): boolean =>
+const haveSameGuards = (a: Pick<ApprovalTerms, 'waives'>, b: Pick<ApprovalTerms, 'waives'>): boolean =>
   guards.every((guard) => a.waives.includes(guard) === b.waives.includes(guard));
 
-const checkStillCurrent = (asked: ApprovalTerms, doing: ApprovalTerms): string | undefined => {
-  if (asked.action !== doing.action || asked.target !== doing.target || asked.datastore !== doing.datastore)
-    return `the approval is to ${asked.action} ${asked.target}, not to ${doing.action} ${doing.target}`;
-  if (asked.epoch !== doing.epoch) return 'the highest known epoch has changed since the approval was requested';
-  if (asked.lossBoundMs === 'unknown') return undefined;
-  if (doing.lossBoundMs !== 'unknown' && doing.lossBoundMs <= asked.lossBoundMs) return undefined;
-  const now = doing.lossBoundMs === 'unknown' ? 'unknown' : formatUpperBound(doing.lossBoundMs);
-  return `the approval allows a loss of at most ${formatUpperBound(asked.lossBoundMs)}, but the possible loss is now ${now}`;
+const checkStillCurrent = (requestedTerms: ApprovalTerms, pendingChange: ApprovalTerms): string | undefined => {
+  if (
+    requestedTerms.action !== pendingChange.action ||
+    requestedTerms.target !== pendingChange.target ||
+    requestedTerms.datastore !== pendingChange.datastore
+  )
+    return `the approval is to ${requestedTerms.action} ${requestedTerms.target}, not to ${pendingChange.action} ${pendingChange.target}`;
+  if (requestedTerms.epoch !== pendingChange.epoch)
+    return 'the highest known epoch has changed since the approval was requested';
+  if (requestedTerms.lossBoundMs === 'unknown') return undefined;
+  if (pendingChange.lossBoundMs !== 'unknown' && pendingChange.lossBoundMs <= requestedTerms.lossBoundMs)
+    return undefined;
+  const now = pendingChange.lossBoundMs === 'unknown' ? 'unknown' : formatUpperBound(pendingChange.lossBoundMs);
+  return `the approval allows a loss of at most ${formatUpperBound(requestedTerms.lossBoundMs)}, but the possible loss is now ${now}`;
 };
 
 /** Whether an approval request can still be answered. */
@@ -182,7 +192,7 @@ export const wasSeparationDeclined = (
  */
 export const applyRecentDecline = (
   decision: Decision,
-  before: {
+  context: {
     request: ApprovalRequest | undefined;
     asks: ApprovalTerms;
     trigger: Run['trigger'];
@@ -191,17 +201,17 @@ export const applyRecentDecline = (
     now: Date;
   },
 ): Decision => {
-  const { request, asks, trigger, badSince = 0, seconds, now } = before;
+  const { request, asks, trigger, badSince = 0, seconds, now } = context;
   if (decision.action !== 'ask' || trigger === 'manual' || !request?.declinedAt) return decision;
   if (badSince > Date.parse(request.askedAt)) return decision;
   const nextRequestAt = new Date(Date.parse(request.declinedAt) + seconds * 1000);
-  const isSameRequest = asks.action === request.asked.action && sameGuards(asks, request.asked);
+  const isSameRequest = asks.action === request.asked.action && haveSameGuards(asks, request.asked);
   if (now.getTime() >= nextRequestAt.getTime() || !isSameRequest) return decision;
-  const until = `Approval will be requested again after ${formatTime(nextRequestAt.getTime())}, or sooner if the evidence changes`;
+  const retryNote = `Approval will be requested again after ${formatTime(nextRequestAt.getTime())}, or sooner if the evidence changes`;
   return {
     ...decision,
     action: 'hold',
-    reason: `the failover was declined at ${formatTime(request.declinedAt)}. ${until}`,
+    reason: `the failover was declined at ${formatTime(request.declinedAt)}. ${retryNote}`,
   };
 };
 
@@ -209,8 +219,8 @@ export const applyRecentDecline = (
  * Parses the response to an approval request. Throws `InvalidRequest` if it is not the JSON from the command in the
  * page, so that the approver can see what is missing.
  */
-export const parseApproval = (answer: unknown): Approval => {
-  const parsed = Approval.safeParse(answer);
+export const parseApproval = (approval: unknown): Approval => {
+  const parsed = Approval.safeParse(approval);
   if (parsed.success) return parsed.data;
   throw new InvalidRequest(`approval: ${formatZodIssues(parsed.error, 'the task output')}`);
 };

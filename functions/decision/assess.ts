@@ -1,19 +1,28 @@
 import type { Evidence, SwitchoverEvidence } from '../contract/evidence.ts';
 import type { Run } from '../contract/execution.ts';
 import type { Region } from '../contract/region.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { epochAbove, epochTime } from '../shared/epoch.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { findEpochAbove, getEpochTime } from '../shared/epoch.ts';
 import { assessAcknowledgement } from '../state/acknowledgement.ts';
-import { epochToOutrank, highestReadEpoch, journaledEpoch, unjournaledEpoch } from '../state/journal-behind.ts';
+import {
+  findEpochMissingFromJournal,
+  getEpochToOutrank,
+  getHighestReadEpoch,
+  getJournalEpoch,
+} from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestPublished, latestPromotionTime, otherMemberRegions } from '../state/published-parameter.ts';
-import { assessRoles, isLeaving, isLocalStandalone, separatedRegion } from '../state/roles.ts';
+import {
+  getHighestEpochParameter,
+  getLatestPromotionTime,
+  listOtherMemberRegions,
+} from '../state/published-parameter.ts';
+import { assessRoles, getSeparatedRegion, isLeavingDatastore, isLocalStandalone } from '../state/roles.ts';
 import { findSuccessor } from '../state/successor.ts';
-import { assessCandidate, findIneligibilityReason, preferredTarget } from './candidate.ts';
+import { assessCandidate, findIneligibilityReason, findPreferredTarget } from './candidate.ts';
 import { assessClientAlarms } from './client-alarms.ts';
 import { assessPrimaryApi, assessTestWrite, isUnconfirmable } from './confirmations.ts';
 import { computeBadSince, hasUnwritableShard } from './probe-history.ts';
-import { isCallOpen, isSeparating, latestIntent } from './promoted.ts';
+import { getLatestIntent, isPromotionCallPending, isSeparating } from './promoted.ts';
 import {
   assessFullResync,
   assessReplication,
@@ -33,22 +42,22 @@ export type AssessmentContext = Pick<Run, 'trigger' | 'override' | 'expectedPrim
 };
 
 /** Turns an observation into the evidence for a decision. Pure and total. */
-export const assess = (observation: Observation, context: AssessmentContext): Evidence => {
+export const assessEvidence = (observation: Observation, context: AssessmentContext): Evidence => {
   const { here, readAt, published } = observation;
-  const parameter = valueIfAnswered(published.get(here));
+  const parameter = valueOrUndefined(published.get(here));
   const roles = assessRoles(observation, context.expectedPrimary ?? parameter?.primaryRegion);
-  const change = changeInProgress(observation, roles.primary);
-  const preferred = preferredTarget(observation);
-  const lastPromotedAt = lastPromotion(observation);
+  const change = findChangeInProgress(observation, roles.primary);
+  const preferred = findPreferredTarget(observation);
+  const lastPromotedAt = getLastPromotionTime(observation);
   const preferredUnable = preferred && preferred !== here ? findIneligibilityReason(observation, preferred) : undefined;
-  const unjournaled = unjournaledEpoch(observation);
-  const separated = separatedRegion(observation);
-  const highest = highestReadEpoch(observation);
+  const unjournaled = findEpochMissingFromJournal(observation);
+  const separated = getSeparatedRegion(observation);
+  const highestEpoch = getHighestReadEpoch(observation);
   const acknowledgement = assessAcknowledgement(observation);
-  const proposed = epochAbove(epochToOutrank(observation), here, otherMemberRegions(observation));
+  const proposedEpoch = findEpochAbove(getEpochToOutrank(observation), here, listOtherMemberRegions(observation));
   const outage = assessOutage(observation, { roles, before: context.badSince });
   const successor = [roles.primary, parameter?.primaryRegion].includes(here) ? findSuccessor(observation) : undefined;
-  const call = roles.here === 'SECONDARY' ? findOpenPromotion(observation) : undefined;
+  const openPromotion = roles.here === 'SECONDARY' ? findOpenPromotion(observation) : undefined;
   return {
     readFrom: observation.readFrom,
     readAt,
@@ -64,19 +73,19 @@ export const assess = (observation: Observation, context: AssessmentContext): Ev
     },
     ...outage,
     ...(change !== undefined && {
-      change: { status: change, since: context.changeSince ?? readAt, ...call },
+      change: { status: change, since: context.changeSince ?? readAt, ...openPromotion },
     }),
     ...(preferred && { preferred }),
     ...(preferredUnable && { preferredUnable }),
     ...(unjournaled && { unjournaled }),
     ...(separated && { separated }),
-    ...(isLeaving(observation) && { isLeaving: true }),
+    ...(isLeavingDatastore(observation) && { isLeaving: true }),
     ...(successor && { successor }),
     ...(lastPromotedAt !== undefined && { lastPromotedAt }),
     ...(acknowledgement && { acknowledgement }),
     ...(context.trigger === 'planned' && { move: { dark: listUnreachableMembers(observation), ...context.trial } }),
-    ...(highest && { highestEpoch: highest }),
-    ...(proposed && { proposedEpoch: proposed }),
+    ...(highestEpoch && { highestEpoch }),
+    ...(proposedEpoch && { proposedEpoch }),
   };
 };
 
@@ -85,11 +94,11 @@ export const assess = (observation: Observation, context: AssessmentContext): Ev
  * the last published epoch, whose counter comes from the clock. That epoch may belong to a switchover, so this errs
  * towards a cooldown (N8).
  */
-const lastPromotion = (observation: Observation): number | undefined => {
-  if (highestPublished(observation)) return latestPromotionTime(observation);
-  const epoch = journaledEpoch(observation);
+const getLastPromotionTime = (observation: Observation): number | undefined => {
+  if (getHighestEpochParameter(observation)) return getLatestPromotionTime(observation);
+  const epoch = getJournalEpoch(observation);
   // A time in the future comes from a bogus epoch, and would make the cooldown last forever.
-  return epoch && epochTime(epoch) <= observation.readAt ? epochTime(epoch) : undefined;
+  return epoch && getEpochTime(epoch) <= observation.readAt ? getEpochTime(epoch) : undefined;
 };
 
 /**
@@ -100,12 +109,12 @@ const lastPromotion = (observation: Observation): number | undefined => {
 const findOpenPromotion = (
   observation: Observation,
 ): { readonly calledAt: number; readonly needsNoCall?: true } | undefined => {
-  const { incident, memory, readAt } = observation;
-  const intent = latestIntent(incident);
-  if (!isCallOpen(intent)) return undefined;
+  const { incident, memory: state, readAt } = observation;
+  const intent = getLatestIntent(incident);
+  if (!isPromotionCallPending(intent)) return undefined;
   const calledAt = Date.parse(intent.calledAt);
   if (isEveryShardWritable(observation) || isSeparating(intent, readAt)) return { calledAt, needsNoCall: true };
-  return calledAt <= (memory?.changingSince ?? calledAt) ? { calledAt } : undefined;
+  return calledAt <= (state?.changingSince ?? calledAt) ? { calledAt } : undefined;
 };
 
 /**
@@ -119,21 +128,24 @@ const assessOutage = (
   Evidence,
   'dataArriving' | 'badSince' | 'confirmations' | 'hasUnwritableShard' | 'isUnconfirmable' | 'target'
 > => {
-  const data = dataArriving(observation, roles);
-  const clients = assessClientAlarms(observation);
-  const write = valueIfAnswered(observation.touch)?.remote;
+  const replication = assessDataArrival(observation, roles);
+  const clientAlarmVerdict = assessClientAlarms(observation);
+  const write = valueOrUndefined(observation.touch)?.remote;
   // A write from inside the primary Region succeeds even if nothing outside can reach that Region, so it does not end
   // an outage while clients are failing. However, the loss is then unbounded, and only an operator may decide.
-  const isDisputed =
-    write?.wrote && write.delegatedTo !== undefined && clients.verdict === 'down' && data.verdict === 'stopped';
-  const badSince = isDisputed ? data.lastMovedAt : computeBadSince(observation, before);
+  const hasConflictingEvidence =
+    write?.wrote &&
+    write.delegatedTo !== undefined &&
+    clientAlarmVerdict.verdict === 'down' &&
+    replication.verdict === 'stopped';
+  const badSince = hasConflictingEvidence ? replication.lastMovedAt : computeBadSince(observation, before);
   return {
-    dataArriving: data,
+    dataArriving: replication,
     ...(badSince !== undefined && { badSince }),
-    confirmations: [assessTestWrite(observation), assessPrimaryApi(observation, roles.primary), clients],
+    confirmations: [assessTestWrite(observation), assessPrimaryApi(observation, roles.primary), clientAlarmVerdict],
     ...(hasUnwritableShard(observation.probe) && { hasUnwritableShard: true }),
     ...(isUnconfirmable(observation, roles.primary) && { isUnconfirmable: true }),
-    target: { ...assessCandidate(observation), ...(isDisputed && { lossGrows: true }) },
+    target: { ...assessCandidate(observation), ...(hasConflictingEvidence && { lossGrows: true }) },
   };
 };
 
@@ -142,24 +154,27 @@ const assessOutage = (
  * longer reported as a member anywhere, does not count, because its API will never return the group again.
  */
 export const listUnreachableMembers = ({ groups }: Observation): Region[] => {
-  const views = [...groups.values()].flatMap((result) => valueIfAnswered(result) ?? []);
+  const views = [...groups.values()].flatMap((result) => valueOrUndefined(result) ?? []);
   const isMember = (region: Region): boolean =>
     views.length === 0 || views.some(({ members }) => members.some((member) => member.region === region));
   return [...groups].flatMap(([region, { outcome }]) => (outcome !== 'answered' && isMember(region) ? [region] : []));
 };
 
-const dataArriving = (observation: Observation, roles: Evidence['roles']): Evidence['dataArriving'] => {
-  if (isLocalStandalone(observation)) return standaloneVerdict(observation.here);
-  const data = assessReplication(observation);
+const assessDataArrival = (observation: Observation, roles: Evidence['roles']): Evidence['dataArriving'] => {
+  if (isLocalStandalone(observation)) return getStandaloneVerdict(observation.here);
+  const replication = assessReplication(observation);
   const mayBeLocalWrites = roles.here !== 'PRIMARY' && hasWritableNode(observation);
-  return assessFullResync(observation) ?? (mayBeLocalWrites ? discountLocalWrites(data, observation.here) : data);
+  return (
+    assessFullResync(observation) ??
+    (mayBeLocalWrites ? discountLocalWrites(replication, observation.here) : replication)
+  );
 };
 
 /**
  * A cluster that has left its Global Datastore does not receive data from a primary. Any changes on it are its own
  * writes.
  */
-const standaloneVerdict = (here: Region): Evidence['dataArriving'] => ({
+const getStandaloneVerdict = (here: Region): Evidence['dataArriving'] => ({
   verdict: 'unknown',
   detail: `the cluster in ${here} does not belong to a Global Datastore`,
 });
@@ -172,11 +187,14 @@ const standaloneVerdict = (here: Region): Evidence['dataArriving'] => ({
  * A failover within the primary Region does not change any status: AWS keeps reporting `available`. Only `persistence`
  * gives it time to complete. https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/AutoFailover.html
  */
-const changeInProgress = ({ here, groups, witness }: Observation, primary: Region | undefined): string | undefined => {
-  const seenByWitness = primary === undefined ? undefined : valueIfAnswered(witness.get(primary))?.status;
+const findChangeInProgress = (
+  { here, groups, witness }: Observation,
+  primary: Region | undefined,
+): string | undefined => {
+  const witnessStatus = primary === undefined ? undefined : valueOrUndefined(witness.get(primary))?.status;
   return [
-    valueIfAnswered(groups.get(here))?.status,
-    ...[...groups.values()].map((result) => valueIfAnswered(result)?.status),
-    seenByWitness === 'snapshotting' ? undefined : seenByWitness,
+    valueOrUndefined(groups.get(here))?.status,
+    ...[...groups.values()].map((result) => valueOrUndefined(result)?.status),
+    witnessStatus === 'snapshotting' ? undefined : witnessStatus,
   ].find((status) => status !== undefined && status !== 'available');
 };

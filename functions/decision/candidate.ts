@@ -2,22 +2,22 @@ import type { Evidence, FaultCode } from '../contract/evidence.ts';
 import type { Ineligibility, ReconcileMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { ShardReading } from '../contract/touch.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { describeLocalAuthFailure, localShards } from '../state/local-region.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { describeLocalAuthFailure, listLocalShards } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
 import { findLocalMember } from '../state/roles.ts';
 import type { GroupView } from '../views.ts';
-import { lossBound, recoveryPoint, unwritableMs } from './loss-bound.ts';
+import { getLossBound, getRecoveryPoint, getUnwritableMs } from './loss-bound.ts';
 
 /**
  * Evaluates this Region's member as a promotion target, and estimates the data loss. `faults` describes what is wrong
  * with the member. If there are no faults, it is eligible for promotion.
  */
 export const assessCandidate = (observation: Observation): Evidence['target'] => {
-  const faults = [...membershipFaults(observation), ...shardFaults(observation)];
-  const loss = lossBound(observation);
-  const point = recoveryPoint(observation);
-  const idleMs = unwritableMs(observation);
+  const faults = [...findMembershipFaults(observation), ...findShardFaults(observation)];
+  const loss = getLossBound(observation);
+  const recoveryTime = getRecoveryPoint(observation);
+  const idleMs = getUnwritableMs(observation);
   const { primaryApiSeenAt } = observation.memory ?? {};
   return {
     faults: faults.map(({ detail }) => detail),
@@ -25,7 +25,7 @@ export const assessCandidate = (observation: Observation): Evidence['target'] =>
     ...(loss && { lossBoundMs: loss.boundMs }),
     ...(loss?.assumedMs && { assumedMs: loss.assumedMs }),
     ...(loss?.grows && { lossGrows: true }),
-    ...(point !== undefined && { recoveryPoint: point }),
+    ...(recoveryTime !== undefined && { recoveryPoint: recoveryTime }),
     ...(idleMs > 0 && { unwritableMs: idleMs }),
     ...(loss?.untestedMs && { untestedMs: loss.untestedMs }),
     ...(primaryApiSeenAt !== undefined && { primaryApiSeenAt }),
@@ -42,28 +42,28 @@ const fault = (code: FaultCode, detail: string): Fault => ({ code, detail });
 /** A shard serves reads and writes in all of these states, even while a snapshot is being taken. */
 const servingStatuses: readonly string[] = ['available', 'modifying', 'snapshotting'];
 
-const membershipFaults = (observation: Observation): Fault[] => {
+const findMembershipFaults = (observation: Observation): Fault[] => {
   const { here, groups, member, datastore } = observation;
-  const inGroup = findLocalMember(valueIfAnswered(groups.get(here)), observation);
-  const localMember = valueIfAnswered(member);
-  if (!inGroup) return [fault('Membership', `${here} does not report itself as a member`)];
+  const groupMember = findLocalMember(valueOrUndefined(groups.get(here)), observation);
+  const localMember = valueOrUndefined(member);
+  if (!groupMember) return [fault('Membership', `${here} does not report itself as a member`)];
   if (!localMember) return [fault('Unread', `the replication group in ${here} cannot be read`)];
   const faults: string[] = [];
-  if (inGroup.role !== 'SECONDARY') faults.push(`its role is ${inGroup.role}`);
-  if (inGroup.status !== 'associated') faults.push(`its membership is ${inGroup.status}`);
+  if (groupMember.role !== 'SECONDARY') faults.push(`its role is ${groupMember.role}`);
+  if (groupMember.status !== 'associated') faults.push(`its membership is ${groupMember.status}`);
   if (localMember.globalReplicationGroupId !== datastore.globalReplicationGroupId)
     faults.push(`it belongs to ${localMember.globalReplicationGroupId ?? 'no Global Datastore'}`);
-  const unready = localMember.shards.filter(({ status }) => !servingStatuses.includes(status));
+  const unreadyShards = localMember.shards.filter(({ status }) => !servingStatuses.includes(status));
   return [
     ...faults.map((detail) => fault('Membership', detail)),
-    ...unready.map(({ id, status }) => fault('ShardNotReady', `shard ${id} is ${status}`)),
+    ...unreadyShards.map(({ id, status }) => fault('ShardNotReady', `shard ${id} is ${status}`)),
   ];
 };
 
-const shardFaults = ({ member, touch }: Observation): Fault[] => {
-  const expected = valueIfAnswered(member)?.shards.length;
-  const shards = localShards(touch);
-  if (valueIfAnswered(touch)?.local?.reach === 'unreachable')
+const findShardFaults = ({ member, touch }: Observation): Fault[] => {
+  const expectedShards = valueOrUndefined(member)?.shards.length;
+  const shards = listLocalShards(touch);
+  if (valueOrUndefined(touch)?.local?.reach === 'unreachable')
     return [fault('CacheDown', 'its cache is not responding')];
   const authFailure = describeLocalAuthFailure(touch);
   if (shards.length === 0) return [fault('Unread', `its cache ${authFailure ?? 'could not be read'}`)];
@@ -72,9 +72,9 @@ const shardFaults = ({ member, touch }: Observation): Fault[] => {
     if (copying) return [fault('ShardNotReady', `shard ${shard} is receiving a full copy`)];
     return refusal === 'LOADING' ? [fault('ShardNotReady', `shard ${shard} is loading`)] : [];
   });
-  if (expected !== undefined && shards.length < expected)
-    faults.push(fault('Unread', `${shards.length} of ${expected} shards responded`));
-  return [...faults, ...keyFaults(shards, authFailure && `, because the cache ${authFailure}`)];
+  if (expectedShards !== undefined && shards.length < expectedShards)
+    faults.push(fault('Unread', `${shards.length} of ${expectedShards} shards responded`));
+  return [...faults, ...findKeyFaults(shards, authFailure && `, because the cache ${authFailure}`)];
 };
 
 /**
@@ -85,7 +85,7 @@ const hasNoClientData = ({ keys, lacksTimestamp }: ShardReading): boolean =>
   keys !== undefined && keys <= (lacksTimestamp ? 1 : 2);
 
 /** The shortest time between two `Probe` heartbeats. */
-const minBeatMs = 5000;
+const minHeartbeatIntervalMs = 5000;
 
 /**
  * Returns evidence that a new primary has lost its keys since its promotion was requested, or undefined if there is
@@ -97,19 +97,19 @@ export const detectKeyLoss = (
   shards: readonly ShardReading[],
   { calledAt, now }: { readonly calledAt: string; readonly now: number },
 ): string | undefined => {
-  const newBeats = 2 + (now - Date.parse(calledAt)) / minBeatMs;
-  const isKept = shards.length > 0 && shards.every(({ heartbeat }) => (heartbeat?.count ?? 0) > newBeats);
-  return isKept ? undefined : keyFaults(shards).find(({ code }) => code === 'NoKeys')?.detail;
+  const maxNewHeartbeats = 2 + (now - Date.parse(calledAt)) / minHeartbeatIntervalMs;
+  const hasKeptKeys = shards.length > 0 && shards.every(({ heartbeat }) => (heartbeat?.count ?? 0) > maxNewHeartbeats);
+  return hasKeptKeys ? undefined : findKeyFaults(shards).find(({ code }) => code === 'NoKeys')?.detail;
 };
 
 /**
  * Promoting an empty target would lose all data. Our own keys do not count as data. Every shard contains at least a
  * heartbeat, so a shard with no keys at all has lost its keys.
  */
-const keyFaults = (shards: readonly ShardReading[], because = ''): Fault[] => {
+const findKeyFaults = (shards: readonly ShardReading[], causeSuffix = ''): Fault[] => {
   if (shards.every(hasNoClientData)) return [fault('NoKeys', 'it contains no client keys')];
   return shards.flatMap(({ shard, keys }) => {
-    if (keys === undefined) return [fault('Unread', `the number of keys on shard ${shard} is unknown${because}`)];
+    if (keys === undefined) return [fault('Unread', `the number of keys on shard ${shard} is unknown${causeSuffix}`)];
     return keys === 0 ? [fault('NoKeys', `shard ${shard} contains no keys`)] : [];
   });
 };
@@ -121,11 +121,11 @@ const findMember = (view: GroupView | undefined, region: Region) =>
  * Returns the Region that may take over automatically: the first Region in `preference` that any responding Region
  * reports as SECONDARY. If the views differ, several Regions may have to wait, but at most one is ever entitled to act.
  */
-export const preferredTarget = ({
+export const findPreferredTarget = ({
   groups,
   datastore,
 }: Pick<Observation, 'groups' | 'datastore'>): Region | undefined => {
-  const views = [...groups.values()].map((result) => valueIfAnswered(result));
+  const views = [...groups.values()].map((result) => valueOrUndefined(result));
   return datastore.preference.find((region) => views.some((view) => findMember(view, region)?.role === 'SECONDARY'));
 };
 
@@ -136,20 +136,22 @@ export const preferredTarget = ({
  * check.
  */
 export const findIneligibilityReason = (observation: Observation, preferred: Region): string | undefined => {
-  const { here, groups, witness, hasWitness, memory, readAt } = observation;
+  const { here, groups, witness, hasWitness, memory: state, readAt } = observation;
   const result = groups.get(preferred);
-  const views = [valueIfAnswered(groups.get(here)), result && valueIfAnswered(result)];
-  const status = views.map((view) => findMember(view, preferred)?.status).find((each) => each && each !== 'associated');
+  const views = [valueOrUndefined(groups.get(here)), result && valueOrUndefined(result)];
+  const status = views
+    .map((view) => findMember(view, preferred)?.status)
+    .find((memberStatus) => memberStatus && memberStatus !== 'associated');
   if (status) return `its membership is ${status}`;
-  const recordedReason = persistentIneligibility(memory, { region: preferred, now: readAt });
+  const recordedReason = findPersistentIneligibility(state, { region: preferred, now: readAt });
   if (recordedReason !== undefined || result?.outcome !== 'dark') return recordedReason;
   if (hasWitness === false)
     return 'it is unreachable from this Region. No witness is configured, so check that this is not just a network partition';
-  const isUnreachable = valueIfAnswered(witness.get(preferred))?.api === 'dark';
+  const isUnreachable = valueOrUndefined(witness.get(preferred))?.api === 'dark';
   return isUnreachable ? 'it is unreachable from both this Region and the witness' : undefined;
 };
 
-type IneligibilityMemory = Pick<ReconcileMemory, 'inabilities'> | undefined;
+type IneligibilityState = Pick<ReconcileMemory, 'inabilities'> | undefined;
 type IneligibilityQuery = { readonly region: Region; readonly now: number };
 
 /**
@@ -158,14 +160,17 @@ type IneligibilityQuery = { readonly region: Region; readonly now: number };
 const maxAgeMs = 150_000;
 
 /** Returns a reason for a Region's ineligibility that `Reconcile` has recorded recently. */
-export const recentIneligibility = (
-  memory: IneligibilityMemory,
+export const findRecentIneligibility = (
+  state: IneligibilityState,
   { region, now }: IneligibilityQuery,
 ): Ineligibility | undefined =>
-  memory?.inabilities?.find((entry) => entry.region === region && Math.abs(now - entry.seenAt) <= maxAgeMs);
+  state?.inabilities?.find((entry) => entry.region === region && Math.abs(now - entry.seenAt) <= maxAgeMs);
 
 /** Returns the reason why a Region cannot take over, if it was observed recently and has persisted. */
-export const persistentIneligibility = (memory: IneligibilityMemory, query: IneligibilityQuery): string | undefined => {
-  const entry = recentIneligibility(memory, query);
+export const findPersistentIneligibility = (
+  state: IneligibilityState,
+  query: IneligibilityQuery,
+): string | undefined => {
+  const entry = findRecentIneligibility(state, query);
   return entry && entry.seenAt >= entry.countsFrom ? entry.detail : undefined;
 };

@@ -1,12 +1,12 @@
 import type { Confirmation } from '../contract/evidence.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import type { Observation } from '../state/observation.ts';
 import type { AlarmPoint, AlarmView } from '../views.ts';
 
 type AlarmReadings = Pick<Observation, 'clientAlarms' | 'readAt'>;
 
 /** Selects the alarms that currently have this verdict, and their data after `since`. */
-interface Window {
+interface AlarmQuery {
   readonly since: number;
   readonly verdict: 'down' | 'up';
 }
@@ -21,18 +21,18 @@ export const assessClientAlarms = ({ clientAlarms, here, readAt }: Observation):
   const assessments = clientAlarms.map(({ region, alarm, children }) => ({
     outside: region !== here,
     region,
-    name: valueIfAnswered(alarm)?.name ?? 'its alarm',
-    ...assessAlarm(valueIfAnswered(alarm), readAt, valueIfAnswered(children)),
+    name: valueOrUndefined(alarm)?.name ?? 'its alarm',
+    ...assessAlarm(valueOrUndefined(alarm), readAt, valueOrUndefined(children)),
   }));
-  const down = assessments.filter(({ verdict }) => verdict === 'down');
-  const [chosen] = [
-    ...down.filter(({ outside }) => outside),
-    ...down,
+  const firingAlarms = assessments.filter(({ verdict }) => verdict === 'down');
+  const [selectedAlarm] = [
+    ...firingAlarms.filter(({ outside }) => outside),
+    ...firingAlarms,
     ...assessments.filter(({ verdict }) => verdict === 'up'),
     ...assessments,
   ];
-  if (!chosen) return { by: 'clientView', verdict: 'unknown', outside: false, detail: noClientAlarm };
-  const { verdict, outside, name, region, detail } = chosen;
+  if (!selectedAlarm) return { by: 'clientView', verdict: 'unknown', outside: false, detail: noClientAlarm };
+  const { verdict, outside, name, region, detail } = selectedAlarm;
   return { by: 'clientView', verdict, outside, detail: `${name} in ${region} ${detail}` };
 };
 
@@ -42,8 +42,8 @@ export const assessClientAlarms = ({ clientAlarms, here, readAt }: Observation):
  * good period proves nothing, because even an outage has minutes without any writes. Undefined if none of those alarms
  * has such a period.
  */
-export const lastAvailableTime = (facts: AlarmReadings, window: Window): number | undefined => {
-  const times = alarmsWithVerdict(window.verdict, facts).flatMap((alarm) => lastGoodPeriod(alarm, window) ?? []);
+export const findLastAvailableTime = (facts: AlarmReadings, query: AlarmQuery): number | undefined => {
+  const times = listAlarmsWithVerdict(query.verdict, facts).flatMap((alarm) => findLastGoodPeriod(alarm, query) ?? []);
   return times.length > 0 ? Math.max(...times) : undefined;
 };
 
@@ -51,10 +51,10 @@ export const lastAvailableTime = (facts: AlarmReadings, window: Window): number 
  * Returns the time after `since` at which clients began to fail: the first breach in the data of the alarms that are
  * `down`.
  */
-export const firstFailureTime = (facts: AlarmReadings, since: number): number | undefined => {
-  const times = alarmsWithVerdict('down', facts).flatMap(
+export const findFirstFailureTime = (facts: AlarmReadings, since: number): number | undefined => {
+  const times = listAlarmsWithVerdict('down', facts).flatMap(
     ({ recent }) =>
-      pointsSince(recent, since)
+      listPointsSince(recent, since)
         .find(({ breaches }) => breaches)
         ?.at.getTime() ?? [],
   );
@@ -64,7 +64,10 @@ export const firstFailureTime = (facts: AlarmReadings, since: number): number | 
 /**
  * Returns an alarm's latest value, unless it is older than both three periods and 3 minutes. Data can arrive that late.
  */
-export const freshPoint = ({ recent: [latest], periodSeconds = 60 }: AlarmView, now: number): AlarmPoint | undefined =>
+export const getFreshDataPoint = (
+  { recent: [latest], periodSeconds = 60 }: AlarmView,
+  now: number,
+): AlarmPoint | undefined =>
   latest && now - latest.at.getTime() <= Math.max(3 * periodSeconds, 180) * 1000 ? latest : undefined;
 
 type AlarmAssessment = Pick<Confirmation, 'verdict' | 'detail'>;
@@ -74,8 +77,11 @@ type AlarmAssessment = Pick<Confirmation, 'verdict' | 'detail'>;
  * `down`.
  */
 const assessComposite = ({ state }: AlarmView, children: readonly AlarmView[], readAt: number): AlarmAssessment => {
-  const down = children.find((child) => child.kind === 'metric' && assessAlarm(child, readAt).verdict === 'down');
-  if (state === 'ALARM' && down) return { verdict: 'down', detail: `is in ALARM because of ${down.name}` };
+  const firingAlarms = children.find(
+    (child) => child.kind === 'metric' && assessAlarm(child, readAt).verdict === 'down',
+  );
+  if (state === 'ALARM' && firingAlarms)
+    return { verdict: 'down', detail: `is in ALARM because of ${firingAlarms.name}` };
   return { verdict: 'unknown', detail: `is in ${state}, but no alarm in its rule has fresh data beyond its threshold` };
 };
 
@@ -91,7 +97,7 @@ const assessAlarm = (
   if (alarm.kind === 'log') return { verdict: 'unknown', detail: 'is a log alarm, whose data cannot be verified' };
   if (alarm.state === 'OK') return { verdict: 'up', detail: 'is OK' };
   if (alarm.kind === 'composite') return assessComposite(alarm, children, readAt);
-  const latest = freshPoint(alarm, readAt);
+  const latest = getFreshDataPoint(alarm, readAt);
   if (alarm.state !== 'ALARM' || !latest)
     return { verdict: 'unknown', detail: `is in ${alarm.state}, without fresh data` };
   // Only CloudWatch can determine whether a value is outside an anomaly detection band.
@@ -106,25 +112,28 @@ const assessAlarm = (
  * Lists the alarms that have their own data and currently have this verdict. These are configured alarms, or alarms in
  * the rule of a composite alarm with the same verdict.
  */
-const alarmsWithVerdict = (verdict: Confirmation['verdict'], { clientAlarms, readAt }: AlarmReadings): AlarmView[] =>
+const listAlarmsWithVerdict = (
+  verdict: Confirmation['verdict'],
+  { clientAlarms, readAt }: AlarmReadings,
+): AlarmView[] =>
   clientAlarms
     .flatMap(({ alarm, children }) => {
-      const [parent, parts] = [valueIfAnswered(alarm), valueIfAnswered(children)];
+      const [parent, parts] = [valueOrUndefined(alarm), valueOrUndefined(children)];
       return assessAlarm(parent, readAt, parts).verdict === verdict ? [parent, parts].flat() : [];
     })
     .flatMap((alarm) => (alarm && assessAlarm(alarm, readAt).verdict === verdict ? alarm : []));
 
 /** Returns the data points after `since`, oldest first. */
-const pointsSince = (recent: readonly AlarmPoint[], since: number): readonly AlarmPoint[] =>
+const listPointsSince = (recent: readonly AlarmPoint[], since: number): readonly AlarmPoint[] =>
   recent.filter(({ at }) => at.getTime() > since).toReversed();
 
 /**
  * Returns the start of the last period after `since` that shows that clients could write: a good period before the
  * first breach, or the last in a later series of good periods.
  */
-const lastGoodPeriod = (alarm: AlarmView, { since, verdict }: Window): number | undefined => {
-  const points = pointsSince(alarm.recent, since);
-  const periods = periodsForRecovery(alarm, verdict);
+const findLastGoodPeriod = (alarm: AlarmView, { since, verdict }: AlarmQuery): number | undefined => {
+  const points = listPointsSince(alarm.recent, since);
+  const periods = getRecoveryPeriodCount(alarm, verdict);
   const isGood = (point: AlarmPoint | undefined): boolean => point?.breaches === false;
   const isInStreak = (_: unknown, index: number): boolean =>
     points.slice(Math.max(0, index + 1 - periods), index + 1).every(isGood);
@@ -132,8 +141,8 @@ const lastGoodPeriod = (alarm: AlarmView, { since, verdict }: Window): number | 
 };
 
 /** An outage may include minutes without any writes, for example at night. */
-const quietSeconds = 600;
+const maxIdleSeconds = 600;
 
 /** The number of consecutive good periods after a breach that show that clients could write again. */
-const periodsForRecovery = ({ periodSeconds = 60 }: AlarmView, verdict: Window['verdict']): number =>
-  verdict === 'up' ? 3 : Math.max(3, Math.ceil(quietSeconds / periodSeconds));
+const getRecoveryPeriodCount = ({ periodSeconds = 60 }: AlarmView, verdict: AlarmQuery['verdict']): number =>
+  verdict === 'up' ? 3 : Math.max(3, Math.ceil(maxIdleSeconds / periodSeconds));

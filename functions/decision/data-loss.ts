@@ -17,19 +17,19 @@ type LossEvidence = Pick<Evidence, 'badSince' | 'confirmations' | 'target'>;
  * The `LossAboveLimit` guard uses `lossBoundMs` instead, which ends at the last check that observed data arriving. That
  * value can be close to zero even though seconds of writes are lost.
  */
-export const reportedLoss = (evidence: LossEvidence): number | undefined => {
+export const getReportedLossMs = (evidence: LossEvidence): number | undefined => {
   const { badSince, target } = evidence;
   const { lossBoundMs, lossGrows, recoveryPoint, unwritableMs = 0, untestedMs = 0 } = target;
   if (lossBoundMs === undefined || badSince === undefined || lossGrows || !isConfirmedDown(evidence)) return undefined;
   if (findKeyLossFault(target) !== undefined || recoveryPoint === undefined) return undefined;
-  const untilGoneMs =
-    Math.max(badSince + untestedMs, mayHaveServedUntil(evidence, badSince) ?? 0) - recoveryPoint - unwritableMs;
-  return untilGoneMs > lossBoundMs + maxUnobservedMs ? undefined : Math.max(lossBoundMs, untilGoneMs);
+  const writeWindowMs =
+    Math.max(badSince + untestedMs, getLatestPossibleWriteTime(evidence, badSince) ?? 0) - recoveryPoint - unwritableMs;
+  return writeWindowMs > lossBoundMs + maxUnobservedMs ? undefined : Math.max(lossBoundMs, writeWindowMs);
 };
 
 /** Returns the loss to report for a promotion that is requested now. */
-export const expectedLoss = (evidence: Evidence): ExpectedLoss => {
-  const boundMs = reportedLoss(evidence);
+export const getExpectedLoss = (evidence: Evidence): ExpectedLoss => {
+  const boundMs = getReportedLossMs(evidence);
   const { recoveryPoint } = evidence.target;
   return {
     ...(boundMs !== undefined && { boundMs }),
@@ -42,23 +42,23 @@ export const expectedLoss = (evidence: Evidence): ExpectedLoss => {
  * Returns the last time that the primary Region's API responded while no data was arriving. `Reconcile` carries this
  * over from pass to pass. Undefined while data is arriving.
  */
-export const rememberPrimaryApi = (evidence: Evidence, before: number | undefined): number | undefined => {
+export const trackPrimaryApiResponse = (evidence: Evidence, previous: number | undefined): number | undefined => {
   if (evidence.badSince === undefined) return undefined;
-  return getSourceVerdict(evidence, 'primaryApi') === 'up' ? evidence.readFrom : before;
+  return getSourceVerdict(evidence, 'primaryApi') === 'up' ? evidence.readFrom : previous;
 };
 
 /** The maximum time between two `Reconcile` passes. */
-const betweenPassesMs = 120_000;
+const maxPassIntervalMs = 120_000;
 
 /**
  * Returns the time until which the old primary may have served clients although no data was arriving, based on when its
  * Region last responded. A client alarm is better evidence, and is already included in `lossBoundMs`. A failed test
  * write is not, because it may only indicate a network partition.
  */
-const mayHaveServedUntil = ({ confirmations, target }: LossEvidence, badSince: number): number | undefined => {
+const getLatestPossibleWriteTime = ({ confirmations, target }: LossEvidence, badSince: number): number | undefined => {
   const seenAt = target.primaryApiSeenAt;
   const isClientAlarmDown = getSourceVerdict({ confirmations }, 'clientView') === 'down';
-  return isClientAlarmDown || seenAt === undefined || seenAt < badSince ? undefined : seenAt + betweenPassesMs;
+  return isClientAlarmDown || seenAt === undefined || seenAt < badSince ? undefined : seenAt + maxPassIntervalMs;
 };
 
 /**
@@ -67,7 +67,7 @@ const mayHaveServedUntil = ({ confirmations, target }: LossEvidence, badSince: n
  */
 export const isOverestimate = (evidence: Evidence): boolean => {
   const { lossBoundMs = 0, assumedMs = 0 } = evidence.target;
-  return (reportedLoss(evidence) ?? 0) - (lossBoundMs - assumedMs) > minuteMs;
+  return (getReportedLossMs(evidence) ?? 0) - (lossBoundMs - assumedMs) > minuteMs;
 };
 
 /**

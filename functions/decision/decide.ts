@@ -16,7 +16,7 @@ import {
 
 type Consequence = 'hold' | 'wait' | 'ask';
 
-const consequence = (guard: Guard, evidence: Evidence, policy: Policy, now: number): Consequence => {
+const getConsequence = (guard: Guard, evidence: Evidence, policy: Policy, now: number): Consequence => {
   const { waitWhile, holdWhile, otherwise } = guardTable[guard];
   if (waitWhile?.(evidence, policy, now)) return 'wait';
   // A manual request lists the guards that it waives. Any other guard blocks the run, and the page shows how to waive
@@ -25,7 +25,7 @@ const consequence = (guard: Guard, evidence: Evidence, policy: Policy, now: numb
   return otherwise === 'ask' || evidence.automation === 'approve' ? 'ask' : 'hold';
 };
 
-const severity: readonly Consequence[] = ['hold', 'wait', 'ask'];
+const consequencesBySeverity: readonly Consequence[] = ['hold', 'wait', 'ask'];
 
 /**
  * Decides whether the evidence justifies promoting this Region. Pure and total: it performs no I/O and does not read
@@ -39,17 +39,17 @@ export const decide = (evidence: Evidence, policy: Policy, now: number): Decisio
   if (evidence.trigger === 'planned') return decideSwitchover(evidence, policy, now);
   if (evidence.roles.here === 'PRIMARY') return decideAdoption(evidence, policy, now);
 
-  const all = findGuardViolations(evidence, policy, now);
-  const waived = all.filter(({ guard }) => isWaived(guard, evidence));
-  const open = all.filter(({ guard }) => !isWaived(guard, evidence));
+  const allViolations = findGuardViolations(evidence, policy, now);
+  const waived = allViolations.filter(({ guard }) => isWaived(guard, evidence));
+  const blockers = allViolations.filter(({ guard }) => !isWaived(guard, evidence));
 
-  for (const action of severity) {
-    const first = open.find(({ guard }) => consequence(guard, evidence, policy, now) === action);
-    if (first) return { action, ...toReason(first), objections: open, waived };
+  for (const action of consequencesBySeverity) {
+    const firstBlocker = blockers.find(({ guard }) => getConsequence(guard, evidence, policy, now) === action);
+    if (firstBlocker) return { action, ...toReason(firstBlocker), objections: blockers, waived };
   }
   const approvalReason = findApprovalReason(evidence, waived);
   const reason = approvalReason ?? describePromotionReason(waived);
-  return { action: approvalReason === undefined ? 'promote' : 'ask', reason, objections: open, waived };
+  return { action: approvalReason === undefined ? 'promote' : 'ask', reason, objections: blockers, waived };
 };
 
 const describePromotionReason = (waived: readonly GuardViolation[]): string =>
@@ -59,15 +59,17 @@ const describePromotionReason = (waived: readonly GuardViolation[]): string =>
 
 /** A switchover moves a healthy primary and is not urgent, so any guard blocks it. */
 const decideSwitchover = (evidence: Evidence, policy: Policy, now: number): Decision => {
-  const all = findGuardViolations(evidence, policy, now);
-  const alreadyPrimary = all.find(({ guard }) => guard === 'AlreadyPrimary');
+  const allViolations = findGuardViolations(evidence, policy, now);
+  const alreadyPrimary = allViolations.find(({ guard }) => guard === 'AlreadyPrimary');
   if (alreadyPrimary) return { action: 'hold', ...toReason(alreadyPrimary), objections: [alreadyPrimary], waived: [] };
   const dnsBlockers = findDnsViolations(evidence);
   // The DNS blocker comes last, because the first blocker is reported as the cause of the hold, and an outage matters
   // more.
-  const [open, waived] = evidence.move?.dns?.isAllowed ? [all, dnsBlockers] : [[...all, ...dnsBlockers], []];
-  const [first] = open;
-  if (first) return { action: 'hold', ...toReason(first), objections: open, waived };
+  const [blockers, waived] = evidence.move?.dns?.isAllowed
+    ? [allViolations, dnsBlockers]
+    : [[...allViolations, ...dnsBlockers], []];
+  const [firstBlocker] = blockers;
+  if (firstBlocker) return { action: 'hold', ...toReason(firstBlocker), objections: blockers, waived };
   const reason = `clients can write, data is arriving, and all ${waived.length > 0 ? 'other ' : ''}checks passed`;
   return { action: 'promote', reason, objections: [], waived };
 };
@@ -76,7 +78,7 @@ const decideSwitchover = (evidence: Evidence, policy: Policy, now: number): Deci
  * Whether a switchover is held only because DNS clients could not follow. In that case, `allowStaleDns` lets it
  * proceed.
  */
-export const isHeldOnlyByDns = ({ decision, evidence }: Pick<Assessment, 'decision' | 'evidence'>): boolean =>
+export const isBlockedOnlyByDns = ({ decision, evidence }: Pick<Assessment, 'decision' | 'evidence'>): boolean =>
   evidence.trigger === 'planned' &&
   decision.code === 'TargetUnfit' &&
   decision.objections.length === 1 &&
@@ -104,51 +106,55 @@ const toReason = ({ guard, reason }: GuardViolation) => ({ code: guard, reason: 
  */
 const decideAdoption = (evidence: Evidence, policy: Policy, now: number): Decision => {
   const { here, trigger } = evidence;
-  const all = findAdoptionViolations(evidence);
+  const allViolations = findAdoptionViolations(evidence);
   // The blocking guards are reported here too, because a manual run would have to waive them.
   if (trigger === 'automatic')
     return {
       action: 'hold',
       code: 'AlreadyPrimary',
       reason: `${here} is already the primary; Reconcile will publish it`,
-      objections: all,
+      objections: allViolations,
       waived: [],
     };
-  const waived = all.filter(({ guard }) => isWaived(guard, evidence));
-  const open = all.filter(({ guard }) => !isWaived(guard, evidence));
-  const [first] = open;
-  if (!first)
+  const waived = allViolations.filter(({ guard }) => isWaived(guard, evidence));
+  const blockers = allViolations.filter(({ guard }) => !isWaived(guard, evidence));
+  const [firstBlocker] = blockers;
+  if (!firstBlocker)
     return { action: 'adopt', reason: `${here} is already the primary: publish and verify it`, objections: [], waived };
-  const action = guardTable[first.guard].waitWhile?.(evidence, policy, now) ? 'wait' : 'hold';
-  return { action, ...toReason(first), objections: open, waived };
+  const action = guardTable[firstBlocker.guard].waitWhile?.(evidence, policy, now) ? 'wait' : 'hold';
+  return { action, ...toReason(firstBlocker), objections: blockers, waived };
 };
 
 const findAdoptionViolations = (evidence: Evidence): GuardViolation[] => {
   const { roles, here, unjournaled } = evidence;
   const changeReason = checkChangeInProgress(evidence);
   const separated = checkSeparated(evidence);
-  const found: GuardViolation[] = [];
+  const violations: GuardViolation[] = [];
   // Another Region may be taking over. Until the change completes, it is unknown which Region will be the primary.
-  if (changeReason !== undefined) found.push({ guard: 'ChangeInProgress', reason: changeReason });
+  if (changeReason !== undefined) violations.push({ guard: 'ChangeInProgress', reason: changeReason });
   // If the separated Region is PRIMARY again, an operator has rebuilt the Global Datastore from it. Any other Region
   // has older data.
-  if (separated !== undefined && evidence.separated !== here) found.push({ guard: 'Separated', reason: separated });
+  if (separated !== undefined && evidence.separated !== here)
+    violations.push({ guard: 'Separated', reason: separated });
   const roleConflict = checkRolesUnclear(evidence);
   if (roleConflict !== undefined)
-    found.push({
+    violations.push({
       guard: 'RolesUnclear',
       reason: `${here} may no longer be the primary: ${roles.disagree.join('; ') || roleConflict}`,
     });
   if (roles.requested !== undefined && roles.requested !== here)
-    found.push({ guard: 'UnexpectedPrimary', reason: `the primary is ${here}, but ${roles.requested} was expected` });
+    violations.push({
+      guard: 'UnexpectedPrimary',
+      reason: `the primary is ${here}, but ${roles.requested} was expected`,
+    });
   // The run would take an epoch and wait for writes. That epoch could outrank the failover of another Region.
   if (evidence.target.faultCodes?.includes('CacheDown'))
-    found.push({
+    violations.push({
       guard: 'TargetUnfit',
       reason: `${here} is the primary, but its cache is not responding: repair it or fail over to another Region`,
     });
-  if (unjournaled) found.push({ guard: 'JournalBehind', reason: describeJournalBehind(unjournaled) });
-  return found;
+  if (unjournaled) violations.push({ guard: 'JournalBehind', reason: describeJournalBehind(unjournaled) });
+  return violations;
 };
 
 /**
@@ -161,11 +167,11 @@ export const chooseNextState = (
   run: Pick<Run, 'mode' | 'claim' | 'dryRun'>,
   isAlmostPersistent = false,
 ): Assessment['next'] => {
-  const { mode, claim } = run;
+  const { mode, claim: lock } = run;
   if (isDryRun(run)) return 'close';
   if (mode === 'switchover') return decision.action === 'promote' ? 'switch' : 'close';
   // Another run is already waiting or requesting approval. This run is only needed if it would promote.
-  if (claim === 'contended' && decision.action !== 'promote') return 'close';
+  if (lock === 'contended' && decision.action !== 'promote') return 'close';
   switch (decision.action) {
     case 'promote':
     case 'adopt':
@@ -189,15 +195,15 @@ const timeBasedGuards: readonly Guard[] = ['NotPersistent', 'DataStillArriving']
  * the approval request. Any other guard still blocks the run. A waiver that may lose data also blocks it unless it was
  * approved, even if the requester specified it in advance.
  */
-export const decideAfterApproval = (second: Decision, approved: readonly Guard[]): Decision => {
-  if (second.action !== 'ask') return second;
-  const unapproved = listGuardsToApprove(second).find(({ guard }) => !approved.includes(guard));
-  return unapproved
+export const decideAfterApproval = (secondDecision: Decision, approvedGuards: readonly Guard[]): Decision => {
+  if (secondDecision.action !== 'ask') return secondDecision;
+  const unapprovedViolation = listGuardsToApprove(secondDecision).find(({ guard }) => !approvedGuards.includes(guard));
+  return unapprovedViolation
     ? {
-        ...second,
+        ...secondDecision,
         action: 'hold',
-        code: unapproved.guard,
-        reason: `this was detected after the approval. ${unapproved.guard}: ${unapproved.reason}`,
+        code: unapprovedViolation.guard,
+        reason: `this was detected after the approval. ${unapprovedViolation.guard}: ${unapprovedViolation.reason}`,
       }
-    : { ...second, action: 'promote', reason: `approved, although ${second.reason}` };
+    : { ...secondDecision, action: 'promote', reason: `approved, although ${secondDecision.reason}` };
 };

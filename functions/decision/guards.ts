@@ -2,16 +2,16 @@ import type { Confirmation, Evidence, GuardViolation, Trigger } from '../contrac
 import type { Policy } from '../contract/policy.ts';
 import { type Guard, guards, switchoverGuards } from '../contract/request.ts';
 import { formatDuration, formatTime, formatUpperBound, minuteMs } from '../shared/time.ts';
-import { preferredTurnMs } from '../state/claim.ts';
 import { describeJournalBehind } from '../state/journal-behind.ts';
+import { getPriorityWindowMs } from '../state/lock.ts';
 import { describeSuccessor } from '../state/successor.ts';
-import { lacksOnlyUnconfigured } from './confirmations.ts';
-import { reportedLoss } from './data-loss.ts';
+import { areOnlyUnconfiguredSourcesMissing } from './confirmations.ts';
+import { getReportedLossMs } from './data-loss.ts';
 
 /** Returns the reason why a guard blocks the promotion, or undefined if it does not. */
 type GuardCheck = (evidence: Evidence, policy: Policy, now: number) => string | undefined;
 
-const automationOff: GuardCheck = (evidence) => {
+const checkAutomationOff: GuardCheck = (evidence) => {
   const { automation, switchNote } = evidence;
   const suffix = switchNote === undefined ? '' : ` (${switchNote})`;
   // Do not change the first five words: a game day from release 0.1.0 in another Region matches on them.
@@ -35,31 +35,31 @@ export const checkRolesUnclear = ({ roles, here, successor }: Evidence): string 
   return successor?.hearsay && roles.here === 'PRIMARY' ? describeSuccessor(successor) : undefined;
 };
 
-const unexpectedPrimary: GuardCheck = ({ roles }) =>
+const checkUnexpectedPrimary: GuardCheck = ({ roles }) =>
   roles.expected !== undefined && roles.primary !== undefined && roles.primary !== roles.expected
     ? `the primary is ${roles.primary}, but ${roles.expected} was expected`
     : undefined;
 
-const targetUnfit: GuardCheck = ({ target }) => (target.faults.length > 0 ? target.faults.join('; ') : undefined);
+const checkTargetUnfit: GuardCheck = ({ target }) => (target.faults.length > 0 ? target.faults.join('; ') : undefined);
 
-const coolingDown: GuardCheck = (evidence, policy, now) => {
+const checkCoolingDown: GuardCheck = (evidence, policy, now) => {
   const { lastPromotedAt, acknowledgement } = evidence;
   if (lastPromotedAt === undefined) return undefined;
-  const since = now - lastPromotedAt;
-  if (since >= policy.cooldown * 1000 || (acknowledgement && 'by' in acknowledgement)) return undefined;
-  const ignored = acknowledgement ? `; the acknowledgement ${acknowledgement.problem}` : '';
-  const rest = formatDuration(policy.cooldown * 1000 - since);
-  const next = evidence.automation === 'approve' ? 'will request approval' : 'will promote automatically';
-  return `the last promotion was ${formatDuration(since)} ago, and no run ${next} for another ${rest}${ignored}`;
+  const elapsedMs = now - lastPromotedAt;
+  if (elapsedMs >= policy.cooldown * 1000 || (acknowledgement && 'by' in acknowledgement)) return undefined;
+  const acknowledgementNote = acknowledgement ? `; the acknowledgement ${acknowledgement.problem}` : '';
+  const remainingTime = formatDuration(policy.cooldown * 1000 - elapsedMs);
+  const nextAction = evidence.automation === 'approve' ? 'will request approval' : 'will promote automatically';
+  return `the last promotion was ${formatDuration(elapsedMs)} ago, and no run ${nextAction} for another ${remainingTime}${acknowledgementNote}`;
 };
 
-const dataStillArriving: GuardCheck = ({ dataArriving }) =>
+const checkDataStillArriving: GuardCheck = ({ dataArriving }) =>
   dataArriving.verdict === 'arriving' ? dataArriving.detail : undefined;
 
-const dataUnknown: GuardCheck = ({ dataArriving }) =>
+const checkDataUnknown: GuardCheck = ({ dataArriving }) =>
   dataArriving.verdict === 'unknown' ? dataArriving.detail : undefined;
 
-const sources: Readonly<Record<Confirmation['by'], string>> = {
+const sourceDescriptions: Readonly<Record<Confirmation['by'], string>> = {
   ownReach: 'a failed test write',
   primaryApi: 'an unresponsive ElastiCache API',
   clientView: 'a client alarm',
@@ -67,19 +67,19 @@ const sources: Readonly<Record<Confirmation['by'], string>> = {
 
 /** Describes the sources that confirm the outage. */
 export const describeConfirmingSources = ({ confirmations }: Pick<Evidence, 'confirmations'>): readonly string[] =>
-  confirmations.filter(({ verdict }) => verdict === 'down').map(({ by }) => sources[by]);
+  confirmations.filter(({ verdict }) => verdict === 'down').map(({ by }) => sourceDescriptions[by]);
 
-const tooFewConfirmations: GuardCheck = (evidence) => {
-  const down = evidence.confirmations.filter(({ verdict }) => verdict === 'down');
-  if (down.length >= 2 && down.some(({ outside }) => outside)) return undefined;
-  const found = down.length > 0 ? ` (${describeConfirmingSources(evidence).join(', ')})` : '';
-  const cause = lacksOnlyUnconfigured(evidence) ? ', and no other source is configured' : '';
-  return down.length < 2
-    ? `the outage has ${down.length} of 2 confirmations${found}${cause}`
-    : `no confirmation comes from outside this Region${found}${cause}`;
+const checkTooFewConfirmations: GuardCheck = (evidence) => {
+  const confirmingSources = evidence.confirmations.filter(({ verdict }) => verdict === 'down');
+  if (confirmingSources.length >= 2 && confirmingSources.some(({ outside }) => outside)) return undefined;
+  const sourceList = confirmingSources.length > 0 ? ` (${describeConfirmingSources(evidence).join(', ')})` : '';
+  const cause = areOnlyUnconfiguredSourcesMissing(evidence) ? ', and no other source is configured' : '';
+  return confirmingSources.length < 2
+    ? `the outage has ${confirmingSources.length} of 2 confirmations${sourceList}${cause}`
+    : `no confirmation comes from outside this Region${sourceList}${cause}`;
 };
 
-const notPersistent: GuardCheck = ({ badSince }, policy, now) => {
+const checkNotPersistent: GuardCheck = ({ badSince }, policy, now) => {
   if (badSince === undefined) return 'the last check from this Region did not find the primary completely down';
   const failingMs = now - badSince;
   return failingMs < policy.persistence * 1000
@@ -87,32 +87,34 @@ const notPersistent: GuardCheck = ({ badSince }, policy, now) => {
     : undefined;
 };
 
-const notPreferred: GuardCheck = (evidence, policy, now) => {
+const checkNotPreferred: GuardCheck = (evidence, policy, now) => {
   const { preferred, preferredUnable, here, badSince } = evidence;
   if (preferred === here) return undefined;
   if (preferred === undefined) return 'no Region in the preference list is a SECONDARY';
   if (preferredUnable) return `${preferred} should take over first, but cannot: ${preferredUnable}`;
-  const turnMs = preferredTurnMs(policy);
-  return badSince !== undefined && now - badSince >= turnMs
-    ? `${preferred} should take over first, but has not done so within ${formatDuration(turnMs)}. It may be waiting for approval`
+  const priorityWindowMs = getPriorityWindowMs(policy);
+  return badSince !== undefined && now - badSince >= priorityWindowMs
+    ? `${preferred} should take over first, but has not done so within ${formatDuration(priorityWindowMs)}. It may be waiting for approval`
     : `${preferred} should take over first`;
 };
 
-const journalBehind: GuardCheck = ({ unjournaled }) => unjournaled && describeJournalBehind(unjournaled);
+const checkJournalBehind: GuardCheck = ({ unjournaled }) => unjournaled && describeJournalBehind(unjournaled);
 
-const lossAboveLimit: GuardCheck = (evidence, { lossLimit }) => {
+const checkLossAboveLimit: GuardCheck = (evidence, { lossLimit }) => {
   const { lossBoundMs, lossGrows } = evidence.target;
   if (lossBoundMs === undefined) return 'the possible data loss is unknown';
   if (lossBoundMs <= lossLimit * 1000)
     return lossGrows ? 'the primary is still accepting writes that are not replicated to this Region' : undefined;
   // Pages show this reason next to the reported loss, which is never smaller than the bound.
-  const reported = reportedLoss(evidence);
+  const reportedLossMs = getReportedLossMs(evidence);
   const loss =
-    reported === undefined ? `${Math.floor(lossBoundMs / 1000)} s or more` : `up to ${formatUpperBound(reported)}`;
+    reportedLossMs === undefined
+      ? `${Math.floor(lossBoundMs / 1000)} s or more`
+      : `up to ${formatUpperBound(reportedLossMs)}`;
   return `${loss} of writes could be lost, and lossLimit is ${lossLimit} s`;
 };
 
-const alreadyPrimary: GuardCheck = ({ roles, here }) =>
+const checkAlreadyPrimary: GuardCheck = ({ roles, here }) =>
   roles.here === 'PRIMARY' ? `${here} is already the primary` : undefined;
 
 /**
@@ -120,9 +122,9 @@ const alreadyPrimary: GuardCheck = ({ roles, here }) =>
  * replicated to this Region, the primary is working regardless of what `Probe` has recorded, because its last check may
  * predate the last change of primary.
  */
-const outageInProgress: GuardCheck = ({ badSince, dataArriving, move, roles }) => {
-  const unreachable = move?.dark.find((region) => region === roles.primary) ?? move?.dark[0];
-  if (unreachable !== undefined) return `${unreachable} is not responding`;
+const checkOutageInProgress: GuardCheck = ({ badSince, dataArriving, move, roles }) => {
+  const unreachableRegion = move?.dark.find((region) => region === roles.primary) ?? move?.dark[0];
+  if (unreachableRegion !== undefined) return `${unreachableRegion} is not responding`;
   const isStopped = typeof move?.lag !== 'number' && (badSince !== undefined || dataArriving.verdict === 'stopped');
   return isStopped ? `a switchover needs replication from ${roles.primary}, but ${dataArriving.detail}` : undefined;
 };
@@ -133,7 +135,7 @@ const outageInProgress: GuardCheck = ({ badSince, dataArriving, move, roles }) =
  */
 export const maxLagMs = 5000;
 
-const lagTooHigh: GuardCheck = ({ move }) =>
+const checkLagTooHigh: GuardCheck = ({ move }) =>
   move?.lag === 'late' ? `a write was not replicated to this Region within ${formatUpperBound(maxLagMs)}` : undefined;
 
 /**
@@ -144,7 +146,7 @@ export const findDnsViolations = ({ move }: Evidence): GuardViolation[] =>
   move?.dns?.obstacle === undefined ? [] : [{ guard: 'TargetUnfit', reason: move.dns.obstacle }];
 
 /** Each fence blocker is a separately named guard, so that operators can find its section in the runbook. */
-const fenceBlockerCheck =
+const createFenceBlockerCheck =
   (name: Guard): GuardCheck =>
   ({ move }) =>
     move?.obstacle?.guard === name ? move.obstacle.reason : undefined;
@@ -186,13 +188,13 @@ interface GuardRow {
 }
 
 /** The latest check failed, so the outage only has to last long enough. */
-const isBad: GuardRow['waitWhile'] = ({ badSince }) => badSince !== undefined;
+const hasLatestCheckFailed: GuardRow['waitWhile'] = ({ badSince }) => badSince !== undefined;
 
 /** How long after `persistence` data may still count as arriving: two `Probe` intervals in the slower profile. */
-const quietMs = 120_000;
+const dataGraceMs = 120_000;
 
-const mayStillStop: GuardRow['waitWhile'] = ({ badSince }, { persistence }, now) =>
-  badSince !== undefined && now - badSince < persistence * 1000 + quietMs;
+const mayReplicationStillStop: GuardRow['waitWhile'] = ({ badSince }, { persistence }, now) =>
+  badSince !== undefined && now - badSince < persistence * 1000 + dataGraceMs;
 
 /** Client alarms are expected within a minute after `persistence`, and a cache that is loading may be ready by then. */
 const lateEvidenceMs = minuteMs;
@@ -216,37 +218,37 @@ const isPromotionPending: GuardRow['holdWhile'] = ({ change }, { separation, pro
   change?.needsNoCall === true ||
   (change?.calledAt !== undefined && (separation !== 'approve' || now - change.calledAt < promotion * 1000));
 
-const isPreferredRegionsTurn: GuardRow['waitWhile'] = ({ preferred, preferredUnable, badSince }, policy, now) =>
+const isWithinPriorityWindow: GuardRow['waitWhile'] = ({ preferred, preferredUnable, badSince }, policy, now) =>
   preferred !== undefined &&
   preferredUnable === undefined &&
   badSince !== undefined &&
-  now - badSince < preferredTurnMs(policy);
+  now - badSince < getPriorityWindowMs(policy);
 
 /** All guards. docs/runbook.md has a section named after each one. */
 export const guardTable: Readonly<Record<Guard, GuardRow>> = {
-  AutomationOff: { check: automationOff, appliesTo: 'switched', otherwise: 'hold' },
+  AutomationOff: { check: checkAutomationOff, appliesTo: 'switched', otherwise: 'hold' },
   Separated: { check: checkSeparated, appliesTo: 'everybody', otherwise: 'hold' },
   RolesUnclear: { check: checkRolesUnclear, appliesTo: 'everybody', otherwise: 'hold' },
-  UnexpectedPrimary: { check: unexpectedPrimary, appliesTo: 'everybody', otherwise: 'hold' },
-  JournalBehind: { check: journalBehind, appliesTo: 'everybody', otherwise: 'hold' },
-  TargetUnfit: { check: targetUnfit, appliesTo: 'everybody', otherwise: 'hold', waitWhile: mayBeConfirmed },
-  CoolingDown: { check: coolingDown, appliesTo: 'automatic', otherwise: 'hold' },
+  UnexpectedPrimary: { check: checkUnexpectedPrimary, appliesTo: 'everybody', otherwise: 'hold' },
+  JournalBehind: { check: checkJournalBehind, appliesTo: 'everybody', otherwise: 'hold' },
+  TargetUnfit: { check: checkTargetUnfit, appliesTo: 'everybody', otherwise: 'hold', waitWhile: mayBeConfirmed },
+  CoolingDown: { check: checkCoolingDown, appliesTo: 'automatic', otherwise: 'hold' },
   DataStillArriving: {
-    check: dataStillArriving,
+    check: checkDataStillArriving,
     appliesTo: 'failovers',
     otherwise: 'hold',
-    waitWhile: mayStillStop,
+    waitWhile: mayReplicationStillStop,
     losesData: true,
   },
   DataUnknown: {
-    check: dataUnknown,
+    check: checkDataUnknown,
     appliesTo: 'failovers',
     otherwise: 'ask where the policy asks people',
     waitWhile: mayBeConfirmed,
     losesData: true,
   },
   TooFewConfirmations: {
-    check: tooFewConfirmations,
+    check: checkTooFewConfirmations,
     appliesTo: 'failovers',
     otherwise: 'ask where the policy asks people',
     waitWhile: mayGetSecondConfirmation,
@@ -258,16 +260,26 @@ export const guardTable: Readonly<Record<Guard, GuardRow>> = {
     waitWhile: isWithinGrace,
     holdWhile: isPromotionPending,
   },
-  NotPersistent: { check: notPersistent, appliesTo: 'failovers', otherwise: 'hold', waitWhile: isBad },
-  NotPreferred: { check: notPreferred, appliesTo: 'automatic', otherwise: 'ask', waitWhile: isPreferredRegionsTurn },
-  LossAboveLimit: { check: lossAboveLimit, appliesTo: 'failovers', otherwise: 'ask', losesData: true },
-  AlreadyPrimary: { check: alreadyPrimary, appliesTo: 'switchovers', otherwise: 'hold' },
-  OutageInProgress: { check: outageInProgress, appliesTo: 'switchovers', otherwise: 'hold' },
-  LagTooHigh: { check: lagTooHigh, appliesTo: 'switchovers', otherwise: 'hold' },
-  FenceUnavailable: { check: fenceBlockerCheck('FenceUnavailable'), appliesTo: 'switchovers', otherwise: 'hold' },
-  EngineTooOld: { check: fenceBlockerCheck('EngineTooOld'), appliesTo: 'switchovers', otherwise: 'hold' },
-  FenceForbidden: { check: fenceBlockerCheck('FenceForbidden'), appliesTo: 'switchovers', otherwise: 'hold' },
-  CacheFull: { check: fenceBlockerCheck('CacheFull'), appliesTo: 'switchovers', otherwise: 'hold' },
+  NotPersistent: {
+    check: checkNotPersistent,
+    appliesTo: 'failovers',
+    otherwise: 'hold',
+    waitWhile: hasLatestCheckFailed,
+  },
+  NotPreferred: {
+    check: checkNotPreferred,
+    appliesTo: 'automatic',
+    otherwise: 'ask',
+    waitWhile: isWithinPriorityWindow,
+  },
+  LossAboveLimit: { check: checkLossAboveLimit, appliesTo: 'failovers', otherwise: 'ask', losesData: true },
+  AlreadyPrimary: { check: checkAlreadyPrimary, appliesTo: 'switchovers', otherwise: 'hold' },
+  OutageInProgress: { check: checkOutageInProgress, appliesTo: 'switchovers', otherwise: 'hold' },
+  LagTooHigh: { check: checkLagTooHigh, appliesTo: 'switchovers', otherwise: 'hold' },
+  FenceUnavailable: { check: createFenceBlockerCheck('FenceUnavailable'), appliesTo: 'switchovers', otherwise: 'hold' },
+  EngineTooOld: { check: createFenceBlockerCheck('EngineTooOld'), appliesTo: 'switchovers', otherwise: 'hold' },
+  FenceForbidden: { check: createFenceBlockerCheck('FenceForbidden'), appliesTo: 'switchovers', otherwise: 'hold' },
+  CacheFull: { check: createFenceBlockerCheck('CacheFull'), appliesTo: 'switchovers', otherwise: 'hold' },
 };
 
 /** Lists every guard that currently blocks promoting this Region. Pure and total. `now` is in milliseconds. */

@@ -1,17 +1,17 @@
-import type { ProbeMemory, ShardMemory } from '../contract/journal.ts';
+import type { ProbeMemory, ShardState } from '../contract/journal.ts';
 import type { ShardReading, TestWrite, TouchResponse } from '../contract/touch.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { isAuthError } from '../shared/redis-errors.ts';
 import { dayMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
 import {
-  findShardMemory,
+  findShardState,
+  getLastProgressTime,
+  getProbeIntervalMs,
   hasDataArrivedSince,
-  hasMoved,
-  lastMovedAt,
-  probeIntervalMs,
-  rememberDelay,
-  rememberNode,
+  hasShardProgressed,
+  updateHeartbeatDelay,
+  updateNodeState,
 } from './heartbeat.ts';
 
 /*
@@ -33,8 +33,8 @@ import {
  */
 
 /** Returns the state that `Probe` stores after a check. Pure. */
-export const rememberCheck = (
-  stored: ProbeMemory | undefined,
+export const applyCheckResult = (
+  storedState: ProbeMemory | undefined,
   check: {
     readonly datastore: string;
     readonly role: ProbeMemory['role'];
@@ -44,28 +44,31 @@ export const rememberCheck = (
     readonly intervalMs: number;
   },
 ): ProbeMemory => {
-  const { datastore, role, answer, at, intervalMs } = check;
-  const before = stored && withRole(stored, role);
-  const shards = answer?.local?.shards ?? [];
-  const primaryReachedAt = answer?.remote?.wrote ? at : before?.primaryReachedAt;
-  const wasDelegated = answer?.remote?.wrote ? answer.remote.delegatedTo !== undefined : before?.wasDelegated;
-  const verdict = role === 'SECONDARY' ? classifyCheck(before, check) : role === 'PRIMARY' ? 'good' : 'unknown';
-  const isUnbroken = before !== undefined && isSameStreak(at - before.lookedAt, intervalMs);
-  const streak = isUnbroken && before.badSince !== undefined ? before : undefined;
-  const isCutOff = answer?.remote?.reach === 'unreachable' && before !== undefined && wasPathOpen(before, intervalMs);
-  const startsSeries = verdict === 'bad' || (verdict === 'unknown' && role === 'SECONDARY' && isCutOff);
+  const { datastore, role, answer: response, at, intervalMs } = check;
+  const previous = storedState && withRole(storedState, role);
+  const shards = response?.local?.shards ?? [];
+  const primaryReachedAt = response?.remote?.wrote ? at : previous?.primaryReachedAt;
+  const wasDelegated = response?.remote?.wrote ? response.remote.delegatedTo !== undefined : previous?.wasDelegated;
+  const verdict = role === 'SECONDARY' ? classifyCheck(previous, check) : role === 'PRIMARY' ? 'good' : 'unknown';
+  const isContinuous = previous !== undefined && isSameStreak(at - previous.lookedAt, intervalMs);
+  const streak = isContinuous && previous.badSince !== undefined ? previous : undefined;
+  const isPathBroken =
+    response?.remote?.reach === 'unreachable' && previous !== undefined && wasPathWorking(previous, intervalMs);
+  const startsSeries = verdict === 'bad' || (verdict === 'unknown' && role === 'SECONDARY' && isPathBroken);
   const badSince = verdict === 'good' ? undefined : (streak?.badSince ?? (startsSeries ? at : undefined));
-  const stoppedSince = before?.stoppedSince ?? badSince;
-  const untestedMs = streak ? (streak.untestedMs ?? 0) + (wasAttempted(answer?.remote) ? 0 : at - streak.lookedAt) : 0;
+  const stoppedSince = previous?.stoppedSince ?? badSince;
+  const untestedMs = streak
+    ? (streak.untestedMs ?? 0) + (wasAttempted(response?.remote) ? 0 : at - streak.lookedAt)
+    : 0;
   return {
     datastore,
     lookedAt: at,
     role,
     shards:
       shards.length > 0
-        ? shards.map((shard) => withTestWrite(updateNodeMemory(before, shard, check), check))
-        : (before?.shards ?? []),
-    ...(before && rememberDelay(before, shards, check)),
+        ? shards.map((shard) => withTestWrite(updateNode(previous, shard, check), check))
+        : (previous?.shards ?? []),
+    ...(previous && updateHeartbeatDelay(previous, shards, check)),
     ...(primaryReachedAt !== undefined && { primaryReachedAt }),
     ...(wasDelegated && { wasDelegated }),
     ...(badSince !== undefined && { badSince }),
@@ -85,16 +88,16 @@ const withRole = (probe: ProbeMemory, role: ProbeMemory['role']): ProbeMemory =>
   })),
 });
 
-const updateNodeMemory = (
-  before: ProbeMemory | undefined,
+const updateNode = (
+  previous: ProbeMemory | undefined,
   shard: ShardReading,
   { role, at }: { readonly role: ProbeMemory['role']; readonly at: number },
-): ShardMemory => {
-  const memory = findShardMemory(before, shard);
+): ShardState => {
+  const shardState = findShardState(previous, shard);
   // If the previous check did not read an old primary, the last heartbeat that it wrote itself may look new.
-  const mayBeLocal = memory?.wasPrimary && memory.readAt !== before?.lookedAt;
-  const isCopy = role === 'SECONDARY' && before?.role === 'SECONDARY' && !mayBeLocal;
-  return rememberNode(memory, shard, { now: at, isCopy });
+  const mayBeLocal = shardState?.wasPrimary && shardState.readAt !== previous?.lookedAt;
+  const isCopy = role === 'SECONDARY' && previous?.role === 'SECONDARY' && !mayBeLocal;
+  return updateNodeState(shardState, shard, { now: at, isCopy });
 };
 
 /** A delegated write counts as attempted even if the other Region did not respond. */
@@ -102,7 +105,7 @@ const wasAttempted = (write: TestWrite | undefined): boolean =>
   write !== undefined && (write.reach !== 'unknown' || write.delegatedTo !== undefined);
 
 /** Whether the primary accepted the test write, or responded in a way that does not rule out its clients' writes. */
-const mayServe = (write: TestWrite | undefined): boolean =>
+const mayBeServingClients = (write: TestWrite | undefined): boolean =>
   write !== undefined &&
   (write.wrote || isAuthError(write.refusal) || (write.reach === 'alive' && write.cutShort === 'working'));
 
@@ -112,19 +115,19 @@ const mayServe = (write: TestWrite | undefined): boolean =>
  * reach any shard changes nothing.
  */
 const withTestWrite = (
-  { unwritable: before, ...shard }: ShardMemory,
-  { answer, at, intervalMs }: { answer: TouchResponse | undefined; at: number; intervalMs: number },
-): ShardMemory => {
-  const { reach, unwritable = [] } = answer?.remote ?? {};
-  const open = shard.heartbeatMovedAt === at ? undefined : before;
-  if (reach !== 'alive') return { ...shard, ...(open && { unwritable: open }) };
+  { unwritable: previous, ...shard }: ShardState,
+  { answer: response, at, intervalMs }: { answer: TouchResponse | undefined; at: number; intervalMs: number },
+): ShardState => {
+  const { reach, unwritable = [] } = response?.remote ?? {};
+  const openSeries = shard.heartbeatMovedAt === at ? undefined : previous;
+  if (reach !== 'alive') return { ...shard, ...(openSeries && { unwritable: openSeries }) };
   if (!unwritable.includes(shard.shard)) return shard;
-  const from = open && isSameStreak(at - open.to, intervalMs) ? open.from : at;
+  const from = openSeries && isSameStreak(at - openSeries.to, intervalMs) ? openSeries.from : at;
   return { ...shard, unwritable: { from, to: at } };
 };
 
 /** Whether the primary responded to the last check's test write, even if it did not accept the write. */
-export const hasReached = (probe: ProbeMemory): boolean =>
+export const wasPrimaryReached = (probe: ProbeMemory): boolean =>
   probe.primaryReachedAt === probe.lookedAt || wasWriteRejected(probe);
 
 /** Whether the last check found a shard of the primary that did not accept the test write. */
@@ -136,19 +139,21 @@ export const hasUnwritableShard = (probe: ProbeMemory | undefined): boolean =>
   probe?.shards.some(({ unwritable }) => unwritable !== undefined) ?? false;
 
 const classifyCheck = (
-  before: ProbeMemory | undefined,
-  { answer, at }: { readonly answer: TouchResponse | undefined; readonly at: number },
+  previous: ProbeMemory | undefined,
+  { answer: response, at }: { readonly answer: TouchResponse | undefined; readonly at: number },
 ): 'good' | 'bad' | 'unknown' => {
-  if (mayServe(answer?.remote)) return 'good';
-  const shards = answer?.local?.shards ?? [];
-  if (!before || shards.length === 0 || answer?.local?.reach !== 'alive') return 'unknown';
-  const seen = shards.map((shard) => {
-    const memory = findShardMemory(before, shard);
-    if (!memory || hasDataArrivedSince(memory, shard, { now: at, since: before.badSince })) return 'good';
-    const isUnread = shard.heartbeat === undefined && shard.offset === undefined;
-    return isUnread || hasMoved(memory, shard, at) ? 'unknown' : 'bad';
+  if (mayBeServingClients(response?.remote)) return 'good';
+  const shards = response?.local?.shards ?? [];
+  if (!previous || shards.length === 0 || response?.local?.reach !== 'alive') return 'unknown';
+  const checkResult = shards.map((shard) => {
+    const shardState = findShardState(previous, shard);
+    if (!shardState || hasDataArrivedSince(shardState, shard, { now: at, since: previous.badSince })) return 'good';
+    const isShardUnreadable = shard.heartbeat === undefined && shard.offset === undefined;
+    return isShardUnreadable || hasShardProgressed(shardState, shard, at) ? 'unknown' : 'bad';
   });
-  return seen.find((verdict) => verdict === 'good') ?? seen.find((verdict) => verdict === 'unknown') ?? 'bad';
+  return (
+    checkResult.find((verdict) => verdict === 'good') ?? checkResult.find((verdict) => verdict === 'unknown') ?? 'bad'
+  );
 };
 
 /**
@@ -159,20 +164,22 @@ const classifyCheck = (
 const maxCheckGapMs = 120_000;
 
 /** Whether two checks are close enough to belong to the same series. */
-const isSameStreak = (apartMs: number, intervalMs: number): boolean => apartMs <= intervalMs + maxCheckGapMs;
+const isSameStreak = (gapMs: number, intervalMs: number): boolean => gapMs <= intervalMs + maxCheckGapMs;
 
 type ProbeReading = Pick<Observation, 'datastore' | 'probe' | 'readAt'>;
 
 /** Returns the state of `Probe` if its last check is recent. Otherwise it is unknown what has happened since. */
-const liveProbe = ({ datastore, probe, readAt }: ProbeReading) =>
-  probe && isSameStreak(readAt - probe.lookedAt, probeIntervalMs(datastore)) ? probe : undefined;
+const getRecentProbeState = ({ datastore, probe, readAt }: ProbeReading) =>
+  probe && isSameStreak(readAt - probe.lookedAt, getProbeIntervalMs(datastore)) ? probe : undefined;
 
 /**
  * Whether the primary accepted writes from this Region until everything stopped. If data kept arriving after the last
  * of those writes, only this network's path to the primary was lost or removed, which is not evidence of an outage.
  */
-export const wasPathOpen = ({ primaryReachedAt, stoppedSince, lookedAt }: ProbeMemory, intervalMs: number): boolean =>
-  primaryReachedAt !== undefined && isSameStreak((stoppedSince ?? lookedAt) - primaryReachedAt, intervalMs);
+export const wasPathWorking = (
+  { primaryReachedAt, stoppedSince, lookedAt }: ProbeMemory,
+  intervalMs: number,
+): boolean => primaryReachedAt !== undefined && isSameStreak((stoppedSince ?? lookedAt) - primaryReachedAt, intervalMs);
 
 /**
  * Returns the start of the current series of consecutive failed checks, as a Unix timestamp in milliseconds. The series
@@ -181,30 +188,32 @@ export const wasPathOpen = ({ primaryReachedAt, stoppedSince, lookedAt }: ProbeM
  */
 export const computeBadSince = (
   observation: ProbeReading & Pick<Observation, 'readFrom' | 'touch'>,
-  before: number | undefined,
+  previous: number | undefined,
 ): number | undefined => {
-  const seen = valueIfAnswered(observation.touch);
-  const probe = liveProbe(observation);
-  if (mayServe(seen?.remote) || !probe) return undefined;
-  const shards = seen?.local?.shards ?? [];
-  const isMoving = shards.some((shard) => {
-    const memory = findShardMemory(probe, shard);
+  const checkResult = valueOrUndefined(observation.touch);
+  const probe = getRecentProbeState(observation);
+  if (mayBeServingClients(checkResult?.remote) || !probe) return undefined;
+  const shards = checkResult?.local?.shards ?? [];
+  const isDataArriving = shards.some((shard) => {
+    const shardState = findShardState(probe, shard);
     return (
-      memory !== undefined && hasDataArrivedSince(memory, shard, { now: observation.readAt, since: probe.badSince })
+      shardState !== undefined &&
+      hasDataArrivedSince(shardState, shard, { now: observation.readAt, since: probe.badSince })
     );
   });
-  if (isMoving) return undefined;
-  const lastAliveAt = Math.max(probe.primaryReachedAt ?? 0, lastMovedAt(probe));
-  const runBadSince = before !== undefined && before >= lastAliveAt ? before : undefined;
+  if (isDataArriving) return undefined;
+  const lastAliveAt = Math.max(probe.primaryReachedAt ?? 0, getLastProgressTime(probe));
+  const runBadSince = previous !== undefined && previous >= lastAliveAt ? previous : undefined;
   // The primary was reachable before but is not now. This check therefore fails, even if no `Probe` check has failed
   // yet.
-  const intervalMs = probeIntervalMs(observation.datastore);
-  const isCutOff = wasPathOpen(probe, intervalMs) && shards.length > 0 && seen?.remote?.reach === 'unreachable';
-  return earliest(probe.badSince, runBadSince) ?? (isCutOff ? observation.readFrom : undefined);
+  const intervalMs = getProbeIntervalMs(observation.datastore);
+  const isPathBroken =
+    wasPathWorking(probe, intervalMs) && shards.length > 0 && checkResult?.remote?.reach === 'unreachable';
+  return getEarliest(probe.badSince, runBadSince) ?? (isPathBroken ? observation.readFrom : undefined);
 };
 
-const earliest = (one: number | undefined, other: number | undefined): number | undefined =>
-  one === undefined || other === undefined ? (one ?? other) : Math.min(one, other);
+const getEarliest = (a: number | undefined, b: number | undefined): number | undefined =>
+  a === undefined || b === undefined ? (a ?? b) : Math.min(a, b);
 
 /**
  * Whether something was observed at most a day before everything stopped, or before now if nothing has stopped.
@@ -212,6 +221,6 @@ const earliest = (one: number | undefined, other: number | undefined): number | 
  * `badSince` can restart during an outage, for example after a gap between checks.
  */
 export const isWithinDay = (at: number | undefined, facts: ProbeReading): at is number => {
-  const probe = liveProbe(facts);
+  const probe = getRecentProbeState(facts);
   return at !== undefined && (probe?.stoppedSince ?? probe?.badSince ?? facts.readAt) - at <= dayMs;
 };

@@ -1,8 +1,8 @@
 import { type Incident, type Intent, isPromotion } from '../contract/journal.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { sameEpoch } from '../shared/epoch.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { isSameEpoch } from '../shared/epoch.ts';
 import { hourMs } from '../shared/time.ts';
-import { onlyPrimary } from '../state/roles.ts';
+import { getSinglePrimary } from '../state/roles.ts';
 import type { CallResult, GroupView } from '../views.ts';
 
 /*
@@ -16,11 +16,11 @@ import type { CallResult, GroupView } from '../views.ts';
 export const maxPromotionMs = hourMs;
 
 /** Returns the intent in a Region's journal, unless the Region has since copied a higher epoch. */
-export const latestIntent = ({ intent, epoch }: Incident): Intent | undefined =>
-  sameEpoch(intent?.epoch, epoch) ? intent : undefined;
+export const getLatestIntent = ({ intent, epoch }: Incident): Intent | undefined =>
+  isSameEpoch(intent?.epoch, epoch) ? intent : undefined;
 
 /** Whether a promotion was requested, and is not yet known to have completed or to have had no effect. */
-export const isCallOpen = (intent: Intent | undefined): intent is Intent =>
+export const isPromotionCallPending = (intent: Intent | undefined): intent is Intent =>
   intent !== undefined && isPromotion(intent) && !intent.verifiedAt && !intent.publishedAt && !intent.refusedAt;
 
 /** Whether a separation may have been requested within the last hour, and has been neither rejected nor published. */
@@ -34,7 +34,7 @@ export const isSeparating = (
   now - Date.parse(intent.separateCalledAt) < hourMs;
 
 /** Whether the cache was observed to be ahead of the API, and the API has not been observed to catch up. */
-export const awaitsRoles = (intent: Intent | undefined): intent is Intent & { readonly aheadAt: string } =>
+export const isAwaitingRoleUpdate = (intent: Intent | undefined): intent is Intent & { readonly aheadAt: string } =>
   intent?.aheadAt !== undefined && intent.rolesShownAt === undefined;
 
 /**
@@ -44,12 +44,24 @@ export const awaitsRoles = (intent: Intent | undefined): intent is Intent & { re
  * would be lost. A cluster that is being separated also accepts writes, but its endpoint must only be published as
  * separated.
  */
-export const mayLag = (view: GroupView | undefined, intent: Intent | undefined, now: number): intent is Intent => {
+export const mayViewBeLagging = (
+  view: GroupView | undefined,
+  intent: Intent | undefined,
+  now: number,
+): intent is Intent => {
   if (!view || !intent || intent.from === intent.to) return false;
-  const isCalled = awaitsRoles(intent) || (isCallOpen(intent) && now - Date.parse(intent.calledAt) <= maxPromotionMs);
-  const isLeaving = intent.separateCalledAt !== undefined && intent.separateRefusedAt === undefined;
-  const isPair = view.members.length === 2 && view.members.some(({ region }) => region === intent.to);
-  return isCalled && !isLeaving && isPair && view.status === 'modifying' && onlyPrimary(view) === intent.from;
+  const wasPromotionRequested =
+    isAwaitingRoleUpdate(intent) ||
+    (isPromotionCallPending(intent) && now - Date.parse(intent.calledAt) <= maxPromotionMs);
+  const isDetaching = intent.separateCalledAt !== undefined && intent.separateRefusedAt === undefined;
+  const hasTwoMembers = view.members.length === 2 && view.members.some(({ region }) => region === intent.to);
+  return (
+    wasPromotionRequested &&
+    !isDetaching &&
+    hasTwoMembers &&
+    view.status === 'modifying' &&
+    getSinglePrimary(view) === intent.from
+  );
 };
 
 /**
@@ -63,15 +75,15 @@ interface PromotionContext {
 }
 
 /** Whether the intent's Region is the primary, although this view does not report that yet. */
-export const isAhead = (view: GroupView | undefined, { intent, acceptsWrites, now }: PromotionContext): boolean =>
-  mayLag(view, intent, now) && (acceptsWrites || awaitsRoles(intent));
+export const isAheadOfApi = (view: GroupView | undefined, { intent, acceptsWrites, now }: PromotionContext): boolean =>
+  mayViewBeLagging(view, intent, now) && (acceptsWrites || isAwaitingRoleUpdate(intent));
 
 /**
  * Returns a view with the actual roles. A Region always reads the roles this way when it evaluates its own promotion.
  */
 export const withActualRoles = (group: CallResult<GroupView>, context: PromotionContext): CallResult<GroupView> => {
-  const view = valueIfAnswered(group);
-  if (!view || !isAhead(view, context)) return group;
+  const view = valueOrUndefined(group);
+  if (!view || !isAheadOfApi(view, context)) return group;
   const members = view.members.map((member) => ({
     ...member,
     role: member.region === context.intent?.to ? 'PRIMARY' : 'SECONDARY',
@@ -81,7 +93,7 @@ export const withActualRoles = (group: CallResult<GroupView>, context: Promotion
 
 /** Whether ElastiCache completed the change with a different primary, after the local cache was ahead of the API. */
 export const isPromotionReverted = (view: GroupView | undefined, intent: Intent | undefined): boolean =>
-  awaitsRoles(intent) && view?.status === 'available' && onlyPrimary(view) === intent.from;
+  isAwaitingRoleUpdate(intent) && view?.status === 'available' && getSinglePrimary(view) === intent.from;
 
 export const describeRevertedPromotion = ({ from, to }: Intent): string =>
   `${to} accepted writes and was published, but ElastiCache completed the change with ${from} as the primary`;

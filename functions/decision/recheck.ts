@@ -4,18 +4,18 @@ import { PlanChanged } from '../contract/errors.ts';
 import type { Decision, Evidence } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import type { Guard } from '../contract/request.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../shared/epoch.ts';
 import { toSentence } from '../shared/sentence.ts';
 import { formatUpperBound } from '../shared/time.ts';
-import { epochToOutrank } from '../state/journal-behind.ts';
+import { getEpochToOutrank } from '../state/journal-behind.ts';
 import type { Observation, PublishedResult } from '../state/observation.ts';
-import { onlyPrimary } from '../state/roles.ts';
+import { getSinglePrimary } from '../state/roles.ts';
 import type { CallResult, GroupView } from '../views.ts';
 
 type NonPromotingAction = Exclude<Decision['action'], 'promote'>;
 
-const findings: Readonly<Record<NonPromotingAction, string>> = {
+const findingByAction: Readonly<Record<NonPromotingAction, string>> = {
   hold: 'ruled out the promotion',
   wait: 'found that it is too early to promote',
   ask: 'found that the promotion requires approval',
@@ -23,14 +23,14 @@ const findings: Readonly<Record<NonPromotingAction, string>> = {
 };
 
 /** Builds the error that stops a run if the final check before the promotion call does not confirm its decision. */
-export const planChanged = (
+export const buildPlanChangedError = (
   action: NonPromotingAction,
   { code, reason }: Pick<Decision, 'code' | 'reason'>,
 ): PlanChanged => {
   const isNoLongerNeeded = action === 'hold' && noLongerNeededGuards.some((guard) => guard === code);
   const errorCode = isNoLongerNeeded ? 'NoLongerNeeded' : code === 'ChangeInProgress' ? code : undefined;
   return new PlanChanged(
-    withCode(errorCode, `the final check before the call ${findings[action]}. ${toSentence(reason)}`),
+    withCode(errorCode, `the final check before the call ${findingByAction[action]}. ${toSentence(reason)}`),
   );
 };
 
@@ -41,10 +41,10 @@ const noLongerNeededGuards: readonly Guard[] = ['DataStillArriving', 'NotPersist
 const evidenceLimitMs = 20_000;
 
 /** Returns `now` as the time of a call that is based on `evidence`. Throws `PlanChanged` if the evidence is too old. */
-export const nowIfFresh = ({ readFrom }: Pick<Evidence, 'readFrom'>, now: Date): Date => {
-  const age = now.getTime() - readFrom;
-  if (age <= evidenceLimitMs) return now;
-  const message = `the evidence is ${formatUpperBound(age)} old, and the limit is ${formatUpperBound(evidenceLimitMs)}`;
+export const requireFreshEvidence = ({ readFrom }: Pick<Evidence, 'readFrom'>, now: Date): Date => {
+  const ageMs = now.getTime() - readFrom;
+  if (ageMs <= evidenceLimitMs) return now;
+  const message = `the evidence is ${formatUpperBound(ageMs)} old, and the limit is ${formatUpperBound(evidenceLimitMs)}`;
   throw new PlanChanged(withCode('EvidenceTooOld', message));
 };
 
@@ -52,7 +52,7 @@ export const nowIfFresh = ({ readFrom }: Pick<Evidence, 'readFrom'>, now: Date):
  * What a competing Region reports about the group, and what it publishes. `from` is the primary that is being replaced.
  */
 export interface CompetitorReport {
-  readonly rival: Region;
+  readonly competingRegion: Region;
   readonly from: Region;
   readonly group: CallResult<GroupView>;
   readonly published: PublishedResult;
@@ -73,21 +73,22 @@ export const listCompetingRegions = (
  * that the evidence already showed is not counted again, because it was assessed or waived by an operator. A Region
  * that does not respond proves nothing.
  */
-export const checkOvertaken = (
+export const checkCompetingRegion = (
   observation: Observation,
-  { rival, from, group, published }: CompetitorReport,
+  { competingRegion, from, group, published }: CompetitorReport,
 ): string | undefined => {
-  const view = valueIfAnswered(group);
-  const before = valueIfAnswered(observation.groups.get(rival));
-  const primary = view && onlyPrimary(view);
-  if (view && primary !== from && !(before && onlyPrimary(before) === primary))
-    return `${rival} now reports ${primary ?? 'no single Region'} as PRIMARY`;
-  if (view && view.status !== 'available' && before?.status !== view.status)
-    return `${rival} now reports the datastore as ${view.status}`;
-  const epoch = valueIfAnswered(published)?.epoch;
-  return epoch && isAbove(epoch, epochToOutrank(observation))
-    ? `${rival} now publishes epoch ${formatEpoch(epoch)}`
+  const view = valueOrUndefined(group);
+  const previousView = valueOrUndefined(observation.groups.get(competingRegion));
+  const primary = view && getSinglePrimary(view);
+  if (view && primary !== from && !(previousView && getSinglePrimary(previousView) === primary))
+    return `${competingRegion} now reports ${primary ?? 'no single Region'} as PRIMARY`;
+  if (view && view.status !== 'available' && previousView?.status !== view.status)
+    return `${competingRegion} now reports the datastore as ${view.status}`;
+  const epoch = valueOrUndefined(published)?.epoch;
+  return epoch && isHigherEpoch(epoch, getEpochToOutrank(observation))
+    ? `${competingRegion} now publishes epoch ${formatEpoch(epoch)}`
     : undefined;
 };
 
-const isAbove = (epoch: Epoch, known: Epoch | undefined): boolean => !known || compareEpochs(epoch, known) > 0;
+const isHigherEpoch = (epoch: Epoch, highestKnown: Epoch | undefined): boolean =>
+  !highestKnown || compareEpochs(epoch, highestKnown) > 0;

@@ -1,13 +1,13 @@
 import type { Datastore } from '../contract/config.ts';
 import type { Evidence } from '../contract/evidence.ts';
-import type { ProbeMemory, ShardMemory } from '../contract/journal.ts';
+import type { ProbeMemory, ShardState } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { ShardReading } from '../contract/touch.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { formatDuration } from '../shared/time.ts';
-import { describeLocalAuthFailure, localShards } from '../state/local-region.ts';
+import { describeLocalAuthFailure, listLocalShards } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { findShardMemory, hasMoved, isLoading, isWritable, probeIntervalMs } from './heartbeat.ts';
+import { findShardState, getProbeIntervalMs, hasShardProgressed, isLoading, isWritable } from './heartbeat.ts';
 import { isWithinDay } from './probe-history.ts';
 
 /** A replication lag below this value shows that data is arriving, if there is no better evidence. */
@@ -19,7 +19,7 @@ type DataArriving = Evidence['dataArriving'];
  * How long replication must be idle before data counts as stopped, in milliseconds. On an idle cache, only heartbeats
  * advance. The policy's `persistence` is checked separately, starting from the first failed check.
  */
-export const quietWindowMs = (datastore: Pick<Datastore, 'profile'>): number => 2 * probeIntervalMs(datastore);
+export const getIdleWindowMs = (datastore: Pick<Datastore, 'profile'>): number => 2 * getProbeIntervalMs(datastore);
 
 /**
  * Evaluates whether data is still arriving from the primary. `stopped` requires proof on every shard: the shard can be
@@ -31,45 +31,45 @@ export const assessReplication = (
   observation: Pick<Observation, 'datastore' | 'probe' | 'readAt' | 'replicationLag' | 'touch'>,
 ): DataArriving => {
   const { probe, readAt } = observation;
-  const shards = localShards(observation.touch);
+  const shards = listLocalShards(observation.touch);
   const authFailure = describeLocalAuthFailure(observation.touch);
   const authDetail = authFailure && `this Region's cache ${authFailure}`;
-  if (shards.length === 0) return unknown(authDetail ?? "this Region's cache could not be read");
-  if (!probe) return unknown('the last Probe check cannot be read');
+  if (shards.length === 0) return toUnknownVerdict(authDetail ?? "this Region's cache could not be read");
+  if (!probe) return toUnknownVerdict('the last Probe check cannot be read');
 
   // If nothing was ever observed to advance, this is `-Infinity`, which is earlier than any time.
-  const lastMovedAt = Math.max(...shards.flatMap((shard) => progressTimes(shard, probe, readAt)));
-  const windowMs = quietWindowMs(observation.datastore);
+  const lastMovedAt = Math.max(...shards.flatMap((shard) => listProgressTimes(shard, probe, readAt)));
+  const windowMs = getIdleWindowMs(observation.datastore);
   if (readAt - lastMovedAt <= windowMs) {
-    const arriving = { verdict: 'arriving', lastMovedAt } as const;
+    const arrivingVerdict = { verdict: 'arriving', lastMovedAt } as const;
     if (readAt - probe.lookedAt <= windowMs)
       return {
-        ...arriving,
+        ...arrivingVerdict,
         detail: `the last data arrived ${Math.max(0, Math.round((readAt - lastMovedAt) / 1000))} s ago`,
       };
     // If the last check is old, it is unknown when the data arrived. It is treated as new, which delays a promotion.
     const detail = `Probe has not run a check for ${formatDuration(readAt - probe.lookedAt)}, and data arrived at some point since then`;
-    return { ...arriving, isUndated: true, detail };
+    return { ...arrivingVerdict, isUndated: true, detail };
   }
 
   const missingProof = shards
     .map((shard) => findMissingProof(shard, { ...observation, probe }))
     .find((reason) => reason !== undefined);
-  const lag = valueIfAnswered(observation.replicationLag);
+  const lag = valueOrUndefined(observation.replicationLag);
   if (missingProof !== undefined && lag !== undefined && lag < lowLagSeconds)
     return { verdict: 'arriving', detail: `GlobalDatastoreReplicationLag is ${lag} s` };
-  if (missingProof !== undefined) return unknown(authDetail ?? missingProof);
+  if (missingProof !== undefined) return toUnknownVerdict(authDetail ?? missingProof);
   return { verdict: 'stopped', lastMovedAt, detail: `no data has arrived for ${formatDuration(readAt - lastMovedAt)}` };
 };
 
-const unknown = (detail: string): DataArriving => ({ verdict: 'unknown', detail });
+const toUnknownVerdict = (detail: string): DataArriving => ({ verdict: 'unknown', detail });
 
 /**
  * During a full resync, neither the heartbeat nor the offset advances, although the primary is alive. Undefined if no
  * shard is resyncing.
  */
 export const assessFullResync = ({ touch }: Pick<Observation, 'touch'>): DataArriving | undefined =>
-  valueIfAnswered(touch)?.local?.shards.some(({ copying }) => copying)
+  valueOrUndefined(touch)?.local?.shards.some(({ copying }) => copying)
     ? { verdict: 'arriving', detail: 'a full copy of the primary is arriving' }
     : undefined;
 
@@ -77,10 +77,12 @@ export const assessFullResync = ({ touch }: Pick<Observation, 'touch'>): DataArr
  * Returns the stored `Probe` state of the shards that are currently loading. A cluster that is loading may reject the
  * request to list its shards.
  */
-export const loadingShards = (touch: Observation['touch'], probe: ProbeMemory): readonly ShardMemory[] => {
-  const local = valueIfAnswered(touch)?.local;
+export const listLoadingShards = (touch: Observation['touch'], probe: ProbeMemory): readonly ShardState[] => {
+  const local = valueOrUndefined(touch)?.local;
   if (local && isLoading(local)) return probe.shards;
-  return probe.shards.filter(({ shard }) => local?.shards.some((read) => read.shard === shard && isLoading(read)));
+  return probe.shards.filter(({ shard }) =>
+    local?.shards.some((reading) => reading.shard === shard && isLoading(reading)),
+  );
 };
 
 /**
@@ -93,19 +95,19 @@ export const isLoadingAfterStop = ({
   touch,
 }: Pick<Observation, 'datastore' | 'probe' | 'touch'>): boolean =>
   probe !== undefined &&
-  loadingShards(touch, probe).length > 0 &&
+  listLoadingShards(touch, probe).length > 0 &&
   probe.shards.every(
-    ({ readAt = 0, heartbeatMovedAt = readAt }) => readAt - heartbeatMovedAt > quietWindowMs(datastore),
+    ({ readAt = 0, heartbeatMovedAt = readAt }) => readAt - heartbeatMovedAt > getIdleWindowMs(datastore),
   );
 
 /** Whether any node in this Region accepts writes, regardless of the role that ElastiCache reports. */
 export const hasWritableNode = ({ touch, probe }: Pick<Observation, 'touch' | 'probe'>): boolean =>
-  localShards(touch).some((shard) => isWritable(findShardMemory(probe, shard), shard));
+  listLocalShards(touch).some((shard) => isWritable(findShardState(probe, shard), shard));
 
 /** Whether every shard in this Region accepts writes, regardless of the role that ElastiCache reports. */
 export const isEveryShardWritable = ({ touch, probe }: Pick<Observation, 'touch' | 'probe'>): boolean =>
   hasWritableNode({ touch, probe }) &&
-  localShards(touch).every((shard) => isWritable(findShardMemory(probe, shard), shard));
+  listLocalShards(touch).every((shard) => isWritable(findShardState(probe, shard), shard));
 
 /**
  * Adjusts the verdict for a Region that has a writable node but is not reported as PRIMARY, for example during its
@@ -113,24 +115,24 @@ export const isEveryShardWritable = ({ touch, probe }: Pick<Observation, 'touch'
  */
 export const discountLocalWrites = (data: DataArriving, here: Region): DataArriving =>
   data.verdict === 'arriving'
-    ? unknown(`a node in ${here} is acting as a primary, so its changes may be local writes`)
+    ? toUnknownVerdict(`a node in ${here} is acting as a primary, so its changes may be local writes`)
     : data;
 
 /** Returns the last times that the shard's heartbeat and offset advanced, including this check. */
-const progressTimes = (shard: ShardReading, probe: ProbeMemory, readAt: number): number[] => {
-  const memory = findShardMemory(probe, shard);
-  if (!memory) return [];
-  if (hasMoved(memory, shard, readAt)) return [readAt];
-  return [memory.heartbeatMovedAt, memory.offsetMovedAt].flatMap((time) => time ?? []);
+const listProgressTimes = (shard: ShardReading, probe: ProbeMemory, readAt: number): number[] => {
+  const shardState = findShardState(probe, shard);
+  if (!shardState) return [];
+  if (hasShardProgressed(shardState, shard, readAt)) return [readAt];
+  return [shardState.heartbeatMovedAt, shardState.offsetMovedAt].flatMap((time) => time ?? []);
 };
 
 const findMissingProof = (
   shard: ShardReading,
   facts: Pick<Observation, 'datastore' | 'readAt'> & { readonly probe: ProbeMemory },
 ): string | undefined => {
-  const memory = findShardMemory(facts.probe, shard);
-  if (!shard.heartbeat || !memory) return `no heartbeat can be read on shard ${shard.shard}`;
-  if (!isWithinDay(memory.heartbeatMovedAt, facts))
+  const shardState = findShardState(facts.probe, shard);
+  if (!shard.heartbeat || !shardState) return `no heartbeat can be read on shard ${shard.shard}`;
+  if (!isWithinDay(shardState.heartbeatMovedAt, facts))
     return `the heartbeat on shard ${shard.shard} has not advanced in the last day`;
   return isOffsetKnown(shard, facts.probe)
     ? undefined
@@ -142,7 +144,7 @@ const findMissingProof = (
  * nothing.
  */
 export const isOffsetKnown = (shard: ShardReading, probe: ProbeMemory | undefined): boolean =>
-  shard.offset !== undefined && findShardMemory(probe, shard)?.offsetMovedAt !== undefined;
+  shard.offset !== undefined && findShardState(probe, shard)?.offsetMovedAt !== undefined;
 
 /** The longest time that `PromoteRegion` itself waits for an outage to last long enough. */
 export const maxPersistenceWaitMs = 10_000;
@@ -151,13 +153,13 @@ export const maxPersistenceWaitMs = 10_000;
  * Returns how much longer the outage must last before it counts, in milliseconds. Infinite if the latest check did not
  * fail.
  */
-export const remainingPersistenceMs = (
+export const getRemainingPersistenceMs = (
   { badSince, dataArriving }: Evidence,
   datastore: Pick<Datastore, 'policy' | 'profile'>,
   now: number,
 ): number => {
   if (badSince === undefined) return Number.POSITIVE_INFINITY;
-  const persistent = badSince + datastore.policy.persistence * 1000;
-  const quiet = (dataArriving.lastMovedAt ?? 0) + quietWindowMs(datastore) + 1;
-  return Math.max(0, persistent - now, quiet - now);
+  const persistentAt = badSince + datastore.policy.persistence * 1000;
+  const idleAt = (dataArriving.lastMovedAt ?? 0) + getIdleWindowMs(datastore) + 1;
+  return Math.max(0, persistentAt - now, idleAt - now);
 };

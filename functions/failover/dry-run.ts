@@ -3,11 +3,11 @@ import { names, redisKeys } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { getTakeover } from '../contract/takeover.ts';
 import type { MemberView } from '../ports.ts';
-import { nextAnnouncement } from '../publication/announcement.ts';
+import { getNextAnnouncement } from '../publication/announcement.ts';
 import type { PlannedDns } from '../publication/dns-blockers.ts';
 import { observeDnsClients } from '../publication/dns-clients.ts';
 import { checkTakeoverEndpoint } from '../publication/flag.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { formatEpoch } from '../shared/epoch.ts';
 import { getAnnouncement } from '../state/local-region.ts';
 import { chooseRunEpoch } from '../state/next-epoch.ts';
@@ -29,7 +29,7 @@ export const planCalls = (
   ...planPublication(observation, { mode, override }),
   ...planAnnouncement(observation, override),
   ...planDnsChange(observation, record),
-  ...plannedFlag(observation),
+  ...planFlagChange(observation),
 ];
 
 /**
@@ -82,7 +82,7 @@ const planSeparation = ({ here, groups, datastore }: Observation): PlannedCall[]
  * Returns the parameter that a failover would publish now, without the time of the call. Throws if a failover could not
  * publish one.
  */
-export const plannedParameter = (
+export const buildPlannedParameter = (
   observation: Observation,
   { member, override = [] }: { readonly member: MemberView; readonly override?: Run['override'] },
 ): PublishedEndpoint => {
@@ -97,7 +97,7 @@ const planPublication = (
   { mode, override }: Pick<Run, 'mode' | 'override'>,
 ): PlannedCall[] => {
   const { here, name, published } = observation;
-  const member = valueIfAnswered(observation.member);
+  const member = valueOrUndefined(observation.member);
   const before = published.get(here);
   if (!member) return [];
   return [
@@ -106,8 +106,8 @@ const planPublication = (
       before: !before ? 'absent' : before.outcome === 'answered' ? formatParameter(before.value) : before.detail,
       after: isEncrypted(before)
         ? 'nothing: delete the parameter so that it is recreated as a String'
-        : valueOrError(() => {
-            const parameter = canonicalJson(plannedParameter(observation, { member, override }));
+        : getValueOrErrorText(() => {
+            const parameter = canonicalJson(buildPlannedParameter(observation, { member, override }));
             return mode === 'switchover' ? parameter : `${parameter} with promotedAt set to the time of the call`;
           }),
     },
@@ -116,16 +116,18 @@ const planPublication = (
 
 /** The key is only read if `announcePrimary` is set. */
 const planAnnouncement = (observation: Observation, override: Run['override']): PlannedCall[] => {
-  const [found, member] = [getAnnouncement(observation.touch), valueIfAnswered(observation.member)];
-  if (!found || !member) return [];
-  const before = found.epoch ? formatEpoch(found.epoch) : 'no epoch';
-  const after = valueOrError(() => {
-    const next = nextAnnouncement(found, {
-      published: plannedParameter(observation, { member, override }).epoch,
+  const [announcement, member] = [getAnnouncement(observation.touch), valueOrUndefined(observation.member)];
+  if (!announcement || !member) return [];
+  const before = announcement.epoch ? formatEpoch(announcement.epoch) : 'no epoch';
+  const after = getValueOrErrorText(() => {
+    const nextEpoch = getNextAnnouncement(announcement, {
+      published: buildPlannedParameter(observation, { member, override }).epoch,
       isCertain: true,
     });
-    if (!next) return before;
-    return found.epoch ? formatEpoch(next) : `${formatEpoch(next)}, unless another Region lacks announcePrimary`;
+    if (!nextEpoch) return before;
+    return announcement.epoch
+      ? formatEpoch(nextEpoch)
+      : `${formatEpoch(nextEpoch)}, unless another Region lacks announcePrimary`;
   });
   return [{ call: `redis:SET ${redisKeys.primary} in ${observation.here}`, before, after }];
 };
@@ -134,16 +136,16 @@ const formatParameter = (parameter: PublishedEndpoint | undefined): string =>
   parameter ? canonicalJson(parameter) : 'absent';
 
 /** An error that would prevent the call becomes part of the plan. */
-const valueOrError = (value: () => string): string => {
+const getValueOrErrorText = (compute: () => string): string => {
   try {
-    return value();
+    return compute();
   } catch (error) {
     return `nothing: ${error}`;
   }
 };
 
 const planDnsChange = ({ datastore: { dns }, member }: Observation, record: PlannedDns): PlannedCall[] => {
-  const localMember = valueIfAnswered(member);
+  const localMember = valueOrUndefined(member);
   if (dns === 'none' || !localMember) return [];
   const target = (localMember.cluster ? localMember.configuration : localMember.primary) ?? 'no endpoint is known';
   return [
@@ -158,16 +160,16 @@ const planDnsChange = ({ datastore: { dns }, member }: Observation, record: Plan
 /**
  * Plans what a run in this Region would do to the takeover flag. Only the takeover Region raises or deletes the flag.
  */
-export const plannedFlag = (observation: Observation): PlannedCall[] => {
+export const planFlagChange = (observation: Observation): PlannedCall[] => {
   const { here, name, datastore, member } = observation;
   const takeover = getTakeover(datastore);
   if (!takeover || member.outcome !== 'answered') return [];
   const isFlagActive = observeDnsClients(observation)?.takeover?.isFlagSeen;
   const before = `${takeover.name} ${isFlagActive ? `points to ${takeover.region} because of the takeover flag` : 'follows the DNS record'}`;
   const flag = `the flag ${name} in ${takeover.region}`;
-  const deleted = `${takeover.name} follows the DNS record once Reconcile in ${takeover.region} has detected the new roles`;
+  const afterDeletion = `${takeover.name} follows the DNS record once Reconcile in ${takeover.region} has detected the new roles`;
   if (takeover.region !== here)
-    return isFlagActive ? [{ call: `s3:DeleteObject ${flag}`, before, after: deleted }] : [];
+    return isFlagActive ? [{ call: `s3:DeleteObject ${flag}`, before, after: afterDeletion }] : [];
   const endpointProblem = checkTakeoverEndpoint(takeover, member.value);
   const after = `only if the DNS record cannot be changed: ${takeover.name} points to ${takeover.endpoint}`;
   return [

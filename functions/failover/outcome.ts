@@ -1,12 +1,12 @@
 import { Approval } from '../contract/approval.ts';
 import type { Evidence } from '../contract/evidence.ts';
-import { HoldName, isDryRun, type Outcome } from '../contract/execution.ts';
+import { BlockReason, isDryRun, type Outcome } from '../contract/execution.ts';
 import type { Fence } from '../contract/fence.ts';
 import type { ExpectedLoss } from '../contract/journal.ts';
-import { anonymousApprover, filledIn } from '../contract/placeholders.ts';
+import { anonymousApprover, discardPlaceholder } from '../contract/placeholders.ts';
 import { getLastPromotionCheck, type RunState } from '../contract/run-state.ts';
-import { expectedLoss, maxUnobservedMs } from '../decision/data-loss.ts';
-import { describeCaught } from '../shared/errors.ts';
+import { getExpectedLoss, maxUnobservedMs } from '../decision/data-loss.ts';
+import { describeCaughtError } from '../shared/errors.ts';
 import { buildOverrideInput, buildSwitchoverOverride } from './override.ts';
 
 /** Builds the outcome of a run that did not fail. Pure: the same state always produces the same outcome. */
@@ -22,7 +22,7 @@ export const buildRunOutcome = (
     degraded: verification?.differences ?? [],
     // If the run waited and then proceeded, its guards no longer applied.
     objections: verification && assessment?.decision.action === 'wait' ? [] : (assessment?.decision.objections ?? []),
-    ...operatorInput(state),
+    ...getOperatorInput(state),
   };
   if (verification && check) return buildPromotionOutcome(state, { ...base, epoch: check.epoch });
   if (isDryRun(run) && assessment)
@@ -33,13 +33,13 @@ export const buildRunOutcome = (
       plan: assessment.plan,
       readiness: assessment.readiness,
     };
-  const heldBy = holdName(state);
+  const blockedBy = getBlockReason(state);
   return {
     ...base,
     outcome: 'held',
-    reason: holdReason(state),
-    ...(heldBy && { heldBy }),
-    overrideWith: overrideFor(state),
+    reason: describeBlockReason(state),
+    ...(blockedBy && { heldBy: blockedBy }),
+    overrideWith: buildOverride(state),
   };
 };
 
@@ -47,22 +47,25 @@ export const buildRunOutcome = (
  * Collects the operators' input: waivers, the approval and the automation switch, with names exactly as they were
  * entered.
  */
-const operatorInput = ({ assessment, approval, promotion, publication, check, separationApproval }: RunState) => {
+const getOperatorInput = ({ assessment, approval, promotion, publication, check, separationApproval }: RunState) => {
   const waived = assessment?.decision.waived ?? [];
   const switchNote = assessment?.evidence.switchNote;
-  const answer = check?.separated ? separationApproval : approval;
-  const approved = promotion ? Approval.safeParse(answer).data : undefined;
+  const response = check?.separated ? separationApproval : approval;
+  const parsedApproval = promotion ? Approval.safeParse(response).data : undefined;
   const published = publication?.[0];
   const promotedAt = published && 'record' in published ? published.record.promotedAt : undefined;
   return {
     ...(waived.length > 0 && { waived }),
-    ...(approved && { approvedBy: filledIn(approved.approvedBy) ?? anonymousApprover }),
+    ...(parsedApproval && { approvedBy: discardPlaceholder(parsedApproval.approvedBy) ?? anonymousApprover }),
     ...(switchNote !== undefined && { switchNote }),
     ...(promotedAt !== undefined && { promotedAt }),
   };
 };
 
-type Base = Pick<Outcome, 'datastore' | 'region' | 'closedAt' | 'degraded' | 'objections' | 'epoch' | 'promotedAt'>;
+type BaseOutcome = Pick<
+  Outcome,
+  'datastore' | 'region' | 'closedAt' | 'degraded' | 'objections' | 'epoch' | 'promotedAt'
+>;
 
 /**
  * Returns the time at which clients that read this Region's parameter could write again. This precedes the run's
@@ -79,25 +82,26 @@ export const getWritableAt = (state: Partial<RunState>): string | undefined => {
  * Builds the outcome of a switchover. The interruption began when the fence was raised or, without a fence, when
  * ElastiCache was called.
  */
-const buildSwitchoverOutcome = (state: RunState, base: Base): Outcome => {
+const buildSwitchoverOutcome = (state: RunState, base: BaseOutcome): Outcome => {
   const { run, promotion, verification } = state;
-  const servedAt = getWritableAt(state);
+  const writableAt = getWritableAt(state);
   const fence = verification?.fence;
   const since = fence?.raisedAt ?? promotion?.calledAt;
   const from = promotion?.from ?? fence?.region ?? 'the old primary';
   const unprovenReason =
     run.fence === false ? 'the request specified that writes should not be paused' : findUnprovenReason(fence);
-  const point = unprovenReason === undefined || fence?.isMarkLost ? undefined : lossAtCall(state).recoveryPoint;
+  const recoveryTime =
+    unprovenReason === undefined || fence?.isMarkLost ? undefined : getLossAtPromotion(state).recoveryPoint;
   return {
     ...base,
     outcome: unprovenReason === undefined ? 'lossless' : 'lossy',
     reason: unprovenReason ?? `all writes that ${from} acknowledged have reached ${base.region}`,
-    ...(point !== undefined && { recoveryPoint: new Date(point).toISOString() }),
+    ...(recoveryTime !== undefined && { recoveryPoint: new Date(recoveryTime).toISOString() }),
     // If there was no fence or it broke, it is unknown how long clients could not write.
     ...(since !== undefined &&
-      servedAt !== undefined &&
+      writableAt !== undefined &&
       run.fence !== false &&
-      fence?.broken === undefined && { rtoMs: Date.parse(servedAt) - Date.parse(since) }),
+      fence?.broken === undefined && { rtoMs: Date.parse(writableAt) - Date.parse(since) }),
   };
 };
 
@@ -115,8 +119,8 @@ export const hasEvidenceOfLoss = ({ run, promotion, verification }: RunState): b
   const { fence, verifiedAt } = verification;
   if (!fence) return isPromotionLate(promotion?.calledAt ?? run.openedAt, Date.parse(verifiedAt));
   const { hasLapsed, isMarkLost, brokenBy, areRolesTrue, changes, demotedAt } = fence;
-  const wasOpen = demotedAt === undefined || (brokenBy === 'Count' && changes !== undefined);
-  return Boolean(hasLapsed || isMarkLost || brokenBy === 'Replaced' || (areRolesTrue && wasOpen));
+  const wasUnfenced = demotedAt === undefined || (brokenBy === 'Count' && changes !== undefined);
+  return Boolean(hasLapsed || isMarkLost || brokenBy === 'Replaced' || (areRolesTrue && wasUnfenced));
 };
 
 /** The longest time between two `Probe` checks in normal operation. */
@@ -127,7 +131,7 @@ const maxCheckIntervalMs = 120_000;
  * the outage, the first failed check is more accurate. A primary that rejects writes may still send data, so the
  * evidence cannot date that kind of outage.
  */
-const lastServedAt = ({ badSince, dataArriving: { lastMovedAt }, confirmations }: Evidence): number | undefined => {
+const getOutageStart = ({ badSince, dataArriving: { lastMovedAt }, confirmations }: Evidence): number | undefined => {
   if (badSince === undefined)
     return confirmations.some(({ code }) => code === 'WritesRefused') ? undefined : lastMovedAt;
   return lastMovedAt === undefined || badSince - lastMovedAt > maxCheckIntervalMs ? badSince : lastMovedAt;
@@ -136,10 +140,10 @@ const lastServedAt = ({ badSince, dataArriving: { lastMovedAt }, confirmations }
 /**
  * Returns the loss as of the final check before the call. A run that started before an upgrade only has its assessment.
  */
-export const lossAtCall = ({ check, assessment }: RunState): ExpectedLoss =>
-  check?.loss ?? (assessment ? expectedLoss(assessment.evidence) : {});
+export const getLossAtPromotion = ({ check, assessment }: RunState): ExpectedLoss =>
+  check?.loss ?? (assessment ? getExpectedLoss(assessment.evidence) : {});
 
-const buildPromotionOutcome = (state: RunState, base: Base): Outcome => {
+const buildPromotionOutcome = (state: RunState, base: BaseOutcome): Outcome => {
   const { run, promotion, assessment, check, verification } = state;
   if (promotion?.outcome === 'already-primary')
     return {
@@ -149,36 +153,37 @@ const buildPromotionOutcome = (state: RunState, base: Base): Outcome => {
     };
   if (run.mode === 'switchover') return buildSwitchoverOutcome(state, base);
   const evidence = assessment?.evidence;
-  const outageStart = evidence && lastServedAt(evidence);
+  const outageStart = evidence && getOutageStart(evidence);
   // If the response to the call was lost, the parameter still has its time.
   const calledAt = promotion?.calledAt ?? base.promotedAt;
   // After a slow promotion, the loss is unknown: an old primary that recovered in the meantime accepted writes until it
   // was demoted.
-  const isUnbounded =
+  const isLossUnknown =
     verification && calledAt !== undefined && isPromotionLate(calledAt, Date.parse(verification.verifiedAt));
-  const { boundMs, recoveryPoint: point } = lossAtCall(state);
-  const bound = isUnbounded ? undefined : boundMs;
+  const { boundMs, recoveryPoint: recoveryTime } = getLossAtPromotion(state);
+  const bound = isLossUnknown ? undefined : boundMs;
   // If data was only observed long after it was written, this Region ran no checks in between, so it is unknown when
   // clients stopped being able to write. If no arrival was recorded, the first failed check is used instead.
   const movedAt = evidence?.dataArriving.lastMovedAt ?? outageStart;
-  const isUnobserved = movedAt !== undefined && point !== undefined && movedAt - point > maxUnobservedMs;
-  const servedAt = getWritableAt(state);
+  const hasMonitoringGap =
+    movedAt !== undefined && recoveryTime !== undefined && movedAt - recoveryTime > maxUnobservedMs;
+  const writableAt = getWritableAt(state);
   return {
     ...base,
     outcome: check?.separated ? 'separated' : 'lossy',
     reason: check?.detail ?? 'promoted',
     ...(outageStart !== undefined &&
-      !isUnobserved &&
-      servedAt !== undefined && { rtoMs: Date.parse(servedAt) - outageStart }),
+      !hasMonitoringGap &&
+      writableAt !== undefined && { rtoMs: Date.parse(writableAt) - outageStart }),
     ...(bound !== undefined && { rpoBoundMs: bound }),
-    ...(point !== undefined && { recoveryPoint: new Date(point).toISOString() }),
+    ...(recoveryTime !== undefined && { recoveryPoint: new Date(recoveryTime).toISOString() }),
   };
 };
 
-const holdReason = ({ run, assessment, unapproved, stopped }: RunState): string => {
-  if (stopped) return describeCaught(stopped);
+const describeBlockReason = ({ run, assessment, unapproved, stopped }: RunState): string => {
+  if (stopped) return describeCaughtError(stopped);
   if (unapproved?.Error === 'States.Timeout') return 'the approval request was not answered in time';
-  if (unapproved) return `the request was declined: ${filledIn(unapproved.Cause) ?? 'no reason was given'}`;
+  if (unapproved) return `the request was declined: ${discardPlaceholder(unapproved.Cause) ?? 'no reason was given'}`;
   if (run.claim === 'refused') return `another run holds the lock: ${run.claimedBy ?? 'unknown'}`;
   return assessment?.decision.reason ?? 'nothing was assessed';
 };
@@ -187,14 +192,14 @@ const holdReason = ({ run, assessment, unapproved, stopped }: RunState): string 
  * Returns the reason that the run was blocked, if it is not a guard. In the workflow, only errors with these names end
  * the run as `held`.
  */
-const holdName = ({ run, unapproved, stopped }: RunState): HoldName | undefined => {
-  if (stopped) return HoldName.safeParse(stopped.Error).data;
+const getBlockReason = ({ run, unapproved, stopped }: RunState): BlockReason | undefined => {
+  if (stopped) return BlockReason.safeParse(stopped.Error).data;
   if (unapproved) return unapproved.Error === 'States.Timeout' ? 'Unanswered' : 'ApprovalDeclined';
   return run.claim === 'refused' ? 'ClaimRefused' : undefined;
 };
 
 /** Builds the execution input that would override the hold. */
-const overrideFor = ({ run, assessment, stopped }: RunState): Record<string, unknown> | undefined => {
+const buildOverride = ({ run, assessment, stopped }: RunState): Record<string, unknown> | undefined => {
   // Another run has taken over and is in progress, so there is nothing to override.
   if (!assessment || stopped?.Error === 'ClaimLost') return undefined;
   if (run.mode === 'switchover') return buildSwitchoverOverride({ run, assessment });

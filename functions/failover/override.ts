@@ -1,7 +1,7 @@
 import type { Assessment, Run } from '../contract/execution.ts';
 import { namePlaceholder, reasonPlaceholder } from '../contract/placeholders.ts';
 import type { RunState } from '../contract/run-state.ts';
-import { isHeldOnlyByDns } from '../decision/decide.ts';
+import { isBlockedOnlyByDns } from '../decision/decide.ts';
 import { appliesTo, dataLosingGuards } from '../decision/guards.ts';
 
 /**
@@ -13,12 +13,12 @@ export const buildOverrideInput = ({
   decision,
   evidence,
 }: Pick<Run, 'datastore'> & Pick<Assessment, 'decision' | 'evidence'>): Record<string, unknown> => {
-  const blocking = [...decision.waived, ...decision.objections].map(({ guard }) => guard);
-  const applicable = blocking.filter((guard) => appliesTo(guard, 'manual'));
+  const blockingGuards = [...decision.waived, ...decision.objections].map(({ guard }) => guard);
+  const waivableGuards = blockingGuards.filter((guard) => appliesTo(guard, 'manual'));
   const { primary, here } = evidence.roles;
   return {
     datastore,
-    ...(applicable.length > 0 && { override: applicable }),
+    ...(waivableGuards.length > 0 && { override: waivableGuards }),
     ...(primary && primary !== evidence.here && here !== 'PRIMARY' && { expectedPrimary: primary }),
     reason: reasonPlaceholder,
     requestedBy: namePlaceholder,
@@ -33,7 +33,7 @@ export const buildSwitchoverOverride = ({
   run: { datastore, mode, fence, reason },
   assessment,
 }: Pick<RunState, 'run' | 'assessment'>): Record<string, unknown> | undefined =>
-  assessment && isHeldOnlyByDns(assessment)
+  assessment && isBlockedOnlyByDns(assessment)
     ? {
         datastore,
         mode,
@@ -45,7 +45,7 @@ export const buildSwitchoverOverride = ({
     : undefined;
 
 /** Whether a run with this override would first request approval for possible data loss. */
-export const overrideLosesData = (override: Readonly<Record<string, unknown>> | undefined): boolean => {
+export const mayOverrideLoseData = (override: Readonly<Record<string, unknown>> | undefined): boolean => {
   const waivedGuards = override?.override;
   return Array.isArray(waivedGuards) && dataLosingGuards.some((guard) => waivedGuards.includes(guard));
 };

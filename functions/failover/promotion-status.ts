@@ -12,14 +12,14 @@ import {
 import { type Intent, isPromotion } from '../contract/journal.ts';
 import type { RunState } from '../contract/run-state.ts';
 import type { TouchResponse } from '../contract/touch.ts';
-import { isAhead } from '../decision/promoted.ts';
+import { isAheadOfApi } from '../decision/promoted.ts';
 import type { CallResult, GroupView, MemberView } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { describeCaught, errorMessage, isRejectedCall, provesSafeToRepeat } from '../shared/errors.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { describeCaughtError, getCaughtErrorMessage, isRejectedCall, isSafeToRetry } from '../shared/errors.ts';
 import { describeCommandFailure } from '../shared/redis-errors.ts';
 import { formatTime } from '../shared/time.ts';
-import { localShards } from '../state/local-region.ts';
-import { getReportedPrimary, isStandalone, onlyPrimary } from '../state/roles.ts';
+import { listLocalShards } from '../state/local-region.ts';
+import { getReportedPrimary, getSinglePrimary, isStandalone } from '../state/roles.ts';
 
 /** The progress of a promotion or a separation. */
 type ChangeProgress =
@@ -43,20 +43,26 @@ export interface PromotionObservation {
  * API reports that the cluster is not in any Global Datastore. The group stays `modifying` for a few minutes, which
  * neither delays nor degrades the result.
  */
-export const promotionProgress = ({ intent, group, member, touch, readAt }: PromotionObservation): ChangeProgress => {
-  const view = valueIfAnswered(group);
-  const localMember = valueIfAnswered(member);
-  if (localMember && isStandalone(localMember)) return separationProgress(intent, localMember, touch);
-  const primary = view && onlyPrimary(view);
+export const getPromotionProgress = ({
+  intent,
+  group,
+  member,
+  touch,
+  readAt,
+}: PromotionObservation): ChangeProgress => {
+  const view = valueOrUndefined(group);
+  const localMember = valueOrUndefined(member);
+  if (localMember && isStandalone(localMember)) return getSeparationProgress(intent, localMember, touch);
+  const primary = view && getSinglePrimary(view);
   if (!view || !localMember)
     return { state: 'pending', code: 'OwnApiUnread', detail: "this Region's API is not responding" };
   // If the roles were unclear at the time of the call, `from` is unknown and equals `to`. Any other primary may then be
   // the old one.
-  const fromKnown = !isPromotion(intent) || intent.from !== intent.to;
-  if (fromKnown && primary !== undefined && primary !== intent.to && primary !== intent.from)
+  const isOldPrimaryKnown = !isPromotion(intent) || intent.from !== intent.to;
+  if (isOldPrimaryKnown && primary !== undefined && primary !== intent.to && primary !== intent.from)
     return { state: 'elsewhere', detail: `${primary} is now the primary` };
   const writeProblem = findWriteProblem(localMember, touch);
-  if (writeProblem === undefined && isAhead(view, { intent, acceptsWrites: true, now: readAt }))
+  if (writeProblem === undefined && isAheadOfApi(view, { intent, acceptsWrites: true, now: readAt }))
     return {
       state: 'done',
       isAhead: true,
@@ -69,15 +75,15 @@ export const promotionProgress = ({ intent, group, member, touch, readAt }: Prom
       return { state: 'pending', code: 'TakesWrites', detail: `${roles}; ${intent.to} already accepts writes` };
     // A replica rejects every write. If a promoted node rejects writes, the reason may be what the operator needs to
     // fix.
-    const isRejecting = localShards(touch).some(
+    const isRejecting = listLocalShards(touch).some(
       ({ role, refusal = 'READONLY' }) => role === 'master' && refusal !== 'READONLY',
     );
     return { state: 'pending', detail: isRejecting ? `${roles}; ${writeProblem}` : roles };
   }
 
   if (writeProblem !== undefined) return { state: 'pending', detail: writeProblem };
-  const settling = view.status === 'available' ? '' : `. ${describeOngoingChange(view)}`;
-  return { state: 'done', detail: `${intent.to} is PRIMARY and every shard accepts writes${settling}` };
+  const ongoingChangeNote = view.status === 'available' ? '' : `. ${describeOngoingChange(view)}`;
+  return { state: 'done', detail: `${intent.to} is PRIMARY and every shard accepts writes${ongoingChangeNote}` };
 };
 
 const describeOngoingChange = ({ status }: GroupView): string =>
@@ -87,7 +93,7 @@ const describeOngoingChange = ({ status }: GroupView): string =>
  * The endpoint of a cluster that has left its Global Datastore may be published only if this run requested the
  * separation.
  */
-const separationProgress = (
+const getSeparationProgress = (
   { to, separateCalledAt }: Intent,
   localMember: MemberView,
   touch: CallResult<TouchResponse>,
@@ -106,11 +112,11 @@ const separationProgress = (
 
 /** Returns the reason why it cannot be proven that every shard accepts writes. Undefined if it is proven. */
 const findWriteProblem = (localMember: MemberView, touch: CallResult<TouchResponse>): string | undefined => {
-  const shards = localShards(touch);
+  const shards = listLocalShards(touch);
   const [failedShard] = shards.filter(({ wrote }) => wrote !== true);
   if (shards.length < Math.max(1, localMember.shards.length))
     return `${shards.length} of ${localMember.shards.length} shards responded`;
-  const detail = valueIfAnswered(touch)?.local?.detail;
+  const detail = valueOrUndefined(touch)?.local?.detail;
   return (
     failedShard &&
     `shard ${failedShard.shard} does not accept writes: ${describeCommandFailure({ ...failedShard, detail })}`
@@ -118,7 +124,7 @@ const findWriteProblem = (localMember: MemberView, touch: CallResult<TouchRespon
 };
 
 /** If a recorded call has had no visible effect after this time, it was never sent or was rejected. */
-const effectShowsWithinMs = 90_000;
+const maxEffectDelayMs = 90_000;
 
 interface WaitContext {
   readonly state: Pick<RunState, 'promotionError' | 'separation' | 'separationError'>;
@@ -139,22 +145,24 @@ export const findWaitFailure = (context: WaitContext): Error | undefined => {
   if (progress.state === 'elsewhere') return new AnotherRegionPromoted(progress.detail);
   if (intent.separateCalledAt) return findSeparationFailure(context, intent.separateCalledAt);
   if (state.separationError)
-    return new SeparationNotCalled(withProgress(`${describeCaught(state.separationError)};`, progress));
+    return new SeparationNotCalled(withProgress(`${describeCaughtError(state.separationError)};`, progress));
   return findPromotionFailure(context);
 };
 
 const findPromotionFailure = ({ state: { promotionError }, intent, progress, group, now, limitMs }: WaitContext) => {
-  const sinceMs = now.getTime() - Date.parse(intent.calledAt);
+  const elapsedMs = now.getTime() - Date.parse(intent.calledAt);
   const isGroupUnchanged = intent.from !== intent.to && isUnchanged(group, intent);
-  const isThrottled = provesSafeToRepeat(promotionError?.Error);
+  const isThrottled = isSafeToRetry(promotionError?.Error);
   if (isGroupUnchanged && promotionError && isRejectedCall(promotionError) && !(isThrottled && intent.refusedAt))
-    return new PromotionRefused(describeCaught(promotionError));
+    return new PromotionRefused(describeCaughtError(promotionError));
   if (isGroupUnchanged && intent.refusedAt)
-    return new PromotionThrottled(promotionError ? errorMessage(promotionError) : describeNoEffect(intent.calledAt));
+    return new PromotionThrottled(
+      promotionError ? getCaughtErrorMessage(promotionError) : describeNoEffect(intent.calledAt),
+    );
   if (hadNoEffect(group, intent, now.getTime())) return new PromotionRefused(describeNoEffect(intent.calledAt));
-  if (sinceMs <= limitMs) return undefined;
+  if (elapsedMs <= limitMs) return undefined;
   const Failure = getReportedPrimary(group) === intent.to ? PrimaryTakesNoWrites : PromotionTimedOut;
-  return new Failure(describeTimeout(sinceMs, progress));
+  return new Failure(describeTimeout(elapsedMs, progress));
 };
 
 /**
@@ -162,28 +170,28 @@ const findPromotionFailure = ({ state: { promotionError }, intent, progress, gro
  * unchanged.
  */
 export const hadNoEffect = (group: CallResult<GroupView>, intent: Intent, now: number): boolean =>
-  intent.from !== intent.to && isUnchanged(group, intent) && now - Date.parse(intent.calledAt) > effectShowsWithinMs;
+  intent.from !== intent.to && isUnchanged(group, intent) && now - Date.parse(intent.calledAt) > maxEffectDelayMs;
 
 const findSeparationFailure = ({ state, intent, progress, group, now, limitMs }: WaitContext, calledAt: string) => {
   const { separationError } = state;
-  const sinceMs = now.getTime() - Date.parse(calledAt);
-  const localMember = valueIfAnswered(group)?.members.find(({ region }) => region === intent.to);
+  const elapsedMs = now.getTime() - Date.parse(calledAt);
+  const localMember = valueOrUndefined(group)?.members.find(({ region }) => region === intent.to);
   const isMember = localMember?.status === 'associated';
   if (isMember && separationError && isRejectedCall(separationError))
-    return new SeparationRefused(describeCaught(separationError));
-  if (isMember && isUnchanged(group, intent) && sinceMs > effectShowsWithinMs)
+    return new SeparationRefused(describeCaughtError(separationError));
+  if (isMember && isUnchanged(group, intent) && elapsedMs > maxEffectDelayMs)
     return new SeparationRefused(describeNoEffect(calledAt));
-  return sinceMs > limitMs ? new SeparationTimedOut(describeTimeout(sinceMs, progress)) : undefined;
+  return elapsedMs > limitMs ? new SeparationTimedOut(describeTimeout(elapsedMs, progress)) : undefined;
 };
 
 /** Whether the old primary is still the primary and no change is in progress. False if the group cannot be read. */
 const isUnchanged = (group: CallResult<GroupView>, { from }: Intent): boolean =>
-  valueIfAnswered(group)?.status === 'available' && getReportedPrimary(group) === from;
+  valueOrUndefined(group)?.status === 'available' && getReportedPrimary(group) === from;
 
 const describeNoEffect = (calledAt: string): string =>
   `the call at ${formatTime(calledAt)} has had no effect: the Global Datastore has not changed`;
-const describeTimeout = (sinceMs: number, progress: ChangeProgress): string =>
-  withProgress(`${Math.round(sinceMs / 1000)} s after the request,`, progress);
+const describeTimeout = (elapsedMs: number, progress: ChangeProgress): string =>
+  withProgress(`${Math.round(elapsedMs / 1000)} s after the request,`, progress);
 
 /** Builds a failure message that ends with the progress detail and carries its code. */
 const withProgress = (text: string, progress: ChangeProgress): string =>

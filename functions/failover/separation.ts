@@ -6,10 +6,10 @@ import type { Intent } from '../contract/journal.ts';
 import type { RunState } from '../contract/run-state.ts';
 import { getSourceVerdict } from '../decision/confirmations.ts';
 import type { CallResult, GroupView } from '../ports.ts';
-import { isDenial, valueIfAnswered } from '../shared/call-result.ts';
+import { isDenial, valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../shared/epoch.ts';
 import type { Observation } from '../state/observation.ts';
-import { findLocalMember, isStandalone, onlyPrimary } from '../state/roles.ts';
+import { findLocalMember, getSinglePrimary, isStandalone } from '../state/roles.ts';
 
 interface FailedPromotion {
   readonly failure: Error;
@@ -34,14 +34,14 @@ export const mayRequestSeparation = ({ failure, code, state, intent, datastore, 
   if (isDenial(state.promotionError?.Error)) return false;
   const isStuck =
     failure instanceof PromotionTimedOut || (failure instanceof PromotionRefused && wasPrimaryUnreachable(state));
-  return isStuck && canLeave(valueIfAnswered(group), { here: intent.to, datastore });
+  return isStuck && canLeave(valueOrUndefined(group), { here: intent.to, datastore });
 };
 
 const wasPrimaryUnreachable = ({ assessment }: RunState): boolean =>
   assessment !== undefined && getSourceVerdict(assessment.evidence, 'primaryApi') === 'down';
 
-const canLeave = (view: GroupView | undefined, at: Pick<Observation, 'here' | 'datastore'>): boolean => {
-  const localMember = findLocalMember(view, at);
+const canLeave = (view: GroupView | undefined, context: Pick<Observation, 'here' | 'datastore'>): boolean => {
+  const localMember = findLocalMember(view, context);
   return localMember?.role === 'SECONDARY' && localMember.status === 'associated';
 };
 
@@ -55,7 +55,7 @@ export const findSecondSeparationBlocker = (
   { here, datastore }: Pick<Observation, 'here' | 'datastore'>,
 ): string | undefined => {
   const departedRegion = Object.keys(datastore.replicationGroups).find((region) => {
-    const member = view?.members.find((each) => each.region === region);
+    const member = view?.members.find((candidate) => candidate.region === region);
     // A secondary that is still being added does not accept writes.
     const isStillMember = member?.role === 'PRIMARY' || /^associat(ed|ing)$/.test(member?.status ?? '');
     return region !== here && !isStillMember;
@@ -77,8 +77,8 @@ export const findSeparationBlocker = (
   { intent, failure }: { readonly intent: Intent; readonly failure: string | undefined },
 ): string | undefined => {
   const { here, groups, datastore, member, touch, published } = observation;
-  const localMember = valueIfAnswered(member);
-  const view = valueIfAnswered(groups.get(here));
+  const localMember = valueOrUndefined(member);
+  const view = valueOrUndefined(groups.get(here));
   const { roles, dataArriving, target, override } = evidence;
   if (datastore.policy.separation !== 'approve') return 'the policy does not allow separation';
   if (localMember && isStandalone(localMember)) return `${here} no longer belongs to a Global Datastore`;
@@ -89,15 +89,16 @@ export const findSeparationBlocker = (
   const { highestEpoch } = evidence;
   if (highestEpoch && compareEpochs(highestEpoch, intent.epoch) > 0)
     return `epoch ${formatEpoch(highestEpoch)} has since appeared, which is newer than ${formatEpoch(intent.epoch)}`;
-  const primary = onlyPrimary(view);
+  const primary = getSinglePrimary(view);
   if (primary !== intent.from) return `the primary is ${primary ?? 'unclear'}, but was ${intent.from}`;
   const secondSeparation = findSecondSeparationBlocker(view, observation);
   if (secondSeparation !== undefined) return secondSeparation;
   if (roles.disagree.length > 0) return `other Regions disagree: ${roles.disagree.join('; ')}`;
   // ElastiCache rejected the promotion while the primary Region was unreachable, and may accept it now.
-  const isBack = valueIfAnswered(groups.get(intent.from)) !== undefined;
-  if (failure === 'PromotionRefused' && isBack) return `the API in ${intent.from} is responding again: promote instead`;
-  if (valueIfAnswered(touch)?.remote?.wrote) return 'the published primary accepts writes from this Region';
+  const isOldRegionResponding = valueOrUndefined(groups.get(intent.from)) !== undefined;
+  if (failure === 'PromotionRefused' && isOldRegionResponding)
+    return `the API in ${intent.from} is responding again: promote instead`;
+  if (valueOrUndefined(touch)?.remote?.wrote) return 'the published primary accepts writes from this Region';
   if (dataArriving.verdict === 'arriving') return dataArriving.detail;
   if (dataArriving.verdict === 'unknown' && !override.includes('DataUnknown')) return dataArriving.detail;
   if (target.faults.length > 0 && !override.includes('TargetUnfit')) return target.faults.join('; ');

@@ -15,31 +15,37 @@ interface MoveContext {
 
 /** Decides whether the move is finished after this switchover, or whether another switchover must be started. */
 export const evaluateMove = (output: Partial<Outcome> | undefined, context: MoveContext): GameDayMove => {
-  const { before, automation, isUnmoved } = context;
-  const { execution, attempt } = before;
-  const { outcome, rtoMs, closedAt = '', objections = [], reason = 'the run failed: see its execution' } = output ?? {};
+  const { before: previousMove, automation, isUnmoved: isPrimaryUnchanged } = context;
+  const { execution, attempt } = previousMove;
+  const {
+    outcome,
+    rtoMs,
+    closedAt = '',
+    objections: blockers = [],
+    reason = 'the run failed: see its execution',
+  } = output ?? {};
   // The first blocking guard is the cause.
-  const cause = objections[0]?.guard;
-  const isUnread = cause === 'RolesUnclear' || (cause === 'AutomationOff' && !isSwitchedOff(automation));
+  const cause = blockers[0]?.guard;
+  const isReadFailure = cause === 'RolesUnclear' || (cause === 'AutomationOff' && !isSwitchedOff(automation));
   const isMoved = outcome === 'lossless' || outcome === 'lossy';
   // Right after the first move, the API in the home Region may still report that Region as the primary.
-  const isStale = cause === 'AlreadyPrimary' && isUnmoved === true;
-  const isChanging = isStale || (!isFinal(cause) && objections.some(({ guard }) => guard === 'ChangeInProgress'));
-  const { attempts, since } = before.changing ?? { attempts: 0, since: closedAt };
-  const changing = isChanging ? { attempts: attempts + 1, since } : before.changing;
+  const isStale = cause === 'AlreadyPrimary' && isPrimaryUnchanged === true;
+  const isChanging = isStale || (!isFinal(cause) && blockers.some(({ guard }) => guard === 'ChangeInProgress'));
+  const { attempts, since } = previousMove.changing ?? { attempts: 0, since: closedAt };
+  const modificationWait = isChanging ? { attempts: attempts + 1, since } : previousMove.changing;
   const isWorthRetrying = isChanging
     ? Date.parse(closedAt) - Date.parse(since) < maxChangeMs
-    : isTemporary({ cause, isUnread }, before);
+    : isTemporary({ cause, isUnread: isReadFailure }, previousMove);
   const shouldRetry = outcome === 'held' && isWorthRetrying;
-  const unread = (before.unread ?? 0) + (!isChanging && isUnread ? 1 : 0);
+  const readFailures = (previousMove.unread ?? 0) + (!isChanging && isReadFailure ? 1 : 0);
   return {
     isOver: !shouldRetry,
     execution,
     attempt,
     isMoved,
     detail: reason,
-    ...(unread > 0 && { unread }),
-    ...(changing && { changing }),
+    ...(readFailures > 0 && { unread: readFailures }),
+    ...(modificationWait && { changing: modificationWait }),
     ...(isMoved && { isLossless: outcome === 'lossless' }),
     ...(isMoved && output?.degraded?.length && { degraded: output.degraded }),
     ...(isMoved && rtoMs !== undefined && { outageMs: rtoMs }),
@@ -68,7 +74,7 @@ export const isSwitchedOff = (automation: MoveContext['automation']): boolean =>
 const maxChangeMs = 15 * minuteMs;
 
 /** AWS may throttle reads for minutes. */
-const maxUnreadAttempts = 40;
+const maxReadFailureAttempts = 40;
 const maxOtherAttempts = 5;
 
 /**
@@ -76,9 +82,11 @@ const maxOtherAttempts = 5;
  * the limit for other causes, because the Regions need some time to agree after either.
  */
 const isTemporary = (
-  { cause, isUnread }: { readonly cause: Guard | undefined; readonly isUnread: boolean },
-  { attempt, unread = 0, changing }: GameDayMove,
+  { cause, isUnread: isReadFailure }: { readonly cause: Guard | undefined; readonly isUnread: boolean },
+  { attempt, unread: readFailures = 0, changing: modificationWait }: GameDayMove,
 ): boolean => {
-  const others = attempt - (changing?.attempts ?? 0);
-  return isUnread ? others < maxUnreadAttempts : !isFinal(cause) && others - unread < maxOtherAttempts;
+  const otherAttempts = attempt - (modificationWait?.attempts ?? 0);
+  return isReadFailure
+    ? otherAttempts < maxReadFailureAttempts
+    : !isFinal(cause) && otherAttempts - readFailures < maxOtherAttempts;
 };

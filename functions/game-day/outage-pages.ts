@@ -4,18 +4,18 @@ import type { Datastore } from '../contract/config.ts';
 import type { GameDay, GameDayReport, GameDayState, OutageEnd, OutageReport } from '../contract/game-day.ts';
 import { gdfCommand } from '../paging/pages/gdf-command.ts';
 import type { Page } from '../paging/pages/page.ts';
-import { acknowledgeCommand } from '../paging/pages/run-outcome.ts';
+import { buildAcknowledgeCommand } from '../paging/pages/run-outcome.ts';
 import { withFullStop } from '../shared/sentence.ts';
 import { formatTime } from '../shared/time.ts';
 import { drainMs } from './outage.ts';
 import { couldNotSimulate } from './outage-report.ts';
 
 /** Explains how long a game day's outage pauses writes, and how to abort without losing any. */
-export const pauseLines = (
-  { datastore, away }: Pick<GameDay, 'datastore' | 'away'>,
+export const describeWritePause = (
+  { datastore, away: targetRegion }: Pick<GameDay, 'datastore' | 'away'>,
   { limit, freeze }: { readonly limit: number; readonly freeze: number },
 ): readonly Advice[] => [
-  `Writes will pause until a failover makes ${away} the primary. If no promotion is requested within ${limit} s, they will resume about ${drainMs / 1000} s later.`,
+  `Writes will pause until a failover makes ${targetRegion} the primary. If no promotion is requested within ${limit} s, they will resume about ${drainMs / 1000} s later.`,
   `As in a switchover, writes can be lost if the promotion takes more than ${freeze} s, or if the pause cannot be renewed during that time.`,
   advice`Do not stop the execution, because that can also lose writes. To abort before the promotion is requested, decline the failover or run: ${gdfCommand('pause', datastore)}`,
 ];
@@ -24,21 +24,21 @@ export const pauseLines = (
  * The page that is sent before the pause. The home Region's journal has no record of the game day, so that Region's
  * pages cannot mention it.
  */
-export const outageBeginsPage = (day: GameDay, { gameDays, policy }: Datastore): Page => {
-  const { datastore, home, away, requestedBy, reason } = day;
-  const by = requestedBy === undefined ? '' : ` by ${requestedBy}`;
+export const buildOutageStartPage = (day: GameDay, { gameDays, policy }: Datastore): Page => {
+  const { datastore, home, away: targetRegion, requestedBy, reason } = day;
+  const requesterSuffix = requestedBy === undefined ? '' : ` by ${requestedBy}`;
   return {
     kind: 'gameDay',
     datastore,
-    region: away,
+    region: targetRegion,
     headline: 'an outage begins',
     clients: { state: 'unchecked' },
     summary: 'A game day will pause all client writes in a few seconds.',
-    todo: `Respond to pages from ${away} as you would in a real outage.`,
+    todo: `Respond to pages from ${targetRegion} as you would in a real outage.`,
     facts: [
-      ...pauseLines(day, { limit: gameDays?.outageLimit ?? 0, freeze: policy.freeze }),
+      ...describeWritePause(day, { limit: gameDays?.outageLimit ?? 0, freeze: policy.freeze }),
       `Pages and alarms from ${home} will not mention the game day. Do not repair anything there until you have the game day result.`,
-      quoted(withFullStop(`The game day was started${by}${reason === undefined ? '' : `: ${reason}`}`)),
+      quoted(withFullStop(`The game day was started${requesterSuffix}${reason === undefined ? '' : `: ${reason}`}`)),
     ],
     execution: day.execution.id,
     about: ['Game days'],
@@ -54,7 +54,7 @@ const phaseNames = {
 } as const;
 
 /** Reports the duration of each phase that was reached, and whether any writes were lost. */
-export const outageLine = (outage: OutageReport): string => {
+export const describeOutagePhases = (outage: OutageReport): string => {
   const phases = Object.entries(phaseNames).flatMap(([phase, name]) => {
     const ms: unknown = Reflect.get(outage, phase);
     return typeof ms === 'number' ? [`${name} ${Math.round(ms / 1000)} s`] : [];
@@ -63,11 +63,11 @@ export const outageLine = (outage: OutageReport): string => {
   return phases.length > 0 ? `Outage: ${phases.join(', ')}. ${loss}` : loss;
 };
 
-const promotions: readonly OutageEnd[] = ['Promoted', 'NotPublished', 'PromotedByOthers'];
+const promotionOutcomes: readonly OutageEnd[] = ['Promoted', 'NotPublished', 'PromotedByOthers'];
 
 const describeLoss = (outage: OutageReport): string => {
   if (couldNotSimulate(outage)) return 'Nothing was moved.';
-  return promotions.includes(outage.end)
+  return promotionOutcomes.includes(outage.end)
     ? 'Acknowledged writes may be lost.'
     : 'Nothing was promoted. It is unknown whether the caches kept every write.';
 };
@@ -80,11 +80,11 @@ const realOutageAdvice = advice`Run ${gdf('status')} and follow the outage pages
  * The advice after an outage that did not lead to a soak. An outcome is expected if an operator chose it or if it does
  * not indicate a fault.
  */
-const adviceByEnd: Readonly<Record<OutageEnd, { readonly todo?: Advice; readonly isMeant?: true }>> = {
-  NotPaused: { todo: 'Start the game day again. If the cause below persists, fix it first.', isMeant: true },
-  ReplicationWentOn: { todo: notSimulatedAdvice, isMeant: true },
-  Declined: { isMeant: true },
-  SwitchedOff: { todo: advice`When you are ready to turn automation back on, run ${gdf('resume')}.`, isMeant: true },
+const adviceByEnd: Readonly<Record<OutageEnd, { readonly todo?: Advice; readonly isExpected?: true }>> = {
+  NotPaused: { todo: 'Start the game day again. If the cause below persists, fix it first.', isExpected: true },
+  ReplicationWentOn: { todo: notSimulatedAdvice, isExpected: true },
+  Declined: { isExpected: true },
+  SwitchedOff: { todo: advice`When you are ready to turn automation back on, run ${gdf('resume')}.`, isExpected: true },
   LimitPassed: {
     todo: 'Review the outage pages and find out why no failover started. A real failover may be delayed in the same way.',
   },
@@ -96,8 +96,8 @@ const adviceByEnd: Readonly<Record<OutageEnd, { readonly todo?: Advice; readonly
 };
 
 /** Returns the facts about the outage for a game day's result page. */
-export const outageFacts = ({ outage }: GameDayReport, { movedAway }: GameDayState): readonly string[] => {
-  if (outage) return [outageLine(outage)];
+export const listOutageFacts = ({ outage }: GameDayReport, { movedAway }: GameDayState): readonly string[] => {
+  if (outage) return [describeOutagePhases(outage)];
   return movedAway?.held ? [interruptedPauseLine] : [];
 };
 
@@ -108,29 +108,29 @@ export const outageFacts = ({ outage }: GameDayReport, { movedAway }: GameDaySta
 export const getOutagePageFields = (report: GameDayReport, state: GameDayState): Partial<Page> => {
   const { outage } = report;
   if (!outage) return {};
-  return { ...(!state.movedAway?.isMoved && withoutMove(outage, state)), ...getCooldownFields(report, state) };
+  return { ...(!state.movedAway?.isMoved && getFieldsWithoutMove(outage, state)), ...getCooldownFields(report, state) };
 };
 
-const withoutMove = (outage: OutageReport, { day, movedAway }: GameDayState): Partial<Page> => {
-  const { todo, isMeant } = adviceByEnd[outage.end];
-  const isServed = movedAway?.isServed === true;
+const getFieldsWithoutMove = (outage: OutageReport, { day, movedAway }: GameDayState): Partial<Page> => {
+  const { todo: action, isExpected } = adviceByEnd[outage.end];
+  const isWritable = movedAway?.isServed === true;
   return {
     ...(couldNotSimulate(outage) && { headline: 'could not be simulated' }),
-    clients: getClientsVerdict(outage.end, { isServed, away: day.away }),
-    todo: isServed ? todo : realOutageAdvice,
-    wakes: !(isMeant && isServed),
+    clients: getClientsVerdict(outage.end, { isServed: isWritable, away: day.away }),
+    todo: isWritable ? action : realOutageAdvice,
+    wakes: !(isExpected && isWritable),
   };
 };
 
 const getClientsVerdict = (
   end: OutageEnd,
-  { isServed, away }: { isServed: boolean; away: string },
+  { isServed: isWritable, away: targetRegion }: { isServed: boolean; away: string },
 ): AvailabilityVerdict => {
   if (end === 'NotPublished')
     return { state: 'unknown', detail: 'the promotion has not finished, and writes to the old primary may be lost' };
-  if (!isServed) return { state: 'unknown', detail: 'no test write succeeded at the end' };
-  const through = promotions.includes(end) ? ` through the parameter in ${away}` : '';
-  return { state: 'served', detail: `a test write${through} succeeded at the end` };
+  if (!isWritable) return { state: 'unknown', detail: 'no test write succeeded at the end' };
+  const pathSuffix = promotionOutcomes.includes(end) ? ` through the parameter in ${targetRegion}` : '';
+  return { state: 'served', detail: `a test write${pathSuffix} succeeded at the end` };
 };
 
 /** The warning for a game day that failed or was stopped while it was pausing writes. */
@@ -142,9 +142,11 @@ const getCooldownFields = (report: GameDayReport, state: GameDayState): Partial<
   const endsAt = report.outage?.cooldownEndsAt;
   const call = state.movedAway?.held?.call;
   if (endsAt === undefined || !call) return {};
-  const why = `Until ${formatTime(endsAt)}, automation will not start another failover. To end this cooldown`;
+  const purpose = `Until ${formatTime(endsAt)}, automation will not start another failover. To end this cooldown`;
   return {
     ...(report.verdict === 'passed' && { todo: 'Acknowledge the failover with the command below.' }),
-    commands: [{ why, ...acknowledgeCommand({ datastore, region, epoch: call.epoch, promotedAt: call.calledAt }) }],
+    commands: [
+      { why: purpose, ...buildAcknowledgeCommand({ datastore, region, epoch: call.epoch, promotedAt: call.calledAt }) },
+    ],
   };
 };

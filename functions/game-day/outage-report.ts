@@ -1,4 +1,4 @@
-import type { GameDayState, HeldOutage, OutageReport } from '../contract/game-day.ts';
+import type { GameDayState, OutageReport, SimulatedOutage } from '../contract/game-day.ts';
 import type { Policy } from '../contract/policy.ts';
 
 interface Facts {
@@ -15,27 +15,27 @@ export const couldNotSimulate = ({ end }: OutageReport): boolean => end === 'Not
  * Pure.
  */
 export const buildOutageReport = ({ movedAway }: GameDayState, facts: Facts): OutageReport | undefined => {
-  const { end, held, isLossless = false } = movedAway ?? {};
+  const { end, held: outage, isLossless = false } = movedAway ?? {};
   if (end === undefined) return undefined;
-  const call = held?.call;
+  const call = outage?.call;
   const cooldownEnd = call?.publishedAt && Date.parse(call.calledAt) + facts.policy.cooldown * 1000;
-  const isCooling = cooldownEnd && !facts.isAcknowledged && cooldownEnd > Date.parse(facts.closedAt);
+  const isInCooldown = cooldownEnd && !facts.isAcknowledged && cooldownEnd > Date.parse(facts.closedAt);
   return {
     end,
-    ...(held && measurePhases(held)),
+    ...(outage && measurePhases(outage)),
     isLossless,
-    ...(isCooling && { cooldownEndsAt: new Date(cooldownEnd).toISOString() }),
+    ...(isInCooldown && { cooldownEndsAt: new Date(cooldownEnd).toISOString() }),
   };
 };
 
 type Phases = Pick<OutageReport, 'detectedMs' | 'decidedMs' | 'approvedMs' | 'promotedMs' | 'publishedMs'>;
 
-const measurePhases = ({ fence, detectedAt, askedAt, call }: HeldOutage): Phases => {
+const measurePhases = ({ fence, detectedAt, askedAt, call }: SimulatedOutage): Phases => {
   // A check that began just before the pause may be the first one to fail.
-  const detected = detectedAt && (detectedAt > fence.raisedAt ? detectedAt : fence.raisedAt);
+  const detectionTime = detectedAt && (detectedAt > fence.raisedAt ? detectedAt : fence.raisedAt);
   const spans = {
-    detectedMs: [fence.raisedAt, detected],
-    decidedMs: [detected, askedAt ?? call?.calledAt],
+    detectedMs: [fence.raisedAt, detectionTime],
+    decidedMs: [detectionTime, askedAt ?? call?.calledAt],
     approvedMs: [askedAt, call?.calledAt],
     promotedMs: [call?.calledAt, call?.writableAt],
     publishedMs: [call?.writableAt, call?.publishedAt],
@@ -51,7 +51,7 @@ const measurePhases = ({ fence, detectedAt, askedAt, call }: HeldOutage): Phases
  * Returns how long clients waited, excluding the policy's persistence period and the time spent on approval. Undefined
  * if nothing was published.
  */
-export const failoverMs = ({ movedAway }: GameDayState, { policy }: Facts): number | undefined => {
+export const getFailoverDowntimeMs = ({ movedAway }: GameDayState, { policy }: Facts): number | undefined => {
   if (!movedAway?.held || movedAway.outageMs === undefined) return undefined;
   const { decidedMs = 0, approvedMs = 0 } = measurePhases(movedAway.held);
   return movedAway.outageMs - Math.min(decidedMs, policy.persistence * 1000) - approvedMs;

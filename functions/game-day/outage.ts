@@ -1,12 +1,12 @@
 import type { Fence, FencedShard, FenceResponse } from '../contract/fence.ts';
-import type { GameDayMove, HeldOutage } from '../contract/game-day.ts';
+import type { GameDayMove, SimulatedOutage } from '../contract/game-day.ts';
 import { type Incident, isPromotion } from '../contract/journal.ts';
 import type { Policy } from '../contract/policy.ts';
 import { maxLagMs } from '../decision/guards.ts';
 import type { CallResult } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import type { EffectiveAutomation } from '../state/automation-switch.ts';
-import { ownerExecutionArn } from '../state/claim.ts';
+import { getOwnerExecutionArn } from '../state/lock.ts';
 import { applyRenewal } from '../switchover/fence.ts';
 import { isSwitchedOff } from './move.ts';
 
@@ -19,7 +19,7 @@ import { isSwitchedOff } from './move.ts';
  */
 
 /** The secondary's pause ends this long before the primary's, which allows for clock skew between the Regions. */
-const aheadMs = 5000;
+const leaseMarginMs = 5000;
 
 /**
  * A run may promote on evidence that is 20 s old, so the primary stays paused for longer than that after replication
@@ -28,17 +28,19 @@ const aheadMs = 5000;
 export const drainMs = 25_000;
 
 /** Returns when the secondary's pause must end, based on the primary's last confirmed lease. */
-export const secondaryLeaseEnd = ({ until }: Fence): number => until - aheadMs;
+export const getSecondaryLeaseEnd = ({ until }: Fence): number => until - leaseMarginMs;
 
 /** Returns the reason that the secondary is not paused on all shards, based on its response to the first `hold`. */
 export const findHoldFailure = (result: CallResult<FenceResponse>, count: number): string | undefined => {
   const { shards = [], detail } = result.outcome === 'answered' ? result.value : { detail: result.detail };
-  const unheld = shards.find(({ role, marked, refusal }) => role !== 'slave' || !marked || refusal !== undefined);
-  if (!unheld && shards.length >= count) return undefined;
-  const why = unheld
-    ? `shard ${unheld.shard} returned ${unheld.refusal ?? `the role ${unheld.role}`}`
+  const unpausedShard = shards.find(
+    ({ role, marked, refusal }) => role !== 'slave' || !marked || refusal !== undefined,
+  );
+  if (!unpausedShard && shards.length >= count) return undefined;
+  const reason = unpausedShard
+    ? `shard ${unpausedShard.shard} returned ${unpausedShard.refusal ?? `the role ${unpausedShard.role}`}`
     : 'a shard is not responding';
-  return `the secondary could not be paused: ${detail ?? why}`;
+  return `the secondary could not be paused: ${detail ?? reason}`;
 };
 
 /**
@@ -56,22 +58,25 @@ export const applyPlugResult = (
     changes && changesBefore ? [[shard, changes] as const] : [],
   );
   if (counts.length < fence.shards.length) {
-    const why = shards.find(({ refusal }) => refusal !== undefined)?.refusal ?? detail;
-    return { ...fence, broken: `the primary did not accept the write that stops replication to the secondary: ${why}` };
+    const reason = shards.find(({ refusal }) => refusal !== undefined)?.refusal ?? detail;
+    return {
+      ...fence,
+      broken: `the primary did not accept the write that stops replication to the secondary: ${reason}`,
+    };
   }
-  const before = shards.map((shard) => ({ ...shard, changes: shard.changesBefore }));
-  const checked = applyRenewal(fence, { outcome: 'answered', value: { shards: before } }, times);
-  return { ...checked, changes: Object.fromEntries(counts) };
+  const previous = shards.map((shard) => ({ ...shard, changes: shard.changesBefore }));
+  const renewedFence = applyRenewal(fence, { outcome: 'answered', value: { shards: previous } }, times);
+  return { ...renewedFence, changes: Object.fromEntries(counts) };
 };
 
 /**
  * Whether to renew the pause. A pause that expired long ago is not renewed, because a redrive would otherwise restart
  * it.
  */
-export const needsRenewal = ({ fence, secondary }: HeldOutage, now: number): boolean =>
+export const needsRenewal = ({ fence, secondary }: SimulatedOutage, now: number): boolean =>
   !(fence.demotedAt !== undefined && secondary.isPromoted) && now < fence.until + drainMs;
 
-interface Reading {
+interface RoundState {
   /** Undefined if the journal did not respond in this round. */
   readonly incident: Incident | undefined;
   readonly automation: EffectiveAutomation['automation'] | undefined;
@@ -80,65 +85,70 @@ interface Reading {
 }
 
 /** Updates the outage after renewing the primary's pause and reading the journal and the automation switch. */
-export const applyReading = (before: HeldOutage, reading: Reading): HeldOutage => {
-  const held = reading.incident ? withProgress(before, reading.incident) : before;
-  return abortOutage(held, findAbortCause(held, reading));
+export const applyRoundState = (previous: SimulatedOutage, round: RoundState): SimulatedOutage => {
+  const state = round.incident ? withProgress(previous, round.incident) : previous;
+  return abortOutage(state, findAbortCause(state, round));
 };
 
-type GivenUp = HeldOutage['givenUp'];
+type AbortCause = SimulatedOutage['givenUp'];
 
 /** Marks the outage as aborted. The first cause is kept. */
-export const abortOutage = (held: HeldOutage, cause: GivenUp): HeldOutage =>
-  held.givenUp || !cause ? held : { ...held, givenUp: cause };
+export const abortOutage = (state: SimulatedOutage, cause: AbortCause): SimulatedOutage =>
+  state.givenUp || !cause ? state : { ...state, givenUp: cause };
 
-const withProgress = ({ call: _, ...held }: HeldOutage, { intent, approval, outage }: Incident): HeldOutage => {
-  const { raisedAt } = held.fence;
-  const detectedAt = held.detectedAt ?? outage?.downSince ?? outage?.since;
-  const askedAt = held.askedAt ?? (approval && approval.askedAt > raisedAt ? approval.askedAt : undefined);
-  const seen = { ...held, ...(detectedAt && { detectedAt }), ...(askedAt && { askedAt }) };
+const withProgress = (
+  { call: _, ...state }: SimulatedOutage,
+  { intent, approval, outage }: Incident,
+): SimulatedOutage => {
+  const { raisedAt } = state.fence;
+  const detectedAt = state.detectedAt ?? outage?.downSince ?? outage?.since;
+  const askedAt = state.askedAt ?? (approval && approval.askedAt > raisedAt ? approval.askedAt : undefined);
+  const updatedState = { ...state, ...(detectedAt && { detectedAt }), ...(askedAt && { askedAt }) };
   if (askedAt !== undefined && approval?.declinedAt !== undefined && !isCalledAfter(intent, raisedAt))
-    return abortOutage(seen, { end: 'Declined', detail: 'the failover was declined' });
-  if (!intent || !isCalledAfter(intent, raisedAt)) return seen;
+    return abortOutage(updatedState, { end: 'Declined', detail: 'the failover was declined' });
+  if (!intent || !isCalledAfter(intent, raisedAt)) return updatedState;
   if (intent.refusedAt !== undefined)
-    return abortOutage(seen, { end: 'Refused', detail: 'ElastiCache rejected or throttled the promotion' });
+    return abortOutage(updatedState, { end: 'Refused', detail: 'ElastiCache rejected or throttled the promotion' });
   const { owner, epoch, calledAt, aheadAt, verifiedAt, publishedAt } = intent;
   const writableAt = aheadAt ?? verifiedAt;
   const times = { calledAt, ...(writableAt && { writableAt }), ...(publishedAt && { publishedAt }) };
-  return { ...seen, call: { execution: ownerExecutionArn(owner), epoch, ...times } };
+  return { ...updatedState, call: { execution: getOwnerExecutionArn(owner), epoch, ...times } };
 };
 
 const isCalledAfter = (intent: Incident['intent'], since: string): boolean =>
   intent !== undefined && isPromotion(intent) && intent.calledAt > since;
 
-const findAbortCause = (held: HeldOutage, { automation, limitSeconds, now }: Reading): GivenUp => {
-  const { fence, askedAt } = held;
-  if (promotionSince(held) !== undefined) return undefined;
+const findAbortCause = (state: SimulatedOutage, { automation, limitSeconds, now }: RoundState): AbortCause => {
+  const { fence, askedAt } = state;
+  if (getPromotionStart(state) !== undefined) return undefined;
   if (fence.broken !== undefined) return { end: 'PauseBroken', detail: fence.broken };
   if (fence.demotedAt !== undefined) return { end: 'PauseBroken', detail: 'the paused primary has become a replica' };
-  if (now >= secondaryLeaseEnd(fence))
+  if (now >= getSecondaryLeaseEnd(fence))
     return { end: 'PauseBroken', detail: `${fence.region} did not renew the write pause, so its outage may be real` };
   if (automation !== undefined && isSwitchedOff(automation))
     return { end: 'SwitchedOff', detail: `someone set the automation switch to ${automation}` };
   if (now - Date.parse(fence.raisedAt) < limitSeconds * 1000) return undefined;
-  const what = askedAt === undefined ? 'no run requested a promotion' : 'no approval led to a promotion';
-  return { end: 'LimitPassed', detail: `${what} within ${limitSeconds} s` };
+  const description = askedAt === undefined ? 'no run requested a promotion' : 'no approval led to a promotion';
+  return { end: 'LimitPassed', detail: `${description} within ${limitSeconds} s` };
 };
 
-const promotionSince = ({ call, promotingSince }: HeldOutage): string | undefined => call?.calledAt ?? promotingSince;
+const getPromotionStart = ({ call, promotingSince }: SimulatedOutage): string | undefined =>
+  call?.calledAt ?? promotingSince;
 
 /** Whether the game day is still waiting for a promotion. */
-export const awaitsCall = (held: HeldOutage): boolean => !held.givenUp && promotionSince(held) === undefined;
+export const isAwaitingPromotion = (state: SimulatedOutage): boolean =>
+  !state.givenUp && getPromotionStart(state) === undefined;
 
-export type SecondaryAct = 'hold' | 'release' | 'find';
+export type SecondaryAction = 'hold' | 'release' | 'find';
 
 /** Returns this round's action on the secondary. Once its pause has ended, it is only read. */
-export const secondaryAct = (held: HeldOutage, now: number): SecondaryAct => {
-  if (awaitsCall(held)) return 'hold';
-  return now < held.secondary.pausedUntil ? 'release' : 'find';
+export const getSecondaryAction = (state: SimulatedOutage, now: number): SecondaryAction => {
+  if (isAwaitingPromotion(state)) return 'hold';
+  return now < state.secondary.pausedUntil ? 'release' : 'find';
 };
 
 interface SecondaryResponse {
-  readonly act: SecondaryAct;
+  readonly act: SecondaryAction;
   readonly result: CallResult<FenceResponse>;
   readonly now: number;
 }
@@ -147,15 +157,18 @@ interface SecondaryResponse {
  * Updates the outage with the secondary's response. Without a response, a `hold` may have succeeded and a `release` may
  * have failed.
  */
-export const applySecondaryResponse = (before: HeldOutage, { act, result, now }: SecondaryResponse): HeldOutage => {
-  const shards = valueIfAnswered(result)?.shards ?? [];
-  const isComplete = shards.length >= before.secondary.shards && shards.every(({ refusal }) => refusal === undefined);
-  const { pausedUntil } = before.secondary;
-  const isPromoted = before.secondary.isPromoted === true || shards.some(({ role }) => role === 'master');
+export const applySecondaryResponse = (
+  previous: SimulatedOutage,
+  { act: action, result, now }: SecondaryResponse,
+): SimulatedOutage => {
+  const shards = valueOrUndefined(result)?.shards ?? [];
+  const isComplete = shards.length >= previous.secondary.shards && shards.every(({ refusal }) => refusal === undefined);
+  const { pausedUntil } = previous.secondary;
+  const isPromoted = previous.secondary.isPromoted === true || shards.some(({ role }) => role === 'master');
   const secondary = {
-    ...before.secondary,
+    ...previous.secondary,
     pausedUntil:
-      act === 'hold' ? secondaryLeaseEnd(before.fence) : Math.min(pausedUntil, isComplete ? now : pausedUntil),
+      action === 'hold' ? getSecondaryLeaseEnd(previous.fence) : Math.min(pausedUntil, isComplete ? now : pausedUntil),
     ...(isComplete && {
       isMarked: shards.every(({ marked }) => marked),
       isCaughtUp: shards.every(({ plugged }) => plugged),
@@ -163,22 +176,25 @@ export const applySecondaryResponse = (before: HeldOutage, { act, result, now }:
     isPromoted,
     ...((!isComplete || now >= pausedUntil) && { mayHaveLapsed: true }),
   };
-  const held = { ...before, secondary };
-  if (isPromoted) return { ...held, promotingSince: held.promotingSince ?? new Date(now).toISOString() };
-  if (act !== 'hold') return held;
-  if (shards.some(({ plugged }) => plugged)) return abortOutage(held, explainPlugArrival(secondary));
-  if (!isComplete) return held;
-  const watched = withOffset(secondary, { shards, now });
-  return abortOutage({ ...held, secondary: watched }, watched.isOffsetStill === false ? offsetMoves : undefined);
+  const state = { ...previous, secondary };
+  if (isPromoted) return { ...state, promotingSince: state.promotingSince ?? new Date(now).toISOString() };
+  if (action !== 'hold') return state;
+  if (shards.some(({ plugged }) => plugged)) return abortOutage(state, explainPlugArrival(secondary));
+  if (!isComplete) return state;
+  const trackedSecondary = withOffset(secondary, { shards, now });
+  return abortOutage(
+    { ...state, secondary: trackedSecondary },
+    trackedSecondary.isOffsetStill === false ? advancingOffsetCause : undefined,
+  );
 };
 
-type Secondary = HeldOutage['secondary'];
+type Secondary = SimulatedOutage['secondary'];
 
 /**
  * The plug reached the secondary. This proves that a pause does not stop replication only if the secondary was paused
  * throughout and its offset never stopped.
  */
-const explainPlugArrival = ({ mayHaveLapsed, stoppedAtOffset }: Secondary): GivenUp => {
+const explainPlugArrival = ({ mayHaveLapsed, stoppedAtOffset }: Secondary): AbortCause => {
   if (mayHaveLapsed) return { end: 'NotPaused', detail: "the game day did not renew the secondary's pause in time" };
   return stoppedAtOffset === undefined
     ? { end: 'ReplicationWentOn', detail: 'pausing the secondary did not stop replication' }
@@ -189,7 +205,7 @@ const explainPlugArrival = ({ mayHaveLapsed, stoppedAtOffset }: Secondary): Give
  * While the replication link is up, the health checks treat a moving offset as arriving data, so no run would ever
  * promote.
  */
-const offsetMoves: GivenUp = {
+const advancingOffsetCause: AbortCause = {
   end: 'ReplicationWentOn',
   detail: 'the replication offset of the paused secondary keeps advancing',
 };
@@ -211,8 +227,8 @@ const withOffset = (
  * Whether the game day has aborted and no run can still request a promotion. `now` is the time before this round's
  * reads.
  */
-export const isDrained = (held: HeldOutage, now: number): boolean =>
-  held.givenUp !== undefined && promotionSince(held) === undefined && now >= held.secondary.pausedUntil + drainMs;
+export const isDrained = (state: SimulatedOutage, now: number): boolean =>
+  state.givenUp !== undefined && getPromotionStart(state) === undefined && now >= state.secondary.pausedUntil + drainMs;
 
 interface FinalCheck {
   readonly isJournalRead: boolean;
@@ -227,11 +243,11 @@ interface FinalCheck {
  * a promotion from the console shows only in the status. When this is uncertain, writes stay paused for as long as they
  * would for a promotion, and the result cannot be reported as lossless.
  */
-export const afterDrain = (held: HeldOutage, check: FinalCheck): HeldOutage | undefined => {
+export const resolveDrainedOutage = (state: SimulatedOutage, check: FinalCheck): SimulatedOutage | undefined => {
   const { isJournalRead, status, freezeSeconds, now } = check;
-  if (status === undefined ? isJournalRead : status !== 'modifying') return held;
-  if (now < held.secondary.pausedUntil + drainMs + freezeSeconds * 1000) return undefined;
-  return { ...held, fence: { broken: 'a promotion may be in progress', ...held.fence } };
+  if (status === undefined ? isJournalRead : status !== 'modifying') return state;
+  if (now < state.secondary.pausedUntil + drainMs + freezeSeconds * 1000) return undefined;
+  return { ...state, fence: { broken: 'a promotion may be in progress', ...state.fence } };
 };
 
 interface Progress {
@@ -245,9 +261,12 @@ interface Progress {
  * Whether the primary's pause is no longer needed for a promotion. As in a switchover, writes wait for at most `freeze`
  * while nothing has been promoted. After the promotion, any write to the old primary would be lost.
  */
-export const isPromotionOver = (held: HeldOutage, { policy, isJournalRead, hasRunEnded, now }: Progress): boolean => {
-  const { fence, secondary, call } = held;
-  const since = promotionSince(held);
+export const isPromotionOver = (
+  state: SimulatedOutage,
+  { policy, isJournalRead, hasRunEnded, now }: Progress,
+): boolean => {
+  const { fence, secondary, call } = state;
+  const since = getPromotionStart(state);
   if (since === undefined) return false;
   if (now - Date.parse(since) > (secondary.isPromoted ? policy.promotion : policy.freeze) * 1000) return true;
   const isPauseOver = fence.demotedAt !== undefined || now > fence.until;
@@ -258,27 +277,31 @@ export const isPromotionOver = (held: HeldOutage, { policy, isJournalRead, hasRu
  * Returns the result of a finished outage. The primary counts as moved, and is failed back, only if nothing suggests a
  * real outage: the old primary stayed paused until it became a replica, and its last write is on the new primary.
  */
-export const getOutageResult = (held: HeldOutage): GameDayMove => {
-  const { fence, secondary, call, promotingSince, givenUp } = held;
-  const over = { isOver: true, execution: call?.execution ?? '', attempt: 1, held };
-  if (givenUp && !call && promotingSince === undefined) {
+export const getOutageResult = (state: SimulatedOutage): GameDayMove => {
+  const { fence, secondary, call, promotingSince, givenUp: abortCause } = state;
+  const baseResult = { isOver: true, execution: call?.execution ?? '', attempt: 1, held: state };
+  if (abortCause && !call && promotingSince === undefined) {
     // The plug was the primary's last write before its pause ended.
     const isLossless = fence.broken === undefined && secondary.isCaughtUp === true;
-    return { ...over, ...givenUp, isMoved: false, isLossless };
+    return { ...baseResult, ...abortCause, isMoved: false, isLossless };
   }
-  const unmoved = { ...over, isMoved: false, isLossless: false };
+  const unmovedResult = { ...baseResult, isMoved: false, isLossless: false };
   if (!call)
-    return { ...unmoved, end: 'PromotedByOthers', detail: 'the secondary was promoted, but not by any known run' };
+    return {
+      ...unmovedResult,
+      end: 'PromotedByOthers',
+      detail: 'the secondary was promoted, but not by any known run',
+    };
   if (call.publishedAt === undefined)
-    return { ...unmoved, end: 'NotPublished', detail: 'the promotion was requested but not published in time' };
-  const unproven = findMissingProof(held);
+    return { ...unmovedResult, end: 'NotPublished', detail: 'the promotion was requested but not published in time' };
+  const missingProof = findMissingProof(state);
   const outageMs = Date.parse(call.publishedAt) - Date.parse(fence.raisedAt);
-  return unproven === undefined
-    ? { ...over, end: 'Promoted', isMoved: true, isLossless: true, outageMs }
-    : { ...unmoved, end: 'Promoted', detail: unproven, outageMs };
+  return missingProof === undefined
+    ? { ...baseResult, end: 'Promoted', isMoved: true, isLossless: true, outageMs }
+    : { ...unmovedResult, end: 'Promoted', detail: missingProof, outageMs };
 };
 
-const findMissingProof = ({ fence, secondary }: HeldOutage): string | undefined => {
+const findMissingProof = ({ fence, secondary }: SimulatedOutage): string | undefined => {
   if (fence.broken !== undefined) return fence.broken;
   if (fence.demotedAt === undefined) return 'the old primary did not become a replica';
   return secondary.isPromoted && secondary.isMarked

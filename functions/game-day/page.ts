@@ -4,7 +4,7 @@ import type { Region } from '../contract/region.ts';
 import type { Page, PageRequest } from '../paging/pages/page.ts';
 import { toSentence, withFullStop } from '../shared/sentence.ts';
 import { minuteMs } from '../shared/time.ts';
-import { getOutagePageFields, outageFacts } from './outage-pages.ts';
+import { getOutagePageFields, listOutageFacts } from './outage-pages.ts';
 
 interface GameDayPageInput {
   readonly report: GameDayReport;
@@ -16,10 +16,10 @@ interface GameDayPageInput {
  * The page for a game day's result. If the primary is not in its home Region, the page includes the request to fail
  * back.
  */
-export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page => {
+export const buildGameDayPage = ({ report, state, region }: GameDayPageInput): Page => {
   const { datastore, verdict, reason, criteria, primary } = report;
   const { day } = state;
-  const isHome = primary === day.home && !mayLeave(state);
+  const isHome = primary === day.home && !mayStillMoveAway(state);
   return {
     kind: 'gameDay',
     datastore,
@@ -27,7 +27,7 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
     headline: verdict,
     clients: getClientsVerdict(state, report),
     todo: getNextAction(report, isHome),
-    facts: [toSentence(reason), ...listMoveProblems(state), ...outageFacts(report, state)],
+    facts: [toSentence(reason), ...listMoveProblems(state), ...listOutageFacts(report, state)],
     details: criteria.map(
       ({ criterion, value = 'not measured', limit, passed }) =>
         `${passed ? 'passed' : 'FAILED'}: ${criterion}: ${value} (limit: ${limit})`,
@@ -36,7 +36,7 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
       ? []
       : [
           {
-            ...homeRequest(day),
+            ...buildFailbackRequest(day),
             why: `To fail back, once ${day.home} is healthy and no run is in progress`,
             condition: 'once',
           },
@@ -44,7 +44,7 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
     execution: day.execution.id,
     about: ['Game days'],
     wakes: verdict === 'failed',
-    ...(state.movedHome?.end && getOvertakenFields(report)),
+    ...(state.movedHome?.end && getPreemptedFields(report)),
     ...getOutagePageFields(report, state),
   };
 };
@@ -53,12 +53,12 @@ export const gameDayPage = ({ report, state, region }: GameDayPageInput): Page =
  * Someone else moved the primary, and that move sends its own pages. Only a criterion that failed before that move
  * needs attention.
  */
-const getOvertakenFields = ({ criteria }: GameDayReport): Partial<Page> => {
-  const wakes = criteria.some(({ passed }) => !passed);
+const getPreemptedFields = ({ criteria }: GameDayReport): Partial<Page> => {
+  const isUrgent = criteria.some(({ passed }) => !passed);
   return {
     clients: { state: 'unchecked', detail: 'the game day ended early and will not make any further changes' },
-    todo: wakes ? repairAdvice : 'Run the game day again when convenient.',
-    wakes,
+    todo: isUrgent ? repairAdvice : 'Run the game day again when convenient.',
+    wakes: isUrgent,
   };
 };
 
@@ -68,7 +68,7 @@ const repairAdvice = 'Fix the failures listed below. A real failover may have th
  * Whether the first move may still take the primary away from the home Region. Either its end was not observed, or
  * `MoveAway` failed and may or may not have started a run.
  */
-const mayLeave = ({ alarm, movedAway, error }: GameDayState): boolean =>
+const mayStillMoveAway = ({ alarm, movedAway, error }: GameDayState): boolean =>
   movedAway ? !movedAway.isOver || movedAway.end === 'NotPublished' : alarm?.isOver === true && error !== undefined;
 
 /**
@@ -81,7 +81,7 @@ const listMoveProblems = ({ day, movedAway, movedHome }: GameDayState): readonly
     { to: day.home, move: movedHome },
   ].flatMap(({ to, move }) =>
     move?.detail === undefined || move.isMoved || move.end
-      ? (move?.degraded ?? []).map((each) => withFullStop(`During the move to ${to}, ${each}`))
+      ? (move?.degraded ?? []).map((problem) => withFullStop(`During the move to ${to}, ${problem}`))
       : [withFullStop(`The move to ${to} did not succeed: ${move.detail}`)],
   );
 
@@ -98,23 +98,24 @@ const getClientsVerdict = (
 ): AvailabilityVerdict => {
   const { day, movedAway, soak, movedHome, rollouts } = state;
   const rollout = movedHome?.isMoved ? rollouts?.home : rollouts?.away;
-  const unknown = (detail: string): AvailabilityVerdict => ({ state: 'unknown', detail });
-  const unchecked = (detail: string): AvailabilityVerdict => ({ state: 'unchecked', detail });
+  const toUnknown = (detail: string): AvailabilityVerdict => ({ state: 'unknown', detail });
+  const toUnchecked = (detail: string): AvailabilityVerdict => ({ state: 'unchecked', detail });
   if (day.hasServices && movedAway?.isMoved && rollout?.followedMs === undefined)
-    return unknown(rollout?.detail ?? 'the ECS services were not confirmed to have picked up the new endpoint');
-  if (movedHome?.isMoved && primary === day.home) return servedAfter(movedHome, `${day.home} is the primary again`);
+    return toUnknown(rollout?.detail ?? 'the ECS services were not confirmed to have picked up the new endpoint');
+  if (movedHome?.isMoved && primary === day.home)
+    return buildWritableVerdict(movedHome, `${day.home} is the primary again`);
   if (movedHome?.isOver === false)
-    return unknown(`a run may still move the primary to ${day.home}, and writes are paused while it does`);
+    return toUnknown(`a run may still move the primary to ${day.home}, and writes are paused while it does`);
   if (soak?.alarm !== undefined)
-    return unknown(`the last check, with ${day.away} as the primary, found that ${soak.alarm}`);
+    return toUnknown(`the last check, with ${day.away} as the primary, found that ${soak.alarm}`);
   const isRecent = soak !== undefined && Date.parse(closedAt) - Date.parse(soak.until) < writeValidForMs;
   if (soak && soak.failed === 0 && isRecent && primary === day.away)
-    return servedAfter(movedAway, `${day.away} is the primary and accepted the last test write`);
+    return buildWritableVerdict(movedAway, `${day.away} is the primary and accepted the last test write`);
   if (soak && soak.failed === 0) return { state: 'earlier', when: 'Before the failback', writer: day.away };
-  if (soak) return unknown(`${soak.failed} of ${soak.writes} writes failed while ${day.away} was the primary`);
-  if (mayLeave(state)) return unchecked(`a run may still move the primary to ${day.away}`);
-  if (movedAway?.isMoved) return unchecked(`no test write was made after the move to ${day.away}`);
-  return unchecked(
+  if (soak) return toUnknown(`${soak.failed} of ${soak.writes} writes failed while ${day.away} was the primary`);
+  if (mayStillMoveAway(state)) return toUnchecked(`a run may still move the primary to ${day.away}`);
+  if (movedAway?.isMoved) return toUnchecked(`no test write was made after the move to ${day.away}`);
+  return toUnchecked(
     movedAway ? `the move to ${day.away} did not succeed` : 'the primary was not moved, and nothing was changed',
   );
 };
@@ -123,7 +124,7 @@ const getClientsVerdict = (
  * The game day has already waited for the ECS services. Its test writes use only the parameter, so the DNS state comes
  * from the move's result.
  */
-const servedAfter = (move: GameDayMove | undefined, detail: string): AvailabilityVerdict => ({
+const buildWritableVerdict = (move: GameDayMove | undefined, detail: string): AvailabilityVerdict => ({
   state: 'served',
   detail,
   groups: [{ kind: 'services', state: 'served' }, ...(move?.degraded ? [unverifiedDnsGroup] : [])],
@@ -144,7 +145,7 @@ const getNextAction = ({ verdict }: GameDayReport, isHome: boolean): string | un
 };
 
 /** The switchover that fails back after a game day has left the primary outside its home Region. */
-export const homeRequest = ({ datastore, home }: GameDayState['day']): PageRequest => ({
+export const buildFailbackRequest = ({ datastore, home }: GameDayState['day']): PageRequest => ({
   why: 'To fail back to the home Region',
   region: home,
   input: { datastore, mode: 'switchover', reason: 'failback after a game day' },

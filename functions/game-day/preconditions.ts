@@ -3,23 +3,23 @@ import type { Datastore } from '../contract/config.ts';
 import type { Deployment } from '../contract/deployment.ts';
 import type { FailoverBlocker, Incident } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
-import { isPausing } from '../paging/lead/game-day.ts';
+import { isGameDayPausing } from '../paging/lead/game-day.ts';
 import { hasEnded } from '../paging/outage-log.ts';
 import type { CallResult, GroupView } from '../ports.ts';
 import { isBlocking } from '../problems/problem.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { formatDateTime } from '../shared/time.ts';
 import { describeSwitch, type EffectiveAutomation, mayAct } from '../state/automation-switch.ts';
-import { isApprovalObsolete } from '../state/claim.ts';
+import { isApprovalObsolete } from '../state/lock.ts';
 import type { ClientAlarm, PublishedResult } from '../state/observation.ts';
-import { onlyPrimary } from '../state/roles.ts';
+import { getSinglePrimary } from '../state/roles.ts';
 
 /** The facts that a game day needs about a member Region. Every member has to follow both moves. */
 export interface MemberFacts {
   readonly region: Region;
   readonly group: CallResult<GroupView>;
   readonly published: PublishedResult;
-  readonly inForce: EffectiveAutomation;
+  readonly effectiveAutomation: EffectiveAutomation;
   /** The blockers for the next failover, as last found by the Region's `Reconcile`. */
   readonly obstacles: CallResult<readonly FailoverBlocker[]>;
 }
@@ -31,7 +31,7 @@ export interface GameDayFacts {
   readonly now: number;
   readonly clientAlarms: readonly ClientAlarm[];
   /** The reason that DNS clients could not follow the move away from the home Region. */
-  readonly dnsObstacle?: string | undefined;
+  readonly dnsBlocker?: string | undefined;
 }
 
 /**
@@ -44,22 +44,24 @@ export const findGameDayBlocker = ({
   incident,
   now,
   clientAlarms,
-  dnsObstacle: dnsBlocker,
+  dnsBlocker,
 }: GameDayFacts): string | undefined => {
-  const [unsettled] = members.flatMap((member) => describeUnsettledMember(member, home) ?? []);
-  if (unsettled) return unsettled;
-  const busy = findJournalBlocker(incident, now);
-  if (busy !== undefined) return busy;
-  const raised = clientAlarms.map(({ alarm }) => valueIfAnswered(alarm)).find((alarm) => alarm?.state === 'ALARM');
-  if (raised) return `${raised.name} is in ALARM`;
+  const [memberBlocker] = members.flatMap((member) => describeUnsettledMember(member, home) ?? []);
+  if (memberBlocker) return memberBlocker;
+  const journalBlocker = findJournalBlocker(incident, now);
+  if (journalBlocker !== undefined) return journalBlocker;
+  const firingAlarm = clientAlarms
+    .map(({ alarm }) => valueOrUndefined(alarm))
+    .find((alarm) => alarm?.state === 'ALARM');
+  if (firingAlarm) return `${firingAlarm.name} is in ALARM`;
   return members.flatMap((member) => describeUnreadyMember(member, home) ?? [])[0] ?? dnsBlocker;
 };
 
 /** Returns any reason in the journal not to start a game day. */
 export const findJournalBlocker = (incident: Incident, now: number): string | undefined => {
-  const { claim, outage, gameDayPause } = incident;
-  if (isPausing(gameDayPause, now)) return 'another game day is pausing its writes';
-  if (claim && !isApprovalObsolete(incident)) return `another run is in progress: ${claim.owner}`;
+  const { claim: lock, outage, gameDayPause } = incident;
+  if (isGameDayPausing(gameDayPause, now)) return 'another game day is pausing its writes';
+  if (lock && !isApprovalObsolete(incident)) return `another run is in progress: ${lock.owner}`;
   return outage && outage.servedSince === undefined
     ? `an outage has been in progress since ${formatDateTime(outage.since)}`
     : undefined;
@@ -84,17 +86,17 @@ export interface SimulatedOutageFacts extends Pick<GameDayFacts, 'home' | 'incid
  * not been tested.
  */
 export const findOutageBlocker = (facts: SimulatedOutageFacts): string | undefined => {
-  const { home, away, datastore, automation, deployments, incident, promotedAt, now } = facts;
+  const { home, away: targetRegion, datastore, automation, deployments, incident, promotedAt, now } = facts;
   const { gameDays, network, clientAlarms, policy } = datastore;
   if (gameDays?.outageLimit === undefined) return 'an outage needs gameDays.outageLimit in the configuration';
   if (!facts.hasPassedGameDay)
     return 'an outage requires a regular game day first, and none has passed in the last 90 days';
-  const [local, remote] = deployments.map(valueIfAnswered);
-  if (local === undefined || local !== remote)
-    return `could not confirm that ${home} runs the same version and configuration as ${away}: deploy both Regions`;
+  const [localDeployment, remoteDeployment] = deployments.map(valueOrUndefined);
+  if (localDeployment === undefined || localDeployment !== remoteDeployment)
+    return `could not confirm that ${home} runs the same version and configuration as ${targetRegion}: deploy both Regions`;
   // The primary Region's API keeps responding during a game day, so it cannot confirm the outage.
-  if (automation === 'auto' && !(network[away]?.reachesOthers && clientAlarms.length > 0))
-    return `with automation set to auto, confirming an outage requires reachesOthers in ${away} and a client alarm`;
+  if (automation === 'auto' && !(network[targetRegion]?.reachesOthers && clientAlarms.length > 0))
+    return `with automation set to auto, confirming an outage requires reachesOthers in ${targetRegion} and a client alarm`;
   const cooldownEnd = (promotedAt ?? Number.NEGATIVE_INFINITY) + policy.cooldown * 1000;
   if (now < cooldownEnd)
     return print(
@@ -108,7 +110,7 @@ export const findOutageBlocker = (facts: SimulatedOutageFacts): string | undefin
 
 const describeUnsettledMember = ({ region, group }: MemberFacts, home: Region): string | undefined => {
   if (group.outcome !== 'answered') return `${region} is not responding: ${group.detail}`;
-  const primary = onlyPrimary(group.value);
+  const primary = getSinglePrimary(group.value);
   if (primary !== home) return `the primary is ${primary ?? 'unclear'}, but its home Region is ${home}`;
   return group.value.status === 'available'
     ? undefined
@@ -116,14 +118,15 @@ const describeUnsettledMember = ({ region, group }: MemberFacts, home: Region): 
 };
 
 const describeUnreadyMember = (
-  { region, published, inForce, obstacles }: MemberFacts,
+  { region, published, effectiveAutomation, obstacles: blockers }: MemberFacts,
   home: Region,
 ): string | undefined => {
-  if (!mayAct(inForce.automation)) return `the automation switch in ${region} is ${describeSwitch(inForce)}`;
+  if (!mayAct(effectiveAutomation.automation))
+    return `the automation switch in ${region} is ${describeSwitch(effectiveAutomation)}`;
   if (published.outcome !== 'answered') return `the parameter in ${region} cannot be read: ${published.detail}`;
   if (published.value?.primaryRegion !== home) return `the parameter in ${region} does not point to ${home}`;
-  if (obstacles.outcome !== 'answered') return `Reconcile in ${region} is not responding: ${obstacles.detail}`;
-  const blocker = obstacles.value.find(isBlocking);
+  if (blockers.outcome !== 'answered') return `Reconcile in ${region} is not responding: ${blockers.detail}`;
+  const blocker = blockers.value.find(isBlocking);
   // To avoid waiting for `Reconcile`, an operator can start a failover dry run, which rechecks immediately.
   return blocker && `${blocker.reason}: ${blocker.detail}. Reconcile in ${region} will check again within five minutes`;
 };

@@ -1,4 +1,4 @@
-import { serviceName } from '../contract/ecs-services.ts';
+import { formatServiceName } from '../contract/ecs-services.ts';
 import type { Rollout } from '../contract/game-day.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
@@ -6,7 +6,7 @@ import { usesCurrentEndpoint } from '../paging/lead/groups.ts';
 import { isBlocking } from '../problems/problem.ts';
 import { stallMs } from '../restart/rollout.ts';
 import { formatServiceState, listServiceStates, type RegionServices } from '../restart/service-state.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 
 /** Tracks a datastore's ECS services during a game day. Each move restarts them. */
@@ -28,15 +28,15 @@ interface Facts {
 
 /** Returns the reason that the services would not pick up a new endpoint now. */
 export const findServiceBlocker = (facts: Facts): string | undefined => {
-  const open = listServiceStates(facts).find((each) => !usesCurrentEndpoint(each));
-  if (open) return `the ECS service ${formatServiceState(open)}`;
-  const [first] = facts.regions.flatMap(({ region, services, note }) =>
+  const pendingServices = listServiceStates(facts).find((service) => !usesCurrentEndpoint(service));
+  if (pendingServices) return `the ECS service ${formatServiceState(pendingServices)}`;
+  const [firstEntry] = facts.regions.flatMap(({ region, services, note: record }) =>
     services
-      .flatMap((service) => valueIfAnswered(note)?.services[serviceName(service)]?.findings ?? [])
+      .flatMap((service) => valueOrUndefined(record)?.services[formatServiceName(service)]?.findings ?? [])
       .filter(isBlocking)
       .map(({ reason, detail }) => `${reason} in ${region}: ${detail}`),
   );
-  return first;
+  return firstEntry;
 };
 
 /**
@@ -44,11 +44,11 @@ export const findServiceBlocker = (facts: Facts): string | undefined => {
  * that the failback can proceed.
  */
 export const trackRollout = (
-  before: Rollout | undefined,
+  previousRollout: Rollout | undefined,
   { to, ...facts }: Facts & { readonly to: Region },
 ): Rollout => {
   const { published, now } = facts;
-  const since = before?.since ?? now.toISOString();
+  const since = previousRollout?.since ?? now.toISOString();
   const waitedMs = now.getTime() - Date.parse(since);
   const isElsewhere = published !== undefined && published.primaryRegion !== to;
   if (isElsewhere)
@@ -58,9 +58,13 @@ export const trackRollout = (
       detail: `the parameter points to ${published.primaryRegion}, not ${to}`,
     };
 
-  const open = listServiceStates(facts).filter((each) => !usesCurrentEndpoint(each));
-  const stuck = open.find(({ state }) => state === 'stuck');
-  const [first] = open;
-  if (!first) return { isOver: true, since, followedMs: waitedMs };
-  return { isOver: waitedMs >= (stuck ? graceMs : maxRolloutMs), since, detail: formatServiceState(stuck ?? first) };
+  const pendingServices = listServiceStates(facts).filter((service) => !usesCurrentEndpoint(service));
+  const stuckService = pendingServices.find(({ state }) => state === 'stuck');
+  const [firstEntry] = pendingServices;
+  if (!firstEntry) return { isOver: true, since, followedMs: waitedMs };
+  return {
+    isOver: waitedMs >= (stuckService ? graceMs : maxRolloutMs),
+    since,
+    detail: formatServiceState(stuckService ?? firstEntry),
+  };
 };

@@ -1,9 +1,9 @@
 import type { GameDay } from '../contract/game-day.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
-import { freshPoint } from '../decision/client-alarms.ts';
+import { getFreshDataPoint } from '../decision/client-alarms.ts';
 import type { AlarmView } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { ClientAlarm } from '../state/observation.ts';
 
@@ -25,19 +25,19 @@ interface Times {
  * Returns the name of a client alarm that indicates a problem after the move. The move's own write pause does not
  * count.
  */
-export const alarmAfterMove = (alarms: readonly ClientAlarm[], times: Times): string | undefined =>
+export const findAlarmAfterMove = (alarms: readonly ClientAlarm[], times: Times): string | undefined =>
   alarms
-    .map(({ alarm, children }) => ({ view: valueIfAnswered(alarm), parts: valueIfAnswered(children) ?? [] }))
-    .find(({ view, parts }) => {
+    .map(({ alarm, children }) => ({ view: valueOrUndefined(alarm), parts: valueOrUndefined(children) ?? [] }))
+    .find(({ view, parts: childAlarms }) => {
       if (view?.state !== 'ALARM') return false;
-      const raised = parts.filter(({ state }) => state === 'ALARM');
-      return (raised.length > 0 ? raised : [view]).some((each) => isAfterMove(each, times));
+      const firingChildren = childAlarms.filter(({ state }) => state === 'ALARM');
+      return (firingChildren.length > 0 ? firingChildren : [view]).some((candidate) => isAfterMove(candidate, times));
     })?.view?.name;
 
 const isAfterMove = (alarm: AlarmView, { followedAt, now }: Times): boolean => {
   const { recent, periodSeconds = 60 } = alarm;
   if (recent.some(({ breaches, at }) => breaches && at.getTime() >= followedAt)) return true;
-  const isRecovering = freshPoint(alarm, now)?.breaches === false;
+  const isRecovering = getFreshDataPoint(alarm, now)?.breaches === false;
   return !isRecovering && now - followedAt >= recoveryPeriods * periodSeconds * 1000 + evaluationMs;
 };
 
@@ -46,6 +46,6 @@ const isAfterMove = (alarm: AlarmView, { followedAt, now }: Times): boolean => {
  * based on the parameter in the game day's target Region.
  */
 export const findLaterPrimary = (
-  { away }: Pick<GameDay, 'away'>,
+  { away: targetRegion }: Pick<GameDay, 'away'>,
   parameter: Pick<PublishedEndpoint, 'primaryRegion'> | undefined,
-): Region | undefined => (parameter?.primaryRegion === away ? undefined : parameter?.primaryRegion);
+): Region | undefined => (parameter?.primaryRegion === targetRegion ? undefined : parameter?.primaryRegion);

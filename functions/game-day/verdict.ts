@@ -1,17 +1,17 @@
 import type { Datastore } from '../contract/config.ts';
-import type { Criterion, GameDayMove, GameDayReport, GameDayState, UnopenedGameDay } from '../contract/game-day.ts';
+import type { Criterion, FailedGameDayStart, GameDayMove, GameDayReport, GameDayState } from '../contract/game-day.ts';
 import { rehearsalKeys } from '../contract/game-day-setup.ts';
 import type { Region } from '../contract/region.ts';
-import { describeCaught } from '../shared/errors.ts';
+import { describeCaughtError } from '../shared/errors.ts';
 import { formatDuration, formatUpperBound, minuteMs } from '../shared/time.ts';
-import { buildOutageReport, couldNotSimulate, failoverMs } from './outage-report.ts';
+import { buildOutageReport, couldNotSimulate, getFailoverDowntimeMs } from './outage-report.ts';
 import { maxRolloutMs } from './rollout.ts';
 
 /** How long forced alarms may take to reach `ReceiveAlarm`. CloudWatch evaluates alarms every minute. */
 export const alarmPathMs = 5 * minuteMs;
 
 /** Returns the keys of the rehearsals that a game day passed. */
-export const rehearsalsPassed = ({ verdict }: GameDayReport, { alarm }: GameDayState): readonly string[] => [
+export const listPassedRehearsals = ({ verdict }: GameDayReport, { alarm }: GameDayState): readonly string[] => [
   ...(verdict === 'passed' ? [rehearsalKeys.gameDay] : []),
   ...(alarm?.passedMs !== undefined ? [rehearsalKeys.alarm] : []),
 ];
@@ -21,19 +21,19 @@ type Criteria = NonNullable<Datastore['gameDays']>['criteria'];
 const formatMeasurement = (ms: number | undefined): string | undefined =>
   ms === undefined ? undefined : formatUpperBound(ms);
 
-const downtimeCriterion = (criterion: string, ms: number | undefined, { outage }: Criteria): Criterion => ({
+const evaluateDowntime = (criterion: string, ms: number | undefined, { outage }: Criteria): Criterion => ({
   criterion,
   limit: `${outage} s`,
   value: formatMeasurement(ms),
   passed: ms !== undefined && ms <= outage * 1000,
 });
 
-const switchoverCriteria = (name: string, move: GameDayMove | undefined, criteria: Criteria): readonly Criterion[] => [
-  downtimeCriterion(`clients wait while the primary moves ${name}`, move?.outageMs, criteria),
-  ...dataLossCriteria(name, move),
+const evaluateSwitchover = (name: string, move: GameDayMove | undefined, criteria: Criteria): readonly Criterion[] => [
+  evaluateDowntime(`clients wait while the primary moves ${name}`, move?.outageMs, criteria),
+  ...evaluateDataLoss(name, move),
 ];
 
-const dataLossCriteria = (name: string, move: GameDayMove | undefined): readonly Criterion[] => {
+const evaluateDataLoss = (name: string, move: GameDayMove | undefined): readonly Criterion[] => {
   const { isLossless, degraded } = { ...move };
   const loss = isLossless ? 'none' : 'possible';
   return [
@@ -67,13 +67,13 @@ export interface VerdictFacts {
   readonly closedAt: string;
 }
 
-const moveAwayCriteria = (state: GameDayState, facts: VerdictFacts): readonly Criterion[] => {
+const evaluateFirstMove = (state: GameDayState, facts: VerdictFacts): readonly Criterion[] => {
   const { day, alarm, movedAway } = state;
   if (day.outage) {
     const criterion = 'clients wait for the failover, beside persistence and approval';
     return [
-      downtimeCriterion(criterion, failoverMs(state, facts), facts.criteria),
-      ...dataLossCriteria('away', movedAway),
+      evaluateDowntime(criterion, getFailoverDowntimeMs(state, facts), facts.criteria),
+      ...evaluateDataLoss('away', movedAway),
     ];
   }
   return [
@@ -83,19 +83,19 @@ const moveAwayCriteria = (state: GameDayState, facts: VerdictFacts): readonly Cr
       value: formatMeasurement(alarm?.passedMs),
       passed: alarm?.passedMs !== undefined,
     },
-    ...switchoverCriteria('away', movedAway, facts.criteria),
+    ...evaluateSwitchover('away', movedAway, facts.criteria),
   ];
 };
 
 /** Evaluates the criteria of a game day that started. A criterion that could not be measured fails. */
 const evaluateCriteria = (state: GameDayState, facts: VerdictFacts): readonly Criterion[] => [
-  ...moveAwayCriteria(state, facts),
-  ...serviceCriteria('away', state),
-  ...failbackCriteria(state, facts),
-  ...serviceCriteria('home', state),
+  ...evaluateFirstMove(state, facts),
+  ...evaluateServices('away', state),
+  ...evaluateFailback(state, facts),
+  ...evaluateServices('home', state),
 ];
 
-const serviceCriteria = (direction: 'away' | 'home', { day, rollouts }: GameDayState): readonly Criterion[] => {
+const evaluateServices = (direction: 'away' | 'home', { day, rollouts }: GameDayState): readonly Criterion[] => {
   const { followedMs, detail } = { ...rollouts?.[direction] };
   const criterion = `the ECS services follow the move ${direction}`;
   const value = formatMeasurement(followedMs) ?? detail;
@@ -104,7 +104,7 @@ const serviceCriteria = (direction: 'away' | 'home', { day, rollouts }: GameDayS
     : [];
 };
 
-const failbackCriteria = (
+const evaluateFailback = (
   { day, soak, movedHome }: GameDayState,
   { criteria, primary }: VerdictFacts,
 ): readonly Criterion[] => [
@@ -114,7 +114,7 @@ const failbackCriteria = (
     value: soak && `${soak.failed} of ${soak.writes} writes failed${soak.alarm === undefined ? '' : `; ${soak.alarm}`}`,
     passed: soak !== undefined && soak.writes > 0 && soak.failed === 0 && soak.alarm === undefined,
   },
-  ...switchoverCriteria('home', movedHome, criteria),
+  ...evaluateSwitchover('home', movedHome, criteria),
   {
     criterion: 'the primary is at home again',
     limit: day.home,
@@ -127,12 +127,12 @@ const failbackCriteria = (
  * Builds the state for a game day whose `OpenGameDay` step failed. The game day did not start, and nothing was changed.
  */
 export const buildUnopenedState = (
-  { state: { datastore, error }, execution }: UnopenedGameDay,
+  { state: { datastore, error }, execution }: FailedGameDayStart,
   { home, away }: Pick<GameDayState['day'], 'home' | 'away'>,
 ): GameDayState => {
   const { startedAt } = execution;
-  const held = describeCaught(error);
-  return { day: { datastore, home, away, execution, openedAt: startedAt, endsAt: startedAt, held } };
+  const blockReason = describeCaughtError(error);
+  return { day: { datastore, home, away, execution, openedAt: startedAt, endsAt: startedAt, held: blockReason } };
 };
 
 /** Builds the report for a finished game day. Pure. */
@@ -152,8 +152,8 @@ export const buildGameDayReport = (state: GameDayState, facts: VerdictFacts): Ga
   if (day.held !== undefined) return { ...base, verdict: 'held', reason: day.held, criteria: [] };
   if (day.dryRun) return { ...base, verdict: 'planned', reason: 'it would start now', criteria: [] };
   const criteria = omitUnmeasured(evaluateCriteria(state, facts));
-  const during = state.soak?.isOver ? `during the move to ${day.home}: ` : '';
-  if (error) return { ...base, verdict: 'failed', reason: `${during}${describeCaught(error)}`, criteria };
+  const phasePrefix = state.soak?.isOver ? `during the move to ${day.home}: ` : '';
+  if (error) return { ...base, verdict: 'failed', reason: `${phasePrefix}${describeCaughtError(error)}`, criteria };
   // Nothing was attempted after such an outage, so the other criteria are meaningless.
   if (outage && movedAway?.detail !== undefined) {
     const reason = `${couldNotSimulate(outage) ? 'the outage could not be simulated: ' : ''}${movedAway.detail}`;
@@ -164,14 +164,14 @@ export const buildGameDayReport = (state: GameDayState, facts: VerdictFacts): Ga
       ...base,
       verdict: 'failed',
       reason: `${movedHome.detail}`,
-      criteria: omitUnmeasured(moveAwayCriteria(state, facts)),
+      criteria: omitUnmeasured(evaluateFirstMove(state, facts)),
     };
-  const failed = criteria.find(({ passed }) => !passed);
-  return failed
-    ? { ...base, verdict: 'failed', reason: `not met: ${failed.criterion}`, criteria }
+  const failedCriterion = criteria.find(({ passed }) => !passed);
+  return failedCriterion
+    ? { ...base, verdict: 'failed', reason: `not met: ${failedCriterion.criterion}`, criteria }
     : { ...base, verdict: 'passed', reason: 'every criterion was met', criteria };
 };
 
 /** Omits the values that were not measured. */
-const omitUnmeasured = (evaluated: readonly Criterion[]): Criterion[] =>
-  evaluated.map(({ value, ...rest }) => ({ ...rest, ...(value !== undefined && { value }) }));
+const omitUnmeasured = (criteria: readonly Criterion[]): Criterion[] =>
+  criteria.map(({ value, ...rest }) => ({ ...rest, ...(value !== undefined && { value }) }));

@@ -1,25 +1,29 @@
 import * as z from 'zod';
 import { approvalRequests } from '../aws/approval-requests.ts';
 import { journal } from '../aws/journal.ts';
-import { type ApprovalWorkflowOutput, type ConsoleAnswer, parseAnswer } from '../contract/answer.ts';
 import type { ApprovalTerms } from '../contract/approval.ts';
+import {
+  type ApprovalWorkflowOutput,
+  type ConsoleResponse,
+  parseConsoleResponse,
+} from '../contract/approval-response.ts';
 import { InvalidRequest } from '../contract/errors.ts';
 import { Run } from '../contract/execution.ts';
 import type { Settings } from '../contract/settings.ts';
-import { checkSecondApprover, requireOpenRequest, toTaskAnswer } from '../decision/answer.ts';
+import { checkSecondApprover, requireOpenRequest, toTaskResponse } from '../decision/approval-response.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { ApprovalRequests, Ports } from '../ports.ts';
-import { executionLink } from '../shared/console-link.ts';
-import { whileThrottled } from '../shared/while-throttled.ts';
-import { ownerExecutionArn } from '../state/claim.ts';
+import { buildExecutionLink } from '../shared/console-link.ts';
+import { retryWhileThrottled } from '../shared/retry-throttled.ts';
+import { getOwnerExecutionArn } from '../state/lock.ts';
 import { getDatastore } from '../state/observation.ts';
 import { parsePrincipal } from '../state/principal.ts';
 
 type HandlerPorts = Pick<Ports, 'clock' | 'journal'> & { readonly questions: ApprovalRequests };
 
-const AnswerInput = z.object({ answer: z.unknown() });
+const ResponseInput = z.object({ answer: z.unknown() });
 
 /** Only the fields that are needed from the waiting run, which may have started under a different release. */
 const WaitingRun = z.object({ run: Run.pick({ trigger: true, requestedBy: true }).loose() });
@@ -32,27 +36,31 @@ const WaitingRun = z.object({ run: Run.pick({ trigger: true, requestedBy: true }
  */
 export const answerRequest =
   ({ clock, journal, questions }: HandlerPorts, { region, config }: Settings) =>
-  async (input: z.infer<typeof AnswerInput>): Promise<ApprovalWorkflowOutput> => {
-    const answer = parseAnswer(input.answer);
-    getDatastore(config, answer.datastore);
-    const incident = await journal.readIncident(answer.datastore);
-    const { owner, asked } = requireOpenRequest(incident, { id: answer.request, region, now: clock.now().getTime() });
-    const person = parsePrincipal(answer.by);
-    if ('problem' in person) throw new InvalidRequest(`Enter your own name in "by": ${person.problem}.`);
+  async (input: z.infer<typeof ResponseInput>): Promise<ApprovalWorkflowOutput> => {
+    const response = parseConsoleResponse(input.answer);
+    getDatastore(config, response.datastore);
+    const incident = await journal.readIncident(response.datastore);
+    const { owner, asked: terms } = requireOpenRequest(incident, {
+      id: response.request,
+      region,
+      now: clock.now().getTime(),
+    });
+    const principal = parsePrincipal(response.by);
+    if ('problem' in principal) throw new InvalidRequest(`Enter your own name in "by": ${principal.problem}.`);
 
-    const execution = ownerExecutionArn(owner);
-    const link = executionLink(execution);
-    const closed = `The run has already received a response or has ended. See ${link ?? execution}`;
-    const waiting = await whileThrottled({ clock }, () => questions.read(execution));
-    if (!waiting) throw new InvalidRequest(closed);
-    if (checkSecondApprover({ ...WaitingRun.parse(waiting.state), asked }, answer) !== undefined)
-      throw new InvalidRequest(`${answer.by} started this run, so a different person must approve it.`);
+    const execution = getOwnerExecutionArn(owner);
+    const link = buildExecutionLink(execution);
+    const closedMessage = `The run has already received a response or has ended. See ${link ?? execution}`;
+    const waitingTask = await retryWhileThrottled({ clock }, () => questions.read(execution));
+    if (!waitingTask) throw new InvalidRequest(closedMessage);
+    if (checkSecondApprover({ ...WaitingRun.parse(waitingTask.state), asked: terms }, response) !== undefined)
+      throw new InvalidRequest(`${response.by} started this run, so a different person must approve it.`);
 
-    if (!answer.dryRun)
-      await questions.answer(waiting.token, toTaskAnswer(asked, answer)).catch((cause: unknown) => {
-        throw isTokenClosed(cause) ? new InvalidRequest(closed, { cause }) : cause;
+    if (!response.dryRun)
+      await questions.answer(waitingTask.token, toTaskResponse(terms, response)).catch((cause: unknown) => {
+        throw isTokenClosed(cause) ? new InvalidRequest(closedMessage, { cause }) : cause;
       });
-    return { ...describeResult(asked, answer), link, execution };
+    return { ...describeResult(terms, response), link, execution };
   };
 
 /** https://docs.aws.amazon.com/step-functions/latest/apireference/API_SendTaskSuccess.html */
@@ -60,7 +68,7 @@ const isTokenClosed = (error: unknown): boolean => ['TaskTimedOut', 'TaskDoesNot
 
 const describeResult = (
   { action, datastore, target }: ApprovalTerms,
-  { by, decline, dryRun }: ConsoleAnswer,
+  { by, decline, dryRun }: ConsoleResponse,
 ): Pick<ApprovalWorkflowOutput, 'summary' | 'outcome'> => {
   const change =
     action === 'promote' ? `the failover of ${datastore} to ${target}` : `the separation of ${datastore} in ${target}`;
@@ -71,5 +79,5 @@ const describeResult = (
     : { summary: `${by} approved ${change}. The run is rechecking everything.`, outcome: 'approved' };
 };
 
-export const answerRequestStep = step(AnswerInput, { clock, journal, questions: approvalRequests }, answerRequest);
+export const answerRequestStep = step(ResponseInput, { clock, journal, questions: approvalRequests }, answerRequest);
 export const handler = deployed(answerRequestStep);

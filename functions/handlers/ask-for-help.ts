@@ -6,22 +6,22 @@ import { isGdfDryRun } from '../contract/execution-name.ts';
 import { CaughtError, RunState } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { readLaterChecks } from '../health/io/read-later-checks.ts';
-import { isAssessmentOutdated, isAssessmentRecent, servedSinceAssessment } from '../health/signals-at-close.ts';
+import { getRecoveryAfterAssessment, isAssessmentOutdated, isAssessmentRecent } from '../health/signals-at-close.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
-import { separationCommand } from '../paging/pages/lines.ts';
+import { buildSeparationCommand } from '../paging/pages/lines.ts';
 import { renderPage } from '../paging/pages/page.ts';
-import { helpPage, promotionCommand, recoveredWithoutRun } from '../paging/pages/run-failed.ts';
+import { buildPromotionCommand, buildRunFailurePage, hasRecoveredWithoutRun } from '../paging/pages/run-failed.ts';
 import type { Ports } from '../ports.ts';
 import { getRemedy } from '../shared/errors.ts';
-import { getClaimOwner, isRedriven } from '../state/claim.ts';
+import { getLockOwner, isRedriven } from '../state/lock.ts';
 import { getDatastore } from '../state/observation.ts';
 
 /** Whether an operator responded to an approval request in this run, and is therefore waiting for the result. */
-const wasAnswered = ({ approval, separationApproval }: Partial<RunState>): boolean =>
+const hasOperatorResponded = ({ approval, separationApproval }: Partial<RunState>): boolean =>
   approval !== undefined || separationApproval !== undefined;
 
 /** Everything that the workflow collected before it failed. If the first state failed, that is only the request. */
@@ -43,20 +43,20 @@ export const askForHelp =
   (ports: HandlerPorts, { region, config }: Settings) =>
   async ({ state, execution }: z.infer<typeof AskForHelpInput>): Promise<{ told: string[] }> => {
     const { bus, clock, journal, log, pager } = ports;
-    const datastore = knownName(state, Object.keys(config.datastores));
-    const owner = state.run?.execution.id ?? getClaimOwner(execution);
-    const [incident, later] = await Promise.all([
+    const datastore = findConfiguredName(state, Object.keys(config.datastores));
+    const owner = state.run?.execution.id ?? getLockOwner(execution);
+    const [incident, laterChecks] = await Promise.all([
       datastore === undefined ? undefined : journal.readIncident(datastore).catch(() => 'unreadable' as const),
       datastore !== undefined && isAssessmentOutdated(state.assessment, clock.now())
         ? readLaterChecks(journal, datastore)
         : {},
     ]);
-    const recorded = incident === 'unreadable' ? undefined : incident?.intent;
-    const intent = incident === 'unreadable' ? incident : recorded?.owner === owner ? recorded : undefined;
+    const recordedIntent = incident === 'unreadable' ? undefined : incident?.intent;
+    const intent = incident === 'unreadable' ? incident : recordedIntent?.owner === owner ? recordedIntent : undefined;
     const recoveredAt = incident === 'unreadable' ? undefined : incident?.outage?.servedSince;
-    const servedSince = servedSinceAssessment(recoveredAt, state.assessment);
-    const page = (outage: string | undefined) =>
-      helpPage({
+    const servedSince = getRecoveryAfterAssessment(recoveredAt, state.assessment);
+    const buildPage = (outage: string | undefined) =>
+      buildRunFailurePage({
         region,
         execution: execution.id,
         datastore,
@@ -65,26 +65,27 @@ export const askForHelp =
         state,
         intent,
         servedSince,
-        later,
+        later: laterChecks,
         now: clock.now(),
-        byHand: datastore === undefined ? undefined : promotionCommand(getDatastore(config, datastore), region),
-        lastResort: datastore === undefined ? undefined : separationCommand(getDatastore(config, datastore), region),
+        byHand: datastore === undefined ? undefined : buildPromotionCommand(getDatastore(config, datastore), region),
+        lastResort:
+          datastore === undefined ? undefined : buildSeparationCommand(getDatastore(config, datastore), region),
         outage,
       });
     const { notified } = await notifyAll(log, {
       people: async () => {
         if (isGdfDryRun(execution.name) && (!state.run || isDryRun(state.run))) return;
         await (datastore === undefined
-          ? pager.page(page(undefined))
+          ? pager.page(buildPage(undefined))
           : pageOnce(ports, {
               datastore,
-              topic: recoveredWithoutRun({ servedSince, intent }) ? 'over' : `failed:${state.error.Error}`,
+              topic: hasRecoveredWithoutRun({ servedSince, intent }) ? 'over' : `failed:${state.error.Error}`,
               // `Reconcile` starts the next run within minutes, so the same failure is paged only once an hour.
-              skipsDeduplication: state.run?.trigger !== 'automatic' || wasAnswered(state),
+              skipsDeduplication: state.run?.trigger !== 'automatic' || hasOperatorResponded(state),
               since: isAssessmentRecent(state.assessment, clock.now())
                 ? state.assessment?.evidence.badSince
                 : undefined,
-              page,
+              page: buildPage,
             }));
       },
       machines: () =>
@@ -94,7 +95,7 @@ export const askForHelp =
         }),
       journal: async () => {
         if (datastore === undefined) return;
-        await journal.note(datastore, execution.name, renderPage(page(undefined), config).body);
+        await journal.note(datastore, execution.name, renderPage(buildPage(undefined), config).body);
       },
       nextRun: async () => {
         // After a redrive, a function from the earlier attempt may still be running. The lock is kept until that
@@ -112,10 +113,10 @@ export const askForHelp =
     return { told: notified };
   };
 
-const knownName = (
+const findConfiguredName = (
   { run, datastore }: z.infer<typeof AskForHelpInput>['state'],
-  known: readonly string[],
-): string | undefined => known.find((name) => name === (run?.datastore ?? datastore));
+  configuredNames: readonly string[],
+): string | undefined => configuredNames.find((name) => name === (run?.datastore ?? datastore));
 
 export const askForHelpStep = step(AskForHelpInput, { bus, clock, journal, log, pager }, askForHelp);
 export const handler = deployed(askForHelpStep);

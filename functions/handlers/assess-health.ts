@@ -17,20 +17,20 @@ import type { Settings } from '../contract/settings.ts';
 import { applyRecentDecline, isSeparationRequested, proposePromotion } from '../decision/approval.ts';
 import { listUnreachableMembers } from '../decision/assess.ts';
 import { chooseNextState, decide, findApprovalReason } from '../decision/decide.ts';
-import { maxPersistenceWaitMs, remainingPersistenceMs } from '../decision/replication.ts';
+import { getRemainingPersistenceMs, maxPersistenceWaitMs } from '../decision/replication.ts';
 import { planCalls } from '../failover/dry-run.ts';
-import { plannedDns, readDnsBlocker } from '../failover/io/planned-dns.ts';
+import { readDnsBlocker, readPlannedDns } from '../failover/io/planned-dns.ts';
 import { assessWithDns } from '../health/assess-observation.ts';
 import { evaluateAvailability } from '../health/availability.ts';
 import { type EvidencePorts, observeOutage } from '../health/io/gather.ts';
-import { signalsFromEvidence } from '../health/signals.ts';
+import { getSignalsFromEvidence } from '../health/signals.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import type { PlannedDns } from '../publication/dns-blockers.ts';
 import { getCurrentReadiness } from '../readiness/io/run-checks.ts';
-import { newClaim, stopIfRedriven } from '../state/claim.ts';
+import { createLock, throwIfRedriven } from '../state/lock.ts';
 import { getDatastore, type Observation } from '../state/observation.ts';
 import { tryFence } from '../switchover/io/fence.ts';
 
@@ -42,22 +42,25 @@ import { tryFence } from '../switchover/io/fence.ts';
  */
 export const assessHealth =
   (ports: EvidencePorts & Pick<Ports, 'clusterSettings' | 'log' | 'records' | 'subscribers'>, settings: Settings) =>
-  async ({ state: { run, assessment: before }, redrive }: StepInput): Promise<Assessment> => {
-    stopIfRedriven({ run, redrive });
+  async ({ state: { run, assessment: previous }, redrive }: StepInput): Promise<Assessment> => {
+    throwIfRedriven({ run, redrive });
     const datastore = getDatastore(settings.config, run.datastore);
     const observation = await observeOutage(ports, settings, run);
-    const planned = isDryRun(run) ? plannedDns(ports, observation) : undefined;
-    const trial = run.mode === 'switchover' ? await tryMove(ports, { run, observation, planned }) : undefined;
+    const plannedDnsRead = isDryRun(run) ? readPlannedDns(ports, observation) : undefined;
+    const trial =
+      run.mode === 'switchover'
+        ? await runSwitchoverChecks(ports, { run, observation, planned: plannedDnsRead })
+        : undefined;
     const evidence = assessWithDns(observation, {
       ...run,
       trial,
-      changeSince: before?.changeSince,
-      badSince: before?.evidence.badSince,
+      changeSince: previous?.changeSince,
+      badSince: previous?.evidence.badSince,
     });
-    const decided = decide(evidence, datastore.policy, ports.clock.now().getTime());
-    const decision = applyRecentDecline(decided, {
+    const initialDecision = decide(evidence, datastore.policy, ports.clock.now().getTime());
+    const decision = applyRecentDecline(initialDecision, {
       request: observation.incident.approval,
-      asks: proposePromotion(run.datastore, { decision: decided, evidence }),
+      asks: proposePromotion(run.datastore, { decision: initialDecision, evidence }),
       trigger: run.trigger,
       badSince: evidence.badSince,
       seconds: datastore.policy.approval,
@@ -65,33 +68,33 @@ export const assessHealth =
     });
     const isAlmostPersistent =
       findApprovalReason(evidence, decision.waived) === undefined &&
-      remainingPersistenceMs(evidence, datastore, ports.clock.now().getTime()) <= maxPersistenceWaitMs;
+      getRemainingPersistenceMs(evidence, datastore, ports.clock.now().getTime()) <= maxPersistenceWaitMs;
     const wouldCancelSeparationRequest =
       run.claim === 'contended' && isSeparationRequested(observation.incident.approval, ports.clock.now());
     const next = wouldCancelSeparationRequest ? 'close' : chooseNextState(decision, run, isAlmostPersistent);
     logDecision(ports, { run, decision, switchNote: evidence.switchNote });
-    await settleClaim(ports, run, next);
+    await updateLock(ports, run, next);
     return {
       assessedAt: ports.clock.now().toISOString(),
       ...(evidence.change && { changeSince: evidence.change.since }),
       next,
       decision,
       evidence,
-      ...(planned && {
-        plan: planCalls(observation, await planned, run),
+      ...(plannedDnsRead && {
+        plan: planCalls(observation, await plannedDnsRead, run),
         readiness: [
           ...(await getCurrentReadiness(ports, {
             settings,
             observation,
             memory: observation.memory,
-            isServed: evaluateAvailability(signalsFromEvidence(evidence)).state === 'served',
+            isServed: evaluateAvailability(getSignalsFromEvidence(evidence)).state === 'served',
           })),
         ],
       }),
     };
   };
 
-interface Trial {
+interface SwitchoverTrial {
   readonly run: Run;
   readonly observation: Observation;
   /** The Route 53 read that a dry run makes anyway. */
@@ -102,20 +105,22 @@ interface Trial {
  * Runs the tests that only a switchover needs: the fence, and whether DNS clients could follow. Writes are not paused
  * during these tests. An unreachable member already blocks the run, so in that case nothing is tested.
  */
-const tryMove = async (
+const runSwitchoverChecks = async (
   ports: EvidencePorts & Pick<Ports, 'records'>,
-  { run, observation, planned }: Trial,
+  { run, observation, planned: plannedDnsRead }: SwitchoverTrial,
 ): Promise<Omit<SwitchoverEvidence, 'dark'>> => {
   const isAllowed = run.allowStaleDns === true;
   if (listUnreachableMembers(observation).length > 0) return { dns: { isAllowed } };
   // A game day must end in the home Region, whatever has happened to DNS since it started.
   const isFailback =
     run.requestedBy === gameDayRequester && getGameDayTarget(observation.datastore) !== observation.here;
-  const [fence, obstacle] = await Promise.all([
+  const [fence, dnsBlocker] = await Promise.all([
     run.fence === false ? {} : tryFence(ports, { observation, execution: run.execution.id }),
-    isFailback ? undefined : readDnsBlocker(ports, { observation, planned: planned ?? plannedDns(ports, observation) }),
+    isFailback
+      ? undefined
+      : readDnsBlocker(ports, { observation, planned: plannedDnsRead ?? readPlannedDns(ports, observation) }),
   ]);
-  return { ...fence, dns: { isAllowed, ...(obstacle !== undefined && { obstacle }) } };
+  return { ...fence, dns: { isAllowed, ...(dnsBlocker !== undefined && { obstacle: dnsBlocker }) } };
 };
 
 /**
@@ -127,7 +132,8 @@ const logDecision = (
   { run, decision, switchNote }: { run: Run; decision: Decision; switchNote: string | undefined },
 ): void => {
   const { action, reason, objections, waived } = decision;
-  const formatGuards = (guards: readonly GuardViolation[]) => guards.map((one) => `${one.guard}: ${one.reason}`);
+  const formatGuards = (guards: readonly GuardViolation[]) =>
+    guards.map((violation) => `${violation.guard}: ${violation.reason}`);
   const { datastore, requestedBy } = run;
   const logContext = { datastore, execution: run.execution.name, requestedBy, action, reason, switchNote };
   log.info('decided', { ...logContext, objections: formatGuards(objections), waived: formatGuards(waived) });
@@ -137,19 +143,21 @@ const logDecision = (
  * A run that is waiting for evidence or approval lets other runs take its lock. A run that would promote either holds
  * the lock exclusively or stops here.
  */
-const settleClaim = async ({ journal, clock }: EvidencePorts, run: Run, next: Assessment['next']): Promise<void> => {
-  const { datastore, claim, execution } = run;
+const updateLock = async ({ journal, clock }: EvidencePorts, run: Run, next: Assessment['next']): Promise<void> => {
+  const { datastore, claim: lockState, execution } = run;
   const owner = execution.id;
-  if (claim === 'held' && next !== 'close') {
-    if (await journal.setYielding(datastore, owner, next !== 'promote' && next !== 'switch')) return;
+  if (lockState === 'held' && next !== 'close') {
+    if (await journal.setPreemptible(datastore, owner, next !== 'promote' && next !== 'switch')) return;
     throw new ClaimLost(`another run took over ${datastore} while this run was waiting`);
   }
-  if (claim !== 'contended' || next !== 'promote') return;
-  const { claim: found } = await journal.readIncident(datastore);
-  const newLock = newClaim(owner, clock.now());
-  const free = found === undefined || found.yielding || found.owner === owner;
-  if (!free || !(await journal.claim(datastore, { claim: newLock, from: found })))
-    throw new ClaimLost(`${found?.owner ?? 'another run'} holds the lock on ${datastore} and is no longer waiting`);
+  if (lockState !== 'contended' || next !== 'promote') return;
+  const { claim: currentLock } = await journal.readIncident(datastore);
+  const newLock = createLock(owner, clock.now());
+  const isLockAvailable = currentLock === undefined || currentLock.yielding || currentLock.owner === owner;
+  if (!isLockAvailable || !(await journal.claim(datastore, { claim: newLock, from: currentLock })))
+    throw new ClaimLost(
+      `${currentLock?.owner ?? 'another run'} holds the lock on ${datastore} and is no longer waiting`,
+    );
 };
 
 export const assessHealthStep = step(

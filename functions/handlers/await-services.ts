@@ -11,7 +11,7 @@ import { readRegionServices } from '../restart/io/read-region-services.ts';
 import type { Restarts } from '../restart-ports.ts';
 import { readPublished } from '../state/io/read-published.ts';
 import { getDatastore } from '../state/observation.ts';
-import { highestPublished } from '../state/published-parameter.ts';
+import { getHighestEpochParameter } from '../state/published-parameter.ts';
 
 type HandlerPorts = Pick<Ports, 'clock' | 'parameters'> & { readonly restarts: Restarts };
 
@@ -29,7 +29,7 @@ export const awaitServices =
       readRegionServices(ports, datastore),
     ]);
     const direction = movedHome ? 'home' : 'away';
-    const facts = { regions, published: highestPublished({ published }), now: ports.clock.now() };
+    const facts = { regions, published: getHighestEpochParameter({ published }), now: ports.clock.now() };
     const rollout = trackRollout(rollouts?.[direction], { ...facts, to: day[direction] });
     return { ...rollouts, [direction]: rollout, isOver: rollout.isOver };
   };

@@ -18,16 +18,16 @@ import { wasSeparationDeclined } from '../decision/approval.ts';
 import { detectKeyLoss } from '../decision/candidate.ts';
 import { describeRevertedPromotion, isPromotionReverted } from '../decision/promoted.ts';
 import { watchPromotion } from '../failover/io/watch-promotion.ts';
-import { findWaitFailure, type PromotionObservation, promotionProgress } from '../failover/promotion-status.ts';
+import { findWaitFailure, getPromotionProgress, type PromotionObservation } from '../failover/promotion-status.ts';
 import { findSecondSeparationBlocker, mayRequestSeparation } from '../failover/separation.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { describeCaught, describeError, errorMessage } from '../shared/errors.ts';
-import { newClaim, stopIfRedriven } from '../state/claim.ts';
-import { localShards } from '../state/local-region.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { describeCaughtError, describeError, getCaughtErrorMessage } from '../shared/errors.ts';
+import { listLocalShards } from '../state/local-region.ts';
+import { createLock, throwIfRedriven } from '../state/lock.ts';
 import { type DatastoreContext, getDatastore } from '../state/observation.ts';
 import { getReportedPrimary } from '../state/roles.ts';
 import { maintainFence } from '../switchover/io/hold-fence.ts';
@@ -46,17 +46,18 @@ type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'journal' | 'secrets' | 
 export const checkPromotion =
   (ports: HandlerPorts, settings: Settings) =>
   async ({ state, redrive }: StepInput): Promise<PromotionCheck> => {
-    stopIfRedriven({ run: state.run, redrive });
+    throwIfRedriven({ run: state.run, redrive });
     const { run, promotionError } = state;
     const datastore = getDatastore(settings.config, run.datastore);
     const incident = await ports.journal.readIncident(run.datastore);
     const intent = getRunIntent(incident, run.execution.id, promotionError);
-    const subject = { here: settings.region, name: run.datastore, datastore };
-    if (state.check?.awaitsRoles) return checkRoles(ports, { state, check: state.check, subject, intent });
-    const isOver = (found: PromotionObservation): boolean => promotionProgress(found).state !== 'pending';
-    const observed = await watchPromotion(ports, { subject, intent, isOver });
+    const context = { here: settings.region, name: run.datastore, datastore };
+    if (state.check?.awaitsRoles) return checkRoles(ports, { state, check: state.check, subject: context, intent });
+    const isOver = (observation: PromotionObservation): boolean =>
+      getPromotionProgress(observation).state !== 'pending';
+    const observed = await watchPromotion(ports, { subject: context, intent, isOver });
     const { group } = observed;
-    const progress = promotionProgress(observed);
+    const progress = getPromotionProgress(observed);
     const now = new Date(observed.readAt);
     const limitMs = datastore.policy.promotion * 1000;
     const failure =
@@ -64,23 +65,23 @@ export const checkPromotion =
     const fence = await maintainFence(ports, {
       state,
       observed,
-      subject,
+      subject: context,
       stage: failure ? 'failed' : progress.state === 'done' ? 'moved' : 'moving',
     });
 
     if (progress.state === 'done') {
-      const lost = findKeyLoss(observed, state, now);
-      if (lost !== undefined) throw new PrimaryCameBackEmpty(lost);
+      const keyLoss = findKeyLoss(observed, state, now);
+      if (keyLoss !== undefined) throw new PrimaryCameBackEmpty(keyLoss);
       if (state.separationError) await reacquireLock(ports, state);
       const verifiedAt = now.toISOString();
-      const ahead = progress.isAhead && { aheadAt: intent.aheadAt ?? verifiedAt };
-      await ports.journal.recordProgress(run.datastore, intent.epoch, { verifiedAt, ...ahead });
-      const { state: _, ...seen } = progress;
+      const aheadProgress = progress.isAhead && { aheadAt: intent.aheadAt ?? verifiedAt };
+      await ports.journal.recordProgress(run.datastore, intent.epoch, { verifiedAt, ...aheadProgress });
+      const { state: _, ...progressDetails } = progress;
       return {
         done: true,
         epoch: intent.epoch,
         visibleAt: intent.publishedAt ?? now.toISOString(),
-        ...seen,
+        ...progressDetails,
         ...(progress.isAhead && intent.kind === 'switchover' && { awaitsRoles: true }),
         ...(intent.loss && { loss: intent.loss }),
         ...(fence && { fence }),
@@ -94,9 +95,11 @@ export const checkPromotion =
       failure !== undefined && !wasDeclined && mayRequestSeparation({ failure, code, state, intent, datastore, group });
     if (failure && !lastResort) throw failure;
     // `SeparateRegion` would reject the call, so approval is not requested.
-    const second = lastResort ? findSecondSeparationBlocker(valueIfAnswered(group), subject) : undefined;
-    if (second !== undefined)
-      throw new SeparationNotCalled(withCode('SecondSeparation', `${second}; ${progress.detail}`));
+    const secondSeparationBlocker = lastResort
+      ? findSecondSeparationBlocker(valueOrUndefined(group), context)
+      : undefined;
+    if (secondSeparationBlocker !== undefined)
+      throw new SeparationNotCalled(withCode('SecondSeparation', `${secondSeparationBlocker}; ${progress.detail}`));
     const detail = failure ? describeError(failure) : progress.detail;
     return {
       done: false,
@@ -121,20 +124,25 @@ interface RolesCheckInput {
  */
 const checkRoles = async (
   ports: HandlerPorts,
-  { state, check, subject, intent }: RolesCheckInput,
+  { state, check, subject: context, intent }: RolesCheckInput,
 ): Promise<PromotionCheck> => {
-  const isShown = ({ group }: PromotionObservation): boolean => getReportedPrimary(group) === intent.to;
-  const observed = await watchPromotion(ports, { subject, intent, isOver: isShown });
-  const hasFailed = isPromotionReverted(valueIfAnswered(observed.group), intent);
-  const fence = await maintainFence(ports, { state, observed, subject, stage: hasFailed ? 'failed' : 'moving' });
-  const rolesShownAt = isShown(observed) ? new Date(observed.readAt).toISOString() : undefined;
-  if (rolesShownAt) await ports.journal.recordProgress(subject.name, intent.epoch, { rolesShownAt });
-  const isLate = observed.readAt - Date.parse(intent.calledAt) > subject.datastore.policy.promotion * 1000;
-  const { awaitsRoles: _, ...before } = check;
+  const areRolesUpdated = ({ group }: PromotionObservation): boolean => getReportedPrimary(group) === intent.to;
+  const observed = await watchPromotion(ports, { subject: context, intent, isOver: areRolesUpdated });
+  const hasFailed = isPromotionReverted(valueOrUndefined(observed.group), intent);
+  const fence = await maintainFence(ports, {
+    state,
+    observed,
+    subject: context,
+    stage: hasFailed ? 'failed' : 'moving',
+  });
+  const rolesShownAt = areRolesUpdated(observed) ? new Date(observed.readAt).toISOString() : undefined;
+  if (rolesShownAt) await ports.journal.recordProgress(context.name, intent.epoch, { rolesShownAt });
+  const isTimedOut = observed.readAt - Date.parse(intent.calledAt) > context.datastore.policy.promotion * 1000;
+  const { awaitsRoles: _, ...previousCheck } = check;
   return {
-    ...before,
+    ...previousCheck,
     visibleAt: intent.publishedAt ?? check.visibleAt,
-    ...(rolesShownAt ? { rolesShownAt } : !isLate && !hasFailed && { awaitsRoles: true }),
+    ...(rolesShownAt ? { rolesShownAt } : !isTimedOut && !hasFailed && { awaitsRoles: true }),
     ...(hasFailed && { failure: 'AnotherRegionPromoted', detail: describeRevertedPromotion(intent) }),
     ...(fence && { fence }),
   };
@@ -151,7 +159,7 @@ const findKeyLoss = (
 ): string | undefined => {
   const wasEmpty = assessment?.evidence.target.faultCodes?.includes('NoKeys');
   const { calledAt } = intent;
-  const fault = detectKeyLoss(localShards(touch), { calledAt, now: now.getTime() });
+  const fault = detectKeyLoss(listLocalShards(touch), { calledAt, now: now.getTime() });
   return !isPromotion(intent) || wasEmpty || fault === undefined
     ? undefined
     : `${intent.to} accepts writes but has lost its keys: ${fault}`;
@@ -163,8 +171,8 @@ const findKeyLoss = (
  */
 const reacquireLock = async ({ journal, clock }: HandlerPorts, { run }: RunState): Promise<void> => {
   const owner = run.execution.id;
-  if (await journal.setYielding(run.datastore, owner, false)) return;
-  if (!(await journal.claim(run.datastore, { claim: newClaim(owner, clock.now()), from: undefined })))
+  if (await journal.setPreemptible(run.datastore, owner, false)) return;
+  if (!(await journal.claim(run.datastore, { claim: createLock(owner, clock.now()), from: undefined })))
     throw new ClaimLost(`another run took over ${run.datastore} while this run was waiting for approval`);
 };
 
@@ -172,12 +180,13 @@ const reacquireLock = async ({ journal, clock }: HandlerPorts, { run }: RunState
  * Returns this run's recorded call. Without that record, this run did not promote anything, however `PromoteRegion`
  * ended.
  */
-const getRunIntent = ({ intent, claim }: Incident, owner: string, error: CaughtError | undefined): Intent => {
+const getRunIntent = ({ intent, claim: lock }: Incident, owner: string, error: CaughtError | undefined): Intent => {
   if (intent?.owner === owner) return intent;
-  if (error?.Error === 'ClaimLost' || (claim && claim.owner !== owner))
-    throw new ClaimLost(error ? errorMessage(error) : `${claim?.owner} holds the lock on the datastore`);
-  if (error?.Error === 'PlanChanged') throw new PlanChanged(withCode(parseCause(error).code, errorMessage(error)));
-  throw new PromotionNotCalled(error ? describeCaught(error) : 'no call is recorded in the journal');
+  if (error?.Error === 'ClaimLost' || (lock && lock.owner !== owner))
+    throw new ClaimLost(error ? getCaughtErrorMessage(error) : `${lock?.owner} holds the lock on the datastore`);
+  if (error?.Error === 'PlanChanged')
+    throw new PlanChanged(withCode(parseCause(error).code, getCaughtErrorMessage(error)));
+  throw new PromotionNotCalled(error ? describeCaughtError(error) : 'no call is recorded in the journal');
 };
 
 export const checkPromotionStep = step(StepInput, { clock, functions, journal, secrets, topology }, checkPromotion);

@@ -1,9 +1,9 @@
 import { bus } from '../aws/bus.ts';
 import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { pageRejectedRun, type RejectedRunOutput } from '../backups/io/page-refused.ts';
-import { backupSummary } from '../backups/summary.ts';
-import { backupPage } from '../backups/take/backup-page.ts';
+import { pageRejectedRun, type RejectedRunOutput } from '../backups/io/page-rejected.ts';
+import { formatBackupSummary } from '../backups/summary.ts';
+import { buildBackupPage } from '../backups/take/backup-page.ts';
 import { type BackupReport, type BackupState, CloseBackupInput } from '../contract/backup-run.ts';
 import { getBackupKind, getKindTraits } from '../contract/kinds.ts';
 import { names } from '../contract/names.ts';
@@ -15,7 +15,7 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, throwIfPageFailed } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
-import { describeCaught } from '../shared/errors.ts';
+import { describeCaughtError } from '../shared/errors.ts';
 import { withFullStop } from '../shared/sentence.ts';
 
 type HandlerPorts = Pick<BackupPorts, 'bus' | 'clock' | 'log' | 'pager' | 'snapshots'>;
@@ -28,31 +28,35 @@ export const closeBackup =
   async ({ state, execution }: CloseBackupInput): Promise<BackupReport | RejectedRunOutput> => {
     const { backup, cache = 'a cache', error } = state;
     if (!backup) {
-      const refused = await pageRejectedRun({ pager }, { workflow: names.backup, cache, region, execution, error });
-      return withSummary('The backup could not start.', refused);
+      const rejection = await pageRejectedRun({ pager }, { workflow: names.backup, cache, region, execution, error });
+      return withSummary('The backup could not start.', rejection);
     }
     // AWS may respond in an unforeseen way for this kind of cache, and its snapshot may then be the only backup.
-    const isUnexpected =
-      error?.Error === 'BackupFailed' && getKindTraits({ kind: getBackupKind(config, backup.name) }).needsProof;
+    const isUnexpectedFailure =
+      error?.Error === 'BackupFailed' &&
+      getKindTraits({ kind: getBackupKind(config, backup.name) }).requiresRestoreTest;
     const report = buildBackupReport(
       { ...state, backup },
-      { region, closedAt: clock.now().toISOString(), isUnexpected },
+      { region, closedAt: clock.now().toISOString(), isUnexpected: isUnexpectedFailure },
     );
-    const isBad = report.outcome === 'failed' || report.outcome === 'doubtful';
+    const needsPage = report.outcome === 'failed' || report.outcome === 'doubtful';
     const { failed } = await notifyAll(log, {
-      ...(isBad && { people: () => pager.page(backupPage(report, execution, state.manifest)) }),
+      ...(needsPage && { people: () => pager.page(buildBackupPage(report, execution, state.manifest)) }),
       machines: () => bus.emit({ type: 'Backup Closed', detail: report }),
       // Otherwise ElastiCache would keep and bill for the snapshot forever, because the next backup has a different
       // name.
-      ...(error && !state.manifest && !isUnexpected && { leftover: () => snapshots.remove(backup.name) }),
+      ...(error && !state.manifest && !isUnexpectedFailure && { leftover: () => snapshots.remove(backup.name) }),
     });
     throwIfPageFailed(failed);
-    return withSummary(backupSummary(report), report);
+    return withSummary(formatBackupSummary(report), report);
   };
 
 const buildBackupReport = (
   { backup, snapshot, manifest, pruned, error }: BackupState,
-  { isUnexpected, ...facts }: { readonly region: Region; readonly closedAt: string; readonly isUnexpected: boolean },
+  {
+    isUnexpected: isUnexpectedFailure,
+    ...facts
+  }: { readonly region: Region; readonly closedAt: string; readonly isUnexpected: boolean },
 ): BackupReport => {
   const base = { cache: backup.cache, ...facts, removed: pruned?.removed ?? [] };
   if (error)
@@ -60,9 +64,9 @@ const buildBackupReport = (
       ...base,
       ...(manifest && { backup: manifest.backup }),
       outcome: 'failed',
-      reason: isUnexpected
-        ? `${withFullStop(describeCaught(error))} If the snapshot ${backup.name} exists, it is kept and incurs charges.`
-        : describeCaught(error),
+      reason: isUnexpectedFailure
+        ? `${withFullStop(describeCaughtError(error))} If the snapshot ${backup.name} exists, it is kept and incurs charges.`
+        : describeCaughtError(error),
     };
   if (backup.refusal !== undefined) return { ...base, outcome: 'failed', reason: backup.refusal };
   if (snapshot?.isSkipped)
@@ -73,11 +77,11 @@ const buildBackupReport = (
     };
   if (!manifest)
     return { ...base, outcome: 'elsewhere', reason: 'the other Region is currently responsible for backups' };
-  const { backup: name, dataFrom, keys, doubt } = manifest;
-  const created = { ...base, backup: name, dataFrom, ...(keys !== undefined && { keys }) };
-  return doubt === undefined
-    ? { ...created, outcome: 'complete', reason: `${name} is complete` }
-    : { ...created, outcome: 'doubtful', reason: doubt };
+  const { backup: name, dataFrom, keys, doubt: suspectReason } = manifest;
+  const completedReport = { ...base, backup: name, dataFrom, ...(keys !== undefined && { keys }) };
+  return suspectReason === undefined
+    ? { ...completedReport, outcome: 'complete', reason: `${name} is complete` }
+    : { ...completedReport, outcome: 'doubtful', reason: suspectReason };
 };
 
 export const closeBackupStep = step(CloseBackupInput, { bus, clock, log, pager, snapshots }, closeBackup);

@@ -11,20 +11,20 @@ import { buildRunOutcome } from '../failover/outcome.ts';
 import { summariseOutcome } from '../failover/summary.ts';
 import { evaluateAvailability } from '../health/availability.ts';
 import { readLaterChecks } from '../health/io/read-later-checks.ts';
-import { isAssessmentOutdated, servedSinceAssessment, signalsAtClose } from '../health/signals-at-close.ts';
+import { getRecoveryAfterAssessment, getSignalsAtClose, isAssessmentOutdated } from '../health/signals-at-close.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
-import { isPausing } from '../paging/lead/game-day.ts';
-import { type OutcomePageInput, outcomePage, wasServed } from '../paging/pages/run-outcome.ts';
-import { getRunSilenceReason } from '../paging/should-page.ts';
-import { logSilence } from '../paging/silence.ts';
+import { isGameDayPausing } from '../paging/lead/game-day.ts';
+import { buildRunOutcomePage, type OutcomePageInput, wasWritable } from '../paging/pages/run-outcome.ts';
+import { getRunSuppressionReason } from '../paging/should-page.ts';
+import { logSuppressedPage } from '../paging/suppression.ts';
 import type { Ports } from '../ports.ts';
-import { dnsClientsAfterRun } from '../publication/dns-clients.ts';
-import { nudge } from '../publication/io/nudge.ts';
-import { isRedriven } from '../state/claim.ts';
+import { getDnsClientsAfterRun } from '../publication/dns-clients.ts';
+import { triggerReconcile } from '../publication/io/trigger-reconcile.ts';
+import { isRedriven } from '../state/lock.ts';
 import { getDatastore } from '../state/observation.ts';
 
 type HandlerPorts = Pick<Ports, 'bus' | 'clock' | 'functions' | 'journal' | 'log' | 'pager'>;
@@ -45,15 +45,16 @@ export const closeIncident =
     const outcome = buildRunOutcome(state, { region, closedAt });
     const datastore = getDatastore(config, run.datastore);
     const { replicationGroups } = datastore;
-    const dns = dnsClientsAfterRun(state, datastore);
-    const others = Object.keys(replicationGroups).filter((other) => other !== region);
+    const dns = getDnsClientsAfterRun(state, datastore);
+    const otherRegions = Object.keys(replicationGroups).filter((other) => other !== region);
     const settings = { cooldownSeconds: datastore.policy.cooldown, fewerWakes: config.fewerWakes };
-    const silence = getRunSilenceReason(state, outcome);
-    if (silence) logSilence(ports, { datastore: run.datastore, about: 'run', reason: silence });
-    const isPaged = silence === undefined;
+    const suppressionReason = getRunSuppressionReason(state, outcome);
+    if (suppressionReason)
+      logSuppressedPage(ports, { datastore: run.datastore, about: 'run', reason: suppressionReason });
+    const isPaged = suppressionReason === undefined;
     const { notified, failed } = await notifyAll(log, {
       ...(isPaged && {
-        people: () => pageOutcome(ports, { state, outcome, others, dns, ...settings }),
+        people: () => pageOutcome(ports, { state, outcome, others: otherRegions, dns, ...settings }),
       }),
       machines: () => bus.emit({ type: 'Failover Closed', detail: { ...outcome, execution: run.execution.id } }),
       journal: async () => {
@@ -68,7 +69,7 @@ export const closeIncident =
     });
     // `Reconcile` pages the reason that this run was held, and must not wait for its next scheduled pass.
     if (!isPaged && run.trigger === 'automatic' && run.claim === 'held')
-      await nudge(ports, { regions: [region], datastore: run.datastore });
+      await triggerReconcile(ports, { regions: [region], datastore: run.datastore });
     // If no page is needed, an EventBridge failure is not a reason to fail the run.
     if (failed.some(({ way }) => way === 'people') && !notified.includes('machines'))
       throw new Error('neither SNS nor EventBridge accepted the message');
@@ -90,11 +91,12 @@ const releaseLock = async (
   if (approval ?? unapproved ?? separationApproval ?? separationError)
     await journal.withdraw(run.datastore, run.execution.id, closedAt);
   if (outcome !== 'held') return;
-  const { approval: open, claim: taken } = await journal.readIncident(run.datastore);
+  const { approval: openRequest, claim: currentLock } = await journal.readIncident(run.datastore);
   // Either that run still holds its lock, or another run is in progress.
-  if (taken || !isOpenRequest(open, Date.parse(closedAt)) || open.owner === run.execution.id) return;
-  const claim = { owner: open.owner, since: open.askedAt, yielding: true };
-  await journal.claim(run.datastore, { claim, from: undefined });
+  if (currentLock || !isOpenRequest(openRequest, Date.parse(closedAt)) || openRequest.owner === run.execution.id)
+    return;
+  const lock = { owner: openRequest.owner, since: openRequest.askedAt, yielding: true };
+  await journal.claim(run.datastore, { claim: lock, from: undefined });
 };
 
 /** If the run changed something, its full state is kept permanently, because reports are built from it. */
@@ -117,40 +119,41 @@ const pageOutcome = async (
 ): Promise<void> => {
   const { state, outcome } = facts;
   const { run, assessment, promotion } = state;
-  const isHeld = outcome.outcome === 'held' || outcome.outcome === 'planned';
+  const isUnchanged = outcome.outcome === 'held' || outcome.outcome === 'planned';
   const evidence = assessment?.evidence;
   // A switchover moves only a healthy primary, so it neither starts an outage nor replaces a Region that is down.
-  const isNoOutage = wasServed(evidence) || run.trigger === 'planned';
+  const wasPrimaryHealthy = wasWritable(evidence) || run.trigger === 'planned';
   // `promotion` is absent if the response to the call was lost.
-  const replaced = promotion?.from ?? evidence?.roles.primary;
+  const replacedRegion = promotion?.from ?? evidence?.roles.primary;
   // The promotion took effect while a separation request was open and unanswered. `Reconcile` has already published and
   // paged it.
-  const wasAnswered = state.separationApproval !== undefined || state.separationError?.Error === 'ApprovalDeclined';
-  const wasDoneBefore = !isHeld && state.separationError !== undefined && !wasAnswered;
+  const hasOperatorResponded =
+    state.separationApproval !== undefined || state.separationError?.Error === 'ApprovalDeclined';
+  const wasAlreadyPaged = !isUnchanged && state.separationError !== undefined && !hasOperatorResponded;
   const reasons = outcome.objections.map(({ guard }) => guard).join(',') || (outcome.heldBy ?? '');
-  const later =
-    isHeld && isAssessmentOutdated(assessment, ports.clock.now())
+  const laterChecks =
+    isUnchanged && isAssessmentOutdated(assessment, ports.clock.now())
       ? await readLaterChecks(ports.journal, run.datastore)
       : {};
   await pageOnce(ports, {
     datastore: run.datastore,
-    topic: isHeld ? `held:${reasons}` : 'over',
-    skipsDeduplication: !wasDoneBefore,
-    since: isDryRun(run) || isNoOutage ? undefined : evidence?.badSince,
-    replaced: isHeld || isNoOutage || outcome.outcome === 'adopted' ? undefined : replaced,
-    movingSince: run.trigger === 'planned' && !isHeld ? Date.parse(run.openedAt) : undefined,
+    topic: isUnchanged ? `held:${reasons}` : 'over',
+    skipsDeduplication: !wasAlreadyPaged,
+    since: isDryRun(run) || wasPrimaryHealthy ? undefined : evidence?.badSince,
+    replaced: isUnchanged || wasPrimaryHealthy || outcome.outcome === 'adopted' ? undefined : replacedRegion,
+    switchoverStartedAt: run.trigger === 'planned' && !isUnchanged ? Date.parse(run.openedAt) : undefined,
     page: (outage, servedSince, pause) => {
       const availability = evaluateAvailability(
-        signalsAtClose(assessment, {
-          ...later,
-          servedSince: servedSinceAssessment(servedSince, assessment),
+        getSignalsAtClose(assessment, {
+          ...laterChecks,
+          servedSince: getRecoveryAfterAssessment(servedSince, assessment),
           now: ports.clock.now(),
           heldBy: outcome.heldBy,
         }),
       );
       const outageStart = run.trigger === 'planned' ? undefined : outage;
-      const isGameDay = isPausing(pause, ports.clock.now().getTime());
-      return outcomePage({ ...facts, availability, outage: outageStart, isGameDay });
+      const isGameDay = isGameDayPausing(pause, ports.clock.now().getTime());
+      return buildRunOutcomePage({ ...facts, availability, outage: outageStart, isGameDay });
     },
   });
 };

@@ -3,20 +3,20 @@ import { executions } from '../aws/executions.ts';
 import { journal } from '../aws/journal.ts';
 import { objects } from '../aws/objects.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { recordDnsPage } from '../backups/io/differences.ts';
-import { recordClientArrival } from '../backups/io/lineage.ts';
-import { pageRejectedRun, type RejectedRunOutput } from '../backups/io/page-refused.ts';
-import { saveProof } from '../backups/io/proof.ts';
+import { recordRestoreCutover } from '../backups/io/lineage.ts';
+import { recordDnsPage } from '../backups/io/page-problems.ts';
+import { pageRejectedRun, type RejectedRunOutput } from '../backups/io/page-rejected.ts';
 import { recordRestoreTest, saveLastPublished } from '../backups/io/records.ts';
-import { restorePage } from '../backups/restore/restore-pages.ts';
-import { restoreReport } from '../backups/restore/restore-report.ts';
-import { restoreSummary } from '../backups/summary.ts';
+import { saveRestoreTestResult } from '../backups/io/restore-test-record.ts';
+import { buildRestoreResultPage } from '../backups/restore/restore-pages.ts';
+import { buildRestoreReport } from '../backups/restore/restore-report.ts';
+import { formatRestoreSummary } from '../backups/summary.ts';
 import { hasMovedClients, startsEmpty } from '../backups/watch/cluster-record.ts';
 import { findBackedUpDatastore } from '../contract/backup-clusters.ts';
 import { isGdfDryRun } from '../contract/execution-name.ts';
 import { names } from '../contract/names.ts';
 import type { PageMove } from '../contract/page.ts';
-import { CloseRestoreInput, type OpenedRestore, RestoreOptions, type RestoreReport } from '../contract/restore.ts';
+import { CloseRestoreInput, RestoreOptions, type RestoreReport, type StartedRestore } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { withSummary } from '../contract/summary.ts';
 import { deployed } from '../middleware/deployed.ts';
@@ -39,21 +39,21 @@ export const closeRestore =
     const { restore, error } = state;
     if (!restore) {
       const { cache = 'a cache', dryRun } = state;
-      const asked = { ...RestoreOptions.parse(state), dryRun };
-      const run = { workflow: names.restore, cache, asked, region, execution: id, error };
-      const refused = await pageRejectedRun(ports, {
+      const options = { ...RestoreOptions.parse(state), dryRun };
+      const run = { workflow: names.restore, cache, asked: options, region, execution: id, error };
+      const rejection = await pageRejectedRun(ports, {
         ...run,
-        move: asked.test ? undefined : getOfferedMove(settings, cache),
+        move: options.test ? undefined : getOfferedMove(settings, cache),
       });
-      return withSummary('The restore could not start.', refused);
+      return withSummary('The restore could not start.', rejection);
     }
-    const report = restoreReport({ ...state, restore }, clock.now().toISOString());
+    const report = buildRestoreReport({ ...state, restore }, clock.now().toISOString());
     const { cache, execution } = restore;
     // These writes come first so that they are retried until they succeed. A passed test does not count unless both are
     // stored.
     if (report.outcome === 'passed') await recordRestoreTest(journal, report, { execution, config });
-    await saveProof(ports, settings, report);
-    const isKept = report.endpoint !== undefined || report.outcome === 'passed';
+    await saveRestoreTestResult(ports, settings, report);
+    const isPermanent = report.endpoint !== undefined || report.outcome === 'passed';
     const published = state.published?.record;
     const { failed } = await notifyAll(log, {
       // The parameter may be lost before `WatchCaches` has seen it.
@@ -61,7 +61,12 @@ export const closeRestore =
       people: async () => {
         if (restore.dryRun && isGdfDryRun(execution.name)) return;
         if (report.outcome === 'passed' || report.outcome === 'yielded') return;
-        const page = restorePage(report, { execution: execution.id, error, config, published: state.published });
+        const page = buildRestoreResultPage(report, {
+          execution: execution.id,
+          error,
+          config,
+          published: state.published,
+        });
         // Only a restore that published an endpoint is an outage update. A dry run must not cause the outage to be
         // paged again.
         if (report.endpoint === undefined) return ports.pager.page(page);
@@ -70,26 +75,26 @@ export const closeRestore =
       ...(report.degraded.length > 0 && { record: () => recordDnsPage(ports, cache) }),
       machines: () => bus.emit({ type: 'Restore Closed', detail: report }),
       journal: () =>
-        (isKept ? journal.keep : journal.note)(
+        (isPermanent ? journal.keep : journal.note)(
           cache,
           `restore ${execution.name}`,
-          JSON.stringify(isKept ? { ...report, state } : report),
+          JSON.stringify(isPermanent ? { ...report, state } : report),
         ),
       ...(hasMovedClients({ ...state, restore }) && {
-        lineage: () => recordClientArrival(ports, settings, { ...state, restore }),
+        lineage: () => recordRestoreCutover(ports, settings, { ...state, restore }),
         backup: () => startBackup(ports, restore),
       }),
       ...(restore.test && error && { tests: () => recordRestoreTest(journal, report, { execution, config }) }),
     });
     throwIfPageFailed(failed);
-    return withSummary(restoreSummary(report), report);
+    return withSummary(formatRestoreSummary(report), report);
   };
 
 /**
  * The execution name is the same in every attempt, so only one backup starts. An empty cache was chosen deliberately,
  * so its backup is not suspect.
  */
-const startBackup = (ports: HandlerPorts, restore: OpenedRestore): Promise<unknown> => {
+const startBackup = (ports: HandlerPorts, restore: StartedRestore): Promise<unknown> => {
   const { cache, openedAt } = restore;
   const request = { cache, afterMove: true, ...(startsEmpty(restore) && { accept: true }) };
   return ports.executions.start(`${cache}-after-move-${Date.parse(openedAt)}`, JSON.stringify(request));
@@ -97,7 +102,7 @@ const startBackup = (ports: HandlerPorts, restore: OpenedRestore): Promise<unkno
 
 /** A run that did not start has not located the clients, and the request may specify any cache. */
 const getOfferedMove = ({ config, region }: Settings, name: string): PageMove | undefined => {
-  const [, cache] = Object.entries(config.backups ?? {}).find(([each]) => each === name) ?? [];
+  const [, cache] = Object.entries(config.backups ?? {}).find(([cacheName]) => cacheName === name) ?? [];
   return cache && findBackedUpDatastore(config, cache) === undefined ? { stage: 'offered', to: region } : undefined;
 };
 

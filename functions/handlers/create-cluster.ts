@@ -7,12 +7,12 @@ import { getBackedUpCache, getRunClusterId } from '../backups/catalog.ts';
 import { chooseBackup } from '../backups/choose-backup.ts';
 import { buildDeleteCommand } from '../backups/deletion.ts';
 import { createClusterWithFallback } from '../backups/io/create-with-fallback.ts';
-import { forgetPredecessor, recordClusterCreation } from '../backups/io/lineage.ts';
+import { clearPreviousClusterRecord, recordClusterCreation } from '../backups/io/lineage.ts';
 import { readBackups } from '../backups/io/read-backups.ts';
 import { buildCreateRequest } from '../backups/restore/create-cluster-request.ts';
-import { chooseSettings, describeOrigin } from '../backups/restore/empty.ts';
-import { attemptsWithoutUpgrade, listCreateAttempts } from '../backups/restore/fallback-requests.ts';
-import { awsText } from '../contract/advice.ts';
+import { chooseSettingsBackup, describeOrigin } from '../backups/restore/empty.ts';
+import { listAttemptsWithoutUpgrade, listCreateAttempts } from '../backups/restore/fallback-requests.ts';
+import { formatAwsCommand } from '../contract/advice.ts';
 import { getTestClusterId, isTestedInRegion } from '../contract/backup-clusters.ts';
 import { ClusterRefused } from '../contract/errors.ts';
 import { emptyOrigin } from '../contract/lineage.ts';
@@ -21,7 +21,7 @@ import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { attempt, valueIfAnswered } from '../shared/call-result.ts';
+import { attempt, valueOrUndefined } from '../shared/call-result.ts';
 import { withFullStop } from '../shared/sentence.ts';
 
 /**
@@ -38,36 +38,36 @@ export const createCluster =
     const { clusters, secrets } = ports;
     const { config, region } = settings;
     const cache = getBackedUpCache(config, restore.cache);
-    const { test, empty, execution, order: planned } = restore;
-    const name = empty ? emptyOrigin : planned?.backup;
+    const { test, empty, execution, order: plannedRequest } = restore;
+    const name = empty ? emptyOrigin : plannedRequest?.backup;
     if (name === undefined) throw new ClusterRefused('the run has no backup to restore');
     const id = getRunClusterId(settings, restore);
-    const found = await clusters.read(id);
+    const existingCluster = await clusters.read(id);
     // `CheckCluster` decides what happens to a test that finds another test's cluster.
-    if (found && found.backup !== name && !restore.test)
-      throw new ClusterRefused(`${id} exists and was created ${describeOrigin(found.backup)}`);
-    if (found?.status === 'creating') await recordClusterCreation(ports, settings, restore);
-    if (found) return { isOver: false, detail: found.status };
+    if (existingCluster && existingCluster.backup !== name && !restore.test)
+      throw new ClusterRefused(`${id} exists and was created ${describeOrigin(existingCluster.backup)}`);
+    if (existingCluster?.status === 'creating') await recordClusterCreation(ports, settings, restore);
+    if (existingCluster) return { isOver: false, detail: existingCluster.status };
 
     const backups = await readBackups(ports, settings, restore.cache);
-    const backup = empty ? chooseSettings(backups) : chooseBackup(backups, name);
+    const backup = empty ? chooseSettingsBackup(backups) : chooseBackup(backups, name);
     if ('none' in backup) throw new ClusterRefused(backup.none);
-    const made = { replicationGroupId: id, ...(test && { testedBy: execution.name }) };
-    const options = { cache, region, nodeType: planned?.nodeType, empty, made };
-    const [order, ofBackup] = [
-      buildCreateRequest(backup, { ...options, runs: planned }),
+    const identity = { replicationGroupId: id, ...(test && { testedBy: execution.name }) };
+    const options = { cache, region, nodeType: plannedRequest?.nodeType, empty, made: identity };
+    const [request, backupEngineRequest] = [
+      buildCreateRequest(backup, { ...options, runs: plannedRequest }),
       buildCreateRequest(backup, options),
     ];
-    if (!order || !ofBackup) throw new ClusterRefused(`no restore is configured in ${region}`);
+    if (!request || !backupEngineRequest) throw new ClusterRefused(`no restore is configured in ${region}`);
     // The cluster itself has a password only if it has no user group.
-    const credentials = order.userGroups ? undefined : await secrets.credentials(restore.cache, region);
+    const credentials = request.userGroups ? undefined : await secrets.credentials(restore.cache, region);
     const attempts = [
-      ...listCreateAttempts(order, config.tags),
-      ...attemptsWithoutUpgrade({ order, ofBackup }, config.tags),
+      ...listCreateAttempts(request, config.tags),
+      ...listAttemptsWithoutUpgrade({ order: request, ofBackup: backupEngineRequest }, config.tags),
     ];
     const createInput = { attempts, authToken: credentials?.password };
-    await forgetPredecessor(ports, settings, restore);
-    const lacks = await createClusterWithFallback(clusters, createInput).catch(async (error: unknown) => {
+    await clearPreviousClusterRecord(ports, settings, restore);
+    const missingSettingsNote = await createClusterWithFallback(clusters, createInput).catch(async (error: unknown) => {
       const mayCompeteWithTest = error instanceof ClusterRefused && !test && isTestedInRegion(cache, region);
       throw mayCompeteWithTest
         ? await addTestClusterHint(error, { clusters, region, id: getTestClusterId(config, restore.cache) })
@@ -76,8 +76,8 @@ export const createCluster =
     await recordClusterCreation(ports, settings, restore);
     return {
       isOver: false,
-      detail: lacks ?? `ElastiCache is creating ${id} ${describeOrigin(name)}`,
-      ...(lacks !== undefined && { lacks }),
+      detail: missingSettingsNote ?? `ElastiCache is creating ${id} ${describeOrigin(name)}`,
+      ...(missingSettingsNote !== undefined && { lacks: missingSettingsNote }),
     };
   };
 
@@ -86,9 +86,9 @@ const addTestClusterHint = async (
   rejection: ClusterRefused,
   { clusters, region, id }: Pick<BackupPorts, 'clusters'> & { readonly region: string; readonly id: string },
 ): Promise<ClusterRefused> => {
-  const cluster = valueIfAnswered(await attempt(() => clusters.read(id)));
+  const cluster = valueOrUndefined(await attempt(() => clusters.read(id)));
   if (cluster?.testedBy === undefined || cluster.globalReplicationGroupId) return rejection;
-  const hint = `The test cluster ${id} uses the same quotas and subnets. To free them: ${awsText(buildDeleteCommand({ region, id, kind: cluster.kind }))}`;
+  const hint = `The test cluster ${id} uses the same quotas and subnets. To free them: ${formatAwsCommand(buildDeleteCommand({ region, id, kind: cluster.kind }))}`;
   return new ClusterRefused(`${withFullStop(rejection.message)} ${hint}`, { cause: rejection });
 };
 

@@ -23,12 +23,12 @@ export const exportSnapshot =
     const snapshot = await snapshots.read(backup.name);
     if (!snapshot && (await hasManifest(ports, settings, backup.name))) return { isOver: true, detail: 'complete' };
     if (!snapshot) throw new BackupFailed(`the snapshot ${backup.name} no longer exists`);
-    const listed = await objects.list(bucket, backup.name);
+    const files = await objects.list(bucket, backup.name);
     const { isDue, ...progress } = evaluateExport({
       backup: backup.name,
       bucket,
       snapshot,
-      listed,
+      listed: files,
       now: ports.clock.now(),
     });
     if (isDue) await snapshots.export(backup.name, bucket);

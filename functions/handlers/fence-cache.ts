@@ -3,7 +3,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { fenceShard } from '../redis/fence-shard.ts';
-import { type ConnectionContext, describeShardFailures, onEveryShard } from '../redis/on-every-shard.ts';
+import { type ConnectionContext, describeShardFailures, runOnAllShards } from '../redis/on-every-shard.ts';
 import { cacheNetwork } from '../redis/real-network.ts';
 
 /**
@@ -12,12 +12,12 @@ import { cacheNetwork } from '../redis/real-network.ts';
  * reported in the response.
  */
 export const fenceCache =
-  (surroundings: ConnectionContext) =>
+  (context: ConnectionContext) =>
   async ({ target, until, ...request }: FenceRequest): Promise<FenceResponse> => {
-    const { results } = await onEveryShard(surroundings, target, (node, tag, codeOf) => {
+    const { results } = await runOnAllShards(context, target, (node, tag, getErrorCode) => {
       // With many shards, the last is reached seconds after the first, but its fence must end at the same time.
-      const leaseMs = Math.min(maxLeaseMs, Math.round(until - surroundings.clock.now().getTime()));
-      return fenceShard(node, { tag, codeOf, order: { ...request, leaseMs } });
+      const leaseMs = Math.min(maxLeaseMs, Math.round(until - context.clock.now().getTime()));
+      return fenceShard(node, { tag, codeOf: getErrorCode, order: { ...request, leaseMs } });
     });
     return { shards: results.flatMap(({ value }) => value ?? []), ...describeShardFailures(results) };
   };

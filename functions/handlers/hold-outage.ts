@@ -11,21 +11,21 @@ import type { Settings } from '../contract/settings.ts';
 import {
   beginOutage,
   continueOutage,
-  type GameDaySubject,
+  type GameDayContext,
   type OutagePorts,
   toMoveInProgress,
 } from '../game-day/io/hold-outage.ts';
-import { outageBeginsPage } from '../game-day/outage-pages.ts';
+import { buildOutageStartPage } from '../game-day/outage-pages.ts';
 import { findJournalBlocker } from '../game-day/preconditions.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
 import type { Ports } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { formatTime, minuteMs } from '../shared/time.ts';
-import { checkPublished } from '../state/io/check-published.ts';
-import { readPublishedIn } from '../state/io/read-published.ts';
+import { verifyPublishedParameter } from '../state/io/check-published.ts';
+import { readRegionParameter } from '../state/io/read-published.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
 import { getDatastore } from '../state/observation.ts';
 import { type FenceSubject, tryFence } from '../switchover/io/fence.ts';
@@ -40,25 +40,25 @@ type HandlerPorts = OutagePorts & Pick<Ports, 'pager'>;
 export const holdOutage =
   (ports: HandlerPorts, { config, region: here }: Settings) =>
   async ({ state: { day, movedAway } }: GameDayInput): Promise<GameDayMove> => {
-    const subject = { here, name: day.datastore, datastore: getDatastore(config, day.datastore), day };
+    const context = { here, name: day.datastore, datastore: getDatastore(config, day.datastore), day };
     const move = movedAway?.held
-      ? await continueOutage(ports, subject, movedAway.held)
-      : await (movedAway ? pause : announce)(ports, subject).catch(toNotPausedResult);
+      ? await continueOutage(ports, context, movedAway.held)
+      : await (movedAway ? pauseWrites : announceOutage)(ports, context).catch(toNotPausedResult);
     // No soak follows, and resumed replication does not prove that the primary accepts writes.
-    return move.isOver && !move.isMoved ? { ...move, isServed: await acceptsWrite(ports, subject) } : move;
+    return move.isOver && !move.isMoved ? { ...move, isServed: await acceptsWrite(ports, context) } : move;
   };
 
-const announce = async (ports: HandlerPorts, subject: GameDaySubject): Promise<GameDayMove> => {
-  const { day, datastore } = subject;
-  const observation = await readEndpoints(ports, subject);
-  const { obstacle, lag } = await tryFence(ports, { observation, execution: day.execution.id });
-  if (typeof lag !== 'number') throw new PlanChanged(obstacle?.reason ?? `a write did not replicate to ${day.away}`);
-  await ports.pager.page(outageBeginsPage(day, datastore));
+const announceOutage = async (ports: HandlerPorts, context: GameDayContext): Promise<GameDayMove> => {
+  const { day, datastore } = context;
+  const observation = await readEndpoints(ports, context);
+  const { obstacle: blocker, lag } = await tryFence(ports, { observation, execution: day.execution.id });
+  if (typeof lag !== 'number') throw new PlanChanged(blocker?.reason ?? `a write did not replicate to ${day.away}`);
+  await ports.pager.page(buildOutageStartPage(day, datastore));
   return { isOver: false, execution: '', attempt: 1 };
 };
 
-const pause = async (ports: HandlerPorts, subject: GameDaySubject): Promise<GameDayMove> =>
-  toMoveInProgress(await beginOutage(ports, { ...subject, ...(await readEndpoints(ports, subject)) }));
+const pauseWrites = async (ports: HandlerPorts, context: GameDayContext): Promise<GameDayMove> =>
+  toMoveInProgress(await beginOutage(ports, { ...context, ...(await readEndpoints(ports, context)) }));
 
 const toNotPausedResult = (error: unknown): GameDayMove => {
   if (!(error instanceof PlanChanged)) throw error;
@@ -69,11 +69,11 @@ const toNotPausedResult = (error: unknown): GameDayMove => {
 const maxDelayMs = 5 * minuteMs;
 
 /** Reads the endpoints of both caches. Throws `PlanChanged` if the outage may no longer start. */
-const readEndpoints = async (ports: HandlerPorts, subject: GameDaySubject): Promise<FenceSubject> => {
-  const { here, name, datastore, day } = subject;
+const readEndpoints = async (ports: HandlerPorts, context: GameDayContext): Promise<FenceSubject> => {
+  const { here, name, datastore, day } = context;
   const [member, localParameter, incident] = await Promise.all([
     ports.topology.readMember(here, getReplicationGroupId(datastore, here)),
-    readParameter(ports, subject),
+    readParameter(ports, context),
     ports.journal.readIncident(name),
   ]);
   const now = ports.clock.now().getTime();
@@ -81,23 +81,28 @@ const readEndpoints = async (ports: HandlerPorts, subject: GameDaySubject): Prom
     throw new PlanChanged(`the game day checks from ${formatTime(day.openedAt)} are too old`);
   if (incident.gameDayPause?.gameDay === day.execution.name)
     throw new PlanChanged('the step that paused writes failed, so the pause will end automatically');
-  const busy = findJournalBlocker(incident, now);
-  if (busy !== undefined) throw new PlanChanged(busy);
+  const journalBlocker = findJournalBlocker(incident, now);
+  if (journalBlocker !== undefined) throw new PlanChanged(journalBlocker);
   if (member.outcome !== 'answered') throw new PlanChanged(`the cluster in ${here} cannot be read: ${member.detail}`);
   if (localParameter?.primaryRegion !== day.home)
     throw new PlanChanged(`the parameter in ${here} cannot be read or does not point to ${day.home}`);
-  return { ...subject, member, localParameter };
+  return { ...context, member, localParameter };
 };
 
-const readParameter = async (ports: HandlerPorts, { here: region, name, datastore }: GameDaySubject) => {
-  const parameter = valueIfAnswered(await readPublishedIn(ports, { region, name }));
-  return parameter && checkPublished(ports, { name, datastore, parameter });
+const readParameter = async (ports: HandlerPorts, { here: region, name, datastore }: GameDayContext) => {
+  const parameter = valueOrUndefined(await readRegionParameter(ports, { region, name }));
+  return parameter && verifyPublishedParameter(ports, { name, datastore, parameter });
 };
 
-const acceptsWrite = async (ports: HandlerPorts, subject: GameDaySubject): Promise<boolean> => {
-  const { here, name, datastore } = subject;
-  const touched = await touchCaches(ports, { here, name, datastore, parameter: await readParameter(ports, subject) });
-  return valueIfAnswered(touched)?.remote?.wrote === true;
+const acceptsWrite = async (ports: HandlerPorts, context: GameDayContext): Promise<boolean> => {
+  const { here, name, datastore } = context;
+  const touchResult = await touchCaches(ports, {
+    here,
+    name,
+    datastore,
+    parameter: await readParameter(ports, context),
+  });
+  return valueOrUndefined(touchResult)?.remote?.wrote === true;
 };
 
 export const holdOutageStep = step(

@@ -3,23 +3,23 @@ import { journal } from '../aws/journal.ts';
 import { parameters } from '../aws/parameters.ts';
 import { topology } from '../aws/topology.ts';
 import { isGdfDryRun } from '../contract/execution-name.ts';
-import { type GameDayReport, type GameDayState, JudgeGameDayInput } from '../contract/game-day.ts';
+import { EvaluateGameDayInput, type GameDayReport, type GameDayState } from '../contract/game-day.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
 import { withSummary } from '../contract/summary.ts';
-import { gameDayPage } from '../game-day/page.ts';
-import { gameDaySummary } from '../game-day/summary.ts';
-import { buildGameDayReport, buildUnopenedState, rehearsalsPassed } from '../game-day/verdict.ts';
+import { buildGameDayPage } from '../game-day/page.ts';
+import { formatGameDaySummary } from '../game-day/summary.ts';
+import { buildGameDayReport, buildUnopenedState, listPassedRehearsals } from '../game-day/verdict.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
 import type { Ports } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { acknowledges } from '../state/acknowledgement.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { isAcknowledgementFor } from '../state/acknowledgement.ts';
 import { getDatastore } from '../state/observation.ts';
-import { onlyPrimary } from '../state/roles.ts';
+import { getSinglePrimary } from '../state/roles.ts';
 
 type HandlerPorts = Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager' | 'parameters' | 'topology'>;
 
@@ -29,7 +29,7 @@ type HandlerPorts = Pick<Ports, 'bus' | 'clock' | 'journal' | 'log' | 'pager' | 
  */
 export const judgeGameDay =
   (ports: HandlerPorts, { config, region }: Settings) =>
-  async (input: JudgeGameDayInput): Promise<GameDayReport> => {
+  async (input: EvaluateGameDayInput): Promise<GameDayReport> => {
     const request = 'execution' in input ? input.state : input.state.day;
     const { gameDays, policy, globalReplicationGroupId } = getDatastore(config, request.datastore);
     const state =
@@ -45,18 +45,18 @@ export const judgeGameDay =
     const { notified } = await notifyAll(ports.log, {
       people: async () => {
         if (day.dryRun && isGdfDryRun(day.execution.name)) return;
-        await ports.pager.page(gameDayPage({ report, state, region }));
+        await ports.pager.page(buildGameDayPage({ report, state, region }));
       },
       machines: () => ports.bus.emit({ type: 'Game Day Closed', detail: report }),
       journal: async () => {
         await ports.journal.note(day.datastore, `game-day ${day.execution.name}`, JSON.stringify(report));
-        for (const key of rehearsalsPassed(report, state))
+        for (const key of listPassedRehearsals(report, state))
           await ports.journal.note(day.datastore, key, report.closedAt);
       },
     });
     if (!notified.includes('people') && !notified.includes('machines'))
       throw new Error('neither SNS nor EventBridge accepted the message');
-    return withSummary(gameDaySummary(report), report);
+    return withSummary(formatGameDaySummary(report), report);
   };
 
 /** Determines where the primary is. This Region's API may not reflect the last promotion yet. */
@@ -67,25 +67,25 @@ const readPrimary = async (
 ): Promise<Region | undefined> => {
   if (movedAway?.held?.secondary.isPromoted && !movedAway.isMoved) return day.away;
   const group = await topology.readGroup(region, id);
-  const view = valueIfAnswered(group);
-  const seen = view && onlyPrimary(view);
-  if (!movedHome?.isMoved || seen === day.home) return seen;
+  const view = valueOrUndefined(group);
+  const localPrimary = view && getSinglePrimary(view);
+  if (!movedHome?.isMoved || localPrimary === day.home) return localPrimary;
   // If AWS throttles this call, trust the run that failed back a few seconds ago and wrote to the home Region.
   if (group.outcome === 'refused') return day.home;
-  const homeView = valueIfAnswered(await topology.readGroup(day.home, id));
-  return homeView ? onlyPrimary(homeView) : seen;
+  const homeView = valueOrUndefined(await topology.readGroup(day.home, id));
+  return homeView ? getSinglePrimary(homeView) : localPrimary;
 };
 
 /** gdf acknowledges in every Region, whereas the command in a page acknowledges only in this one. */
 const isAcknowledged = async ({ parameters }: HandlerPorts, { day, movedAway }: GameDayState): Promise<boolean> => {
   const call = movedAway?.held?.call;
   if (!call) return false;
-  const read = await parameters.readAcknowledgement(day.away, day.datastore);
-  return acknowledges(valueIfAnswered(read), call.calledAt);
+  const acknowledgement = await parameters.readAcknowledgement(day.away, day.datastore);
+  return isAcknowledgementFor(valueOrUndefined(acknowledgement), call.calledAt);
 };
 
 export const judgeGameDayStep = step(
-  JudgeGameDayInput,
+  EvaluateGameDayInput,
   { bus, clock, journal, log, pager, parameters, topology },
   judgeGameDay,
 );

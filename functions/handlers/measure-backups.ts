@@ -15,7 +15,7 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
-import { forEvery } from '../state/io/for-every.ts';
+import { settleAll } from '../state/io/settle-all.ts';
 
 /** No input field controls what is deleted. */
 const Input = z.object({ source: z.string().optional() });
@@ -29,8 +29,10 @@ export const measureBackups =
   (ports: RestoreReadinessPorts, settings: Settings) =>
   ({ source }: z.infer<typeof Input> = {}): Promise<Record<string, number | undefined>> => {
     const caches = listRegionCaches(settings.config, settings.region);
-    const isAsked = source !== 'aws.scheduler';
-    return forEvery(caches, (name, cache) => checkRestoreReadiness(ports, settings, { name, cache, isAsked }));
+    const isForced = source !== 'aws.scheduler';
+    return settleAll(caches, (name, cache) =>
+      checkRestoreReadiness(ports, settings, { name, cache, isAsked: isForced }),
+    );
   };
 
 export const measureBackupsStep = step(

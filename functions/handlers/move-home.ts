@@ -7,8 +7,8 @@ import { findLaterPrimary } from '../game-day/soak.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { readPublishedIn } from '../state/io/read-published.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { readRegionParameter } from '../state/io/read-published.ts';
 
 /**
  * Task state `MoveHome`: moves the primary back to its home Region, unless something else has moved it. The workflow
@@ -18,8 +18,10 @@ export const moveHome =
   (ports: MovePorts, { config }: Settings) =>
   async ({ state: { day, movedHome } }: GameDayInput): Promise<GameDayMove> => {
     // Once a switchover has started, a new primary may be the result of that switchover.
-    const read = movedHome ? undefined : await readPublishedIn(ports, { region: day.away, name: day.datastore });
-    const primary = findLaterPrimary(day, valueIfAnswered(read));
+    const parameterResult = movedHome
+      ? undefined
+      : await readRegionParameter(ports, { region: day.away, name: day.datastore });
+    const primary = findLaterPrimary(day, valueOrUndefined(parameterResult));
     if (primary === undefined)
       return movePrimary(ports, { config, day, from: day.away, to: day.home, before: movedHome });
     const detail = `an operator or a failover moved the primary to ${primary} during the soak`;

@@ -3,21 +3,21 @@ import { journal } from '../aws/journal.ts';
 import { parameters } from '../aws/parameters.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
-import { backupName, getBackedUpCache, type LocalCache } from '../backups/catalog.ts';
+import { buildBackupName, getBackedUpCache, type LocalCache } from '../backups/catalog.ts';
 import { getIdIfSpare } from '../backups/clusters.ts';
 import { sumShardContents } from '../backups/contents.ts';
 import { evaluateCacheParameters, readRegionClusters, resolveRecord } from '../backups/io/publish.ts';
-import { recallParameter, traceClients } from '../backups/io/recall.ts';
+import { findCutoverHistory, recoverLostParameter } from '../backups/io/recover-parameter.ts';
 import { touchCluster } from '../backups/io/touch-cluster.ts';
 import { findLocalCluster } from '../backups/parameter/local-cluster.ts';
-import { chooseBackupRegion, getClientsRegion, isCurrent } from '../backups/take/backup-source.ts';
+import { chooseBackupRegion, getClientsRegion, hasCurrentData } from '../backups/take/backup-source.ts';
 import { findBackedUpDatastore, listBackupSources } from '../contract/backup-clusters.ts';
 import { type Backup, BackupRequest } from '../contract/backup-run.ts';
-import { intervalMs } from '../contract/backups.ts';
+import { parseIntervalMs } from '../contract/backups.ts';
 import type { Datastore } from '../contract/config.ts';
 import { BackupFailed, InvalidRequest } from '../contract/errors.ts';
 import { OpenInput } from '../contract/execution.ts';
-import { isGdfFresh } from '../contract/execution-name.ts';
+import { isGdfMoveBackup } from '../contract/execution-name.ts';
 import { getKindTraits } from '../contract/kinds.ts';
 import { formatZodIssues } from '../contract/problems.ts';
 import type { Region } from '../contract/region.ts';
@@ -26,10 +26,10 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 import { readPublished } from '../state/io/read-published.ts';
-import { highestPublished, isGarbled } from '../state/published-parameter.ts';
+import { getHighestEpochParameter, isInvalidParameter } from '../state/published-parameter.ts';
 
 type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'journal' | 'parameters' | 'secrets' | 'topology'>;
 
@@ -52,19 +52,19 @@ export const openBackup =
     if (cache.replicationGroups[here] === undefined)
       throw new InvalidRequest(`cache: ${name} has no cluster in ${here}`);
 
-    const at = new Date(scheduledAt ?? execution.startedAt);
+    const backupTime = new Date(scheduledAt ?? execution.startedAt);
     // The backup would take the name of a future backup, which would then be treated as already created.
-    if (at.getTime() > Date.parse(execution.startedAt) + schedulerSkewMs)
+    if (backupTime.getTime() > Date.parse(execution.startedAt) + schedulerSkewMs)
       throw new InvalidRequest(`scheduledAt: ${scheduledAt} is in the future; {"cache": "${name}"} is enough`);
     const now = ports.clock.now();
     // Half the interval, so that at most one scheduled run waits while another is using the cluster.
-    const skipAt = new Date(now.getTime() + intervalMs(cache.every) / 2).toISOString();
+    const skipAt = new Date(now.getTime() + parseIntervalMs(cache.every) / 2).toISOString();
     return {
       cache: name,
-      name: backupName(name, at),
+      name: buildBackupName(name, backupTime),
       accept,
       ...(afterMove && { afterMove }),
-      ...((parsed.data.fromPrimary ?? isGdfFresh(execution.name)) && { fromPrimary: true }),
+      ...((parsed.data.fromPrimary ?? isGdfMoveBackup(execution.name)) && { fromPrimary: true }),
       execution,
       openedAt: now.toISOString(),
       ...(scheduledAt !== undefined && !accept && { skipAt }),
@@ -79,30 +79,35 @@ export const openBackup =
 const readSource = async (
   ports: HandlerPorts,
   { config }: Settings,
-  subject: LocalCache,
+  cacheEntry: LocalCache,
 ): Promise<Pick<Backup, 'source' | 'refusal'>> => {
-  const { here, name, cache } = subject;
+  const { here, name, cache } = cacheEntry;
   const datastoreName = findBackedUpDatastore(config, cache);
   const datastore = datastoreName === undefined ? undefined : config.datastores[datastoreName];
-  const { maker, primary, spare } =
+  const { backupRegion, primary, spare } =
     datastoreName !== undefined && datastore
-      ? await locateDatastore(ports, { ...subject, name: datastoreName, datastore })
-      : await locateCache(ports, subject);
+      ? await locateDatastore(ports, { ...cacheEntry, name: datastoreName, datastore })
+      : await locateCache(ports, cacheEntry);
   const id = spare ?? listBackupSources(config, cache, here)[0];
-  if (maker === undefined)
+  if (backupRegion === undefined)
     return {
       refusal: `the primary of ${datastoreName} is in ${primary}, which does not create backups, and ${cache.home} is not responding`,
     };
-  if (maker !== here || id === undefined) return {};
+  if (backupRegion !== here || id === undefined) return {};
 
   const result = await ports.topology.readMember(here, id);
   if (result.outcome !== 'answered') throw new BackupFailed(`${id} could not be read: ${result.detail}`);
   const member = result.value;
   // All other keys may expire before a restore. The heartbeat then shows whether AWS loaded anything.
-  const { needsProof: beat } = getKindTraits(cache);
+  const { requiresRestoreTest: writesHeartbeat } = getKindTraits(cache);
   const shards =
-    valueIfAnswered(await touchCluster(ports, { id, here, name, datastore: cache, member, count: true, beat })) ?? [];
-  if (datastore && !isCurrent({ role: member.role, isPublished: primary === here, shards, now: ports.clock.now() }))
+    valueOrUndefined(
+      await touchCluster(ports, { id, here, name, datastore: cache, member, count: true, beat: writesHeartbeat }),
+    ) ?? [];
+  if (
+    datastore &&
+    !hasCurrentData({ role: member.role, isPublished: primary === here, shards, now: ports.clock.now() })
+  )
     return {
       refusal: `${datastoreName} does not appear to be replicating to ${id}, so its backup would contain stale data`,
     };
@@ -116,11 +121,11 @@ const readSource = async (
  * Reads the parameters in all Regions, because a Region that was unreachable may not know yet that its clients have
  * left. Its cluster would contain stale data, but its backup would be the latest.
  */
-const readParameters = async (ports: HandlerPorts, subject: Parameters<typeof readPublished>[1]) => {
-  const published = await readPublished(ports, subject);
-  const own = published.get(subject.here);
-  if (own && own.outcome !== 'answered' && !isGarbled(own))
-    throw new BackupFailed(`cannot determine where clients write: ${own.detail}`);
+const readParameters = async (ports: HandlerPorts, cacheEntry: Parameters<typeof readPublished>[1]) => {
+  const published = await readPublished(ports, cacheEntry);
+  const localResult = published.get(cacheEntry.here);
+  if (localResult && localResult.outcome !== 'answered' && !isInvalidParameter(localResult))
+    throw new BackupFailed(`cannot determine where clients write: ${localResult.detail}`);
   return published;
 };
 
@@ -128,34 +133,36 @@ const readParameters = async (ports: HandlerPorts, subject: Parameters<typeof re
  * The Region that creates the backup, and the Region that clients use. `spare` is set if they use this Region's spare.
  */
 interface BackupLocation {
-  readonly maker: Region | undefined;
+  readonly backupRegion: Region | undefined;
   readonly primary: Region;
   readonly spare?: string | undefined;
 }
 
 const locateCache = async (ports: HandlerPorts, { here, name, cache }: LocalCache): Promise<BackupLocation> => {
   const stored = await readParameters(ports, { here, name, datastore: cache });
-  const recalled = await recallParameter(ports, { here, name, cache }, stored);
-  const { published } = recalled;
-  if (isGarbled(published.get(here))) throw new BackupFailed(`the parameter for ${name} in ${here} cannot be parsed`);
-  const judged = await evaluateCacheParameters(ports, { name, cache, published });
+  const parameters = await recoverLostParameter(ports, { here, name, cache }, stored);
+  const { published } = parameters;
+  if (isInvalidParameter(published.get(here)))
+    throw new BackupFailed(`the parameter for ${name} in ${here} cannot be parsed`);
+  const evaluations = await evaluateCacheParameters(ports, { name, cache, published });
   // An unresponsive Region may have restored the cache, in which case DNS may be the only trace.
-  const isCutOff = [...published.values()].some(({ outcome }) => outcome === 'dark');
-  const inDns = isCutOff ? (await resolveRecord(ports, { here, name, cache })).epoch : undefined;
-  const primary = getClientsRegion(judged, { home: cache.home, inDns });
-  const doubt = primary === here ? (await traceClients(ports, recalled)).doubt : undefined;
-  if (doubt) throw new BackupFailed(`cannot determine where clients write: no parameter was found, and ${doubt}`);
-  if (primary !== here) return { maker: primary, primary };
-  const { id, isGuess } = findLocalCluster({
-    ...recalled,
-    judged,
+  const hasUnreachableRegion = [...published.values()].some(({ outcome }) => outcome === 'dark');
+  const dnsEpoch = hasUnreachableRegion ? (await resolveRecord(ports, { here, name, cache })).epoch : undefined;
+  const primary = getClientsRegion(evaluations, { home: cache.home, dnsEpoch });
+  const cutoverEvidence = primary === here ? (await findCutoverHistory(ports, parameters)).doubt : undefined;
+  if (cutoverEvidence)
+    throw new BackupFailed(`cannot determine where clients write: no parameter was found, and ${cutoverEvidence}`);
+  if (primary !== here) return { backupRegion: primary, primary };
+  const { id, isUndetermined } = findLocalCluster({
+    ...parameters,
+    evaluations,
     clusters: await readRegionClusters(ports, cache, here),
   });
-  if (isGuess)
+  if (isUndetermined)
     throw new BackupFailed(
       `cannot determine where clients write: no parameter points to either of the clusters in ${here}`,
     );
-  return { maker: primary, primary, spare: getIdIfSpare(cache, { region: here, id }) };
+  return { backupRegion: primary, primary, spare: getIdIfSpare(cache, { region: here, id }) };
 };
 
 const locateDatastore = async (
@@ -163,9 +170,9 @@ const locateDatastore = async (
   { here, name, cache, datastore }: LocalCache & { datastore: Datastore },
 ): Promise<BackupLocation> => {
   const published = await readParameters(ports, { here, name, datastore });
-  const primary = highestPublished({ published })?.primaryRegion ?? cache.home;
-  const silent = [...published].flatMap(([region, { outcome }]) => (outcome === 'dark' ? [region] : []));
-  return { maker: chooseBackupRegion({ cache, datastore, primary, silent }), primary };
+  const primary = getHighestEpochParameter({ published })?.primaryRegion ?? cache.home;
+  const unresponsiveRegions = [...published].flatMap(([region, { outcome }]) => (outcome === 'dark' ? [region] : []));
+  return { backupRegion: chooseBackupRegion({ cache, datastore, primary, silent: unresponsiveRegions }), primary };
 };
 
 export const openBackupStep = step(OpenInput, { clock, functions, journal, parameters, secrets, topology }, openBackup);

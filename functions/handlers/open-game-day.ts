@@ -14,7 +14,7 @@ import type { FailoverBlocker } from '../contract/journal.ts';
 import { parseRequest } from '../contract/problems.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
-import { plannedDns, readDnsBlocker } from '../failover/io/planned-dns.ts';
+import { readDnsBlocker, readPlannedDns } from '../failover/io/planned-dns.ts';
 import {
   findGameDayBlocker,
   findOutageBlocker,
@@ -28,16 +28,16 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import { listFailoverBlockers } from '../problems/memory.ts';
+import { listFailoverBlockers } from '../problems/active-alerts.ts';
 import { readRegionServices } from '../restart/io/read-region-services.ts';
 import type { Restarts } from '../restart-ports.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../shared/call-result.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../shared/call-result.ts';
 import { hourMs, minuteMs } from '../shared/time.ts';
 import { assessAcknowledgement } from '../state/acknowledgement.ts';
 import { getEffectiveAutomation } from '../state/automation-switch.ts';
-import { readPublishedIn } from '../state/io/read-published.ts';
+import { readRegionParameter } from '../state/io/read-published.ts';
 import { type DatastoreContext, getDatastore } from '../state/observation.ts';
-import { latestPromotionTime, withHighestEpoch } from '../state/published-parameter.ts';
+import { findHighestEpochValue, getLatestPromotionTime } from '../state/published-parameter.ts';
 
 /**
  * How long a game day may last in addition to the soak. This allows for two moves with several attempts each, the ECS
@@ -57,24 +57,24 @@ const openGameDay =
   async ({ request, execution }: OpenInput): Promise<GameDay> => {
     const parsed = parseRequest(GameDayRequest, request);
     const datastore = getDatastore(config, parsed.datastore);
-    const away = getGameDayTarget(datastore);
-    if (!datastore.gameDays || away === undefined)
+    const targetRegion = getGameDayTarget(datastore);
+    if (!datastore.gameDays || targetRegion === undefined)
       throw new InvalidRequest(`datastore: ${parsed.datastore} has no gameDays in failover.config.ts`);
-    if (away !== region)
-      throw new InvalidRequest(`datastore: game days for ${parsed.datastore} must be started in ${away}`);
+    if (targetRegion !== region)
+      throw new InvalidRequest(`datastore: game days for ${parsed.datastore} must be started in ${targetRegion}`);
 
     const { home } = datastore.gameDays;
     const soak = Math.max(parsed.soak ?? datastore.gameDays.soak, parsed.outage ? minSoakAfterOutage : 0);
-    const subject = { here: region, name: parsed.datastore, datastore };
+    const context = { here: region, name: parsed.datastore, datastore };
     const [facts, outage, services] = await Promise.all([
-      readGameDayFacts(ports, subject),
-      parsed.outage ? readOutageFacts(ports, subject, home) : undefined,
+      readGameDayFacts(ports, context),
+      parsed.outage ? readOutageFacts(ports, context, home) : undefined,
       readRegionServices(ports, datastore),
     ]);
     const now = ports.clock.now();
-    const commonFacts = { ...facts, home, away, datastore, now: now.getTime() };
-    const published = withHighestEpoch(facts.members.map((member) => valueIfAnswered(member.published)));
-    const held =
+    const commonFacts = { ...facts, home, away: targetRegion, datastore, now: now.getTime() };
+    const published = findHighestEpochValue(facts.members.map((member) => valueOrUndefined(member.published)));
+    const blocker =
       findGameDayBlocker(commonFacts) ??
       findServiceBlocker({ regions: services, published, now }) ??
       (outage && findOutageBlocker({ ...commonFacts, ...outage, deployment: config }));
@@ -82,11 +82,11 @@ const openGameDay =
       ...parsed,
       soak,
       home,
-      away,
+      away: targetRegion,
       execution,
       openedAt: now.toISOString(),
       endsAt: new Date(now.getTime() + soak * minuteMs + maxExtraMs).toISOString(),
-      ...(held !== undefined && { held }),
+      ...(blocker !== undefined && { held: blocker }),
       ...(services.length > 0 && { hasServices: true }),
     };
   };
@@ -98,53 +98,56 @@ type GameDayPorts = EvidencePorts & Pick<Ports, 'records'> & { readonly restarts
  */
 const readGameDayFacts = async (
   ports: GameDayPorts,
-  subject: DatastoreContext,
+  context: DatastoreContext,
 ): Promise<Omit<GameDayFacts, 'home' | 'now'>> => {
-  const { name, datastore } = subject;
-  const [members, incident, clientAlarms, dnsObstacle] = await Promise.all([
-    Promise.all(Object.keys(datastore.replicationGroups).map((region) => readMember(ports, subject, region))),
+  const { name, datastore } = context;
+  const [members, incident, clientAlarms, dnsBlocker] = await Promise.all([
+    Promise.all(Object.keys(datastore.replicationGroups).map((region) => readMember(ports, context, region))),
     ports.journal.readIncident(name),
     readClientAlarms(ports, datastore),
-    datastore.dns === 'none' ? undefined : checkDns(ports, subject),
+    datastore.dns === 'none' ? undefined : checkDns(ports, context),
   ]);
-  return { members, incident, clientAlarms, dnsObstacle };
+  return { members, incident, clientAlarms, dnsBlocker };
 };
 
 const readOutageFacts = async (
   ports: GameDayPorts,
-  subject: DatastoreContext,
+  context: DatastoreContext,
   home: Region,
 ): Promise<Pick<SimulatedOutageFacts, 'automation' | 'hasPassedGameDay' | 'deployments' | 'promotedAt'>> => {
   const [observation, passedAt, deployments] = await Promise.all([
-    observeDatastore(ports, { ...subject, purpose: 'dns' }),
-    ports.journal.readNote(subject.name, rehearsalKeys.gameDay),
-    Promise.all([subject.here, home].map((region) => attemptOrUnknown(() => ports.functions.getDeploymentId(region)))),
+    observeDatastore(ports, { ...context, purpose: 'dns' }),
+    ports.journal.readNote(context.name, rehearsalKeys.gameDay),
+    Promise.all([context.here, home].map((region) => attemptOrUnknown(() => ports.functions.getDeploymentId(region)))),
   ]);
   const isAcknowledged = 'by' in (assessAcknowledgement(observation) ?? {});
   return {
     automation: observation.automation,
     hasPassedGameDay: passedAt !== undefined,
     deployments,
-    promotedAt: isAcknowledged ? undefined : latestPromotionTime(observation),
+    promotedAt: isAcknowledged ? undefined : getLatestPromotionTime(observation),
   };
 };
 
 /** The same check that the switchover out of the home Region makes. */
-const checkDns = async (ports: GameDayPorts, subject: DatastoreContext): Promise<string | undefined> => {
-  const observation = await observeDatastore(ports, { ...subject, purpose: 'dns' });
-  return readDnsBlocker(ports, { observation, planned: plannedDns(ports, observation) });
+const checkDns = async (ports: GameDayPorts, context: DatastoreContext): Promise<string | undefined> => {
+  const observation = await observeDatastore(ports, { ...context, purpose: 'dns' });
+  return readDnsBlocker(ports, { observation, planned: readPlannedDns(ports, observation) });
 };
 
-const readMember = async (ports: GameDayPorts, subject: DatastoreContext, region: Region): Promise<MemberFacts> => {
-  const { name, datastore } = subject;
-  const [group, published, read, obstacles] = await Promise.all([
+const readMember = async (ports: GameDayPorts, context: DatastoreContext, region: Region): Promise<MemberFacts> => {
+  const { name, datastore } = context;
+  const [group, published, switchRead, blockers] = await Promise.all([
     ports.topology.readGroup(region, datastore.globalReplicationGroupId),
-    readPublishedIn(ports, { region, name }),
+    readRegionParameter(ports, { region, name }),
     ports.parameters.readSwitch(region, name),
-    attemptOrUnknown(() => readBlockers(ports, subject, region)),
+    attemptOrUnknown(() => readBlockers(ports, context, region)),
   ]);
-  const inForce = getEffectiveAutomation(datastore.policy.automation, { read, now: ports.clock.now() });
-  return { region, group, published, inForce, obstacles };
+  const effectiveAutomation = getEffectiveAutomation(datastore.policy.automation, {
+    read: switchRead,
+    now: ports.clock.now(),
+  });
+  return { region, group, published, effectiveAutomation, obstacles: blockers };
 };
 
 const readBlockers = async (

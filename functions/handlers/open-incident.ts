@@ -2,7 +2,7 @@ import { executions } from '../aws/executions.ts';
 import { journal } from '../aws/journal.ts';
 import { InvalidRequest, ReconcileAtWork } from '../contract/errors.ts';
 import { isDryRun, OpenInput, type Run } from '../contract/execution.ts';
-import type { Claim, Incident } from '../contract/journal.ts';
+import type { DatastoreLock, Incident } from '../contract/journal.ts';
 import { parseRequest } from '../contract/problems.ts';
 import { automaticRequesters, FailoverRequest } from '../contract/request.ts';
 import type { Settings } from '../contract/settings.ts';
@@ -11,16 +11,16 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
+import { readOwnerState } from '../state/io/lock-owner.ts';
 import {
-  type ClaimStep,
-  claimStep,
-  getClaimOwner,
+  createLock,
+  getLockAction,
+  getLockOwner,
   isApprovalObsolete,
-  isReconcile,
-  isUndecided,
-  newClaim,
-} from '../state/claim.ts';
-import { ownerState } from '../state/io/claim-owner.ts';
+  isReconcileOwner,
+  isStillAssessing,
+  type LockAction,
+} from '../state/lock.ts';
 import { getDatastore } from '../state/observation.ts';
 import { parsePrincipal } from '../state/principal.ts';
 
@@ -39,17 +39,17 @@ export const openIncident =
     const hint = `configured datastores: ${Object.keys(config.datastores).join(', ')}`;
     const failoverRequest = requireRequesterName(validateModeOptions(parseRequest(FailoverRequest, request, hint)));
     const { policy } = getDatastore(config, failoverRequest.datastore);
-    const owner = getClaimOwner(execution);
+    const owner = getLockOwner(execution);
     const trigger = getTrigger(failoverRequest);
-    const claimed = isDryRun(failoverRequest)
+    const lockResult = isDryRun(failoverRequest)
       ? { claim: 'none' as const }
-      : await claimDatastore(ports, { datastore: failoverRequest.datastore, owner, trigger });
+      : await lockDatastore(ports, { datastore: failoverRequest.datastore, owner, trigger });
     return {
       ...failoverRequest,
       trigger,
       execution: { ...execution, id: owner },
       openedAt: ports.clock.now().toISOString(),
-      ...claimed,
+      ...lockResult,
       // An execution that started before an upgrade also waits this long between promotion checks.
       waits: { poll: trigger === 'planned' ? 1 : policy.poll, approval: policy.approval },
     };
@@ -85,51 +85,58 @@ const validateModeOptions = (failoverRequest: FailoverRequest): FailoverRequest 
 const requireRequesterName = (failoverRequest: FailoverRequest): FailoverRequest => {
   const riskyGuards = failoverRequest.override.filter((guard) => dataLosingGuards.includes(guard));
   const isAutomatic = automaticRequesters.includes(failoverRequest.requestedBy ?? '');
-  const person = parsePrincipal(failoverRequest.requestedBy);
-  if (riskyGuards.length === 0 || isAutomatic || failoverRequest.mode === 'dry-run' || !('problem' in person))
+  const principal = parsePrincipal(failoverRequest.requestedBy);
+  if (riskyGuards.length === 0 || isAutomatic || failoverRequest.mode === 'dry-run' || !('problem' in principal))
     return failoverRequest;
-  const why = `overriding ${riskyGuards.join(', ')} may lose data, so a second person must approve it`;
-  throw new InvalidRequest(`requestedBy: ${person.problem}; enter your own name, because ${why}`);
+  const explanation = `overriding ${riskyGuards.join(', ')} may lose data, so a second person must approve it`;
+  throw new InvalidRequest(`requestedBy: ${principal.problem}; enter your own name, because ${explanation}`);
 };
 
-const outcomes: Readonly<Record<ClaimStep, Run['claim']>> = {
+const lockOutcomes: Readonly<Record<LockAction, Run['claim']>> = {
   take: 'held',
   refused: 'refused',
   contended: 'contended',
 };
 
-const claimDatastore = async (
+const lockDatastore = async (
   { journal, executions, clock }: HandlerPorts,
   { datastore, owner, trigger }: { datastore: string; owner: string; trigger: Run['trigger'] },
 ): Promise<Pick<Run, 'claim' | 'claimedBy'>> => {
   const incident = await journal.readIncident(datastore);
-  const { claim: found } = incident;
-  const state = found && found.owner !== owner ? await ownerState({ executions, clock }, found) : 'unknown';
-  if (state !== 'dead') awaitReconcile(found, datastore);
+  const { claim: currentLock } = incident;
+  const state =
+    currentLock && currentLock.owner !== owner ? await readOwnerState({ executions, clock }, currentLock) : 'unknown';
+  if (state !== 'dead') retryIfReconcileHoldsLock(currentLock, datastore);
   // An operator who stopped a run may start the next one immediately. It begins once no function from the old run can
   // still be running.
-  if (state === 'ended' && !found?.yielding)
-    throw new ReconcileAtWork(`${found?.owner} has ended but may still be working on ${datastore}`);
-  const next = claimStep(found, { owner, ownerState: state, trigger, isMoot: isApprovalObsolete(incident) });
-  if (next === 'refused') awaitDecision(incident, { trigger, now: clock.now() });
-  if (next !== 'take') return { claim: outcomes[next], ...(found && { claimedBy: found.owner }) };
+  if (state === 'ended' && !currentLock?.yielding)
+    throw new ReconcileAtWork(`${currentLock?.owner} has ended but may still be working on ${datastore}`);
+  const lockAction = getLockAction(currentLock, {
+    owner,
+    ownerState: state,
+    trigger,
+    isRequestObsolete: isApprovalObsolete(incident),
+  });
+  if (lockAction === 'refused') retryIfStillAssessing(incident, { trigger, now: clock.now() });
+  if (lockAction !== 'take')
+    return { claim: lockOutcomes[lockAction], ...(currentLock && { claimedBy: currentLock.owner }) };
 
-  const claim = newClaim(owner, clock.now());
-  if (await journal.claim(datastore, { claim, from: found })) return { claim: 'held' };
-  const later = await journal.readIncident(datastore);
-  const { claim: winner } = later;
-  awaitReconcile(winner, datastore);
-  awaitDecision(later, { trigger, now: clock.now() });
+  const lock = createLock(owner, clock.now());
+  if (await journal.claim(datastore, { claim: lock, from: currentLock })) return { claim: 'held' };
+  const latestIncident = await journal.readIncident(datastore);
+  const { claim: winner } = latestIncident;
+  retryIfReconcileHoldsLock(winner, datastore);
+  retryIfStillAssessing(latestIncident, { trigger, now: clock.now() });
   return { claim: 'refused', ...(winner && { claimedBy: winner.owner }) };
 };
 
 /** `Reconcile` holds the lock for only a few seconds, so a run waits for it instead of being rejected. */
-const awaitReconcile = (claim: Claim | undefined, datastore: string): void => {
-  if (claim && isReconcile(claim.owner)) throw new ReconcileAtWork(`${claim.owner} holds the lock on ${datastore}`);
+const retryIfReconcileHoldsLock = (lock: DatastoreLock | undefined, datastore: string): void => {
+  if (lock && isReconcileOwner(lock.owner)) throw new ReconcileAtWork(`${lock.owner} holds the lock on ${datastore}`);
 };
 
-const awaitDecision = (incident: Incident, { trigger, now }: { trigger: Run['trigger']; now: Date }): void => {
-  if (trigger === 'manual' && isUndecided(incident, now))
+const retryIfStillAssessing = (incident: Incident, { trigger, now }: { trigger: Run['trigger']; now: Date }): void => {
+  if (trigger === 'manual' && isStillAssessing(incident, now))
     throw new ReconcileAtWork(`an automatic run is still assessing ${incident.datastore}`);
 };
 

@@ -15,15 +15,15 @@ import type { RestorePorts } from '../backups/io/observe-restore.ts';
 import { observeRestore } from '../backups/io/observe-restore.ts';
 import { buildCreateRequest } from '../backups/restore/create-cluster-request.ts';
 import { planRestore } from '../backups/restore/plan-restore.ts';
-import { exportNote } from '../backups/restore/test-notes.ts';
-import { grownNodeType } from '../backups/restore/warnings.ts';
-import { clusterIdsInRegion, isTestedInRegion } from '../contract/backup-clusters.ts';
+import { describeExport } from '../backups/restore/test-notes.ts';
+import { getScaledUpNodeType } from '../backups/restore/warnings.ts';
+import { isTestedInRegion, listClusterIdsInRegion } from '../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../contract/backups.ts';
 import { InvalidRequest } from '../contract/errors.ts';
 import { OpenInput } from '../contract/execution.ts';
 import { getKindTraits } from '../contract/kinds.ts';
 import { parseRequest } from '../contract/problems.ts';
-import { type OpenedRestore, RestoreRequest } from '../contract/restore.ts';
+import { RestoreRequest, type StartedRestore } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
@@ -35,25 +35,32 @@ import { step } from '../middleware/step.ts';
  */
 export const openRestore =
   (ports: RestorePorts, settings: Settings) =>
-  async ({ request: input, execution }: OpenInput): Promise<OpenedRestore> => {
+  async ({ request: input, execution }: OpenInput): Promise<StartedRestore> => {
     const request = parseRequest(RestoreRequest, input);
     const { config, region } = settings;
     const cache = getBackedUpCache(config, request.cache);
     validateRequest(request, { cache, region, execution: execution.name });
-    const observed = await observeRestore(ports, settings, { request, execution });
-    const { facts, clients, tests, downSince } = observed;
+    const observation = await observeRestore(ports, settings, { request, execution });
+    const { facts, clients, tests, downSince } = observation;
     const { empty } = facts.request;
     const replicationGroupId = facts.test?.id ?? facts.replicationGroupId;
-    const made = { replicationGroupId, ...(facts.test && { testedBy: execution.name }) };
-    const { obstacles, notes, backup, ...plan } = planRestore(facts, (chosen) => {
+    const identity = { replicationGroupId, ...(facts.test && { testedBy: execution.name }) };
+    const { obstacles, notes, backup, ...plan } = planRestore(facts, (selectedBackup) => {
       const requestedType = request.nodeType ?? cache.restore[region]?.nodeType;
-      const nodeType = requestedType ?? grownNodeType({ ...facts.present }, chosen.manifest);
-      return buildCreateRequest(chosen, { cache, region, nodeType, runs: facts.present?.runs, empty, made });
+      const nodeType = requestedType ?? getScaledUpNodeType({ ...facts.present }, selectedBackup.manifest);
+      return buildCreateRequest(selectedBackup, {
+        cache,
+        region,
+        nodeType,
+        runs: facts.present?.runs,
+        empty,
+        made: identity,
+      });
     });
     const warmUp = request.existing || request.test ? undefined : cache.restore[region]?.warmUp;
-    const { restoredAs, needsProof } = getKindTraits(cache);
+    const { restoredAs, requiresRestoreTest } = getKindTraits(cache);
     const kind = (!facts.test && facts.cluster?.kind) || restoredAs;
-    const restoration: OpenedRestore = {
+    const restore: StartedRestore = {
       ...facts.request,
       region,
       execution,
@@ -63,7 +70,7 @@ export const openRestore =
       next: obstacles.length > 0 || request.dryRun ? 'close' : request.existing ? 'publish' : 'create',
       obstacles: [...obstacles],
       ...plan,
-      notes: [...notes, ...(needsProof && request.test && backup ? [exportNote(backup.manifest)] : [])],
+      notes: [...notes, ...(requiresRestoreTest && request.test && backup ? [describeExport(backup.manifest)] : [])],
       ...(facts.run && { isBesideRun: true }),
       ...(clients?.isAlone && { isAlone: true }),
       ...(tests?.passed && { lastPass: tests.passed }),
@@ -75,8 +82,8 @@ export const openRestore =
       ...(warmUp !== undefined && { warmUp }),
     };
     return request.dryRun
-      ? withFindings(ports, settings, { ...observed, restoration, manifest: backup?.manifest })
-      : restoration;
+      ? withFindings(ports, settings, { ...observation, restore, manifest: backup?.manifest })
+      : restore;
   };
 
 const validateRequest = (
@@ -85,9 +92,9 @@ const validateRequest = (
 ): void => {
   if (cache.replicationGroups[region] === undefined)
     throw new InvalidRequest(`cache: ${name} can be restored only in ${Object.keys(cache.restore).join(', ')}`);
-  if (clusterId !== undefined && !clusterIdsInRegion(cache, region).includes(clusterId))
+  if (clusterId !== undefined && !listClusterIdsInRegion(cache, region).includes(clusterId))
     throw new InvalidRequest(
-      `clusterId: in ${region}, ${name} has only ${clusterIdsInRegion(cache, region).join(' and ')}`,
+      `clusterId: in ${region}, ${name} has only ${listClusterIdsInRegion(cache, region).join(' and ')}`,
     );
   if (nodeType !== undefined && !getKindTraits(cache).hasNodes)
     throw new InvalidRequest(`nodeType: ${name} is serverless and has no nodes; omit this option`);
@@ -96,9 +103,9 @@ const validateRequest = (
       'accept: this option applies only to an existing cluster; add "existing": true, or omit it',
     );
   if (keepClients && existing) throw new InvalidRequest('keepClients: "existing" moves the clients; omit one of them');
-  const [other] = Object.entries({ backup, existing, test }).find(([, value]) => value) ?? [];
-  if (empty && other)
-    throw new InvalidRequest(`empty: this option cannot be combined with "${other}"; omit one of them`);
+  const [conflictingOption] = Object.entries({ backup, existing, test }).find(([, value]) => value) ?? [];
+  if (empty && conflictingOption)
+    throw new InvalidRequest(`empty: this option cannot be combined with "${conflictingOption}"; omit one of them`);
   if (!test) return;
   if (existing || clusterId !== undefined)
     throw new InvalidRequest(`test: a test creates its own cluster; omit "${existing ? 'existing' : 'clusterId'}"`);

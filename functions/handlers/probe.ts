@@ -7,17 +7,17 @@ import { queue } from '../aws/queue.ts';
 import { cachingSecrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import type { Settings } from '../contract/settings.ts';
-import { probeIntervalMs } from '../decision/heartbeat.ts';
+import { getProbeIntervalMs } from '../decision/heartbeat.ts';
 import { startRun } from '../failover/io/start-run.ts';
-import { checksToQueue, isOnTime, isQueueDelivering, type Timer } from '../health/check-times.ts';
-import { checkOnce, type ProbeSubject } from '../health/io/probe.ts';
+import { type CheckTrigger, isOnTime, isQueueDelivering, listChecksToQueue } from '../health/check-times.ts';
+import { checkOnce, type ProbeTarget } from '../health/io/probe.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
 import type { Ports } from '../ports.ts';
 import { watchPasses } from '../reconcile/io/watch-passes.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../shared/call-result.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../shared/call-result.ts';
 import { getErrorMessage } from '../shared/errors.ts';
 import { minuteMs } from '../shared/time.ts';
 import { getEffectiveAutomation } from '../state/automation-switch.ts';
@@ -66,28 +66,29 @@ const minPauseMs = 1_000;
  */
 export const probe =
   (ports: HandlerPorts, { config, region, queueUrl }: Settings) =>
-  async ({ scheduledAt, Records, looks }: z.infer<typeof Input>): Promise<{ looked: number }> => {
+  async ({ scheduledAt, Records, looks: checkLimit }: z.infer<typeof Input>): Promise<{ looked: number }> => {
     const { fewerWakes } = config;
-    const all = listDatastoresInRegion(config, region).map(([name, datastore]) => ({
+    const datastores = listDatastoresInRegion(config, region).map(([name, datastore]) => ({
       here: region,
       name,
       datastore,
       fewerWakes,
     }));
-    const fast = all.filter(({ datastore }) => datastore.profile === 'fast');
-    if (Records) return countChecks(Records.flatMap(({ body }) => checkOnMessage(ports, fast, body)));
+    const fastDatastores = datastores.filter(({ datastore }) => datastore.profile === 'fast');
+    if (Records) return countChecks(Records.flatMap(({ body }) => checkOnMessage(ports, fastDatastores, body)));
 
-    const queueing = queueUrl !== undefined && scheduledAt !== undefined ? queueChecks(ports, scheduledAt) : undefined;
-    const checked = countChecks(
-      all.map((subject) =>
-        queueing && fast.includes(subject)
-          ? checkUnlessQueued(ports, subject, queueing)
-          : runCheckSeries(ports, subject, { timer: { by: 'probe' }, maxChecks: looks }),
+    const queueResult =
+      queueUrl !== undefined && scheduledAt !== undefined ? queueChecks(ports, scheduledAt) : undefined;
+    const checkCount = countChecks(
+      datastores.map((target) =>
+        queueResult && fastDatastores.includes(target)
+          ? checkUnlessQueued(ports, target, queueResult)
+          : runCheckSeries(ports, target, { timer: { by: 'probe' }, maxChecks: checkLimit }),
       ),
     );
     if (scheduledAt !== undefined)
-      await Promise.all(all.map((subject) => watchPasses(ports, { ...subject, deployment: config })));
-    return checked;
+      await Promise.all(datastores.map((target) => watchPasses(ports, { ...target, deployment: config })));
+    return checkCount;
   };
 
 const countChecks = async (checks: readonly Promise<number>[]): Promise<{ looked: number }> => ({
@@ -96,8 +97,8 @@ const countChecks = async (checks: readonly Promise<number>[]): Promise<{ looked
 
 /** Resolves to whether the next minute's checks were queued. */
 const queueChecks = async ({ clock, log, queue }: HandlerPorts, scheduledAt: string): Promise<boolean> => {
-  const intervalMs = probeIntervalMs({ profile: 'fast' });
-  const checks = checksToQueue(Date.parse(scheduledAt), { now: clock.now().getTime(), intervalMs });
+  const intervalMs = getProbeIntervalMs({ profile: 'fast' });
+  const checks = listChecksToQueue(Date.parse(scheduledAt), { now: clock.now().getTime(), intervalMs });
   try {
     if (checks.length === 0) throw new Error(`the invocation for ${scheduledAt} is not on time`);
     await queue.send(checks.map(({ dueAt, delaySeconds }) => ({ body: new Date(dueAt).toISOString(), delaySeconds })));
@@ -111,12 +112,12 @@ const queueChecks = async ({ clock, log, queue }: HandlerPorts, scheduledAt: str
 /** Never sends a message, and never fails, because SQS would redeliver the message when it is too late. */
 const checkOnMessage = (
   ports: HandlerPorts,
-  subjects: readonly ProbeSubject[],
+  targets: readonly ProbeTarget[],
   body: string,
 ): readonly Promise<number>[] => {
   const dueAt = Date.parse(body);
   if (isOnTime(dueAt, ports.clock.now().getTime()))
-    return subjects.map((subject) => check(ports, subject, { timer: { by: 'queue', dueAt }, mayRepeat: true }));
+    return targets.map((target) => runCheck(ports, target, { timer: { by: 'queue', dueAt }, mayRepeat: true }));
   ports.log.warn('message not on time', { dueAt: body });
   return [];
 };
@@ -124,81 +125,84 @@ const checkOnMessage = (
 /** Runs the checks unless the queue is known to be working, because an extra check costs little. */
 const checkUnlessQueued = async (
   ports: HandlerPorts,
-  subject: ProbeSubject,
-  queueing: Promise<boolean>,
+  target: ProbeTarget,
+  queueResult: Promise<boolean>,
 ): Promise<number> => {
   const startedAt = ports.clock.now().getTime();
-  const [isQueued, memory] = await Promise.all([
-    queueing,
-    attemptOrUnknown(() => ports.journal.readProbe(subject.name)),
+  const [isQueued, probeState] = await Promise.all([
+    queueResult,
+    attemptOrUnknown(() => ports.journal.readProbe(target.name)),
   ]);
-  if (isQueued && isQueueDelivering(valueIfAnswered(memory), startedAt)) return 0;
-  return runCheckSeries(ports, subject, { timer: { by: 'fallback' }, startedAt });
+  if (isQueued && isQueueDelivering(valueOrUndefined(probeState), startedAt)) return 0;
+  return runCheckSeries(ports, target, { timer: { by: 'fallback' }, startedAt });
 };
 
 /** The checks run at fixed offsets from the start, so that a slow check does not delay the later ones. */
 const runCheckSeries = async (
   ports: HandlerPorts,
-  subject: ProbeSubject,
+  target: ProbeTarget,
   { timer, maxChecks = 6, startedAt = ports.clock.now().getTime() }: SeriesOptions,
 ): Promise<number> => {
-  const intervalMs = probeIntervalMs(subject.datastore);
+  const intervalMs = getProbeIntervalMs(target.datastore);
   const total = Math.min(maxChecks, Math.floor(minuteMs / intervalMs));
   let checks = 0;
   for (let index = 0; index < total; index++) {
-    const due = startedAt + index * intervalMs - ports.clock.now().getTime();
-    if (due > 0) await ports.clock.sleep(due);
+    const waitMs = startedAt + index * intervalMs - ports.clock.now().getTime();
+    if (waitMs > 0) await ports.clock.sleep(waitMs);
     // The last check in a full minute leaves no time for a second one, because the next invocation follows immediately.
-    checks += await check(ports, subject, { timer, mayRepeat: index < total - 1 || total === 1 });
+    checks += await runCheck(ports, target, { timer, mayRepeat: index < total - 1 || total === 1 });
   }
   return checks;
 };
 
 interface SeriesOptions {
-  readonly timer: Timer;
+  readonly timer: CheckTrigger;
   readonly maxChecks?: number | undefined;
   readonly startedAt?: number;
 }
 
 interface CheckOptions {
-  readonly timer: Timer;
+  readonly timer: CheckTrigger;
   readonly mayRepeat: boolean;
 }
 
 /** Resolves to the number of checks that were made: 1, or 0 after a failure. */
-const check = async (ports: HandlerPorts, subject: ProbeSubject, options: CheckOptions): Promise<number> => {
+const runCheck = async (ports: HandlerPorts, target: ProbeTarget, options: CheckOptions): Promise<number> => {
   try {
-    await checkAndConfirm(ports, subject, options);
+    await checkAndConfirm(ports, target, options);
     return 1;
   } catch (error) {
-    ports.log.warn('check failed', { datastore: subject.name, reason: getErrorMessage(error) });
+    ports.log.warn('check failed', { datastore: target.name, reason: getErrorMessage(error) });
     return 0;
   }
 };
 
 const checkAndConfirm = async (
   ports: HandlerPorts,
-  subject: ProbeSubject,
+  target: ProbeTarget,
   { timer, mayRepeat }: CheckOptions,
 ): Promise<void> => {
   const startedAt = ports.clock.now().getTime();
-  const first = await checkOnce(ports, subject, timer);
+  const firstCheck = await checkOnce(ports, target, timer);
   const endedAt = ports.clock.now().getTime();
-  const isNew = first.badSince === undefined || endedAt - first.badSince < minuteMs;
-  if (!mayRepeat || !isNew || (first.badSince === undefined && !first.isCutOff)) return;
+  const isRecentFailure = firstCheck.badSince === undefined || endedAt - firstCheck.badSince < minuteMs;
+  if (!mayRepeat || !isRecentFailure || (firstCheck.badSince === undefined && !firstCheck.isCutOff)) return;
   await ports.clock.sleep(Math.max(minPauseMs, startedAt + secondCheckMs - endedAt));
-  const { badSince } = await checkOnce(ports, subject, timer.by === 'queue' ? { by: 'probe' } : timer);
-  if (badSince !== undefined) await startWatching(ports, subject, new Date(badSince));
+  const { badSince } = await checkOnce(ports, target, timer.by === 'queue' ? { by: 'probe' } : timer);
+  if (badSince !== undefined) await startOutageRun(ports, target, new Date(badSince));
 };
 
 /** If this fails, nothing is lost, because the alarm and `Reconcile` start the same run later. */
-const startWatching = async (
+const startOutageRun = async (
   ports: HandlerPorts,
   { here, name, datastore }: DatastoreContext,
   since: Date,
 ): Promise<void> => {
-  const read = await ports.parameters.readSwitch(here, name);
-  const { automation } = getEffectiveAutomation(datastore.policy.automation, { read, now: ports.clock.now() });
+  const switchRead = await ports.parameters.readSwitch(here, name);
+  const { automation } = getEffectiveAutomation(datastore.policy.automation, {
+    read: switchRead,
+    now: ports.clock.now(),
+  });
   if (automation === 'off' || automation === 'unreadable') return;
   await startRun(ports, { datastore: name, since, detail: 'two consecutive checks failed' });
 };

@@ -13,8 +13,8 @@ import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { parseApproval, proposePromotion, validateApproval } from '../decision/approval.ts';
 import { decide, decideAfterApproval } from '../decision/decide.ts';
-import { planChanged } from '../decision/recheck.ts';
-import { maxPersistenceWaitMs, remainingPersistenceMs } from '../decision/replication.ts';
+import { buildPlanChangedError } from '../decision/recheck.ts';
+import { getRemainingPersistenceMs, maxPersistenceWaitMs } from '../decision/replication.ts';
 import { promoteOnce, toPromotionOutput } from '../failover/io/promote.ts';
 import { assessWithDns } from '../health/assess-observation.ts';
 import { type EvidencePorts, observeOutage } from '../health/io/gather.ts';
@@ -23,9 +23,9 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
-import { outageBeganPage } from '../paging/pages/outage.ts';
+import { buildOutageStartedPage } from '../paging/pages/outage.ts';
 import type { Ports } from '../ports.ts';
-import { stopIfRedriven } from '../state/claim.ts';
+import { throwIfRedriven } from '../state/lock.ts';
 import { getDatastore, type Observation } from '../state/observation.ts';
 
 type HandlerPorts = EvidencePorts & Pick<Ports, 'log' | 'pager'>;
@@ -42,26 +42,26 @@ export const promoteRegion =
   (ports: HandlerPorts, settings: Settings) =>
   async ({ state, redrive }: StepInput): Promise<Promotion> => {
     const { run } = state;
-    stopIfRedriven({ run, redrive });
+    throwIfRedriven({ run, redrive });
     const { region } = settings;
     const datastore = getDatastore(settings.config, run.datastore);
     await awaitPersistence(ports, { state, datastore });
     const observation = await observeOutage(ports, settings, run);
-    const recorded = observation.incident.intent;
-    const isOwn = recorded?.owner === run.execution.id;
-    if (isOwn && !recorded.refusedAt) return toPromotionOutput(recorded, observation.readAt);
+    const recordedIntent = observation.incident.intent;
+    const isOwnIntent = recordedIntent?.owner === run.execution.id;
+    if (isOwnIntent && !recordedIntent.refusedAt) return toPromotionOutput(recordedIntent, observation.readAt);
 
-    const { changeSince, evidence: before } = state.assessment ?? {};
-    const evidence = assessWithDns(observation, { ...run, changeSince, badSince: before?.badSince });
+    const { changeSince, evidence: previousEvidence } = state.assessment ?? {};
+    const evidence = assessWithDns(observation, { ...run, changeSince, badSince: previousEvidence?.badSince });
     const decision = decide(evidence, datastore.policy, ports.clock.now().getTime());
     const recheck = { run, observation, evidence, decision, now: ports.clock.now() };
-    const answer = state.approval === undefined ? undefined : parseApproval(state.approval);
-    const { kind, approval } = confirmAction(recheck, answer, isOwn ? recorded : undefined);
+    const response = state.approval === undefined ? undefined : parseApproval(state.approval);
+    const { kind, approval } = confirmAction(recheck, response, isOwnIntent ? recordedIntent : undefined);
     const intent = await promoteOnce(ports, { kind, approval, owner: run.execution.id, observation, evidence });
     const { calledAt } = intent;
     const promotionSeconds = datastore.policy.promotion;
-    if (kind === 'promote' && answer === undefined && run.trigger === 'automatic')
-      await pageBegan(ports, { datastore: run.datastore, region, evidence, calledAt, promotionSeconds });
+    if (kind === 'promote' && response === undefined && run.trigger === 'automatic')
+      await pageOutageStart(ports, { datastore: run.datastore, region, evidence, calledAt, promotionSeconds });
     return { ...toPromotionOutput(intent, evidence.readAt), lastCheck: { decision, evidence } };
   };
 
@@ -72,20 +72,22 @@ const awaitPersistence = async (
 ): Promise<void> => {
   const { decision, evidence } = state.assessment ?? {};
   if (decision?.action !== 'wait' || !evidence) return;
-  await clock.sleep(Math.min(remainingPersistenceMs(evidence, datastore, clock.now().getTime()), maxPersistenceWaitMs));
+  await clock.sleep(
+    Math.min(getRemainingPersistenceMs(evidence, datastore, clock.now().getTime()), maxPersistenceWaitMs),
+  );
 };
 
 /**
  * Nothing waits for this page, because the promotion is already in progress. If the page fails, `Reconcile` pages
  * instead.
  */
-const pageBegan = async (
+const pageOutageStart = async (
   ports: HandlerPorts,
-  facts: Omit<Parameters<typeof outageBeganPage>[0], 'outage'>,
+  facts: Omit<Parameters<typeof buildOutageStartedPage>[0], 'outage'>,
 ): Promise<void> => {
   const { datastore, evidence } = facts;
   const since = evidence.badSince ?? evidence.readAt;
-  const page = (outage = new Date(since).toISOString()) => outageBeganPage({ ...facts, outage });
+  const page = (outage = new Date(since).toISOString()) => buildOutageStartedPage({ ...facts, outage });
   await notifyAll(ports.log, {
     people: () => pageOnce(ports, { datastore, topic: 'began', since, page }),
   });
@@ -111,22 +113,27 @@ interface ConfirmedAction {
 /** Verifies that the second check still leads to the original decision, or to the approved change. */
 const confirmAction = (
   { run, observation, evidence, decision, now }: Recheck,
-  answer: Approval | undefined,
-  refused: Intent | undefined,
+  response: Approval | undefined,
+  throttledIntent: Intent | undefined,
 ): ConfirmedAction => {
-  const { action, ...why } = answer === undefined ? decision : decideAfterApproval(decision, answer.waives);
+  const { action, ...cause } = response === undefined ? decision : decideAfterApproval(decision, response.waives);
   if (action === 'adopt') return { kind: action };
-  if (action !== 'promote') throw planChanged(action, why);
-  if (answer === undefined) return { kind: action };
-  const proposed = proposePromotion(run.datastore, { decision, evidence });
+  if (action !== 'promote') throw buildPlanChangedError(action, cause);
+  if (response === undefined) return { kind: action };
+  const proposedTerms = proposePromotion(run.datastore, { decision, evidence });
   const request = observation.incident.approval;
   // The approval was used for a call that was throttled, and also covers the next attempt at the same promotion.
-  if (refused && request?.usedAt !== undefined) {
-    const { usedAt: _, ...open } = request;
-    validateApproval(answer, { run, request: open, doing: { ...proposed, epoch: request.asked.epoch }, now });
+  if (throttledIntent && request?.usedAt !== undefined) {
+    const { usedAt: _, ...unusedRequest } = request;
+    validateApproval(response, {
+      run,
+      request: unusedRequest,
+      pendingChange: { ...proposedTerms, epoch: request.asked.epoch },
+      now,
+    });
     return { kind: action };
   }
-  return { kind: action, approval: validateApproval(answer, { run, request, doing: proposed, now }) };
+  return { kind: action, approval: validateApproval(response, { run, request, pendingChange: proposedTerms, now }) };
 };
 
 export const promoteRegionStep = step(

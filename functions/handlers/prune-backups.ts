@@ -2,17 +2,17 @@ import { clusters } from '../aws/clusters.ts';
 import { objects } from '../aws/objects.ts';
 import { parameters } from '../aws/parameters.ts';
 import type { BackupPorts } from '../backup-ports.ts';
-import { getBackedUpCache, manifestKey } from '../backups/catalog.ts';
+import { getBackedUpCache, getManifestKey } from '../backups/catalog.ts';
 import { listExpiredBackups, markAbandonedClusterBackups } from '../backups/choose-backup.ts';
 import { readBackups } from '../backups/io/read-backups.ts';
-import { clusterIdsInRegion, getTestClusterId, isTestedInRegion } from '../contract/backup-clusters.ts';
+import { getTestClusterId, isTestedInRegion, listClusterIdsInRegion } from '../contract/backup-clusters.ts';
 import { BackupInput, type PruneResult } from '../contract/backup-run.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { readPublishedIn } from '../state/io/read-published.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { readRegionParameter } from '../state/io/read-published.ts';
 
 /**
  * Task state `PruneBackups`: deletes this Region's backups that newer ones have replaced. Nothing is deleted while a
@@ -25,25 +25,25 @@ export const pruneBackups =
     const cache = getBackedUpCache(settings.config, backup.cache);
     const { config, region } = settings;
     const ids = [
-      ...clusterIdsInRegion(cache, region),
+      ...listClusterIdsInRegion(cache, region),
       ...(isTestedInRegion(cache, region) ? [getTestClusterId(config, backup.cache)] : []),
     ];
     const clusters = await Promise.all(ids.map((id) => ports.clusters.read(id)));
     if (clusters.some((cluster) => cluster?.status === 'creating')) return { removed: [] };
 
-    const published = await readPublishedIn(ports, { region, name: backup.cache });
-    const found = markAbandonedClusterBackups(
+    const published = await readRegionParameter(ports, { region, name: backup.cache });
+    const backups = markAbandonedClusterBackups(
       await readBackups(ports, settings, backup.cache),
-      valueIfAnswered(published),
+      valueOrUndefined(published),
     );
-    const expired = listExpiredBackups(found, { ...cache, now: ports.clock.now() });
-    for (const { name, bucket, keys } of expired) {
+    const expiredBackups = listExpiredBackups(backups, { ...cache, now: ports.clock.now() });
+    for (const { name, bucket, keys } of expiredBackups) {
       // Delete the manifest first. A backup does not exist without it, so a partly deleted backup never looks complete.
-      const manifest = manifestKey(name);
+      const manifest = getManifestKey(name);
       if (keys.includes(manifest)) await ports.objects.remove(bucket, manifest);
-      for (const key of keys.filter((each) => each !== manifest)) await ports.objects.remove(bucket, key);
+      for (const key of keys.filter((fileKey) => fileKey !== manifest)) await ports.objects.remove(bucket, key);
     }
-    return { removed: expired.map(({ name }) => name) };
+    return { removed: expiredBackups.map(({ name }) => name) };
   };
 
 export const pruneBackupsStep = step(BackupInput, { clock, clusters, objects, parameters }, pruneBackups);

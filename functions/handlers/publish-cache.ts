@@ -4,10 +4,11 @@ import { parameters } from '../aws/parameters.ts';
 import { records } from '../aws/records.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
+import { getBackedUpEntry } from '../backups/cache-entry.ts';
 import { getRunClusterId } from '../backups/catalog.ts';
-import { idIfNeeded, isSameCluster, toCluster } from '../backups/clusters.ts';
+import { getIdIfAmbiguous, isSameCluster, toCluster } from '../backups/clusters.ts';
 import type { PublishedCache } from '../backups/io/availability.ts';
-import { countBoth } from '../backups/io/count-keys.ts';
+import { countSourceAndTargetKeys } from '../backups/io/count-keys.ts';
 import {
   evaluateCacheParameters,
   publishCache,
@@ -16,27 +17,26 @@ import {
   resolveRecord,
 } from '../backups/io/publish.ts';
 import { readClients } from '../backups/io/read-clients.ts';
-import { recallParameter } from '../backups/io/recall.ts';
+import { recoverLostParameter } from '../backups/io/recover-parameter.ts';
 import { readReleases } from '../backups/io/releases.ts';
 import { withClusterCredentials } from '../backups/io/touch-cluster.ts';
 import { buildLocalParameter } from '../backups/parameter/local-parameter.ts';
 import { findTrustedParameter } from '../backups/parameter/trust.ts';
-import { findReasonToStay, pointsToPredecessor } from '../backups/restore/client-location.ts';
-import { keysLine } from '../backups/restore/compare-clusters.ts';
-import { getBackedUpEntry } from '../backups/subject.ts';
+import { findReasonToSkipCutover, pointsToPreviousCluster } from '../backups/restore/client-location.ts';
+import { formatKeyCount } from '../backups/restore/compare-clusters.ts';
 import { PublicationFailed, VerificationFailed } from '../contract/errors.ts';
-import { type CachePublished, RestoreInput } from '../contract/restore.ts';
+import { type CachePublishResult, RestoreInput } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { MemberView, Ports } from '../ports.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../shared/call-result.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../shared/call-result.ts';
 import { describeCommandFailure } from '../shared/redis-errors.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
-import { getPublishedCluster } from '../state/named-cluster.ts';
+import { getPublishedCluster } from '../state/published-cluster.ts';
 import { getTargetHost } from '../state/published-parameter.ts';
-import { asReported } from '../state/targets.ts';
+import { markVerified } from '../state/targets.ts';
 
 type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'journal' | 'parameters' | 'records' | 'secrets' | 'topology'>;
 
@@ -45,9 +45,9 @@ type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'journal' | 'parameters'
  * current cluster responds or may still be serving them, an operator has to decide: a request with `"existing": true`
  * moves them anyway. Safe to retry.
  */
-export const publishCacheHere =
+export const publishLocalCache =
   (ports: HandlerPorts, { config, region: here }: Settings) =>
-  async ({ state: { restore } }: RestoreInput): Promise<CachePublished> => {
+  async ({ state: { restore } }: RestoreInput): Promise<CachePublishResult> => {
     if (restore.test) throw new PublicationFailed('a test does not publish anything');
     const { cache: name, existing, servedBy } = restore;
     const entry = getBackedUpEntry({ config, region: here }, name);
@@ -56,31 +56,38 @@ export const publishCacheHere =
       const notes = [`The copy has the endpoint ${formatAddress(await readClusterOrThrow(ports, cluster))}.`];
       return { held: `they follow the datastore ${entry.datastore}, and this is only a copy`, notes, degraded: [] };
     }
-    const subject = await recallParameter(ports, entry, await readParameters(ports, entry));
+    const parameters = await recoverLostParameter(ports, entry, await readParameters(ports, entry));
     const run = { ...restore, region: here, replicationGroupId: cluster.id };
-    const { inUse, misleading, parameter: trusted } = { ...(existing ? undefined : await readClients(ports, subject)) };
-    const stay = inUse && (trusted || !pointsToPredecessor(run, misleading)) && findReasonToStay(run, inUse);
-    if (inUse && stay) {
+    const {
+      inUse,
+      staleParameter,
+      parameter: trustedParameter,
+    } = { ...(existing ? undefined : await readClients(ports, parameters)) };
+    const skipReason =
+      inUse &&
+      (trustedParameter || !pointsToPreviousCluster(run, staleParameter)) &&
+      findReasonToSkipCutover(run, inUse);
+    if (inUse && skipReason) {
       const [{ from, to }, member] = await Promise.all([
-        countBoth(ports, subject, { from: toCluster(entry.cache, inUse), to: cluster }),
-        ports.topology.readMember(here, cluster.id).then(valueIfAnswered),
+        countSourceAndTargetKeys(ports, parameters, { from: toCluster(entry.cache, inUse), to: cluster }),
+        ports.topology.readMember(here, cluster.id).then(valueOrUndefined),
       ]);
       const endpoint = member ? [`To inspect ${cluster.id}, connect to ${formatAddress(member)}.`] : [];
-      return { ...stay, notes: [keysLine(to), keysLine(from), ...endpoint], degraded: [] };
+      return { ...skipReason, notes: [formatKeyCount(to), formatKeyCount(from), ...endpoint], degraded: [] };
     }
 
-    const [member, inDns, releases] = await Promise.all([
+    const [member, dnsLookup, releases] = await Promise.all([
       readClusterOrThrow(ports, cluster),
-      resolveRecord(ports, subject),
+      resolveRecord(ports, parameters),
       // A restore does not depend on the journal.
       attemptOrUnknown(() => readReleases(ports.journal, name)),
     ]);
-    const move = valueIfAnswered(releases) ?? {};
-    const parameter = buildLocalParameter(subject, {
+    const move = valueOrUndefined(releases) ?? {};
+    const parameter = buildLocalParameter(parameters, {
       ...cluster,
       member,
       move,
-      floor: inDns.epoch,
+      floor: dnsLookup.epoch,
       now: ports.clock.now(),
     });
     // Otherwise `WatchCaches` would treat the parameter as an invalid edit and send the clients back.
@@ -89,19 +96,21 @@ export const publishCacheHere =
         `the host ${getTargetHost(parameter)} cannot be identified as belonging to ${cluster.id}`,
       );
     // An operator is moving clients away from a working cluster, so the new cluster must accept writes first.
-    const before = existing
-      ? findTrustedParameter(await evaluateCacheParameters(ports, subject))?.parameter
+    const previousParameter = existing
+      ? findTrustedParameter(await evaluateCacheParameters(ports, parameters))?.parameter
       : undefined;
-    const isServed = before !== undefined && before.primaryRegion === servedBy;
-    const refusal = isServed ? await findWriteFailure(ports, { ...subject, parameter }) : undefined;
-    if (refusal !== undefined)
+    const isCurrentClusterWritable = previousParameter !== undefined && previousParameter.primaryRegion === servedBy;
+    const writeFailure = isCurrentClusterWritable
+      ? await findWriteFailure(ports, { ...parameters, parameter })
+      : undefined;
+    if (writeFailure !== undefined)
       throw new PublicationFailed(
-        `${servedBy} is serving clients, and a write to ${idIfNeeded(entry.cache, cluster) ?? here} failed: ${refusal}`,
+        `${servedBy} is serving clients, and a write to ${getIdIfAmbiguous(entry.cache, cluster) ?? here} failed: ${writeFailure}`,
       );
-    const failedSteps = await publishCache(ports, subject, parameter);
+    const failedSteps = await publishCache(ports, parameters, parameter);
     // A DNS record that was never updated after the earlier cutover is correct again.
-    const degraded = inDns.host === getTargetHost(parameter) ? [] : failedSteps;
-    const failure = await findWriteFailure(ports, { ...subject, parameter });
+    const degraded = dnsLookup.host === getTargetHost(parameter) ? [] : failedSteps;
+    const failure = await findWriteFailure(ports, { ...parameters, parameter });
     if (failure !== undefined)
       throw new VerificationFailed(`a write through the published endpoint failed: ${failure}`);
     return { record: parameter, degraded };
@@ -114,12 +123,12 @@ const findWriteFailure = async (
   ports: HandlerPorts,
   { here, name, cache, parameter }: PublishedCache,
 ): Promise<string | undefined> => {
-  const remote = valueIfAnswered(
+  const remote = valueOrUndefined(
     await touchCaches(withClusterCredentials(ports, getPublishedCluster(cache, parameter)), {
       here,
       name,
       datastore: cache,
-      parameter: asReported(parameter),
+      parameter: markVerified(parameter),
     }),
   )?.remote;
   return remote?.wrote ? undefined : describeCommandFailure(remote);
@@ -128,6 +137,6 @@ const findWriteFailure = async (
 export const publishCacheStep = step(
   RestoreInput,
   { clock, functions, journal, parameters, records, secrets, topology },
-  publishCacheHere,
+  publishLocalCache,
 );
 export const handler = deployed(publishCacheStep);

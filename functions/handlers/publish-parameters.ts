@@ -11,13 +11,13 @@ import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { announcePublication } from '../publication/io/announce.ts';
-import { nudge, regionsToNudge } from '../publication/io/nudge.ts';
-import { buildOwnParameter } from '../publication/io/own-parameter.ts';
+import { buildPrimaryParameter } from '../publication/io/local-parameter.ts';
 import { publishParameter } from '../publication/io/parameter.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { stopIfRedriven } from '../state/claim.ts';
-import { readOwnIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
-import { readPublishedIn } from '../state/io/read-published.ts';
+import { listRegionsToTrigger, triggerReconcile } from '../publication/io/trigger-reconcile.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { readOwnIntent, throwIfRunSwitchedOff } from '../state/io/preconditions.ts';
+import { readRegionParameter } from '../state/io/read-published.ts';
+import { throwIfRedriven } from '../state/lock.ts';
 import { getDatastore } from '../state/observation.ts';
 
 type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'journal' | 'log' | 'parameters' | 'secrets' | 'topology'>;
@@ -30,25 +30,25 @@ type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'journal' | 'log' | 'par
 export const publishParameters =
   (ports: HandlerPorts, { config, region: here }: Settings) =>
   async ({ state: { run, assessment }, redrive }: StepInput): Promise<ParametersPublished> => {
-    stopIfRedriven({ run, redrive });
+    throwIfRedriven({ run, redrive });
     const datastore = getDatastore(config, run.datastore);
     const [intent, local] = await Promise.all([
       readOwnIntent(ports, run),
-      readPublishedIn(ports, { region: here, name: run.datastore }),
-      stopIfSwitchedOff(ports, { here, run, datastore }),
+      readRegionParameter(ports, { region: here, name: run.datastore }),
+      throwIfRunSwitchedOff(ports, { here, run, datastore }),
     ]);
-    const previous = valueIfAnswered(local);
-    const parameter = await buildOwnParameter(ports, { here, name: run.datastore, datastore, intent, previous });
-    const version = await publishParameter(ports, { here, datastore, parameter, leavesEdits: true });
+    const previous = valueOrUndefined(local);
+    const parameter = await buildPrimaryParameter(ports, { here, name: run.datastore, datastore, intent, previous });
+    const version = await publishParameter(ports, { here, datastore, parameter, preservesEdits: true });
     const { publishedAt = ports.clock.now().toISOString() } = intent;
-    const regions = regionsToNudge({ here, datastore }, assessment?.evidence);
-    const [nudged] = await Promise.all([
+    const regions = listRegionsToTrigger({ here, datastore }, assessment?.evidence);
+    const [triggeredRegions] = await Promise.all([
       ports.journal
         .recordProgress(run.datastore, intent.epoch, { publishedAt })
-        .then(() => nudge(ports, { regions, datastore: run.datastore })),
+        .then(() => triggerReconcile(ports, { regions, datastore: run.datastore })),
       announcePublication(ports, { here, name: run.datastore, datastore }, parameter),
     ]);
-    return { record: parameter, version, nudged };
+    return { record: parameter, version, nudged: triggeredRegions };
   };
 
 export const publishParametersStep = step(

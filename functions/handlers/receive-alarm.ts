@@ -10,10 +10,10 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { describeSwitch, getEffectiveAutomation } from '../state/automation-switch.ts';
-import { executionName } from '../state/claim.ts';
-import { readPublishedIn } from '../state/io/read-published.ts';
+import { readRegionParameter } from '../state/io/read-published.ts';
+import { buildExecutionName } from '../state/lock.ts';
 import { getDatastore } from '../state/observation.ts';
 import { canonicalJson } from '../state/published-parameter.ts';
 
@@ -33,44 +33,48 @@ export const receiveAlarm =
   async (event: unknown): Promise<AlarmResult> => {
     const trigger = parseAlarmTrigger(event, { config, region });
     if ('ignored' in trigger)
-      return ignore(ports, { because: trigger.ignored, detail: trigger.detail, datastore: 'none' });
+      return ignoreAlarm(ports, { because: trigger.ignored, detail: trigger.detail, datastore: 'none' });
 
     const { datastore, since } = trigger;
     const { policy } = getDatastore(config, datastore);
-    const [read, published] = await Promise.all([
+    const [switchRead, published] = await Promise.all([
       ports.parameters.readSwitch(region, datastore),
-      readPublishedIn(ports, { region, name: datastore }),
+      readRegionParameter(ports, { region, name: datastore }),
     ]);
-    const inForce = getEffectiveAutomation(policy.automation, { read, now: ports.clock.now() });
+    const effectiveAutomation = getEffectiveAutomation(policy.automation, { read: switchRead, now: ports.clock.now() });
     // If the automation switch is unreadable, the run starts anyway, because an alarm fires only once and the run
     // re-reads the switch before it acts.
-    if (inForce.automation === 'off')
-      return ignore(ports, {
+    if (effectiveAutomation.automation === 'off')
+      return ignoreAlarm(ports, {
         because: 'SwitchedOff',
-        detail: `the automation switch is ${describeSwitch(inForce)}`,
+        detail: `the automation switch is ${describeSwitch(effectiveAutomation)}`,
         datastore,
       });
 
     // The alarm may fire minutes after `Probe` has started a failover, and a primary does not publish newer data for
     // it.
-    if (valueIfAnswered(published)?.primaryRegion === region)
-      return ignore(ports, { because: 'NotConfirmed', detail: 'this Region is published as the primary', datastore });
+    if (valueOrUndefined(published)?.primaryRegion === region)
+      return ignoreAlarm(ports, {
+        because: 'NotConfirmed',
+        detail: 'this Region is published as the primary',
+        datastore,
+      });
 
     const children = [names.dataArrivingAlarm(datastore), names.primaryReachableAlarm(datastore)];
     const alarms = await ports.monitoring.readAlarms(region, children);
     if (alarms.outcome !== 'answered')
       throw new Error(`the alarms for ${datastore} cannot be read back: ${alarms.detail}`);
-    const { holds, detail } = evaluatePrimaryDown(datastore, alarms.value, ports.clock.now().getTime());
-    if (!holds) return ignore(ports, { because: 'NotConfirmed', detail, datastore });
+    const { holds: isMet, detail } = evaluatePrimaryDown(datastore, alarms.value, ports.clock.now().getTime());
+    if (!isMet) return ignoreAlarm(ports, { because: 'NotConfirmed', detail, datastore });
 
-    const name = executionName(datastore, since);
+    const name = buildExecutionName(datastore, since);
     const reason = `${names.primaryDownAlarm(datastore)} since ${since.toISOString()}`;
     await ports.executions.start(name, canonicalJson({ datastore, reason, requestedBy: 'alarm' }));
     return { started: name };
   };
 
 /** Logs and counts every ignored alarm, which would otherwise look like a healthy system. */
-const ignore = (
+const ignoreAlarm = (
   { meter, log }: HandlerPorts,
   { because, detail, datastore }: { because: IgnoreReason; detail: string; datastore: string },
 ): AlarmResult => {

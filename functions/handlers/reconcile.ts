@@ -10,7 +10,7 @@ import { records } from '../aws/records.ts';
 import { cachingSecrets } from '../aws/secrets.ts';
 import { subscribers } from '../aws/subscribers.ts';
 import { topology } from '../aws/topology.ts';
-import { ReconcileRequest, type RegionInfo } from '../contract/between-regions.ts';
+import { ReconcileRequest, type RegionInfo } from '../contract/cross-region.ts';
 import type { Incident } from '../contract/journal.ts';
 import { primaryLogLine } from '../contract/names.ts';
 import type { PagingTest } from '../contract/paging-test.ts';
@@ -22,19 +22,19 @@ import { clock, log, meter } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
 import { sendTestPage } from '../paging/io/test-page.ts';
-import { reconcileFailingPage } from '../paging/pages/unavailable.ts';
-import { primaryRow } from '../paging/primary-row.ts';
-import { repeatMs } from '../problems/memory.ts';
-import { aboutThisRegion } from '../reconcile/about.ts';
+import { buildReconcileFailingPage } from '../paging/pages/unavailable.ts';
+import { buildPrimaryRow } from '../paging/primary-row.ts';
+import { repeatMs } from '../problems/active-alerts.ts';
 import { observe } from '../reconcile/io/observe.ts';
 import { logPageFailure } from '../reconcile/io/page-outage.ts';
 import { reconcileDatastore } from '../reconcile/io/reconcile.ts';
 import { recordReconcilePass } from '../reconcile/io/watch-passes.ts';
-import { addFailedPass } from '../reconcile/memory.ts';
-import { pagesAfterMs, preferredRegionPagesMs } from '../reconcile/outage-ongoing.ts';
+import { getOutagePageDelayMs, preferredRegionPageDelayMs } from '../reconcile/outage-ongoing.ts';
 import type { FailureStreak, Pass, ReconcilePorts } from '../reconcile/pass.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../shared/call-result.ts';
-import { forEvery } from '../state/io/for-every.ts';
+import { addFailedPass } from '../reconcile/pass-state.ts';
+import { buildRegionInfo } from '../reconcile/region-info.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../shared/call-result.ts';
+import { settleAll } from '../state/io/settle-all.ts';
 import { listDatastoresInRegion } from '../state/observation.ts';
 
 /**
@@ -48,26 +48,32 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   const failures = new Map<string, FailureStreak>();
   const runPass = async (pass: Pass): Promise<string> => {
     const { name } = pass;
-    const failing = failures.get(name);
+    const failureStreak = failures.get(name);
     const passRecorded = recordReconcilePass(ports, name);
-    let wasServed = false;
+    let wasAvailable = false;
     try {
-      const observed = await observe(ports, { ...pass, failing });
+      const observed = await observe(ports, { ...pass, failing: failureStreak });
       const { availability } = observed.assessed.situation;
       const { successor } = observed.assessed.evidence;
-      wasServed = availability.state === 'served';
+      wasAvailable = availability.state === 'served';
       if (settings.config.dashboard)
-        ports.log.info(primaryLogLine, primaryRow({ ...observed.observation, availability, successor }));
-      const result = await reconcileDatastore(ports, { ...pass, failing }, observed);
+        ports.log.info(primaryLogLine, buildPrimaryRow({ ...observed.observation, availability, successor }));
+      const result = await reconcileDatastore(ports, { ...pass, failing: failureStreak }, observed);
       failures.delete(name);
       return result;
     } catch (error) {
       const now = ports.clock.now().getTime();
-      const streak = addFailedPass(failing, { error: error instanceof Error ? error : new Error(String(error)), now });
+      const streak = addFailedPass(failureStreak, {
+        error: error instanceof Error ? error : new Error(String(error)),
+        now,
+      });
       failures.set(name, streak);
       // A pass that saw that clients can write has nothing to page, so it does not need a second observation.
-      if (!wasServed)
-        await pageOwnFailure(ports, pass, streak).then((paged) => failures.set(name, paged), logPageFailure(ports));
+      if (!wasAvailable)
+        await pageReconcileFailure(ports, pass, streak).then(
+          (pagedStreak) => failures.set(name, pagedStreak),
+          logPageFailure(ports),
+        );
       throw error;
     } finally {
       await passRecorded;
@@ -75,7 +81,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   };
 
   return async (
-    { about, by, follow: follows, datastore: only }: ReconcileRequest,
+    { about, by, follow: follows, datastore: requestedDatastore }: ReconcileRequest,
     { requestId }: Invocation,
   ): Promise<Record<string, string> | RegionInfo | PagingTest> => {
     if (about === 'paging') return sendTestPage(ports, { deployment: settings.config, region: settings.region, by });
@@ -83,19 +89,22 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
       const { journal } = ports;
       // The pause only affects a page's wording. The rest of the response decides which standby takes over, and must
       // not fail because of it.
-      const [memory, incident] = only
-        ? await Promise.all([journal.readReconcile(only), attemptOrUnknown(() => journal.readIncident(only))])
+      const [state, incident] = requestedDatastore
+        ? await Promise.all([
+            journal.readReconcile(requestedDatastore),
+            attemptOrUnknown(() => journal.readIncident(requestedDatastore)),
+          ])
         : [];
-      return aboutThisRegion(settings, {
-        memory,
-        gameDayPause: valueIfAnswered(incident)?.gameDayPause,
+      return buildRegionInfo(settings, {
+        memory: state,
+        gameDayPause: valueOrUndefined(incident)?.gameDayPause,
         now: ports.clock.now().getTime(),
       });
     }
-    const selected = listDatastoresInRegion(settings.config, settings.region).filter(
-      ([name]) => only === undefined || name === only,
+    const datastores = listDatastoresInRegion(settings.config, settings.region).filter(
+      ([name]) => requestedDatastore === undefined || name === requestedDatastore,
     );
-    return forEvery(selected, (name, datastore) => runPass({ settings, name, datastore, requestId, follows }));
+    return settleAll(datastores, (name, datastore) => runPass({ settings, name, datastore, requestId, follows }));
   };
 };
 
@@ -103,30 +112,46 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
  * While every pass fails, this Region cannot promote or publish. Pages if there is also no evidence that clients can
  * write. Otherwise the `reconcile-failing` alarm is enough.
  */
-const pageOwnFailure = async (ports: ReconcilePorts, pass: Pass, failing: FailureStreak): Promise<FailureStreak> => {
+const pageReconcileFailure = async (
+  ports: ReconcilePorts,
+  pass: Pass,
+  failureStreak: FailureStreak,
+): Promise<FailureStreak> => {
   const { name, datastore, settings } = pass;
   const now = ports.clock.now().getTime();
-  const isDue = failing.pagedAt === undefined || now - failing.pagedAt >= repeatMs;
-  if (now - failing.since < datastore.policy.persistence * 1000 + preferredRegionPagesMs || !isDue) return failing;
+  const isDue = failureStreak.pagedAt === undefined || now - failureStreak.pagedAt >= repeatMs;
+  if (now - failureStreak.since < datastore.policy.persistence * 1000 + preferredRegionPageDelayMs || !isDue)
+    return failureStreak;
   const region = settings.region;
   const observation = await observeDatastore(
-    { ...ports, journal: withoutMemory(ports) },
+    { ...ports, journal: createEmptyJournal(ports) },
     { here: region, name, datastore, purpose: 'publication' },
   );
   const { situation, evidence } = assessObservation(observation, undefined);
-  if (situation.availability.state === 'served' || now - failing.since < pagesAfterMs(observation, evidence))
-    return failing;
-  const { since, reason, detail } = failing;
+  if (
+    situation.availability.state === 'served' ||
+    now - failureStreak.since < getOutagePageDelayMs(observation, evidence)
+  )
+    return failureStreak;
+  const { since, reason, detail } = failureStreak;
   const failure = { since: new Date(since).toISOString(), reason, detail };
-  const beside = getExtraObservations(observation, { situation, evidence });
+  const extraObservations = getExtraObservations(observation, { situation, evidence });
   await ports.pager.page(
-    reconcileFailingPage({ datastore: name, region, situation, evidence, beside, failure, settings: datastore }),
+    buildReconcileFailingPage({
+      datastore: name,
+      region,
+      situation,
+      evidence,
+      beside: extraObservations,
+      failure,
+      settings: datastore,
+    }),
   );
-  return { ...failing, pagedAt: now };
+  return { ...failureStreak, pagedAt: now };
 };
 
 /** An empty journal, for observing while the real journal may be failing. */
-const withoutMemory = ({ journal }: ReconcilePorts): ReconcilePorts['journal'] => ({
+const createEmptyJournal = ({ journal }: ReconcilePorts): ReconcilePorts['journal'] => ({
   ...journal,
   readIncident: async (datastore): Promise<Incident> => ({ datastore }),
   readProbe: async () => undefined,

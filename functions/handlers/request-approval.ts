@@ -6,21 +6,21 @@ import { Redrive, RunState, withRedrive } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import {
   buildApprovalRequest,
-  needsSecondPerson,
+  needsSecondApprover,
   proposePromotion,
   proposeSeparation,
   withLossMargin,
 } from '../decision/approval.ts';
 import { evaluateAvailability } from '../health/availability.ts';
-import { signalsFromEvidence } from '../health/signals.ts';
+import { getSignalsFromEvidence } from '../health/signals.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { getApprovalDeadline } from '../paging/deadline.ts';
 import { type PagingPorts, pageOnce } from '../paging/io/notify.ts';
 import { pager } from '../paging/io/pager.ts';
-import { approvalRequestPage } from '../paging/pages/approval.ts';
-import { stopIfRedriven } from '../state/claim.ts';
+import { buildApprovalRequestPage } from '../paging/pages/approval.ts';
+import { throwIfRedriven } from '../state/lock.ts';
 import { getDatastore } from '../state/observation.ts';
 import { parsePrincipal } from '../state/principal.ts';
 
@@ -48,18 +48,18 @@ export const requestApproval =
   }: z.infer<typeof RequestApprovalInput> & { action?: ApprovedAction }): Promise<{ requestedApproval: true }> => {
     const { clock, journal } = ports;
     const { run, assessment, check } = state;
-    stopIfRedriven({ run, redrive });
+    throwIfRedriven({ run, redrive });
     if (!assessment) throw new InvalidRequest('state.assessment: there is no assessment to approve');
     // The approver must differ from the requester, so the run cannot be approved unless the requester's name is known.
     const requester = parsePrincipal(run.requestedBy);
-    if (needsSecondPerson(run, action) && 'problem' in requester)
+    if (needsSecondApprover(run, action) && 'problem' in requester)
       throw new InvalidRequest(`requestedBy: ${requester.problem}`);
 
     const { policy, replicationGroups } = getDatastore(config, run.datastore);
     const hasOtherStandby = Object.keys(replicationGroups).length > 2;
     const { evidence } = assessment;
-    const asked = withLossMargin(proposedChange(action, state, assessment), policy);
-    const request = buildApprovalRequest(asked, {
+    const terms = withLossMargin(proposeChange(action, state, assessment), policy);
+    const request = buildApprovalRequest(terms, {
       owner: run.execution.id,
       now: clock.now(),
       seconds: run.waits.approval,
@@ -70,9 +70,9 @@ export const requestApproval =
       topic: 'question',
       skipsDeduplication: true,
       opensNewIncident: true,
-      since: evaluateAvailability(signalsFromEvidence(evidence)).state === 'served' ? undefined : evidence.badSince,
+      since: evaluateAvailability(getSignalsFromEvidence(evidence)).state === 'served' ? undefined : evidence.badSince,
       page: (outage, _, pause) =>
-        approvalRequestPage({
+        buildApprovalRequestPage({
           run,
           assessment,
           request,
@@ -88,7 +88,7 @@ export const requestApproval =
     return { requestedApproval: true };
   };
 
-const proposedChange = (
+const proposeChange = (
   action: ApprovedAction,
   { run, check }: RunState,
   assessment: NonNullable<RunState['assessment']>,

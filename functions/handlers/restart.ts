@@ -8,7 +8,7 @@ import { type RestartRecord, restartRecordRequest } from '../contract/restarts.t
 import { type Settings, variables } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
-import { required } from '../middleware/settings.ts';
+import { requireSetting } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
 import { listServiceCaches, pruneRestartRecord } from '../restart/changes.ts';
@@ -34,20 +34,20 @@ export const restart =
   (ports: RestartPorts, { config, region: here, installation }: Settings) =>
   async ({ detail, about }: z.infer<typeof Input>): Promise<{ note?: RestartRecord }> => {
     const services = listServicesInRegion(config, here);
-    const listing = { services, installation: required(installation, variables.installation) };
-    if (about) return { note: pruneRestartRecord((await ports.restartJournal.read())?.note, listing) };
+    const serviceList = { services, installation: requireSetting(installation, variables.installation) };
+    if (about) return { note: pruneRestartRecord((await ports.restartJournal.read())?.note, serviceList) };
 
-    const pass: RestartPass = { config, here, services, updateRecord: createRecordUpdater(ports, listing) };
+    const pass: RestartPass = { config, here, services, updateRecord: createRecordUpdater(ports, serviceList) };
     const isAffected = (cache: string): boolean =>
       !detail || detail.name.startsWith(names.parametersOf(cache).slice(0, -1));
     const caches = listServiceCaches(services).filter(isAffected);
     if (caches.length === 0) return {};
 
-    const { gathering, failures } = await restartServices(ports, pass, caches);
-    if (gathering.services.length > 0) {
+    const { coalescing: batch, failures } = await restartServices(ports, pass, caches);
+    if (batch.services.length > 0) {
       // A timer may fire a millisecond early.
-      await ports.clock.sleep(Math.max(0, gathering.until - ports.clock.now().getTime()) + 10);
-      await restartServices(ports, pass, listServiceCaches(gathering.services));
+      await ports.clock.sleep(Math.max(0, batch.until - ports.clock.now().getTime()) + 10);
+      await restartServices(ports, pass, listServiceCaches(batch.services));
     }
     if (!detail) await pageServices(ports, pass, await watchServices(ports, pass));
     // The `services-unwatched` alarm fires if this persists.

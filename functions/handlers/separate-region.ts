@@ -7,11 +7,11 @@ import { separation } from '../aws/separation.ts';
 import { topology } from '../aws/topology.ts';
 import { getReplicationGroupId } from '../contract/config-regions.ts';
 import { ClaimLost, PlanChanged, SwitchedOff } from '../contract/errors.ts';
-import type { Separation } from '../contract/execution.ts';
+import type { SeparationResult } from '../contract/execution.ts';
 import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { parseApproval, proposeSeparation, validateApproval } from '../decision/approval.ts';
-import { nowIfFresh } from '../decision/recheck.ts';
+import { requireFreshEvidence } from '../decision/recheck.ts';
 import { findSeparationBlocker } from '../failover/separation.ts';
 import { assessWithDns } from '../health/assess-observation.ts';
 import { type EvidencePorts, observeDatastore } from '../health/io/gather.ts';
@@ -20,9 +20,9 @@ import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { callHadNoEffect } from '../shared/errors.ts';
-import { describeSwitch, mayAct, observedAutomation } from '../state/automation-switch.ts';
-import { stopIfRedriven } from '../state/claim.ts';
+import { describeSwitch, getObservedAutomation, mayAct } from '../state/automation-switch.ts';
 import { requireOwnIntent } from '../state/io/preconditions.ts';
+import { throwIfRedriven } from '../state/lock.ts';
 import { getDatastore } from '../state/observation.ts';
 
 type HandlerPorts = EvidencePorts & Pick<Ports, 'separation'>;
@@ -37,12 +37,12 @@ type HandlerPorts = EvidencePorts & Pick<Ports, 'separation'>;
  */
 export const separateRegion =
   (ports: HandlerPorts, settings: Settings) =>
-  async ({ state, redrive }: StepInput): Promise<Separation> => {
-    stopIfRedriven({ run: state.run, redrive });
+  async ({ state, redrive }: StepInput): Promise<SeparationResult> => {
+    throwIfRedriven({ run: state.run, redrive });
     const { run } = state;
     const { region } = settings;
     const datastore = getDatastore(settings.config, run.datastore);
-    const before = state.assessment?.evidence;
+    const previousEvidence = state.assessment?.evidence;
     const approval = parseApproval(state.separationApproval);
     // The outage was confirmed before the promotion and does not need to be confirmed again, but any sign that it has
     // ended stops the separation. The witness and the client alarms are used only to measure the loss in the same way
@@ -60,23 +60,28 @@ export const separateRegion =
 
     if (run.trigger === 'automatic' && !mayAct(observation.automation))
       throw new SwitchedOff(
-        `the automation switch for ${run.datastore} is ${describeSwitch(observedAutomation(observation))}`,
+        `the automation switch for ${run.datastore} is ${describeSwitch(getObservedAutomation(observation))}`,
       );
-    const evidence = assessWithDns(observation, { ...run, badSince: before?.badSince });
+    const evidence = assessWithDns(observation, { ...run, badSince: previousEvidence?.badSince });
     const blocker = findSeparationBlocker(observation, evidence, { intent, failure: state.check?.failure });
     if (blocker !== undefined) throw new PlanChanged(`approved, but ${blocker}`);
-    const proposed = proposeSeparation(run.datastore, { epoch: intent.epoch, evidence });
-    const now = nowIfFresh(evidence, ports.clock.now());
-    const request = validateApproval(approval, { run, request: observation.incident.approval, doing: proposed, now });
+    const proposedTerms = proposeSeparation(run.datastore, { epoch: intent.epoch, evidence });
+    const now = requireFreshEvidence(evidence, ports.clock.now());
+    const request = validateApproval(approval, {
+      run,
+      request: observation.incident.approval,
+      pendingChange: proposedTerms,
+      now,
+    });
 
     const calledAt = now.toISOString();
-    if (!(await ports.journal.setYielding(run.datastore, run.execution.id, false)))
+    if (!(await ports.journal.setPreemptible(run.datastore, run.execution.id, false)))
       throw new ClaimLost(`another run took over ${run.datastore}`);
     if (!(await ports.journal.recordSeparation(run.datastore, intent.epoch, { calledAt, approval: request })))
       throw new ClaimLost(`the separation of ${region} can be requested only by the run that holds the lock`);
     try {
       // Recording the call may have taken so long that the evidence is too old.
-      nowIfFresh(evidence, ports.clock.now());
+      requireFreshEvidence(evidence, ports.clock.now());
       await ports.separation.separate({
         globalReplicationGroupId: datastore.globalReplicationGroupId,
         replicationGroupId: getReplicationGroupId(datastore, region),

@@ -11,7 +11,7 @@ import type { Fence } from '../contract/fence.ts';
 import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { decide } from '../decision/decide.ts';
-import { planChanged } from '../decision/recheck.ts';
+import { buildPlanChangedError } from '../decision/recheck.ts';
 import { promoteOnce, toPromotionOutput } from '../failover/io/promote.ts';
 import { assessWithDns } from '../health/assess-observation.ts';
 import { type EvidencePorts, observeOutage } from '../health/io/gather.ts';
@@ -19,11 +19,11 @@ import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import { stopIfRedriven } from '../state/claim.ts';
-import { ownerStateOrUnknown } from '../state/io/claim-owner.ts';
+import { readOwnerStateOrUnknown } from '../state/io/lock-owner.ts';
+import { throwIfRedriven } from '../state/lock.ts';
 import { getDatastore } from '../state/observation.ts';
 import { raiseFence } from '../switchover/io/fence.ts';
-import { callBehindFence } from '../switchover/io/hold-fence.ts';
+import { callWhileFenced } from '../switchover/io/hold-fence.ts';
 
 /**
  * Task state `SwitchOver`: moves a healthy primary to this Region. It re-reads all evidence, pauses writes to the
@@ -36,38 +36,49 @@ import { callBehindFence } from '../switchover/io/hold-fence.ts';
 export const switchOver =
   (ports: EvidencePorts & Pick<Ports, 'executions' | 'log'>, settings: Settings) =>
   async ({ state: { run, assessment }, redrive }: StepInput): Promise<Promotion> => {
-    stopIfRedriven({ run, redrive });
+    throwIfRedriven({ run, redrive });
     const { policy } = getDatastore(settings.config, run.datastore);
     const observation = await observeOutage(ports, settings, run);
-    const recorded = observation.incident.intent;
+    const recordedIntent = observation.incident.intent;
     const owner = run.execution.id;
-    if (recorded?.owner === owner && !recorded.refusedAt) return toPromotionOutput(recorded, observation.readAt);
+    if (recordedIntent?.owner === owner && !recordedIntent.refusedAt)
+      return toPromotionOutput(recordedIntent, observation.readAt);
 
     // The replication lag that the trial's marker showed. The fence's marker also has to arrive.
     const trial = { lag: assessment?.evidence.move?.lag };
     const evidence = assessWithDns(observation, { ...run, changeSince: assessment?.changeSince, trial });
     const decision = decide(evidence, policy, ports.clock.now().getTime());
-    if (decision.action !== 'promote') throw planChanged(decision.action, decision);
+    if (decision.action !== 'promote') throw buildPlanChangedError(decision.action, decision);
     const lastCheck = { decision, evidence };
 
     // A stopped run must not move anything, but this function keeps running after the execution is stopped.
-    const stopIfStopped = async (): Promise<void> => {
-      const state = await ownerStateOrUnknown(ports, observation.incident.claim);
+    const throwIfRunStopped = async (): Promise<void> => {
+      const state = await readOwnerStateOrUnknown(ports, observation.incident.claim);
       if (state !== 'alive')
         throw new PlanChanged(
           state === 'unknown' ? 'Step Functions does not report whether this run was stopped' : 'this run was stopped',
         );
     };
-    const call = async (raised?: Fence) => {
+    const requestPromotion = async (activeFence?: Fence) => {
       // An operator may have stopped the run because clients are waiting.
-      await stopIfStopped();
-      return promoteOnce(ports, { kind: 'switchover', owner, observation, evidence, ...(raised && { fence: raised }) });
+      await throwIfRunStopped();
+      return promoteOnce(ports, {
+        kind: 'switchover',
+        owner,
+        observation,
+        evidence,
+        ...(activeFence && { fence: activeFence }),
+      });
     };
-    if (run.fence === false) return { ...toPromotionOutput(await call(), observation.readAt), lastCheck };
-    await stopIfStopped();
+    if (run.fence === false) return { ...toPromotionOutput(await requestPromotion(), observation.readAt), lastCheck };
+    await throwIfRunStopped();
     // After a throttled call, the previous attempt's marker may still be present, and proves nothing for this attempt.
-    const raised = await raiseFence(ports, { observation, mark: `${owner}/${observation.readAt}` });
-    const { intent, fence } = await callBehindFence(ports, { subject: observation, raised, call: () => call(raised) });
+    const activeFence = await raiseFence(ports, { observation, mark: `${owner}/${observation.readAt}` });
+    const { intent, fence } = await callWhileFenced(ports, {
+      subject: observation,
+      raised: activeFence,
+      call: () => requestPromotion(activeFence),
+    });
     return { ...toPromotionOutput(intent, observation.readAt), fence, lastCheck };
   };
 

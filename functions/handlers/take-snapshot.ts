@@ -20,19 +20,19 @@ export const takeSnapshot =
   async ({ state: { backup } }: BackupInput): Promise<Progress> => {
     const ids = listBackupSources(settings.config, getBackedUpCache(settings.config, backup.cache), settings.region);
     // A payload can only choose one of the configured IDs.
-    const id = ids.find((each) => each === backup.source?.replicationGroupId) ?? ids[0];
+    const id = ids.find((sourceId) => sourceId === backup.source?.replicationGroupId) ?? ids[0];
     if (!backup.source || id === undefined) throw new BackupFailed('clients do not use the cluster in this Region');
-    const found = await ports.snapshots.read(backup.name);
-    if (!found && (await hasManifest(ports, settings, backup.name))) return { isOver: true, detail: 'complete' };
+    const snapshot = await ports.snapshots.read(backup.name);
+    if (!snapshot && (await hasManifest(ports, settings, backup.name))) return { isOver: true, detail: 'complete' };
     // Runs would pile up if they waited indefinitely for a busy cluster.
-    if (!found && backup.skipAt !== undefined && ports.clock.now().getTime() > Date.parse(backup.skipAt))
+    if (!snapshot && backup.skipAt !== undefined && ports.clock.now().getTime() > Date.parse(backup.skipAt))
       return checkBackupDeadline(ports.clock, backup, { isOver: false, isSkipped: true, detail: `${id} was busy` });
-    if (!found) await ports.snapshots.take(backup.name, id, backup.fromPrimary ? 'primary' : 'replica');
-    if (found?.status.endsWith('failed'))
+    if (!snapshot) await ports.snapshots.take(backup.name, id, backup.fromPrimary ? 'primary' : 'replica');
+    if (snapshot?.status.endsWith('failed'))
       throw new BackupFailed(`ElastiCache could not create the snapshot ${backup.name}`);
     return checkBackupDeadline(ports.clock, backup, {
-      isOver: found?.status === 'available',
-      detail: found?.status ?? 'begun',
+      isOver: snapshot?.status === 'available',
+      detail: snapshot?.status ?? 'begun',
     });
   };
 

@@ -1,14 +1,14 @@
 import { listSpareClusters } from '../contract/backup-clusters.ts';
 import { getKindTraits } from '../contract/kinds.ts';
 import type { Settings } from '../contract/settings.ts';
-import { sparesRequest, TouchRequest, type TouchResponse } from '../contract/touch.ts';
+import { buildSparesRequest, TouchRequest, type TouchResponse } from '../contract/touch.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
 import { withPartTimeout } from '../redis/connections.ts';
 import type { ConnectionContext } from '../redis/on-every-shard.ts';
 import { cacheNetwork } from '../redis/real-network.ts';
-import { resolveName, touchLocal, touchRemote } from '../redis/touch-cache.ts';
+import { probeLocalCache, probeRemoteCache, resolveName } from '../redis/touch-cache.ts';
 import { classifyCacheFailure } from '../shared/redis-errors.ts';
 
 /**
@@ -17,25 +17,27 @@ import { classifyCacheFailure } from '../shared/redis-errors.ts';
  * request fails.
  */
 export const touchCache =
-  (surroundings: ConnectionContext, { region, config }: Settings) =>
+  (context: ConnectionContext, { region, config }: Settings) =>
   async (request: TouchRequest, { requestId }: Invocation): Promise<TouchResponse> => {
     const { local, remote, control, resolve } = request;
-    const now = surroundings.clock.now;
+    const now = context.clock.now;
     // This kind of cache has the heartbeat only for its backups. No caller, whatever its release, may mistake it for
     // data.
-    const { needsProof: omitsHeartbeat } = getKindTraits({ ...config.backups?.[request.datastore] });
+    const { requiresRestoreTest: omitsHeartbeat } = getKindTraits({ ...config.backups?.[request.datastore] });
     const [localResult, remoteResult, controlResult, names] = await Promise.all([
       local &&
-        touchLocal(surroundings, {
+        probeLocalCache(context, {
           target: local.target,
           task: { ...local, omitsHeartbeat, token: `${region}:${requestId}`, now },
         }),
-      remote && touchRemote(surroundings, { target: remote.target, token: `${region}:${requestId}:remote` }),
-      control && reachControl(surroundings, control),
-      resolve && Promise.all(resolve.map((name) => resolveName(surroundings, name))),
+      remote && probeRemoteCache(context, { target: remote.target, token: `${region}:${requestId}:remote` }),
+      control && checkControlTarget(context, control),
+      resolve && Promise.all(resolve.map((name) => resolveName(context, name))),
     ]);
     const [, sparesCache] =
-      Object.entries({ ...config.backups }).find(([name]) => sparesRequest(name).datastore === request.datastore) ?? [];
+      Object.entries({ ...config.backups }).find(
+        ([name]) => buildSparesRequest(name).datastore === request.datastore,
+      ) ?? [];
     return {
       seenAt: now().getTime(),
       ...(localResult && { local: localResult }),
@@ -47,12 +49,12 @@ export const touchCache =
     };
   };
 
-const reachControl = async (
-  surroundings: ConnectionContext,
+const checkControlTarget = async (
+  context: ConnectionContext,
   { host, port }: NonNullable<TouchRequest['control']>,
 ): Promise<NonNullable<TouchResponse['control']>> => {
   try {
-    await withPartTimeout(surroundings, surroundings.network.reach(host, port));
+    await withPartTimeout(context, context.network.reach(host, port));
     return { reach: 'alive' };
   } catch (error) {
     return { reach: classifyCacheFailure(error).reach };

@@ -1,5 +1,5 @@
 import { rehearsal } from '../aws/rehearsal.ts';
-import { type AlarmTrial, GameDayInput } from '../contract/game-day.ts';
+import { type AlarmPathResult, GameDayInput } from '../contract/game-day.ts';
 import { metrics, names } from '../contract/names.ts';
 import { alarmPathMs } from '../game-day/verdict.ts';
 import { deployed } from '../middleware/deployed.ts';
@@ -15,20 +15,20 @@ import type { Ports } from '../ports.ts';
  */
 export const tryAlarmPath =
   ({ clock, rehearsal }: Pick<Ports, 'clock' | 'rehearsal'>) =>
-  async ({ state: { day, alarm } }: GameDayInput): Promise<AlarmTrial> => {
+  async ({ state: { day, alarm } }: GameDayInput): Promise<AlarmPathResult> => {
     const since = alarm?.since ?? clock.now().toISOString();
-    const passedMs = clock.now().getTime() - Date.parse(since);
+    const elapsedMs = clock.now().getTime() - Date.parse(since);
     const dimensions = { [metrics.dimension]: day.datastore, Reason: 'NotConfirmed' };
     const hasPassed = alarm && (await rehearsal.countSince(metrics.alarmIgnored, dimensions, new Date(since))) > 0;
-    const isOver = hasPassed || passedMs > alarmPathMs;
+    const isOver = hasPassed || elapsedMs > alarmPathMs;
     const reason = `game day ${day.execution.name}: nothing is wrong`;
-    const data = names.dataArrivingAlarm(day.datastore);
-    const reach = names.primaryReachableAlarm(day.datastore);
+    const dataAlarm = names.dataArrivingAlarm(day.datastore);
+    const reachabilityAlarm = names.primaryReachableAlarm(day.datastore);
     // `replication-broken` fires if no data arrives while the primary is reachable. This order avoids that combination.
-    const [first, second] = isOver ? [data, reach] : [reach, data];
+    const [first, second] = isOver ? [dataAlarm, reachabilityAlarm] : [reachabilityAlarm, dataAlarm];
     await rehearsal.forceAlarm(first, isOver ? 'OK' : 'ALARM', reason);
     await rehearsal.forceAlarm(second, isOver ? 'OK' : 'ALARM', reason);
-    return { isOver: isOver === true, since, ...(hasPassed && { passedMs }) };
+    return { isOver: isOver === true, since, ...(hasPassed && { passedMs: elapsedMs }) };
   };
 
 export const tryAlarmPathStep = step(GameDayInput, { clock, rehearsal }, tryAlarmPath);

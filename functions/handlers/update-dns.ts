@@ -11,10 +11,10 @@ import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { changeDnsRecord } from '../publication/io/dns-record.ts';
-import { raiseFlagInstead } from '../publication/io/flag.ts';
-import { buildOwnParameter } from '../publication/io/own-parameter.ts';
-import { stopIfRedriven } from '../state/claim.ts';
-import { readOwnIntent, stopIfSwitchedOff } from '../state/io/preconditions.ts';
+import { raiseFlagAsFallback } from '../publication/io/flag.ts';
+import { buildPrimaryParameter } from '../publication/io/local-parameter.ts';
+import { readOwnIntent, throwIfRunSwitchedOff } from '../state/io/preconditions.ts';
+import { throwIfRedriven } from '../state/lock.ts';
 import { getDatastore } from '../state/observation.ts';
 
 type HandlerPorts = Pick<Ports, 'clock' | 'flags' | 'journal' | 'parameters' | 'records' | 'topology'>;
@@ -28,25 +28,32 @@ type HandlerPorts = Pick<Ports, 'clock' | 'flags' | 'journal' | 'parameters' | '
 export const updateDns =
   (ports: HandlerPorts, { config, region: here }: Settings) =>
   async ({ state: { run }, redrive }: StepInput): Promise<DnsUpdated> => {
-    stopIfRedriven({ run, redrive });
+    throwIfRedriven({ run, redrive });
     const datastore = getDatastore(config, run.datastore);
     if (datastore.dns === 'none') return { outcome: 'not-configured' };
-    const mayChange = () => stopIfSwitchedOff(ports, { here, run, datastore });
-    const [intent, memory] = await Promise.all([
+    const throwIfSwitchedOff = () => throwIfRunSwitchedOff(ports, { here, run, datastore });
+    const [intent, reconcileState] = await Promise.all([
       readOwnIntent(ports, run),
       ports.journal.readReconcile(run.datastore),
-      mayChange(),
+      throwIfSwitchedOff(),
     ]);
-    const parameter = await buildOwnParameter(ports, {
+    const parameter = await buildPrimaryParameter(ports, {
       here,
       name: run.datastore,
       datastore,
       intent,
       previous: undefined,
     });
-    const known = [...intent.replaces, ...(memory?.knownHosts ?? [])];
-    return changeDnsRecord(ports, { datastore, parameter, known }).catch(async (error: unknown) => {
-      throw await raiseFlagInstead(ports, { here, name: run.datastore, datastore, error, parameter, mayChange });
+    const knownHosts = [...intent.replaces, ...(reconcileState?.knownHosts ?? [])];
+    return changeDnsRecord(ports, { datastore, parameter, known: knownHosts }).catch(async (error: unknown) => {
+      throw await raiseFlagAsFallback(ports, {
+        here,
+        name: run.datastore,
+        datastore,
+        error,
+        parameter,
+        throwIfSwitchedOff,
+      });
     });
   };
 

@@ -14,16 +14,16 @@ import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
 import { findAnnouncementProblem } from '../publication/announcement.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { describeCaught, errorMessage } from '../shared/errors.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { describeCaughtError, getCaughtErrorMessage } from '../shared/errors.ts';
 import { describeCommandFailure } from '../shared/redis-errors.ts';
-import { stopIfRedriven } from '../state/claim.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
 import { getAnnouncement } from '../state/local-region.ts';
+import { throwIfRedriven } from '../state/lock.ts';
 import { type DatastoreContext, getDatastore } from '../state/observation.ts';
-import { parsePublished, samePublished } from '../state/published-parameter.ts';
-import { asReported } from '../state/targets.ts';
-import { proveFence, renewFence } from '../switchover/io/fence.ts';
+import { isSamePublishedValue, parsePublished } from '../state/published-parameter.ts';
+import { markVerified } from '../state/targets.ts';
+import { renewFence, verifyFence } from '../switchover/io/fence.ts';
 
 type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'parameters' | 'secrets'>;
 
@@ -39,31 +39,33 @@ export const verifyCutover =
   (ports: HandlerPorts, { config, region: here }: Settings) =>
   async ({ state, redrive }: StepInput): Promise<Verification> => {
     const { run } = state;
-    stopIfRedriven({ run, redrive });
+    throwIfRedriven({ run, redrive });
     const datastore = getDatastore(config, run.datastore);
     const check = getLastPromotionCheck(state);
     if (check?.isAhead && check.failure !== undefined) throw new AnotherRegionPromoted(check.detail);
-    const expected = publishedByRun(state);
-    const read = parsePublished(
+    const expected = getRunPublication(state);
+    const readResult = parsePublished(
       await ports.parameters.read(here, names.endpointParameter(run.datastore)),
       run.datastore,
     );
-    if (read.outcome !== 'answered')
-      throw new VerificationFailed(`the parameter could not be read back: ${read.detail}`);
-    if (!read.value || !samePublished(read.value, expected))
+    if (readResult.outcome !== 'answered')
+      throw new VerificationFailed(`the parameter could not be read back: ${readResult.detail}`);
+    if (!readResult.value || !isSamePublishedValue(readResult.value, expected))
       throw new VerificationFailed('the parameter does not contain the published value');
 
-    const subject = { here, name: run.datastore, datastore };
-    const announcement = await writeThrough(ports, subject, read.value);
+    const context = { here, name: run.datastore, datastore };
+    const announcement = await verifyWrite(ports, context, readResult.value);
     const verifiedAt = ports.clock.now().toISOString();
-    const fence = await endFence(ports, subject, { state, parameter: read.value });
+    const fence = await endFence(ports, context, { state, parameter: readResult.value });
     // A few seconds have passed, and the fence may be broken because the new primary has since failed.
-    if (fence?.broken !== undefined) await writeThrough(ports, subject, read.value);
+    if (fence?.broken !== undefined) await verifyWrite(ports, context, readResult.value);
     const { differences, ...codes } = listDifferences(state);
-    const unannounced = announcement && findAnnouncementProblem(announcement, expected.epoch);
+    const primaryKeyProblem = announcement && findAnnouncementProblem(announcement, expected.epoch);
     return {
       verifiedAt,
-      differences: unannounced ? [...differences, `${unannounced}, so its clients have not moved`] : differences,
+      differences: primaryKeyProblem
+        ? [...differences, `${primaryKeyProblem}, so its clients have not moved`]
+        : differences,
       ...codes,
       ...(fence && { fence }),
     };
@@ -76,25 +78,32 @@ export const verifyCutover =
  * Also writes the new primary's first heartbeat, because `Probe` may not run for another two minutes. If this Region
  * went down before then, the reported loss would count from the previous primary's last heartbeat.
  */
-const writeThrough = async (
+const verifyWrite = async (
   ports: HandlerPorts,
   { here, name, datastore }: DatastoreContext,
   published: PublishedEndpoint,
 ): Promise<Announcement | undefined> => {
   // The parameter contains exactly what this run built from ElastiCache's response.
-  const parameter = asReported(published);
-  const touched = await touchCaches(ports, { here, name, datastore, parameter, localParameter: parameter, beat: true });
-  const remote = valueIfAnswered(touched)?.remote;
-  const why = touched.outcome === 'answered' ? describeCommandFailure(remote) : touched.detail;
-  if (!remote?.wrote) throw new VerificationFailed(`a write through the published endpoint failed: ${why}`);
-  return getAnnouncement(touched);
+  const parameter = markVerified(published);
+  const touchResult = await touchCaches(ports, {
+    here,
+    name,
+    datastore,
+    parameter,
+    localParameter: parameter,
+    beat: true,
+  });
+  const remote = valueOrUndefined(touchResult)?.remote;
+  const failure = touchResult.outcome === 'answered' ? describeCommandFailure(remote) : touchResult.detail;
+  if (!remote?.wrote) throw new VerificationFailed(`a write through the published endpoint failed: ${failure}`);
+  return getAnnouncement(touchResult);
 };
 
 /**
  * How long to wait for the old primary to become a replica, which may be a few seconds after the promotion. Clients are
  * no longer waiting at this point.
  */
-const demotedWithinMs = 15_000;
+const maxDemotionWaitMs = 15_000;
 
 /**
  * Finishes a switchover after clients have been pointed to this Region. The old primary keeps its fence until it is a
@@ -102,35 +111,35 @@ const demotedWithinMs = 15_000;
  */
 const endFence = async (
   ports: HandlerPorts,
-  subject: DatastoreContext,
+  context: DatastoreContext,
   { state, parameter }: { state: RunState; parameter: PublishedEndpoint },
 ): Promise<Fence | undefined> => {
   const check = getLastPromotionCheck(state);
   if (!check?.fence) return undefined;
-  const end = ports.clock.now().getTime() + demotedWithinMs;
-  let fence = await renewFence(ports, subject, check.fence);
-  while (fence.demotedAt === undefined && fence.broken === undefined && ports.clock.now().getTime() < end) {
+  const deadline = ports.clock.now().getTime() + maxDemotionWaitMs;
+  let fence = await renewFence(ports, context, check.fence);
+  while (fence.demotedAt === undefined && fence.broken === undefined && ports.clock.now().getTime() < deadline) {
     await ports.clock.sleep(1000);
-    fence = await renewFence(ports, subject, fence);
+    fence = await renewFence(ports, context, fence);
   }
-  return proveFence(ports, subject, { fence, parameter, end });
+  return verifyFence(ports, context, { fence, parameter, end: deadline });
 };
 
-const publishedByRun = ({ publication }: RunState): PublishedEndpoint => {
+const getRunPublication = ({ publication }: RunState): PublishedEndpoint => {
   const parameters = publication?.[0];
   if (parameters && 'record' in parameters) return parameters.record;
-  const failed = parameters?.failed;
-  if (failed?.Error === 'SwitchedOff') throw new SwitchedOff(errorMessage(failed));
-  if (!failed) throw new PublicationFailed('nothing was published');
+  const failure = parameters?.failed;
+  if (failure?.Error === 'SwitchedOff') throw new SwitchedOff(getCaughtErrorMessage(failure));
+  if (!failure) throw new PublicationFailed('nothing was published');
   throw new PublicationFailed(
-    `${failed.Error === 'PublicationFailed' ? '' : `${failed.Error}: `}${errorMessage(failed)}`,
+    `${failure.Error === 'PublicationFailed' ? '' : `${failure.Error}: `}${getCaughtErrorMessage(failure)}`,
   );
 };
 
 const listDifferences = ({ publication }: RunState): Pick<Verification, 'differences' | 'differenceCodes'> => {
   const dns = publication?.[1];
   if (!dns || !('failed' in dns)) return { differences: [] };
-  const difference = `the DNS record was not changed: ${describeCaught(dns.failed)}`;
+  const difference = `the DNS record was not changed: ${describeCaughtError(dns.failed)}`;
   return { differences: [difference], differenceCodes: ['RecordNotChanged'] };
 };
 

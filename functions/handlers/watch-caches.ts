@@ -9,18 +9,18 @@ import { restores } from '../aws/restores.ts';
 import { cachingSecrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import type { WatchPorts } from '../backup-ports.ts';
+import { getBackedUpEntry } from '../backups/cache-entry.ts';
 import { listRegionCaches } from '../backups/catalog.ts';
-import type { Batch } from '../backups/grouping/batch.ts';
+import type { PageBatch } from '../backups/grouping/batch.ts';
 import { pageBatch } from '../backups/io/page-batch.ts';
 import { memoiseRestoreLists } from '../backups/io/runs.ts';
-import { watchCache, watchCopy } from '../backups/io/watch.ts';
-import { getBackedUpEntry } from '../backups/subject.ts';
+import { keepTouchCacheWarm, watchCache } from '../backups/io/watch.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
-import { forEvery } from '../state/io/for-every.ts';
+import { settleAll } from '../state/io/settle-all.ts';
 
 const Input = z.object({});
 
@@ -29,15 +29,15 @@ const Input = z.object({});
  * others. If any cache failed, the invocation fails after all have been checked.
  */
 export const watchCaches = (ports: WatchPorts, settings: Settings) => (): Promise<Record<string, string>> => {
-  const shared = { ...ports, restores: memoiseRestoreLists(ports.restores) };
+  const sharedPorts = { ...ports, restores: memoiseRestoreLists(ports.restores) };
   const caches = listRegionCaches(settings.config, settings.region);
   const isGrouped = settings.config.fewerWakes === 'grouped' && caches.length > 1;
-  const batch: Batch | undefined = isGrouped ? { outages: [], moves: [] } : undefined;
-  return forEvery(caches, (name) => {
-    const subject = getBackedUpEntry(settings, name);
-    return subject.kind === 'cache'
-      ? watchCache(shared, { ...subject, config: settings.config, batch })
-      : watchCopy(shared, subject);
+  const batch: PageBatch | undefined = isGrouped ? { outages: [], moves: [] } : undefined;
+  return settleAll(caches, (name) => {
+    const cacheEntry = getBackedUpEntry(settings, name);
+    return cacheEntry.kind === 'cache'
+      ? watchCache(sharedPorts, { ...cacheEntry, config: settings.config, batch })
+      : keepTouchCacheWarm(sharedPorts, cacheEntry);
   }).finally(() => batch && pageBatch(ports, settings, batch));
 };
 

@@ -6,16 +6,16 @@ import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import { GameDayInput, type Soak } from '../contract/game-day.ts';
 import type { Settings } from '../contract/settings.ts';
-import { alarmAfterMove, findLaterPrimary } from '../game-day/soak.ts';
+import { findAlarmAfterMove, findLaterPrimary } from '../game-day/soak.ts';
 import { readClientAlarms } from '../health/io/gather.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
-import { checkPublished } from '../state/io/check-published.ts';
-import { readPublishedIn } from '../state/io/read-published.ts';
+import { verifyPublishedParameter } from '../state/io/check-published.ts';
+import { readRegionParameter } from '../state/io/read-published.ts';
 import { touchCaches } from '../state/io/touch-caches.ts';
 import { getDatastore } from '../state/observation.ts';
 
@@ -40,19 +40,22 @@ export const watchSoak =
     const now = ports.clock.now().getTime();
     const minutes = day.soak ?? 0;
     const until = soak?.until ?? new Date(now + minutes * minuteMs).toISOString();
-    const published = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
-    const parameter = published && (await checkPublished(ports, { name, datastore, parameter: published }));
-    const touched = valueIfAnswered(await touchCaches(ports, { here, name, datastore, parameter }));
+    const published = valueOrUndefined(await readRegionParameter(ports, { region: here, name }));
+    const parameter = published && (await verifyPublishedParameter(ports, { name, datastore, parameter: published }));
+    const touchResult = valueOrUndefined(await touchCaches(ports, { here, name, datastore, parameter }));
     const ttlMs = datastore.dns === 'none' ? 0 : datastore.dns.ttl * 1000;
-    const followedAt = Date.parse(until) - minutes * minuteMs + ttlMs + reconnectMs;
-    const raised = alarmAfterMove(await readClientAlarms(ports, datastore), { followedAt, now });
-    const alarm = raised && `${raised} is in ALARM`;
+    const reconnectedAt = Date.parse(until) - minutes * minuteMs + ttlMs + reconnectMs;
+    const firingAlarm = findAlarmAfterMove(await readClientAlarms(ports, datastore), {
+      followedAt: reconnectedAt,
+      now,
+    });
+    const alarm = firingAlarm && `${firingAlarm} is in ALARM`;
     return {
       isOver: alarm !== undefined || now >= Date.parse(until) || findLaterPrimary(day, published) !== undefined,
       until,
       pause: Math.max(60, Math.ceil((minutes * 60) / 1000)),
       writes: (soak?.writes ?? 0) + 1,
-      failed: (soak?.failed ?? 0) + (touched?.remote?.wrote ? 0 : 1),
+      failed: (soak?.failed ?? 0) + (touchResult?.remote?.wrote ? 0 : 1),
       ...(alarm !== undefined && { alarm }),
     };
   };

@@ -4,23 +4,23 @@ import { objects } from '../aws/objects.ts';
 import { parameters } from '../aws/parameters.ts';
 import { snapshots } from '../aws/snapshots.ts';
 import type { BackupPorts, SnapshotView } from '../backup-ports.ts';
-import { listBackupFiles, manifestKey } from '../backups/catalog.ts';
-import { type FoundBackup, markAbandonedClusterBackups } from '../backups/choose-backup.ts';
+import { type BackedUpEntry, getBackedUpEntry } from '../backups/cache-entry.ts';
+import { getManifestKey, listBackupFiles } from '../backups/catalog.ts';
+import { markAbandonedClusterBackups, type StoredBackup } from '../backups/choose-backup.ts';
 import { readBackups } from '../backups/io/read-backups.ts';
-import { readLosses, toClusterHolder } from '../backups/io/records.ts';
-import { type BackedUpEntry, getBackedUpEntry } from '../backups/subject.ts';
-import { asAccepted, buildManifest } from '../backups/take/build-manifest.ts';
+import { readLosses, toClusterRecordKey } from '../backups/io/records.ts';
+import { buildManifest, markAccepted } from '../backups/take/build-manifest.ts';
 import { checkAbandonedSource, evaluateBackup } from '../backups/take/suspect-backup.ts';
 import { type Backup, BackupInput, type WrittenManifest } from '../contract/backup-run.ts';
 import { deploymentNames } from '../contract/deployment.ts';
 import { BackupFailed } from '../contract/errors.ts';
-import type { Loss } from '../contract/lineage.ts';
+import type { KeyLoss } from '../contract/lineage.ts';
 import type { Settings } from '../contract/settings.ts';
 import { deployed } from '../middleware/deployed.ts';
 import { step } from '../middleware/step.ts';
-import { freshLosses } from '../reconcile/emptied.ts';
-import { attempt, valueIfAnswered } from '../shared/call-result.ts';
-import { readPublishedIn } from '../state/io/read-published.ts';
+import { listRecentKeyLosses } from '../reconcile/key-loss.ts';
+import { attempt, valueOrUndefined } from '../shared/call-result.ts';
+import { readRegionParameter } from '../state/io/read-published.ts';
 
 type HandlerPorts = Pick<BackupPorts, 'clusters' | 'journal' | 'objects' | 'parameters' | 'snapshots'>;
 
@@ -36,14 +36,14 @@ export const writeManifest =
     const { name, cache, accept } = backup;
     // Read the snapshot before the manifests, because another run deletes it after writing the manifest.
     const snapshot = await ports.snapshots.read(name);
-    const found = await readBackups(ports, settings, cache);
+    const backups = await readBackups(ports, settings, cache);
     // An earlier attempt, or another run in the same minute, may already have written the manifest. Only `accept`
     // changes it then.
-    const written = found.find((each) => each.name === name && each.bucket === bucket)?.manifest;
-    const { isQuiet, ...evaluated }: WrittenManifest =
-      written ?? (await createManifest(ports, settings, { backup, bucket, snapshot, found }));
-    const manifest = accept ? asAccepted(evaluated) : evaluated;
-    if (!written || accept) await ports.objects.write(bucket, manifestKey(name), JSON.stringify(manifest));
+    const existingManifest = backups.find((stored) => stored.name === name && stored.bucket === bucket)?.manifest;
+    const { isQuiet, ...manifestResult }: WrittenManifest =
+      existingManifest ?? (await createManifest(ports, settings, { backup, bucket, snapshot, found: backups }));
+    const manifest = accept ? markAccepted(manifestResult) : manifestResult;
+    if (!existingManifest || accept) await ports.objects.write(bucket, getManifestKey(name), JSON.stringify(manifest));
     await ports.snapshots.remove(name);
     return { ...manifest, ...(isQuiet && { isQuiet }) };
   };
@@ -52,52 +52,52 @@ interface ManifestInput {
   readonly backup: Backup;
   readonly bucket: string;
   readonly snapshot: SnapshotView | undefined;
-  readonly found: readonly FoundBackup[];
+  readonly found: readonly StoredBackup[];
 }
 
 const createManifest = async (
   ports: HandlerPorts,
   { config, region }: Settings,
-  { backup, bucket, snapshot, found }: ManifestInput,
+  { backup, bucket, snapshot, found: backups }: ManifestInput,
 ): Promise<WrittenManifest> => {
   const { name, cache, source, afterMove } = backup;
   if (!snapshot || !source) throw new BackupFailed(`the snapshot ${name} no longer exists`);
   // ElastiCache rejects the deletion during an export, even if its status does not show one. The workflow then retries.
-  if (snapshot.hidesShards) await ports.snapshots.remove(name);
-  const subject = getBackedUpEntry({ config, region }, cache);
+  if (snapshot.hasHiddenShards) await ports.snapshots.remove(name);
+  const cacheEntry = getBackedUpEntry({ config, region }, cache);
   // Only the files are required. A backup without the other details is better than no backup.
-  const [listed, group, tags, losses, inUse] = await Promise.all([
+  const [objects, group, tags, losses, inUse] = await Promise.all([
     ports.objects.list(bucket, name),
-    attempt(() => ports.clusters.read(source.replicationGroupId)).then(valueIfAnswered),
-    attempt(() => ports.clusters.tags(source.replicationGroupId)).then(valueIfAnswered),
-    attempt(() => readSeenLosses(ports, subject, source.replicationGroupId)).then(valueIfAnswered),
-    readPublishedIn(ports, { region, name: cache }).then(valueIfAnswered),
+    attempt(() => ports.clusters.read(source.replicationGroupId)).then(valueOrUndefined),
+    attempt(() => ports.clusters.tags(source.replicationGroupId)).then(valueOrUndefined),
+    attempt(() => readKnownLosses(ports, cacheEntry, source.replicationGroupId)).then(valueOrUndefined),
+    readRegionParameter(ports, { region, name: cache }).then(valueOrUndefined),
   ]);
-  const files = listBackupFiles(name, listed);
-  const exported = { region, source, snapshot, bucket, files, group, tags, earlier: found };
-  const { manifest, takenAt } = buildManifest(backup, exported);
+  const files = listBackupFiles(name, objects);
+  const exportResult = { region, source, snapshot, bucket, files, group, tags, earlier: backups };
+  const { manifest, takenAt } = buildManifest(backup, exportResult);
   const history = {
-    cache: subject.cache,
-    found: markAbandonedClusterBackups(found, inUse),
+    cache: cacheEntry.cache,
+    found: markAbandonedClusterBackups(backups, inUse),
     losses,
     takenAt,
     afterMove,
   };
-  const left = checkAbandonedSource(
+  const abandonedSourceResult = checkAbandonedSource(
     { region, id: source.replicationGroupId },
-    { cache: subject.cache, inUse, takenAt },
+    { cache: cacheEntry.cache, inUse, takenAt },
   );
-  return { ...manifest, ...(left ?? evaluateBackup(manifest, history)) };
+  return { ...manifest, ...(abandonedSourceResult ?? evaluateBackup(manifest, history)) };
 };
 
 /** A quick backup of a datastore may finish before the preceding key loss has been paged. */
-const readSeenLosses = async (
+const readKnownLosses = async (
   { journal }: HandlerPorts,
-  subject: BackedUpEntry,
+  cacheEntry: BackedUpEntry,
   id: string,
-): Promise<readonly Loss[]> => [
-  ...(await readLosses(journal, toClusterHolder(subject, id))),
-  ...(subject.kind === 'copy' ? freshLosses(await journal.readProbe(subject.datastore)) : []),
+): Promise<readonly KeyLoss[]> => [
+  ...(await readLosses(journal, toClusterRecordKey(cacheEntry, id))),
+  ...(cacheEntry.kind === 'copy' ? listRecentKeyLosses(await journal.readProbe(cacheEntry.datastore)) : []),
 ];
 
 export const writeManifestStep = step(

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import type { Config } from '../contract/config.ts';
 import { names } from '../contract/names.ts';
-import { freshPoint } from '../decision/client-alarms.ts';
+import { getFreshDataPoint } from '../decision/client-alarms.ts';
 import type { AlarmView } from '../ports.ts';
 import { listDatastoresInRegion } from '../state/observation.ts';
 
@@ -36,7 +36,7 @@ type Trigger =
   | { readonly datastore: string; readonly since: Date }
   | { readonly ignored: IgnoreReason; readonly detail: string };
 
-const ignored = (reason: IgnoreReason, detail: string): Trigger => ({ ignored: reason, detail });
+const toIgnored = (reason: IgnoreReason, detail: string): Trigger => ({ ignored: reason, detail });
 
 /**
  * The format of CloudWatch's timestamps. The year must have four digits, because the timestamp becomes part of an
@@ -50,45 +50,47 @@ const timestampPattern = /^[12]\d{3}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d{1,9})?(?:Z|
  */
 export const parseAlarmTrigger = (event: unknown, { config, region }: { config: Config; region: string }): Trigger => {
   const parsed = AlarmEvent.safeParse(event);
-  if (!parsed.success) return ignored('Unparsable', 'it is not a CloudWatch alarm event');
+  if (!parsed.success) return toIgnored('Unparsable', 'it is not a CloudWatch alarm event');
   const { accountId, alarmArn, alarmData } = parsed.data;
-  if (accountId !== config.account) return ignored('OtherAccount', 'it comes from another account');
-  if (parsed.data.region !== region) return ignored('OtherRegion', 'it comes from another Region');
+  if (accountId !== config.account) return toIgnored('OtherAccount', 'it comes from another account');
+  if (parsed.data.region !== region) return toIgnored('OtherRegion', 'it comes from another Region');
 
-  const found = listDatastoresInRegion(config, region).find(
+  const entry = listDatastoresInRegion(config, region).find(
     ([name]) => names.primaryDownAlarm(name) === alarmData.alarmName,
   );
-  if (!found) return ignored('UnknownAlarm', 'no configured datastore has an alarm with that name');
-  const [datastore] = found;
-  const rest = /^arn:aws[\w-]*:(.*)/s.exec(alarmArn)?.[1];
-  if (rest !== `cloudwatch:${region}:${config.account}:alarm:${names.primaryDownAlarm(datastore)}`)
-    return ignored('UnknownAlarm', 'its ARN does not match our alarm');
-  if (alarmData.state.value !== 'ALARM') return ignored('NotInAlarm', 'its state is not ALARM');
+  if (!entry) return toIgnored('UnknownAlarm', 'no configured datastore has an alarm with that name');
+  const [datastore] = entry;
+  const arnSuffix = /^arn:aws[\w-]*:(.*)/s.exec(alarmArn)?.[1];
+  if (arnSuffix !== `cloudwatch:${region}:${config.account}:alarm:${names.primaryDownAlarm(datastore)}`)
+    return toIgnored('UnknownAlarm', 'its ARN does not match our alarm');
+  if (alarmData.state.value !== 'ALARM') return toIgnored('NotInAlarm', 'its state is not ALARM');
   const since = new Date(timestampPattern.test(alarmData.state.timestamp) ? alarmData.state.timestamp : Number.NaN);
-  return Number.isNaN(since.getTime()) ? ignored('Unparsable', 'its timestamp is invalid') : { datastore, since };
+  return Number.isNaN(since.getTime()) ? toIgnored('Unparsable', 'its timestamp is invalid') : { datastore, since };
 };
 
 /**
  * Whether the condition of the "primary down" composite alarm is true, according to its child alarms and their data.
  */
-type Predicate = { readonly holds: boolean; readonly detail: string };
+type ConditionResult = { readonly holds: boolean; readonly detail: string };
 
 /**
  * Evaluates `ALARM(data-arriving) AND NOT OK(primary-reachable)` from the child alarms' states and latest data. A state
  * alone is not proof, because it can be forced.
  */
-export const evaluatePrimaryDown = (datastore: string, alarms: readonly AlarmView[], now: number): Predicate => {
-  const find = (name: string) => alarms.find((alarm) => alarm.name === name);
-  const data = find(names.dataArrivingAlarm(datastore));
-  const reach = find(names.primaryReachableAlarm(datastore));
-  const notMet = (detail: string): Predicate => ({ holds: false, detail });
+export const evaluatePrimaryDown = (datastore: string, alarms: readonly AlarmView[], now: number): ConditionResult => {
+  const findAlarm = (name: string) => alarms.find((alarm) => alarm.name === name);
+  const dataAlarm = findAlarm(names.dataArrivingAlarm(datastore));
+  const reachabilityAlarm = findAlarm(names.primaryReachableAlarm(datastore));
+  const toUnmetResult = (detail: string): ConditionResult => ({ holds: false, detail });
 
-  if (data?.state !== 'ALARM') return notMet(`${names.dataArrivingAlarm(datastore)} is ${data?.state ?? 'missing'}`);
-  const arriving = freshPoint(data, now)?.value;
-  if (arriving === undefined) return notMet('no recent datapoint shows whether data is arriving');
-  if (arriving !== 0) return notMet('the latest datapoint shows that data is arriving');
-  if (!reach) return notMet(`${names.primaryReachableAlarm(datastore)} is missing`);
-  if (reach.state === 'OK') return notMet(`${names.primaryReachableAlarm(datastore)} is OK`);
-  if (freshPoint(reach, now)?.value === 1) return notMet('the latest datapoint shows that the primary is reachable');
+  if (dataAlarm?.state !== 'ALARM')
+    return toUnmetResult(`${names.dataArrivingAlarm(datastore)} is ${dataAlarm?.state ?? 'missing'}`);
+  const dataArrivingValue = getFreshDataPoint(dataAlarm, now)?.value;
+  if (dataArrivingValue === undefined) return toUnmetResult('no recent datapoint shows whether data is arriving');
+  if (dataArrivingValue !== 0) return toUnmetResult('the latest datapoint shows that data is arriving');
+  if (!reachabilityAlarm) return toUnmetResult(`${names.primaryReachableAlarm(datastore)} is missing`);
+  if (reachabilityAlarm.state === 'OK') return toUnmetResult(`${names.primaryReachableAlarm(datastore)} is OK`);
+  if (getFreshDataPoint(reachabilityAlarm, now)?.value === 1)
+    return toUnmetResult('the latest datapoint shows that the primary is reachable');
   return { holds: true, detail: 'no data is arriving, and the primary is not known to be reachable' };
 };

@@ -1,17 +1,17 @@
 import type { Evidence } from '../contract/evidence.ts';
 import type { ReconcileMemory } from '../contract/journal.ts';
-import { type AssessmentContext, assess } from '../decision/assess.ts';
+import { type AssessmentContext, assessEvidence } from '../decision/assess.ts';
 import { observeDnsClients } from '../publication/dns-clients.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestPublished } from '../state/published-parameter.ts';
+import { getHighestEpochParameter } from '../state/published-parameter.ts';
 import { evaluateAvailability } from './availability.ts';
-import { signalsFromObservation } from './signals.ts';
+import { getSignalsFromObservation } from './signals.ts';
 import { determineSituation, type Situation } from './situation.ts';
 
 /** Builds the evidence for a decision and adds the hosts that DNS clients resolve, which only pages and reports use. */
 export const assessWithDns = (observation: Observation, context: AssessmentContext): Evidence => {
   const dns = observeDnsClients(observation);
-  return { ...assess(observation, context), ...(dns && { dns }) };
+  return { ...assessEvidence(observation, context), ...(dns && { dns }) };
 };
 
 /** The findings of one `Reconcile` pass, assessed in the same way as for an automatic failover run. */
@@ -21,12 +21,12 @@ export interface PassAssessment {
 }
 
 /** Assesses an observation outside a failover run. `state` is the stored state of `Reconcile`. Pure and total. */
-export const assessObservation = (observation: Observation, memory: ReconcileMemory | undefined): PassAssessment => {
+export const assessObservation = (observation: Observation, state: ReconcileMemory | undefined): PassAssessment => {
   const evidence = assessWithDns(
-    { ...observation, memory },
-    { trigger: 'automatic', override: [], changeSince: memory?.changingSince },
+    { ...observation, memory: state },
+    { trigger: 'automatic', override: [], changeSince: state?.changingSince },
   );
-  const published = highestPublished(observation)?.primaryRegion;
-  const availability = evaluateAvailability(signalsFromObservation(observation, evidence));
+  const published = getHighestEpochParameter(observation)?.primaryRegion;
+  const availability = evaluateAvailability(getSignalsFromObservation(observation, evidence));
   return { evidence, situation: determineSituation({ evidence, published, availability }) };
 };

@@ -66,24 +66,24 @@ export interface TestWriteSignal {
  * unreachable API, and a successor with a local write.
  */
 export const evaluateAvailability = (signals: AvailabilitySignals): Availability => {
-  const found = evaluateByWrite(signals) ??
+  const availability = evaluateByWrite(signals) ??
     evaluateByData(signals) ?? { state: 'unknown', detail: describeSignals(signals) };
   const { here, primary, successor, misled = [], isHighestMisleading, dns, isDnsUnknown, elsewhere } = signals;
-  if (found.state === 'served' && successor && primary === here) {
+  if (availability.state === 'served' && successor && primary === here) {
     const consequence = successor.hearsay ? 'may be lost' : 'will be lost';
     return { state: 'unknown', detail: `${describeSuccessor(successor)}, so their writes to ${here} ${consequence}` };
   }
-  if (found.state === 'unserved' && elsewhere !== undefined)
-    return { state: 'unknown', detail: `${found.detail}, but ${elsewhere}` };
-  return found.state === 'served'
+  if (availability.state === 'unserved' && elsewhere !== undefined)
+    return { state: 'unknown', detail: `${availability.detail}, but ${elsewhere}` };
+  return availability.state === 'served'
     ? {
-        ...found,
+        ...availability,
         ...(misled.length > 0 && { misled }),
         ...(isHighestMisleading && { isHighestMisleading }),
         ...(dns && { dns }),
         ...(isDnsUnknown && { isDnsUnknown }),
       }
-    : found;
+    : availability;
 };
 
 const evaluateByWrite = (signals: AvailabilitySignals): Availability | undefined => {
@@ -98,18 +98,19 @@ const evaluateByWrite = (signals: AvailabilitySignals): Availability | undefined
 const evaluateByData = (signals: AvailabilitySignals): Availability | undefined => {
   const { here, primary, write, data, api, clients, unclear } = signals;
   if (unclear !== undefined) return { state: 'unknown', detail: unclear };
-  if (data?.verdict === 'arriving') return availableByData(signals);
+  if (data?.verdict === 'arriving') return inferAvailabilityFromData(signals);
   if (write?.outcome === 'passedThere') return undefined;
   const isStopped = data?.verdict === 'stopped';
   const isCutOff = write?.outcome === 'cutOff';
   const isApiUnreachable = api === 'dark' || api === 'darkHere';
   const cause = isCutOff || isApiUnreachable ? `${here} cannot reach ${primary}` : clientAlarmFiring;
-  const unavailable = { state: 'unserved', detail: data ? `${cause}, and ${data.detail}` : cause } as const;
+  const unavailableResult = { state: 'unserved', detail: data ? `${cause}, and ${data.detail}` : cause } as const;
   // From this Region, a network partition looks the same as a failed primary. Only an outside observer can tell them
   // apart.
-  if (isStopped && (clients === 'failing' || (api === 'dark' && (isCutOff || clients !== 'fine')))) return unavailable;
+  if (isStopped && (clients === 'failing' || (api === 'dark' && (isCutOff || clients !== 'fine'))))
+    return unavailableResult;
   return (isCutOff && (isStopped || isApiUnreachable)) || (isStopped && clients === 'failingHere')
-    ? { ...unavailable, where: here }
+    ? { ...unavailableResult, where: here }
     : undefined;
 };
 
@@ -119,7 +120,7 @@ const areClientsFailing = ({ clients }: AvailabilitySignals): boolean =>
   clients === 'failing' || clients === 'failingHere';
 
 /** Data counts as arriving for two `Probe` intervals, so the primary may have failed within that time. */
-const availableByData = (signals: AvailabilitySignals): Availability => ({
+const inferAvailabilityFromData = (signals: AvailabilitySignals): Availability => ({
   state: 'served',
   detail: `data arrived from ${signals.primary}, but ${describeUncertainty(signals)}`,
   isDoubtful: true,
@@ -137,7 +138,7 @@ const describeSignals = (signals: AvailabilitySignals): string => {
   const { here, primary, write, data, api } = signals;
   if (write?.outcome === 'passedThere') return `${write.detail}, but ${clientAlarmFiring}`;
   const isApiUnreachable = api === 'dark' || api === 'darkHere';
-  const first = write?.detail ?? (isApiUnreachable ? `${here} cannot reach ${primary}` : undefined);
-  if (first === undefined) return data?.detail ?? `nothing is known about ${primary}`;
-  return data ? `${first}, and ${data.detail}` : first;
+  const mainSignal = write?.detail ?? (isApiUnreachable ? `${here} cannot reach ${primary}` : undefined);
+  if (mainSignal === undefined) return data?.detail ?? `nothing is known about ${primary}`;
+  return data ? `${mainSignal}, and ${data.detail}` : mainSignal;
 };

@@ -1,8 +1,8 @@
 import type { Region } from '../contract/region.ts';
 import type { ShardReading } from '../contract/touch.ts';
-import { findShardMemory, isWritable } from '../decision/heartbeat.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { localShards } from '../state/local-region.ts';
+import { findShardState, isWritable } from '../decision/heartbeat.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { listLocalShards } from '../state/local-region.ts';
 import type { Demotion, Observation } from '../state/observation.ts';
 import { findLocalMember } from '../state/roles.ts';
 import type { MemberView } from '../views.ts';
@@ -15,41 +15,45 @@ import type { MemberView } from '../views.ts';
 
 /** Evaluates what a cluster's nodes report. A shard that is missing, paused or full proves nothing. */
 export const evaluateDemotion = (shards: readonly ShardReading[], member: MemberView | undefined): Demotion => {
-  const writable = shards.flatMap(({ shard, wrote }) => (wrote ? shard : []));
+  const writableShards = shards.flatMap(({ shard, wrote }) => (wrote ? shard : []));
   const replicas = shards.filter(({ role, refusal }) => role === 'slave' || refusal === 'READONLY');
-  return { writable, isDone: member !== undefined && replicas.length >= Math.max(1, member.shards.length) };
+  return {
+    writable: writableShards,
+    isDone: member !== undefined && replicas.length >= Math.max(1, member.shards.length),
+  };
 };
 
 /**
  * Whether a node of this secondary may still be a primary. A secondary that is being promoted also accepts writes, but
  * those writes are not lost. During a change, a node therefore only counts if it was previously the primary.
  */
-export const mayBeUndemoted = (
+export const mayStillBePrimary = (
   observation: Pick<Observation, 'here' | 'datastore' | 'groups' | 'probe' | 'touch'>,
 ): boolean => {
   const { here, groups, probe, touch } = observation;
-  const view = valueIfAnswered(groups.get(here));
+  const view = valueOrUndefined(groups.get(here));
   if (!view || findLocalMember(view, observation)?.role !== 'SECONDARY') return false;
-  return localShards(touch).some((shard) => {
-    const memory = findShardMemory(probe, shard);
+  return listLocalShards(touch).some((shard) => {
+    const shardState = findShardState(probe, shard);
     return (
-      isWritable(memory, shard) && (view.status === 'available' || probe?.role === 'PRIMARY' || memory?.wasPrimary)
+      isWritable(shardState, shard) &&
+      (view.status === 'available' || probe?.role === 'PRIMARY' || shardState?.wasPrimary)
     );
   });
 };
 
 /** Returns the Region that a failover replaced, until operators have been notified that it follows the new primary. */
-export const awaitedRegion = ({ incident: { outage } }: Pick<Observation, 'incident'>): Region | undefined =>
+export const getReplacedRegion = ({ incident: { outage } }: Pick<Observation, 'incident'>): Region | undefined =>
   outage?.told.at(-1)?.topic === 'over' ? outage.replaced : undefined;
 
 /** Returns the replaced Region once it reports itself as SECONDARY and publishes this Region's endpoint. */
-export const returnedRegion = (
+export const getRejoinedRegion = (
   observation: Pick<Observation, 'here' | 'groups' | 'published' | 'incident'>,
 ): Region | undefined => {
   const { here, groups, published } = observation;
-  const region = awaitedRegion(observation);
+  const region = getReplacedRegion(observation);
   if (region === undefined) return undefined;
-  const member = valueIfAnswered(groups.get(region))?.members.find((each) => each.region === region);
-  const publishedThere = valueIfAnswered(published.get(region));
-  return member?.role === 'SECONDARY' && publishedThere?.primaryRegion === here ? region : undefined;
+  const member = valueOrUndefined(groups.get(region))?.members.find((candidate) => candidate.region === region);
+  const remoteParameter = valueOrUndefined(published.get(region));
+  return member?.role === 'SECONDARY' && remoteParameter?.primaryRegion === here ? region : undefined;
 };

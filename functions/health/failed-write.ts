@@ -22,11 +22,11 @@ export const toFailedWrite = (response: TouchResponse | undefined, { role, to }:
   if (!response || to === undefined) return undefined;
   const refusal = role === 'PRIMARY' ? findErrorCode(response.local) : response.remote?.refusal;
   const hasFailed =
-    role === 'PRIMARY' ? missedHeartbeat(response) : classifyTestWrite(response.remote, to)?.outcome === 'refused';
+    role === 'PRIMARY' ? hasMissedHeartbeat(response) : classifyTestWrite(response.remote, to)?.outcome === 'refused';
   return hasFailed || isAuthError(refusal) ? { to, ...(refusal !== undefined && { refusal }) } : undefined;
 };
 
-const missedHeartbeat = ({ local }: TouchResponse): boolean =>
+const hasMissedHeartbeat = ({ local }: TouchResponse): boolean =>
   local !== undefined &&
   local.cutShort !== 'working' &&
   (local.shards.length === 0 || local.shards.some(({ beat }) => !beat));

@@ -2,18 +2,18 @@ import type { Datastore } from '../contract/config.ts';
 import type { Evidence } from '../contract/evidence.ts';
 import { type Incident, type Intent, isPromotion, type ProbeMemory } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
-import { lastMovedAt, missedInvocationMs, probeIntervalMs } from '../decision/heartbeat.ts';
-import { hasUnwritableShard, wasPathOpen, wasWriteRejected } from '../decision/probe-history.ts';
-import { awaitsRoles, isAhead, latestIntent, withActualRoles } from '../decision/promoted.ts';
-import { discountLocalWrites, quietWindowMs } from '../decision/replication.ts';
+import { getLastProgressTime, getMissedInvocationGapMs, getProbeIntervalMs } from '../decision/heartbeat.ts';
+import { hasUnwritableShard, wasPathWorking, wasWriteRejected } from '../decision/probe-history.ts';
+import { getLatestIntent, isAheadOfApi, isAwaitingRoleUpdate, withActualRoles } from '../decision/promoted.ts';
+import { discountLocalWrites, getIdleWindowMs } from '../decision/replication.ts';
 import type { CallResult, GroupView } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
-import { describeRefusal, isAuthError } from '../shared/redis-errors.ts';
+import { describeWriteRejection, isAuthError } from '../shared/redis-errors.ts';
 import { formatDuration, minuteMs } from '../shared/time.ts';
 import type { PublishedResult } from '../state/observation.ts';
-import { withHighestEpoch } from '../state/published-parameter.ts';
-import { getReportedPrimary, onlyPrimary } from '../state/roles.ts';
+import { findHighestEpochValue } from '../state/published-parameter.ts';
+import { getReportedPrimary, getSinglePrimary } from '../state/roles.ts';
 import type { AvailabilitySignals } from './availability.ts';
 import { toDataSignal } from './signals.ts';
 
@@ -42,28 +42,30 @@ interface RecentProbe {
 type WithPrimary = Context & { readonly primary: Region };
 
 /** Derives the signals from each Region's last `Probe` check. Used by `gdf status`, which cannot reach the caches. */
-export const signalsFromProbes = (read: readonly RegionReport[], context: Context): AvailabilitySignals => {
-  const reports = withCorrectedViews(read, context.now);
+export const getSignalsFromProbes = (rawReports: readonly RegionReport[], context: Context): AvailabilitySignals => {
+  const reports = withCorrectedViews(rawReports, context.now);
   const { primaryRegion: primary, separated } =
-    withHighestEpoch(reports.map(({ published }) => valueIfAnswered(published))) ?? {};
+    findHighestEpochValue(reports.map(({ published }) => valueOrUndefined(published))) ?? {};
   if (primary === undefined) {
-    const isRead = reports.every(({ published }) => published.outcome === 'answered');
-    const unclear = isRead ? 'nothing has been published yet' : 'no published endpoint can be read';
+    const allParametersRead = reports.every(({ published }) => published.outcome === 'answered');
+    const unclear = allParametersRead ? 'nothing has been published yet' : 'no published endpoint can be read';
     return { here: 'this computer', primary: 'the primary', unclear };
   }
   const primaryContext = { ...context, primary };
   const isUnreachable = reports.find(({ region }) => region === primary)?.group.outcome === 'dark';
   // The caller counts as an observer outside the Region that performed the check.
   const api = isUnreachable ? 'dark' : 'answers';
-  const change = reports.flatMap((report) => takeoverSignals(report) ?? [])[0];
+  const change = reports.flatMap((report) => getTakeoverSignals(report) ?? [])[0];
   if (change) return { ...change, primary, api };
-  const checks = reports.flatMap((report) => recentCheck(report, context) ?? []);
-  const own = checks.find(({ report }) => report.region === primary);
-  const seen =
-    failedWriteSignals(checks, primaryContext) ??
-    (separated ? own && separatedSignals(own, primaryContext) : bestMemberSignals(checks, primaryContext));
+  const checks = reports.flatMap((report) => getRecentCheck(report, context) ?? []);
+  const primaryCheck = checks.find(({ report }) => report.region === primary);
+  const observedSignals =
+    getFailedWriteSignals(checks, primaryContext) ??
+    (separated
+      ? primaryCheck && getSeparatedSignals(primaryCheck, primaryContext)
+      : selectMemberSignals(checks, primaryContext));
   const signals: AvailabilitySignals = {
-    ...(seen ?? { here: primary, unclear: describeMissingCheck(reports) }),
+    ...(observedSignals ?? { here: primary, unclear: describeMissingCheck(reports) }),
     primary,
     api,
   };
@@ -87,26 +89,26 @@ export const withCorrectedViews = <Report extends RegionView>(
   reports: readonly Report[],
   now: number,
 ): readonly Report[] => {
-  const [ahead] = reports.flatMap(({ group, incident }) => {
-    const stored = valueIfAnswered(incident);
-    const promotionContext = { intent: stored && latestIntent(stored), acceptsWrites: false, now };
-    return isAhead(valueIfAnswered(group), promotionContext) ? promotionContext : [];
+  const [aheadContext] = reports.flatMap(({ group, incident }) => {
+    const stored = valueOrUndefined(incident);
+    const promotionContext = { intent: stored && getLatestIntent(stored), acceptsWrites: false, now };
+    return isAheadOfApi(valueOrUndefined(group), promotionContext) ? promotionContext : [];
   });
-  if (ahead) return reports.map((report) => ({ ...report, group: withActualRoles(report.group, ahead) }));
+  if (aheadContext) return reports.map((report) => ({ ...report, group: withActualRoles(report.group, aheadContext) }));
   const intent = findLatestIntent(reports);
-  const shown = reports.find(
+  const updatedGroup = reports.find(
     ({ region, group }) => region === intent?.to && getReportedPrimary(group) === region,
   )?.group;
-  if (intent?.kind !== 'switchover' || !shown || !wasJustReported(intent, now)) return reports;
-  const lags = ({ group }: RegionView) =>
-    valueIfAnswered(group)?.status === 'modifying' && getReportedPrimary(group) === intent.from;
-  return reports.map((report) => (lags(report) ? { ...report, group: shown } : report));
+  if (intent?.kind !== 'switchover' || !updatedGroup || !wasJustReported(intent, now)) return reports;
+  const isLagging = ({ group }: RegionView) =>
+    valueOrUndefined(group)?.status === 'modifying' && getReportedPrimary(group) === intent.from;
+  return reports.map((report) => (isLagging(report) ? { ...report, group: updatedGroup } : report));
 };
 
 /** Returns the intent with the highest epoch in the journals that were read. */
 export const findLatestIntent = (reports: readonly RegionView[]): Intent | undefined =>
   reports
-    .flatMap(({ incident }) => valueIfAnswered(incident)?.intent ?? [])
+    .flatMap(({ incident }) => valueOrUndefined(incident)?.intent ?? [])
     .toSorted((a, b) => compareEpochs(b.epoch, a.epoch))[0];
 
 /**
@@ -115,23 +117,25 @@ export const findLatestIntent = (reports: readonly RegionView[]): Intent | undef
  */
 const wasJustReported = (intent: Intent, now: number): boolean => {
   const shownAt = intent.rolesShownAt ?? intent.verifiedAt ?? intent.publishedAt;
-  return awaitsRoles(intent) || (shownAt ? now - Date.parse(shownAt) <= minuteMs : intent.refusedAt === undefined);
+  return (
+    isAwaitingRoleUpdate(intent) || (shownAt ? now - Date.parse(shownAt) <= minuteMs : intent.refusedAt === undefined)
+  );
 };
 
 /** Returns the promotion call of a run that is in progress in this journal's Region and has not published yet. */
 export const findCallInProgress = (incident: RegionReport['incident']): Intent | undefined => {
-  const { claim, intent } = valueIfAnswered(incident) ?? {};
-  if (!intent || !isPromotion(intent) || claim?.owner !== intent.owner) return undefined;
+  const { claim: lock, intent } = valueOrUndefined(incident) ?? {};
+  if (!intent || !isPromotion(intent) || lock?.owner !== intent.owner) return undefined;
   return intent.publishedAt === undefined && intent.refusedAt === undefined ? intent : undefined;
 };
 
 type ProbeSignals = Pick<AvailabilitySignals, 'here' | 'write' | 'data' | 'unclear'>;
 
 /** While a Region is taking over, its own writes look like replicated data, as if clients could write. */
-const takeoverSignals = ({ incident }: RegionReport): ProbeSignals | undefined => {
+const getTakeoverSignals = ({ incident }: RegionReport): ProbeSignals | undefined => {
   const intent = findCallInProgress(incident);
   if (!intent) return undefined;
-  const outage = valueIfAnswered(incident)?.outage;
+  const outage = valueOrUndefined(incident)?.outage;
   const verdict = outage && outage.servedSince === undefined ? 'stopped' : 'unknown';
   const detail = `${intent.to} is taking over from ${intent.from}, but has not been published yet`;
   return { here: intent.to, data: { verdict, detail } };
@@ -141,7 +145,7 @@ const takeoverSignals = ({ incident }: RegionReport): ProbeSignals | undefined =
  * A full cache still responds, and its replication offset still advances. Only the local `Probe` heartbeat shows that
  * it does not accept writes.
  */
-const stalledHeartbeatSignals = (
+const getStalledHeartbeatSignals = (
   { report, probe }: RecentProbe,
   { datastore, now }: Context,
 ): ProbeSignals | undefined => {
@@ -149,10 +153,10 @@ const stalledHeartbeatSignals = (
   const { role, lookedAt, shards } = probe;
   if (role !== 'PRIMARY') return undefined;
   // At a new primary's first check, its heartbeat has not advanced yet.
-  const { publishedAt } = valueIfAnswered(incident)?.intent ?? {};
-  if (publishedAt !== undefined && lookedAt - Date.parse(publishedAt) <= quietWindowMs(datastore)) return undefined;
+  const { publishedAt } = valueOrUndefined(incident)?.intent ?? {};
+  if (publishedAt !== undefined && lookedAt - Date.parse(publishedAt) <= getIdleWindowMs(datastore)) return undefined;
   const since = shards.flatMap(({ readAt, heartbeatMovedAt }) =>
-    readAt === lookedAt && heartbeatMovedAt !== undefined && lookedAt - heartbeatMovedAt > quietWindowMs(datastore)
+    readAt === lookedAt && heartbeatMovedAt !== undefined && lookedAt - heartbeatMovedAt > getIdleWindowMs(datastore)
       ? heartbeatMovedAt
       : [],
   );
@@ -170,22 +174,22 @@ const describeMissingCheck = (reports: readonly RegionReport[]): string =>
  * Returns the signals for a write that the primary did not accept, unless a later write succeeded. Data may still be
  * arriving from that primary.
  */
-const failedWriteSignals = (
+const getFailedWriteSignals = (
   checks: readonly RecentProbe[],
   { primary, now }: WithPrimary,
 ): ProbeSignals | undefined => {
-  const last = checks
+  const latestCheck = checks
     // Clients may use different credentials from ours.
     .filter(({ probe }) => !isAuthError(probe.failedWrite?.refusal))
     .filter((check) => check.probe.failedWrite?.to === primary || hasWrittenTo(check, primary))
     .toSorted((a, b) => b.probe.lookedAt - a.probe.lookedAt)[0];
-  if (!last?.probe.failedWrite) return undefined;
-  const { refusal } = last.probe.failedWrite;
+  if (!latestCheck?.probe.failedWrite) return undefined;
+  const { refusal } = latestCheck.probe.failedWrite;
   const failure = refusal
-    ? `${primary} responds with ${describeRefusal({ refusal })}`
+    ? `${primary} responds with ${describeWriteRejection({ refusal })}`
     : `not every shard in ${primary} accepts writes`;
-  const detail = `${failure} ${ago(last.probe, now)}`;
-  return { here: last.report.region, write: { outcome: 'refused', detail, refusal } };
+  const detail = `${failure} ${formatCheckAge(latestCheck.probe, now)}`;
+  return { here: latestCheck.report.region, write: { outcome: 'refused', detail, refusal } };
 };
 
 /** Whether a Region's last check shows a write that every shard of the primary accepted. */
@@ -193,76 +197,88 @@ export const hasWrittenTo = ({ report, probe }: RecentProbe, primary: Region): b
   const { role, shards, lookedAt, primaryReachedAt, failedWrite } = probe;
   return role === 'PRIMARY'
     ? report.region === primary && !failedWrite && shards.every(({ heartbeatMovedAt }) => heartbeatMovedAt === lookedAt)
-    : valueIfAnswered(report.published)?.primaryRegion === primary && primaryReachedAt === lookedAt;
+    : valueOrUndefined(report.published)?.primaryRegion === primary && primaryReachedAt === lookedAt;
 };
 
 /**
  * The rest of the Global Datastore has no information about a cluster that has left it. Only that cluster's `Probe`
  * does.
  */
-const separatedSignals = ({ probe }: RecentProbe, { datastore, now, primary }: WithPrimary): ProbeSignals =>
-  probe.role === 'PRIMARY' && isReached(probe, datastore)
+const getSeparatedSignals = ({ probe }: RecentProbe, { datastore, now, primary }: WithPrimary): ProbeSignals =>
+  probe.role === 'PRIMARY' && hasRecentWrite(probe, datastore)
     ? {
         here: primary,
         write: {
           outcome: 'passed',
-          detail: `a test write to the separated cluster in ${primary} succeeded ${ago(probe, now)}`,
+          detail: `a test write to the separated cluster in ${primary} succeeded ${formatCheckAge(probe, now)}`,
         },
       }
     : {
         here: primary,
-        unclear: `${primary} left its Global Datastore, and no test write succeeded there ${ago(probe, now)}`,
+        unclear: `${primary} left its Global Datastore, and no test write succeeded there ${formatCheckAge(probe, now)}`,
       };
 
 /**
  * Picks the most informative check. In order of priority: a rejected write, a successful write, arriving data, stopped
  * data.
  */
-const bestMemberSignals = (checks: readonly RecentProbe[], primaryContext: WithPrimary): ProbeSignals | undefined => {
-  const own = checks.find(({ report }) => report.region === primaryContext.primary);
-  const publishedAt = Date.parse(valueIfAnswered(own?.report.incident)?.intent?.publishedAt ?? '');
-  const describesOldPrimary = (check: RecentProbe): boolean => check !== own && check.probe.lookedAt < publishedAt;
-  const seen = checks
+const selectMemberSignals = (checks: readonly RecentProbe[], primaryContext: WithPrimary): ProbeSignals | undefined => {
+  const primaryCheck = checks.find(({ report }) => report.region === primaryContext.primary);
+  const publishedAt = Date.parse(valueOrUndefined(primaryCheck?.report.incident)?.intent?.publishedAt ?? '');
+  const describesOldPrimary = (check: RecentProbe): boolean =>
+    check !== primaryCheck && check.probe.lookedAt < publishedAt;
+  const observedSignals = checks
     .filter((check) => !describesOldPrimary(check))
     .toSorted(
       (a, b) => Number(b.report.region === primaryContext.primary) - Number(a.report.region === primaryContext.primary),
     )
-    .flatMap((check) => memberSignals(check, primaryContext) ?? []);
-  const withWrite = (outcome: string) => seen.find(({ write }) => write?.outcome === outcome);
-  const withData = (verdict: string) => seen.find(({ data }) => data?.verdict === verdict);
-  const bad = withWrite('refused') ?? (own && stalledHeartbeatSignals(own, primaryContext));
-  return bad ?? withWrite('passed') ?? withData('arriving') ?? withData('stopped') ?? seen[0];
+    .flatMap((check) => getMemberSignals(check, primaryContext) ?? []);
+  const findByWrite = (outcome: string) => observedSignals.find(({ write }) => write?.outcome === outcome);
+  const findByData = (verdict: string) => observedSignals.find(({ data }) => data?.verdict === verdict);
+  const failureSignals =
+    findByWrite('refused') ?? (primaryCheck && getStalledHeartbeatSignals(primaryCheck, primaryContext));
+  return (
+    failureSignals ?? findByWrite('passed') ?? findByData('arriving') ?? findByData('stopped') ?? observedSignals[0]
+  );
 };
 
-const memberSignals = (
+const getMemberSignals = (
   { report, probe }: RecentProbe,
   { datastore, now, primary }: WithPrimary,
 ): ProbeSignals | undefined => {
   const { region: here } = report;
-  const group = valueIfAnswered(report.group);
+  const group = valueOrUndefined(report.group);
   if (!group) return undefined;
-  const seenPrimary = onlyPrimary(group) ?? primary;
+  const reportedPrimary = getSinglePrimary(group) ?? primary;
   // An old primary that has recovered may still accept writes while clients are pointed elsewhere.
-  if (seenPrimary !== primary)
-    return { here, unclear: `${here} reports ${seenPrimary} as the primary, but the parameter points to ${primary}` };
-  const tested = valueIfAnswered(report.published)?.primaryRegion ?? primary;
-  if (tested !== primary)
-    return { here, unclear: `the parameter in ${here} points to ${tested}, but the primary is ${primary}` };
-  if (here === primary && probe.role === 'SECONDARY') return newPrimarySignals({ report, probe }, now);
-  if (probe.badSince === undefined && !hasUnwritableShard(probe) && isReached(probe, datastore))
-    return { here, write: { outcome: 'passed', detail: `a test write to ${primary} succeeded ${ago(probe, now)}` } };
-  if (probe.role === 'PRIMARY') return { here, unclear: `no test write succeeded in ${here} ${ago(probe, now)}` };
+  if (reportedPrimary !== primary)
+    return {
+      here,
+      unclear: `${here} reports ${reportedPrimary} as the primary, but the parameter points to ${primary}`,
+    };
+  const testedRegion = valueOrUndefined(report.published)?.primaryRegion ?? primary;
+  if (testedRegion !== primary)
+    return { here, unclear: `the parameter in ${here} points to ${testedRegion}, but the primary is ${primary}` };
+  if (here === primary && probe.role === 'SECONDARY') return getNewPrimarySignals({ report, probe }, now);
+  if (probe.badSince === undefined && !hasUnwritableShard(probe) && hasRecentWrite(probe, datastore))
+    return {
+      here,
+      write: { outcome: 'passed', detail: `a test write to ${primary} succeeded ${formatCheckAge(probe, now)}` },
+    };
+  if (probe.role === 'PRIMARY')
+    return { here, unclear: `no test write succeeded in ${here} ${formatCheckAge(probe, now)}` };
   if (wasWriteRejected(probe))
     return {
       here,
-      write: { outcome: 'refused', detail: `not every shard in ${primary} accepts writes ${ago(probe, now)}` },
+      write: {
+        outcome: 'refused',
+        detail: `not every shard in ${primary} accepts writes ${formatCheckAge(probe, now)}`,
+      },
     };
-  const arriving = assessArrival(probe, { datastore, now });
-  const dataArriving = probe.shards.some(({ isWritable }) => isWritable)
-    ? discountLocalWrites(arriving, here)
-    : arriving;
+  const arrival = assessArrival(probe, { datastore, now });
+  const dataArriving = probe.shards.some(({ isWritable }) => isWritable) ? discountLocalWrites(arrival, here) : arrival;
   const isCutOff =
-    probe.badSince !== undefined && !probe.wasDelegated && wasPathOpen(probe, probeIntervalMs(datastore));
+    probe.badSince !== undefined && !probe.wasDelegated && wasPathWorking(probe, getProbeIntervalMs(datastore));
   return {
     here,
     data: toDataSignal({ dataArriving, hasUnwritableShard: hasUnwritableShard(probe), change: group }),
@@ -274,10 +290,16 @@ const memberSignals = (
  * The primary performed its last check as a secondary, so that check describes the old primary. The run's test write
  * may be more recent.
  */
-const newPrimarySignals = ({ report: { region: here, incident }, probe }: RecentProbe, now: number): ProbeSignals => {
-  const lookedAt = Date.parse(valueIfAnswered(incident)?.intent?.verifiedAt ?? '');
+const getNewPrimarySignals = (
+  { report: { region: here, incident }, probe }: RecentProbe,
+  now: number,
+): ProbeSignals => {
+  const lookedAt = Date.parse(valueOrUndefined(incident)?.intent?.verifiedAt ?? '');
   return lookedAt >= probe.lookedAt
-    ? { here, write: { outcome: 'passed', detail: `a test write to ${here} succeeded ${ago({ lookedAt }, now)}` } }
+    ? {
+        here,
+        write: { outcome: 'passed', detail: `a test write to ${here} succeeded ${formatCheckAge({ lookedAt }, now)}` },
+      }
     : { here, unclear: `${here} is the new primary, and its first health check has not run yet` };
 };
 
@@ -285,9 +307,9 @@ const newPrimarySignals = ({ report: { region: here, incident }, probe }: Recent
  * `Probe` may start at any second of a minute, so even normal checks can be almost as far apart as after a missed
  * invocation.
  */
-export const recentCheck = (report: RegionReport, { datastore, now }: Context): RecentProbe | undefined => {
-  const probe = valueIfAnswered(report.probe);
-  return probe && now - probe.lookedAt <= missedInvocationMs(probeIntervalMs(datastore))
+export const getRecentCheck = (report: RegionReport, { datastore, now }: Context): RecentProbe | undefined => {
+  const probe = valueOrUndefined(report.probe);
+  return probe && now - probe.lookedAt <= getMissedInvocationGapMs(getProbeIntervalMs(datastore))
     ? { report, probe }
     : undefined;
 };
@@ -295,20 +317,20 @@ export const recentCheck = (report: RegionReport, { datastore, now }: Context): 
 /**
  * Whether the primary recently accepted a write: either the heartbeat in its own Region or a secondary's test write.
  */
-const isReached = (probe: ProbeMemory, datastore: Datastore): boolean => {
-  const writtenAt = probe.role === 'PRIMARY' ? lastMovedAt(probe) : (probe.primaryReachedAt ?? 0);
-  return probe.lookedAt - writtenAt <= quietWindowMs(datastore);
+const hasRecentWrite = (probe: ProbeMemory, datastore: Datastore): boolean => {
+  const writtenAt = probe.role === 'PRIMARY' ? getLastProgressTime(probe) : (probe.primaryReachedAt ?? 0);
+  return probe.lookedAt - writtenAt <= getIdleWindowMs(datastore);
 };
 
 const assessArrival = (probe: ProbeMemory, { datastore, now }: Context): Evidence['dataArriving'] => {
-  const movedAt = lastMovedAt(probe);
+  const movedAt = getLastProgressTime(probe);
   if (movedAt === 0) return { verdict: 'unknown', detail: 'no data has been received yet' };
   const since = formatDuration(now - movedAt);
   if (probe.badSince !== undefined) return { verdict: 'stopped', detail: `no data has arrived for ${since}` };
-  return probe.lookedAt - movedAt <= quietWindowMs(datastore)
+  return probe.lookedAt - movedAt <= getIdleWindowMs(datastore)
     ? { verdict: 'arriving', detail: `data arrived ${since} ago` }
     : { verdict: 'unknown', detail: `no data has arrived for ${since}` };
 };
 
-const ago = ({ lookedAt }: Pick<ProbeMemory, 'lookedAt'>, now: number): string =>
+const formatCheckAge = ({ lookedAt }: Pick<ProbeMemory, 'lookedAt'>, now: number): string =>
   `(seen ${formatDuration(now - lookedAt)} ago)`;

@@ -1,14 +1,20 @@
 import type { Confirmation, Evidence } from '../contract/evidence.ts';
 import type { Region } from '../contract/region.ts';
 import type { TestWrite } from '../contract/touch.ts';
-import { getSourceVerdict, isShardLost } from '../decision/confirmations.ts';
+import { getSourceVerdict, isShardDown } from '../decision/confirmations.ts';
 import { hasWritableNode } from '../decision/replication.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, epochTime, sameEpoch } from '../shared/epoch.ts';
-import { describeRefusal, isAuthError } from '../shared/redis-errors.ts';
-import { acceptsWrites, describeWriteFailure, findUntestedReason, localErrorCode } from '../state/local-region.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { compareEpochs, getEpochTime, isSameEpoch } from '../shared/epoch.ts';
+import { describeWriteRejection, isAuthError } from '../shared/redis-errors.ts';
+import { acceptsWrites, describeWriteFailure, findUntestedReason, getLocalErrorCode } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestPublished, isGarbled, isHostOf, refutedValue, withHighestEpoch } from '../state/published-parameter.ts';
+import {
+  findHighestEpochValue,
+  getHighestEpochParameter,
+  getRefutedValue,
+  isHostOf,
+  isInvalidParameter,
+} from '../state/published-parameter.ts';
 import { getReportedPrimary, isLocalStandalone, staleViewMs } from '../state/roles.ts';
 import type { AvailabilitySignals, TestWriteSignal } from './availability.ts';
 
@@ -17,7 +23,7 @@ export const getPublishedPrimary = ({ requested, published, expected }: Evidence
   requested === undefined ? expected : published;
 
 /** Derives the signals from the evidence of one assessment, which is all that a run's later steps have. */
-export const signalsFromEvidence = (evidence: Evidence): AvailabilitySignals => {
+export const getSignalsFromEvidence = (evidence: Evidence): AvailabilitySignals => {
   const { here, roles } = evidence;
   const published = getPublishedPrimary(roles);
   // Other Regions may still point their clients to the right primary.
@@ -28,7 +34,7 @@ export const signalsFromEvidence = (evidence: Evidence): AvailabilitySignals => 
         unclear: `the parameter in ${here} points to ${published}, but the primary is ${roles.primary}`,
       }
     : {
-        ...(newerEpochSignals(evidence) ?? primarySignals(evidence)),
+        ...(getNewerEpochSignals(evidence) ?? getPrimarySignals(evidence)),
         dns: evidence.dns,
         successor: evidence.successor,
       };
@@ -39,17 +45,17 @@ export const signalsFromEvidence = (evidence: Evidence): AvailabilitySignals => 
  * another Region, a successful write says nothing about those clients. A primary that knows about its successor is
  * described separately.
  */
-const newerEpochSignals = (evidence: Evidence): AvailabilitySignals | undefined => {
+const getNewerEpochSignals = (evidence: Evidence): AvailabilitySignals | undefined => {
   const { here, roles, confirmations, successor } = evidence;
   const published = getPublishedPrimary(roles);
-  const newer = findNewerPublisher(evidence, published);
+  const newerRegion = findNewerPublisher(evidence, published);
   const hasPassed = getSourceVerdict({ confirmations }, 'ownReach') === 'up';
   const isReplaced = successor !== undefined && roles.primary === here;
-  return hasPassed && published !== undefined && newer !== undefined && !isReplaced
+  return hasPassed && published !== undefined && newerRegion !== undefined && !isReplaced
     ? {
         here,
         primary: published,
-        unclear: `${published} accepts writes, but ${newer} is published with a higher epoch`,
+        unclear: `${published} accepts writes, but ${newerRegion} is published with a higher epoch`,
       }
     : undefined;
 };
@@ -61,20 +67,21 @@ const newerEpochSignals = (evidence: Evidence): AvailabilitySignals | undefined 
 const findNewerPublisher = ({ here, highestEpoch }: Evidence, primary: Region | undefined): Region | undefined =>
   highestEpoch?.region === here || highestEpoch?.region === primary ? undefined : highestEpoch?.region;
 
-const primarySignals = (evidence: Evidence): AvailabilitySignals => {
+const getPrimarySignals = (evidence: Evidence): AvailabilitySignals => {
   const { here, roles, confirmations } = evidence;
   const primary = roles.primary ?? 'the primary';
   const findConfirmation = (source: Confirmation['by']) => confirmations.find(({ by }) => by === source);
-  const common = {
+  const commonSignals = {
     here,
     primary,
     write: toWriteSignal(findConfirmation('ownReach'), evidence),
     elsewhere: describeOtherPrimary(evidence),
   };
   // Changes in the primary Region itself are not replicated data.
-  if (roles.here === 'PRIMARY') return { ...common, unclear: `${here} is the primary, and no write was attempted` };
+  if (roles.here === 'PRIMARY')
+    return { ...commonSignals, unclear: `${here} is the primary, and no write was attempted` };
   return {
-    ...common,
+    ...commonSignals,
     data: toDataSignal(evidence),
     api: toApiSignal(findConfirmation('primaryApi')),
     clients: toClientSignal(findConfirmation('clientView')),
@@ -104,11 +111,11 @@ export const toDataSignal = ({
 };
 
 const toWriteSignal = (
-  seen: Confirmation | undefined,
+  input: Confirmation | undefined,
   { roles, badSince, dataArriving }: Evidence,
 ): TestWriteSignal | undefined => {
-  if (!seen) return undefined;
-  const { verdict, code, detail, refusal, isDelegated } = seen;
+  if (!input) return undefined;
+  const { verdict, code, detail, refusal, isDelegated } = input;
   const primary = roles.primary ?? 'the primary';
   if (code === 'WritesRefused') return { outcome: 'refused', detail, refusal };
   if (code === 'NoSuchHost') return { outcome: 'inconclusive', detail: 'the published host does not resolve' };
@@ -128,14 +135,14 @@ const toWriteSignal = (
     : { outcome: 'inconclusive', detail };
 };
 
-const toApiSignal = (seen: Confirmation | undefined): AvailabilitySignals['api'] => {
-  if (seen?.verdict === 'unknown') return seen.code === 'DarkHere' ? 'darkHere' : 'unread';
-  return seen && (seen.verdict === 'up' ? 'answers' : 'dark');
+const toApiSignal = (input: Confirmation | undefined): AvailabilitySignals['api'] => {
+  if (input?.verdict === 'unknown') return input.code === 'DarkHere' ? 'darkHere' : 'unread';
+  return input && (input.verdict === 'up' ? 'answers' : 'dark');
 };
 
-const toClientSignal = (seen: Confirmation | undefined): AvailabilitySignals['clients'] => {
-  if (seen?.verdict === 'down') return seen.outside ? 'failing' : 'failingHere';
-  return seen?.verdict === 'up' ? 'fine' : undefined;
+const toClientSignal = (input: Confirmation | undefined): AvailabilitySignals['clients'] => {
+  if (input?.verdict === 'down') return input.outside ? 'failing' : 'failingHere';
+  return input?.verdict === 'up' ? 'fine' : undefined;
 };
 
 const describeOtherPrimary = (evidence: Evidence): string | undefined => {
@@ -143,19 +150,20 @@ const describeOtherPrimary = (evidence: Evidence): string | undefined => {
   if (roles.primary === undefined) return `${here} cannot determine whether another Region has taken over`;
   // The test write used this Region's parameter, which only follows a new primary once ElastiCache reports the new
   // roles.
-  const newer = roles.requested === undefined ? findNewerPublisher(evidence, roles.primary) : undefined;
-  if (newer !== undefined) return `${newer} has since published itself`;
-  const isOtherLive = roles.requested !== undefined && dataArriving.verdict === 'arriving' && !isShardLost(evidence);
-  return isOtherLive ? 'a Region that is sending data may be serving clients' : undefined;
+  const newerRegion = roles.requested === undefined ? findNewerPublisher(evidence, roles.primary) : undefined;
+  if (newerRegion !== undefined) return `${newerRegion} has since published itself`;
+  const isOtherRegionActive =
+    roles.requested !== undefined && dataArriving.verdict === 'arriving' && !isShardDown(evidence);
+  return isOtherRegionActive ? 'a Region that is sending data may be serving clients' : undefined;
 };
 
 /**
  * Derives the signals from a complete observation, for the cluster that the parameter with the highest epoch points to.
  */
-export const signalsFromObservation = (observation: Observation, evidence: Evidence): AvailabilitySignals => {
-  const published = highestPublished(observation)?.primaryRegion;
-  const signals = publishedClusterSignals(observation, { evidence, published });
-  const misled = listMisdirectingRegions(observation, published);
+export const getSignalsFromObservation = (observation: Observation, evidence: Evidence): AvailabilitySignals => {
+  const published = getHighestEpochParameter(observation)?.primaryRegion;
+  const signals = getPublishedClusterSignals(observation, { evidence, published });
+  const misled = listRegionsWithStaleParameter(observation, published);
   return {
     ...signals,
     misled,
@@ -174,31 +182,32 @@ interface PublishedEvidence {
  * Lists the Regions that point their clients elsewhere, including this Region if it has no parameter. Another Region
  * without a parameter may simply not be deployed yet.
  */
-const listMisdirectingRegions = (
+const listRegionsWithStaleParameter = (
   { published: parameters, here }: Observation,
   published: Region | undefined,
 ): readonly Region[] =>
   [...parameters].flatMap(([region, result]) => {
-    const regionPrimary = valueIfAnswered(result)?.primaryRegion;
-    const isLost = region === here && published !== undefined && (result.outcome === 'answered' || isGarbled(result));
-    if (refutedValue(result)) return [region];
-    return regionPrimary === published || (regionPrimary === undefined && !isLost) ? [] : [region];
+    const regionPrimary = valueOrUndefined(result)?.primaryRegion;
+    const isParameterMissing =
+      region === here && published !== undefined && (result.outcome === 'answered' || isInvalidParameter(result));
+    if (getRefutedValue(result)) return [region];
+    return regionPrimary === published || (regionPrimary === undefined && !isParameterMissing) ? [] : [region];
   });
 
 /** Within one epoch, a client that reads all Regions may choose either value. */
 const isHighestRefuted = ({ published }: Observation): boolean => {
-  const [edited, intact] = [
-    withHighestEpoch([...published.values()].map(refutedValue)),
-    highestPublished({ published }),
+  const [editedValue, validValue] = [
+    findHighestEpochValue([...published.values()].map(getRefutedValue)),
+    getHighestEpochParameter({ published }),
   ];
-  return edited !== undefined && (!intact || compareEpochs(edited.epoch, intact.epoch) >= 0);
+  return editedValue !== undefined && (!validValue || compareEpochs(editedValue.epoch, validValue.epoch) >= 0);
 };
 
 /**
  * Returns the primary Region if its parameter is missing or unreadable while the other parameters point to another
  * Region. Clients may have read the right endpoint from that parameter earlier.
  */
-const unreadPrimary = (
+const findPrimaryWithoutParameter = (
   { published: parameters, here }: Observation,
   { evidence, published }: PublishedEvidence,
 ): Region | undefined => {
@@ -207,28 +216,32 @@ const unreadPrimary = (
   if (primary === undefined || primary === published || evidence.separated !== undefined) return undefined;
   // Until something is published, no client is pointed elsewhere. The primary Region itself reports what is missing.
   if (published === undefined && primary !== here && parameters.get(primary)?.outcome === 'answered') return undefined;
-  return valueIfAnswered(parameters.get(primary)) === undefined ? primary : undefined;
+  return valueOrUndefined(parameters.get(primary)) === undefined ? primary : undefined;
 };
 
-const publishedClusterSignals = (observation: Observation, seen: PublishedEvidence): AvailabilitySignals => {
+const getPublishedClusterSignals = (observation: Observation, input: PublishedEvidence): AvailabilitySignals => {
   const { here, writeToHighest } = observation;
-  const { evidence, published } = seen;
-  const unread = unreadPrimary(observation, seen);
-  const isBehind =
-    published !== undefined && published !== valueIfAnswered(observation.published.get(here))?.primaryRegion;
-  const write = isBehind ? writeToHighest : valueIfAnswered(observation.touch)?.remote;
-  const promoted = hasTakenOver(observation, evidence) ? here : promotedSincePublication(observation, evidence);
-  if (published !== undefined && published !== here && write?.wrote && promoted !== undefined) {
-    const unclear = `${promoted} is the primary but has not been published, so their writes to ${published} may be lost`;
+  const { evidence, published } = input;
+  const primaryWithoutParameter = findPrimaryWithoutParameter(observation, input);
+  const isLocalParameterStale =
+    published !== undefined && published !== valueOrUndefined(observation.published.get(here))?.primaryRegion;
+  const write = isLocalParameterStale ? writeToHighest : valueOrUndefined(observation.touch)?.remote;
+  const promotedRegion = hasTakenOver(observation, evidence)
+    ? here
+    : findRegionPromotedSincePublication(observation, evidence);
+  if (published !== undefined && published !== here && write?.wrote && promotedRegion !== undefined) {
+    const unclear = `${promotedRegion} is the primary but has not been published, so their writes to ${published} may be lost`;
     return { here, primary: published, unclear };
   }
   // This Region's view of the roles may be stale. A write to the published primary is more recent evidence.
-  if (unread !== undefined && !write?.wrote) {
-    const unclear = `ElastiCache in this Region reports ${unread} as the primary, but its parameter is missing, invalid or unreadable`;
-    return { here, primary: unread, unclear };
+  if (primaryWithoutParameter !== undefined && !write?.wrote) {
+    const unclear = `ElastiCache in this Region reports ${primaryWithoutParameter} as the primary, but its parameter is missing, invalid or unreadable`;
+    return { here, primary: primaryWithoutParameter, unclear };
   }
-  if (published === here) return localCacheSignals(observation, evidence);
-  return isBehind ? newerParameterSignals(observation, { evidence, published }) : otherRegionSignals(observation, seen);
+  if (published === here) return getLocalCacheSignals(observation, evidence);
+  return isLocalParameterStale
+    ? getNewerParameterSignals(observation, { evidence, published })
+    : getOtherRegionSignals(observation, input);
 };
 
 /**
@@ -242,35 +255,39 @@ const hasTakenOver = (observation: Observation, { roles, successor, separated }:
  * but its parameter has the highest epoch and still points to the published Region. Because it copied that parameter,
  * it must have been promoted later, unless both views are merely lagging.
  */
-const promotedSincePublication = (observation: Observation, { roles, separated }: Evidence): Region | undefined => {
+const findRegionPromotedSincePublication = (
+  observation: Observation,
+  { roles, separated }: Evidence,
+): Region | undefined => {
   const { here, groups, published, readAt } = observation;
   const { primary } = roles;
-  const highest = highestPublished(observation);
+  const highest = getHighestEpochParameter(observation);
   if (!highest || primary === undefined || [here, highest.primaryRegion].includes(primary)) return undefined;
-  const hadFollowed = sameEpoch(valueIfAnswered(published.get(primary))?.epoch, highest.epoch);
-  const mayLag = readAt - epochTime(highest.epoch) < staleViewMs;
+  const hadFollowed = isSameEpoch(valueOrUndefined(published.get(primary))?.epoch, highest.epoch);
+  const mayViewsLag = readAt - getEpochTime(highest.epoch) < staleViewMs;
   const isConfirmed = getReportedPrimary(groups.get(primary)) === primary;
-  return isConfirmed && hadFollowed && !mayLag && separated === undefined ? primary : undefined;
+  return isConfirmed && hadFollowed && !mayViewsLag && separated === undefined ? primary : undefined;
 };
 
 /** Derives the signals when clients are pointed to this Region. */
-const localCacheSignals = (observation: Observation, { here, roles }: Evidence): AvailabilitySignals => {
-  const remote = valueIfAnswered(observation.touch)?.remote;
-  const own = { here, primary: here };
+const getLocalCacheSignals = (observation: Observation, { here, roles }: Evidence): AvailabilitySignals => {
+  const remote = valueOrUndefined(observation.touch)?.remote;
+  const baseSignals = { here, primary: here };
   if (acceptsWrites(observation) || remote?.wrote)
-    return { ...own, write: { outcome: 'passed', detail: `a test write succeeded on every shard in ${here}` } };
+    return { ...baseSignals, write: { outcome: 'passed', detail: `a test write succeeded on every shard in ${here}` } };
   if (remote === undefined && roles.here === 'SECONDARY' && hasWritableNode(observation)) {
     const unclear = `ElastiCache reports ${here} as a secondary, its nodes have not been demoted yet, and no write was attempted`;
-    return { ...own, unclear };
+    return { ...baseSignals, unclear };
   }
   if (roles.here === 'SECONDARY') {
     const detail = `the parameter points to ${here}, which is now a secondary`;
-    return { ...own, write: { outcome: 'refused', detail }, elsewhere: describeDnsTarget(observation) };
+    return { ...baseSignals, write: { outcome: 'refused', detail }, elsewhere: describeDnsTarget(observation) };
   }
-  if (findUntestedReason(observation) !== undefined) return { ...own, unclear: describeWriteFailure(observation) };
+  if (findUntestedReason(observation) !== undefined)
+    return { ...baseSignals, unclear: describeWriteFailure(observation) };
   return {
-    ...own,
-    write: { outcome: 'refused', detail: describeWriteFailure(observation), refusal: localErrorCode(observation) },
+    ...baseSignals,
+    write: { outcome: 'refused', detail: describeWriteFailure(observation), refusal: getLocalErrorCode(observation) },
     elsewhere: roles.disagree.length > 0 ? 'another Region may be the primary' : undefined,
   };
 };
@@ -279,14 +296,15 @@ const localCacheSignals = (observation: Observation, { here, roles }: Evidence):
  * Derives the signals when the parameter with the highest epoch points to a different primary from the local parameter.
  * The usual test write used the local parameter, so it proves nothing about that primary's clients.
  */
-const newerParameterSignals = (
+const getNewerParameterSignals = (
   observation: Observation,
   { evidence, published }: PublishedEvidence & { published: Region },
 ): AvailabilitySignals => {
   const { here, groups, writeToHighest } = observation;
   const { roles, badSince, dataArriving } = evidence;
-  const ownPrimary = valueIfAnswered(observation.published.get(here))?.primaryRegion;
-  const behind = ownPrimary === undefined ? '' : `, although the parameter in ${here} still points to ${ownPrimary}`;
+  const localPrimary = valueOrUndefined(observation.published.get(here))?.primaryRegion;
+  const staleNote =
+    localPrimary === undefined ? '' : `, although the parameter in ${here} still points to ${localPrimary}`;
   const signals = {
     here,
     primary: published,
@@ -297,7 +315,7 @@ const newerParameterSignals = (
     return { ...signals, unclear: `the parameter points to ${published}, but the primary is ${roles.primary}` };
   // That Region may have taken over since the data stopped.
   if (badSince !== undefined || dataArriving.verdict !== 'arriving')
-    return { ...signals, unclear: `the parameter points to ${published}, and ${dataArriving.detail}${behind}` };
+    return { ...signals, unclear: `the parameter points to ${published}, and ${dataArriving.detail}${staleNote}` };
   return {
     ...signals,
     data: toDataSignal(evidence),
@@ -306,22 +324,22 @@ const newerParameterSignals = (
 };
 
 /** Derives the signals when the local parameter points to another Region, or nothing is published. */
-const otherRegionSignals = (
+const getOtherRegionSignals = (
   observation: Observation,
   { evidence, published }: PublishedEvidence,
 ): AvailabilitySignals => {
   const { here, touch, groups } = observation;
   const { roles } = evidence;
-  const remote = valueIfAnswered(touch)?.remote;
+  const remote = valueOrUndefined(touch)?.remote;
   const primary = published ?? roles.primary ?? here;
-  const signals = signalsFromEvidence(evidence);
+  const signals = getSignalsFromEvidence(evidence);
   const write = classifyTestWrite(remote, primary);
   if (write) return { ...signals, write, elsewhere: describeDnsTarget(observation) };
   // During a promotion, the role that ElastiCache reports and the nodes' actual role change at different times.
   if (roles.here !== 'PRIMARY' && hasWritableNode(observation) && !isLocalStandalone(observation))
     return { here, primary, unclear: `${here} is becoming the primary, but ElastiCache does not report that yet` };
   // This Region has taken over, but its clients are still pointed to a Region that it cannot reach.
-  if (roles.here === 'PRIMARY' && isCutOff(remote) && groups.get(primary)?.outcome === 'dark')
+  if (roles.here === 'PRIMARY' && isPrimaryUnreachableFromHere(remote) && groups.get(primary)?.outcome === 'dark')
     return {
       here,
       primary,
@@ -332,7 +350,7 @@ const otherRegionSignals = (
 };
 
 /** Whether a write over this network's own path failed to reach a cache. */
-export const isCutOff = (write: TestWrite | undefined): boolean =>
+export const isPrimaryUnreachableFromHere = (write: TestWrite | undefined): boolean =>
   write?.reach === 'unreachable' && write.delegatedTo === undefined;
 
 /**
@@ -343,7 +361,11 @@ export const classifyTestWrite = (write: TestWrite | undefined, primary: Region)
   const { wrote, refusal, detail, delegatedTo } = write ?? {};
   if (wrote) return { outcome: delegatedTo ? 'passedThere' : 'passed', detail: `a test write to ${primary} succeeded` };
   if (isAuthError(refusal) || refusal === undefined) return undefined;
-  return { outcome: 'refused', detail: `${primary} responds with ${describeRefusal({ refusal, detail })}`, refusal };
+  return {
+    outcome: 'refused',
+    detail: `${primary} responds with ${describeWriteRejection({ refusal, detail })}`,
+    refusal,
+  };
 };
 
 /**
@@ -351,10 +373,10 @@ export const classifyTestWrite = (write: TestWrite | undefined, primary: Region)
  */
 const describeDnsTarget = (observation: Observation): string | undefined => {
   const { dns } = observation.datastore;
-  const found =
-    dns === 'none' ? undefined : valueIfAnswered(observation.touch)?.names?.find(({ name }) => name === dns.record);
-  const host = found?.cname;
-  return host === undefined || isHostOf(highestPublished(observation), host)
+  const lookup =
+    dns === 'none' ? undefined : valueOrUndefined(observation.touch)?.names?.find(({ name }) => name === dns.record);
+  const host = lookup?.cname;
+  return host === undefined || isHostOf(getHighestEpochParameter(observation), host)
     ? undefined
-    : `${found?.name} points to ${host}`;
+    : `${lookup?.name} points to ${host}`;
 };

@@ -43,8 +43,8 @@ export const situations = {
 
 /** Pure and total. */
 export const determineSituation = (facts: SituationInput): Situation => {
-  const { unserved, ...earlier } = situations;
-  for (const name of Object.keys(earlier) as SituationName[]) {
+  const { unserved, ...conditionalRules } = situations;
+  for (const name of Object.keys(conditionalRules) as SituationName[]) {
     const detail = situations[name](facts);
     if (detail !== undefined) return { name, detail, availability: facts.availability };
   }
@@ -55,7 +55,7 @@ export const determineSituation = (facts: SituationInput): Situation => {
  * Determines the situation for a run's final steps, which only have its evidence. The evidence only identifies the
  * published Region if the local parameter was read. Otherwise `unpublished` cannot be detected.
  */
-export const situationFromEvidence = (evidence: Evidence, availability: Availability): Situation =>
+export const getSituationFromEvidence = (evidence: Evidence, availability: Availability): Situation =>
   determineSituation({
     evidence,
     availability,
@@ -66,5 +66,5 @@ export const situationFromEvidence = (evidence: Evidence, availability: Availabi
  * Formats the situation for a page. `served` and `unserved` are omitted, because the page's first two lines already
  * cover them.
  */
-export const situationLines = ({ name, detail }: Situation): string[] =>
+export const formatSituation = ({ name, detail }: Situation): string[] =>
   name === 'served' || name === 'unserved' ? [] : [`Situation: ${name} (${detail}).`];

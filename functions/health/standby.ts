@@ -1,9 +1,9 @@
 import type { Region } from '../contract/region.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { dayMs } from '../shared/time.ts';
 import { describeLocalAuthFailure } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestPublished } from '../state/published-parameter.ts';
+import { getHighestEpochParameter } from '../state/published-parameter.ts';
 
 /**
  * Lists the Regions that are unreachable from this published primary. A Region that was replaced is excluded for a day,
@@ -11,7 +11,7 @@ import { highestPublished } from '../state/published-parameter.ts';
  */
 export const listUnreachableStandbys = (observation: Observation): Region[] => {
   const { here, groups, incident, readAt } = observation;
-  if (highestPublished(observation)?.primaryRegion !== here) return [];
+  if (getHighestEpochParameter(observation)?.primaryRegion !== here) return [];
   const { replaced, since = '' } = incident.outage ?? {};
   const recentlyReplaced = readAt - Date.parse(since) < dayMs ? replaced : undefined;
   return [...groups].flatMap(([region, { outcome }]) =>
@@ -27,11 +27,11 @@ export const isIsolated = ({ here, groups }: Observation): boolean =>
  * Returns the reason why no other Region could take over from this primary. Undefined if one could, or if operators
  * already know.
  */
-export const noStandby = (observation: Observation): string | undefined => {
+export const findNoStandbyReason = (observation: Observation): string | undefined => {
   const { here } = observation;
-  const unreachable = listUnreachableStandbys(observation);
-  return isIsolated(observation) && unreachable.length > 0
-    ? `${here} cannot reach ElastiCache in ${unreachable.join(' and ')}`
+  const unreachableRegions = listUnreachableStandbys(observation);
+  return isIsolated(observation) && unreachableRegions.length > 0
+    ? `${here} cannot reach ElastiCache in ${unreachableRegions.join(' and ')}`
     : undefined;
 };
 
@@ -39,8 +39,8 @@ export const noStandby = (observation: Observation): string | undefined => {
  * Returns the reason why this secondary Region's cache cannot be read. Undefined if it can be read, or if no read was
  * attempted.
  */
-export const standbyDown = ({ here, touch }: Pick<Observation, 'here' | 'touch'>): string | undefined => {
-  const local = valueIfAnswered(touch)?.local;
+export const findStandbyDownReason = ({ here, touch }: Pick<Observation, 'here' | 'touch'>): string | undefined => {
+  const local = valueOrUndefined(touch)?.local;
   if (local === undefined) return undefined;
   if (local.reach === 'unreachable') return `the cache in ${here} is not responding: ${local.detail ?? local.reach}`;
   const authFailure = describeLocalAuthFailure(touch);

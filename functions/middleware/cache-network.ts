@@ -20,9 +20,9 @@ export interface CacheConnection {
 /** The function's single thread. Each connection uses CPU time on it, especially with TLS. */
 export interface Thread {
   /** The time that the thread has spent working rather than waiting, in milliseconds. */
-  readonly workedMs: () => number;
+  readonly getBusyMs: () => number;
   /** Resolves once the thread has handled all input that has arrived. */
-  readonly caughtUp: () => Promise<void>;
+  readonly flush: () => Promise<void>;
 }
 
 /**

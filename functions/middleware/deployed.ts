@@ -5,7 +5,7 @@ import { Config } from '../contract/config.ts';
 import { SettingMissing } from '../contract/errors.ts';
 import { formatZodIssues } from '../contract/problems.ts';
 import type { Clock, Log } from '../ports.ts';
-import { embeddedMeter } from './embedded-meter.ts';
+import { createEmbeddedMeter } from './embedded-meter.ts';
 import { toLoggable } from './loggable.ts';
 import { readSettings } from './settings.ts';
 import type { LambdaHandler, Step } from './step.ts';
@@ -19,24 +19,24 @@ const systemClock: Clock = { now: () => new Date(), sleep: async (ms) => setTime
  * visible.
  */
 export const deployed = <Out>(step: Step<Out>): LambdaHandler<Out> => {
-  let wired: LambdaHandler<Out> | undefined;
+  let handler: LambdaHandler<Out> | undefined;
 
   return async (event, context) => {
-    wired ??= step.inWorld({
-      settings: readSettings(process.env, deployedConfig()),
+    handler ??= step.inWorld({
+      settings: readSettings(process.env, readDeployedConfig()),
       clock: systemClock,
-      log: structuredLog(context.functionName ?? 'failover'),
-      meter: embeddedMeter(),
+      log: createStructuredLog(context.functionName ?? 'failover'),
+      meter: createEmbeddedMeter(),
     });
-    return wired(event, context);
+    return handler(event, context);
   };
 };
 
 /** Reads the configuration that this function was deployed with. */
-const deployedConfig = (): Config => {
-  const parsed = Config.safeParse(readConfigFile());
-  if (!parsed.success) throw new SettingMissing(formatZodIssues(parsed.error, 'config.json'));
-  return parsed.data;
+const readDeployedConfig = (): Config => {
+  const result = Config.safeParse(readConfigFile());
+  if (!result.success) throw new SettingMissing(formatZodIssues(result.error, 'config.json'));
+  return result.data;
 };
 
 /** The file is at the root of the zip file, and this code is in `chunks/`. */
@@ -52,13 +52,13 @@ const readConfigFile = (): unknown => {
  * Writes JSON lines to the function's log. Every field goes through `toLoggable`, which removes secrets and control
  * characters.
  */
-const structuredLog = (service: string): Log => {
+const createStructuredLog = (service: string): Log => {
   const logger = new Logger({ serviceName: service, logLevel: 'INFO' });
-  const clean = (fields: Readonly<Record<string, unknown>>): Record<string, unknown> =>
+  const sanitise = (fields: Readonly<Record<string, unknown>>): Record<string, unknown> =>
     Object.fromEntries(Object.entries(toLoggable(fields) ?? {}));
 
   return {
-    info: (message, fields = {}) => logger.info(message, clean(fields)),
-    warn: (message, fields = {}) => logger.warn(message, clean(fields)),
+    info: (message, fields = {}) => logger.info(message, sanitise(fields)),
+    warn: (message, fields = {}) => logger.warn(message, sanitise(fields)),
   };
 };

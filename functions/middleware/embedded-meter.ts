@@ -7,20 +7,20 @@ import type { Dimensions, Meter } from '../ports.ts';
  * fail or cost money. The values reach CloudWatch a few seconds later than with `PutMetricData`.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/CloudWatch_Embedded_Metric_Format_Alarms.html
  */
-export const embeddedMeter = (): Meter => ({
+export const createEmbeddedMeter = (): Meter => ({
   count: (name, dimensions) => {
-    const line = metricsWith(dimensions);
-    line.addMetric(name, MetricUnit.Count, 1);
-    line.publishStoredMetrics();
+    const batch = createMetrics(dimensions);
+    batch.addMetric(name, MetricUnit.Count, 1);
+    batch.publishStoredMetrics();
   },
   record: (values, dimensions) => {
     if (values.length === 0) return;
-    const line = metricsWith(dimensions);
+    const batch = createMetrics(dimensions);
     for (const { name, value, highResolution } of values) {
       const resolution = highResolution ? MetricResolution.High : MetricResolution.Standard;
-      line.addMetric(name, MetricUnit.NoUnit, value, resolution);
+      batch.addMetric(name, MetricUnit.NoUnit, value, resolution);
     }
-    line.publishStoredMetrics();
+    batch.publishStoredMetrics();
   },
 });
 
@@ -28,12 +28,14 @@ export const embeddedMeter = (): Meter => ({
  * CloudWatch accepts 1 to 1024 printable ASCII characters, whereas an error name can contain anything.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/API_Dimension.html
  */
-const dimension = (text: string): string => text.replace(/[^\x21-\x7e]+/g, '-').slice(0, 250) || 'none';
+const toDimensionValue = (text: string): string => text.replace(/[^\x21-\x7e]+/g, '-').slice(0, 250) || 'none';
 
 /** Uses only the given dimensions, because an alarm matches on the exact set. */
-const metricsWith = (dimensions: Dimensions): Metrics => {
-  const line = new Metrics({ namespace: metrics.namespace });
-  line.clearDefaultDimensions();
-  line.addDimensions(Object.fromEntries(Object.entries(dimensions).map(([key, text]) => [key, dimension(text)])));
-  return line;
+const createMetrics = (dimensions: Dimensions): Metrics => {
+  const batch = new Metrics({ namespace: metrics.namespace });
+  batch.clearDefaultDimensions();
+  batch.addDimensions(
+    Object.fromEntries(Object.entries(dimensions).map(([key, text]) => [key, toDimensionValue(text)])),
+  );
+  return batch;
 };

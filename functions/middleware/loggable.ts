@@ -1,4 +1,4 @@
-import { shortLine } from '../contract/plain-line.ts';
+import { truncateLine } from '../contract/sanitise-line.ts';
 
 const secretKeyPattern = /password|secret|credential|token|authorization/i;
 const maxLength = 300;
@@ -36,4 +36,4 @@ const toLoggableObject = (value: object, depth: number): object => {
   return Object.fromEntries([...head, ...overflow]);
 };
 
-const truncate = (value: string): string => shortLine(value, maxLength);
+const truncate = (value: string): string => truncateLine(value, maxLength);

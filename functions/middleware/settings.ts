@@ -18,7 +18,7 @@ export const readSettings = (environment: Readonly<Record<string, string | undef
 };
 
 /** Returns the value of a setting that this function requires. */
-export const required = (value: string | undefined, variable: string): string => {
+export const requireSetting = (value: string | undefined, variable: string): string => {
   if (value === undefined) throw new SettingMissing(`environment variable ${variable} is not set`);
   return value;
 };

@@ -3,10 +3,10 @@ import type { Context } from 'aws-lambda';
 import type * as z from 'zod';
 import { InvalidRequest } from '../contract/errors.ts';
 import { metrics } from '../contract/names.ts';
-import { shortLine } from '../contract/plain-line.ts';
 import { formatZodIssues } from '../contract/problems.ts';
+import { truncateLine } from '../contract/sanitise-line.ts';
 import type { Settings } from '../contract/settings.ts';
-import { plainMessage } from '../shared/errors.ts';
+import { simplifyErrorMessage } from '../shared/errors.ts';
 import { toLoggable } from './loggable.ts';
 import type { Adapter, Runtime } from './runtime.ts';
 
@@ -59,7 +59,7 @@ export const step = <In, Out, Slice extends object>(
   run: Run<In, Out, Slice>,
 ): Step<Out> => ({
   inWorld: (runtime) => {
-    const runStep = run(wire(adapters, runtime), runtime.settings);
+    const runStep = run(createPorts(adapters, runtime), runtime.settings);
 
     const stack = middy<unknown, Out>({ timeoutEarlyInMillis: noEarlyTimeout })
       .use(handleWarmUp)
@@ -93,7 +93,7 @@ const parse = <T>(schema: z.ZodType<T>, event: unknown): T => {
   return parsed.data;
 };
 
-const wire = <Slice extends object>(adapters: Adapters<Slice>, runtime: Runtime): Slice => {
+const createPorts = <Slice extends object>(adapters: Adapters<Slice>, runtime: Runtime): Slice => {
   const ports: Partial<Slice> = {};
   for (const name in adapters) ports[name] = adapters[name](runtime);
   // The loop has set every name in `adapters`, which has all the names in the slice.
@@ -108,9 +108,9 @@ const maxLength = 4_000;
  * and is copied to execution histories, logs and pages. The same error object is rethrown, which preserves its name and
  * type.
  */
-const withSanitisedErrors = async <T>(work: () => Promise<T>): Promise<T> => {
+const withSanitisedErrors = async <T>(operation: () => Promise<T>): Promise<T> => {
   try {
-    return await work();
+    return await operation();
   } catch (error) {
     if (error instanceof Error) sanitiseError(error);
     throw error;
@@ -120,11 +120,11 @@ const withSanitisedErrors = async <T>(work: () => Promise<T>): Promise<T> => {
 const sanitiseError = (error: Error): void => {
   if (error instanceof AggregateError) for (const part of error.errors) if (part instanceof Error) sanitiseError(part);
   const message = error.message;
-  const plain = shortLine(plainMessage(message), maxLength);
-  if (plain === message) return;
+  const sanitisedMessage = truncateLine(simplifyErrorMessage(message), maxLength);
+  if (sanitisedMessage === message) return;
   // Lambda also reports the stack, which begins with the message.
-  const stack = message === '' ? error.stack : error.stack?.split(message).join(plain);
-  Object.defineProperty(error, 'message', { value: plain, configurable: true, writable: true });
+  const stack = message === '' ? error.stack : error.stack?.split(message).join(sanitisedMessage);
+  Object.defineProperty(error, 'message', { value: sanitisedMessage, configurable: true, writable: true });
   if (stack !== undefined) Object.defineProperty(error, 'stack', { value: stack, configurable: true, writable: true });
 };
 
@@ -148,7 +148,7 @@ const loggedLevels = 2;
  * a response.
  */
 const logInvocation = ({ clock, meter, log }: Runtime) => {
-  const common = ({ event, context, internal }: Request) => ({
+  const getCommonFields = ({ event, context, internal }: Request) => ({
     requestId: context.awsRequestId,
     durationMs: clock.now().getTime() - Number(internal.startedAt),
     input: toLoggable(event, loggedLevels),
@@ -159,14 +159,14 @@ const logInvocation = ({ clock, meter, log }: Runtime) => {
       internal.startedAt = clock.now().getTime();
     },
     after: (request: Request): void => {
-      log.info('step done', { ...common(request), output: toLoggable(request.response, loggedLevels) });
+      log.info('step done', { ...getCommonFields(request), output: toLoggable(request.response, loggedLevels) });
     },
     onError: (request: Request): void => {
       const { error } = request;
       const { functionName = 'unnamed' } = request.context;
       meter.count(metrics.stepFailed, { Function: functionName, Error: error?.name ?? 'Error' });
       log.warn('step failed', {
-        ...common(request),
+        ...getCommonFields(request),
         error: toLoggable(error?.name),
         reason: toLoggable(error?.message),
       });

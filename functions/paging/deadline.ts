@@ -1,6 +1,6 @@
 import type { ApprovalRequest } from '../contract/approval.ts';
 import type { GameDayPause } from '../contract/journal.ts';
-import { isPausing } from './lead/game-day.ts';
+import { isGameDayPausing } from './lead/game-day.ts';
 
 /**
  * Returns the last moment at which an approval is useful. A game day may end its outage before the request expires.
@@ -11,6 +11,6 @@ export const getApprovalDeadline = (
   pause: GameDayPause | undefined,
   now: number,
 ): string => {
-  const givesUpAt = isPausing(pause, now) ? pause?.givesUpAt : undefined;
+  const givesUpAt = isGameDayPausing(pause, now) ? pause?.givesUpAt : undefined;
   return givesUpAt !== undefined && Date.parse(givesUpAt) < Date.parse(expiresAt) ? givesUpAt : expiresAt;
 };

@@ -1,9 +1,9 @@
 import { parseExecutionName } from '../contract/execution-name.ts';
 import type { Outage } from '../contract/journal.ts';
-import type { Incidents } from '../contract/message.ts';
-import { type AlertKey, type AlertKind, type Page, type PageKind, severalCaches } from '../contract/page.ts';
+import type { IncidentChanges } from '../contract/message.ts';
+import { type AlertKey, type AlertKind, multiCacheKey, type Page, type PageKind } from '../contract/page.ts';
 import type { Topic } from './outage-log.ts';
-import { isEnd, pagesSinceEnd, wasEndPaged } from './outage-log.ts';
+import { isEndTopic, listPagesSinceEnd, wasEndPaged } from './outage-log.ts';
 
 export type { AlertKey };
 
@@ -24,16 +24,16 @@ const urgentKinds: readonly PageKind[] = [
 ];
 
 /** Returns the incidents that a page opens and resolves. Pure. */
-export const getPageIncidents = (page: Page): Incidents => {
-  const { kind, caches, datastore = caches ? severalCaches : 'unknown', region, opens, ends = [], execution } = page;
+export const getPageIncidents = (page: Page): IncidentChanges => {
+  const { kind, caches, datastore = caches ? multiCacheKey : 'unknown', region, opens, ends = [], execution } = page;
   const toDedupKey = (alert: string): string => `failover/${datastore}/${region}/${alert}`;
   const resolves = ends.map(toDedupKey);
   if (!(page.wakes ?? (opens !== undefined || urgentKinds.includes(kind)))) return { resolves };
   if (opens !== undefined) return { opens: { key: toDedupKey(opens), closedBy: 'page' }, resolves };
   // The key is unique per run, so that an incident left open by mistake cannot suppress the next run's page.
   const { occasion = execution && parseExecutionName(execution) } = page;
-  const word = kind.toUpperCase();
-  return { opens: { key: toDedupKey(occasion ? `${word}/${occasion}` : word), closedBy: 'person' }, resolves };
+  const prefix = kind.toUpperCase();
+  return { opens: { key: toDedupKey(occasion ? `${prefix}/${occasion}` : prefix), closedBy: 'person' }, resolves };
 };
 
 interface AlertContext {
@@ -52,44 +52,45 @@ interface AlertContext {
 /** Returns the alerts that an outage page opens and resolves. Pure. */
 export const getPageAlerts = (
   page: Page,
-  { topic, before, isRecorded, newIncidentAt }: AlertContext,
+  { topic, before: previous, isRecorded, newIncidentAt }: AlertContext,
 ): Pick<Page, 'opens' | 'ends'> => {
-  const open = openIncidents(before);
+  const openAlerts = listOpenIncidents(previous);
   const withPageEnds = (alerts: readonly AlertKey[]) => [...new Set([...alerts, ...(page.ends ?? [])])];
-  if (isEnd(topic)) {
-    const isNoneOpen = open.length === 0 && (plannedMoves.includes(page.kind) || (before && wasEndPaged(before)));
+  if (isEndTopic(topic)) {
+    const hasNoOpenAlerts =
+      openAlerts.length === 0 && (plannedCutoverKinds.includes(page.kind) || (previous && wasEndPaged(previous)));
     // A difference may outlast the outage.
     const opens = page.opens?.startsWith('DIFFERENCE/') ? page.opens : undefined;
     // The journal may have missed a page, so the final page resolves every dedup key that an outage can have.
-    const separation = open.includes('APPROVE') ? (['SEPARATE'] as const) : [];
-    return { opens, ends: withPageEnds(isNoneOpen ? [] : [...outageAlerts, ...separation, ...open]) };
+    const separation = openAlerts.includes('APPROVE') ? (['SEPARATE'] as const) : [];
+    return { opens, ends: withPageEnds(hasNoOpenAlerts ? [] : [...outageAlerts, ...separation, ...openAlerts]) };
   }
   if (!isRecorded || page.wakes === false) return { opens: undefined, ends: page.ends };
   // The first approval request's incident is already acknowledged, so a separation request opens a separate one.
   const alertKey = page.opens === 'SEPARATE' ? page.opens : toAlertName(topic);
-  const escalations = open.filter((key) => key.startsWith(`${alertKey}/`));
-  if (newIncidentAt && open.includes(alertKey))
+  const escalations = openAlerts.filter((key) => key.startsWith(`${alertKey}/`));
+  if (newIncidentAt && openAlerts.includes(alertKey))
     return { opens: `${alertKey}/${newIncidentAt.toISOString()}`, ends: withPageEnds(escalations) };
   // A promotion resolves the outage's earlier incidents, so that any later failure alerts the on-call engineer again.
-  const superseded = topic === 'began' ? open.filter((key) => !key.startsWith('ALARM')) : [];
-  return { opens: escalations[0] ?? alertKey, ends: withPageEnds(superseded) };
+  const supersededAlerts = topic === 'began' ? openAlerts.filter((key) => !key.startsWith('ALARM')) : [];
+  return { opens: escalations[0] ?? alertKey, ends: withPageEnds(supersededAlerts) };
 };
 
 /** Returns the outage's alerts that are still open after a page. */
-export const listIncidentsAfterPage = ({ opens, ends }: Page, before: Outage | undefined): readonly AlertKey[] =>
-  [...new Set([...openIncidents(before), opens ?? []].flat())].filter(
+export const listIncidentsAfterPage = ({ opens, ends }: Page, previous: Outage | undefined): readonly AlertKey[] =>
+  [...new Set([...listOpenIncidents(previous), opens ?? []].flat())].filter(
     (key) => isOutageAlert(key) && !ends?.includes(key),
   );
 
 /** Returns the outage's alerts that no page has resolved yet. */
-export const openIncidents = (outage: Outage | undefined): readonly AlertKey[] =>
+export const listOpenIncidents = (outage: Outage | undefined): readonly AlertKey[] =>
   outage?.incidents?.filter(isOutageAlert) ??
-  (outage ? pagesSinceEnd(outage).map(({ topic }) => toAlertName(topic)) : []);
+  (outage ? listPagesSinceEnd(outage).map(({ topic }) => toAlertName(topic)) : []);
 
 const isOutageAlert = (key: string): key is AlertKey => /^(ALARM|APPROVE|HELD|HELP|SEPARATE)(\/|$)/.test(key);
 
 /** These pages are also sent when there was no outage. */
-const plannedMoves: readonly PageKind[] = ['switchedOver', 'restored', 'ledTo'];
+const plannedCutoverKinds: readonly PageKind[] = ['switchedOver', 'restored', 'ledTo'];
 
 const toAlertName = (topic: string): AlertKind => {
   if (topic === 'question') return 'APPROVE';

@@ -3,16 +3,16 @@ import { getProblemDefinition } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 
 /** A failure within this time after recovery counts as the same outage. */
-export const relapseMs = 10 * minuteMs;
+export const relapseWindowMs = 10 * minuteMs;
 const maxPages = 8;
 
 /** The topic of an outage page. The text after the colon adds details, such as the guards that block a run. */
 export type Topic = 'began' | 'difference' | 'question' | 'over' | 'follows' | `held:${string}` | `failed:${string}`;
 
 /** Whether a page on this topic reports the end of an outage. */
-export const isEnd = (topic: string | undefined): boolean => topic === 'over' || topic === 'follows';
+export const isEndTopic = (topic: string | undefined): boolean => topic === 'over' || topic === 'follows';
 
-export const isFailure = (topic: string): boolean => topic.startsWith('failed:');
+export const isFailureTopic = (topic: string): boolean => topic.startsWith('failed:');
 
 const toIsoString = (ms: number): string => new Date(ms).toISOString();
 
@@ -27,18 +27,22 @@ interface OutageCheck {
 
 /** Returns the outage record after another check, or undefined if there is nothing to keep. */
 export const trackOutage = (
-  before: Outage | undefined,
-  { isServed, since, now, isReplaced }: OutageCheck,
+  previous: Outage | undefined,
+  { isServed: isAvailable, since, now, isReplaced }: OutageCheck,
 ): Outage | undefined => {
-  if (!isServed) return before?.downSince && !before.servedSince ? before : beginOutage(before, { since, now });
+  if (!isAvailable)
+    return previous?.downSince && !previous.servedSince ? previous : beginOutage(previous, { since, now });
   // If the outage was never paged, its end does not need a page either.
-  if (!before || wasNeverPaged(before)) return undefined;
-  if (!before.servedSince) return markRecovered(before, endBeforeRelapse(before) ?? toIsoString(now));
-  return hasEnded(before, now) && wasEndPaged(before) && (isReplaced || !awaitsReplaced(before)) ? undefined : before;
+  if (!previous || wasNeverPaged(previous)) return undefined;
+  if (!previous.servedSince) return markRecovered(previous, getEndBeforeRelapse(previous) ?? toIsoString(now));
+  return hasEnded(previous, now) && wasEndPaged(previous) && (isReplaced || !isAwaitingReplacedRegion(previous))
+    ? undefined
+    : previous;
 };
 
 /** If the end of an earlier outage was never paged, the next outage inherits its incidents. */
-const wasNeverPaged = ({ told, incidents = [] }: Outage): boolean => told.length + incidents.length === 0;
+const wasNeverPaged = ({ told: pagesSent, incidents = [] }: Outage): boolean =>
+  pagesSent.length + incidents.length === 0;
 
 const markRecovered = (outage: Outage, servedSince: string): Outage =>
   updateOutage(outage, { downSince: undefined, servedBefore: undefined, servedSince });
@@ -47,72 +51,76 @@ const markRecovered = (outage: Outage, servedSince: string): Outage =>
  * Returns the end time that was already paged, if the relapse after it was never paged. Such a relapse does not change
  * the end time.
  */
-const endBeforeRelapse = (outage: Outage): string | undefined =>
+const getEndBeforeRelapse = (outage: Outage): string | undefined =>
   wasEndPaged(outage) ? outage.servedBefore : undefined;
 
 /**
  * Returns the outage record during a switchover. The write pause is neither an outage nor a relapse, so a failure that
  * began after `movingSince` is removed, unless it was already paged.
  */
-export const excludeSwitchoverPause = (before: Outage | undefined, movingSince: number): Outage | undefined => {
-  if (before?.downSince === undefined || Date.parse(before.downSince) < movingSince) return before;
-  if (wasNeverPaged(before)) return undefined;
-  const servedSince = endBeforeRelapse(before);
-  return servedSince === undefined ? before : markRecovered(before, servedSince);
+export const excludeSwitchoverPause = (previous: Outage | undefined, movingSince: number): Outage | undefined => {
+  if (previous?.downSince === undefined || Date.parse(previous.downSince) < movingSince) return previous;
+  if (wasNeverPaged(previous)) return undefined;
+  const servedSince = getEndBeforeRelapse(previous);
+  return servedSince === undefined ? previous : markRecovered(previous, servedSince);
 };
 
 /** Whether the end of the outage was paged but the replaced Region has not returned yet. */
-export const awaitsReplaced = ({ replaced, told }: Outage): boolean =>
-  replaced !== undefined && told.at(-1)?.topic === 'over';
+export const isAwaitingReplacedRegion = ({ replaced, told: pagesSent }: Outage): boolean =>
+  replaced !== undefined && pagesSent.at(-1)?.topic === 'over';
 
 /** Whether clients have been able to write for long enough that a new failure counts as a new outage. */
 export const hasEnded = ({ servedSince }: Outage, now: number): boolean =>
-  servedSince !== undefined && now - Date.parse(servedSince) > relapseMs;
+  servedSince !== undefined && now - Date.parse(servedSince) > relapseWindowMs;
 
 /** Returns the error name if the outage was recorded only because a run failed, without any failed check. */
-export const errorThatOpenedOutage = ({ since, told }: Outage): string | undefined => {
+export const findOpeningError = ({ since, told: pagesSent }: Outage): string | undefined => {
   // The record may still contain a page from before this outage.
-  const first = told.find(({ at }) => at >= since);
-  return first?.at === since && isFailure(first.topic) ? first.topic.slice('failed:'.length) : undefined;
+  const firstPage = pagesSent.find(({ at }) => at >= since);
+  return firstPage?.at === since && isFailureTopic(firstPage.topic)
+    ? firstPage.topic.slice('failed:'.length)
+    : undefined;
 };
 
 /** Returns the pages sent since the last end-of-outage page. */
-export const pagesSinceEnd = ({ told }: Outage): Outage['told'] =>
-  told.slice(told.findLastIndex(({ topic }) => isEnd(topic)) + 1);
+export const listPagesSinceEnd = ({ told: pagesSent }: Outage): Outage['told'] =>
+  pagesSent.slice(pagesSent.findLastIndex(({ topic }) => isEndTopic(topic)) + 1);
 
 /** Whether the latest page reported the end of the outage. */
-export const wasEndPaged = ({ told }: Outage): boolean => isEnd(told.at(-1)?.topic);
+export const wasEndPaged = ({ told: pagesSent }: Outage): boolean => isEndTopic(pagesSent.at(-1)?.topic);
 
 /**
  * The longest that other pages wait for the end-of-outage page, which a Region that has not picked up the new primary
  * can delay.
  */
-const endDueMs = 5 * minuteMs;
+const maxEndPageDelayMs = 5 * minuteMs;
 
 /** Whether clients can write again and the end-of-outage page is about to be sent. */
 export const isEndPending = (outage: Outage, now: number): boolean =>
-  outage.servedSince !== undefined && now - Date.parse(outage.servedSince) < endDueMs && !wasEndPaged(outage);
+  outage.servedSince !== undefined && now - Date.parse(outage.servedSince) < maxEndPageDelayMs && !wasEndPaged(outage);
 
-const beginOutage = (before: Outage | undefined, { since, now }: { since: number; now: number }): Outage => {
-  const served = before?.servedSince === undefined ? 0 : now - Date.parse(before.servedSince);
-  if (before && served <= relapseMs)
-    return updateOutage(before, {
+const beginOutage = (previous: Outage | undefined, { since, now }: { since: number; now: number }): Outage => {
+  const availableMs = previous?.servedSince === undefined ? 0 : now - Date.parse(previous.servedSince);
+  if (previous && availableMs <= relapseWindowMs)
+    return updateOutage(previous, {
       downSince: toIsoString(since),
-      servedBefore: before.servedSince,
+      servedBefore: previous.servedSince,
       servedSince: undefined,
     });
   return {
     since: toIsoString(since),
     downSince: toIsoString(since),
     // The new outage keeps waiting for a replaced Region that has not returned.
-    ...(before && awaitsReplaced(before) ? { replaced: before.replaced, told: before.told.slice(-1) } : { told: [] }),
-    ...(before?.incidents && { incidents: before.incidents }),
-    revision: (before?.revision ?? 0) + 1,
+    ...(previous && isAwaitingReplacedRegion(previous)
+      ? { replaced: previous.replaced, told: previous.told.slice(-1) }
+      : { told: [] }),
+    ...(previous?.incidents && { incidents: previous.incidents }),
+    revision: (previous?.revision ?? 0) + 1,
   };
 };
 
-const updateOutage = (outage: Outage, parts: Partial<Outage>): Outage => {
-  const { downSince, servedSince, servedBefore, replaced, ...rest } = { ...outage, ...parts };
+const updateOutage = (outage: Outage, changes: Partial<Outage>): Outage => {
+  const { downSince, servedSince, servedBefore, replaced, ...rest } = { ...outage, ...changes };
   return {
     ...rest,
     ...(downSince !== undefined && { downSince }),
@@ -140,20 +148,22 @@ interface NewPage {
 
 /** Adds a page to the outage record, and starts a new record if there is none. */
 export const recordOutagePage = (
-  before: Outage | undefined,
+  previous: Outage | undefined,
   { topic, now, since, replaced, incidents, isQuiet }: NewPage,
 ): Outage => {
-  const beganAt = since ?? (isFailure(topic) ? now : undefined);
+  const beganAt = since ?? (isFailureTopic(topic) ? now : undefined);
   const outage =
-    before && !beganAfterRecovery(before, beganAt) ? before : beginOutage(before, { since: beganAt ?? now, now });
-  const told = [...outage.told, { topic, at: toIsoString(now), ...(isQuiet && { isQuiet }) }].slice(-maxPages);
-  const isOver = topic === 'over';
+    previous && !beganAfterRecovery(previous, beganAt)
+      ? previous
+      : beginOutage(previous, { since: beganAt ?? now, now });
+  const pagesSent = [...outage.told, { topic, at: toIsoString(now), ...(isQuiet && { isQuiet }) }].slice(-maxPages);
+  const isResolution = topic === 'over';
   // The old Region's return is paged only once. If the same outage ends again later, it does not wait for that Region.
-  const hasFollowed = outage.told.findLast((page) => isEnd(page.topic))?.topic === 'follows';
+  const hasRejoined = outage.told.findLast((page) => isEndTopic(page.topic))?.topic === 'follows';
   return updateOutage(outage, {
-    told,
-    ...(isOver && hasFollowed && { replaced: undefined }),
-    ...(isOver && { downSince: undefined, servedSince: outage.servedSince ?? toIsoString(now) }),
+    told: pagesSent,
+    ...(isResolution && hasRejoined && { replaced: undefined }),
+    ...(isResolution && { downSince: undefined, servedSince: outage.servedSince ?? toIsoString(now) }),
     servedBefore: undefined,
     ...(replaced !== undefined && { replaced }),
     ...(incidents && { incidents }),
@@ -166,9 +176,11 @@ export const recordOutagePage = (
  */
 export const recordDifferencePage = (outage: Outage, differences: ReconcileMemory['standing'] = []): Outage => {
   const { downSince } = outage;
-  if (downSince === undefined || pagesSinceEnd(outage).length > 0) return outage;
-  const paged = differences.find(
+  if (downSince === undefined || listPagesSinceEnd(outage).length > 0) return outage;
+  const pagedProblem = differences.find(
     ({ reason, pagedAt = '' }) => getProblemDefinition({ reason }).explains === 'outage' && pagedAt > downSince,
   );
-  return paged?.pagedAt ? recordOutagePage(outage, { topic: 'difference', now: Date.parse(paged.pagedAt) }) : outage;
+  return pagedProblem?.pagedAt
+    ? recordOutagePage(outage, { topic: 'difference', now: Date.parse(pagedProblem.pagedAt) })
+    : outage;
 };

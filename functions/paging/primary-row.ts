@@ -1,11 +1,11 @@
 import type { Availability } from '../contract/availability.ts';
 import type { Successor } from '../contract/evidence.ts';
 import type { PrimaryRow } from '../contract/names.ts';
-import { areAnyStranded } from '../publication/dns-lines.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { hasStaleDnsClients } from '../publication/dns-advice.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { formatEpoch } from '../shared/epoch.ts';
 import type { Observation } from '../state/observation.ts';
-import { clientsLine } from './lead/lead.ts';
+import { formatClientsLine } from './lead/headline.ts';
 
 /** One check's observation of a datastore or cache. Only a datastore has `groups` and a `successor`. */
 interface RowInput extends Pick<Observation, 'here' | 'name' | 'published'>, Partial<Pick<Observation, 'groups'>> {
@@ -19,44 +19,44 @@ interface RowInput extends Pick<Observation, 'here' | 'name' | 'published'>, Par
  * partitioned Region may have been replaced without detecting it, so a row is `ok` only if every Region's parameter
  * agrees.
  */
-export const primaryRow = (input: RowInput): PrimaryRow => {
+export const buildPrimaryRow = (input: RowInput): PrimaryRow => {
   const {
     here,
     name,
     published,
     availability = { state: 'unknown', detail: 'no parameter is published in this Region' },
   } = input;
-  const local = valueIfAnswered(published.get(here));
-  const conflicts = listPrimaryClaims(input).filter(({ primary }) => primary !== local?.primaryRegion);
-  const doubts = [
+  const local = valueOrUndefined(published.get(here));
+  const conflicts = listReportedPrimaries(input).filter(({ primary }) => primary !== local?.primaryRegion);
+  const warnings = [
     ...conflicts.map(({ source, primary }) => `${source} reports ${primary}`),
     ...[...published].flatMap(([region, result]) =>
-      valueIfAnswered(result) ? [] : `could not read a parameter in ${region}`,
+      valueOrUndefined(result) ? [] : `could not read a parameter in ${region}`,
     ),
   ];
-  const isHealthy = doubts.length === 0 && availability.state === 'served' && !areAnyStranded(availability.dns);
+  const isHealthy = warnings.length === 0 && availability.state === 'served' && !hasStaleDnsClients(availability.dns);
   return {
     datastore: name,
     state: isHealthy ? 'ok' : 'ATTENTION',
     primary: local ? `${local.primaryRegion}${conflicts.length > 0 ? ', DISPUTED' : ''}` : 'unknown',
-    doubts: doubts.join('; ') || 'none',
-    clients: clientsLine(availability),
+    doubts: warnings.join('; ') || 'none',
+    clients: formatClientsLine(availability),
     epoch: local ? formatEpoch(local.epoch) : 'unknown',
   };
 };
 
 /** Lists each source that reports a primary. */
-const listPrimaryClaims = ({
+const listReportedPrimaries = ({
   published,
   groups,
   successor,
 }: RowInput): readonly { source: string; primary: string }[] => [
   ...[...published].flatMap(([region, result]) => {
-    const primary = valueIfAnswered(result)?.primaryRegion;
+    const primary = valueOrUndefined(result)?.primaryRegion;
     return primary ? { source: `the parameter in ${region}`, primary } : [];
   }),
   ...[...(groups ?? [])].flatMap(([region, result]) =>
-    (valueIfAnswered(result)?.members ?? [])
+    (valueOrUndefined(result)?.members ?? [])
       .filter(({ role }) => role === 'PRIMARY')
       .map((member) => ({ source: `ElastiCache in ${region}`, primary: member.region })),
   ),

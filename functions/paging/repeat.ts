@@ -1,39 +1,45 @@
 import type { Outage } from '../contract/journal.ts';
-import { repeatMs } from '../problems/memory.ts';
-import { minuteMs, timestampAgeMs } from '../shared/time.ts';
+import { repeatMs } from '../problems/active-alerts.ts';
+import { getTimestampAgeMs, minuteMs } from '../shared/time.ts';
 import type { Topic } from './outage-log.ts';
-import { isEnd, isFailure, pagesSinceEnd } from './outage-log.ts';
+import { isEndTopic, isFailureTopic, listPagesSinceEnd } from './outage-log.ts';
 
 /** A held run is paged again after this shorter interval if its guards have changed. */
 const repeatChangedMs = 10 * minuteMs;
 
 /** Whether a page about an outage is due: its topic is new, or it is time to repeat it. */
 export const isPageDue = (outage: Outage | undefined, topic: Topic, now: number): boolean => {
-  const last = outage && findLastOfKind(outage, topic);
-  if (topic === 'over' && last?.topic === 'follows') return false;
-  if (!last || getTopicKind(last.topic) !== getTopicKind(topic)) return true;
-  return timestampAgeMs(last.at, now) >= (last.topic === topic ? repeatMs : repeatChangedMs);
+  const lastPage = outage && findLastOfKind(outage, topic);
+  if (topic === 'over' && lastPage?.topic === 'follows') return false;
+  if (!lastPage || getTopicKind(lastPage.topic) !== getTopicKind(topic)) return true;
+  return getTimestampAgeMs(lastPage.at, now) >= (lastPage.topic === topic ? repeatMs : repeatChangedMs);
 };
 
 /** Whether a failed run was paged too recently to be repeated, and the outage has not ended since. */
 export const wasFailurePaged = (outage: Outage, now: number): boolean =>
-  pagesSinceEnd(outage).some(({ topic, at }) => isFailure(topic) && now - Date.parse(at) < repeatMs);
+  listPagesSinceEnd(outage).some(({ topic, at }) => isFailureTopic(topic) && now - Date.parse(at) < repeatMs);
 
 /** A non-urgent page assumes that the outage will resolve automatically within this time. */
-const quietMs = 2 * minuteMs;
+const escalationDelayMs = 2 * minuteMs;
 
 /** Whether the outage has outlasted a non-urgent page and has no open incident. */
 export const isEscalationDue = (outage: Outage, now: number): boolean => {
-  const last = pagesSinceEnd(outage).at(-1);
-  return last?.isQuiet === true && outage.incidents?.length === 0 && timestampAgeMs(last.at, now) >= quietMs;
+  const lastPage = listPagesSinceEnd(outage).at(-1);
+  return (
+    lastPage?.isQuiet === true &&
+    outage.incidents?.length === 0 &&
+    getTimestampAgeMs(lastPage.at, now) >= escalationDelayMs
+  );
 };
 
 /** Each error is its own kind, so that a different error is paged immediately. All held runs are one kind. */
-const getTopicKind = (topic: string): string => (isFailure(topic) ? topic : topic.split(':', 1).join());
+const getTopicKind = (topic: string): string => (isFailureTopic(topic) ? topic : topic.split(':', 1).join());
 
 /**
  * Returns the last page of the same kind, or a later end-of-outage page. Other kinds are ignored, because failed and
  * held runs may alternate and must not reset each other's repeat interval.
  */
-const findLastOfKind = ({ told }: Outage, topic: string): Outage['told'][number] | undefined =>
-  told.findLast((page) => isEnd(topic) || isEnd(page.topic) || getTopicKind(page.topic) === getTopicKind(topic));
+const findLastOfKind = ({ told: pagesSent }: Outage, topic: string): Outage['told'][number] | undefined =>
+  pagesSent.findLast(
+    (page) => isEndTopic(topic) || isEndTopic(page.topic) || getTopicKind(page.topic) === getTopicKind(topic),
+  );

@@ -1,7 +1,7 @@
 import type { Outage } from '../contract/journal.ts';
 import type { Availability } from '../health/availability.ts';
 import { minuteMs } from '../shared/time.ts';
-import { pagesSinceEnd, relapseMs } from './outage-log.ts';
+import { listPagesSinceEnd, relapseWindowMs } from './outage-log.ts';
 
 /**
  * An outage that gets worse always opens a new incident. An operator may acknowledge a page that says "unknown" and
@@ -25,25 +25,31 @@ export const getOutageSeverity = (
  * Updates the outage's severity after a check. Severity drops only after several minutes, so that a flapping link is
  * paged only once.
  */
-export const trackOutageSeverity = (outage: Outage, { gravity, now }: { gravity: number; now: number }): Outage => {
+export const trackOutageSeverity = (
+  outage: Outage,
+  { gravity: severity, now }: { gravity: number; now: number },
+): Outage => {
   const { worst } = outage;
   const at = new Date(now).toISOString();
   const withSeverity = (next: Outage['worst']): Outage => ({ ...outage, worst: next, revision: outage.revision + 1 });
-  if (!worst) return withSeverity({ gravity, since: outage.since });
-  if (gravity > worst.gravity) return withSeverity({ gravity, since: at });
-  if (gravity === worst.gravity) return worst.easedSince ? withSeverity({ gravity, since: worst.since }) : outage;
+  if (!worst) return withSeverity({ gravity: severity, since: outage.since });
+  if (severity > worst.gravity) return withSeverity({ gravity: severity, since: at });
+  if (severity === worst.gravity)
+    return worst.easedSince ? withSeverity({ gravity: severity, since: worst.since }) : outage;
   if (!worst.easedSince) return withSeverity({ ...worst, easedSince: at });
-  return now - Date.parse(worst.easedSince) > relapseMs ? withSeverity({ gravity, since: outage.since }) : outage;
+  return now - Date.parse(worst.easedSince) > relapseWindowMs
+    ? withSeverity({ gravity: severity, since: outage.since })
+    : outage;
 };
 
 /** A run detects an escalation up to one pass before `Reconcile` does, so the run's page already covers it. */
-const runLeadMs = 1.5 * minuteMs;
+const runHeadStartMs = 1.5 * minuteMs;
 
 /** Returns when the outage escalated, or undefined if it has not escalated since its last page. */
 export const getEscalationTime = (outage: Outage): number | undefined => {
   const { worst } = outage;
-  const last = pagesSinceEnd(outage).at(-1);
-  if (!worst || worst.easedSince || !last) return undefined;
-  const coveredUntil = Date.parse(last.at) + (last.topic.startsWith('held:') ? 0 : runLeadMs);
+  const lastPage = listPagesSinceEnd(outage).at(-1);
+  if (!worst || worst.easedSince || !lastPage) return undefined;
+  const coveredUntil = Date.parse(lastPage.at) + (lastPage.topic.startsWith('held:') ? 0 : runHeadStartMs);
   return Date.parse(worst.since) > coveredUntil ? Date.parse(worst.since) : undefined;
 };

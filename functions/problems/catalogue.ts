@@ -24,18 +24,18 @@ export interface ProblemDefinition {
    * The problem is intermittent. If it recurs within this time, it counts as ongoing and is not paged as resolved in
    * between.
    */
-  readonly returnsWithinMs?: number;
+  readonly recurrenceWindowMs?: number;
   /** The problem opens an incident although it is only a warning. */
   readonly wakes?: true;
   /**
    * Set if the problem puts writes at risk: the task for when it is resolved. gdf shows such a problem even before it
    * is paged.
    */
-  readonly afterLoss?: Advice;
+  readonly dataLossFollowUp?: Advice;
   /** Every occurrence matters, so the problem is paged again if it recurs or its detail changes. */
   readonly isEvent?: true;
   /** The task for when the problem is resolved, if its effects outlast it. */
-  readonly afterEnd?: Advice;
+  readonly followUp?: Advice;
   /** Set if the problem is only listed and never paged. */
   readonly pagedBy?: 'nobody';
   /**
@@ -53,25 +53,25 @@ export const transientMs = 1.5 * minuteMs;
 /** How long another Region may be unreachable before it is paged. Short network failures are transient. */
 const unreachableMs = 10 * minuteMs;
 /** Enough time for two passes in the takeover Region, plus a minute for Route 53 to detect their effect. */
-const flagMs = 2.5 * minuteMs;
+const flagDelayMs = 2.5 * minuteMs;
 
 export const rebuildAdvice = 'Keep clients off the old primary. Then rebuild the Global Datastore.';
-const fixCause = 'Fix the cause below. If it is on the AWS side, check the AWS Health Dashboard.';
-const findPrimary =
+const fixCauseAdvice = 'Fix the cause below. If it is on the AWS side, check the AWS Health Dashboard.';
+const findPrimaryAdvice =
   'Find out which Region is the primary. If clients are pointed elsewhere, start a run in that Region.';
-const recordUnchanged = 'The DNS record was not changed.';
+const recordUnchangedNote = 'The DNS record was not changed.';
 
 /**
  * A replication problem keeps the name under which it was first detected, so this text must suit both stopped and
  * lagging replication.
  */
-const replication = {
+const replicationProblem = {
   summary: 'a failover to this Region would lose the latest writes',
   todo: 'Check the Global Datastore events and replication lag in the ElastiCache console.',
   blocks: true,
   // A resync or a burst of writes is transient.
   afterMs: 5 * minuteMs,
-  returnsWithinMs: 5.5 * minuteMs,
+  recurrenceWindowMs: 5.5 * minuteMs,
 } as const satisfies ProblemDefinition;
 
 /** Problems in which the published state differs from reality. Each opens an incident and is paged every hour. */
@@ -124,7 +124,7 @@ export const differences = {
     todo: 'Restart the applications that are still connected to the old primary, so that they write to the new one.',
     changed:
       'ElastiCache may demote its nodes at any moment, which discards all writes that they have accepted since the promotion.',
-    afterLoss:
+    dataLossFollowUp:
       'If applications wrote to the old primary after it was replaced, notify their owners: a demotion discards those writes.',
     blocks: true,
     // Every old primary briefly keeps accepting writes.
@@ -135,7 +135,7 @@ export const differences = {
     todo: 'Stop the writers, or keep a copy of what they write, unless you know that no Region is being promoted.',
     changed:
       'A promotion cannot be cancelled. When it completes, any writes that have not reached the promoted Region are lost.',
-    afterLoss: withStatement(
+    dataLossFollowUp: withStatement(
       'MayLose',
       'Restart the writers if you stopped them. If the primary has moved, notify the data owners: writes during the promotion may be lost.',
     ),
@@ -195,14 +195,14 @@ export const differences = {
   },
   Unreadable: {
     summary: 'ElastiCache or Parameter Store cannot be read in this Region',
-    todo: fixCause,
+    todo: fixCauseAdvice,
     blocks: true,
     afterMs: transientMs,
     explains: 'nothing',
   },
   PublicationFailed: {
     summary: 'the parameter could not be updated',
-    todo: fixCause,
+    todo: fixCauseAdvice,
     changed: 'The parameter in this Region may be out of date.',
     blocks: true,
   },
@@ -222,7 +222,7 @@ export const differences = {
   RecordBusy: {
     summary: 'Route 53 is too busy to change the DNS record',
     todo: 'Stop other changes in Route 53. If DNS clients cannot wait, point them to the primary manually.',
-    changed: recordUnchanged,
+    changed: recordUnchangedNote,
     afterMs: transientMs,
     explains: 'record',
   },
@@ -236,22 +236,22 @@ export const differences = {
     summary: 'the dns.takeover name does not point to the primary',
     todo: 'Run the command in the page, if there is one. Otherwise point the clients that use that name to the primary.',
     blocks: true,
-    afterMs: flagMs,
+    afterMs: flagDelayMs,
   },
   FlagNotDeleted: {
     summary: 'the dns.takeover flag is still raised',
     todo: 'Delete the flag with the command in the page. While it is raised, clients will stay in this Region after the next failover.',
     blocks: true,
-    afterMs: flagMs,
+    afterMs: flagDelayMs,
   },
   Superseded: {
     summary: 'a newer endpoint is already published',
-    todo: findPrimary,
+    todo: findPrimaryAdvice,
     afterMs: transientMs,
   },
   AnotherRegionPromoted: {
     summary: 'someone promoted another Region',
-    todo: findPrimary,
+    todo: findPrimaryAdvice,
     afterMs: transientMs,
   },
   SettingMissing: {
@@ -266,7 +266,7 @@ export const differences = {
     explains: 'nothing',
   },
   /** Any error without an entry of its own. The page shows the error's name. */
-  ReconcileFailed: { summary: 'Reconcile failed', todo: fixCause },
+  ReconcileFailed: { summary: 'Reconcile failed', todo: fixCauseAdvice },
 } as const satisfies Record<string, ProblemDefinition>;
 
 /**
@@ -290,7 +290,7 @@ export const findings = {
   RecordConflict: {
     summary: 'something is blocking changes to the DNS record',
     todo: 'Make the DNS record a plain CNAME to the primary. If it is protected, remove the protection first.',
-    changed: recordUnchanged,
+    changed: recordUnchangedNote,
     blocks: true,
     explains: 'record',
   },
@@ -307,7 +307,7 @@ export const findings = {
       'The repair may have to wait for a Region that is not responding. If the host is not yours, change the cache password.',
     wakes: true,
     isEvent: true,
-    afterEnd:
+    followUp:
       'If you have not done so, restart the applications that read the edited value. If the host was not yours, change the cache password.',
     explains: 'nothing',
   },
@@ -322,9 +322,9 @@ export const findings = {
     changed: 'Until then, this Region will not follow a failover, and most of its pages will not be sent.',
     blocks: true,
   },
-  ReplicationStopped: replication,
-  ShardNotReplicated: replication,
-  ReplicationBehind: replication,
+  ReplicationStopped: replicationProblem,
+  ShardNotReplicated: replicationProblem,
+  ReplicationBehind: replicationProblem,
   LoginsDiffer: {
     summary: 'the Regions have different credentials, so a new primary may reject clients',
     todo: 'Use the same credentials for the caches and secrets in all Regions.',

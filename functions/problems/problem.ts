@@ -2,7 +2,7 @@ import { type Advice, advice, quoted } from '../contract/advice.ts';
 import type { FailoverBlocker } from '../contract/journal.ts';
 import type { PageCommand, PageRequest } from '../contract/message.ts';
 import { otherErrorSection } from '../shared/runbook-link.ts';
-import { storedAdvice } from '../shared/stored-advice.ts';
+import { parseStoredAdvice } from '../shared/stored-advice.ts';
 import { differences, findings, type ProblemDefinition, restoreFindings } from './catalogue.ts';
 
 const catalogue = { ...differences, ...findings, ...restoreFindings };
@@ -37,8 +37,11 @@ export type Finding = Pick<Problem, 'reason' | 'detail'>;
 export const isProblemName = (name: string): name is ProblemName => Object.hasOwn(catalogue, name);
 
 /** Returns the name under which a problem is stored and paged. */
-export const getAlertName = ({ reason, error = reason, of }: Pick<Problem, 'reason' | 'error' | 'of'>): string =>
-  of === undefined ? error : `${error} (${of})`;
+export const getAlertName = ({
+  reason,
+  error = reason,
+  of: region,
+}: Pick<Problem, 'reason' | 'error' | 'of'>): string => (region === undefined ? error : `${error} (${region})`);
 
 export const withoutRegion = (name: string): string => name.split(' ', 1).join();
 
@@ -47,8 +50,8 @@ export const withoutRegion = (name: string): string => name.split(' ', 1).join()
  * error name.
  */
 export const toProblemName = (name: string): ProblemName => {
-  const word = withoutRegion(name);
-  return isProblemName(word) ? word : 'ReconcileFailed';
+  const baseName = withoutRegion(name);
+  return isProblemName(baseName) ? baseName : 'ReconcileFailed';
 };
 
 export const getProblemDefinition = ({ reason }: Pick<FailoverBlocker, 'reason'>): ProblemDefinition =>
@@ -64,10 +67,10 @@ export const isBlocking = (problem: Pick<FailoverBlocker, 'reason'>): boolean =>
 /**
  * Whether this problem keeps a Region from copying the primary's parameter. The primary then reports `NotFollowing`.
  */
-export const keepsFromFollowing = ({ reason }: Pick<FailoverBlocker, 'reason'>): boolean =>
-  causesOfNotFollowing.includes(toProblemName(reason));
+export const preventsParameterSync = ({ reason }: Pick<FailoverBlocker, 'reason'>): boolean =>
+  outOfSyncCauses.includes(toProblemName(reason));
 
-const causesOfNotFollowing: readonly ProblemName[] = [
+const outOfSyncCauses: readonly ProblemName[] = [
   'AutomationOff',
   'PublicationFailed',
   'ReconcileStopped',
@@ -77,11 +80,11 @@ const causesOfNotFollowing: readonly ProblemName[] = [
 ];
 
 /** Whether the problem affects the next failover or restore, rather than clients right now. */
-export const isDaily = (problem: Pick<FailoverBlocker, 'reason'> & Pick<Problem, 'isDaily'>): boolean =>
+export const isPagedDaily = (problem: Pick<FailoverBlocker, 'reason'> & Pick<Problem, 'isDaily'>): boolean =>
   problem.isDaily ?? !Object.hasOwn(differences, toProblemName(problem.reason));
 
 export const opensIncident = (problem: Problem): boolean =>
-  problem.wakes ?? (!isDaily(problem) || isBlocking(problem) || getProblemDefinition(problem).wakes === true);
+  problem.wakes ?? (!isPagedDaily(problem) || isBlocking(problem) || getProblemDefinition(problem).wakes === true);
 
 /** Returns how long a problem must persist before it is paged. */
 export const getPagingDelay = (problem: Problem): number =>
@@ -93,17 +96,17 @@ export const getPagingDelay = (problem: Problem): number =>
  * Converts a stored detail to advice. Most details are plain text, but the automation switch's detail quotes user
  * input, and two others may contain a command.
  */
-export const detailAsAdvice = ({ reason, detail }: Pick<FailoverBlocker, 'reason' | 'detail'>): Advice => {
+export const toDetailAdvice = ({ reason, detail }: Pick<FailoverBlocker, 'reason' | 'detail'>): Advice => {
   const name = toProblemName(reason);
   if (name === 'SwitchForgotten') return quoted(detail);
-  return name === 'NotRedundant' || name === 'StandbyDiffers' ? storedAdvice(detail) : detail;
+  return name === 'NotRedundant' || name === 'StandbyDiffers' ? parseStoredAdvice(detail) : detail;
 };
 
 /** Formats a problem for a dry run or `gdf ready`. */
 export const describeFinding = (problem: FailoverBlocker): Advice => {
   const level = isBlocking(problem) ? 'Would block a failover' : 'Fix before the next failover';
   // A Region on a newer release may report problems that this release does not know.
-  const todo =
+  const action =
     toProblemName(problem.reason) === 'ReconcileFailed' ? '' : advice`. ${getProblemDefinition(problem).todo}`;
-  return advice`${level}: ${problem.reason}: ${detailAsAdvice(problem)}${todo}`;
+  return advice`${level}: ${problem.reason}: ${toDetailAdvice(problem)}${action}`;
 };

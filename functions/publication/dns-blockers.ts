@@ -3,7 +3,7 @@ import type { FailoverBlocker } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import type { DnsLookup } from '../contract/touch.ts';
 import type { CallResult } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { normalizeHost } from '../shared/host.ts';
 import { describeSwitch, type EffectiveAutomation, mayAct } from '../state/automation-switch.ts';
 
@@ -24,7 +24,7 @@ export interface DnsFacts {
 
 /** The state that determines whether the takeover Region can raise or delete its flag. */
 export interface TakeoverRegionState {
-  readonly inForce: EffectiveAutomation;
+  readonly effectiveAutomation: EffectiveAutomation;
   readonly findings: CallResult<readonly FailoverBlocker[]>;
 }
 
@@ -34,9 +34,11 @@ export interface TakeoverRegionState {
  * route for that name. Pure.
  */
 export const findDnsBlocker = (facts: DnsFacts): string | undefined => {
-  const { here, dns, refuge } = facts;
+  const { here, dns, refuge: takeoverState } = facts;
   const blocker =
-    dns.takeover && refuge ? findTakeoverNameBlocker(facts, { ...dns.takeover, ...refuge }) : findRecordBlocker(facts);
+    dns.takeover && takeoverState
+      ? findTakeoverNameBlocker(facts, { ...dns.takeover, ...takeoverState })
+      : findRecordBlocker(facts);
   return (
     blocker &&
     `clients that use ${dns.takeover?.name ?? dns.record} could not follow the primary to ${here}: ${blocker}`
@@ -46,7 +48,7 @@ export const findDnsBlocker = (facts: DnsFacts): string | undefined => {
 const findRecordBlocker = (facts: DnsFacts): string | undefined => {
   const { dns, record, endpoint } = facts;
   // A resolver may still have an old value cached, so the value from Route 53 takes priority.
-  const host = valueIfAnswered(record)?.target ?? resolvedHost(dns.record, facts);
+  const host = valueOrUndefined(record)?.target ?? getResolvedHost(dns.record, facts);
   if (host !== undefined && normalizeHost(host) === endpoint) return undefined;
   return record.outcome === 'answered'
     ? record.value.obstacle
@@ -55,7 +57,7 @@ const findRecordBlocker = (facts: DnsFacts): string | undefined => {
 
 const findTakeoverNameBlocker = (facts: DnsFacts, takeover: Takeover & TakeoverRegionState): string | undefined => {
   const { here, dns, endpoint } = facts;
-  const host = resolvedHost(takeover.name, facts);
+  const host = getResolvedHost(takeover.name, facts);
   if (host === endpoint) return undefined;
   const isTakeoverRegion = takeover.region === here;
   const isFlagSeen = !isTakeoverRegion && host === takeover.endpoint;
@@ -67,9 +69,9 @@ const findTakeoverNameBlocker = (facts: DnsFacts, takeover: Takeover & TakeoverR
   }
   if (recordBlocker !== undefined || host === dns.record) return recordBlocker;
   // If the name did not resolve, the flag may be raised. Only `Reconcile` in the takeover Region deletes it.
-  const deletionBlocker = mayAct(takeover.inForce.automation)
+  const deletionBlocker = mayAct(takeover.effectiveAutomation.automation)
     ? findFlagFault(takeover, ['FlagUnwritable'])
-    : `its automation switch is ${describeSwitch(takeover.inForce)}`;
+    : `its automation switch is ${describeSwitch(takeover.effectiveAutomation)}`;
   return (
     deletionBlocker &&
     `the flag ${isFlagSeen ? 'is' : 'may be'} raised, and ${takeover.region} could not delete it: ${deletionBlocker}`
@@ -81,5 +83,5 @@ const findFlagFault = ({ findings }: TakeoverRegionState, reasons: readonly stri
     ? findings.value.find(({ reason }) => reasons.includes(reason))?.detail
     : `Reconcile is not responding in that Region (${findings.detail})`;
 
-const resolvedHost = (name: string, { resolved }: DnsFacts): string | undefined =>
-  resolved.find((each) => each.name === name)?.cname;
+const getResolvedHost = (name: string, { resolved: lookups }: DnsFacts): string | undefined =>
+  lookups.find((lookup) => lookup.name === name)?.cname;

@@ -1,8 +1,8 @@
 import { names } from '../contract/names.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { RecordSet } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, formatEpoch, parseEpoch, sameEpoch } from '../shared/epoch.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { compareEpochs, formatEpoch, isSameEpoch, parseEpoch } from '../shared/epoch.ts';
 import { normalizeHost } from '../shared/host.ts';
 import { isConfirmed } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
@@ -31,29 +31,29 @@ interface ExistingRecords {
  * and creates the new ones, including the epoch record. An existing record keeps its TTL unless that is too long, and
  * is only changed if it points to a member's endpoint. Pure.
  */
-export const dnsChange = (wanted: PublishedEndpoint, existing: ExistingRecords): DnsChange => {
+export const planDnsRecordChange = (desired: PublishedEndpoint, existing: ExistingRecords): DnsChange => {
   const { record, sets, epochSets } = existing;
-  const target = wanted.configuration ?? wanted.primary;
+  const target = desired.configuration ?? desired.primary;
   if (target === undefined) return { kind: 'conflict', detail: 'the parameter does not contain an endpoint' };
   const conflict = findRecordConflict(existing);
   if (conflict) return { kind: 'conflict', detail: conflict };
 
   const [cname] = sets;
   const [txt] = epochSets;
-  const published = txt && parseEpochRecord(txt);
-  if (published && compareEpochs(published, wanted.epoch) > 0)
-    return { kind: 'superseded', detail: `the DNS record has the higher epoch ${formatEpoch(published)}` };
+  const publishedEpoch = txt && parseEpochRecord(txt);
+  if (publishedEpoch && compareEpochs(publishedEpoch, desired.epoch) > 0)
+    return { kind: 'superseded', detail: `the DNS record has the higher epoch ${formatEpoch(publishedEpoch)}` };
 
-  const ttl = cname && !isTooLong(cname) ? cname.ttl : existing.ttl;
+  const ttl = cname && !isTtlAboveLimit(cname) ? cname.ttl : existing.ttl;
   const newCname: RecordSet = { name: record, type: 'CNAME', ttl, values: [target], routed: false };
   const newTxt: RecordSet = {
     name: names.epochRecord(record),
     type: 'TXT',
-    ttl: txt && !isTooLong(txt) ? txt.ttl : ttl,
-    values: [`"${formatEpoch(wanted.epoch)}"`],
+    ttl: txt && !isTtlAboveLimit(txt) ? txt.ttl : ttl,
+    values: [`"${formatEpoch(desired.epoch)}"`],
     routed: false,
   };
-  const keepsCname = cname !== undefined && sameHost(cname.values, target) && !isTooLong(cname);
+  const keepsCname = cname !== undefined && isSameHost(cname.values, target) && !isTtlAboveLimit(cname);
   const keepsTxt = txt !== undefined && txt.values.length === 1 && txt.values[0] === newTxt.values[0];
   if (keepsCname && keepsTxt) return { kind: 'none' };
   return {
@@ -66,12 +66,12 @@ export const dnsChange = (wanted: PublishedEndpoint, existing: ExistingRecords):
 /** In seconds, as in the configuration. Clients that cached a record for longer would follow a failover too late. */
 const maxTtl = 300;
 
-export const isTooLong = ({ ttl }: Pick<RecordSet, 'ttl'>): boolean => ttl > maxTtl;
+export const isTtlAboveLimit = ({ ttl }: Pick<RecordSet, 'ttl'>): boolean => ttl > maxTtl;
 
 /** Parses the epoch in a TXT record set, if the record is ours. */
 const parseEpochRecord = ({ values }: RecordSet) => parseEpoch((values[0] ?? '').replace(/^"|"$/g, ''));
 
-const sameHost = (values: readonly string[], host: string): boolean =>
+const isSameHost = (values: readonly string[], host: string): boolean =>
   values.length === 1 && values.map(normalizeHost).includes(normalizeHost(host));
 
 /** Returns the reason why the existing records must not be changed. Undefined if they may be changed. */
@@ -83,7 +83,7 @@ const findRecordConflict = ({ record, sets, epochSets, endpoints }: ExistingReco
   if (epochSets.length > 1 || epochSets.some(({ type }) => type !== 'TXT'))
     return `${names.epochRecord(record)} is not a single simple TXT record`;
   const [cname] = sets;
-  if (cname && !endpoints.some((endpoint) => sameHost(cname.values, endpoint)))
+  if (cname && !endpoints.some((endpoint) => isSameHost(cname.values, endpoint)))
     return `${record} points to ${cname.values.join(', ')}, which is not a known endpoint of this datastore`;
   return undefined;
 };
@@ -93,11 +93,11 @@ const findRecordConflict = ({ record, sets, epochSets, endpoints }: ExistingReco
  * epoch maintains the DNS record, and only while it is confirmed as the primary. If the resolver does not respond, they
  * are assumed to match.
  */
-export const dnsDiffers = (observation: Observation, parameter: PublishedEndpoint | undefined): boolean => {
+export const isDnsOutOfSync = (observation: Observation, parameter: PublishedEndpoint | undefined): boolean => {
   const { dns } = observation.datastore;
   if (dns === 'none' || parameter?.primaryRegion !== observation.here || !isConfirmed(observation, parameter))
     return false;
-  const found = valueIfAnswered(observation.touch)?.names?.find(({ name }) => name === dns.record);
-  if (!found || found.outcome === 'unknown' || observation.recordEpoch.outcome !== 'answered') return false;
-  return !isHostOf(parameter, found.cname) || !sameEpoch(observation.recordEpoch.value, parameter.epoch);
+  const lookup = valueOrUndefined(observation.touch)?.names?.find(({ name }) => name === dns.record);
+  if (!lookup || lookup.outcome === 'unknown' || observation.recordEpoch.outcome !== 'answered') return false;
+  return !isHostOf(parameter, lookup.cname) || !isSameEpoch(observation.recordEpoch.value, parameter.epoch);
 };

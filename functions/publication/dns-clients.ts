@@ -4,16 +4,16 @@ import { parseCause } from '../contract/error-code.ts';
 import { names } from '../contract/names.ts';
 import type { RunState } from '../contract/run-state.ts';
 import type { DnsLookup } from '../contract/touch.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { normalizeHost } from '../shared/host.ts';
-import { highestCredible } from '../state/edited-parameter.ts';
+import { getHighestTrustedParameter } from '../state/edited-parameter.ts';
 import type { Observation } from '../state/observation.ts';
 import { getTargetHost } from '../state/published-parameter.ts';
 
 type WithDns = Pick<Datastore, 'dns'>;
 
 /** Lists the names that an observation resolves. */
-export const namesToResolve = ({ dns }: WithDns): readonly string[] | undefined =>
+export const listNamesToResolve = ({ dns }: WithDns): readonly string[] | undefined =>
   dns === 'none'
     ? undefined
     : [dns.record, names.epochRecord(dns.record), ...(dns.takeover ? [dns.takeover.name] : [])];
@@ -24,19 +24,22 @@ export const namesToResolve = ({ dns }: WithDns): readonly string[] | undefined 
  */
 export const observeDnsClients = (observation: Observation): DnsClients | undefined => {
   // Pages recommend pointing clients to this endpoint.
-  const published = highestCredible(observation);
-  const resolved = valueIfAnswered(observation.touch)?.names ?? [];
-  return published && dnsClientsFromLookups(observation.datastore, { resolved, endpoint: getTargetHost(published) });
+  const published = getHighestTrustedParameter(observation);
+  const lookups = valueOrUndefined(observation.touch)?.names ?? [];
+  return (
+    published &&
+    getDnsClientsFromLookups(observation.datastore, { resolved: lookups, endpoint: getTargetHost(published) })
+  );
 };
 
 /** Like `observeDnsClients`, but from the given DNS lookups. `endpoint` is the published primary's endpoint. */
-export const dnsClientsFromLookups = (
+export const getDnsClientsFromLookups = (
   { dns }: WithDns,
-  { resolved, endpoint }: { readonly resolved: readonly DnsLookup[]; readonly endpoint: string },
+  { resolved: lookups, endpoint }: { readonly resolved: readonly DnsLookup[]; readonly endpoint: string },
 ): DnsClients | undefined => {
   if (dns === 'none') return undefined;
   const lookUp = (name: string): DnsName | undefined => {
-    const { outcome = 'unknown', cname } = resolved.find((each) => each.name === name) ?? {};
+    const { outcome = 'unknown', cname } = lookups.find((lookup) => lookup.name === name) ?? {};
     if (cname === undefined) return outcome === 'absent' ? { name, state: 'unresolved' } : undefined;
     const host = normalizeHost(cname);
     return { name, host, state: host === endpoint.toLowerCase() ? 'right' : 'elsewhere' };
@@ -51,25 +54,25 @@ export const dnsClientsFromLookups = (
 };
 
 /** Returns the hosts that DNS clients resolve after a run has published this Region's endpoint. */
-export const dnsClientsAfterRun = (
+export const getDnsClientsAfterRun = (
   { publication, promotion, assessment }: Pick<RunState, 'publication' | 'promotion' | 'assessment'>,
   { dns }: WithDns,
 ): DnsClients | undefined => {
   const [parameters, change] = publication ?? [];
   if (dns === 'none' || !parameters || !change || !('record' in parameters)) return undefined;
   const endpoint = getTargetHost(parameters.record);
-  const { dns: before, roles, here } = assessment?.evidence ?? {};
+  const { dns: previous, roles, here } = assessment?.evidence ?? {};
   // After a failback, a DNS record that was never updated for the failover is correct again.
-  const wasRight = before?.record
-    ? before.record.host === endpoint
+  const wasCorrect = previous?.record
+    ? previous.record.host === endpoint
     : promotion?.outcome === 'already-primary' && roles !== undefined && roles.expected === here;
   const isChanged = !('failed' in change);
-  const record: DnsName = { name: dns.record, state: wasRight ? 'right' : isChanged ? 'following' : 'elsewhere' };
+  const record: DnsName = { name: dns.record, state: wasCorrect ? 'right' : isChanged ? 'following' : 'elsewhere' };
   if (!dns.takeover) return omitIfAllCorrect({ endpoint, record });
-  if (before?.takeover?.isFlagSeen)
-    return { endpoint, record, takeover: markFlagged(before.takeover, before.takeover.host === endpoint) };
-  if (before?.takeover?.state === 'unresolved' && before.record?.state !== 'unresolved')
-    return { endpoint, record, takeover: before.takeover };
+  if (previous?.takeover?.isFlagSeen)
+    return { endpoint, record, takeover: markFlagged(previous.takeover, previous.takeover.host === endpoint) };
+  if (previous?.takeover?.state === 'unresolved' && previous.record?.state !== 'unresolved')
+    return { endpoint, record, takeover: previous.takeover };
   const isFlagRaised = 'failed' in change && parseCause(change.failed).code === 'FlagRaised';
   const takeover = { ...record, name: dns.takeover.name };
   return omitIfAllCorrect({ endpoint, record, takeover: isFlagRaised ? markFollowing(takeover) : takeover });
@@ -78,25 +81,26 @@ export const dnsClientsAfterRun = (
 /**
  * Updates the DNS clients after a `Reconcile` pass has changed the DNS record, or has just raised or deleted the flag.
  */
-export const dnsClientsAfterPass = (
+export const getDnsClientsAfterPass = (
   { endpoint, record, takeover }: DnsClients,
-  done: { readonly isRecordChanged: boolean; readonly flag: 'raised' | 'removed' | undefined },
+  changes: { readonly isRecordChanged: boolean; readonly flag: 'raised' | 'removed' | undefined },
 ): DnsClients => {
-  const after = record && done.isRecordChanged ? markFollowing(record) : record;
-  const isThroughRecord = takeover?.isFlagSeen ? done.flag === 'removed' : takeover?.host === record?.host;
-  const follows = done.flag === 'raised' || (isThroughRecord && after !== undefined && !isStranded(after));
-  return { endpoint, record: after, takeover: takeover && follows ? markFollowing(takeover) : takeover };
+  const updatedRecord = record && changes.isRecordChanged ? markFollowing(record) : record;
+  const resolvesViaRecord = takeover?.isFlagSeen ? changes.flag === 'removed' : takeover?.host === record?.host;
+  const willUpdate =
+    changes.flag === 'raised' || (resolvesViaRecord && updatedRecord !== undefined && !isDnsNameStale(updatedRecord));
+  return { endpoint, record: updatedRecord, takeover: takeover && willUpdate ? markFollowing(takeover) : takeover };
 };
 
 /** Whether the clients that use a name do not reach the primary, and no fix has just been applied. */
-export const isStranded = (name: DnsName | undefined): boolean =>
+export const isDnsNameStale = (name: DnsName | undefined): boolean =>
   name !== undefined && name.state !== 'right' && name.state !== 'following';
 
 const markFollowing = (name: DnsName): DnsName => (name.state === 'right' ? name : { ...name, state: 'following' });
 
-const markFlagged = (name: DnsName, isRight: boolean): DnsName => ({
+const markFlagged = (name: DnsName, isCorrect: boolean): DnsName => ({
   ...name,
-  state: isRight ? 'right' : 'flagged',
+  state: isCorrect ? 'right' : 'flagged',
   isFlagSeen: true,
 });
 

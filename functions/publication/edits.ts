@@ -5,11 +5,11 @@ import type { PlainParameterSettings } from '../contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Parameter } from '../ports.ts';
 import { getAlertName, type Problem } from '../problems/problem.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { clusterIdFromHost } from '../shared/host.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { parseClusterIdFromHost } from '../shared/host.ts';
 import { formatTime } from '../shared/time.ts';
 import type { PublishedResult } from '../state/observation.ts';
-import { isEncrypted, isGarbled, refutedValue } from '../state/published-parameter.ts';
+import { getRefutedValue, isEncrypted, isInvalidParameter } from '../state/published-parameter.ts';
 
 /**
  * Reports edited parameters to operators, because a repair does not reach clients that have already read the value.
@@ -17,7 +17,7 @@ import { isEncrypted, isGarbled, refutedValue } from '../state/published-paramet
  */
 
 /** The edits that were found in this Region's endpoint parameter and plain parameters. */
-export interface Edits {
+export interface ParameterEdits {
   readonly endpoint: string | undefined;
   readonly plain: string | undefined;
 }
@@ -26,21 +26,22 @@ export interface Edits {
  * Returns the edit problems for a pass. A repaired edit is only detected once, so it remains a problem until it has
  * been paged.
  */
-export const editProblems = (
-  { endpoint, plain }: Edits,
+export const listEditProblems = (
+  { endpoint, plain }: ParameterEdits,
   {
     cache,
-    standing = [],
+    standing: alerts = [],
   }: { readonly cache: PlainParameterSettings; readonly standing: readonly ActiveAlert[] | undefined },
 ): readonly Problem[] => {
-  const problem = (kind: Omit<Problem, 'detail'>, found: string | undefined): Problem[] => {
-    const detail = found ?? standing.find(({ reason, pagedAt }) => reason === getAlertName(kind) && !pagedAt)?.detail;
+  const toProblems = (kind: Omit<Problem, 'detail'>, currentDetail: string | undefined): Problem[] => {
+    const detail =
+      currentDetail ?? alerts.find(({ reason, pagedAt }) => reason === getAlertName(kind) && !pagedAt)?.detail;
     return detail === undefined ? [] : [{ ...kind, detail }];
   };
   return [
-    ...problem({ reason: 'ParameterEdited' }, endpoint),
+    ...toProblems({ reason: 'ParameterEdited' }, endpoint),
     // An ECS task reads the plain parameters once and keeps the values for its lifetime.
-    ...problem({ reason: 'ParameterEdited', of: 'plain', wakes: hasServices(cache) }, plain),
+    ...toProblems({ reason: 'ParameterEdited', of: 'plain', wakes: hasServices(cache) }, plain),
   ];
 };
 
@@ -51,30 +52,30 @@ export const editProblems = (
 export const describeEndpointEdit = (
   name: string,
   localResult: PublishedResult | undefined,
-  isWrong: (parameter: PublishedEndpoint) => boolean,
+  isInvalid: (parameter: PublishedEndpoint) => boolean,
 ): string | undefined => {
-  const read = valueIfAnswered(localResult);
-  const parameter = read && isWrong(read) ? read : refutedValue(localResult);
+  const readValue = valueOrUndefined(localResult);
+  const parameter = readValue && isInvalid(readValue) ? readValue : getRefutedValue(localResult);
   // A client that does not validate the JSON may still find a host in it.
   if (!parameter)
-    return isGarbled(localResult) && !isEncrypted(localResult)
+    return isInvalidParameter(localResult) && !isEncrypted(localResult)
       ? `${names.endpointParameter(name)} was set to an invalid value`
       : undefined;
   const { primary, reader, configuration, port, primaryRegion, separated } = parameter;
   const hosts = [primary, configuration].filter((host) => host !== undefined).join(' and ');
   const value = `${hosts}:${port}${reader === undefined ? '' : ` (reader: ${reader})`}`;
-  const claim = `${separated ? 'separated cluster' : 'primary'} in ${primaryRegion}`;
-  return `${names.endpointParameter(name)} was set to ${value}, but ElastiCache has not reported a ${claim} with these endpoints`;
+  const roleDescription = `${separated ? 'separated cluster' : 'primary'} in ${primaryRegion}`;
+  return `${names.endpointParameter(name)} was set to ${value}, but ElastiCache has not reported a ${roleDescription} with these endpoints`;
 };
 
 /**
  * Whether a value contains a host outside ElastiCache, which reveals an edit without any API call. AWS does not
  * guarantee the format of its host names, so the check applies only if `trustedHost` matches the expected format.
  */
-export const hasForeignHost = (parameter: PublishedEndpoint, known: string | undefined): boolean =>
-  known !== undefined &&
-  clusterIdFromHost(known) !== undefined &&
-  hostMembers.flatMap((member) => parameter[member] ?? []).some((host) => clusterIdFromHost(host) === undefined);
+export const hasForeignHost = (parameter: PublishedEndpoint, trustedHost: string | undefined): boolean =>
+  trustedHost !== undefined &&
+  parseClusterIdFromHost(trustedHost) !== undefined &&
+  hostMembers.flatMap((member) => parameter[member] ?? []).some((host) => parseClusterIdFromHost(host) === undefined);
 
 /** A plain parameter that differs from the endpoint parameter. `found` is absent if it does not exist. */
 export interface DifferingCopy {

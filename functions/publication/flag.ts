@@ -5,14 +5,14 @@ import type { DnsClients } from '../contract/dns-clients.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { getTakeover } from '../contract/takeover.ts';
 import type { Problem } from '../problems/problem.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, sameEpoch } from '../shared/epoch.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { compareEpochs, isSameEpoch } from '../shared/epoch.ts';
 import { minuteMs } from '../shared/time.ts';
 import { acceptsWrites, isConfirmed } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { endpointHosts, publishedHere } from '../state/published-parameter.ts';
-import { dnsDiffers } from './dns-change.ts';
-import { isStranded } from './dns-clients.ts';
+import { getLocalParameter, listEndpointHosts } from '../state/published-parameter.ts';
+import { isDnsOutOfSync } from './dns-change.ts';
+import { isDnsNameStale } from './dns-clients.ts';
 
 /*
  * While the takeover flag is raised, Route 53 points the `dns.takeover` name to the takeover Region, regardless of the
@@ -35,7 +35,7 @@ export interface FlagInput {
  * Route 53 "generally" applies a change within a minute. An accepted change that has not appeared after this time
  * counts as failed.
  */
-const propagatesWithinMs = 2 * minuteMs;
+const maxPropagationMs = 2 * minuteMs;
 /** Resolvers may cache the old DNS record for 300 s after Route 53 has applied the change. */
 const oldRecordCachedMs = 6 * minuteMs;
 
@@ -49,8 +49,8 @@ export const needsFlag = ({ observation, accepted, hasChangeFailed }: FlagInput)
   // If there is no epoch record, the DNS record may be correct but in a zone that this network does not resolve.
   if (recordEpoch.value === undefined) return hasChangeFailed;
   if (compareEpochs(recordEpoch.value, accepted.epoch) >= 0) return false;
-  const publishedAt = sameEpoch(incident.intent?.epoch, accepted.epoch) ? incident.intent?.publishedAt : undefined;
-  return hasChangeFailed || publishedAt === undefined || readAt - Date.parse(publishedAt) >= propagatesWithinMs;
+  const publishedAt = isSameEpoch(incident.intent?.epoch, accepted.epoch) ? incident.intent?.publishedAt : undefined;
+  return hasChangeFailed || publishedAt === undefined || readAt - Date.parse(publishedAt) >= maxPropagationMs;
 };
 
 /** Whether a flag that was last written at this time must be deleted. */
@@ -59,12 +59,12 @@ export const isFlagObsolete = ({ observation, accepted }: FlagInput, writtenAt: 
   // A flag that was raised after the observation began is based on newer information than this pass has.
   if (accepted === 'published' || writtenAt.getTime() >= readFrom) return false;
   if (accepted && accepted.primaryRegion !== here) return true;
-  const localParameter = accepted ?? publishedHere(observation);
-  const recordEpoch = valueIfAnswered(observation.recordEpoch);
+  const localParameter = accepted ?? getLocalParameter(observation);
+  const recordEpoch = valueOrUndefined(observation.recordEpoch);
   if (localParameter?.primaryRegion !== here || recordEpoch === undefined) return false;
   if (compareEpochs(recordEpoch, localParameter.epoch) > 0) return true;
-  const hasFollowed = sameEpoch(recordEpoch, localParameter.epoch) && !dnsDiffers(observation, localParameter);
-  return hasFollowed && readFrom - writtenAt.getTime() >= oldRecordCachedMs;
+  const isDnsUpdated = isSameEpoch(recordEpoch, localParameter.epoch) && !isDnsOutOfSync(observation, localParameter);
+  return isDnsUpdated && readFrom - writtenAt.getTime() >= oldRecordCachedMs;
 };
 
 /**
@@ -73,16 +73,16 @@ export const isFlagObsolete = ({ observation, accepted }: FlagInput, writtenAt: 
  */
 export const checkTakeoverEndpoint = (
   { endpoint }: Takeover,
-  reported: Pick<PublishedEndpoint, 'primary' | 'configuration'>,
+  reportedEndpoints: Pick<PublishedEndpoint, 'primary' | 'configuration'>,
 ): string | undefined => {
-  const host = endpointHosts(reported).at(-1)?.toLowerCase();
+  const host = listEndpointHosts(reportedEndpoints).at(-1)?.toLowerCase();
   return host === endpoint
     ? undefined
     : `dns.takeover.endpoint is ${endpoint}, but ElastiCache reports ${host ?? 'no endpoint'}`;
 };
 
 /** Builds the AWS CLI command that raises or deletes a datastore's flag. */
-const flagCommand = (
+const buildFlagCommand = (
   verb: 'put' | 'delete',
   { bucket, region, datastore }: Readonly<Record<'bucket' | 'region' | 'datastore', string>>,
 ): Advice => aws(`s3api ${verb}-object --region ${region} --bucket ${bucket} --key ${datastore}`);
@@ -93,7 +93,7 @@ export type FlagOutcome =
   | { readonly kind: 'not-raised' | 'not-removed'; readonly why: string };
 
 /** The name does not exist until its stack is deployed, and that stack is deployed last. */
-const deployedWithinMs = 10 * minuteMs;
+const maxDeploymentMs = 10 * minuteMs;
 
 interface FlagPass {
   readonly deployment: Deployment;
@@ -105,32 +105,37 @@ interface FlagPass {
  * Returns the `dns.takeover` problem that the primary Region must page, if any. A name that merely follows a wrong DNS
  * record is not reported, because it is not the cause.
  */
-export const flagDifference = (
+export const detectFlagProblem = (
   { observation, accepted }: FlagInput,
   { deployment, dns, flag }: FlagPass,
 ): Problem | undefined => {
   const { here, name: datastore } = observation;
   const takeoverRegion = getTakeover(observation.datastore)?.region;
   if (takeoverRegion === undefined || typeof accepted !== 'object' || accepted.primaryRegion !== here) return undefined;
-  const at = { bucket: deploymentNames(deployment).flagBucket(takeoverRegion), region: takeoverRegion, datastore };
-  const remove = [{ why: 'To delete the flag', command: flagCommand('delete', at) }];
-  if (flag.kind === 'not-removed') return { reason: 'FlagNotDeleted', detail: flag.why, commands: remove };
-  if (!dns?.takeover || !isStranded(dns.takeover)) return undefined;
+  const flagLocation = {
+    bucket: deploymentNames(deployment).flagBucket(takeoverRegion),
+    region: takeoverRegion,
+    datastore,
+  };
+  const deleteCommands = [{ why: 'To delete the flag', command: buildFlagCommand('delete', flagLocation) }];
+  if (flag.kind === 'not-removed') return { reason: 'FlagNotDeleted', detail: flag.why, commands: deleteCommands };
+  if (!dns?.takeover || !isDnsNameStale(dns.takeover)) return undefined;
 
   const { name, host, state } = dns.takeover;
   const buildProblem = (cause: string): Problem => ({
     reason: 'NameLeadsElsewhere',
     detail: `${name} should point to ${dns.endpoint}: ${cause}`,
   });
-  if (state === 'flagged') return { ...buildProblem(`the flag points it to ${takeoverRegion}`), commands: remove };
+  if (state === 'flagged')
+    return { ...buildProblem(`the flag points it to ${takeoverRegion}`), commands: deleteCommands };
   if (flag.kind === 'renewed') return buildProblem('the flag is raised, but Route 53 is not acting on it');
   if (flag.kind === 'not-raised')
     return {
       ...buildProblem(`the flag could not be raised: ${flag.why}`),
-      commands: [{ why: 'To raise the flag', command: flagCommand('put', at) }],
+      commands: [{ why: 'To raise the flag', command: buildFlagCommand('put', flagLocation) }],
     };
   if (!dns.record || host === dns.record.host) return undefined;
   return host === undefined
-    ? { ...buildProblem(`it does not exist in ${here}`), afterMs: deployedWithinMs }
+    ? { ...buildProblem(`it does not exist in ${here}`), afterMs: maxDeploymentMs }
     : buildProblem(`it points to ${host}`);
 };

@@ -1,4 +1,4 @@
-import { isDenial, valueIfAnswered } from '../shared/call-result.ts';
+import { isDenial, valueOrUndefined } from '../shared/call-result.ts';
 import type { ClientAlarm } from '../state/observation.ts';
 import type { AlarmView } from '../views.ts';
 
@@ -12,19 +12,19 @@ export const findClientAlarmProblem = (
   { name, mayLackData }: { readonly name: string; readonly mayLackData: boolean },
 ): string | undefined => {
   // A throttled call is also rejected, but says nothing about the alarm.
-  for (const read of [alarm, children])
-    if (read?.outcome === 'refused' && isDenial(read.code)) return `${name}: ${read.detail}`;
+  for (const result of [alarm, children])
+    if (result?.outcome === 'refused' && isDenial(result.code)) return `${name}: ${result.detail}`;
   if (alarm.outcome !== 'answered') return undefined;
   if (!alarm.value) return `there is no alarm ${name}`;
   if (alarm.value.kind === 'log')
     return `${name} is a log alarm, whose data cannot be verified: use an alarm on a metric filter`;
   const isComposite = alarm.value.kind === 'composite';
-  const sources = isComposite ? valueIfAnswered(children) : [alarm.value];
+  const sources = isComposite ? valueOrUndefined(children) : [alarm.value];
   if (!sources) return undefined;
-  const verifiable = sources.filter(({ kind, isUnverifiable }) => kind === 'metric' && !isUnverifiable);
-  if (verifiable.length === 0)
+  const verifiableAlarms = sources.filter(({ kind, isUnverifiable }) => kind === 'metric' && !isUnverifiable);
+  if (verifiableAlarms.length === 0)
     return `${name} ${isComposite ? 'does not include' : 'is not'} an alarm that compares a metric with a fixed threshold`;
-  return !mayLackData && verifiable.every(lacksData) ? `${name} is not receiving data` : undefined;
+  return !mayLackData && verifiableAlarms.every(lacksData) ? `${name} is not receiving data` : undefined;
 };
 
 /** An alarm that is OK without data may watch a metric that clients send only when they fail. */

@@ -1,9 +1,9 @@
 import type { FailoverBlocker } from '../contract/journal.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { rejectsCredentials } from '../shared/redis-errors.ts';
 import { describeLocalAuthFailure } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { publishedHere } from '../state/published-parameter.ts';
+import { getLocalParameter } from '../state/published-parameter.ts';
 import { areAllResponding } from '../state/roles.ts';
 
 /**
@@ -12,24 +12,28 @@ import { areAllResponding } from '../state/roles.ts';
  * credentials.
  */
 export const doCredentialsDiffer = ({ touch, datastore: { access } }: Observation): boolean => {
-  const { local, remote } = valueIfAnswered(touch) ?? {};
-  const isSigned = access.auth !== 'none' && 'iam' in access.auth;
+  const { local, remote } = valueOrUndefined(touch) ?? {};
+  const usesIamAuth = access.auth !== 'none' && 'iam' in access.auth;
   const isRejectedByPrimary = remote?.refusal === 'WRONGPASS' || remote?.refusal === 'NOAUTH';
-  return !isSigned && isRejectedByPrimary && local?.reach === 'alive' && describeLocalAuthFailure(touch) === undefined;
+  return (
+    !usesIamAuth && isRejectedByPrimary && local?.reach === 'alive' && describeLocalAuthFailure(touch) === undefined
+  );
 };
 
 /**
  * A successful test write resolves the finding. A promoted Region keeps the finding until a standby can compare the
  * credentials again.
  */
-export const credentialFindings = (
+export const listCredentialFindings = (
   observation: Observation,
-  known: readonly FailoverBlocker[],
+  previousFindings: readonly FailoverBlocker[],
 ): readonly FailoverBlocker[] => {
-  const { here, touch } = observation;
-  const primary = publishedHere(observation)?.primaryRegion;
+  const { here: localRegion, touch } = observation;
+  const primary = getLocalParameter(observation)?.primaryRegion;
   if (doCredentialsDiffer(observation))
-    return [{ reason: 'LoginsDiffer', detail: `the cache in ${primary} ${rejectsCredentials} that work in ${here}` }];
-  const isResolved = primary === here ? areAllResponding(observation) : valueIfAnswered(touch)?.remote?.wrote;
-  return isResolved ? [] : known.filter(({ reason }) => reason === 'LoginsDiffer');
+    return [
+      { reason: 'LoginsDiffer', detail: `the cache in ${primary} ${rejectsCredentials} that work in ${localRegion}` },
+    ];
+  const isResolved = primary === localRegion ? areAllResponding(observation) : valueOrUndefined(touch)?.remote?.wrote;
+  return isResolved ? [] : previousFindings.filter(({ reason }) => reason === 'LoginsDiffer');
 };

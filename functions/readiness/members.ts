@@ -1,8 +1,8 @@
-import { awsText } from '../contract/advice.ts';
+import { formatAwsCommand } from '../contract/advice.ts';
 import type { Datastore } from '../contract/config.ts';
 import type { Region } from '../contract/region.ts';
 import type { MemberView, ParameterGroup } from '../ports.ts';
-import { lowerMinReplicas, minReplicas } from '../shared/min-replicas.ts';
+import { buildLowerMinReplicasCommand, minReplicas } from '../shared/min-replicas.ts';
 
 /** A member's cluster, with the user names from its user groups. */
 export interface Member extends MemberView {
@@ -15,24 +15,26 @@ export interface Member extends MemberView {
  * ElastiCache gives all members the same engine, version, node type, shards, cluster mode, encryption and parameters,
  * and a Global Datastore does not support IPv6.
  */
-export const differencesBetween = (
+export const listMemberDifferences = (
   { primary, standby }: { readonly primary: Member; readonly standby: Member },
   { dns }: Pick<Datastore, 'dns'>,
 ): readonly string[] => {
-  const [there, here] = [primary.region, standby.region];
-  const missing = primary.users.filter((user) => !standby.users.includes(user));
+  const [primaryRegion, standbyRegion] = [primary.region, standby.region];
+  const missingUsers = primary.users.filter((user) => !standby.users.includes(user));
   const isSameAuthentication = describeAuthentication(primary) === describeAuthentication(standby);
   return [
     // The parameter includes the port, so only DNS clients are affected.
     dns !== 'none' &&
       primary.port !== standby.port &&
-      `${here} uses port ${standby.port} but ${there} uses port ${primary.port}, and a DNS record cannot specify a port`,
-    primary.isTlsOptional && !standby.isTlsOptional && `${there} accepts clients without TLS, but ${here} does not`,
+      `${standbyRegion} uses port ${standby.port} but ${primaryRegion} uses port ${primary.port}, and a DNS record cannot specify a port`,
+    primary.isTlsOptional &&
+      !standby.isTlsOptional &&
+      `${primaryRegion} accepts clients without TLS, but ${standbyRegion} does not`,
     !isSameAuthentication &&
-      `${there} has ${describeAuthentication(primary)}, but ${here} has ${describeAuthentication(standby)}`,
+      `${primaryRegion} has ${describeAuthentication(primary)}, but ${standbyRegion} has ${describeAuthentication(standby)}`,
     isSameAuthentication &&
-      missing.length > 0 &&
-      `the user group in ${here} is missing these users from ${there}: ${missing.join(', ')}`,
+      missingUsers.length > 0 &&
+      `the user group in ${standbyRegion} is missing these users from ${primaryRegion}: ${missingUsers.join(', ')}`,
   ].filter((difference) => typeof difference === 'string');
 };
 
@@ -46,15 +48,15 @@ const describeAuthentication = ({ userGroups, hasAuthToken }: MemberView): strin
  * Undefined if it would accept them. Each other Region counts as a replica while it is up, so neither normal operation
  * nor a switchover reveals the problem.
  */
-export const tooFewReplicas = (
+export const describeReplicaShortage = (
   { region, shards }: Pick<Member, 'region' | 'shards'>,
   { group: { name, values }, members }: { readonly group: ParameterGroup; readonly members: number },
 ): string | undefined => {
   // A maximum lag of 0 disables the rule.
-  const required = values.get('min-replicas-max-lag') === '0' ? 0 : Number(values.get(minReplicas) ?? 0);
+  const requiredReplicas = values.get('min-replicas-max-lag') === '0' ? 0 : Number(values.get(minReplicas) ?? 0);
   const localReplicas = Math.min(...shards.map(({ nodes = Number.POSITIVE_INFINITY }) => nodes - 1));
-  const remaining = localReplicas + members - 2;
-  if (remaining >= required) return undefined;
-  const lower = awsText(lowerMinReplicas({ region, group: name, to: remaining }));
-  return `${minReplicas} is ${required}, but losing another Region would leave a shard in ${region} with only ${remaining} of those replicas, so it would reject every write. Add replicas, or run \`${lower}\``;
+  const remainingReplicas = localReplicas + members - 2;
+  if (remainingReplicas >= requiredReplicas) return undefined;
+  const lowerCommand = formatAwsCommand(buildLowerMinReplicasCommand({ region, group: name, to: remainingReplicas }));
+  return `${minReplicas} is ${requiredReplicas}, but losing another Region would leave a shard in ${region} with only ${remainingReplicas} of those replicas, so it would reject every write. Add replicas, or run \`${lowerCommand}\``;
 };

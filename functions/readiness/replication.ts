@@ -1,13 +1,13 @@
-import type { FailoverBlocker, ProbeMemory, ShardMemory } from '../contract/journal.ts';
+import type { FailoverBlocker, ProbeMemory, ShardState } from '../contract/journal.ts';
 import type { ShardReading } from '../contract/touch.ts';
-import { findShardMemory, probeIntervalMs, rememberShard, shardMovedAt } from '../decision/heartbeat.ts';
-import { loadingShards } from '../decision/replication.ts';
-import { standbyDown } from '../health/standby.ts';
+import { findShardState, getProbeIntervalMs, getShardProgressTime, updateShardState } from '../decision/heartbeat.ts';
+import { listLoadingShards } from '../decision/replication.ts';
+import { findStandbyDownReason } from '../health/standby.ts';
 import type { Finding, ProblemName } from '../problems/problem.ts';
 import { formatDateTime, formatDuration, minuteMs } from '../shared/time.ts';
-import { localShards } from '../state/local-region.ts';
+import { listLocalShards } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestPublished } from '../state/published-parameter.ts';
+import { getHighestEpochParameter } from '../state/published-parameter.ts';
 
 /** Two heartbeats may be late before replication counts as stopped. */
 const lateMs = 2 * minuteMs;
@@ -33,76 +33,79 @@ interface ReplicationContext {
  * does a full resync and then catches up is a single problem and should open a single incident. A finding therefore
  * keeps its original name, and is resolved only when every shard is confirmed to be up to date.
  */
-export const replicationFindings = (
+export const listReplicationFindings = (
   observation: Observation,
-  { known, primaryShards }: ReplicationContext,
+  { known: previousBlockers, primaryShards }: ReplicationContext,
 ): readonly FailoverBlocker[] => {
-  const { here, probe, touch } = observation;
-  if (describePrimary(observation) === here) return [];
-  const [shards, before] = [localShards(touch), known.filter(isReplicationProblem)];
-  if (!probe || standbyDown(observation)) return before;
-  const isRead = shards.length > 0;
-  const found =
+  const { here: localRegion, probe, touch } = observation;
+  if (describePrimary(observation) === localRegion) return [];
+  const [shards, previousFindings] = [listLocalShards(touch), previousBlockers.filter(isReplicationProblem)];
+  if (!probe || findStandbyDownReason(observation)) return previousFindings;
+  const hasShards = shards.length > 0;
+  const currentFinding =
     findLoading(observation, probe) ??
-    (isRead && (findStopped(observation, probe) ?? findLagging(observation, primaryShards)));
-  if (found) return [{ ...found, reason: before[0]?.reason ?? found.reason }];
-  return isRead && shards.every(({ heartbeat }) => heartbeat) ? [] : before;
+    (hasShards && (findStopped(observation, probe) ?? findLagging(observation, primaryShards)));
+  if (currentFinding) return [{ ...currentFinding, reason: previousFindings[0]?.reason ?? currentFinding.reason }];
+  return hasShards && shards.every(({ heartbeat }) => heartbeat) ? [] : previousFindings;
 };
 
 /**
  * Whether a shard would be lagging if the primary had just written a heartbeat. The primary's heartbeat is read only in
  * that case.
  */
-export const seemsBehind = (observation: Observation): boolean =>
-  localShards(observation.touch).some(
-    (own) => lagMs(observation, { own, newestAt: observation.readAt }) > limitMs(observation),
+export const mayBeLagging = (observation: Observation): boolean =>
+  listLocalShards(observation.touch).some(
+    (localShard) =>
+      getLagMs(observation, { own: localShard, newestAt: observation.readAt }) > getLossLimitMs(observation),
   );
 
-const limitMs = ({ datastore }: Observation): number => datastore.policy.lossLimit * 1000;
+const getLossLimitMs = ({ datastore }: Observation): number => datastore.policy.lossLimit * 1000;
 
 export const formatSince = (at: number): string => `since ${formatDateTime(at)}`;
 
 const describePrimary = (observation: Observation): string =>
-  highestPublished(observation)?.primaryRegion ?? 'the primary';
+  getHighestEpochParameter(observation)?.primaryRegion ?? 'the primary';
 
 /** A node that is loading has no heartbeat, and its offset proves nothing. */
-const findLoading = ({ here, readAt, touch }: Observation, probe: ProbeMemory): Finding | undefined => {
-  const late = loadingShards(touch, probe).filter(({ heartbeatMovedAt = 0 }) => readAt - heartbeatMovedAt >= lateMs);
-  const detail = `the cache in ${here} is still loading its data`;
-  return late.length > 0 ? { reason: 'ReplicationStopped', detail } : undefined;
+const findLoading = ({ here: localRegion, readAt, touch }: Observation, probe: ProbeMemory): Finding | undefined => {
+  const lateShards = listLoadingShards(touch, probe).filter(
+    ({ heartbeatMovedAt = 0 }) => readAt - heartbeatMovedAt >= lateMs,
+  );
+  const detail = `the cache in ${localRegion} is still loading its data`;
+  return lateShards.length > 0 ? { reason: 'ReplicationStopped', detail } : undefined;
 };
 
 /**
  * Shards that stop together may be detected one check apart, so a single shard counts only after twice the usual time.
  */
 const findStopped = (observation: Observation, probe: ProbeMemory): Finding | undefined => {
-  const { here, readAt } = observation;
-  const nothing = `${here} has received nothing from ${describePrimary(observation)}`;
-  const stalledFor = (ms: number): ShardMemory[] =>
-    probe.shards.filter((shard) => probe.lookedAt - shardMovedAt(shard) >= ms);
-  const isWhole = stalledFor(lateMs).length === probe.shards.length;
-  const stoppedAt = probe.stoppedSince ?? (isWhole ? stalledSince(probe.shards) : undefined);
+  const { here: localRegion, readAt } = observation;
+  const messagePrefix = `${localRegion} has received nothing from ${describePrimary(observation)}`;
+  const listStalledShards = (ms: number): ShardState[] =>
+    probe.shards.filter((shard) => probe.lookedAt - getShardProgressTime(shard) >= ms);
+  const areAllStalled = listStalledShards(lateMs).length === probe.shards.length;
+  const stoppedAt = probe.stoppedSince ?? (areAllStalled ? getStallStart(probe.shards) : undefined);
   if (stoppedAt !== undefined && readAt - stoppedAt >= lateMs)
-    return { reason: 'ReplicationStopped', detail: `${nothing} ${formatSince(stoppedAt)}` };
-  const stalled = stalledFor(2 * lateMs);
-  if (isWhole || stalled.length === 0) return undefined;
-  const last = stalledSince(stalled);
-  const detail = `${nothing} ${formatShards(stalled)} ${last === undefined ? 'yet' : formatSince(last)}`;
+    return { reason: 'ReplicationStopped', detail: `${messagePrefix} ${formatSince(stoppedAt)}` };
+  const stalledShards = listStalledShards(2 * lateMs);
+  if (areAllStalled || stalledShards.length === 0) return undefined;
+  const stalledAt = getStallStart(stalledShards);
+  const detail = `${messagePrefix} ${formatShards(stalledShards)} ${stalledAt === undefined ? 'yet' : formatSince(stalledAt)}`;
   return { reason: 'ShardNotReplicated', detail };
 };
 
 const findLagging = (observation: Observation, primaryShards: readonly ShardReading[]): Finding | undefined => {
-  const { here, touch, datastore } = observation;
+  const { here: localRegion, touch, datastore } = observation;
   const { lossLimit } = datastore.policy;
-  const all = localShards(touch).map((own) => {
-    const newestAt = primaryShards.find(({ shard }) => shard === own.shard)?.heartbeat?.writtenAt;
-    return { ...own, ms: lagMs(observation, { own, newestAt }) };
+  const shardLags = listLocalShards(touch).map((localShard) => {
+    const newestAt = primaryShards.find(({ shard }) => shard === localShard.shard)?.heartbeat?.writtenAt;
+    return { ...localShard, ms: getLagMs(observation, { own: localShard, newestAt }) };
   });
-  const late = all.filter(({ ms }) => ms > limitMs(observation));
-  if (late.length === 0) return undefined;
-  const lag = formatDuration(Math.max(...late.map(({ ms }) => ms)));
-  const where = late.length < all.length ? ` ${formatShards(late)}` : '';
-  const detail = `${here} is about ${lag} behind ${describePrimary(observation)}${where}, but lossLimit is ${lossLimit} s`;
+  const lateShards = shardLags.filter(({ ms }) => ms > getLossLimitMs(observation));
+  if (lateShards.length === 0) return undefined;
+  const lag = formatDuration(Math.max(...lateShards.map(({ ms }) => ms)));
+  const shardSuffix = lateShards.length < shardLags.length ? ` ${formatShards(lateShards)}` : '';
+  const detail = `${localRegion} is about ${lag} behind ${describePrimary(observation)}${shardSuffix}, but lossLimit is ${lossLimit} s`;
   return { reason: 'ReplicationBehind', detail };
 };
 
@@ -114,22 +117,22 @@ const findLagging = (observation: Observation, primaryShards: readonly ShardRead
  * Without the primary's heartbeat, there is no evidence that a newer one was written, so only the age on arrival counts
  * as lag.
  */
-const lagMs = (
+const getLagMs = (
   { probe, readAt, datastore }: Observation,
-  { own, newestAt }: { readonly own: ShardReading; readonly newestAt: number | undefined },
+  { own: localShard, newestAt }: { readonly own: ShardReading; readonly newestAt: number | undefined },
 ): number => {
-  const memory = findShardMemory(probe, own);
-  if (!memory || !own.heartbeat) return 0;
-  const shard = rememberShard(memory, own, readAt);
-  const dueAt = newestAt === undefined ? (shard.heartbeatMovedAt ?? 0) : newestAt + probeIntervalMs(datastore);
-  return Math.min(shardMovedAt(shard), dueAt) - own.heartbeat.writtenAt;
+  const shardState = findShardState(probe, localShard);
+  if (!shardState || !localShard.heartbeat) return 0;
+  const shard = updateShardState(shardState, localShard, readAt);
+  const dueAt = newestAt === undefined ? (shard.heartbeatMovedAt ?? 0) : newestAt + getProbeIntervalMs(datastore);
+  return Math.min(getShardProgressTime(shard), dueAt) - localShard.heartbeat.writtenAt;
 };
 
 const formatShards = (shards: readonly { readonly shard: string }[]): string =>
   `on shard ${shards.map(({ shard }) => shard).join(', ')}`;
 
 /** Undefined if none of the shards has ever received anything. */
-const stalledSince = (shards: readonly ShardMemory[]): number | undefined => {
-  const moved = shards.map(shardMovedAt).filter((at) => at > 0);
-  return moved.length > 0 ? Math.min(...moved) : undefined;
+const getStallStart = (shards: readonly ShardState[]): number | undefined => {
+  const updateTimes = shards.map(getShardProgressTime).filter((at) => at > 0);
+  return updateTimes.length > 0 ? Math.min(...updateTimes) : undefined;
 };

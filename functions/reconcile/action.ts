@@ -4,8 +4,8 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { Guard } from '../contract/request.ts';
 import type { PassAssessment } from '../health/assess-observation.ts';
-import type { OwnerState } from '../state/claim.ts';
 import { describeWriteFailure } from '../state/local-region.ts';
+import type { OwnerState } from '../state/lock.ts';
 import type { Observation } from '../state/observation.ts';
 import type { PreviousPublication } from '../state/published-parameter.ts';
 
@@ -38,7 +38,7 @@ export interface Notice {
   readonly reason: 'Separated';
   readonly detail: string;
   /** The Region that is published as separated, if it is the primary of the configured Global Datastore. */
-  readonly publishAgain?: Region;
+  readonly regionToRepublish?: Region;
 }
 
 export interface Hold {
@@ -46,7 +46,7 @@ export interface Hold {
   readonly reason: HoldReason;
   readonly detail: string;
   /** The run that an operator can start to resolve the hold: its Region, and the guards that it must override. */
-  readonly byRun?: { readonly region: Region; readonly override: readonly Guard[] };
+  readonly resolvingRun?: { readonly region: Region; readonly override: readonly Guard[] };
 }
 
 export type HoldReason =
@@ -72,12 +72,12 @@ export interface PlanInput {
   readonly memory: ReconcileMemory | undefined;
 }
 
-export const hold = (reason: HoldReason, detail: string, byRun?: Hold['byRun']): Hold => ({
+export const hold = (reason: HoldReason, detail: string, resolvingRun?: Hold['resolvingRun']): Hold => ({
   kind: 'hold',
   reason,
   detail,
-  ...(byRun && { byRun }),
+  ...(resolvingRun && { resolvingRun }),
 });
 
-export const holdForWrites = (observation: Observation): Hold =>
+export const holdForWriteFailure = (observation: Observation): Hold =>
   hold('TakesNoWrites', describeWriteFailure(observation));

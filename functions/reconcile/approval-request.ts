@@ -1,7 +1,7 @@
 import type { ApprovalRequest } from '../contract/approval.ts';
 import type { Incident } from '../contract/journal.ts';
 import { isOpenRequest } from '../decision/approval.ts';
-import { isApprovalObsolete } from '../state/claim.ts';
+import { isApprovalObsolete } from '../state/lock.ts';
 import { stableRecoveryMs } from './outage-ended.ts';
 import type { ObservedPass } from './pass.ts';
 
@@ -16,18 +16,18 @@ export const findObsoleteRequestOwner = (
   const request = getPromotionRequest(incident);
   const servedSince = incident.outage?.servedSince;
   if (!request || isApprovalObsolete(incident) || servedSince === undefined) return undefined;
-  const overAt = Date.parse(servedSince) + stableRecoveryMs;
-  const isOver = assessed.situation.availability.state === 'served' && now >= overAt;
+  const resolvedAt = Date.parse(servedSince) + stableRecoveryMs;
+  const isResolved = assessed.situation.availability.state === 'served' && now >= resolvedAt;
   // A request that was made after an outage ended is not about that outage.
-  return isOver && Date.parse(request.askedAt) < overAt ? request.owner : undefined;
+  return isResolved && Date.parse(request.askedAt) < resolvedAt ? request.owner : undefined;
 };
 
 /**
  * Returns the request that is awaiting a response: it is open, its run holds the lock, and its outage has not ended.
  */
 export const getPendingApproval = (incident: Incident, now: number): ApprovalRequest | undefined => {
-  const { approval, claim } = incident;
-  return isOpenRequest(approval, now) && claim?.owner === approval.owner && !isShownAsObsolete(incident)
+  const { approval, claim: lock } = incident;
+  return isOpenRequest(approval, now) && lock?.owner === approval.owner && !isShownAsObsolete(incident)
     ? approval
     : undefined;
 };
@@ -42,5 +42,5 @@ export const isShownAsObsolete = (incident: Incident): boolean => {
   return isApprovalObsolete(incident) || isPaged === true;
 };
 
-const getPromotionRequest = ({ claim, approval }: Incident): ApprovalRequest | undefined =>
-  claim?.yielding && approval?.owner === claim.owner && approval.asked.action === 'promote' ? approval : undefined;
+const getPromotionRequest = ({ claim: lock, approval }: Incident): ApprovalRequest | undefined =>
+  lock?.yielding && approval?.owner === lock.owner && approval.asked.action === 'promote' ? approval : undefined;

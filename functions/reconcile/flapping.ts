@@ -1,27 +1,27 @@
-import { isFlapping, lastGapEnd, totalMs } from '../health/gaps.ts';
+import { getLastGapEnd, isFlapping, sumGapMs } from '../health/gaps.ts';
 import { isIsolated } from '../health/standby.ts';
-import { relapseMs } from '../paging/outage-log.ts';
-import { lastPagedAt } from '../problems/memory.ts';
+import { relapseWindowMs } from '../paging/outage-log.ts';
+import { getLastPagedAt } from '../problems/active-alerts.ts';
 import type { Problem } from '../problems/problem.ts';
 import { formatDuration, formatTime } from '../shared/time.ts';
-import { isFirstInLine } from './outage-ongoing.ts';
+import { isPreferredStandby } from './outage-ongoing.ts';
 import type { PlannedPass } from './pass.ts';
 
 /**
  * Detects a primary that fails repeatedly. Once paged, the problem stays open until the primary has been stable for a
  * while, so it opens only one incident.
  */
-export const flappingPrimary = (planned: PlannedPass): readonly Problem[] => {
-  const { here, probe, incident, readAt } = planned.observation;
+export const detectFlappingPrimary = (pass: PlannedPass): readonly Problem[] => {
+  const { here, probe, incident, readAt } = pass.observation;
   const gaps = probe?.gaps;
-  if (!gaps || readAt - lastGapEnd(gaps) >= relapseMs) return [];
+  if (!gaps || readAt - getLastGapEnd(gaps) >= relapseWindowMs) return [];
   const { primary, times } = gaps;
   const alertedAt = incident.outage?.told.findLast(({ isQuiet }) => !isQuiet)?.at;
-  const unreported = times.filter(({ from }) => alertedAt === undefined || from > Date.parse(alertedAt));
-  const isNew = isFlapping(unreported) && isReportingRegion(planned);
-  if (!isNew && !lastPagedAt(planned.memory, 'PrimaryFlapping')) return [];
+  const unreportedGaps = times.filter(({ from }) => alertedAt === undefined || from > Date.parse(alertedAt));
+  const isNewProblem = isFlapping(unreportedGaps) && isReportingRegion(pass);
+  if (!isNewProblem && !getLastPagedAt(pass.memory, 'PrimaryFlapping')) return [];
   const since = formatTime(Math.min(...times.map(({ from }) => from)));
-  const detail = `since ${since}, health checks of ${primary} from ${here} have failed for a total of ${formatDuration(totalMs(times))}. The last gap ended at ${formatTime(lastGapEnd(gaps))}`;
+  const detail = `since ${since}, health checks of ${primary} from ${here} have failed for a total of ${formatDuration(sumGapMs(times))}. The last gap ended at ${formatTime(getLastGapEnd(gaps))}`;
   return [{ reason: 'PrimaryFlapping', detail }];
 };
 
@@ -32,5 +32,5 @@ export const flappingPrimary = (planned: PlannedPass): readonly Problem[] => {
 const isReportingRegion = ({ observation, assessed: { evidence } }: PlannedPass): boolean => {
   const { here, separated, roles } = evidence;
   if (separated !== undefined) return separated === here;
-  return roles.here === 'PRIMARY' ? isIsolated(observation) : isFirstInLine(observation, evidence);
+  return roles.here === 'PRIMARY' ? isIsolated(observation) : isPreferredStandby(observation, evidence);
 };

@@ -1,9 +1,9 @@
-import { awaitsReplaced } from '../paging/outage-log.ts';
-import { lastPagedAt } from '../problems/memory.ts';
+import { isAwaitingReplacedRegion } from '../paging/outage-log.ts';
+import { getLastPagedAt } from '../problems/active-alerts.ts';
 import type { Problem } from '../problems/problem.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestPublished } from '../state/published-parameter.ts';
+import { getHighestEpochParameter } from '../state/published-parameter.ts';
 import type { AppliedPass } from './pass.ts';
 
 type PassFindings = Pick<AppliedPass, 'problems' | 'observation' | 'memory' | 'causes'>;
@@ -17,20 +17,20 @@ export const withKnownCauses = (pass: PassFindings): readonly Problem[] =>
     const { reason } = problem;
     const isKnown =
       (reason === 'StandbyDown' && isReplacedCache(pass)) || (reason === 'NotFollowing' && isPausePaged(pass));
-    return isKnown && lastPagedAt(pass.memory, reason) === undefined ? { ...problem, wakes: false } : problem;
+    return isKnown && getLastPagedAt(pass.memory, reason) === undefined ? { ...problem, wakes: false } : problem;
   });
 
 /** Whether the only standby is the Region that a failover replaced, and it has not returned since. */
-export const lacksOnlyReplaced = ({ groups, incident: { outage } }: Observation): boolean =>
-  groups.size === 2 && outage !== undefined && awaitsReplaced(outage);
+export const isOnlyStandbyReplaced = ({ groups, incident: { outage } }: Observation): boolean =>
+  groups.size === 2 && outage !== undefined && isAwaitingReplacedRegion(outage);
 
 /** Whether this Region's cache was the primary and has not responded since a failover replaced it. */
 const isReplacedCache = ({ observation }: PassFindings): boolean => {
   const { probe, touch } = observation;
-  const replacedAt = Date.parse(highestPublished(observation)?.promotedAt ?? '');
+  const replacedAt = Date.parse(getHighestEpochParameter(observation)?.promotedAt ?? '');
   const shards = probe?.shards ?? [];
   return (
-    valueIfAnswered(touch)?.local?.reach === 'unreachable' &&
+    valueOrUndefined(touch)?.local?.reach === 'unreachable' &&
     shards.length > 0 &&
     shards.every(({ wasPrimary, readAt }) => wasPrimary && Number(readAt) < replacedAt)
   );
@@ -40,8 +40,8 @@ const isReplacedCache = ({ observation }: PassFindings): boolean => {
  * Whether every Region that is out of sync has paged `AutomationOff`. A Region reports a problem to other Regions only
  * after paging it.
  */
-const isPausePaged = ({ causes: { obstacles } }: PassFindings): boolean =>
-  obstacles.size > 0 &&
-  [...obstacles.values()]
+const isPausePaged = ({ causes: { obstacles: blockers } }: PassFindings): boolean =>
+  blockers.size > 0 &&
+  [...blockers.values()]
     .map((problems) => problems.map(({ reason }) => reason))
     .every((reasons) => reasons.includes('AutomationOff') && !reasons.includes('NobodyIsPaged'));

@@ -3,110 +3,117 @@ import type { Decision, Evidence } from '../contract/evidence.ts';
 import type { Outage } from '../contract/journal.ts';
 import type { Region } from '../contract/region.ts';
 import { decide } from '../decision/decide.ts';
-import { lastRecoveryAt } from '../health/gaps.ts';
+import { getLastRecoveryTime } from '../health/gaps.ts';
 import { isIsolated } from '../health/standby.ts';
 import { getApprovalDeadline } from '../paging/deadline.ts';
-import { openIncidents } from '../paging/incidents.ts';
-import { isPausing } from '../paging/lead/game-day.ts';
-import { differencePage } from '../paging/pages/difference.ts';
-import { pausedPage, reminderPage } from '../paging/pages/outage.ts';
-import { unavailablePage } from '../paging/pages/unavailable.ts';
+import { listOpenIncidents } from '../paging/incidents.ts';
+import { isGameDayPausing } from '../paging/lead/game-day.ts';
+import { buildApprovalReminderPage, buildGameDayPausePage } from '../paging/pages/outage.ts';
+import { buildProblemPage } from '../paging/pages/problem-pages.ts';
+import { buildUnavailablePage } from '../paging/pages/unavailable.ts';
 import { isEscalationDue, isPageDue, wasFailurePaged } from '../paging/repeat.ts';
 import { getEscalationTime } from '../paging/severity.ts';
-import type { Silence } from '../paging/silence.ts';
-import { hadIncidentBefore } from '../problems/memory.ts';
-import { getAlertName, getPagingDelay, isDaily } from '../problems/problem.ts';
+import type { SuppressionReason } from '../paging/suppression.ts';
+import { hadIncidentBefore } from '../problems/active-alerts.ts';
+import { getAlertName, getPagingDelay, isPagedDaily } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestPublished } from '../state/published-parameter.ts';
+import { getHighestEpochParameter } from '../state/published-parameter.ts';
 import { areAllResponding, describeAgreedMismatch, isLocalStandalone } from '../state/roles.ts';
 import { getPendingApproval } from './approval-request.ts';
 import type { AppliedPass, CurrentOutage, DuePage } from './pass.ts';
-import { successorToPage } from './replaced.ts';
+import { findSuccessorToPage } from './replaced.ts';
 import { isFreshStart } from './retrigger.ts';
-import { runRequest } from './unsettled.ts';
+import { buildManualRunRequest } from './unresolved.ts';
 
 /**
  * How long after the persistence period `Reconcile` waits for a run to page first: in the Region that takes over, and
  * in the other Regions.
  */
-export const preferredRegionPagesMs = 2 * minuteMs;
-export const otherRegionPagesMs = 4 * minuteMs;
+export const preferredRegionPageDelayMs = 2 * minuteMs;
+export const otherRegionPageDelayMs = 4 * minuteMs;
 
 /** While runs in this Region are held, only a run in another Region could page first. */
-const heldPagesMs = 45_000;
+const blockedRunPageDelayMs = 45_000;
 
 /** How long an outage must last before `Reconcile` pages it. */
-export const pagesAfterMs = (observation: Observation, evidence: Evidence): number =>
+export const getOutagePageDelayMs = (observation: Observation, evidence: Evidence): number =>
   observation.datastore.policy.persistence * 1000 +
-  (isFirstInLine(observation, evidence) ? preferredRegionPagesMs : otherRegionPagesMs);
+  (isPreferredStandby(observation, evidence) ? preferredRegionPageDelayMs : otherRegionPageDelayMs);
 
 /**
  * Whether this Region is first in line to take over. A preferred Region that is down or ineligible is not given time to
  * page first.
  */
-export const isFirstInLine = (observation: Observation, evidence: Evidence): boolean => {
-  const { here, preferred, preferredUnable } = { ...evidence, ...getPreferredUnable(observation, evidence) };
+export const isPreferredStandby = (observation: Observation, evidence: Evidence): boolean => {
+  const { here, preferred, preferredUnable } = { ...evidence, ...getPreferredUnreachability(observation, evidence) };
   return [here, undefined].includes(preferred) || preferredUnable !== undefined;
 };
 
 /** Returns the page for an ongoing outage, or the reason that this pass does not send one. */
 export const planOngoingOutagePage = (
-  applied: AppliedPass,
+  pass: AppliedPass,
   { outage, now, fewerWakes, approveInConsole }: CurrentOutage,
-): DuePage | Silence => {
-  const { observation, assessed, memory, retrigger, hasPublished } = applied;
+): DuePage | SuppressionReason => {
+  const { observation, assessed, memory: state, retrigger, hasPublished } = pass;
   const { policy } = observation.datastore;
   const decision = decide(assessed.evidence, policy, now);
   const escalatedAt = getEscalationTime(outage);
   const since = escalatedAt ?? Date.parse(outage.downSince ?? outage.since);
-  const isTakingOver = shouldTakeOver(applied, since);
+  const isTakingOver = shouldTakeOver(pass, since);
   const isPrimary =
-    assessed.evidence.roles.here === 'PRIMARY' && highestPublished(observation)?.primaryRegion === observation.here;
+    assessed.evidence.roles.here === 'PRIMARY' &&
+    getHighestEpochParameter(observation)?.primaryRegion === observation.here;
   // While no other Region responds, no run pages the outage of a primary or a separated Region.
-  const isLast = (isLocalStandalone(observation) || isPrimary) && isIsolated(observation);
-  const heldMs = policy.persistence * 1000 + (escalatedAt !== undefined || isTakingOver || isLast ? 0 : heldPagesMs);
+  const isOnlyResponder = (isLocalStandalone(observation) || isPrimary) && isIsolated(observation);
+  const blockedDelayMs =
+    policy.persistence * 1000 +
+    (escalatedAt !== undefined || isTakingOver || isOnlyResponder ? 0 : blockedRunPageDelayMs);
   // Either an operator is moving a healthy primary, or another Region is already visibly taking over.
   const isMoving =
     assessed.situation.name === 'moving' &&
     (areAllResponding(observation) || assessed.evidence.roles.disagree.length > 0);
   // A run that would request approval or promote sends its own page, so it gets more time, as does a change in
   // progress.
-  const isHeld = decision.action === 'hold' && (!isMoving || escalatedAt !== undefined);
+  const isBlocked = decision.action === 'hold' && (!isMoving || escalatedAt !== undefined);
   // Each pass may coincide with a different short gap, while `Probe` sees the primary recover in between.
-  const unbrokenMs = now - Math.max(since, lastRecoveryAt(observation.probe?.gaps));
-  if (unbrokenMs < (isHeld ? heldMs : pagesAfterMs(observation, assessed.evidence))) return 'NotLasting';
-  if (isAnotherTakingOver(applied, { outage, now })) return 'ChangeUnderWay';
+  const continuousOutageMs = now - Math.max(since, getLastRecoveryTime(observation.probe?.gaps));
+  if (continuousOutageMs < (isBlocked ? blockedDelayMs : getOutagePageDelayMs(observation, assessed.evidence)))
+    return 'NotLasting';
+  if (isAnotherTakingOver(pass, { outage, now })) return 'ChangeUnderWay';
   // A run that has just started sends its own page, or starts another pass if it is held.
-  const isStarted = isTakingOver ? retrigger.lastAttemptAt !== memory?.lastAttemptAt : isFreshStart(memory, retrigger);
+  const hasRunStarted = isTakingOver
+    ? retrigger.lastAttemptAt !== state?.lastAttemptAt
+    : isFreshStart(state, retrigger);
   if (hasPublished) return 'Publishing';
-  if (isStarted) return 'RunWillPage';
-  if (successorToPage(applied) || isCoveredByDifference(applied, since)) return 'OtherPageTells';
-  const due =
-    planGameDayPage(applied, { outage, now, fewerWakes }) ??
-    buildOutagePage(applied, { outage, decision, now, approveInConsole });
-  if (typeof due === 'string') return due;
-  if (escalatedAt !== undefined || (due.page.wakes !== false && isEscalationDue(outage, now)))
-    return { ...due, opensNewIncident: true };
+  if (hasRunStarted) return 'RunWillPage';
+  if (findSuccessorToPage(pass) || isCoveredByDifference(pass, since)) return 'OtherPageTells';
+  const duePage =
+    planGameDayPage(pass, { outage, now, fewerWakes }) ??
+    buildOutagePage(pass, { outage, decision, now, approveInConsole });
+  if (typeof duePage === 'string') return duePage;
+  if (escalatedAt !== undefined || (duePage.page.wakes !== false && isEscalationDue(outage, now)))
+    return { ...duePage, opensNewIncident: true };
   // The failed run's page already says what to do. It still applies while a change is in progress, if nothing new
   // blocks another run, or if this Region cannot determine its role.
   const isUnchanged =
     assessed.situation.name === 'moving' || decision.action !== 'hold' || assessed.evidence.roles.here === 'unknown';
-  if (due.page.kind === 'held' && isUnchanged && wasFailurePaged(outage, now)) return 'FailurePaged';
-  if (!isPageDue(outage, due.topic, now)) return 'AlreadyPaged';
-  const isQuiet = fewerWakes && due.page.kind === 'held' && awaitsNextRequest(observation, { decision, outage });
-  return isQuiet ? { ...due, page: { ...due.page, wakes: false } } : due;
+  if (duePage.page.kind === 'held' && isUnchanged && wasFailurePaged(outage, now)) return 'FailurePaged';
+  if (!isPageDue(outage, duePage.topic, now)) return 'AlreadyPaged';
+  const isQuiet =
+    fewerWakes && duePage.page.kind === 'held' && isAwaitingNextRequest(observation, { decision, outage });
+  return isQuiet ? { ...duePage, page: { ...duePage.page, wakes: false } } : duePage;
 };
 
 /**
  * Whether only a declined request is blocking the failover. Its incident is still open, and the next request alerts
  * again.
  */
-const awaitsNextRequest = (
+const isAwaitingNextRequest = (
   { incident: { approval } }: Observation,
   { decision, outage }: { decision: Decision; outage: Outage },
 ): boolean =>
-  decision.action === 'ask' && (approval?.declinedAt ?? '') >= outage.since && openIncidents(outage).length > 0;
+  decision.action === 'ask' && (approval?.declinedAt ?? '') >= outage.since && listOpenIncidents(outage).length > 0;
 
 /**
  * Whether a change has just begun during the outage while another Region is first in line to take over. That Region
@@ -117,7 +124,11 @@ const isAnotherTakingOver = (
   { outage, now }: { outage: Outage; now: number },
 ): boolean => {
   const { since = 0 } = evidence.change ?? {};
-  return !isFirstInLine(observation, evidence) && since > Date.parse(outage.since) && now - since < otherRegionPagesMs;
+  return (
+    !isPreferredStandby(observation, evidence) &&
+    since > Date.parse(outage.since) &&
+    now - since < otherRegionPageDelayMs
+  );
 };
 
 /**
@@ -128,21 +139,27 @@ const shouldTakeOver = ({ observation, assessed: { evidence, situation } }: Appl
   // A Region without a cache or without `Probe` has no failed checks.
   const { roles, badSince = since, lastPromotedAt = 0 } = evidence;
   const isUnreachable = observation.groups.get(roles.primary ?? observation.here)?.outcome === 'dark';
-  const isLost = situation.availability.state === 'unserved' || isUnreachable;
-  const isUntouched = situation.name === 'unserved' && lastPromotedAt < badSince;
-  return roles.here === 'SECONDARY' && isFirstInLine(observation, evidence) && isLost && isUntouched;
+  const isPrimaryDown = situation.availability.state === 'unserved' || isUnreachable;
+  const hasNoTakeover = situation.name === 'unserved' && lastPromotedAt < badSince;
+  return roles.here === 'SECONDARY' && isPreferredStandby(observation, evidence) && isPrimaryDown && hasNoTakeover;
 };
 
 /**
  * Returns the page for a primary whose writes are paused by a game day. The Region that runs the game day opens the
  * incident. If the outage outlasts the pause, this Region opens one too.
  */
-const planGameDayPage = (applied: AppliedPass, { outage, now, fewerWakes }: CurrentOutage): DuePage | undefined => {
-  const { gameDayPause: pause } = applied.causes;
-  if (!pause || !isPausing(pause, now)) return undefined;
-  const { name: datastore, here: region } = applied.observation;
-  const { availability } = applied.assessed.situation;
-  const page = pausedPage({ datastore, region, outage: outage.since, availability, gameDay: { pause, now } });
+const planGameDayPage = (pass: AppliedPass, { outage, now, fewerWakes }: CurrentOutage): DuePage | undefined => {
+  const { gameDayPause: pause } = pass.causes;
+  if (!pause || !isGameDayPausing(pause, now)) return undefined;
+  const { name: datastore, here: region } = pass.observation;
+  const { availability } = pass.assessed.situation;
+  const page = buildGameDayPausePage({
+    datastore,
+    region,
+    outage: outage.since,
+    availability,
+    gameDay: { pause, now },
+  });
   return { topic: 'held:GameDay', page: fewerWakes ? { ...page, wakes: false } : page };
 };
 
@@ -151,50 +168,50 @@ const planGameDayPage = (applied: AppliedPass, { outage, now, fewerWakes }: Curr
  * run in this Region.
  */
 const buildOutagePage = (
-  applied: AppliedPass,
+  pass: AppliedPass,
   { outage, decision, now, approveInConsole }: CurrentOutage & { decision: Decision },
-): DuePage | Silence => {
-  const { observation } = applied;
-  const { evidence, situation } = applied.assessed;
+): DuePage | SuppressionReason => {
+  const { observation } = pass;
+  const { evidence, situation } = pass.assessed;
   const { name: datastore, here: region, incident } = observation;
   const facts = { datastore, region, outage: outage.since, availability: situation.availability };
   // A run that was stopped could not withdraw its approval request.
-  const question = applied.owner === 'dead' ? undefined : getPendingApproval(incident, now);
-  if (question) {
-    const expiresAt = getApprovalDeadline(question, incident.gameDayPause, now);
+  const pendingRequest = pass.owner === 'dead' ? undefined : getPendingApproval(incident, now);
+  if (pendingRequest) {
+    const expiresAt = getApprovalDeadline(pendingRequest, incident.gameDayPause, now);
     return {
       topic: 'question',
-      page: reminderPage({ ...facts, approveInConsole, question: { ...question, expiresAt } }),
+      page: buildApprovalReminderPage({ ...facts, approveInConsole, question: { ...pendingRequest, expiresAt } }),
     };
   }
-  const { approval, claim } = incident;
+  const { approval, claim: lock } = incident;
   // The approval request has just expired. Its run is about to end, and the next run will request approval again.
-  if (decision.action === 'ask' && applied.isClaimed && approval && approval.owner === claim?.owner)
-    return 'RunWillPage';
+  if (decision.action === 'ask' && pass.isLocked && approval && approval.owner === lock?.owner) return 'RunWillPage';
   const { primary } = evidence.roles;
   // This pass either publishes the primary's endpoint or reports a problem that explains why it cannot.
   if (situation.name === 'unpublished' && primary === region) return 'Publishing';
-  const detail = primary && primary !== region ? describeUnpublished(applied, primary) : undefined;
+  const detail = primary && primary !== region ? describeUnpublished(pass, primary) : undefined;
   if (primary && detail) {
-    const requests = [runRequest(observation, { region: primary, override: [] })];
-    const page = differencePage(facts, { reason: 'PrimaryUnpublished', detail, requests });
+    const requests = [buildManualRunRequest(observation, { region: primary, override: [] })];
+    const page = buildProblemPage(facts, { reason: 'PrimaryUnpublished', detail, requests });
     return { topic: 'held:PrimaryUnpublished', page };
   }
-  const page = unavailablePage({
+  const page = buildUnavailablePage({
     ...facts,
     decision,
-    evidence: { ...evidence, ...getPreferredUnable(observation, evidence) },
+    evidence: { ...evidence, ...getPreferredUnreachability(observation, evidence) },
     declinedAt: approval?.declinedAt,
-    beside: getExtraObservations(observation, applied.assessed),
+    beside: getExtraObservations(observation, pass.assessed),
   });
   return { topic: `held:${decision.objections.map(({ guard }) => guard).join(',')}`, page };
 };
 
 /** Whether a difference page already covers everything that an outage page would report. */
-const isCoveredByDifference = ({ problems, assessed, memory }: AppliedPass, since: number): boolean =>
+const isCoveredByDifference = ({ problems, assessed, memory: state }: AppliedPass, since: number): boolean =>
   problems.some((problem) => {
-    if (hadIncidentBefore(memory, getAlertName(problem), since)) return false;
-    const isCause = assessed.evidence.roles.here === 'PRIMARY' && getPagingDelay(problem) === 0 && !isDaily(problem);
+    if (hadIncidentBefore(state, getAlertName(problem), since)) return false;
+    const isCause =
+      assessed.evidence.roles.here === 'PRIMARY' && getPagingDelay(problem) === 0 && !isPagedDaily(problem);
     return isCause || problem.reason === 'NotAMember' || problem.reason === 'OutageIgnored';
   });
 
@@ -210,7 +227,10 @@ const describeUnpublished = ({ observation, assessed }: AppliedPass, primary: Re
 };
 
 /** Paging does not require a witness. It is enough that the preferred Region does not respond to this Region. */
-const getPreferredUnable = ({ groups }: Observation, { preferred }: Evidence): Pick<Evidence, 'preferredUnable'> =>
+const getPreferredUnreachability = (
+  { groups }: Observation,
+  { preferred }: Evidence,
+): Pick<Evidence, 'preferredUnable'> =>
   preferred !== undefined && groups.get(preferred)?.outcome === 'dark'
     ? { preferredUnable: 'it is not responding to this Region' }
     : {};

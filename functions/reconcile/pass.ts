@@ -6,7 +6,7 @@ import type { Topic } from '../paging/outage-log.ts';
 import type { Page } from '../paging/pages/page.ts';
 import type { Ports } from '../ports.ts';
 import type { Problem } from '../problems/problem.ts';
-import type { Copies } from '../publication/plain-copies.ts';
+import type { PlainParameterComparison } from '../publication/plain-copies.ts';
 import type { Releases } from '../state/releases.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
 
@@ -32,9 +32,9 @@ export interface ObservedPass extends PlanInput {
    */
   readonly stored: ReconcileMemory | undefined;
   /** A run that may still be active holds the lock. */
-  readonly isClaimed: boolean;
+  readonly isLocked: boolean;
   readonly readiness: Readiness;
-  readonly copies: Copies;
+  readonly copies: PlainParameterComparison;
   /** What prevents this Region and the preferred Region from taking over, as found by this pass. */
   readonly inabilities: readonly Ineligibility[];
 }

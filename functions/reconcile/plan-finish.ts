@@ -1,13 +1,13 @@
 import { type Intent, isPromotion } from '../contract/journal.ts';
 import { detectKeyLoss } from '../decision/candidate.ts';
 import { maxPromotionMs } from '../decision/promoted.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { isRunOver, maxExecutionMs } from '../state/claim.ts';
-import { acceptsWrites, localShards, ownIntent } from '../state/local-region.ts';
-import { isGarbled, publishedHere } from '../state/published-parameter.ts';
-import { findLocalMember, getReportedPrimary, isLocalStandalone, separatedRegion } from '../state/roles.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { acceptsWrites, getLocalIntent, listLocalShards } from '../state/local-region.ts';
+import { isRunOver, maxExecutionMs } from '../state/lock.ts';
+import { getLocalParameter, isInvalidParameter } from '../state/published-parameter.ts';
+import { findLocalMember, getReportedPrimary, getSeparatedRegion, isLocalStandalone } from '../state/roles.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
-import { hold, holdForWrites } from './action.ts';
+import { hold, holdForWriteFailure } from './action.ts';
 import { isPublishedCorrectly } from './plan-primary.ts';
 
 /**
@@ -16,28 +16,32 @@ import { isPublishedCorrectly } from './plan-primary.ts';
  */
 export const planFinish = (input: PlanInput): ReconcileAction | undefined => {
   const { observation, intentOwner } = input;
-  const intent = ownIntent(observation);
-  const isAlone = isLocalStandalone(observation);
-  if (!intent || !(isAlone ? isSeparationOpen(input, intent) : isPromotionOpen(input, intent))) return undefined;
-  const { claim } = observation.incident;
+  const intent = getLocalIntent(observation);
+  const isStandaloneCluster = isLocalStandalone(observation);
+  if (
+    !intent ||
+    !(isStandaloneCluster ? isSeparationUnpublished(input, intent) : isPromotionUnpublished(input, intent))
+  )
+    return undefined;
+  const { claim: lock } = observation.incident;
   // Such a run is requesting a separation because its promotion did not restore writes. Once writes work, the request
   // is obsolete.
-  const isAwaitingApproval = !isAlone && claim?.owner === intent.owner && claim.yielding;
+  const isAwaitingApproval = !isStandaloneCluster && lock?.owner === intent.owner && lock.yielding;
   if (!intent.publishedAt && !isRunOver(intentOwner) && !isAwaitingApproval) return hold('RunAtWork', intent.owner);
-  if (!acceptsWrites(observation)) return holdForWrites(observation);
-  return (isAlone ? undefined : holdIfEmpty(input, intent)) ?? { kind: 'finish', epoch: intent.epoch };
+  if (!acceptsWrites(observation)) return holdForWriteFailure(observation);
+  return (isStandaloneCluster ? undefined : holdIfEmpty(input, intent)) ?? { kind: 'finish', epoch: intent.epoch };
 };
 
-const isSeparationOpen = ({ observation: { here, published } }: PlanInput, intent: Intent): boolean =>
-  intent.separateCalledAt !== undefined && (!intent.publishedAt || isGarbled(published.get(here)));
+const isSeparationUnpublished = ({ observation: { here, published } }: PlanInput, intent: Intent): boolean =>
+  intent.separateCalledAt !== undefined && (!intent.publishedAt || isInvalidParameter(published.get(here)));
 
-const isPromotionOpen = (input: PlanInput, intent: Intent): boolean => {
+const isPromotionUnpublished = (input: PlanInput, intent: Intent): boolean => {
   const { observation } = input;
   const group = observation.groups.get(observation.here);
-  if (getReportedPrimary(group) !== observation.here || !findLocalMember(valueIfAnswered(group), observation))
+  if (getReportedPrimary(group) !== observation.here || !findLocalMember(valueOrUndefined(group), observation))
     return false;
-  if (separatedRegion(observation) || isPublishedCorrectly(observation)) return false;
-  return intent.publishedAt ? !publishedHere(observation) : !neverTookEffect(input, intent);
+  if (getSeparatedRegion(observation) || isPublishedCorrectly(observation)) return false;
+  return intent.publishedAt ? !getLocalParameter(observation) : !neverTookEffect(input, intent);
 };
 
 /**
@@ -49,9 +53,9 @@ const neverTookEffect = ({ observation, intentOwner }: PlanInput, intent: Intent
   const ageMs = observation.readAt - Date.parse(intent.calledAt);
   // Step Functions deletes a run's history 90 days after it ends, so a very old intent also proves that the run has
   // ended.
-  const isOver = isRunOver(intentOwner) || ageMs > maxExecutionMs;
+  const hasRunEnded = isRunOver(intentOwner) || ageMs > maxExecutionMs;
   const hasExpired = intent.refusedAt !== undefined || ageMs > maxPromotionMs;
-  return isPromotion(intent) && !hadEffect && isOver && hasExpired;
+  return isPromotion(intent) && !hadEffect && hasRunEnded && hasExpired;
 };
 
 /**
@@ -60,7 +64,7 @@ const neverTookEffect = ({ observation, intentOwner }: PlanInput, intent: Intent
  */
 const holdIfEmpty = ({ observation }: PlanInput, intent: Intent): ReconcileAction | undefined => {
   const { here, touch, readAt, datastore } = observation;
-  const fault = detectKeyLoss(localShards(touch), { calledAt: intent.calledAt, now: readAt });
+  const fault = detectKeyLoss(listLocalShards(touch), { calledAt: intent.calledAt, now: readAt });
   if (intent.kind !== 'promote' || intent.publishedAt !== undefined || fault === undefined) return undefined;
   const { foundEmptyAt } = intent;
   if (foundEmptyAt !== undefined && readAt - Date.parse(foundEmptyAt) >= datastore.policy.approval * 1000)

@@ -1,54 +1,59 @@
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { checkRolesUnclear } from '../decision/guards.ts';
-import { dnsDiffers } from '../publication/dns-change.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, sameEpoch } from '../shared/epoch.ts';
-import { timestampAgeMs } from '../shared/time.ts';
-import { highestReadEpoch, isNewName } from '../state/journal-behind.ts';
-import { acceptsWrites, ownIntent } from '../state/local-region.ts';
+import { isDnsOutOfSync } from '../publication/dns-change.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { compareEpochs, isSameEpoch } from '../shared/epoch.ts';
+import { getTimestampAgeMs } from '../shared/time.ts';
+import { getHighestReadEpoch, isNeverPublished } from '../state/journal-behind.ts';
+import { acceptsWrites, getLocalIntent } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestPublished, matchesEndpoints, publishedHere } from '../state/published-parameter.ts';
+import { getHighestEpochParameter, getLocalParameter, matchesEndpoints } from '../state/published-parameter.ts';
 import { areAllResponding, staleViewMs } from '../state/roles.ts';
 import { wasDemoted } from '../state/successor.ts';
 import type { PlanInput, ReconcileAction } from './action.ts';
-import { hold, holdForWrites } from './action.ts';
+import { hold, holdForWriteFailure } from './action.ts';
 
 /** Plans the action for a Region that reports itself as the primary and has no intent to finish. */
 export const planPrimary = (input: PlanInput): ReconcileAction => {
-  const { observation, assessed, memory } = input;
+  const { observation, assessed, memory: state } = input;
   const { here } = observation;
-  const writes = acceptsWrites(observation);
+  const isWritable = acceptsWrites(observation);
   // After a demotion, clients may have an epoch that this Region has never read.
-  if (isPublishedCorrectly(observation) && !wasDemoted(memory, publishedHere(observation)?.epoch)) {
+  if (isPublishedCorrectly(observation) && !wasDemoted(state, getLocalParameter(observation)?.epoch)) {
     // The DNS record is updated only to endpoints that ElastiCache has confirmed, and only while test writes succeed,
     // because a stale API response can still report PRIMARY after another Region was promoted.
-    const parameter = valueIfAnswered(observation.member) && getEffectiveParameter(observation);
-    return dnsDiffers(observation, parameter) && !writes ? holdForWrites(observation) : { kind: 'settled', parameter };
+    const parameter = valueOrUndefined(observation.member) && getEffectiveParameter(observation);
+    return isDnsOutOfSync(observation, parameter) && !isWritable
+      ? holdForWriteFailure(observation)
+      : { kind: 'settled', parameter };
   }
   const disagreement = checkRolesUnclear(assessed.evidence);
   if (disagreement !== undefined) {
     const detail = `${here} reports itself as PRIMARY, but ${disagreement}`;
     return hold('RolesUnclear', detail, { region: here, override: ['RolesUnclear'] });
   }
-  if (!writes) return holdForWrites(observation);
+  if (!isWritable) return holdForWriteFailure(observation);
   if (isFirstPublication(observation)) return { kind: 'first' };
   // If it already has the highest epoch, it was published manually, has new endpoints, or was demoted in between.
-  if (hasHighestEpoch(observation) || wasPromotedSince(input) || outranksEpochs(input))
-    return repeatPublication(observation) ?? { kind: 'adopt' };
-  const why = memory?.sawItselfSecondary
+  if (hasHighestEpoch(observation) || wasPromotedSince(input) || isPrimaryDespiteEpoch(input))
+    return planRepublication(observation) ?? { kind: 'adopt' };
+  const cause = state?.sawItselfSecondary
     ? 'but was last observed as SECONDARY at a different epoch'
     : 'but was never observed as SECONDARY';
-  return hold('PrimaryUnpublished', `${here} is PRIMARY, ${why}`, { region: here, override: [] });
+  return hold('PrimaryUnpublished', `${here} is PRIMARY, ${cause}`, { region: here, override: [] });
 };
 
 /**
  * A parameter that is older than this Region's last publication is a stale read or was restored. The primary has not
  * moved, so there is no need for a new epoch, a new cooldown or a page.
  */
-const repeatPublication = (observation: Observation): ReconcileAction | undefined => {
-  const [intent, own] = [ownIntent(observation), publishedHere(observation)];
-  const isBehind = intent?.publishedAt !== undefined && own !== undefined && compareEpochs(own.epoch, intent.epoch) < 0;
-  return isBehind && !sameEpoch(highestPublished(observation)?.epoch, intent.epoch)
+const planRepublication = (observation: Observation): ReconcileAction | undefined => {
+  const [intent, localParameter] = [getLocalIntent(observation), getLocalParameter(observation)];
+  const isParameterStale =
+    intent?.publishedAt !== undefined &&
+    localParameter !== undefined &&
+    compareEpochs(localParameter.epoch, intent.epoch) < 0;
+  return isParameterStale && !isSameEpoch(getHighestEpochParameter(observation)?.epoch, intent.epoch)
     ? { kind: 'finish', epoch: intent.epoch }
     : undefined;
 };
@@ -56,22 +61,22 @@ const repeatPublication = (observation: Observation): ReconcileAction | undefine
 /** Whether the orchestrator has published this Region's actual endpoints with the highest epoch. */
 export const isPublishedCorrectly = (observation: Observation): boolean => {
   const parameter = getEffectiveParameter(observation);
-  if (!parameter || !hasHighestEpoch(observation) || highestPublished(observation)?.byHand) return false;
-  const member = valueIfAnswered(observation.member);
-  const isReal = member === undefined || matchesEndpoints(parameter, member, observation.datastore.access.tls);
-  return isReal && publishedHere(observation) !== undefined;
+  if (!parameter || !hasHighestEpoch(observation) || getHighestEpochParameter(observation)?.byHand) return false;
+  const member = valueOrUndefined(observation.member);
+  const matchesCluster = member === undefined || matchesEndpoints(parameter, member, observation.datastore.access.tls);
+  return matchesCluster && getLocalParameter(observation) !== undefined;
 };
 
 /**
  * Whether this Region observed itself as SECONDARY at the highest epoch. If it is PRIMARY now, it was promoted after
  * that.
  */
-const wasPromotedSince = ({ observation, memory }: PlanInput): boolean =>
-  memory?.sawItselfSecondary === true && sameEpoch(memory.secondaryAtEpoch, highestReadEpoch(observation));
+const wasPromotedSince = ({ observation, memory: state }: PlanInput): boolean =>
+  state?.sawItselfSecondary === true && isSameEpoch(state.secondaryAtEpoch, getHighestReadEpoch(observation));
 
 /**
  * Whether every responsive Region reports this Region as the primary, and every shard accepts writes. The Region with
- * the highest epoch must also respond (see `unreachableSuccessor`). After a separation, the reported roles prove nothing,
+ * the highest epoch must also respond (see `findUnreachableSuccessor`). After a separation, the reported roles prove nothing,
  * because they describe only the rest of the Global Datastore, while clients belong to the cluster that left it.
  *
  * A change in progress may be another Region's promotion. However, the status also stays `modifying` for minutes after
@@ -80,21 +85,21 @@ const wasPromotedSince = ({ observation, memory }: PlanInput): boolean =>
 export const isUndisputed = (input: PlanInput): boolean => {
   const { observation, assessed } = input;
   const { roles, separated, change } = assessed.evidence;
-  const isAgreed = roles.primary === observation.here && checkRolesUnclear(assessed.evidence) === undefined;
+  const doRegionsAgree = roles.primary === observation.here && checkRolesUnclear(assessed.evidence) === undefined;
   const isSettled =
     separated === undefined &&
     ((change === undefined && !hasRecentCompetingPromotion(observation)) || wasPromotedSince(input));
-  return isAgreed && isSettled && acceptsWrites(observation);
+  return doRegionsAgree && isSettled && acceptsWrites(observation);
 };
 
 /** Whether another Region has published its own promotion so recently that the reported roles may predate it. */
 const hasRecentCompetingPromotion = ({ here, published, readAt }: Observation): boolean => {
-  const { primaryRegion = here } = { ...highestPublished({ published }) };
-  const remote = primaryRegion === here ? undefined : valueIfAnswered(published.get(primaryRegion));
+  const { primaryRegion = here } = { ...getHighestEpochParameter({ published }) };
+  const remote = primaryRegion === here ? undefined : valueOrUndefined(published.get(primaryRegion));
   return (
     remote?.primaryRegion === primaryRegion &&
     remote.promotedAt !== undefined &&
-    timestampAgeMs(remote.promotedAt, readAt) < staleViewMs
+    getTimestampAgeMs(remote.promotedAt, readAt) < staleViewMs
   );
 };
 
@@ -102,19 +107,21 @@ const hasRecentCompetingPromotion = ({ here, published, readAt }: Observation): 
  * Whether this Region is the undisputed primary even though the highest epoch points elsewhere. Epochs only order
  * publications, and never keep clients away from the cluster that accepts writes.
  */
-export const outranksEpochs = (input: PlanInput): boolean =>
-  isUndisputed(input) && highestReadEpoch(input.observation) !== undefined && !hasHighestEpoch(input.observation);
+export const isPrimaryDespiteEpoch = (input: PlanInput): boolean =>
+  isUndisputed(input) && getHighestReadEpoch(input.observation) !== undefined && !hasHighestEpoch(input.observation);
 
 /** Whether a parameter points to this Region with the highest epoch that can be read. */
 const hasHighestEpoch = (observation: Observation): boolean => {
-  const parameter = highestPublished(observation);
-  return parameter?.primaryRegion === observation.here && sameEpoch(parameter.epoch, highestReadEpoch(observation));
+  const parameter = getHighestEpochParameter(observation);
+  return (
+    parameter?.primaryRegion === observation.here && isSameEpoch(parameter.epoch, getHighestReadEpoch(observation))
+  );
 };
 
 /** Parameters with the same epoch differ if one of them was edited. In that case, the local parameter wins. */
 const getEffectiveParameter = (observation: Observation): PublishedEndpoint | undefined => {
-  const [own, highest] = [publishedHere(observation), highestPublished(observation)];
-  return sameEpoch(own?.epoch, highest?.epoch) ? own : highest;
+  const [localParameter, highest] = [getLocalParameter(observation), getHighestEpochParameter(observation)];
+  return isSameEpoch(localParameter?.epoch, highest?.epoch) ? localParameter : highest;
 };
 
 /**
@@ -122,4 +129,4 @@ const getEffectiveParameter = (observation: Observation): PublishedEndpoint | un
  * epoch. Any epoch stored next to the DNS record must be readable, because the new epoch has to be higher.
  */
 const isFirstPublication = (observation: Observation): boolean =>
-  isNewName(observation) && areAllResponding(observation) && observation.recordEpoch.outcome === 'answered';
+  isNeverPublished(observation) && areAllResponding(observation) && observation.recordEpoch.outcome === 'answered';

@@ -1,6 +1,6 @@
 import { acceptsWrites } from '../state/local-region.ts';
-import { getReportedPrimary, isLocalStandalone, publishedSeparation } from '../state/roles.ts';
-import { holdForWrites, type PlanInput, type ReconcileAction } from './action.ts';
+import { findPublishedSeparation, getReportedPrimary, isLocalStandalone } from '../state/roles.ts';
+import { holdForWriteFailure, type PlanInput, type ReconcileAction } from './action.ts';
 
 /**
  * Plans the action in any Region while a Region is published as separated. `Reconcile` never undoes a separation,
@@ -8,29 +8,29 @@ import { holdForWrites, type PlanInput, type ReconcileAction } from './action.ts
  * run.
  */
 export const planSeparated = ({ observation }: PlanInput): ReconcileAction | undefined => {
-  const parameter = publishedSeparation(observation);
+  const parameter = findPublishedSeparation(observation);
   if (!parameter) return undefined;
   const { here, groups, datastore } = observation;
-  const { primaryRegion: separated } = parameter;
+  const { primaryRegion: separatedRegionName } = parameter;
   const group = datastore.globalReplicationGroupId;
   const isPrimary = getReportedPrimary(groups.get(here)) === here;
   // A cluster that has left a Global Datastore can never rejoin it, so the Global Datastore was rebuilt or the
   // parameter was edited.
-  const isMemberAgain = getReportedPrimary(groups.get(separated)) === separated;
-  const remind = (detail: string): ReconcileAction => ({
+  const isMemberAgain = getReportedPrimary(groups.get(separatedRegionName)) === separatedRegionName;
+  const toReminder = (detail: string): ReconcileAction => ({
     kind: 'settled',
     parameter,
-    notice: { reason: 'Separated', detail, ...(isMemberAgain && { publishAgain: separated }) },
+    notice: { reason: 'Separated', detail, ...(isMemberAgain && { regionToRepublish: separatedRegionName }) },
   });
 
-  if (separated !== here) {
-    const rest = isPrimary
-      ? `${here} is PRIMARY of what remains of ${group} and accepts writes that never reach ${separated}`
+  if (separatedRegionName !== here) {
+    const remainder = isPrimary
+      ? `${here} is PRIMARY of what remains of ${group} and accepts writes that never reach ${separatedRegionName}`
       : `${here} hosts what remains of ${group}`;
-    return remind(`${separated} is published as separated; ${rest}`);
+    return toReminder(`${separatedRegionName} is published as separated; ${remainder}`);
   }
   if (!isLocalStandalone(observation))
-    return isPrimary ? remind(`${here} is still published as separated but is now PRIMARY of ${group}`) : undefined;
-  if (!parameter.byHand) return remind(`${here} left ${group} and accepts writes independently`);
-  return acceptsWrites(observation) ? { kind: 'adopt' } : holdForWrites(observation);
+    return isPrimary ? toReminder(`${here} is still published as separated but is now PRIMARY of ${group}`) : undefined;
+  if (!parameter.byHand) return toReminder(`${here} left ${group} and accepts writes independently`);
+  return acceptsWrites(observation) ? { kind: 'adopt' } : holdForWriteFailure(observation);
 };

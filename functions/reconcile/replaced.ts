@@ -4,14 +4,14 @@ import type { Successor } from '../contract/evidence.ts';
 import { redisKeys } from '../contract/names.ts';
 import { hasWritableNode } from '../decision/replication.ts';
 import type { Problem, ProblemName } from '../problems/problem.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { mayAct } from '../state/automation-switch.ts';
-import { highestReadEpoch } from '../state/journal-behind.ts';
+import { getHighestReadEpoch } from '../state/journal-behind.ts';
 import type { Observation } from '../state/observation.ts';
-import { publishedHere } from '../state/published-parameter.ts';
+import { getLocalParameter } from '../state/published-parameter.ts';
 import { describeSuccessor, findSuccessor } from '../state/successor.ts';
 import type { PlannedPass } from './pass.ts';
-import { describeAutomationOff } from './unsettled.ts';
+import { describeAutomationOff } from './unresolved.ts';
 
 /**
  * Returns the epoch to write to the key in this Region's cache, if another Region has published its endpoint as the
@@ -19,10 +19,10 @@ import { describeAutomationOff } from './unsettled.ts';
  */
 export const getFencingEpoch = ({
   observation,
-  memory,
+  memory: state,
 }: Pick<PlannedPass, 'observation' | 'memory'>): Epoch | undefined => {
   if (!mayFence(observation)) return undefined;
-  const successor = findSuccessor({ ...observation, memory });
+  const successor = findSuccessor({ ...observation, memory: state });
   return successor?.hearsay ? undefined : successor?.epoch;
 };
 
@@ -32,9 +32,11 @@ export const getFencingEpoch = ({
  */
 export const mayBeReplacedUndetected = (observation: Observation): boolean => {
   const { here, published } = observation;
-  const isLeading =
-    publishedHere(observation)?.primaryRegion === here && highestReadEpoch(observation)?.region === here;
-  return mayFence(observation) && isLeading && [...published.values()].some(({ outcome }) => outcome === 'dark');
+  const isPublishedPrimary =
+    getLocalParameter(observation)?.primaryRegion === here && getHighestReadEpoch(observation)?.region === here;
+  return (
+    mayFence(observation) && isPublishedPrimary && [...published.values()].some(({ outcome }) => outcome === 'dark')
+  );
 };
 
 const mayFence = ({ datastore, automation }: Observation): boolean =>
@@ -44,10 +46,10 @@ const mayFence = ({ datastore, automation }: Observation): boolean =>
  * Returns the successor that must be paged, because this Region's cache may still accept writes and this pass will not
  * stop that.
  */
-export const successorToPage = ({ action, observation, assessed }: PlannedPass): Successor | undefined => {
+export const findSuccessorToPage = ({ action, observation, assessed }: PlannedPass): Successor | undefined => {
   const { successor, separated } = assessed.evidence;
   const isUnresolved = action.kind === 'settled' || (action.kind === 'hold' && action.reason !== 'RunAtWork');
-  const isWritable = hasWritableNode(observation) || valueIfAnswered(observation.touch)?.remote?.wrote === true;
+  const isWritable = hasWritableNode(observation) || valueOrUndefined(observation.touch)?.remote?.wrote === true;
   // The separation page has its own instructions.
   const isReported = separated !== undefined && action.kind === 'settled';
   return isUnresolved && isWritable && !isReported ? successor : undefined;
@@ -66,14 +68,17 @@ const symptoms: readonly ProblemName[] = ['RolesUnclear', 'Unconfirmed', 'Primar
  * Returns the problems of a pass. If this Region has or may have been replaced, the first problem tells the operator
  * what to do.
  */
-export const withSuccessor = (planned: PlannedPass, { problems, announced }: PassResult): readonly Problem[] => {
-  const { observation, assessed } = planned;
+export const withSuccessor = (
+  pass: PlannedPass,
+  { problems, announced: announcedEpoch }: PassResult,
+): readonly Problem[] => {
+  const { observation, assessed } = pass;
   // A cache that is down may recover and accept writes, and a problem that was already paged would not be paged again
   // at that point.
-  const isUnclear =
+  const areRolesUnclear =
     assessed.evidence.roles.here === 'PRIMARY' &&
     problems.some(({ reason, isMuted }) => reason === 'RolesUnclear' && !isMuted);
-  const successor = isUnclear ? assessed.evidence.successor : successorToPage(planned);
+  const successor = areRolesUnclear ? assessed.evidence.successor : findSuccessorToPage(pass);
   // `NotDemoted` is based on what ElastiCache itself reports, and already gives the operator everything they need.
   if (!successor || problems.some(({ reason }) => reason === 'NotDemoted')) return problems;
   const symptom: Problem = problems.find(({ reason }) => symptoms.includes(reason)) ?? {
@@ -82,8 +87,11 @@ export const withSuccessor = (planned: PlannedPass, { problems, announced }: Pas
   };
   const guidance = successor.hearsay
     ? adviseOnIndirectEvidence(observation, successor)
-    : adviseOnPublishedSuccessor(observation, successor, announced);
-  return [{ ...symptom, ...guidance, requests: [], isMuted: false }, ...problems.filter((each) => each !== symptom)];
+    : adviseOnPublishedSuccessor(observation, successor, announcedEpoch);
+  return [
+    { ...symptom, ...guidance, requests: [], isMuted: false },
+    ...problems.filter((problem) => problem !== symptom),
+  ];
 };
 
 type Guidance = Pick<Problem, 'todo' | 'facts'>;
@@ -91,11 +99,11 @@ type Guidance = Pick<Problem, 'todo' | 'facts'>;
 const adviseOnPublishedSuccessor = (
   observation: Observation,
   { epoch }: Successor,
-  announced: Epoch | undefined,
+  announcedEpoch: Epoch | undefined,
 ): Guidance => {
   const { here } = observation;
   const { region: successorRegion } = epoch;
-  const isMisleading = publishedHere(observation)?.primaryRegion === here;
+  const isParameterStale = getLocalParameter(observation)?.primaryRegion === here;
   return {
     todo: withStatement(
       'StrayWrites',
@@ -103,19 +111,19 @@ const adviseOnPublishedSuccessor = (
     ),
     facts: [
       `${successorRegion} was promoted after ${here}. When the two Regions reconnect, ${here} will resync from it and lose its own writes.`,
-      ...keyLines(observation, announced),
-      ...(isMisleading ? [`The parameter in ${here} still points to ${here}.`] : []),
+      ...describePrimaryKey(observation, announcedEpoch),
+      ...(isParameterStale ? [`The parameter in ${here} still points to ${here}.`] : []),
       `Publish ${here} only if ${successorRegion} is permanently lost. See the runbook for the command.`,
     ],
   };
 };
 
-const keyLines = (observation: Observation, announced: Epoch | undefined): string[] => {
+const describePrimaryKey = (observation: Observation, announcedEpoch: Epoch | undefined): string[] => {
   const { here, automation } = observation;
-  if (!announced) return [];
+  if (!announcedEpoch) return [];
   const key = `The key ${redisKeys.primary} in ${here}`;
-  if (announced.region !== here)
-    return [`${key} points to ${announced.region}, so clients that follow it do not write to ${here}.`];
+  if (announcedEpoch.region !== here)
+    return [`${key} points to ${announcedEpoch.region}, so clients that follow it do not write to ${here}.`];
   return [
     `${key} still points to ${here}${mayAct(automation) ? '' : `, because ${describeAutomationOff(observation)}`}.`,
   ];
@@ -123,7 +131,7 @@ const keyLines = (observation: Observation, announced: Epoch | undefined): strin
 
 const adviseOnIndirectEvidence = (
   { here }: Observation,
-  { epoch: { region: successorRegion }, hearsay }: Successor,
+  { epoch: { region: successorRegion }, hearsay: indirectSource }: Successor,
 ): Guidance => ({
   todo: withStatement(
     'MayBePrimary',
@@ -131,7 +139,7 @@ const adviseOnIndirectEvidence = (
     successorRegion,
   ),
   facts: [
-    hearsay === 'key'
+    indirectSource === 'key'
       ? `Clients that follow the key do not write to ${here}.`
       : `Writes to ${here} have not been stopped.`,
     `If ${successorRegion} has not taken over or is permanently lost, follow the steps in the runbook.`,

@@ -4,27 +4,27 @@ import { decide } from '../decision/decide.ts';
 import { findGuardViolations, guardTable } from '../decision/guards.ts';
 import type { PassAssessment } from '../health/assess-observation.ts';
 import { minuteMs } from '../shared/time.ts';
-import { isApprovalObsolete } from '../state/claim.ts';
+import { isApprovalObsolete } from '../state/lock.ts';
 import type { ObservedPass, Retrigger } from './pass.ts';
 
 /** Passes start a minute apart, or slightly less. */
-const earlyMs = 15_000;
+const schedulerJitterMs = 15_000;
 /** The delays between failover runs are 1, 2, 4, 8 and then 15 minutes. */
-const longestRunPauseMs = 15 * minuteMs;
+const maxBackoffMs = 15 * minuteMs;
 /**
  * While `Reconcile` finds nothing that blocks a promotion, this many runs start a minute apart before the backoff
  * begins.
  */
-const quickRuns = 10;
+const runsBeforeBackoff = 10;
 
 /** Whether a run has just started, and none started in the previous two minutes. */
-export const isFreshStart = (before: Retrigger | undefined, { lastAttemptAt }: Retrigger): boolean => {
-  if (lastAttemptAt === undefined || lastAttemptAt === before?.lastAttemptAt) return false;
-  const last = before?.lastAttemptAt;
-  return last === undefined || Date.parse(lastAttemptAt) - Date.parse(last) > 2 * minuteMs;
+export const isFreshStart = (previous: Retrigger | undefined, { lastAttemptAt }: Retrigger): boolean => {
+  if (lastAttemptAt === undefined || lastAttemptAt === previous?.lastAttemptAt) return false;
+  const previousAttemptAt = previous?.lastAttemptAt;
+  return previousAttemptAt === undefined || Date.parse(lastAttemptAt) - Date.parse(previousAttemptAt) > 2 * minuteMs;
 };
 
-interface Plan {
+interface RetriggerPlan {
   readonly start: boolean;
   readonly memory: Retrigger;
 }
@@ -35,24 +35,33 @@ interface Plan {
  * outage lasts, unless the automation switch forbids it or a run is in progress. A run that is only waiting for
  * approval does not block an automatic run.
  */
-export const planRetrigger = ({ observation, assessed, memory, isClaimed }: ObservedPass, now: Date): Plan => {
+export const planRetrigger = (
+  { observation, assessed, memory: state, isLocked }: ObservedPass,
+  now: Date,
+): RetriggerPlan => {
   const { automation, datastore, incident } = observation;
-  const { seen, isReady } = detectOutage(assessed, { policy: datastore.policy, downSince: memory?.downSince, now });
+  const { seen: detection, isReady } = detectOutage(assessed, {
+    policy: datastore.policy,
+    downSince: state?.downSince,
+    now,
+  });
   const mayTakeOver =
     incident.claim?.yielding === true &&
     automation === 'auto' &&
     isReady &&
     !isSeparationRequested(incident.approval, now);
-  const isOn = automation !== 'off' && automation !== 'unreadable';
-  const mayStart = isOn && (!isClaimed || mayTakeOver || isApprovalObsolete(incident));
+  const isAutomationOn = automation !== 'off' && automation !== 'unreadable';
+  const mayStart = isAutomationOn && (!isLocked || mayTakeOver || isApprovalObsolete(incident));
   // A run in progress detects changes itself. When automation is turned back on, start a run immediately.
-  const prospect =
-    seen === 'seen' && (mayStart || !isOn) ? expectedDecision({ observation, assessed }, now) : undefined;
-  return retrigger(memory, { outage: seen, mayStart, isReady, prospect, now });
+  const expectedAction =
+    detection === 'seen' && (mayStart || !isAutomationOn)
+      ? describeExpectedDecision({ observation, assessed }, now)
+      : undefined;
+  return scheduleNextRun(state, { outage: detection, mayStart, isReady, prospect: expectedAction, now });
 };
 
 /** Describes what an automatic run would do now, and the guards that it would hit. */
-const expectedDecision = (
+const describeExpectedDecision = (
   { observation, assessed: { evidence } }: Pick<ObservedPass, 'observation' | 'assessed'>,
   now: Date,
 ): string => {
@@ -83,22 +92,22 @@ interface OutageObservation {
  * Schedules runs with exponential backoff, which is reset only by a check that shows that the outage has ended. If the
  * expected action of a run changes to anything other than a hold, the delay drops back to a minute.
  */
-export const retrigger = (before: Retrigger | undefined, observed: OutageObservation): Plan => {
-  const { outage, mayStart, isReady, prospect = before?.prospect, now } = observed;
+export const scheduleNextRun = (previous: Retrigger | undefined, observed: OutageObservation): RetriggerPlan => {
+  const { outage, mayStart, isReady, prospect: expectedAction = previous?.prospect, now } = observed;
   if (outage === 'not') return { start: false, memory: { attempts: 0 } };
-  const { attempts = 0, downSince = now.toISOString(), lastAttemptAt } = before ?? {};
-  const isNew = prospect !== before?.prospect && prospect !== 'hold';
-  const doublings = isNew ? 0 : Math.max(0, attempts - 1 - (isReady ? quickRuns : 0));
-  const pauseMs = Math.min(minuteMs * 2 ** doublings, longestRunPauseMs) - earlyMs;
-  const sinceMs = lastAttemptAt === undefined ? pauseMs : now.getTime() - Date.parse(lastAttemptAt);
+  const { attempts = 0, downSince = now.toISOString(), lastAttemptAt } = previous ?? {};
+  const hasDecisionChanged = expectedAction !== previous?.prospect && expectedAction !== 'hold';
+  const doublings = hasDecisionChanged ? 0 : Math.max(0, attempts - 1 - (isReady ? runsBeforeBackoff : 0));
+  const delayMs = Math.min(minuteMs * 2 ** doublings, maxBackoffMs) - schedulerJitterMs;
+  const elapsedMs = lastAttemptAt === undefined ? delayMs : now.getTime() - Date.parse(lastAttemptAt);
   // An attempt with a future timestamp is invalid, and must not suppress new runs.
-  const start = outage === 'seen' && mayStart && (sinceMs >= pauseMs || sinceMs < -minuteMs);
+  const shouldStart = outage === 'seen' && mayStart && (elapsedMs >= delayMs || elapsedMs < -minuteMs);
   // A changed action counts as new until a run is started for it.
-  const storedProspect = isNew && !start ? before?.prospect : prospect;
-  const runs = start
+  const storedAction = hasDecisionChanged && !shouldStart ? previous?.prospect : expectedAction;
+  const runs = shouldStart
     ? { attempts: attempts + 1, lastAttemptAt: now.toISOString() }
     : { attempts, ...(lastAttemptAt && { lastAttemptAt }) };
-  return { start, memory: { downSince, ...runs, ...(storedProspect && { prospect: storedProspect }) } };
+  return { start: shouldStart, memory: { downSince, ...runs, ...(storedAction && { prospect: storedAction }) } };
 };
 
 /**
@@ -113,8 +122,8 @@ export const detectOutage = (
   { policy, downSince, now }: { policy: Policy; downSince: string | undefined; now: Date },
 ): { readonly seen: OutageDetection; readonly isReady: boolean } => {
   const isTarget = evidence.roles.here === 'SECONDARY';
-  const isOver = situation.name === 'separated' || situation.availability.state === 'served';
-  if (isOver || evidence.roles.here === 'PRIMARY') return { seen: 'not', isReady: false };
+  const hasOutageEnded = situation.name === 'separated' || situation.availability.state === 'served';
+  if (hasOutageEnded || evidence.roles.here === 'PRIMARY') return { seen: 'not', isReady: false };
   const at = now.getTime();
   const blockers = findGuardViolations(evidence, policy, at).filter(
     // A run may find more confirmations than this pass.

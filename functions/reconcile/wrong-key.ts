@@ -4,11 +4,11 @@ import type { Region } from '../contract/region.ts';
 import type { Announcement } from '../contract/touch.ts';
 import type { Problem } from '../problems/problem.ts';
 import { findAnnouncementProblem } from '../publication/announcement.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
 import { mayAct } from '../state/automation-switch.ts';
 import type { Observation } from '../state/observation.ts';
-import { highestPublished, unreadParameters } from '../state/published-parameter.ts';
+import { getHighestEpochParameter, listUnreadableParameterRegions } from '../state/published-parameter.ts';
 import { isLocalStandalone } from '../state/roles.ts';
 import type { PlanInput } from './action.ts';
 import { isUndisputed } from './plan-primary.ts';
@@ -17,7 +17,7 @@ import { isUndisputed } from './plan-primary.ts';
  * Whether this Region, whose endpoint is published and accepts writes, may overwrite a key that points to another
  * Region.
  */
-export const mayOverruleKey = (input: PlanInput): boolean =>
+export const mayOverwriteKey = (input: PlanInput): boolean =>
   mayAct(input.observation.automation) &&
   doMembersRespond(input.observation) &&
   (isUndisputed(input) || isLastMember(input));
@@ -28,7 +28,9 @@ export const mayOverruleKey = (input: PlanInput): boolean =>
  */
 const doMembersRespond = (observation: Observation): boolean =>
   [...observation.groups].every(([region, { outcome }]) =>
-    hasLeft(observation, region) ? !unreadParameters(observation).includes(region) : outcome === 'answered',
+    hasLeft(observation, region)
+      ? !listUnreadableParameterRegions(observation).includes(region)
+      : outcome === 'answered',
   );
 
 /** The `primary-only` status is permanent and cannot hide a promotion. */
@@ -47,18 +49,18 @@ export const findKeyToSeparatedCluster = (
   announcement: Announcement,
 ): Problem | undefined => {
   const { epoch } = announcement;
-  const published = highestPublished(observation)?.epoch;
+  const published = getHighestEpochParameter(observation)?.epoch;
   if (!epoch || !published || !outranks(epoch, published) || !hasLeft(observation, epoch.region)) return undefined;
-  const [left, primary] = [epoch.region, published.region];
+  const [separatedRegion, primary] = [epoch.region, published.region];
   return {
     reason: 'PrimaryNotAnnounced',
-    detail: `${findAnnouncementProblem(announcement, published)}, and ${left} has left the Global Datastore`,
+    detail: `${findAnnouncementProblem(announcement, published)}, and ${separatedRegion} has left the Global Datastore`,
     todo: withStatement(
       'StrayWrites',
-      `Clients that follow the key may be writing to ${left}. To keep them there, publish ${left} as separated. Otherwise, set the key in ${observation.here} to ${primary}, as described in the runbook.`,
+      `Clients that follow the key may be writing to ${separatedRegion}. To keep them there, publish ${separatedRegion} as separated. Otherwise, set the key in ${observation.here} to ${primary}, as described in the runbook.`,
     ),
     facts: [
-      `Writes to ${left} never reach ${primary}. Copy any data that you need before you delete the cluster in ${left}.`,
+      `Writes to ${separatedRegion} never reach ${primary}. Copy any data that you need before you delete the cluster in ${separatedRegion}.`,
     ],
     // A delay would also mute the problem while the primary is down, which is when clients are most likely to use this
     // Region.
@@ -72,6 +74,6 @@ const outranks = (epoch: Epoch, published: Epoch): boolean =>
 const hasLeft = (observation: Observation, region: Region): boolean => {
   const { here, groups, datastore } = observation;
   if (region === here) return isLocalStandalone(observation);
-  const members = valueIfAnswered(groups.get(here))?.members;
-  return region in datastore.replicationGroups && members?.every((each) => each.region !== region) === true;
+  const members = valueOrUndefined(groups.get(here))?.members;
+  return region in datastore.replicationGroups && members?.every((member) => member.region !== region) === true;
 };

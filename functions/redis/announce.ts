@@ -1,9 +1,9 @@
-import { Epoch, highestCounter } from '../contract/epoch.ts';
+import { Epoch, maxEpochCounter } from '../contract/epoch.ts';
 import { redisKeys } from '../contract/names.ts';
 import type { Announcement } from '../contract/touch.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
 import { compareEpochs, formatEpoch, parseEpoch } from '../shared/epoch.ts';
-import { refusalOrThrow } from '../shared/redis-errors.ts';
+import { getReplyCodeOrThrow } from '../shared/redis-errors.ts';
 import { readValue } from './garbled-values.ts';
 
 /**
@@ -16,14 +16,15 @@ import { readValue } from './garbled-values.ts';
  */
 export const announceOnShard = async (
   node: CacheConnection,
-  wanted: 'read' | Epoch,
+  request: 'read' | Epoch,
 ): Promise<Announcement | undefined> => {
-  const found = await readKey(node);
-  if (found === undefined || wanted === 'read') return found;
-  if (found.epoch && compareEpochs(found.epoch, wanted) >= 0 && wanted.counter < highestCounter) return found;
-  return node.call('SET', redisKeys.primary, formatEpoch(wanted)).then(
-    () => ({ epoch: wanted }),
-    (error: unknown) => ({ ...found, refusal: refusalOrThrow(error) }),
+  const announcement = await readKey(node);
+  if (announcement === undefined || request === 'read') return announcement;
+  if (announcement.epoch && compareEpochs(announcement.epoch, request) >= 0 && request.counter < maxEpochCounter)
+    return announcement;
+  return node.call('SET', redisKeys.primary, formatEpoch(request)).then(
+    () => ({ epoch: request }),
+    (error: unknown) => ({ ...announcement, refusal: getReplyCodeOrThrow(error) }),
   );
 };
 
@@ -33,8 +34,8 @@ const readKey = async (node: CacheConnection): Promise<Announcement | undefined>
     const { data: epoch } = Epoch.safeParse(parseEpoch(String(await readValue(node, redisKeys.primary))));
     return epoch ? { epoch } : {};
   } catch (error) {
-    const refusal = refusalOrThrow(error);
-    return refusal === 'MOVED' || refusal === 'ASK' ? undefined : { refusal };
+    const errorCode = getReplyCodeOrThrow(error);
+    return errorCode === 'MOVED' || errorCode === 'ASK' ? undefined : { refusal: errorCode };
   }
 };
 

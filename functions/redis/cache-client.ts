@@ -6,13 +6,13 @@ import type { Node } from '../middleware/cache-network.ts';
 import type { GuardedConnection } from './garbled-values.ts';
 import { maxClientsPattern } from './handshake.ts';
 import { ReplyGuard } from './reply-guard.ts';
-import { within } from './timeout.ts';
+import { withWaitTimeout } from './timeout.ts';
 
 /**
  * Creates an ioredis client with all automatic behaviour disabled: no retries, queueing, reconnection or implicit
  * commands. Credentials are sent as a plain command, so that a rejection is a normal reply.
  */
-export const cacheClient = (node: Node, { target, deadlineMs }: { target: Target; deadlineMs: number }) => {
+export const createCacheClient = (node: Node, { target, deadlineMs }: { target: Target; deadlineMs: number }) => {
   const guard = new ReplyGuard();
   const client = new Redis(buildOptions(node, { target, guard }));
   // A failed call only reports that the connection closed. This event provides the cause.
@@ -24,20 +24,20 @@ export const cacheClient = (node: Node, { target, deadlineMs }: { target: Target
   // ioredis drops this message, because it does not belong to a command.
   client.once('connect', () => {
     client.stream.once('data', (chunk: Buffer) => {
-      const [, refusal] = maxClientsPattern.exec(chunk.toString()) ?? [];
-      if (refusal !== undefined) closeCause = Object.assign(new Error(refusal), { name: 'ReplyError' });
+      const [, errorMessage] = maxClientsPattern.exec(chunk.toString()) ?? [];
+      if (errorMessage !== undefined) closeCause = Object.assign(new Error(errorMessage), { name: 'ReplyError' });
     });
   });
   const rethrowSanitised = (error: unknown): never => {
-    throw withoutSecrets(error, { why: closeCause, password: target.credentials?.password });
+    throw redactError(error, { why: closeCause, password: target.credentials?.password });
   };
 
   const connection: GuardedConnection & { ready: () => Promise<void> } = {
     ready: () => client.connect().catch(rethrowSanitised),
     call: (command, ...args) => {
       guard.ask(command === 'GET' ? String(args[0]) : undefined);
-      sendTogether(client.stream);
-      return within(deadlineMs, command, client.call(command, ...args).catch(rethrowSanitised));
+      batchWrites(client.stream);
+      return withWaitTimeout(deadlineMs, command, client.call(command, ...args).catch(rethrowSanitised));
     },
     close: () => client.disconnect(),
     largeKey: () => guard.largeKey,
@@ -46,7 +46,7 @@ export const cacheClient = (node: Node, { target, deadlineMs }: { target: Target
 };
 
 /** Sends commands that are issued together in a single packet. Each packet costs a system call and a TLS record. */
-const sendTogether = (stream: net.Socket): void => {
+const batchWrites = (stream: net.Socket): void => {
   stream.cork();
   process.nextTick(() => stream.uncork());
 };
@@ -54,12 +54,12 @@ const sendTogether = (stream: net.Socket): void => {
 const buildOptions = ({ host, port, servername }: Node, { target, guard }: { target: Target; guard: ReplyGuard }) => {
   const { tls, ca } = target;
   // A certificate is verified against a host name, never against an IP address.
-  const secure = tls && {
+  const tlsOptions = tls && {
     tls: { ...(net.isIP(servername) === 0 && { servername }), secureContext: getSecureContext(ca) },
   };
   return {
-    ...secure,
-    Connector: guardedConnector({ host, port, ...secure }, guard),
+    ...tlsOptions,
+    Connector: createGuardedConnector({ host, port, ...tlsOptions }, guard),
     protocol: 2,
     lazyConnect: true,
     enableReadyCheck: false,
@@ -93,7 +93,7 @@ const getSecureContext = (ca: string | undefined): SecureContext => {
  * Copies an error without the failed command. ioredis attaches the command, which may be AUTH with its password. The
  * password is also removed from the message, because a server may quote it in response to any command.
  */
-const withoutSecrets = (
+const redactError = (
   error: unknown,
   { why: closeCause, password }: { why: Error | undefined; password: string | undefined },
 ): Error => {
@@ -112,7 +112,7 @@ interface Address {
  * The client's connector. Every incoming byte passes through the guard first. If the guard rejects the data, the
  * connection is closed.
  */
-const guardedConnector = ({ host, port, tls: secure }: Address, guard: ReplyGuard) =>
+const createGuardedConnector = ({ host, port, tls: tlsOptions }: Address, guard: ReplyGuard) =>
   class extends AbstractConnector {
     constructor() {
       super(disconnectTimeoutMs);
@@ -120,7 +120,7 @@ const guardedConnector = ({ host, port, tls: secure }: Address, guard: ReplyGuar
 
     override async connect(): Promise<net.Socket | tls.TLSSocket> {
       this.connecting = true;
-      const stream = secure ? tls.connect({ host, port, ...secure }) : net.connect({ host, port });
+      const stream = tlsOptions ? tls.connect({ host, port, ...tlsOptions }) : net.connect({ host, port });
       this.stream = stream;
       stream.once('error', (error) => {
         this.firstError = error;
@@ -133,7 +133,7 @@ const guardedConnector = ({ host, port, tls: secure }: Address, guard: ReplyGuar
 /** How long a closed connection may take to shut down gracefully, in milliseconds. */
 const disconnectTimeoutMs = 1;
 
-const unreadableReplyError = (problem: string): Error =>
+const createUnreadableReplyError = (problem: string): Error =>
   Object.assign(new Error(`the server at this address is not a cache: ${problem}`), { name: 'UnreadableReply' });
 
 /** Checks the data before any listener receives it, because a listener may throw on it or buffer it. */
@@ -143,7 +143,7 @@ const guardStream = (stream: net.Socket, guard: ReplyGuard): void => {
     const problem = chunk === null ? undefined : guard.check(chunk);
     if (guard.largeKey !== undefined) stream.destroy();
     else if (problem === undefined) return push(chunk, encoding);
-    else stream.destroy(unreadableReplyError(problem));
+    else stream.destroy(createUnreadableReplyError(problem));
     return false;
   };
 };

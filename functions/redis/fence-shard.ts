@@ -6,7 +6,7 @@ import { parseReplicationInfo } from '../shared/replication-info.ts';
 import { readValue } from './garbled-values.ts';
 
 /** The TTL of a marker. It outlives the longest promotion, and the marker is deleted when the fence is lowered. */
-const markTtlMs = 3_900_000;
+const markerTtlMs = 3_900_000;
 /** The TTL of a marker that only measures replication lag. */
 const trialTtlMs = 10_000;
 
@@ -21,16 +21,22 @@ interface FenceCommand extends Pick<FenceRequest, 'act' | 'mark' | 'count'> {
  */
 export const fenceShard = async (
   node: CacheConnection,
-  { tag, order, codeOf }: { tag: string; order: FenceCommand; codeOf: (error: unknown) => string },
+  {
+    tag,
+    order: command,
+    codeOf: getErrorCode,
+  }: { tag: string; order: FenceCommand; codeOf: (error: unknown) => string },
 ): Promise<FencedShard> => {
-  const done = await actions[order.act](node, tag, order).catch((error: unknown) => ({ refusal: codeOf(error) }));
-  const [server, replication, persistence, found] = await Promise.all([
+  const actionResult = await actions[command.act](node, tag, command).catch((error: unknown) => ({
+    refusal: getErrorCode(error),
+  }));
+  const [server, replication, persistence, markerState] = await Promise.all([
     node.call('INFO', 'server'),
     node.call('INFO', 'replication'),
-    order.count ? node.call('INFO', 'persistence') : '',
-    readMark(node, tag, order).catch((error: unknown) => {
+    command.count ? node.call('INFO', 'persistence') : '',
+    readMarker(node, tag, command).catch((error: unknown) => {
       // While a node is loading data from its new primary, it reports its role but cannot read the marker.
-      if (order.act !== 'renew' || classifyCacheFailure(error).refusal !== 'LOADING') throw error;
+      if (command.act !== 'renew' || classifyCacheFailure(error).refusal !== 'LOADING') throw error;
       return { marked: false };
     }),
   ]);
@@ -38,11 +44,11 @@ export const fenceShard = async (
   return {
     shard: tag,
     role,
-    ...found,
+    ...markerState,
     ...parseIdentity(String(server)),
     ...(offset && { position: offset.position }),
     ...parseChanges(String(persistence)),
-    ...done,
+    ...actionResult,
   };
 };
 
@@ -50,10 +56,10 @@ export const fenceShard = async (
 type FenceAction = (
   node: CacheConnection,
   tag: string,
-  order: FenceCommand,
+  command: FenceCommand,
 ) => Promise<Pick<FencedShard, 'changesBefore'> | undefined>;
 
-const pause = (leaseMs: number) => ['CLIENT', 'PAUSE', leaseMs, 'WRITE'] as const;
+const buildPauseCommand = (leaseMs: number) => ['CLIENT', 'PAUSE', leaseMs, 'WRITE'] as const;
 
 /**
  * Runs the commands in one transaction, atomically and with no other client's commands in between. Resolves to their
@@ -69,24 +75,24 @@ const runTransaction = async (
     node.call('EXEC'),
   ]);
   const replies: readonly unknown[] = [results.at(-1)].flat();
-  const failed = replies.find((reply) => reply instanceof Error);
-  if (failed) throw failed;
+  const firstError = replies.find((reply) => reply instanceof Error);
+  if (firstError) throw firstError;
   return replies;
 };
 
-const pluggedValue = (mark: string): string => `${mark}/plug`;
+const getPluggedValue = (mark: string): string => `${mark}/plug`;
 
-const readMark = async (
+const readMarker = async (
   node: CacheConnection,
   tag: string,
   { mark }: FenceCommand,
 ): Promise<Pick<FencedShard, 'marked' | 'plugged'>> => {
   const value = await readValue(node, redisKeys.fence(tag, mark));
-  return value === pluggedValue(mark) ? { marked: true, plugged: true } : { marked: value === mark };
+  return value === getPluggedValue(mark) ? { marked: true, plugged: true } : { marked: value === mark };
 };
 
-const isOurs = async (node: CacheConnection, tag: string, order: FenceCommand): Promise<boolean> =>
-  (await readMark(node, tag, order)).marked;
+const hasOurMarker = async (node: CacheConnection, tag: string, command: FenceCommand): Promise<boolean> =>
+  (await readMarker(node, tag, command)).marked;
 
 const readRole = async (node: CacheConnection): Promise<FencedShard['role']> =>
   parseReplicationInfo(String(await node.call('INFO', 'replication'))).role;
@@ -94,54 +100,58 @@ const readRole = async (node: CacheConnection): Promise<FencedShard['role']> =>
 const actions: Readonly<Record<FenceRequest['act'], FenceAction>> = {
   try: async (node, tag, { mark }) => {
     // If the server queues the command, the user has permission to run it. DISCARD then drops it without any effect.
-    await Promise.all([node.call('MULTI'), node.call(...pause(1)), node.call('DISCARD')]);
+    await Promise.all([node.call('MULTI'), node.call(...buildPauseCommand(1)), node.call('DISCARD')]);
     await node.call('SET', redisKeys.fence(tag, mark), mark, 'PX', trialTtlMs);
   },
 
   raise: async (node, tag, { mark, leaseMs }) => {
     if (leaseMs > 0)
-      await runTransaction(node, [['SET', redisKeys.fence(tag, mark), mark, 'PX', markTtlMs], pause(leaseMs)]);
+      await runTransaction(node, [
+        ['SET', redisKeys.fence(tag, mark), mark, 'PX', markerTtlMs],
+        buildPauseCommand(leaseMs),
+      ]);
   },
 
-  renew: async (node, tag, order) => {
+  renew: async (node, tag, command) => {
     // Writes that are waiting on this node get READONLY, so its clients move on, and the node resumes replicating. The
     // marker is not checked, because it cannot be read while the node is loading data from its new primary.
     if ((await readRole(node)) === 'slave') await node.call('CLIENT', 'UNPAUSE');
-    else if (order.leaseMs > 0 && (await isOurs(node, tag, order))) await node.call(...pause(order.leaseMs));
+    else if (command.leaseMs > 0 && (await hasOurMarker(node, tag, command)))
+      await node.call(...buildPauseCommand(command.leaseMs));
   },
 
-  lower: async (node, tag, order) => {
-    if (!(await isOurs(node, tag, order))) return;
+  lower: async (node, tag, command) => {
+    if (!(await hasOurMarker(node, tag, command))) return;
     await node.call('CLIENT', 'UNPAUSE');
-    await node.call('DEL', redisKeys.fence(tag, order.mark));
+    await node.call('DEL', redisKeys.fence(tag, command.mark));
   },
 
   find: async () => {},
 
-  hold: async (node, tag, order) => {
-    if (!(await isOurs(node, tag, order))) return;
+  hold: async (node, tag, command) => {
+    if (!(await hasOurMarker(node, tag, command))) return;
     // A node that someone has promoted must accept writes.
     if ((await readRole(node)) !== 'slave') await node.call('CLIENT', 'UNPAUSE');
-    else if (order.leaseMs > 0) await node.call(...pause(order.leaseMs));
+    else if (command.leaseMs > 0) await node.call(...buildPauseCommand(command.leaseMs));
   },
 
-  release: async (node, tag, order) => {
-    if (await isOurs(node, tag, order)) await node.call('CLIENT', 'UNPAUSE');
+  release: async (node, tag, command) => {
+    if (await hasOurMarker(node, tag, command)) await node.call('CLIENT', 'UNPAUSE');
   },
 
-  plug: async (node, tag, order) => {
-    const { mark, leaseMs } = order;
-    if (leaseMs <= 0 || !(await isOurs(node, tag, order))) return undefined;
-    const write = ['SET', redisKeys.fence(tag, mark), pluggedValue(mark), 'PX', markTtlMs] as const;
+  plug: async (node, tag, command) => {
+    const { mark, leaseMs } = command;
+    if (leaseMs <= 0 || !(await hasOurMarker(node, tag, command))) return undefined;
+    const write = ['SET', redisKeys.fence(tag, mark), getPluggedValue(mark), 'PX', markerTtlMs] as const;
     // These calls are sent in one packet, and a server finishes a packet before it serves the waiting clients. The
     // change count shows whether a client got in between anyway. The final pause applies even if the transaction is
     // rejected.
-    const [, [before]] = await Promise.all([
+    const [, [persistenceInfo]] = await Promise.all([
       node.call('CLIENT', 'UNPAUSE'),
-      runTransaction(node, [['INFO', 'persistence'], write, pause(leaseMs)]),
-      node.call(...pause(leaseMs)),
+      runTransaction(node, [['INFO', 'persistence'], write, buildPauseCommand(leaseMs)]),
+      node.call(...buildPauseCommand(leaseMs)),
     ]);
-    const { changes } = parseChanges(String(before));
+    const { changes } = parseChanges(String(persistenceInfo));
     return changes && { changesBefore: changes };
   },
 };

@@ -6,7 +6,7 @@ import { maxValueBytes } from './reply-guard.ts';
  * Applications can write anything to a key that we read. A value that cannot be ours is read as `invalidValue`,
  * regardless of its type or size. The rest of the shard can then still be read, and our key is rewritten.
  */
-const garbled = '';
+const invalidValue = '';
 
 /**
  * Reads the value of a key, or null if the key is missing. Rejects if the cache returns an error or the connection
@@ -14,7 +14,7 @@ const garbled = '';
  */
 export const readValue = (node: CacheConnection, key: string): Promise<unknown> =>
   node.call('GET', key).catch((error: unknown) => {
-    if (classifyCacheFailure(error).refusal === 'WRONGTYPE') return garbled;
+    if (classifyCacheFailure(error).refusal === 'WRONGTYPE') return invalidValue;
     throw error;
   });
 
@@ -34,34 +34,34 @@ export interface GuardedConnection extends CacheConnection {
  */
 export const withoutLargeValues = async (
   connect: () => Promise<GuardedConnection>,
-  suspects: Set<string>,
+  suspectKeys: Set<string>,
 ): Promise<CacheConnection> => {
-  const [large, written] = [new Set<string>(), new Set<string>()];
+  const [largeKeys, writtenKeys] = [new Set<string>(), new Set<string>()];
   let isClosed = false;
-  let current = connect();
+  let currentConnection = connect();
 
   const call: CacheConnection['call'] = async (command, ...args) => {
-    const [used, key] = [current, String(args[0])];
-    const connection = await used;
-    if (command === 'SET') written.add(key);
-    const mayBeLarge = command === 'GET' && !written.has(key);
-    if (mayBeLarge && large.has(key)) return garbled;
+    const [usedConnection, key] = [currentConnection, String(args[0])];
+    const connection = await usedConnection;
+    if (command === 'SET') writtenKeys.add(key);
+    const mayBeLarge = command === 'GET' && !writtenKeys.has(key);
+    if (mayBeLarge && largeKeys.has(key)) return invalidValue;
     return connection.call(command, ...args).catch((error: unknown) => {
       const largeKey = connection.largeKey();
-      if (mayBeLarge && !classifyCacheFailure(error).refusal) suspects.add(key);
+      if (mayBeLarge && !classifyCacheFailure(error).refusal) suspectKeys.add(key);
       if (largeKey === undefined || isClosed) throw error;
-      large.add(largeKey);
-      if (current === used) current = connect();
+      largeKeys.add(largeKey);
+      if (currentConnection === usedConnection) currentConnection = connect();
       const isLarge = command === 'GET' && key === largeKey;
-      return isLarge ? current.then(() => garbled) : call(command, ...args);
+      return isLarge ? currentConnection.then(() => invalidValue) : call(command, ...args);
     });
   };
   const close = (): void => {
     isClosed = true;
-    current.then((connection) => connection.close()).catch(() => undefined);
+    currentConnection.then((connection) => connection.close()).catch(() => undefined);
   };
 
-  for (const key of await findLargeKeys(await current, suspects)) large.add(key);
+  for (const key of await findLargeKeys(await currentConnection, suspectKeys)) largeKeys.add(key);
   return { call, close };
 };
 
@@ -69,11 +69,11 @@ export const withoutLargeValues = async (
  * Removes the keys that are not large from the set. Only suspect keys are measured, because an access string may not
  * allow STRLEN.
  */
-const findLargeKeys = async (node: CacheConnection, suspects: Set<string>): Promise<ReadonlySet<string>> => {
+const findLargeKeys = async (node: CacheConnection, suspectKeys: Set<string>): Promise<ReadonlySet<string>> => {
   const measure = async (key: string): Promise<void> => {
     const bytes = await node.call('STRLEN', key).catch(() => 0);
-    if (Number(bytes) <= maxValueBytes) suspects.delete(key);
+    if (Number(bytes) <= maxValueBytes) suspectKeys.delete(key);
   };
-  await Promise.all([...suspects].map(measure));
-  return suspects;
+  await Promise.all([...suspectKeys].map(measure));
+  return suspectKeys;
 };

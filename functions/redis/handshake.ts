@@ -37,7 +37,7 @@ const ignoreErrorReply = (error: unknown): void => {
  * Matches the way that Redis 5 rejects credentials, and the way that every version rejects a password if the default
  * user has none. These errors only have the generic code `ERR`.
  */
-const wrongPassword =
+const wrongPasswordPattern =
   /^-?ERR (invalid password|Client sent AUTH, but no password|AUTH <password> called without|wrong number of arguments for 'auth')/;
 
 /**
@@ -51,7 +51,9 @@ const rethrowRedacted =
     const { name, message } = Object(error);
     if (name !== 'ReplyError') throw error;
     const maxClientsMessage = maxClientsPattern.exec(message)?.[1];
-    const [word = 'ERR'] = wrongPassword.test(message) ? ['WRONGPASS'] : (/^-?[A-Z][A-Z0-9_]*\b/.exec(message) ?? []);
-    const kept = password.includes(word) ? 'ERR' : word;
-    throw Object.assign(new Error(maxClientsMessage ?? `${kept} the cache rejected AUTH`), { name: 'ReplyError' });
+    const [word = 'ERR'] = wrongPasswordPattern.test(message)
+      ? ['WRONGPASS']
+      : (/^-?[A-Z][A-Z0-9_]*\b/.exec(message) ?? []);
+    const safeCode = password.includes(word) ? 'ERR' : word;
+    throw Object.assign(new Error(maxClientsMessage ?? `${safeCode} the cache rejected AUTH`), { name: 'ReplyError' });
   };

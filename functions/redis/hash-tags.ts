@@ -18,7 +18,7 @@ const crc16 = (text: string): number => {
 };
 
 /** Returns the slot of every key that contains `{tag}`. */
-export const slotForTag = (tag: string): number => crc16(tag) % slotCount;
+export const getSlotForTag = (tag: string): number => crc16(tag) % slotCount;
 
 /** Caches the slots of the tags 0, 1, 2, … as they are needed. Each of 500 shards tries about 500 tags. */
 const slots: number[] = [];
@@ -27,10 +27,10 @@ const slots: number[] = [];
  * Returns the first of the tags 0, 1, 2, … whose slot is in one of the ranges. The tag only depends on the ranges, so
  * every Region uses the same key for a shard.
  */
-export const tagFor = (ranges: readonly SlotRange[]): string | undefined => {
+export const findTagForRanges = (ranges: readonly SlotRange[]): string | undefined => {
   // 2^17 numbers cover every slot several times. A shard without slots has no tag.
   for (let number = 0; number < 131_072; number += 1) {
-    slots[number] ??= slotForTag(String(number));
+    slots[number] ??= getSlotForTag(String(number));
     const slot = slots[number] ?? 0;
     if (ranges.some(([first, last]) => slot >= first && slot <= last)) return String(number);
   }

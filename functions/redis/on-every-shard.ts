@@ -1,10 +1,10 @@
-import type { CutShort, Reach, Target } from '../contract/touch.ts';
+import type { Reachability, Target, TimeoutCause } from '../contract/touch.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
 import type { CacheFailure } from '../shared/redis-errors.ts';
-import { classifyCacheFailure, isAuthError, refusalOrThrow } from '../shared/redis-errors.ts';
-import { type ConnectionContext, type Open, TooSlow, withConnections } from './connections.ts';
+import { classifyCacheFailure, getReplyCodeOrThrow, isAuthError } from '../shared/redis-errors.ts';
+import { type ConnectionContext, type OpenConnection, TooSlow, withConnections } from './connections.ts';
 import { singleShardTag } from './hash-tags.ts';
-import { discoverShards, entryNode, type Shard } from './shards.ts';
+import { discoverShards, type Shard, toEntryNode } from './shards.ts';
 
 export type { ConnectionContext } from './connections.ts';
 
@@ -18,44 +18,44 @@ interface ShardResult<T> {
 }
 
 interface Results<T> {
-  readonly reach: Reach;
+  readonly reach: Reachability;
   readonly results: readonly ShardResult<T>[];
-  readonly cutShort?: CutShort;
+  readonly cutShort?: TimeoutCause;
 }
 
 /**
  * `getErrorCode` returns the error code of a rejected command, and saves the server's message for the response's
  * `detail`.
  */
-type ShardAction<T> = (node: CacheConnection, tag: string, codeOf: typeof refusalOrThrow) => Promise<T>;
+type ShardAction<T> = (node: CacheConnection, tag: string, getErrorCode: typeof getReplyCodeOrThrow) => Promise<T>;
 
 /**
  * Runs the same action on every shard of a cache concurrently. If time runs out, the results so far are returned. Never
  * rejects.
  */
-export const onEveryShard = async <T>(
+export const runOnAllShards = async <T>(
   context: ConnectionContext,
   target: Target,
   action: ShardAction<T>,
 ): Promise<Results<T>> => {
   let listedShards: readonly Shard[] = [];
-  const done = new Map<Shard, ShardResult<T>>();
+  const completedResults = new Map<Shard, ShardResult<T>>();
   try {
     const results = await withConnections(context, async (open) => {
-      const entry = await open(entryNode(target), target);
+      const entry = await open(toEntryNode(target), target);
       const shards = await discoverShards(target, entry);
       // In cluster mode, the cache has just listed its shards, which shows that it is responding. A response to PING or
       // AUTH alone does not show that, because a cache that responds to no other command is not serving clients.
       if (target.cluster) listedShards = shards;
       return await Promise.all(
         shards.map(async (shard) => {
-          const result = await onShard({ target, entry, open }, shard, action);
-          done.set(shard, result);
+          const result = await runOnShard({ target, entry, open }, shard, action);
+          completedResults.set(shard, result);
           return result;
         }),
       );
     });
-    return { reach: listedShards.length > 0 ? 'alive' : overallReach(results), results };
+    return { reach: listedShards.length > 0 ? 'alive' : getOverallReach(results), results };
   } catch (error) {
     const failure = classifyCacheFailure(error);
     const isTooSlow = error instanceof TooSlow;
@@ -63,47 +63,47 @@ export const onEveryShard = async <T>(
       const results = [{ ...(!target.cluster && { tag: singleShardTag }), failure }];
       return { reach: failure.reach, results, ...(isTooSlow && { cutShort: 'working' }) };
     }
-    const results = listedShards.map((shard) => done.get(shard) ?? { tag: shard.tag, failure });
-    const reach = overallReach(results) === 'alive' ? 'alive' : 'unknown';
+    const results = listedShards.map((shard) => completedResults.get(shard) ?? { tag: shard.tag, failure });
+    const reach = getOverallReach(results) === 'alive' ? 'alive' : 'unknown';
     return { reach, results, cutShort: isTooSlow ? 'working' : 'waiting' };
   }
 };
 
-const onShard = async <T>(
-  { target, entry, open }: { target: Target; entry: CacheConnection; open: Open },
+const runOnShard = async <T>(
+  { target, entry, open }: { target: Target; entry: CacheConnection; open: OpenConnection },
   { tag, node }: Shard,
   action: ShardAction<T>,
 ): Promise<ShardResult<T>> => {
   let denial: CacheFailure | undefined;
-  const codeOf = (error: unknown): string => {
-    const code = refusalOrThrow(error);
+  const getErrorCode = (error: unknown): string => {
+    const code = getReplyCodeOrThrow(error);
     if (isAuthError(code) || code === 'ERR') denial ??= classifyCacheFailure(error);
     return code;
   };
   try {
     const connection = target.cluster ? await open(node, target) : entry;
     // Lambda allows 1,024 open files, and each of a request's two caches may have 500 shards.
-    return { tag, value: await action(connection, tag, codeOf).finally(connection.close), denial };
+    return { tag, value: await action(connection, tag, getErrorCode).finally(connection.close), denial };
   } catch (error) {
     return { tag, failure: classifyCacheFailure(error) };
   }
 };
 
 /** Returns `alive` if any shard responded, and `unreachable` only if no shard could be reached. */
-const overallReach = (results: readonly ShardResult<unknown>[]): Reach => {
+const getOverallReach = (results: readonly ShardResult<unknown>[]): Reachability => {
   if (results.some(({ failure }) => !failure || failure.reach === 'alive')) return 'alive';
   return results.every(({ failure }) => failure?.reach === 'unreachable') ? 'unreachable' : 'unknown';
 };
 
 /** Describes the failures. Shards that failed in the same way are listed together. */
 export const describeShardFailures = (results: readonly ShardResult<unknown>[]): { detail?: string } => {
-  const failed = results.flatMap(({ tag, denial, failure = denial }) =>
+  const failures = results.flatMap(({ tag, denial, failure = denial }) =>
     failure ? [{ tag, why: failure.detail }] : [],
   );
-  const lines = [...Map.groupBy(failed, ({ why }) => why)].map(([why, shards]) => {
+  const lines = [...Map.groupBy(failures, ({ why: reason }) => reason)].map(([reason, shards]) => {
     const tags = shards.slice(0, 3).flatMap(({ tag }) => tag ?? []);
-    if (tags.length === 0) return why;
-    return `shard ${tags.join(', ')}${shards.length > 3 ? ` and ${shards.length - 3} more` : ''}: ${why}`;
+    if (tags.length === 0) return reason;
+    return `shard ${tags.join(', ')}${shards.length > 3 ? ` and ${shards.length - 3} more` : ''}: ${reason}`;
   });
   return lines.length > 0 ? { detail: lines.join('; ').slice(0, 1000) } : {};
 };

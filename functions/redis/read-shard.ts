@@ -3,7 +3,7 @@ import { redisKeys } from '../contract/names.ts';
 import { parseJson } from '../contract/parse-json.ts';
 import type { ShardReading } from '../contract/touch.ts';
 import type { CacheConnection } from '../middleware/cache-network.ts';
-import { refusalOrThrow } from '../shared/redis-errors.ts';
+import { getReplyCodeOrThrow } from '../shared/redis-errors.ts';
 import { parseReplicationInfo, parseRoleReply } from '../shared/replication-info.ts';
 import { dayMs, minuteMs } from '../shared/time.ts';
 import { announceOnShard, hasAnnouncementKey } from './announce.ts';
@@ -30,17 +30,21 @@ export interface ShardTask {
  */
 export const readShard = async (
   node: CacheConnection,
-  { tag, task, codeOf = refusalOrThrow }: { tag: string; task: ShardTask; codeOf?: typeof refusalOrThrow },
+  {
+    tag,
+    task,
+    codeOf: getErrorCode = getReplyCodeOrThrow,
+  }: { tag: string; task: ShardTask; codeOf?: typeof getReplyCodeOrThrow },
 ): Promise<ShardReading> => {
-  const refusals: string[] = [];
+  const errorCodes: string[] = [];
   /**
    * Resolves to undefined if the server rejects the command. If several commands are rejected, a rejected write is the
    * one that is reported.
    */
-  const resultOrUndefined = <T>(work: Promise<T>, kind: 'read' | 'write' = 'read'): Promise<T | undefined> =>
-    work.catch((error: unknown) => {
-      if (kind === 'write') refusals.unshift(codeOf(error));
-      else refusals.push(codeOf(error));
+  const resultOrUndefined = <T>(command: Promise<T>, kind: 'read' | 'write' = 'read'): Promise<T | undefined> =>
+    command.catch((error: unknown) => {
+      if (kind === 'write') errorCodes.unshift(getErrorCode(error));
+      else errorCodes.push(getErrorCode(error));
       return undefined;
     });
 
@@ -57,27 +61,30 @@ export const readShard = async (
     typeof info === 'string' ? parseReplicationInfo(info) : parseRoleReply(await resultOrUndefined(node.call('ROLE')));
   const now = task.now();
   const heartbeat = parseHeartbeat(value, now);
-  const count = heartbeat?.count ?? (typeof value === 'string' ? countAfterGarbled(now) : 0);
+  const count = heartbeat?.count ?? (typeof value === 'string' ? getResetCount(now) : 0);
   const heartbeatReply = task.beat
     ? await resultOrUndefined(writeHeartbeat(node, { tag, count, now }), 'write')
     : undefined;
 
-  const [refusal] = refusals;
+  const [errorCode] = errorCodes;
   const databases = parseKeyspace(keyspace);
-  const keysInOtherDatabases = databases.reduce((sum, each) => sum + (each.number === 0 ? 0 : each.keys), 0);
-  const omitted = task.omitsHeartbeat && typeof value === 'string' ? 1 : 0;
+  const keysInOtherDatabases = databases.reduce(
+    (sum, database) => sum + (database.number === 0 ? 0 : database.keys),
+    0,
+  );
+  const omittedKeys = task.omitsHeartbeat && typeof value === 'string' ? 1 : 0;
   // A serverless cache has keys, but does not list any databases.
   const showsExpiry = typeof keyspace === 'string' && (databases.length > 0 || !keys);
   return {
     shard: tag,
     ...replication,
     ...(heartbeat && { heartbeat }),
-    ...(isCount(keys) && (await countKeys(node, Math.max(0, keys + keysInOtherDatabases - omitted)))),
+    ...(isCount(keys) && (await countKeys(node, Math.max(0, keys + keysInOtherDatabases - omittedKeys)))),
     ...(announcement && { announcement }),
     ...(task.count && showsExpiry && summariseExpiry(databases)),
     ...(task.canary && { wrote: wrote === true }),
     ...(task.beat && { beat: heartbeatReply === 'OK' }),
-    ...(refusal && { refusal }),
+    ...(errorCode && { refusal: errorCode }),
   };
 };
 
@@ -85,7 +92,7 @@ export const readShard = async (
  * The most keys that a shard without client data can have: the heartbeat, ElastiCache's timestamp and the key that
  * identifies the primary.
  */
-const maxOwnKeys = 3;
+const maxInternalKeys = 3;
 
 /**
  * Internal keys are identified only when there are this few keys. The key that identifies the primary is excluded
@@ -95,7 +102,7 @@ const countKeys = async (
   node: CacheConnection,
   total: number,
 ): Promise<Pick<ShardReading, 'keys' | 'lacksTimestamp'>> => {
-  const keys = total > 0 && total <= maxOwnKeys && (await hasAnnouncementKey(node)) ? total - 1 : total;
+  const keys = total > 0 && total <= maxInternalKeys && (await hasAnnouncementKey(node)) ? total - 1 : total;
   const lacksTimestamp = keys === 2 && (await isAbsent(node, timestampKey));
   return { keys, ...(lacksTimestamp && { lacksTimestamp }) };
 };
@@ -119,12 +126,12 @@ export const writeCanary = async (
   { tag, token }: { tag: string; token: string },
 ): Promise<boolean> => {
   const key = redisKeys.canary(tag, token);
-  const [, read] = await Promise.all([
+  const [, storedValue] = await Promise.all([
     node.call('SET', key, token, 'PX', canaryTtlMs),
     node.call('GET', key),
     node.call('DEL', key).catch(() => undefined),
   ]);
-  return read === token;
+  return storedValue === token;
 };
 
 interface Database {
@@ -139,16 +146,16 @@ interface Database {
  * `DBSIZE` only counts that database. With cluster mode disabled, clients may use a different one.
  */
 const parseKeyspace = (info: unknown): readonly Database[] =>
-  [...(typeof info === 'string' ? info : '').matchAll(keyspaceLine)].map((found) => {
-    const [number = 0, keys = 0, expiring = 0, averageTtlMs = 0] = found.slice(1).map(Number);
+  [...(typeof info === 'string' ? info : '').matchAll(keyspaceLine)].map((match) => {
+    const [number = 0, keys = 0, expiring = 0, averageTtlMs = 0] = match.slice(1).map(Number);
     return { number, keys, expiring, averageTtlMs };
   });
 
 const keyspaceLine = /^db(\d{1,5}):keys=(\d{1,12}),expires=(\d{1,12}),avg_ttl=(\d{1,15})/gm;
 
 const summariseExpiry = (databases: readonly Database[]): Pick<ShardReading, 'expiring' | 'averageTtlMs'> => {
-  const expiring = databases.reduce((sum, each) => sum + each.expiring, 0);
-  const ttl = databases.reduce((sum, each) => sum + each.expiring * each.averageTtlMs, 0);
+  const expiring = databases.reduce((sum, database) => sum + database.expiring, 0);
+  const ttl = databases.reduce((sum, database) => sum + database.expiring * database.averageTtlMs, 0);
   return { expiring, averageTtlMs: expiring === 0 ? 0 : Math.round(ttl / expiring) };
 };
 
@@ -164,16 +171,16 @@ const writeHeartbeat = (node: CacheConnection, { tag, count, now }: { tag: strin
  * The latest plausible time for one of our heartbeats, as a Unix timestamp in milliseconds. No Region's clock is a day
  * ahead of another's.
  */
-const maxHeartbeatTime = (now: Date): number => now.getTime() + dayMs;
+const getMaxHeartbeatTime = (now: Date): number => now.getTime() + dayMs;
 
 /** Heartbeats are seconds apart, so our count can never exceed the clock's time in seconds. */
-const maxHeartbeatCount = (now: Date): number => maxHeartbeatTime(now) / 1000;
+const getMaxHeartbeatCount = (now: Date): number => getMaxHeartbeatTime(now) / 1000;
 
 /**
  * A count that drops by more than half indicates lost keys (see `recordKeyLoss`). An overwritten heartbeat must not
  * look like that.
  */
-const countAfterGarbled = (now: Date): number => Math.ceil(maxHeartbeatCount(now) / 2);
+const getResetCount = (now: Date): number => Math.ceil(getMaxHeartbeatCount(now) / 2);
 
 /** Any other value is neither a server's count nor ours, and the caller would reject it. */
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 0;
@@ -182,6 +189,6 @@ const isCount = (value: unknown): value is number => Number.isSafeInteger(value)
 const parseHeartbeat = (value: unknown, now: Date): ShardReading['heartbeat'] => {
   const { writtenAt, count } = Object(parseJson(String(value)));
   const isOurs =
-    isCount(writtenAt) && writtenAt < maxHeartbeatTime(now) && isCount(count) && count <= maxHeartbeatCount(now);
+    isCount(writtenAt) && writtenAt < getMaxHeartbeatTime(now) && isCount(count) && count <= getMaxHeartbeatCount(now);
   return isOurs ? { writtenAt, count } : undefined;
 };

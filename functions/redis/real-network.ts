@@ -3,10 +3,10 @@ import net from 'node:net';
 import type { Target } from '../contract/touch.ts';
 import type { CacheNetwork, Node } from '../middleware/cache-network.ts';
 import type { Adapter } from '../middleware/runtime.ts';
-import { cacheClient } from './cache-client.ts';
+import { createCacheClient } from './cache-client.ts';
 import { type GuardedConnection, withoutLargeValues } from './garbled-values.ts';
 import { handshake } from './handshake.ts';
-import { realThread, within } from './timeout.ts';
+import { realThread, withWaitTimeout } from './timeout.ts';
 
 /** The timeout for each operation, and the name servers to query. Defaults to the system's name servers. */
 interface NetworkOptions {
@@ -19,13 +19,13 @@ export const createCacheNetwork = ({ deadlineMs, nameServers }: NetworkOptions):
   const resolve = <T>(query: (resolver: Resolver) => Promise<T>): Promise<T> => {
     const resolver = new Resolver({ timeout: deadlineMs, tries: 1 });
     if (nameServers) resolver.setServers(nameServers);
-    return within(deadlineMs, 'resolve', query(resolver)).finally(() => resolver.cancel());
+    return withWaitTimeout(deadlineMs, 'resolve', query(resolver)).finally(() => resolver.cancel());
   };
   const suspectsByAddress = new Map<string, Set<string>>();
   const connect = async (node: Node, target: Target): Promise<GuardedConnection> => {
-    const connection = cacheClient(node, { target, deadlineMs });
+    const connection = createCacheClient(node, { target, deadlineMs });
     try {
-      await within(deadlineMs, 'connect', connection.ready());
+      await withWaitTimeout(deadlineMs, 'connect', connection.ready());
       await handshake(connection, target);
       return connection;
     } catch (error) {
@@ -45,10 +45,10 @@ export const createCacheNetwork = ({ deadlineMs, nameServers }: NetworkOptions):
 
     reach: async (host, port) => {
       const socket = net.connect({ host, port });
-      const accepted = new Promise<void>((resolve, reject) => {
+      const connected = new Promise<void>((resolve, reject) => {
         socket.once('connect', resolve).once('error', reject);
       });
-      await within(deadlineMs, `connect to ${host}:${port}`, accepted).finally(() => socket.destroy());
+      await withWaitTimeout(deadlineMs, `connect to ${host}:${port}`, connected).finally(() => socket.destroy());
     },
 
     cname: (name) => resolve((resolver) => resolver.resolveCname(name)),

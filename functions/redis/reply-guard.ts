@@ -87,10 +87,10 @@ export class ReplyGuard {
     const isInText = this.#textLeft !== undefined;
     const problem = isInText ? this.#endText() : this.#begin(this.#line.charAt(0));
     if (problem !== undefined || !this.#feedDue) return problem;
-    const whole = this.#line.replace(/\r$/, '');
+    const fullLine = this.#line.replace(/\r$/, '');
     this.#line = '';
     this.#length = 0;
-    return isInText ? this.#complete() : this.#read(whole.charAt(0), whole.slice(1));
+    return isInText ? this.#complete() : this.#read(fullLine.charAt(0), fullLine.slice(1));
   }
 
   #endText(): ProtocolViolation | undefined {
@@ -141,9 +141,9 @@ export class ReplyGuard {
    */
   #complete(): undefined {
     this.#textLeft = undefined;
-    for (let left = this.#lists.pop(); left !== undefined; left = this.#lists.pop()) {
-      if (left === 1) continue;
-      this.#lists.push(left - 1);
+    for (let remainingItems = this.#lists.pop(); remainingItems !== undefined; remainingItems = this.#lists.pop()) {
+      if (remainingItems === 1) continue;
+      this.#lists.push(remainingItems - 1);
       return;
     }
     this.#answered += 1;

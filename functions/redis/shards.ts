@@ -1,7 +1,7 @@
 import type { Target } from '../contract/touch.ts';
 import type { CacheConnection, Node } from '../middleware/cache-network.ts';
 import type { SlotRange } from './hash-tags.ts';
-import { singleShardTag, slotCount, tagFor } from './hash-tags.ts';
+import { findTagForRanges, singleShardTag, slotCount } from './hash-tags.ts';
 
 /** One shard: the node to connect to, and a hash tag whose keys belong to this shard. */
 export interface Shard {
@@ -10,14 +10,14 @@ export interface Shard {
 }
 
 /** Returns the node at a target's address. */
-export const entryNode = ({ host, port }: Target): Node => ({ host, port, servername: host });
+export const toEntryNode = ({ host, port }: Target): Node => ({ host, port, servername: host });
 
 /**
  * Lists every shard of a target. With cluster mode disabled, the entry node is the only one. In cluster mode, the entry
  * node lists the others. Their certificates are verified against the entry node's name, which they all cover.
  */
 export const discoverShards = async (target: Target, entry: CacheConnection): Promise<readonly Shard[]> => {
-  const node = entryNode(target);
+  const node = toEntryNode(target);
   if (!target.cluster) return [{ tag: singleShardTag, node }];
 
   const shards = new Map<string, { node: Node; ranges: SlotRange[] }>();
@@ -33,8 +33,8 @@ export const discoverShards = async (target: Target, entry: CacheConnection): Pr
     throw new Error(`CLUSTER SLOTS returned ${shards.size} shards, but the maximum is ${maxShards}`);
 
   return [...shards.values()]
-    .map(({ node, ranges }) => ({ node, tag: tagFor(ranges) ?? `no slots of ${node.host}` }))
-    .sort((one, other) => Number(one.tag) - Number(other.tag));
+    .map(({ node, ranges }) => ({ node, tag: findTagForRanges(ranges) ?? `no slots of ${node.host}` }))
+    .sort((a, b) => Number(a.tag) - Number(b.tag));
 };
 
 /**
@@ -59,7 +59,7 @@ const parseClusterSlots = (reply: unknown): readonly NodeSlots[] => {
   return reply.map((entry: unknown) => {
     const [first, last, primary] = Array.isArray(entry) ? entry : [];
     const [host, port] = Array.isArray(primary) ? primary : [];
-    // An empty range would make `tagFor` run a full, fruitless search for each shard while everything else waits.
+    // An empty range would make `findTagForRanges` run a full, fruitless search for each shard while everything else waits.
     if (!isWithin(first, slotCount - 1) || !isWithin(last, slotCount - 1) || first > last || !isWithin(port, 65_535))
       throw new Error('CLUSTER SLOTS returned a shard without slots or a port');
     return { first, last, port, host: typeof host === 'string' && host !== '?' ? host : '' };

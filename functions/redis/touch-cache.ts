@@ -1,53 +1,57 @@
 import type { DnsLookup, ShardReading, Target, TouchResponse } from '../contract/touch.ts';
 import { normalizeHost } from '../shared/host.ts';
-import { type CacheFailure, stopsWrites } from '../shared/redis-errors.ts';
+import { type CacheFailure, indicatesWriteOutage } from '../shared/redis-errors.ts';
 import { withPartTimeout } from './connections.ts';
-import { type ConnectionContext, describeShardFailures, onEveryShard } from './on-every-shard.ts';
+import { type ConnectionContext, describeShardFailures, runOnAllShards } from './on-every-shard.ts';
 import type { ShardTask } from './read-shard.ts';
 import { readShard, writeCanary } from './read-shard.ts';
 
 /** Reads every shard of the local cache. Never rejects. */
-export const touchLocal = async (
+export const probeLocalCache = async (
   context: ConnectionContext,
   { target, task }: { target: Target; task: ShardTask },
 ): Promise<NonNullable<TouchResponse['local']>> => {
-  const { results, ...outcome } = await onEveryShard<ShardReading>(context, target, (node, tag, codeOf) =>
-    readShard(node, { tag, task, codeOf }),
+  const { results, ...outcome } = await runOnAllShards<ShardReading>(context, target, (node, tag, getErrorCode) =>
+    readShard(node, { tag, task, codeOf: getErrorCode }),
   );
-  const refusal = results.find(({ tag }) => tag === undefined)?.failure?.refusal;
+  const errorCode = results.find(({ tag }) => tag === undefined)?.failure?.refusal;
   return {
     ...outcome,
-    ...(refusal && { refusal }),
+    ...(errorCode && { refusal: errorCode }),
     ...describeShardFailures(results),
-    shards: results.flatMap(({ tag, value, failure }) => value ?? (tag === undefined ? [] : unreadShard(tag, failure))),
+    shards: results.flatMap(
+      ({ tag, value, failure }) => value ?? (tag === undefined ? [] : toUnreadShard(tag, failure)),
+    ),
   };
 };
 
 /** The reading for a shard that could not be read. At most its error code is known. */
-const unreadShard = (shard: string, failure: CacheFailure | undefined): ShardReading => ({
+const toUnreadShard = (shard: string, failure: CacheFailure | undefined): ShardReading => ({
   shard,
   role: 'unknown',
   ...(failure?.refusal && { refusal: failure.refusal }),
 });
 
 /** Writes a canary to every shard of the published primary, through the address that clients use. Never rejects. */
-export const touchRemote = async (
+export const probeRemoteCache = async (
   context: ConnectionContext,
   { target, token }: { target: Target; token: string },
 ): Promise<NonNullable<TouchResponse['remote']>> => {
-  const { results, ...outcome } = await onEveryShard(context, target, (node, tag) => writeCanary(node, { tag, token }));
-  const refusal = results.find(({ failure }) => failure?.refusal)?.failure?.refusal;
+  const { results, ...outcome } = await runOnAllShards(context, target, (node, tag) =>
+    writeCanary(node, { tag, token }),
+  );
+  const errorCode = results.find(({ failure }) => failure?.refusal)?.failure?.refusal;
   const code = results.find(({ failure }) => failure?.code)?.failure?.code;
   const isConclusive = outcome.reach === 'alive' && outcome.cutShort !== 'working';
-  const unwritable = results.flatMap(
-    ({ tag, failure }) => (isConclusive && failure && stopsWrites(failure) && tag) || [],
+  const unwritableShards = results.flatMap(
+    ({ tag, failure }) => (isConclusive && failure && indicatesWriteOutage(failure) && tag) || [],
   );
   return {
     ...outcome,
-    ...(unwritable.length > 0 && { unwritable }),
+    ...(unwritableShards.length > 0 && { unwritable: unwritableShards }),
     ...(code && { code }),
     wrote: results.length > 0 && results.every(({ value }) => value === true),
-    ...(refusal && { refusal }),
+    ...(errorCode && { refusal: errorCode }),
     ...describeShardFailures(results),
   };
 };
@@ -65,15 +69,15 @@ export const resolveName = async (context: ConnectionContext, name: string): Pro
     withPartTimeout(context, network.cname(name)),
     withPartTimeout(context, network.txt(name)),
   ]);
-  const found = [cname, txt].some((answer) => answer.status === 'fulfilled' && answer.value.length > 0);
-  const absent = [cname, txt].every(
-    (answer) => answer.status === 'rejected' && absentCodes.includes(Object(answer.reason).code),
+  const isFound = [cname, txt].some((result) => result.status === 'fulfilled' && result.value.length > 0);
+  const isAbsent = [cname, txt].every(
+    (result) => result.status === 'rejected' && absentCodes.includes(Object(result.reason).code),
   );
   const [target] = cname.status === 'fulfilled' ? cname.value : [];
 
   return {
     name,
-    outcome: found ? 'found' : absent ? 'absent' : 'unknown',
+    outcome: isFound ? 'found' : isAbsent ? 'absent' : 'unknown',
     ...(target && { cname: normalizeHost(target) }),
     txt: txt.status === 'fulfilled' ? [...txt.value] : [],
   };

@@ -1,7 +1,7 @@
 import type { Restart } from '../contract/restarts.ts';
 import type { CallResult } from '../ports.ts';
 import type { ServiceView } from '../restart-ports.ts';
-import { isFresh, isIdle } from './rollout.ts';
+import { isIdle, isStartedAfterChange } from './rollout.ts';
 
 /**
  * Handles the single ECS call for a host change. Invariant: ECS is called only from the `due` state, and a restart
@@ -23,7 +23,8 @@ export const beginRestart = (
   // Tasks that start later will read the new host.
   if (view && isIdle(view)) return { caches: restart.caches, changedAt: restart.changedAt, state: 'follows', at };
   // Something else has already redeployed the service: an operator, a pipeline, or a copy of restart-service.yaml.
-  if (view?.deployments.some((each) => isFresh(each, restart))) return markRolling(restart, now);
+  if (view?.deployments.some((deployment) => isStartedAfterChange(deployment, restart)))
+    return markRolling(restart, now);
   return { ...restart, state: 'called', at };
 };
 
@@ -33,18 +34,22 @@ export const applyCallResult = (
   { result, now }: { result: CallResult<string | undefined>; now: Date },
 ): Restart => {
   if (result.outcome === 'answered') return markRolling({ ...restart, deployment: result.value }, now);
-  const stuck = { reason: 'NotCalled', detail: `the ECS call failed: ${result.detail}` };
-  return { ...restart, stuck, ...(result.outcome === 'refused' && { state: 'due' }) };
+  const failure = { reason: 'NotCalled', detail: `the ECS call failed: ${result.detail}` };
+  return { ...restart, stuck: failure, ...(result.outcome === 'refused' && { state: 'due' }) };
 };
 
 /** Whether it is time to check the outcome of a call. */
-export const isUnsettled = ({ state, at }: Restart, now: Date): boolean =>
+export const isDueForConfirmation = ({ state, at }: Restart, now: Date): boolean =>
   state === 'called' && now.getTime() - Date.parse(at) >= settleMs;
 
 /** Updates a restart whose call had an unknown outcome, after querying ECS for deployments since the change. */
-export const settleCall = (restart: Restart, { found, now }: { found: CallResult<boolean>; now: Date }): Restart => {
-  if (found.outcome === 'answered') return found.value ? markRolling(restart, now) : { ...restart, state: 'due' };
-  const detail = `it is unknown whether ECS accepted the call: ${found.detail}`;
+export const resolveUnknownCall = (
+  restart: Restart,
+  { found: deploymentCheck, now }: { found: CallResult<boolean>; now: Date },
+): Restart => {
+  if (deploymentCheck.outcome === 'answered')
+    return deploymentCheck.value ? markRolling(restart, now) : { ...restart, state: 'due' };
+  const detail = `it is unknown whether ECS accepted the call: ${deploymentCheck.detail}`;
   return { ...restart, stuck: { reason: 'NotCalled', detail } };
 };
 

@@ -1,7 +1,7 @@
-import { serviceName } from '../contract/ecs-services.ts';
+import { formatServiceName } from '../contract/ecs-services.ts';
 import type { ListedService } from '../contract/protected-caches.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import type { Host, Restart, RestartRecord, ServiceRecord } from '../contract/restarts.ts';
+import type { PublishedHost, Restart, RestartRecord, ServiceRecord } from '../contract/restarts.ts';
 import { getTargetHost } from '../state/published-parameter.ts';
 
 /**
@@ -14,12 +14,12 @@ import { getTargetHost } from '../state/published-parameter.ts';
  * How long a service with several caches waits for the others to move. Cutovers within 30 s are guaranteed to share one
  * restart.
  */
-export const gatherMs = 32_000;
+export const coalesceWindowMs = 32_000;
 
 /**
  * The number of earlier restarts to keep. With the latest restart, this covers a failover, its failback and a game day.
  */
-const maxEarlier = 3;
+const maxEarlierRestarts = 3;
 
 /** The address that a task needs to reach the cache. */
 export const getTaskAddress = (parameter: PublishedEndpoint): string => `${getTargetHost(parameter)}:${parameter.port}`;
@@ -39,21 +39,22 @@ export const listServiceCaches = (services: readonly ListedService[]): readonly 
  * treated as new again. The notifier's state is kept, because its incidents are still open.
  */
 export const pruneRestartRecord = (
-  stored: RestartRecord | undefined,
+  storedRecord: RestartRecord | undefined,
   { installation, services }: RestartSettings,
 ): RestartRecord => {
-  const standing = stored?.standing ?? {};
-  if (stored?.installation !== installation) return { installation, hosts: {}, services: {}, untold: [], standing };
+  const activeAlerts = storedRecord?.standing ?? {};
+  if (storedRecord?.installation !== installation)
+    return { installation, hosts: {}, services: {}, untold: [], standing: activeAlerts };
   const caches = listServiceCaches(services);
   return {
-    ...stored,
-    hosts: pick(stored.hosts, caches),
-    services: pick(stored.services, services.map(serviceName)),
-    untold: stored.untold.filter((cache) => caches.includes(cache)),
+    ...storedRecord,
+    hosts: pick(storedRecord.hosts, caches),
+    services: pick(storedRecord.services, services.map(formatServiceName)),
+    untold: storedRecord.untold.filter((cache) => caches.includes(cache)),
   };
 };
 
-export interface ObservedHost extends Host {
+export interface ObservedHost extends PublishedHost {
   /**
    * Set if the address matches the recorded one, but the plain parameter had a different published host until this
    * time.
@@ -69,55 +70,81 @@ interface HostObservation {
 }
 
 /** Updates the record with the hosts that were read. */
-export const withHosts = (note: RestartRecord, { services, hosts, now }: HostObservation): RestartRecord => {
+export const withHosts = (record: RestartRecord, { services, hosts, now }: HostObservation): RestartRecord => {
   // An observation may be older than the record, because Parameter Store can lag and passes overlap.
-  const updates = Object.entries(hosts).flatMap(([cache, { awayUntil, ...seen }]) => {
-    const known = getRecordedHost(note, cache);
-    if (known && seen.publishedAt <= known.publishedAt && !isRecordedHost(seen, known)) return [];
+  const updates = Object.entries(hosts).flatMap(([cache, { awayUntil, ...observedHost }]) => {
+    const recordedHost = getRecordedHost(record, cache);
+    if (
+      recordedHost &&
+      observedHost.publishedAt <= recordedHost.publishedAt &&
+      !isRecordedHost(observedHost, recordedHost)
+    )
+      return [];
     // Another pass may already have recorded the revert, from an earlier publication of the same host.
-    const isChange = known && (known.address !== seen.address || (awayUntil ?? '') > known.changedAt);
-    return { cache, isChange, host: known && !isChange ? { ...seen, changedAt: known.changedAt } : seen };
+    const isChange =
+      recordedHost && (recordedHost.address !== observedHost.address || (awayUntil ?? '') > recordedHost.changedAt);
+    return {
+      cache,
+      isChange,
+      host: recordedHost && !isChange ? { ...observedHost, changedAt: recordedHost.changedAt } : observedHost,
+    };
   });
   const changes = updates.flatMap(({ cache, host, isChange }) => (isChange ? [[cache, host] as const] : []));
-  const due = services.flatMap((service): [string, ServiceRecord][] => {
-    const own = changes.filter(([cache]) => service.caches.includes(cache));
-    const before = note.services[serviceName(service)];
-    if (own.length === 0) return [];
-    const last = before?.restart;
-    const earlier = [...(before?.earlier ?? []), ...(last && !isGathering(last, now) ? [last] : [])].slice(-maxEarlier);
-    return [[serviceName(service), { ...before, restart: dueRestart(service, { own, last, now }), earlier }]];
+  const dueServices = services.flatMap((service): [string, ServiceRecord][] => {
+    const serviceChanges = changes.filter(([cache]) => service.caches.includes(cache));
+    const previousRecord = record.services[formatServiceName(service)];
+    if (serviceChanges.length === 0) return [];
+    const lastRestart = previousRecord?.restart;
+    const earlierRestarts = [
+      ...(previousRecord?.earlier ?? []),
+      ...(lastRestart && !isCoalescing(lastRestart, now) ? [lastRestart] : []),
+    ].slice(-maxEarlierRestarts);
+    return [
+      [
+        formatServiceName(service),
+        {
+          ...previousRecord,
+          restart: scheduleRestart(service, { own: serviceChanges, last: lastRestart, now }),
+          earlier: earlierRestarts,
+        },
+      ],
+    ];
   });
   return {
-    ...note,
-    hosts: { ...note.hosts, ...Object.fromEntries(updates.map(({ cache, host }) => [cache, host])) },
-    services: { ...note.services, ...Object.fromEntries(due) },
-    untold: [...new Set([...note.untold, ...changes.map(([cache]) => cache)])],
+    ...record,
+    hosts: { ...record.hosts, ...Object.fromEntries(updates.map(({ cache, host }) => [cache, host])) },
+    services: { ...record.services, ...Object.fromEntries(dueServices) },
+    untold: [...new Set([...record.untold, ...changes.map(([cache]) => cache)])],
   };
 };
 
 /** Whether an observed host matches the recorded publication. */
-export const isRecordedHost = ({ publishedAt, address }: Pick<Host, 'publishedAt' | 'address'>, known: Host): boolean =>
-  publishedAt === known.publishedAt && address === known.address;
+export const isRecordedHost = (
+  { publishedAt, address }: Pick<PublishedHost, 'publishedAt' | 'address'>,
+  recordedHost: PublishedHost,
+): boolean => publishedAt === recordedHost.publishedAt && address === recordedHost.address;
 
 /** Checks for an own property, because a cache could be named `constructor`. */
-export const getRecordedHost = ({ hosts }: Pick<RestartRecord, 'hosts'>, cache: string): Host | undefined =>
+export const getRecordedHost = ({ hosts }: Pick<RestartRecord, 'hosts'>, cache: string): PublishedHost | undefined =>
   Object.hasOwn(hosts, cache) ? hosts[cache] : undefined;
 
 /** Whether a restart is still waiting for other caches to change. */
-export const isGathering = (restart: Restart | undefined, now: Date): boolean =>
+export const isCoalescing = (restart: Restart | undefined, now: Date): boolean =>
   restart?.state === 'due' && Date.parse(restart.at) > now.getTime();
 
 interface Change {
-  readonly own: readonly (readonly [string, Host])[];
+  readonly own: readonly (readonly [string, PublishedHost])[];
   readonly last: Restart | undefined;
   readonly now: Date;
 }
 
-const dueRestart = (service: ListedService, { own, last, now }: Change): Restart => {
-  const gathered = isGathering(last, now) ? last : undefined;
-  const caches = [...new Set([...(gathered?.caches ?? []), ...own.map(([cache]) => cache)])];
-  const times = [gathered ?? [], own.map(([, host]) => host)].flat().map(({ changedAt }) => Date.parse(changedAt));
-  const until = gathered?.at ?? new Date(Math.min(...times, now.getTime()) + gatherMs).toISOString();
+const scheduleRestart = (service: ListedService, { own: serviceChanges, last: lastRestart, now }: Change): Restart => {
+  const pendingRestart = isCoalescing(lastRestart, now) ? lastRestart : undefined;
+  const caches = [...new Set([...(pendingRestart?.caches ?? []), ...serviceChanges.map(([cache]) => cache)])];
+  const times = [pendingRestart ?? [], serviceChanges.map(([, host]) => host)]
+    .flat()
+    .map(({ changedAt }) => Date.parse(changedAt));
+  const until = pendingRestart?.at ?? new Date(Math.min(...times, now.getTime()) + coalesceWindowMs).toISOString();
   return {
     caches,
     changedAt: new Date(Math.max(...times)).toISOString(),

@@ -7,11 +7,11 @@ import type { ServiceView } from '../restart-ports.ts';
  */
 
 /** Returns the service with the recorded dates for its deployments. */
-export const withFirstDates = (view: ServiceView, recorded: ServiceRecord | undefined): ServiceView => ({
+export const withOriginalDates = (view: ServiceView, serviceRecord: ServiceRecord | undefined): ServiceView => ({
   ...view,
-  deployments: view.deployments.map((each) => ({
-    ...each,
-    createdAt: new Date(recorded?.deployments?.[each.id] ?? each.createdAt),
+  deployments: view.deployments.map((deployment) => ({
+    ...deployment,
+    createdAt: new Date(serviceRecord?.deployments?.[deployment.id] ?? deployment.createdAt),
   })),
 });
 
@@ -19,8 +19,14 @@ export const withFirstDates = (view: ServiceView, recorded: ServiceRecord | unde
  * Updates the record with the deployments that ECS currently reports. A deployment that is no longer reported has no
  * tasks left.
  */
-export const withDeployments = (recorded: ServiceRecord | undefined, view: ServiceView | undefined): ServiceRecord => {
-  if (!view) return { ...recorded };
-  const dates = withFirstDates(view, recorded).deployments.map(({ id, createdAt }) => [id, createdAt.toISOString()]);
-  return { ...recorded, deployments: Object.fromEntries(dates) };
+export const withDeployments = (
+  serviceRecord: ServiceRecord | undefined,
+  view: ServiceView | undefined,
+): ServiceRecord => {
+  if (!view) return { ...serviceRecord };
+  const dates = withOriginalDates(view, serviceRecord).deployments.map(({ id, createdAt }) => [
+    id,
+    createdAt.toISOString(),
+  ]);
+  return { ...serviceRecord, deployments: Object.fromEntries(dates) };
 };

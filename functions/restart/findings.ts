@@ -1,4 +1,4 @@
-import { serviceName } from '../contract/ecs-services.ts';
+import { formatServiceName } from '../contract/ecs-services.ts';
 import { addressMembers, hostMembers, iamAuthMembers, type PlainMember } from '../contract/names.ts';
 import type { ListedService } from '../contract/protected-caches.ts';
 import type { Region } from '../contract/region.ts';
@@ -9,11 +9,11 @@ import { isDenial } from '../shared/call-result.ts';
 import { findDeploymentFailure } from './rollout.ts';
 import {
   type Definition,
-  describeFixedHostLocation,
+  describeHardCodedHostLocation,
   filterReadParameters,
-  listFixedHosts,
+  getPublishedMembers,
+  listHardCodedHosts,
   type Publication,
-  publishedMembers,
   readsHost,
   readsOneOf,
   toPlainParameterNames,
@@ -45,32 +45,33 @@ export const listServiceFindings = ({
 }: Inspection): readonly Finding[] => {
   const toFinding = (reason: Finding['reason']) => (text: string) => ({
     reason,
-    detail: `${serviceName(service)} ${text}`,
+    detail: `${formatServiceName(service)} ${text}`,
   });
-  const [fails, risks] = [toFinding('RestartWouldFail'), toFinding('RestartRisky')];
-  const unchecked = ({ code, detail }: { code?: string; detail: string }): Finding =>
+  const [toBlocker, toWarning] = [toFinding('RestartWouldFail'), toFinding('RestartRisky')];
+  const toReadFailure = ({ code, detail }: { code?: string; detail: string }): Finding =>
     toFinding(isDenial(code) ? 'RestartWouldFail' : 'CheckFailed')(`cannot be read: ${detail}`);
 
-  if (read.outcome !== 'answered') return [unchecked(read)];
-  if (!read.value) return [fails(`does not exist in ${region}: create the service, or correct ecsServices`)];
+  if (read.outcome !== 'answered') return [toReadFailure(read)];
+  if (!read.value) return [toBlocker(`does not exist in ${region}: create the service, or correct ecsServices`)];
   const view = read.value;
   if (view.controller !== 'ECS')
     return [
-      fails(`uses the ${view.controller} deployment controller, so ECS would reject a restart: change it to ECS`),
+      toBlocker(`uses the ${view.controller} deployment controller, so ECS would reject a restart: change it to ECS`),
     ];
-  const blocked = [...checkDeploymentLimits(view), ...failingRollout(view)].map(fails);
+  const blockers = [...checkDeploymentLimits(view), ...checkFailingRollout(view)].map(toBlocker);
   if (definition?.outcome !== 'answered')
     return [
-      ...blocked,
-      unchecked(definition ?? { detail: 'ECS does not report a task definition' }),
-      ...checkRolloutDelays(view).map(risks),
+      ...blockers,
+      toReadFailure(definition ?? { detail: 'ECS does not report a task definition' }),
+      ...checkRolloutDelays(view).map(toWarning),
     ];
-  const found = (check: Check): readonly string[] => publications.flatMap((each) => check(definition.value, each));
+  const runCheck = (check: Check): readonly string[] =>
+    publications.flatMap((publication) => check(definition.value, publication));
   return [
-    ...found(checkHostRead).map(fails),
-    ...blocked,
-    ...[fixedHosts, unpublishedHosts, checkIamParametersRead].flatMap(found).map(risks),
-    ...[...checkMutableTags(definition.value.containers), ...checkRolloutDelays(view)].map(risks),
+    ...runCheck(checkHostRead).map(toBlocker),
+    ...blockers,
+    ...[checkHardCodedHosts, checkUnpublishedHosts, checkIamParametersRead].flatMap(runCheck).map(toWarning),
+    ...[...checkMutableTags(definition.value.containers), ...checkRolloutDelays(view)].map(toWarning),
   ];
 };
 
@@ -78,10 +79,10 @@ type Check = (definition: Definition, publication: Publication) => readonly stri
 
 const checkHostRead: Check = (definition, publication) => {
   if (readsHost(definition, publication)) return [];
-  const unwritten = unwrittenAddresses(definition, publication);
-  if (unwritten.length > 0) return unwritten;
+  const missingAddressFindings = checkMissingAddresses(definition, publication);
+  if (missingAddressFindings.length > 0) return missingAddressFindings;
   const { cache } = publication;
-  const members = publishedMembers(publication).filter((member) => member !== 'reader' && member !== 'address');
+  const members = getPublishedMembers(publication).filter((member) => member !== 'reader' && member !== 'address');
   const choice = toPlainParameterNames(cache, members).join(' or ');
   return [
     `does not read the host of ${cache} in ${definition.region}: add ${choice} to the secrets in its task definition`,
@@ -89,21 +90,21 @@ const checkHostRead: Check = (definition, publication) => {
 };
 
 /** A hard-coded host may be intentional, such as this Region's replica in addition to the parameter. */
-const fixedHosts: Check = (definition, publication) =>
-  [...new Set(listFixedHosts(definition, publication).map(describeFixedHostLocation))].map(
-    (place) =>
-      `has a hard-coded host for ${publication.cache} in ${place}, which a restart will not change: read it from a parameter`,
+const checkHardCodedHosts: Check = (definition, publication) =>
+  [...new Set(listHardCodedHosts(definition, publication).map(describeHardCodedHostLocation))].map(
+    (location) =>
+      `has a hard-coded host for ${publication.cache} in ${location}, which a restart will not change: read it from a parameter`,
   );
 
-const unpublishedHosts: Check = (definition, publication) => {
+const checkUnpublishedHosts: Check = (definition, publication) => {
   const { cache } = publication;
   return [
-    ...readButUnpublished(definition, { publication, members: hostMembers }).map(
+    ...listUnpublishedReferences(definition, { publication, members: hostMembers }).map(
       (name) =>
         `reads ${name}, which ${cache} does not publish: remove it, or tasks will get an old host or fail to start`,
     ),
     // If the service reads no other host, `checkHostRead` reports these instead.
-    ...(readsHost(definition, publication) ? unwrittenAddresses(definition, publication) : []),
+    ...(readsHost(definition, publication) ? checkMissingAddresses(definition, publication) : []),
   ];
 };
 
@@ -111,24 +112,24 @@ const unpublishedHosts: Check = (definition, publication) => {
  * Every cache publishes `url` and `address`. The record does not show whether one is missing or is the user's own
  * SecureString.
  */
-const unwrittenAddresses: Check = (definition, publication) =>
-  readButUnpublished(definition, { publication, members: addressMembers }).map(
+const checkMissingAddresses: Check = (definition, publication) =>
+  listUnpublishedReferences(definition, { publication, members: addressMembers }).map(
     (name) =>
       `reads ${name}, which ${definition.region} has not written yet, so tasks will fail to start or miss a new endpoint: if this persists, check whether automation is off or a SecureString has that name`,
   );
 
-const readButUnpublished = (
+const listUnpublishedReferences = (
   definition: Definition,
   { publication, members }: { readonly publication: Publication; readonly members: readonly PlainMember[] },
 ): readonly string[] => {
-  const absent = members.filter((member) => !publishedMembers(publication).includes(member));
-  return filterReadParameters(definition, toPlainParameterNames(publication.cache, absent));
+  const unpublishedMembers = members.filter((member) => !getPublishedMembers(publication).includes(member));
+  return filterReadParameters(definition, toPlainParameterNames(publication.cache, unpublishedMembers));
 };
 
 const checkIamParametersRead: Check = (definition, { cache, usesIamAuth }) => {
-  const missing = usesIamAuth ? iamAuthMembers.filter((member) => !readsOneOf(definition, cache, [member])) : [];
-  const list = toPlainParameterNames(cache, missing).join(' and ');
-  return missing.length > 0 ? [`does not read ${list}: an IAM token must be signed for the new cluster`] : [];
+  const missingMembers = usesIamAuth ? iamAuthMembers.filter((member) => !readsOneOf(definition, cache, [member])) : [];
+  const list = toPlainParameterNames(cache, missingMembers).join(' and ');
+  return missingMembers.length > 0 ? [`does not read ${list}: an IAM token must be signed for the new cluster`] : [];
 };
 
 /**
@@ -148,7 +149,7 @@ const checkDeploymentLimits = (view: ServiceView): readonly string[] => {
  * A restart would start the same failing tasks. The text omits the count, so that the record is not rewritten every
  * minute.
  */
-const failingRollout = (view: ServiceView): readonly string[] =>
+const checkFailingRollout = (view: ServiceView): readonly string[] =>
   view.desired > 0 && findDeploymentFailure(view) !== undefined
     ? [
         'cannot start the tasks in its latest deployment: check why they are stopping, or deploy the last working release',

@@ -1,11 +1,11 @@
 import { aws, gdf, withStatement } from '../contract/advice.ts';
-import { serviceName } from '../contract/ecs-services.ts';
+import { formatServiceName } from '../contract/ecs-services.ts';
 import type { PageCommand } from '../contract/message.ts';
 import type { AlertKey, Page } from '../contract/page.ts';
 import type { ListedService } from '../contract/protected-caches.ts';
 import type { Region } from '../contract/region.ts';
 import type { Restart, RestartRecord } from '../contract/restarts.ts';
-import { problemsResolvedPage } from '../paging/pages/problems-resolved.ts';
+import { buildProblemsResolvedPage } from '../paging/pages/problems-resolved.ts';
 import { transientMs } from '../problems/catalogue.ts';
 import {
   getAlertName,
@@ -18,7 +18,7 @@ import {
 } from '../problems/problem.ts';
 import { withFullStop } from '../shared/sentence.ts';
 import { getRecordedHost } from './changes.ts';
-import { formatServiceState, stateOfService } from './service-state.ts';
+import { formatServiceState, getServiceState } from './service-state.ts';
 
 /** The pages about the ECS services of one datastore or cache in one Region. */
 
@@ -29,7 +29,7 @@ export interface ServicePageContext {
   readonly services: readonly ListedService[];
   readonly note: RestartRecord;
   /** The published cluster's Region, if the configuration does not declare a network path to it. */
-  readonly noPathTo?: Region | undefined;
+  readonly unreachableRegion?: Region | undefined;
 }
 
 export interface ServiceProblem extends Problem {
@@ -39,73 +39,78 @@ export interface ServiceProblem extends Problem {
 /**
  * Lists the problems that are paged under this cache. A service with several caches is paged under only one of them.
  */
-export const listServiceProblems = ({ cache, services, note }: ServicePageContext): readonly ServiceProblem[] =>
+export const listServiceProblems = ({ cache, services, note: record }: ServicePageContext): readonly ServiceProblem[] =>
   services.flatMap((service) => {
-    const { restart, findings = [] } = { ...note.services[serviceName(service)] };
-    const owner = restart?.caches.find((each) => service.caches.includes(each)) ?? service.caches[0];
-    const stuck = restart && owner === cache ? stuckProblem(service, restart) : [];
+    const { restart, findings = [] } = { ...record.services[formatServiceName(service)] };
+    const owner = restart?.caches.find((item) => service.caches.includes(item)) ?? service.caches[0];
+    const stuckProblems = restart && owner === cache ? buildStuckProblem(service, restart) : [];
     const reasons = service.caches[0] === cache ? new Set(findings.map(({ reason }) => reason)) : [];
-    const found = [...reasons].filter(isProblemName).map((reason): ServiceProblem => {
-      const detail = findings.flatMap((each) => (each.reason === reason ? withFullStop(each.detail) : [])).join(' ');
+    const findingProblems = [...reasons].filter(isProblemName).map((reason): ServiceProblem => {
+      const detail = findings.flatMap((item) => (item.reason === reason ? withFullStop(item.detail) : [])).join(' ');
       // The page for a stuck restart comes first and has the same cause.
       const isMuted = restart?.stuck !== undefined;
-      return { reason, of: serviceName(service), service, detail, isMuted };
+      return { reason, of: formatServiceName(service), service, detail, isMuted };
     });
-    return [...stuck, ...found];
+    return [...stuckProblems, ...findingProblems];
   });
 
 /** That deployment also restarts the service, so the page does not suggest a separate restart. */
 const readParameterAdvice = 'Deploy a task definition that reads the host from its parameter.';
 
-const stuckProblem = (service: ListedService, { stuck, changedAt }: Restart): readonly ServiceProblem[] => {
-  if (!stuck) return [];
-  const isUncalled = stuck.reason === 'NotCalled';
+const buildStuckProblem = (
+  service: ListedService,
+  { stuck: stuckProblems, changedAt }: Restart,
+): readonly ServiceProblem[] => {
+  if (!stuckProblems) return [];
+  const hasCallFailed = stuckProblems.reason === 'NotCalled';
   return [
     {
       reason: 'RestartStuck',
       // Each restart has its own incident, so that an acknowledged one cannot suppress the next.
-      of: `${serviceName(service)}, ${changedAt}`,
+      of: `${formatServiceName(service)}, ${changedAt}`,
       service,
-      detail: withFullStop(`${stuck.reason}: ${stuck.detail}`),
-      ...(stuck.reason === 'HostNotRead' && { todo: readParameterAdvice, commands: [] }),
+      detail: withFullStop(`${stuckProblems.reason}: ${stuckProblems.detail}`),
+      ...(stuckProblems.reason === 'HostNotRead' && { todo: readParameterAdvice, commands: [] }),
       facts: [
-        isUncalled ? 'The ECS call is retried every minute.' : 'No further deployment will be forced for this change.',
+        hasCallFailed
+          ? 'The ECS call is retried every minute.'
+          : 'No further deployment will be forced for this change.',
       ],
-      ...(isUncalled && { afterMs: transientMs }),
+      ...(hasCallFailed && { afterMs: transientMs }),
     },
   ];
 };
 
 /** Whether none of the cache's services is restarting or stuck. */
-export const isSettled = ({ services, note }: ServicePageContext): boolean =>
-  services.every((service) => (note.services[serviceName(service)]?.restart?.state ?? 'follows') === 'follows');
+export const isSettled = ({ services, note: record }: ServicePageContext): boolean =>
+  services.every((service) => (record.services[formatServiceName(service)]?.restart?.state ?? 'follows') === 'follows');
 
-export const problemPage = (subject: ServicePageContext, problem: ServiceProblem): Page => {
-  const { cache, region } = subject;
-  const { reason, service, detail, facts = [], todo = getProblemDefinition(problem).todo } = problem;
-  const name = serviceName(service);
+export const buildServiceProblemPage = (context: ServicePageContext, problem: ServiceProblem): Page => {
+  const { cache, region } = context;
+  const { reason, service, detail, facts = [], todo: action = getProblemDefinition(problem).todo } = problem;
+  const name = formatServiceName(service);
   const isStuck = reason === 'RestartStuck';
-  const others = subject.services.filter((each) => each !== service);
+  const otherServices = context.services.filter((item) => item !== service);
   return {
     kind: 'difference',
     datastore: cache,
     region,
     headline: `${reason} ${service.service}`,
     clients: { state: 'unchecked' },
-    move: isStuck ? getMove(subject) : undefined,
+    move: isStuck ? getMove(context) : undefined,
     summary: isStuck
       ? `The ECS service ${name} in ${region} has not picked up the new endpoint for ${cache}. Its tasks may still be using the old host.`
       : `This is not an outage. Problem with the ECS service ${name}: ${getProblemDefinition(problem).summary}.`,
-    todo,
+    todo: action,
     facts: isStuck
       ? [
           withStatement('ServiceStuck', detail, name),
           ...facts,
-          hostLine(subject),
-          ...stateLines({ ...subject, services: others }),
+          formatHostLine(context),
+          ...formatStateLines({ ...context, services: otherServices }),
         ]
       : [detail],
-    commands: problem.commands ?? (isStuck ? repairCommands(service, subject) : []),
+    commands: problem.commands ?? (isStuck ? buildRepairCommands(service, context) : []),
     about: [getRunbookHeading(reason)],
     opens: toDedupKey(getAlertName(problem)),
     wakes: opensIncident(problem),
@@ -116,91 +121,93 @@ export const problemPage = (subject: ServicePageContext, problem: ServiceProblem
  * Builds the page that is sent when all rollouts have finished. It resolves `stuckProblems`, and lists `openProblems`
  * as still unresolved.
  */
-export const servicesUpdatedPage = (
-  subject: ServicePageContext,
-  stuck: readonly string[],
-  open: readonly string[],
+export const buildServicesUpdatedPage = (
+  context: ServicePageContext,
+  stuckProblems: readonly string[],
+  openProblems: readonly string[],
 ): Page => ({
   kind: 'over',
-  datastore: subject.cache,
-  region: subject.region,
-  ...describeUpdate(subject),
+  datastore: context.cache,
+  region: context.region,
+  ...describeUpdate(context),
   clients: { state: 'unchecked' },
-  move: getMove(subject),
+  move: getMove(context),
   facts: [
-    withStatement('ServicesFollow', hostLine(subject), getRecordedHost(subject.note, subject.cache)?.address),
-    ...stateLines(subject),
+    withStatement('ServicesFollow', formatHostLine(context), getRecordedHost(context.note, context.cache)?.address),
+    ...formatStateLines(context),
   ],
-  open,
+  open: openProblems,
   about: ['After a restart'],
-  ends: stuck.map(toDedupKey),
+  ends: stuckProblems.map(toDedupKey),
 });
 
-const describeUpdate = (subject: ServicePageContext): Pick<Page, 'headline' | 'summary' | 'todo'> => {
-  const { cache, region, services, note, noPathTo } = subject;
-  const all = services.map((service) => ({ ...note.services[serviceName(service)] }));
+const describeUpdate = (context: ServicePageContext): Pick<Page, 'headline' | 'summary' | 'todo'> => {
+  const { cache, region, services, note: record, unreachableRegion } = context;
+  const serviceRecords = services.map((service) => ({ ...record.services[formatServiceName(service)] }));
   const serviceList = `The listed ECS services for ${cache} in ${region}`;
-  const others = 'Each Region reports on its own services.';
-  if (all.every(({ isIdle }) => isIdle))
+  const otherServices = 'Each Region reports on its own services.';
+  if (serviceRecords.every(({ isIdle }) => isIdle))
     return {
       headline: 'ECS services have no tasks',
       summary: `${serviceList} have no running tasks.`,
-      todo: withStatement('NoTasks', `Scale them up if this Region needs to serve traffic. ${others}`),
+      todo: withStatement('NoTasks', `Scale them up if this Region needs to serve traffic. ${otherServices}`),
     };
-  const fixedHostNote = all.some(({ otherHost }) => otherHost)
+  const fixedHostNote = serviceRecords.some(({ otherHost }) => otherHost)
     ? ' A task definition also has a hard-coded host (see below).'
     : '';
   return {
-    headline: `ECS services have the new endpoint${noPathTo === undefined ? '' : ', but may not reach it'}`,
+    headline: `ECS services have the new endpoint${unreachableRegion === undefined ? '' : ', but may not reach it'}`,
     summary: `${serviceList} have picked up the new endpoint, and no old tasks remain.${fixedHostNote}`,
-    todo: `Check that your application can write. ${others}`,
+    todo: `Check that your application can write. ${otherServices}`,
   };
 };
 
 /** The page for problems that were resolved without a restart, because a service was fixed or is no longer listed. */
-export const serviceProblemsResolvedPage = (
+export const buildServiceProblemsResolvedPage = (
   { cache, region }: ServicePageContext,
   names: readonly string[],
-  remaining: readonly string[],
+  remainingProblems: readonly string[],
 ): Page => ({
-  ...problemsResolvedPage({
+  ...buildProblemsResolvedPage({
     datastore: cache,
     region,
     clients: { state: 'unchecked' },
     about: [getRunbookHeading(names.join(' '))],
-  })(names, remaining),
+  })(names, remainingProblems),
   // The service names would not fit in the subject.
   headline: `${[...new Set(names.map(withoutRegion))].join(', ')} resolved`,
 });
 
 const toDedupKey = (name: string): AlertKey => `DIFFERENCE/${name}`;
 
-const hostLine = ({ note, cache }: ServicePageContext): string =>
-  `Published endpoint in this Region: ${getRecordedHost(note, cache)?.address ?? 'none yet'}.`;
+const formatHostLine = ({ note: record, cache }: ServicePageContext): string =>
+  `Published endpoint in this Region: ${getRecordedHost(record, cache)?.address ?? 'none yet'}.`;
 
-const getMove = ({ region, noPathTo }: ServicePageContext): Page['move'] =>
-  noPathTo === undefined ? undefined : { stage: 'past', from: region, to: noPathTo };
+const getMove = ({ region, unreachableRegion }: ServicePageContext): Page['move'] =>
+  unreachableRegion === undefined ? undefined : { stage: 'past', from: region, to: unreachableRegion };
 
-const stateLines = ({ services, region, note }: ServicePageContext): readonly string[] =>
+const formatStateLines = ({ services, region, note: record }: ServicePageContext): readonly string[] =>
   services.flatMap((service) => {
-    const noted = note.services[serviceName(service)];
-    return noted?.restart ? withFullStop(formatServiceState({ ...service, region, ...stateOfService(noted) })) : [];
+    const serviceRecord = record.services[formatServiceName(service)];
+    return serviceRecord?.restart
+      ? withFullStop(formatServiceState({ ...service, region, ...getServiceState(serviceRecord) }))
+      : [];
   });
 
-const repairCommands = (
+const buildRepairCommands = (
   { cluster, service }: ListedService,
   { cache, region }: ServicePageContext,
 ): readonly PageCommand[] => {
-  const where = `--region ${region} --cluster ${cluster}`;
+  const clusterOptions = `--region ${region} --cluster ${cluster}`;
   return [
     {
       why: 'To view the latest service events',
-      command: aws(`ecs describe-services ${where} --services ${service} --query 'services[].events[:10]'`),
+      command: aws(`ecs describe-services ${clusterOptions} --services ${service} --query 'services[].events[:10]'`),
     },
     {
       why: 'To restart the service, once the cause is fixed',
       condition: 'once',
-      command: aws(`ecs update-service ${where} --service ${service} --force-new-deployment`),
+      command: aws(`ecs update-service ${clusterOptions} --service ${service} --force-new-deployment`),
     },
     { why: 'To check the services in all Regions', command: gdf(`status ${cache}`) },
   ];

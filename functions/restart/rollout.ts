@@ -1,7 +1,7 @@
 import type { Restart, StuckReason } from '../contract/restarts.ts';
 import type { CallResult } from '../ports.ts';
 import type { DeploymentView, ServiceView } from '../restart-ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 
 /** Tracks the outcome of a rollout. Nothing in this file causes another ECS call. */
@@ -18,10 +18,13 @@ const maxFailures = 3;
  * slight clock skew. Once a service has picked up the new endpoint, no older task remains, and only the primary
  * deployment's task definition is known.
  */
-export const isFresh = (each: DeploymentView, { deployment, changedAt, followedAt }: Restart): boolean =>
+export const isStartedAfterChange = (
+  candidate: DeploymentView,
+  { deployment, changedAt, followedAt }: Restart,
+): boolean =>
   followedAt === undefined
-    ? each.createdAt.getTime() >= Date.parse(changedAt) - (each.id === deployment ? minuteMs : 0)
-    : each.isPrimary;
+    ? candidate.createdAt.getTime() >= Date.parse(changedAt) - (candidate.id === deployment ? minuteMs : 0)
+    : candidate.isPrimary;
 
 /** A draining task may not appear in any count, but its deployment is still listed. */
 export const isIdle = ({ desired, tasks, deployments }: ServiceView): boolean =>
@@ -51,7 +54,7 @@ interface RolloutObservation {
  */
 export const evaluateRestart = (restart: Restart, observation: RolloutObservation): Restart => {
   if (restart.state === 'rolling') return advanceRollout(resetTimeoutOnRepair(restart, observation), observation);
-  const view = valueIfAnswered(observation.read);
+  const view = valueOrUndefined(observation.read);
   const isReverted = restart.state === 'follows' && view && !isIdle(view) && observation.unread?.[0] !== undefined;
   return isReverted
     ? advanceRollout(
@@ -66,72 +69,80 @@ export const evaluateRestart = (restart: Restart, observation: RolloutObservatio
  * because a busy pipeline must not delay the page while old tasks are running.
  */
 const resetTimeoutOnRepair = (restart: Restart, { read }: RolloutObservation): Restart => {
-  const createdAt = valueIfAnswered(read)?.deployments.find(({ isPrimary }) => isPrimary)?.createdAt;
+  const createdAt = valueOrUndefined(read)?.deployments.find(({ isPrimary }) => isPrimary)?.createdAt;
   const isRepair = restart.stuck && createdAt && createdAt.getTime() > Date.parse(restart.at);
   return isRepair ? { ...restart, at: createdAt.toISOString() } : restart;
 };
 
-const advanceRollout = (restart: Restart, { read, unread, now }: RolloutObservation): Restart => {
-  const { stuck: known, progress: _, ...rest } = restart;
+const advanceRollout = (restart: Restart, { read, unread: cachesWithoutHost, now }: RolloutObservation): Restart => {
+  const { stuck: previousFailure, progress: _, ...rest } = restart;
   const ageMs = now.getTime() - Date.parse(restart.at);
-  const stillRolling = (progress: string, failure: StuckReason | undefined): Restart => {
-    const stuck = failure ?? (ageMs >= stallMs ? stalled(progress) : undefined);
-    return { ...rest, progress, ...(stuck && { stuck }) };
+  const keepRolling = (progress: string, failure: StuckReason | undefined): Restart => {
+    const stuckReason = failure ?? (ageMs >= stallMs ? toStalledReason(progress) : undefined);
+    return { ...rest, progress, ...(stuckReason && { stuck: stuckReason }) };
   };
-  if (read.outcome !== 'answered') return stillRolling(`ECS cannot be read: ${read.detail}`, known);
+  if (read.outcome !== 'answered') return keepRolling(`ECS cannot be read: ${read.detail}`, previousFailure);
   const view = read.value;
   if (!view) return { ...rest, stuck: { reason: 'Missing', detail: 'the service no longer exists' } };
-  if (isIdle(view) || (hasEnded(view, restart) && unread?.length === 0)) {
-    const { followedAt, ...ended } = rest;
-    return { ...ended, state: 'follows', at: followedAt ?? now.toISOString() };
+  if (isIdle(view) || (hasEnded(view, restart) && cachesWithoutHost?.length === 0)) {
+    const { followedAt, ...finishedRestart } = rest;
+    return { ...finishedRestart, state: 'follows', at: followedAt ?? now.toISOString() };
   }
   const failure = findFailure(view, { restart, ageMs });
-  if (!unread) return stillRolling('its task definition cannot be read', failure ?? known);
-  return stillRolling(describeProgress(view, restart), unread.length > 0 ? hostNotRead(unread) : failure);
+  if (!cachesWithoutHost) return keepRolling('its task definition cannot be read', failure ?? previousFailure);
+  return keepRolling(
+    describeProgress(view, restart),
+    cachesWithoutHost.length > 0 ? toHostNotReadReason(cachesWithoutHost) : failure,
+  );
 };
 
 /**
  * With `earlySuccessCriteria`, a deployment is `COMPLETED` while old tasks are still running, so no other deployment
  * may remain.
  */
-const hasEnded = ({ deployments: [only, ...others], desired }: ServiceView, restart: Restart): boolean =>
-  only !== undefined &&
-  others.length === 0 &&
-  isFresh(only, restart) &&
-  only.running >= desired &&
-  (only.rollout ?? 'COMPLETED') === 'COMPLETED';
+const hasEnded = (
+  { deployments: [firstDeployment, ...otherDeployments], desired }: ServiceView,
+  restart: Restart,
+): boolean =>
+  firstDeployment !== undefined &&
+  otherDeployments.length === 0 &&
+  isStartedAfterChange(firstDeployment, restart) &&
+  firstDeployment.running >= desired &&
+  (firstDeployment.rollout ?? 'COMPLETED') === 'COMPLETED';
 
 const findFailure = (
   view: ServiceView,
   { restart, ageMs }: { restart: Restart; ageMs: number },
 ): StuckReason | undefined => {
-  const fresh = view.deployments.filter((each) => isFresh(each, restart));
-  if (fresh.some(({ isPrimary }) => isPrimary)) {
+  const newDeployments = view.deployments.filter((candidate) => isStartedAfterChange(candidate, restart));
+  if (newDeployments.some(({ isPrimary }) => isPrimary)) {
     const detail = findDeploymentFailure(view);
     return detail === undefined ? undefined : { reason: 'TasksFail', detail };
   }
   // A rollback revives the old deployment with its remaining tasks.
-  return fresh.length > 0 || ageMs >= lagMs
-    ? { reason: 'RolledBack', detail: withReason('ECS rolled back to the old deployment', fresh[0]) }
+  return newDeployments.length > 0 || ageMs >= lagMs
+    ? { reason: 'RolledBack', detail: withReason('ECS rolled back to the old deployment', newDeployments[0]) }
     : undefined;
 };
 
 const withReason = (text: string, deployment: DeploymentView | undefined): string =>
   deployment?.rolloutReason ? `${text} (${deployment.rolloutReason})` : text;
 
-const hostNotRead = (caches: readonly string[]): StuckReason => ({
+const toHostNotReadReason = (caches: readonly string[]): StuckReason => ({
   reason: 'HostNotRead',
   detail: `the task definition does not read the host of ${caches.join(' and ')} from its parameter`,
 });
 
-const stalled = (progress: string): StuckReason => ({
+const toStalledReason = (progress: string): StuckReason => ({
   reason: 'Stalled',
   detail: `the rollout did not finish within ${stallMs / minuteMs} minutes: ${progress}`,
 });
 
 const describeProgress = ({ deployments, desired, hasPauseHook }: ServiceView, restart: Restart): string => {
-  const running = (isNew: boolean): number =>
-    deployments.filter((each) => isFresh(each, restart) === isNew).reduce((sum, each) => sum + each.running, 0);
+  const countRunningTasks = (isNew: boolean): number =>
+    deployments
+      .filter((candidate) => isStartedAfterChange(candidate, restart) === isNew)
+      .reduce((sum, candidate) => sum + candidate.running, 0);
   const hook = hasPauseHook ? '. Its PAUSE hook may be waiting for you' : '';
-  return `${running(true)} of ${desired} new tasks running, ${running(false)} old remaining${hook}`;
+  return `${countRunningTasks(true)} of ${desired} new tasks running, ${countRunningTasks(false)} old remaining${hook}`;
 };

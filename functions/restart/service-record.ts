@@ -1,44 +1,48 @@
 import type { Restart, ServiceRecord } from '../contract/restarts.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { withDeployments, withFirstDates } from './deployments.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { withDeployments, withOriginalDates } from './deployments.ts';
 import { type Inspection, listServiceFindings } from './findings.ts';
 import { evaluateRestart, isIdle } from './rollout.ts';
-import { describeFixedHostLocation, getsHost, listFixedHosts } from './task-definition.ts';
+import { describeHardCodedHostLocation, listHardCodedHosts, receivesCurrentHost } from './task-definition.ts';
 
 /** Updates a service's record in the scheduled pass that runs every minute. */
 
 /** Updates a service's last restart based on what ECS currently reports. */
 export const updateLastRestart = (
-  recorded: ServiceRecord & { readonly restart: Restart },
+  serviceRecord: ServiceRecord & { readonly restart: Restart },
   { read, definition: result, publications, now }: Inspection & { readonly now: Date },
 ): Restart => {
-  const { restart, earlier = [] } = recorded;
+  const { restart, earlier = [] } = serviceRecord;
   // A service with several caches must not lose the host of a cache that moved before the last restart.
-  const moved = [...earlier, restart].flatMap(({ caches }) => caches);
-  const definition = valueIfAnswered(result);
-  const unread =
+  const movedCaches = [...earlier, restart].flatMap(({ caches }) => caches);
+  const definition = valueOrUndefined(result);
+  const cachesWithoutHost =
     definition &&
-    publications.flatMap((each) => (moved.includes(each.cache) && !getsHost(definition, each) ? each.cache : []));
-  const view = valueIfAnswered(read);
+    publications.flatMap((publication) =>
+      movedCaches.includes(publication.cache) && !receivesCurrentHost(definition, publication) ? publication.cache : [],
+    );
+  const view = valueOrUndefined(read);
   return evaluateRestart(restart, {
-    read: view ? { outcome: 'answered', value: withFirstDates(view, recorded) } : read,
-    unread,
+    read: view ? { outcome: 'answered', value: withOriginalDates(view, serviceRecord) } : read,
+    unread: cachesWithoutHost,
     now,
   });
 };
 
 /** Updates the rest of the service's record. Anything that could not be read is left unchanged. */
-export const applyInspection = (recorded: ServiceRecord | undefined, inspection: Inspection): ServiceRecord => {
+export const applyInspection = (serviceRecord: ServiceRecord | undefined, inspection: Inspection): ServiceRecord => {
   const { read, definition: result, publications } = inspection;
-  const view = valueIfAnswered(read);
-  const definition = valueIfAnswered(result);
-  const { isIdle: wasIdle, otherHost: known, ...rest } = withDeployments(recorded, view);
-  const [found] = definition
-    ? publications.flatMap((each) => listFixedHosts(definition, each).filter(({ isInUse }) => !isInUse))
+  const view = valueOrUndefined(read);
+  const definition = valueOrUndefined(result);
+  const { isIdle: wasIdle, otherHost: previousHostNote, ...rest } = withDeployments(serviceRecord, view);
+  const [hardCodedHost] = definition
+    ? publications.flatMap((publication) =>
+        listHardCodedHosts(definition, publication).filter(({ isInUse }) => !isInUse),
+      )
     : [];
   const otherHost = definition
-    ? found && `${describeFixedHostLocation(found)} has the hard-coded host ${found.host}`
-    : known;
+    ? hardCodedHost && `${describeHardCodedHostLocation(hardCodedHost)} has the hard-coded host ${hardCodedHost.host}`
+    : previousHostNote;
   return {
     ...rest,
     findings: [...listServiceFindings(inspection)],

@@ -1,12 +1,12 @@
 import type { ServiceObservation } from '../contract/availability.ts';
-import { type EcsService, serviceName } from '../contract/ecs-services.ts';
+import { type EcsService, formatServiceName } from '../contract/ecs-services.ts';
 import type { FailoverBlocker } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { Restart, RestartRecord, ServiceRecord } from '../contract/restarts.ts';
 import { usesCurrentEndpoint } from '../paging/lead/groups.ts';
 import type { CallResult } from '../ports.ts';
-import { formatDuration, minuteMs, timestampAgeMs } from '../shared/time.ts';
+import { formatDuration, getTimestampAgeMs, minuteMs } from '../shared/time.ts';
 import { getRecordedHost, getTaskAddress } from './changes.ts';
 
 /**
@@ -43,48 +43,48 @@ interface ServiceStateInput {
 
 /** Returns the state of each service of a datastore or cache. */
 export const listServiceStates = ({ regions, published, now }: ServiceStateInput): readonly RegionalServiceState[] =>
-  regions.flatMap(({ region, services, note }) =>
+  regions.flatMap(({ region, services, note: record }) =>
     services.map((service): RegionalServiceState => {
-      const unknown = (detail: string) => ({ ...service, region, state: 'unknown', detail }) as const;
-      if (note.outcome === 'dark') return { ...unknown('its Region is not responding'), isSilent: true };
-      if (note.outcome !== 'answered') return unknown(`the Restart record cannot be read: ${note.detail}`);
-      if (!published) return unknown('no published host was read');
-      const { isIdle, findings = [] } = { ...note.value?.services[serviceName(service)] };
-      const state = serviceState(note.value, { service, published, now });
+      const toUnknownState = (detail: string) => ({ ...service, region, state: 'unknown', detail }) as const;
+      if (record.outcome === 'dark') return { ...toUnknownState('its Region is not responding'), isSilent: true };
+      if (record.outcome !== 'answered') return toUnknownState(`the Restart record cannot be read: ${record.detail}`);
+      if (!published) return toUnknownState('no published host was read');
+      const { isIdle, findings = [] } = { ...record.value?.services[formatServiceName(service)] };
+      const state = evaluateServiceState(record.value, { service, published, now });
       return { ...service, region, ...state, ...(isIdle && { isIdle }), ...(findings.length > 0 && { findings }) };
     }),
   );
 
 /** Whether the scheduled pass has stopped running. */
 export const isOverdue = ({ checkedAt }: RestartRecord, now: Date): boolean =>
-  checkedAt !== undefined && timestampAgeMs(checkedAt, now.getTime()) > overdueMs;
+  checkedAt !== undefined && getTimestampAgeMs(checkedAt, now.getTime()) > overdueMs;
 
-export const serviceState = (
-  note: RestartRecord | undefined,
+export const evaluateServiceState = (
+  record: RestartRecord | undefined,
   { service, published, now }: { service: EcsService; published: PublishedEndpoint; now: Date },
 ): ServiceState => {
-  const host = note && getRecordedHost(note, published.datastore);
-  if (!note || !host) return { state: 'unknown', detail: 'Restart has not recorded a host in that Region yet' };
-  if (isOverdue(note, now)) return { state: 'unknown', detail: 'Restart has not run in that Region recently' };
+  const host = record && getRecordedHost(record, published.datastore);
+  if (!record || !host) return { state: 'unknown', detail: 'Restart has not recorded a host in that Region yet' };
+  if (isOverdue(record, now)) return { state: 'unknown', detail: 'Restart has not run in that Region recently' };
   if (host.address !== getTaskAddress(published))
     return { state: 'behind', detail: `new tasks in that Region still get ${host.address}` };
-  return stateOfService({ ...note.services[serviceName(service)] });
+  return getServiceState({ ...record.services[formatServiceName(service)] });
 };
 
-export const noTasks = 'it has no tasks';
+export const noTasksDetail = 'it has no tasks';
 
 /** Returns a service's state relative to the hosts that its own Region publishes. */
-export const stateOfService = ({ restart, isIdle, otherHost }: ServiceRecord): ServiceState => {
-  const found: ServiceState = restart
-    ? stateOfRestart(restart)
+export const getServiceState = ({ restart, isIdle, otherHost }: ServiceRecord): ServiceState => {
+  const baseState: ServiceState = restart
+    ? getRestartState(restart)
     : { state: 'unchanged', detail: 'the host has not changed since it was listed' };
-  if (!usesCurrentEndpoint(found)) return found;
-  if (isIdle) return { ...found, detail: noTasks };
-  return otherHost === undefined ? found : { ...found, detail: `${found.detail}, but ${otherHost}` };
+  if (!usesCurrentEndpoint(baseState)) return baseState;
+  if (isIdle) return { ...baseState, detail: noTasksDetail };
+  return otherHost === undefined ? baseState : { ...baseState, detail: `${baseState.detail}, but ${otherHost}` };
 };
 
 /** Returns a service's state based only on one restart, which may be an earlier one. */
-export const stateOfRestart = ({ state, stuck, progress, changedAt, at }: Restart): ServiceState => {
+export const getRestartState = ({ state, stuck, progress, changedAt, at }: Restart): ServiceState => {
   if (state === 'follows')
     return {
       state,
@@ -107,5 +107,5 @@ const verbs: Readonly<Record<ServiceState['state'], string>> = {
 };
 
 /** Formats a state as `production/web in us-west-2 is restarting: …`, without a full stop. */
-export const formatServiceState = (each: RegionalServiceState): string =>
-  `${serviceName(each)} in ${each.region} ${verbs[each.state]}: ${each.detail}`;
+export const formatServiceState = (service: RegionalServiceState): string =>
+  `${formatServiceName(service)} in ${service.region} ${verbs[service.state]}: ${service.detail}`;

@@ -1,6 +1,6 @@
 import { addressMembers, hostMembers, names, type PlainMember } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
-import type { Host } from '../contract/restarts.ts';
+import type { PublishedHost } from '../contract/restarts.ts';
 import type { ContainerView, FixedHost } from '../restart-ports.ts';
 import { isHostOfCluster } from '../shared/host.ts';
 
@@ -10,7 +10,7 @@ import { isHostOfCluster } from '../shared/host.ts';
 export interface Publication {
   readonly cache: string;
   /** Undefined until `Restart` has observed a host. */
-  readonly host: Host | undefined;
+  readonly host: PublishedHost | undefined;
   /** The IDs of its clusters in all Regions. */
   readonly ids: readonly string[];
   readonly usesIamAuth: boolean;
@@ -31,8 +31,8 @@ export const filterReadParameters = (
   parameters: readonly string[],
 ): string[] => {
   const arn = new RegExp(`^arn:[\\w-]+:ssm:${region}:${account}:parameter`);
-  const read = containers.flatMap(({ reads }) => reads.map((from) => from.replace(arn, '')));
-  return parameters.filter((name) => read.includes(name));
+  const referencedNames = containers.flatMap(({ reads }) => reads.map((valueFrom) => valueFrom.replace(arn, '')));
+  return parameters.filter((name) => referencedNames.includes(name));
 };
 
 /** The JSON parameter contains every value, so it always counts. */
@@ -50,32 +50,37 @@ export const membersWithHost: readonly PlainMember[] = [...hostMembers, ...addre
  * Returns the plain parameters that the publication includes. Any other plain parameter does not exist yet, is left
  * over from an old cluster, or belongs to the user.
  */
-export const publishedMembers = ({ host }: Publication): readonly PlainMember[] =>
+export const getPublishedMembers = ({ host }: Publication): readonly PlainMember[] =>
   membersWithHost.filter((member) => host?.members?.includes(member) ?? true);
 
 /** Whether a new task reads its host from a parameter that is updated in a cutover. */
 export const readsHost = (definition: Definition, publication: Publication): boolean =>
-  readsOneOf(definition, publication.cache, publishedMembers(publication));
+  readsOneOf(definition, publication.cache, getPublishedMembers(publication));
 
-export interface FixedInContainer extends FixedHost {
+export interface ContainerHardCodedHost extends FixedHost {
   readonly container: string;
   /** This is the currently published host. */
   readonly isInUse: boolean;
 }
 
 /** Lists this cache's hosts that are hard-coded in the task definition. */
-export const listFixedHosts = ({ containers }: Definition, { host, ids }: Publication): readonly FixedInContainer[] =>
+export const listHardCodedHosts = (
+  { containers }: Definition,
+  { host, ids }: Publication,
+): readonly ContainerHardCodedHost[] =>
   containers.flatMap(({ name, fixedHosts }) =>
     fixedHosts
-      .filter((each) => ids.some((id) => isHostOfCluster(id, each.host)))
+      .filter((entry) => ids.some((id) => isHostOfCluster(id, entry.host)))
       // Two Regions may use the same ID, so only the full host name identifies the cluster.
-      .map((each) => ({ ...each, container: name, isInUse: host?.address.startsWith(`${each.host}:`) === true })),
+      .map((entry) => ({ ...entry, container: name, isInUse: host?.address.startsWith(`${entry.host}:`) === true })),
   );
 
 /** Whether a new task gets the currently published host. A hard-coded host works until the next cutover. */
-export const getsHost = (definition: Definition, publication: Publication): boolean =>
-  readsHost(definition, publication) || listFixedHosts(definition, publication).some(({ isInUse }) => isInUse);
+export const receivesCurrentHost = (definition: Definition, publication: Publication): boolean =>
+  readsHost(definition, publication) || listHardCodedHosts(definition, publication).some(({ isInUse }) => isInUse);
 
 /** For example, `QUEUE_URL of its container worker`. */
-export const describeFixedHostLocation = ({ variable = 'the command', container }: FixedInContainer): string =>
-  `${variable} of its container ${container}`;
+export const describeHardCodedHostLocation = ({
+  variable = 'the command',
+  container,
+}: ContainerHardCodedHost): string => `${variable} of its container ${container}`;

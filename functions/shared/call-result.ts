@@ -1,7 +1,7 @@
 import { isThrottlingError } from '@smithy/core/retry';
-import { plainLine } from '../contract/plain-line.ts';
+import { sanitiseLine } from '../contract/sanitise-line.ts';
 import type { CallResult } from '../ports.ts';
-import { describeFailure, getErrorMessage, isNetworkFailure, plainMessage } from './errors.ts';
+import { describeFailure, getErrorMessage, isNetworkFailure, simplifyErrorMessage } from './errors.ts';
 
 /**
  * What a failed call shows about the remote service: `dark` means unreachable, `refused` means that it rejected the
@@ -26,10 +26,11 @@ export const isThrottled = (error: unknown): boolean => isThrottlingError(Object
 export const classifyCallFailure = (error: unknown): FailureKind => {
   if (typeof error !== 'object' || error === null) return 'unknown';
 
-  const { name, code, status, parts } = errorFields(error);
+  const { name, code, status, parts: innerErrors } = getErrorFields(error);
   if (isThrottled(error)) return 'refused';
   if (status !== undefined) return classifyStatus(status);
-  if (parts.length > 0) return parts.every((part) => classifyCallFailure(part) === 'dark') ? 'dark' : 'unknown';
+  if (innerErrors.length > 0)
+    return innerErrors.every((part) => classifyCallFailure(part) === 'dark') ? 'dark' : 'unknown';
   if (name === 'TimeoutError' || (code !== undefined && isNetworkFailure(code))) return 'dark';
   return 'cause' in error ? classifyCallFailure(error.cause) : 'unknown';
 };
@@ -39,7 +40,7 @@ export const attempt = async <T>(call: () => Promise<T>): Promise<CallResult<T>>
   try {
     return { outcome: 'answered', value: await call() };
   } catch (error) {
-    return { outcome: classifyCallFailure(error), detail: summariseError(error), ...errorCodeField(error) };
+    return { outcome: classifyCallFailure(error), detail: summariseError(error), ...getErrorCodeField(error) };
   }
 };
 
@@ -50,7 +51,7 @@ const classifyStatus = (status: number): FailureKind => {
 };
 
 /** Extracts the relevant fields of an SDK or Node error, if they have the expected type. */
-const errorFields = (error: object) => ({
+const getErrorFields = (error: object) => ({
   name: 'name' in error && typeof error.name === 'string' ? error.name : undefined,
   code: 'code' in error && typeof error.code === 'string' ? error.code : undefined,
   status: '$metadata' in error ? Number(Object(error.$metadata).httpStatusCode) || undefined : undefined,
@@ -59,18 +60,20 @@ const errorFields = (error: object) => ({
 });
 
 /** The generic name `Error` is not used as a code. */
-const errorCodeField = (error: unknown): { readonly code?: string } => {
-  const { name, code = name } = errorFields(Object(error));
+const getErrorCodeField = (error: unknown): { readonly code?: string } => {
+  const { name, code = name } = getErrorFields(Object(error));
   return code === undefined || code === 'Error' ? {} : { code };
 };
 
 const summariseError = (error: unknown): string => {
   if (typeof error !== 'object' || error === null || !('message' in error))
-    return plainLine(String(error).slice(0, 300));
-  const first = String(error.message).split('\n', 1).join();
-  const { name = 'Error' } = errorFields(error);
+    return sanitiseLine(String(error).slice(0, 300));
+  const firstLine = String(error.message).split('\n', 1).join();
+  const { name = 'Error' } = getErrorFields(error);
   // A denial contains up to three ARNs, and only identifies the denying policy at the very end.
-  return plainLine(describeFailure({ name, message: first || 'no message' }).slice(0, isDenial(name) ? 1000 : 300));
+  return sanitiseLine(
+    describeFailure({ name, message: firstLine || 'no message' }).slice(0, isDenial(name) ? 1000 : 300),
+  );
 };
 
 /**
@@ -81,10 +84,10 @@ export const attemptOrUnknown = async <T>(call: () => Promise<T>): Promise<CallR
   try {
     return { outcome: 'answered', value: await call() };
   } catch (error) {
-    return { outcome: 'unknown', detail: plainMessage(getErrorMessage(error)), ...errorCodeField(error) };
+    return { outcome: 'unknown', detail: simplifyErrorMessage(getErrorMessage(error)), ...getErrorCodeField(error) };
   }
 };
 
 /** Returns the value of a successful call. Undefined if the call failed or was not sent. */
-export const valueIfAnswered = <T>(result: CallResult<T> | undefined): T | undefined =>
+export const valueOrUndefined = <T>(result: CallResult<T> | undefined): T | undefined =>
   result?.outcome === 'answered' ? result.value : undefined;

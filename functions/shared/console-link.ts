@@ -1,4 +1,4 @@
-import { partitionOf } from '../contract/aws-regions.ts';
+import { getRegionPartition } from '../contract/aws-regions.ts';
 
 /** The isolated partitions have no public console, so no links are built for them. */
 const domains: Readonly<Record<string, string>> = {
@@ -9,24 +9,24 @@ const domains: Readonly<Record<string, string>> = {
 };
 
 /** Builds the AWS console link for an execution. */
-export const executionLink = (arn: string): string | undefined =>
-  linkTo(arnRegion(arn), `v2/executions/details/${escapeArn(arn)}`);
+export const buildExecutionLink = (arn: string): string | undefined =>
+  buildConsoleLink(getArnRegion(arn), `v2/executions/details/${escapeArn(arn)}`);
 
 /** Builds the link to a workflow's state machine, in the same deployment and Region as a `failover` execution. */
-export const workflowLink = (name: string, execution: string): string | undefined =>
-  linkTo(
-    arnRegion(execution),
+export const buildWorkflowLink = (name: string, execution: string): string | undefined =>
+  buildConsoleLink(
+    getArnRegion(execution),
     `statemachines/view/${execution.replace(/:execution:([^:]*)failover:.*/, `:stateMachine:$1${name}`)}`,
   );
 
 /** Builds the link to a Region's list of state machines. */
-export const workflowsLink = (region: string): string | undefined => linkTo(region, 'statemachines');
+export const buildWorkflowListLink = (region: string): string | undefined => buildConsoleLink(region, 'statemachines');
 
-const arnRegion = (arn: string): string => arn.split(':')[3] ?? '';
+const getArnRegion = (arn: string): string => arn.split(':')[3] ?? '';
 
 /** Uses the Region's own console host, so that the link does not depend on a Region that is down. */
-const linkTo = (region: string, view: string): string | undefined => {
-  const domain = domains[partitionOf(region) ?? ''];
+const buildConsoleLink = (region: string, view: string): string | undefined => {
+  const domain = domains[getRegionPartition(region) ?? ''];
   return domain && `https://${region}.console.${domain}/states/home?region=${region}#/${view}`;
 };
 

@@ -11,15 +11,15 @@ import { unnamedDeployment } from '../contract/deployment.ts';
  */
 export const describeBlockingPolicy = (text: string): string | undefined => {
   const action = parseDeniedAction(text)?.action ?? 'the call';
-  const explicit = /with an explicit deny(?: in (an? [\w -]*?(?:policy|boundary))(?:: (arn:\S*\w))?)?/.exec(text);
-  if (explicit) {
-    const [, type = 'a policy', arn] = explicit;
-    return `an explicit deny in ${type}${arn === undefined ? '' : ` (${arn})`} forbids ${action}. ${remedyFor(type)}`;
+  const explicitDeny = /with an explicit deny(?: in (an? [\w -]*?(?:policy|boundary))(?:: (arn:\S*\w))?)?/.exec(text);
+  if (explicitDeny) {
+    const [, type = 'a policy', arn] = explicitDeny;
+    return `an explicit deny in ${type}${arn === undefined ? '' : ` (${arn})`} forbids ${action}. ${describeRemedy(type)}`;
   }
   const [, type] = /because no ([\w -]*?(?:policy|boundary)) allows/.exec(text) ?? [];
   return type === undefined || type === 'identity-based policy'
     ? undefined
-    : `no ${type} allows ${action}. ${remedyFor(type)}`;
+    : `no ${type} allows ${action}. ${describeRemedy(type)}`;
 };
 
 /** Parses the action and resource from an AWS access denied message. */
@@ -30,13 +30,13 @@ export const parseDeniedAction = (
   return action === undefined ? undefined : { action, ...(resource !== undefined && { resource }) };
 };
 
-const remedyFor = (type: string): string =>
+const describeRemedy = (type: string): string =>
   `Granting the caller more permissions will not help: ${
     type.endsWith('control policy') ? 'your AWS organization administrators' : 'the owner of that policy'
   } must change it`;
 
 /** Returns a line about the policy that denied a call, if the facts quote such a denial. */
-export const denialLines = (facts: readonly Advice[]): readonly string[] =>
+export const formatDenialLines = (facts: readonly Advice[]): readonly string[] =>
   facts
     // The note for an unreadable automation switch quotes the AWS message, so quoted text is searched too.
     .map((fact) => print(unnamedDeployment, fact))

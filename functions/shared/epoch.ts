@@ -1,5 +1,5 @@
 import type { Epoch } from '../contract/epoch.ts';
-import { highestCounter } from '../contract/epoch.ts';
+import { maxEpochCounter } from '../contract/epoch.ts';
 import { PlanChanged } from '../contract/errors.ts';
 import type { Region } from '../contract/region.ts';
 
@@ -22,8 +22,11 @@ export const compareEpochs = (a: Epoch, b: Epoch): number =>
   a.counter - b.counter || (a.region < b.region ? -1 : a.region > b.region ? 1 : 0);
 
 /** Returns the highest of the epochs that could be read, or `undefined` if there are none. */
-export const highestEpoch = (epochs: readonly (Epoch | undefined)[]): Epoch | undefined =>
-  epochs.reduce((high, epoch) => (epoch && (!high || compareEpochs(epoch, high) > 0) ? epoch : high), undefined);
+export const findHighestEpoch = (epochs: readonly (Epoch | undefined)[]): Epoch | undefined =>
+  epochs.reduce(
+    (highest, epoch) => (epoch && (!highest || compareEpochs(epoch, highest) > 0) ? epoch : highest),
+    undefined,
+  );
 
 /**
  * Returns the next epoch for a Region, which is above every epoch that could be read. Each Region in `unreadRegions`
@@ -33,21 +36,25 @@ export const highestEpoch = (epochs: readonly (Epoch | undefined)[]): Epoch | un
  * The epoch is unique regardless of what other Regions do, because it contains this Region's name and this Region's
  * journal only accepts higher epochs. Undefined if the counter is exhausted.
  */
-export const epochAbove = (
+export const findEpochAbove = (
   highest: Epoch | undefined,
   region: Region,
-  unread: readonly Region[] = [],
+  unreadRegions: readonly Region[] = [],
 ): Epoch | undefined => {
-  const sortsLast = unread.every((other) => other < region);
-  const increment = sortsLast ? Math.max(1, unread.length) : unread.length + 1;
+  const sortsLast = unreadRegions.every((otherRegion) => otherRegion < region);
+  const increment = sortsLast ? Math.max(1, unreadRegions.length) : unreadRegions.length + 1;
   const counter = (highest?.counter ?? 0) + increment;
-  return counter <= highestCounter ? { counter, region } : undefined;
+  return counter <= maxEpochCounter ? { counter, region } : undefined;
 };
 
-/** Like `epochAbove`, but throws `PlanChanged` if the counter is exhausted. */
-export const nextEpoch = (highest: Epoch | undefined, region: Region, unread: readonly Region[] = []): Epoch => {
-  const next = epochAbove(highest, region, unread);
-  if (next) return next;
+/** Like `findEpochAbove`, but throws `PlanChanged` if the counter is exhausted. */
+export const getNextEpoch = (
+  highest: Epoch | undefined,
+  region: Region,
+  unreadRegions: readonly Region[] = [],
+): Epoch => {
+  const nextValue = findEpochAbove(highest, region, unreadRegions);
+  if (nextValue) return nextValue;
   throw new PlanChanged(
     `no epoch is left above ${highest?.counter}, which someone published or recorded: correct that parameter, DNS record or journal item`,
   );
@@ -71,17 +78,20 @@ interface Cutover {
 }
 
 /** Like `nextEpoch`, but the counter is at least the number of seconds since 2026, as in a hybrid logical clock. */
-export const cutoverEpoch = (highest: Epoch | undefined, { region, unread, at = counterZeroAt }: Cutover): Epoch => {
-  const next = nextEpoch(highest, region, unread);
+export const getCutoverEpoch = (
+  highest: Epoch | undefined,
+  { region, unread: unreadRegions, at = counterZeroAt }: Cutover,
+): Epoch => {
+  const nextValue = getNextEpoch(highest, region, unreadRegions);
   const seconds = Math.floor((at - counterZeroAt) / 1000);
-  return seconds > next.counter && seconds <= maxClockCounter ? { counter: seconds, region } : next;
+  return seconds > nextValue.counter && seconds <= maxClockCounter ? { counter: seconds, region } : nextValue;
 };
 
 /**
  * Returns the time of an epoch's cutover, as a Unix timestamp in milliseconds. An epoch that was not derived from the
  * clock gives an earlier time.
  */
-export const epochTime = ({ counter }: Epoch): number => counterZeroAt + counter * 1000;
+export const getEpochTime = ({ counter }: Epoch): number => counterZeroAt + counter * 1000;
 
 /** Formats an epoch for messages and TXT records, for example `7 us-west-2`. */
 export const formatEpoch = ({ counter, region }: Epoch): string => `${counter} ${region}`;
@@ -93,5 +103,5 @@ export const parseEpoch = (text: string): Epoch | undefined => {
   return counter === undefined || region === undefined ? undefined : { counter: Number(counter), region };
 };
 
-export const sameEpoch = (a: Epoch | undefined, b: Epoch | undefined): boolean =>
+export const isSameEpoch = (a: Epoch | undefined, b: Epoch | undefined): boolean =>
   a === undefined || b === undefined ? a === b : compareEpochs(a, b) === 0;

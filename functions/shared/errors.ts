@@ -4,7 +4,7 @@ import * as catalogue from '../contract/errors.ts';
 import type { CaughtError } from '../contract/run-state.ts';
 
 /** Returns the human-readable message of an error that Step Functions caught. */
-export const errorMessage = (error: CaughtError): string => parseCause(error).message;
+export const getCaughtErrorMessage = (error: CaughtError): string => parseCause(error).message;
 
 /** Returns the remedy for one of this project's errors. Undefined for any other error. */
 export const getRemedy = (name: string): Advice | undefined =>
@@ -13,7 +13,7 @@ export const getRemedy = (name: string): Advice | undefined =>
     .find((failure) => failure.name === name)?.remedy;
 
 /** Node's network error codes for a failed DNS lookup, a failed connection or a broken connection. */
-const codes: ReadonlySet<string> = new Set([
+const networkErrorCodes: ReadonlySet<string> = new Set([
   'EAI_AGAIN',
   'EAI_FAIL',
   'EAI_NODATA',
@@ -31,10 +31,11 @@ const codes: ReadonlySet<string> = new Set([
   'EPROTO',
   'ETIMEDOUT',
 ]);
-const families = /^(ERR_TLS_|ERR_SSL_|UND_ERR_|CERT_|UNABLE_TO_|SELF_SIGNED_|DEPTH_ZERO_)/;
+const networkErrorPattern = /^(ERR_TLS_|ERR_SSL_|UND_ERR_|CERT_|UNABLE_TO_|SELF_SIGNED_|DEPTH_ZERO_)/;
 
 /** Whether an error code means that the remote side was unreachable, as opposed to responding with an error. */
-export const isNetworkFailure = (code: string): boolean => codes.has(code) || families.test(code);
+export const isNetworkFailure = (code: string): boolean =>
+  networkErrorCodes.has(code) || networkErrorPattern.test(code);
 
 const sdkTimeoutPattern = /(socket did not establish a connection|request has exceeded the configured)/;
 
@@ -42,7 +43,8 @@ const sdkTimeoutPattern = /(socket did not establish a connection|request has ex
  * If a request times out, the SDK's message describes the SDK's own settings. This replaces it with something more
  * useful.
  */
-export const plainMessage = (message: string): string => (sdkTimeoutPattern.test(message) ? timeoutText : message);
+export const simplifyErrorMessage = (message: string): string =>
+  sdkTimeoutPattern.test(message) ? timeoutText : message;
 
 const timeoutText = 'request timed out';
 
@@ -58,25 +60,25 @@ const networkTexts: Readonly<Record<string, string>> = {
 };
 
 /** The format of Node's network errors: the system call, the code and optionally the address. */
-const systemFailure = /^[a-z]+ (E[A-Z_]+)(?: (\S+))?$/;
+const systemErrorPattern = /^[a-z]+ (E[A-Z_]+)(?: (\S+))?$/;
 
 /**
  * Describes an error for operators. Timeouts and network failures are reworded. A service's response is kept verbatim
  * with its name, because operators search for it.
  */
 export const describeFailure = ({ name, message }: { readonly name: string; readonly message: string }): string => {
-  const [, code = '', address] = systemFailure.exec(message) ?? [];
+  const [, code = '', address] = systemErrorPattern.exec(message) ?? [];
   const text = networkTexts[code];
   if (text !== undefined) return address === undefined ? text : `${text} (${address})`;
-  const plain = plainMessage(message);
-  return name === 'TimeoutError' || name === 'Error' ? plain : `${name}: ${plain}`;
+  const simplifiedMessage = simplifyErrorMessage(message);
+  return name === 'TimeoutError' || name === 'Error' ? simplifiedMessage : `${name}: ${simplifiedMessage}`;
 };
 
 /** Describes an error that Step Functions caught. */
-export const describeCaught = (error: CaughtError): string =>
+export const describeCaughtError = (error: CaughtError): string =>
   error.Error === 'States.Timeout'
     ? `${timeoutText} (States.Timeout)`
-    : describeFailure({ name: error.Error, message: errorMessage(error) });
+    : describeFailure({ name: error.Error, message: getCaughtErrorMessage(error) });
 
 /**
  * The SDK names of the errors with which ElastiCache rejects a promotion or separation.
@@ -99,7 +101,7 @@ export const isNoSuchCluster = (name: string | undefined): boolean =>
  * Whether an error proves that a promotion or separation had no effect and may succeed a few seconds later. The list is
  * narrower than the SDK's, because the call will be sent again.
  */
-export const provesSafeToRepeat = (name: string | undefined): boolean =>
+export const isSafeToRetry = (name: string | undefined): boolean =>
   ['Throttling', 'ThrottlingException', 'RequestLimitExceeded', 'PromotionThrottled'].includes(name ?? '');
 
 /**
@@ -107,7 +109,7 @@ export const provesSafeToRepeat = (name: string | undefined): boolean =>
  * effect is unknown.
  */
 export const isRejectedCall = ({ Error: name }: CaughtError): boolean =>
-  rejectionErrors.includes(name) || provesSafeToRepeat(name);
+  rejectionErrors.includes(name) || isSafeToRetry(name);
 
 /** Whether the call that threw was rejected or never sent. */
 export const callHadNoEffect = (error: unknown): boolean =>

@@ -8,7 +8,7 @@ const serverlessHostPattern = /^([^.]+)-[^.-]+\.(?:public\.)?serverless\..+\.cac
 const nodeHostPattern = /^(?:master\.|clustercfg\.)?([^.]+)\..+\.cache\.amazonaws\.com(?:\.cn)?$/;
 
 /** Extracts the cluster ID from an endpoint's host name. Undefined if it is not an ElastiCache host name. */
-export const clusterIdFromHost = (host: string): string | undefined => {
+export const parseClusterIdFromHost = (host: string): string | undefined => {
   const name = normalizeHost(host);
   return (serverlessHostPattern.exec(name) ?? nodeHostPattern.exec(name))?.[1];
 };
@@ -23,18 +23,18 @@ export const isPublicHost = (host = ''): boolean => /^[^.]+\.public\.serverless\
 
 /** Whether a host name is an ElastiCache endpoint of this replication group. */
 export const isEndpointOf = (replicationGroupId: string | undefined, host: string): boolean =>
-  replicationGroupId !== undefined && clusterIdFromHost(host) === replicationGroupId;
+  replicationGroupId !== undefined && parseClusterIdFromHost(host) === replicationGroupId;
 
 /**
  * Whether a host name is any of this cluster's hosts, including its reader endpoint and individual nodes. IDs do not
  * contain special characters.
  */
 export const isHostOfCluster = (id: string, host: string): boolean =>
-  new RegExp(`^${id}(-ro|(-\\d{4})?-\\d{3})?$`).test(clusterIdFromHost(host.replace(/^replica\./, '')) ?? '');
+  new RegExp(`^${id}(-ro|(-\\d{4})?-\\d{3})?$`).test(parseClusterIdFromHost(host.replace(/^replica\./, '')) ?? '');
 
 /**
  * Extracts the hosts that match the predicate from text such as a URL, without duplicates. Nothing else is returned,
  * because the text may contain a password.
  */
-export const extractHosts = (text: string, isWanted: (host: string) => boolean): readonly string[] =>
-  [...new Set(text.split(/[^\w.-]+/).map(normalizeHost))].filter(isWanted);
+export const extractHosts = (text: string, predicate: (host: string) => boolean): readonly string[] =>
+  [...new Set(text.split(/[^\w.-]+/).map(normalizeHost))].filter(predicate);

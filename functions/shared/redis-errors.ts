@@ -1,11 +1,11 @@
-import { plainLine } from '../contract/plain-line.ts';
-import type { Reach } from '../contract/touch.ts';
+import { sanitiseLine } from '../contract/sanitise-line.ts';
+import type { Reachability } from '../contract/touch.ts';
 import { describeFailure, isNetworkFailure } from './errors.ts';
 import { minReplicas } from './min-replicas.ts';
 
 /** What a failed command or connection proves about a cache. */
 export interface CacheFailure {
-  readonly reach: Reach;
+  readonly reach: Reachability;
   /** The error code in the server's reply, such as READONLY. */
   readonly refusal?: string;
   /** The host does not exist in DNS. */
@@ -20,15 +20,15 @@ interface FailedCommand {
 }
 
 /** An access string does not allow a command, or `rename-commands` has renamed it. */
-const commandRefusals: readonly string[] = ['NOPERM', 'UNKNOWNCOMMAND'];
-const authErrors: readonly string[] = ['NOAUTH', 'WRONGPASS', ...commandRefusals];
+const deniedCommandErrors: readonly string[] = ['NOPERM', 'UNKNOWNCOMMAND'];
+const authErrors: readonly string[] = ['NOAUTH', 'WRONGPASS', ...deniedCommandErrors];
 
 /**
  * Whether a cache rejects our credentials, or denies our user a command. This proves nothing about clients, which may
  * use different credentials.
  */
-export const isAuthError = (refusal: string | undefined): refusal is string =>
-  refusal !== undefined && authErrors.includes(refusal);
+export const isAuthError = (errorCode: string | undefined): errorCode is string =>
+  errorCode !== undefined && authErrors.includes(errorCode);
 
 /**
  * Errors that every client of a shard receives. READONLY and MOVED are excluded, because another node may accept the
@@ -37,19 +37,22 @@ export const isAuthError = (refusal: string | undefined): refusal is string =>
 const errorsForAllClients: readonly string[] = ['OOM', 'CLUSTERDOWN', 'LOADING', 'NOREPLICAS', 'MISCONF'];
 
 /** Whether a failed write shows that its shard does not accept writes. */
-export const stopsWrites = ({ reach, refusal = '' }: CacheFailure): boolean =>
-  reach === 'unreachable' || errorsForAllClients.includes(refusal);
+export const indicatesWriteOutage = ({ reach, refusal: errorCode = '' }: CacheFailure): boolean =>
+  reach === 'unreachable' || errorsForAllClients.includes(errorCode);
 
 /** Finds one of the errors that affect all clients in an error message, which is all that Step Functions passes on. */
 export const findQuotedErrorCode = (message: string): string | undefined =>
   message.match(/\b[A-Z]+\b/g)?.find((word) => errorsForAllClients.includes(word));
 
 /** Whether a cache rejects writes because its memory is full. */
-export const isFull = (refusal: string | undefined): boolean => refusal === 'OOM';
+export const isFull = (errorCode: string | undefined): boolean => errorCode === 'OOM';
 
 /** Describes a rejected write. The text follows "responds with". */
-export const describeRefusal = ({ refusal, detail }: FailedCommand & { readonly refusal: string }): string =>
-  `${refusal} to a write${causes[refusal] ?? (refusal === 'ERR' && detail ? ` (${detail})` : '')}`;
+export const describeWriteRejection = ({
+  refusal: errorCode,
+  detail,
+}: FailedCommand & { readonly refusal: string }): string =>
+  `${errorCode} to a write${causes[errorCode] ?? (errorCode === 'ERR' && detail ? ` (${detail})` : '')}`;
 
 const causes: Readonly<Record<string, string>> = {
   OOM: ', because its memory is full',
@@ -58,10 +61,10 @@ const causes: Readonly<Record<string, string>> = {
 };
 
 /** Describes why a command failed. If the error code does not identify the cause, the server's reply is used. */
-export const describeCommandFailure = ({ refusal, detail }: FailedCommand = {}): string =>
-  refusal === undefined || refusal === 'ERR' || commandRefusals.includes(refusal)
-    ? (detail ?? refusal ?? 'no response')
-    : `${refusal}${causes[refusal] ?? ''}`;
+export const describeCommandFailure = ({ refusal: errorCode, detail }: FailedCommand = {}): string =>
+  errorCode === undefined || errorCode === 'ERR' || deniedCommandErrors.includes(errorCode)
+    ? (detail ?? errorCode ?? 'no response')
+    : `${errorCode}${causes[errorCode] ?? ''}`;
 
 export const rejectsCredentials = 'rejects the credentials';
 
@@ -69,9 +72,9 @@ export const rejectsCredentials = 'rejects the credentials';
  * Describes an error for which `isAuthError` is true. The text follows the name of a cache. Undefined for any other
  * response.
  */
-export const describeAuthError = ({ refusal, detail }: FailedCommand): string | undefined =>
-  isAuthError(refusal)
-    ? `${commandRefusals.includes(refusal) ? 'rejects a command' : rejectsCredentials} from TouchCache: ${describeCommandFailure({ refusal, detail })}`
+export const describeAuthError = ({ refusal: errorCode, detail }: FailedCommand): string | undefined =>
+  isAuthError(errorCode)
+    ? `${deniedCommandErrors.includes(errorCode) ? 'rejects a command' : rejectsCredentials} from TouchCache: ${describeCommandFailure({ refusal: errorCode, detail })}`
     : undefined;
 
 /** The ioredis messages for a connection that closed during a command. */
@@ -83,32 +86,32 @@ const closedConnectionPattern = /^(Connection is closed|Stream isn't writeable)/
  * such as a malformed reply, is `unknown`.
  */
 export const classifyCacheFailure = (error: unknown): CacheFailure => {
-  const { name, message, code } = errorFields(error);
+  const { name, message, code } = getErrorFields(error);
   const reply = message.replace(/, with args beginning with:.*/s, '');
-  const detail = plainLine((name === 'ReplyError' ? reply : describeFailure({ name, message })).slice(0, 200));
+  const detail = sanitiseLine((name === 'ReplyError' ? reply : describeFailure({ name, message })).slice(0, 200));
   if (name === 'ReplyError') return { reach: 'alive', refusal: parseErrorCode(message), detail };
   if (code === 'ENOTFOUND') return { reach: 'unreachable', code: 'NoSuchHost', detail };
   return { reach: isUnreachable(error) ? 'unreachable' : 'unknown', detail };
 };
 
 const isUnreachable = (error: unknown): boolean => {
-  const { name, message, code, errors } = errorFields(error);
+  const { name, message, code, errors } = getErrorFields(error);
   // If several addresses were tried, each has its own error.
   if (errors.length > 0) return errors.every(isUnreachable);
   return name === 'TimeoutError' || closedConnectionPattern.test(message) || isNetworkFailure(code);
 };
 
 /** Returns the error code of a rejected command. Rethrows the error if it is not a server reply. */
-export const refusalOrThrow = (error: unknown): string => {
-  const { refusal } = classifyCacheFailure(error);
-  if (refusal === undefined) throw error;
-  return refusal;
+export const getReplyCodeOrThrow = (error: unknown): string => {
+  const { refusal: errorCode } = classifyCacheFailure(error);
+  if (errorCode === undefined) throw error;
+  return errorCode;
 };
 
 /**
  * Reads an error's fields as strings. This avoids `instanceof`, because errors may come from other realms and packages.
  */
-const errorFields = (error: unknown) => {
+const getErrorFields = (error: unknown) => {
   const { name = 'Error', message = '', code, errors } = Object(error);
   const text = typeof error === 'string' ? error : String(message);
   return { name: String(name), message: text, code: String(code), errors: Array.isArray(errors) ? errors : [] };

@@ -35,18 +35,18 @@ export const parseReplicationInfo = (info: string): Replication => {
   const position = fields.get(role === 'slave' ? 'slave_repl_offset' : 'master_repl_offset') ?? '';
   const stream = fields.get('master_replid') ?? '';
   // A replication ID has 40 hexadecimal digits, and an offset counts bytes from zero. Implausible values are discarded.
-  const isKnown = /^[\w-]{1,64}$/.test(stream) && /^\d{1,15}$/.test(position);
+  const isOffsetValid = /^[\w-]{1,64}$/.test(stream) && /^\d{1,15}$/.test(position);
   // This field only exists during a full resync. The primary is alive if its last bytes arrived less than 10 seconds
   // ago.
-  const isCopying = role === 'slave' && /^\d$/.test(fields.get('master_sync_last_io_seconds_ago') ?? '');
+  const isResyncing = role === 'slave' && /^\d$/.test(fields.get('master_sync_last_io_seconds_ago') ?? '');
   // The value is -1 while the link is down.
   const lastIoSeconds = Number(fields.get('master_last_io_seconds_ago'));
-  const isSilent = role === 'slave' && (lastIoSeconds < 0 || lastIoSeconds > pingEverySeconds);
+  const isLinkUnresponsive = role === 'slave' && (lastIoSeconds < 0 || lastIoSeconds > pingEverySeconds);
   return {
     role,
-    ...(isSilent && { silent: true }),
-    ...(isKnown && { offset: { stream, position: Number(position) } }),
-    ...(isCopying && { copying: true }),
+    ...(isLinkUnresponsive && { silent: true }),
+    ...(isOffsetValid && { offset: { stream, position: Number(position) } }),
+    ...(isResyncing && { copying: true }),
   };
 };
 

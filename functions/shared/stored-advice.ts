@@ -1,7 +1,7 @@
-import { type Advice, aws, gdf, joined } from '../contract/advice.ts';
+import { type Advice, aws, gdf, joinAdvice } from '../contract/advice.ts';
 import { gdfVerbs } from '../contract/gdf-verbs.ts';
 
-const command = new RegExp(
+const commandPattern = new RegExp(
   `(\\baws elasticache [a-z -]+ --.*?(?=\`| aws |\\)?\\. |\\)?\\.?$)|(?<=: )gdf (?:--deployment \\w+ )?(?:${gdfVerbs.join('|')})\\b[\\w -]*)`,
 );
 
@@ -11,9 +11,9 @@ const command = new RegExp(
  *
  * Never pass user input to this function, such as the reason for a run or for the automation switch. Pure.
  */
-export const storedAdvice = (text: string): Advice =>
-  joined(
-    text.split(command).map((piece, index) => {
+export const parseStoredAdvice = (text: string): Advice =>
+  joinAdvice(
+    text.split(commandPattern).map((piece, index) => {
       if (index % 2 === 0) return piece;
       const line = piece.replace(/^\w+ (--deployment \w+ )?/, '');
       return piece.startsWith('aws') ? aws(line) : gdf(line);

@@ -33,7 +33,7 @@ export const formatUpperBound = (ms: number): string => {
  * Returns the age of a timestamp that a function recorded. Another function's clock may be up to a minute ahead. Any
  * later timestamp is invalid and counts as infinitely old, so that it cannot suppress a page.
  */
-export const timestampAgeMs = (instant: string, now: number): number => {
+export const getTimestampAgeMs = (instant: string, now: number): number => {
   const ms = now - Date.parse(instant);
   return ms < -minuteMs ? Number.POSITIVE_INFINITY : ms;
 };

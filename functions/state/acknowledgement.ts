@@ -4,13 +4,17 @@ import type { ReconcileMemory } from '../contract/journal.ts';
 import { Acknowledgement } from '../contract/operator-parameters.ts';
 import { formatZodIssues } from '../contract/problems.ts';
 import type { Region } from '../contract/region.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, formatEpoch, highestEpoch } from '../shared/epoch.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { compareEpochs, findHighestEpoch, formatEpoch } from '../shared/epoch.ts';
 import type { Parameter } from '../views.ts';
-import { publishedEpochs } from './journal-behind.ts';
+import { listPublishedEpochs } from './journal-behind.ts';
 import type { Observation } from './observation.ts';
 import { namePlaceholder, parsePrincipal } from './principal.ts';
-import { highestPublished, latestPromotionTime, unreadParameters } from './published-parameter.ts';
+import {
+  getHighestEpochParameter,
+  getLatestPromotionTime,
+  listUnreadableParameterRegions,
+} from './published-parameter.ts';
 
 /**
  * An acknowledgement applies to one promotion, which it identifies by time. A switchover or another publication takes a
@@ -27,32 +31,32 @@ type InvalidAcknowledgement = { readonly problem: string };
  * Returns who acknowledged the last promotion in any Region or, if no one did, why an existing acknowledgement does not
  * count.
  */
-export const assessAcknowledgement = (known: AcknowledgementSources): Evidence['acknowledgement'] => {
-  const { here, acknowledged } = known;
+export const assessAcknowledgement = (sources: AcknowledgementSources): Evidence['acknowledgement'] => {
+  const { here, acknowledged } = sources;
   const regions = new Set([here, ...acknowledged.keys()]);
   const verdicts = [...regions].flatMap((region) => {
-    const acknowledgement = readAcknowledgement(known, region);
+    const acknowledgement = readAcknowledgement(sources, region);
     if (acknowledgement === undefined) return [];
-    const verdict = 'problem' in acknowledgement ? acknowledgement : evaluate(acknowledgement, known);
+    const verdict = 'problem' in acknowledgement ? acknowledgement : evaluateAcknowledgement(acknowledgement, sources);
     return 'problem' in verdict && region !== here ? { problem: `in ${region} ${verdict.problem}` } : verdict;
   });
   return verdicts.find((verdict) => 'by' in verdict) ?? verdicts[0];
 };
 
 /** Returns the other Regions' acknowledgements as last read. An acknowledgement that was deleted is dropped. */
-export const rememberAcknowledgements = (
-  known: AcknowledgementSources,
+export const listAcknowledgementsToStore = (
+  sources: AcknowledgementSources,
 ): NonNullable<ReconcileMemory['acknowledgements']> =>
-  [...known.acknowledged.keys()].flatMap((readIn) => {
-    const acknowledgement = readIn === known.here ? undefined : readAcknowledgement(known, readIn);
+  [...sources.acknowledged.keys()].flatMap((readIn) => {
+    const acknowledgement = readIn === sources.here ? undefined : readAcknowledgement(sources, readIn);
     return acknowledgement === undefined || 'problem' in acknowledgement ? [] : { readIn, given: acknowledgement };
   });
 
 /** Lists the epochs that have been acknowledged in any Region. */
-export const acknowledgedEpochs = (known: AcknowledgementSources): Epoch[] =>
-  [...known.acknowledged.keys()].flatMap((region) => {
-    const acknowledgement = readAcknowledgement(known, region);
-    return acknowledgement === undefined || 'problem' in acknowledgement ? [] : acknowledgedEpoch(acknowledgement);
+export const listAcknowledgedEpochs = (sources: AcknowledgementSources): Epoch[] =>
+  [...sources.acknowledged.keys()].flatMap((region) => {
+    const acknowledgement = readAcknowledgement(sources, region);
+    return acknowledgement === undefined || 'problem' in acknowledgement ? [] : toAcknowledgedEpoch(acknowledgement);
   });
 
 /**
@@ -60,60 +64,61 @@ export const acknowledgedEpochs = (known: AcknowledgementSources): Epoch[] =>
  * Undefined if any Region's acknowledgement is valid, or if this one is for an earlier epoch and is therefore merely
  * outdated. A later epoch from a Region whose parameter cannot be read may be correct.
  */
-export const findAcknowledgementMistake = (
-  known: AcknowledgementSources,
-  assessed: Evidence['acknowledgement'],
+export const validateAcknowledgement = (
+  sources: AcknowledgementSources,
+  assessment: Evidence['acknowledgement'],
 ): string | undefined => {
-  const read = valueIfAnswered(known.acknowledged.get(known.here));
-  const parameter = highestPublished(known);
-  if (!read || !parameter || !assessed || 'by' in assessed) return undefined;
-  const acknowledgement = parseAcknowledgement(read);
+  const result = valueOrUndefined(sources.acknowledged.get(sources.here));
+  const parameter = getHighestEpochParameter(sources);
+  if (!result || !parameter || !assessment || 'by' in assessment) return undefined;
+  const acknowledgement = parseAcknowledgement(result);
   if ('epoch' in acknowledgement) {
-    const order = compareEpochs(acknowledgedEpoch(acknowledgement), parameter.epoch);
-    if (order < 0 || (order > 0 && unreadParameters(known).includes(acknowledgement.region))) return undefined;
+    const comparison = compareEpochs(toAcknowledgedEpoch(acknowledgement), parameter.epoch);
+    if (comparison < 0 || (comparison > 0 && listUnreadableParameterRegions(sources).includes(acknowledgement.region)))
+      return undefined;
   }
   const { epoch, promotedAt } = parameter;
   const expected = { epoch: epoch.counter, region: epoch.region, promotedAt, by: namePlaceholder };
   const remedy = promotedAt
     ? `expected ${JSON.stringify(expected)}`
     : 'there is no promotion to acknowledge: delete it';
-  return `${assessed.problem}; ${remedy}`;
+  return `${assessment.problem}; ${remedy}`;
 };
 
 /** Whether a parameter acknowledges the promotion at the given time. */
-export const acknowledges = (parameter: Parameter | undefined, promotedAt: string): boolean => {
+export const isAcknowledgementFor = (parameter: Parameter | undefined, promotedAt: string): boolean => {
   const acknowledgement = parameter && parseAcknowledgement(parameter);
   return acknowledgement !== undefined && 'by' in acknowledgement && isSameTime(acknowledgement.promotedAt, promotedAt);
 };
 
 const readAcknowledgement = (
-  { here, acknowledged, memory }: AcknowledgementSources,
+  { here, acknowledged, memory: state }: AcknowledgementSources,
   region: Region,
 ): Acknowledgement | InvalidAcknowledgement | undefined => {
-  const read = acknowledged.get(region);
-  if (read === undefined) return undefined;
-  if (read.outcome === 'answered') return read.value && parseAcknowledgement(read.value);
-  if (region === here) return { problem: `cannot be read: ${read.detail}` };
-  return memory?.acknowledgements?.find(({ readIn }) => readIn === region)?.given;
+  const result = acknowledged.get(region);
+  if (result === undefined) return undefined;
+  if (result.outcome === 'answered') return result.value && parseAcknowledgement(result.value);
+  if (region === here) return { problem: `cannot be read: ${result.detail}` };
+  return state?.acknowledgements?.find(({ readIn }) => readIn === region)?.given;
 };
 
-const evaluate = (
+const evaluateAcknowledgement = (
   acknowledgement: Acknowledgement,
-  known: AcknowledgementSources,
+  sources: AcknowledgementSources,
 ): { readonly by: string } | InvalidAcknowledgement => {
-  const prefix = `specifies epoch ${formatEpoch(acknowledgedEpoch(acknowledgement))}`;
-  const parameter = highestPublished(known);
+  const prefix = `specifies epoch ${formatEpoch(toAcknowledgedEpoch(acknowledgement))}`;
+  const parameter = getHighestEpochParameter(sources);
   // A higher epoch in DNS may belong to a later promotion.
-  const highest = highestEpoch(publishedEpochs(known));
+  const highest = findHighestEpoch(listPublishedEpochs(sources));
   if (highest === undefined || parameter === undefined || compareEpochs(parameter.epoch, highest) !== 0)
     return { problem: `${prefix}, but the latest epoch has not been published yet` };
-  if (compareEpochs(acknowledgedEpoch(acknowledgement), parameter.epoch) > 0)
+  if (compareEpochs(toAcknowledgedEpoch(acknowledgement), parameter.epoch) > 0)
     return { problem: `${prefix}, which is higher than the published ${formatEpoch(parameter.epoch)}` };
   const { promotedAt } = parameter;
   if (
     promotedAt &&
     isSameTime(acknowledgement.promotedAt, promotedAt) &&
-    Date.parse(promotedAt) === latestPromotionTime(known)
+    Date.parse(promotedAt) === getLatestPromotionTime(sources)
   )
     return { by: acknowledgement.by };
   return {
@@ -121,12 +126,12 @@ const evaluate = (
   };
 };
 
-const acknowledgedEpoch = ({ epoch, region }: Acknowledgement) => ({ counter: epoch, region });
+const toAcknowledgedEpoch = ({ epoch, region }: Acknowledgement) => ({ counter: epoch, region });
 
 /** Operators may omit the milliseconds. */
 const isSameTime = (acknowledgement: string, promotedAt: string): boolean => {
-  const known = Date.parse(promotedAt);
-  return Date.parse(acknowledgement) === (acknowledgement.includes('.') ? known : known - (known % 1000));
+  const sources = Date.parse(promotedAt);
+  return Date.parse(acknowledgement) === (acknowledgement.includes('.') ? sources : sources - (sources % 1000));
 };
 
 const parseAcknowledgement = ({ value, isEncrypted }: Parameter): Acknowledgement | InvalidAcknowledgement => {
@@ -134,8 +139,8 @@ const parseAcknowledgement = ({ value, isEncrypted }: Parameter): Acknowledgemen
   try {
     const parsed = Acknowledgement.safeParse(JSON.parse(value.trim()));
     if (parsed.success) {
-      const person = parsePrincipal(parsed.data.by);
-      return 'problem' in person ? { problem: `is invalid: by: ${person.problem}` } : parsed.data;
+      const principal = parsePrincipal(parsed.data.by);
+      return 'problem' in principal ? { problem: `is invalid: by: ${principal.problem}` } : parsed.data;
     }
     return { problem: `is invalid: ${formatZodIssues(parsed.error, 'the value')}` };
   } catch {

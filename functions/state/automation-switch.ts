@@ -6,7 +6,7 @@ import { dayMs, formatDateTime } from '../shared/time.ts';
 import type { Observation } from './observation.ts';
 
 /** Ordered from the most restrictive to the most permissive. */
-const order: readonly Automation[] = ['off', 'observe', 'approve', 'auto'];
+const automationLevels: readonly Automation[] = ['off', 'observe', 'approve', 'auto'];
 
 /** A switch that expires later than this is treated as invalid. */
 export const maxSwitchDays = 30;
@@ -28,38 +28,38 @@ export interface EffectiveAutomation {
  * may act.
  */
 export const getEffectiveAutomation = (
-  configured: Automation,
+  configuredMode: Automation,
   { read, now }: { read: CallResult<Parameter | undefined>; now: Date },
 ): EffectiveAutomation => {
   if (read.outcome !== 'answered') return { automation: 'unreadable', note: read.detail };
-  if (read.value === undefined) return { automation: configured };
-  const requested = read.value.isEncrypted
+  if (read.value === undefined) return { automation: configuredMode };
+  const switchValue = read.value.isEncrypted
     ? 'it is a SecureString, expected a String'
     : parseSwitch(read.value.value.trim());
-  if (typeof requested === 'string') return { automation: 'unreadable', note: requested };
+  if (typeof switchValue === 'string') return { automation: 'unreadable', note: switchValue };
 
-  const remainingMs = requested.until === undefined ? undefined : Date.parse(requested.until) - now.getTime();
+  const remainingMs = switchValue.until === undefined ? undefined : Date.parse(switchValue.until) - now.getTime();
   if (remainingMs !== undefined && remainingMs > maxSwitchDays * dayMs)
-    return { automation: 'unreadable', note: `until: ${requested.until} is more than ${maxSwitchDays} days away` };
-  const note = formatNote(requested);
+    return { automation: 'unreadable', note: `until: ${switchValue.until} is more than ${maxSwitchDays} days away` };
+  const note = formatNote(switchValue);
   if (remainingMs !== undefined && remainingMs <= 0)
     return {
-      automation: configured,
-      note: `the switch to ${requested.automation}${note} has expired: the configured mode applies`,
+      automation: configuredMode,
+      note: `the switch to ${switchValue.automation}${note} has expired: the configured mode applies`,
     };
-  if (order.indexOf(requested.automation) > order.indexOf(configured))
+  if (automationLevels.indexOf(switchValue.automation) > automationLevels.indexOf(configuredMode))
     return {
-      automation: configured,
-      note: `the switch to ${requested.automation}${note}: it cannot allow more than the configured mode`,
+      automation: configuredMode,
+      note: `the switch to ${switchValue.automation}${note}: it cannot allow more than the configured mode`,
     };
-  return { automation: requested.automation, ...(note && { note: note.slice(2) }) };
+  return { automation: switchValue.automation, ...(note && { note: note.slice(2) }) };
 };
 
 /** Parses the automation switch. If it is invalid, returns a string that explains why. */
 export const parseSwitch = (text: string): Switch | string => {
   const mode = Automation.safeParse(text.toLowerCase());
   if (mode.success) return { automation: mode.data };
-  if (!text.startsWith('{')) return `"${text.slice(0, 40)}" is not one of ${order.join(', ')}`;
+  if (!text.startsWith('{')) return `"${text.slice(0, 40)}" is not one of ${automationLevels.join(', ')}`;
   try {
     const parsed = Switch.safeParse(JSON.parse(text));
     if (parsed.success) return parsed.data;
@@ -81,7 +81,7 @@ export const describeSwitch = ({ automation, note }: EffectiveAutomation): strin
 };
 
 /** Returns the effective mode from an observation. */
-export const observedAutomation = ({
+export const getObservedAutomation = ({
   automation,
   switchNote,
 }: Pick<Observation, 'automation' | 'switchNote'>): EffectiveAutomation => ({

@@ -1,10 +1,10 @@
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { MemberView } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
 import type { Observation } from './observation.ts';
-import { endpointHosts, markRefuted, withHighestEpoch } from './published-parameter.ts';
+import { findHighestEpochValue, listEndpointHosts, markRefuted } from './published-parameter.ts';
 import { hasOtherEndpoints, isReported } from './reported-endpoints.ts';
 import { findLocalMember, isStandalone } from './roles.ts';
 
@@ -15,30 +15,33 @@ import { findLocalMember, isStandalone } from './roles.ts';
  */
 
 /** The data that was read to validate the parameters that point to a Region. */
-export interface Sources {
+export interface ValidationSources {
   /** The members as ElastiCache has just described them. Their endpoints are in `reported`. */
   readonly members: ReadonlyMap<Region, MemberView>;
-  /** The earlier versions of the local parameter in each Region from `suspectSeparations`. */
+  /** The earlier versions of the local parameter in each Region from `listSuspectSeparations`. */
   readonly earlier?: ReadonlyMap<Region, readonly PublishedEndpoint[]>;
 }
 
 /** Marks the parameters that the sources contradict. */
-export const markRefutedParameters = (observation: Observation, sources: Sources): Observation => ({
+export const markRefutedParameters = (observation: Observation, sources: ValidationSources): Observation => ({
   ...observation,
   published: new Map(
     [...observation.published].map(([region, result]) => {
-      const parameter = valueIfAnswered(result);
-      return [region, parameter && contradicts(observation, parameter, sources) ? markRefuted(parameter) : result];
+      const parameter = valueOrUndefined(result);
+      return [
+        region,
+        parameter && isContradictedBySources(observation, parameter, sources) ? markRefuted(parameter) : result,
+      ];
     }),
   ),
 });
 
 /** Lists the Regions that a suspect value marks as separated, and whose own parameter can be read. */
-export const suspectSeparations = (observation: Observation): readonly Region[] => {
-  const values = [...observation.published.values()].flatMap((result) => valueIfAnswered(result) ?? []);
-  const named = values.filter((each) => each.separated && isSuspect(observation, each));
+export const listSuspectSeparations = (observation: Observation): readonly Region[] => {
+  const values = [...observation.published.values()].flatMap((result) => valueOrUndefined(result) ?? []);
+  const target = values.filter((value) => value.separated && isSuspect(observation, value));
   return [...observation.published].flatMap(([region, { outcome }]) =>
-    outcome === 'answered' && named.some(({ primaryRegion }) => primaryRegion === region) ? region : [],
+    outcome === 'answered' && target.some(({ primaryRegion }) => primaryRegion === region) ? region : [],
   );
 };
 
@@ -52,17 +55,23 @@ export const isSuspect = (observation: Observation, parameter: PublishedEndpoint
   (pointsToNonMember(observation, parameter) && !isReported(parameter, observation.reported));
 
 /** Returns the value with the highest epoch among those that are not suspect. */
-export const highestCredible = (observation: Observation): PublishedEndpoint | undefined =>
-  withHighestEpoch(
-    [...observation.published.values()].map(valueIfAnswered).filter((each) => each && !isSuspect(observation, each)),
+export const getHighestTrustedParameter = (observation: Observation): PublishedEndpoint | undefined =>
+  findHighestEpochValue(
+    [...observation.published.values()]
+      .map(valueOrUndefined)
+      .filter((value) => value && !isSuspect(observation, value)),
   );
 
-const contradicts = (observation: Observation, parameter: PublishedEndpoint, sources: Sources): boolean => {
+const isContradictedBySources = (
+  observation: Observation,
+  parameter: PublishedEndpoint,
+  sources: ValidationSources,
+): boolean => {
   const member = sources.members.get(parameter.primaryRegion);
   // A published separation is kept regardless of the hosts. Without it, the old primary would republish its endpoint.
   if (parameter.separated && member && isStandalone(member))
     return isSuspect(observation, parameter) && wasNeverSeparated(observation, parameter.primaryRegion, sources);
-  const isDescribed = endpointHosts(member).length > 0 || pointsToNonMember(observation, parameter);
+  const isDescribed = listEndpointHosts(member).length > 0 || pointsToNonMember(observation, parameter);
   return (isDescribed && isSuspect(observation, parameter)) || isContradictedByOrigin(observation, parameter);
 };
 
@@ -70,10 +79,14 @@ const contradicts = (observation: Observation, parameter: PublishedEndpoint, sou
  * Whether a Region's own parameter shows that no separation was published. An operator may have separated its cluster
  * manually.
  */
-const wasNeverSeparated = ({ published, reported }: Observation, region: Region, { earlier }: Sources): boolean => {
-  const versions = [valueIfAnswered(published.get(region)) ?? [], earlier?.get(region) ?? []].flat();
-  const real = versions.filter((each) => isReported(each, reported));
-  return real.length > 0 && !real.some(({ separated }) => separated);
+const wasNeverSeparated = (
+  { published, reported }: Observation,
+  region: Region,
+  { earlier }: ValidationSources,
+): boolean => {
+  const versions = [valueOrUndefined(published.get(region)) ?? [], earlier?.get(region) ?? []].flat();
+  const confirmedVersions = versions.filter((value) => isReported(value, reported));
+  return confirmedVersions.length > 0 && !confirmedVersions.some(({ separated }) => separated);
 };
 
 /**
@@ -85,12 +98,12 @@ const isContradictedByOrigin = (
   { published, groups, datastore }: Observation,
   parameter: PublishedEndpoint,
 ): boolean => {
-  const { primaryRegion: named, epoch, separated } = parameter;
-  const original = valueIfAnswered(published.get(named));
+  const { primaryRegion: target, epoch, separated } = parameter;
+  const original = valueOrUndefined(published.get(target));
   if (!original || original.separated) return false;
-  const order = compareEpochs(epoch, original.epoch);
-  const role = findLocalMember(valueIfAnswered(groups.get(named)), { here: named, datastore })?.role;
-  return separated ? order >= 0 && role !== undefined : order > 0 && role === 'SECONDARY';
+  const comparison = compareEpochs(epoch, original.epoch);
+  const role = findLocalMember(valueOrUndefined(groups.get(target)), { here: target, datastore })?.role;
+  return separated ? comparison >= 0 && role !== undefined : comparison > 0 && role === 'SECONDARY';
 };
 
 /**
@@ -99,7 +112,7 @@ const isContradictedByOrigin = (
  */
 const pointsToNonMember = (
   { here, groups, datastore }: Observation,
-  { primaryRegion: named }: PublishedEndpoint,
+  { primaryRegion: target }: PublishedEndpoint,
 ): boolean =>
-  !(named in datastore.replicationGroups) &&
-  valueIfAnswered(groups.get(here))?.members.every(({ region }) => region !== named) === true;
+  !(target in datastore.replicationGroups) &&
+  valueOrUndefined(groups.get(here))?.members.every(({ region }) => region !== target) === true;

@@ -1,16 +1,16 @@
 import type { Epoch } from '../contract/epoch.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
-import { compareEpochs, formatEpoch, highestEpoch } from '../shared/epoch.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
+import { compareEpochs, findHighestEpoch, formatEpoch } from '../shared/epoch.ts';
 import type { Observation } from './observation.ts';
-import { refutedValue } from './published-parameter.ts';
+import { getRefutedValue } from './published-parameter.ts';
 
 /** Lists all published epochs that could be read, from every Region's parameter and from DNS. */
-export const publishedEpochs = ({
+export const listPublishedEpochs = ({
   published,
   recordEpoch,
 }: Pick<Observation, 'published' | 'recordEpoch'>): (Epoch | undefined)[] => [
-  valueIfAnswered(recordEpoch),
-  ...[...published.values()].map((result) => valueIfAnswered(result)?.epoch),
+  valueOrUndefined(recordEpoch),
+  ...[...published.values()].map((result) => valueOrUndefined(result)?.epoch),
 ];
 
 /**
@@ -18,7 +18,7 @@ export const publishedEpochs = ({
  * the journal has no epoch. An epoch in DNS then belongs to a different name, for example because the datastore was
  * renamed.
  */
-export const isNewName = ({ incident, published }: Pick<Observation, 'incident' | 'published'>): boolean =>
+export const isNeverPublished = ({ incident, published }: Pick<Observation, 'incident' | 'published'>): boolean =>
   incident.epoch === undefined &&
   [...published.values()].every((result) => result.outcome === 'answered' && result.value === undefined);
 
@@ -32,48 +32,50 @@ export const isNewName = ({ incident, published }: Pick<Observation, 'incident' 
  *
  * The result is only valid if the journal was read after the published epochs.
  */
-export const unjournaledEpoch = (
+export const findEpochMissingFromJournal = (
   observation: Pick<Observation, 'here' | 'incident' | 'published' | 'recordEpoch'>,
 ): Epoch | undefined => {
   const { here, incident } = observation;
-  const byHand = [...observation.published.values()].flatMap((result) => {
-    const parameter = valueIfAnswered(result);
+  const manualEpochs = [...observation.published.values()].flatMap((result) => {
+    const parameter = valueOrUndefined(result);
     return parameter?.byHand ? [formatEpoch(parameter.epoch)] : [];
   });
-  const highestLocal = highestEpoch(
-    publishedEpochs(observation).filter((epoch) => epoch?.region === here && !byHand.includes(formatEpoch(epoch))),
+  const highestLocal = findHighestEpoch(
+    listPublishedEpochs(observation).filter(
+      (epoch) => epoch?.region === here && !manualEpochs.includes(formatEpoch(epoch)),
+    ),
   );
   const isKnown =
     highestLocal === undefined ||
-    isNewName(observation) ||
+    isNeverPublished(observation) ||
     (incident.epoch !== undefined && compareEpochs(highestLocal, incident.epoch) <= 0);
   return isKnown ? undefined : highestLocal;
 };
 
 /** Describes the reason for the `JournalBehind` guard. */
-export const describeJournalBehind = (unjournaled: Epoch): string =>
-  `epoch ${formatEpoch(unjournaled)} is published, but is missing from the journal. Either the journal was lost or restored, or someone else wrote that epoch`;
+export const describeJournalBehind = (missingEpoch: Epoch): string =>
+  `epoch ${formatEpoch(missingEpoch)} is published, but is missing from the journal. Either the journal was lost or restored, or someone else wrote that epoch`;
 
 /**
  * Returns the highest published epoch in the journal. This Region may have accepted an epoch that it never published.
  */
-export const journaledEpoch = ({ here, incident: { epoch, intent } }: Observation): Epoch | undefined => {
+export const getJournalEpoch = ({ here, incident: { epoch, intent } }: Observation): Epoch | undefined => {
   if (epoch?.region !== here) return epoch;
   return intent?.publishedAt === undefined ? undefined : intent.epoch;
 };
 
 /** Returns the highest epoch that can be read from the journal, any Region's parameter or DNS. */
-export const highestReadEpoch = (observation: Pick<Observation, 'incident' | 'recordEpoch' | 'published'>) =>
-  highestEpoch([observation.incident.epoch, ...publishedEpochs(observation)]);
+export const getHighestReadEpoch = (observation: Pick<Observation, 'incident' | 'recordEpoch' | 'published'>) =>
+  findHighestEpoch([observation.incident.epoch, ...listPublishedEpochs(observation)]);
 
 /**
- * Like `highestReadEpoch`, but includes refuted values. A new epoch must also outrank those, because clients may have
+ * Like `getHighestReadEpoch`, but includes refuted values. A new epoch must also outrank those, because clients may have
  * seen them.
  */
-export const epochToOutrank = (
+export const getEpochToOutrank = (
   observation: Pick<Observation, 'incident' | 'recordEpoch' | 'published'>,
 ): Epoch | undefined =>
-  highestEpoch([
-    highestReadEpoch(observation),
-    ...[...observation.published.values()].map((each) => refutedValue(each)?.epoch),
+  findHighestEpoch([
+    getHighestReadEpoch(observation),
+    ...[...observation.published.values()].map((result) => getRefutedValue(result)?.epoch),
   ]);

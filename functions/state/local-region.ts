@@ -2,32 +2,33 @@ import type { Intent } from '../contract/journal.ts';
 import { isPromotion } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Announcement, ShardReading, TouchResponse } from '../contract/touch.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
-import { describeAuthError, describeRefusal, isAuthError } from '../shared/redis-errors.ts';
+import { describeAuthError, describeWriteRejection, isAuthError } from '../shared/redis-errors.ts';
 import { minuteMs } from '../shared/time.ts';
-import { isReconcile } from './claim.ts';
-import { highestReadEpoch } from './journal-behind.ts';
+import { getHighestReadEpoch } from './journal-behind.ts';
+import { isReconcileOwner } from './lock.ts';
 import type { Observation } from './observation.ts';
 import { getReportedPrimary, isLocalStandalone, isStandalone } from './roles.ts';
 
 /** Returns the intent in this Region's journal, if it is for this Region and no higher epoch can be read. */
-export const ownIntent = (observation: Observation): Intent | undefined => {
+export const getLocalIntent = (observation: Observation): Intent | undefined => {
   const { intent } = observation.incident;
-  const highest = highestReadEpoch(observation);
+  const highest = getHighestReadEpoch(observation);
   const isLatest = intent && (!highest || compareEpochs(intent.epoch, highest) >= 0);
   return isLatest && intent.to === observation.here && isPlausible(intent, observation) ? intent : undefined;
 };
 
 /** The maximum clock skew within one Region. */
-const skewWithinRegionMs = minuteMs;
+const maxLocalClockSkewMs = minuteMs;
 
 /**
  * Whether our own code could have written this intent: its time is not in the future, and only a run records a
  * promotion. Any other intent was written by someone else, and is not a reason to publish this Region's endpoint.
  */
 const isPlausible = (intent: Intent, { readAt }: Observation): boolean =>
-  Date.parse(intent.calledAt) <= readAt + skewWithinRegionMs && !(isPromotion(intent) && isReconcile(intent.owner));
+  Date.parse(intent.calledAt) <= readAt + maxLocalClockSkewMs &&
+  !(isPromotion(intent) && isReconcileOwner(intent.owner));
 
 /**
  * Whether a parameter is confirmed by the API in the Region that it points to. Either that Region is the only PRIMARY,
@@ -42,31 +43,31 @@ export const isConfirmed = (observation: Observation, { primaryRegion, separated
 
 /** Whether a test write was written and read back on every shard of this Region's cluster. */
 export const acceptsWrites = ({ member, touch }: Pick<Observation, 'member' | 'touch'>): boolean => {
-  const localMember = valueIfAnswered(member);
-  const shards = valueIfAnswered(touch)?.local?.shards;
+  const localMember = valueOrUndefined(member);
+  const shards = valueOrUndefined(touch)?.local?.shards;
   if (!localMember || !shards) return false;
   return shards.length >= Math.max(1, localMember.shards.length) && shards.every(({ wrote }) => wrote === true);
 };
 
 /** Returns the readings of this Region's shards from `TouchCache`. Empty if it did not return a result. */
-export const localShards = (touch: Observation['touch']): readonly ShardReading[] =>
-  valueIfAnswered(touch)?.local?.shards ?? [];
+export const listLocalShards = (touch: Observation['touch']): readonly ShardReading[] =>
+  valueOrUndefined(touch)?.local?.shards ?? [];
 
 /**
  * Returns the value of the key that identifies the primary in this Region's cache. Undefined if it was not requested or
  * its shard could not be read.
  */
 export const getAnnouncement = (touch: Observation['touch']): Announcement | undefined =>
-  localShards(touch).find(({ announcement }) => announcement !== undefined)?.announcement;
+  listLocalShards(touch).find(({ announcement }) => announcement !== undefined)?.announcement;
 
 /**
  * Describes how this Region's cache rejects our credentials or one of our commands. The text follows the cache's name.
  * Undefined if it does not reject them.
  */
 export const describeLocalAuthFailure = (touch: Observation['touch']): string | undefined => {
-  const { refusal: atEntry, shards = [], detail } = valueIfAnswered(touch)?.local ?? {};
+  const { refusal: connectionError, shards = [], detail } = valueOrUndefined(touch)?.local ?? {};
   return describeAuthError({
-    refusal: [atEntry, ...shards.map(({ refusal }) => refusal)].find(isAuthError),
+    refusal: [connectionError, ...shards.map(({ refusal }) => refusal)].find(isAuthError),
     detail,
   });
 };
@@ -87,13 +88,13 @@ export const describeWriteFailure = (observation: Observation): string => {
   const role = isLocalStandalone({ member }) ? 'standalone' : 'PRIMARY';
   const untestedReason = findUntestedReason(observation);
   if (untestedReason !== undefined) return `${here} is ${role}, and no write was attempted: ${untestedReason}`;
-  const [refusal, detail] = [localErrorCode(observation), valueIfAnswered(observation.touch)?.local?.detail];
-  return `${here} is ${role} but ${refusal ? `responds with ${describeRefusal({ refusal, detail })}` : 'not every shard accepts writes'}`;
+  const [refusal, detail] = [getLocalErrorCode(observation), valueOrUndefined(observation.touch)?.local?.detail];
+  return `${here} is ${role} but ${refusal ? `responds with ${describeWriteRejection({ refusal, detail })}` : 'not every shard accepts writes'}`;
 };
 
 /** Returns the error code with which a local shard rejected a command. */
-export const localErrorCode = ({ touch }: Pick<Observation, 'touch'>): string | undefined =>
-  findErrorCode(valueIfAnswered(touch)?.local);
+export const getLocalErrorCode = ({ touch }: Pick<Observation, 'touch'>): string | undefined =>
+  findErrorCode(valueOrUndefined(touch)?.local);
 
 /** A cache may even reject the request to list its shards. */
 export const findErrorCode = (local: TouchResponse['local']): string | undefined =>

@@ -1,10 +1,10 @@
 import type { Epoch } from '../contract/epoch.ts';
 import type { Region } from '../contract/region.ts';
 import type { Guard } from '../contract/request.ts';
-import { cutoverEpoch, highestEpoch, nextEpoch } from '../shared/epoch.ts';
-import { epochToOutrank, publishedEpochs } from './journal-behind.ts';
+import { findHighestEpoch, getCutoverEpoch, getNextEpoch } from '../shared/epoch.ts';
+import { getEpochToOutrank, listPublishedEpochs } from './journal-behind.ts';
 import type { Observation } from './observation.ts';
-import { otherMemberRegions, unreadParameters } from './published-parameter.ts';
+import { listOtherMemberRegions, listUnreadableParameterRegions } from './published-parameter.ts';
 import { allUseClockEpochs } from './releases.ts';
 import { getReportedPrimary } from './roles.ts';
 import { wasDemoted } from './successor.ts';
@@ -22,8 +22,12 @@ export type EpochFacts = Pick<
  */
 export const chooseRunEpoch = (facts: EpochFacts, override: readonly Guard[]): Epoch => {
   const isPromotion = getReportedPrimary(facts.groups.get(facts.here)) !== facts.here;
-  const isMove = isPromotion || override.includes('RolesUnclear') || hasMovedHere(facts);
-  return choose(facts, { highest: epochToOutrank(facts), isMove, unread: otherMemberRegions(facts) });
+  const isCutover = isPromotion || override.includes('RolesUnclear') || hasPrimaryMovedHere(facts);
+  return chooseEpoch(facts, {
+    highest: getEpochToOutrank(facts),
+    isMove: isCutover,
+    unread: listOtherMemberRegions(facts),
+  });
 };
 
 /**
@@ -31,32 +35,36 @@ export const chooseRunEpoch = (facts: EpochFacts, override: readonly Guard[]): E
  * like `chooseRunEpoch`.
  */
 export const choosePassEpoch = (facts: EpochFacts): Epoch => {
-  const highest = highestEpoch([epochToOutrank(facts), facts.memory?.secondaryAtEpoch]);
-  return choose(facts, { highest, isMove: hasMovedHere(facts), unread: unreadParameters(facts) });
+  const highest = findHighestEpoch([getEpochToOutrank(facts), facts.memory?.secondaryAtEpoch]);
+  return chooseEpoch(facts, {
+    highest,
+    isMove: hasPrimaryMovedHere(facts),
+    unread: listUnreadableParameterRegions(facts),
+  });
 };
 
-interface Choice {
+interface EpochChoice {
   readonly highest: Epoch | undefined;
   readonly isMove: boolean;
   readonly unread: readonly Region[];
 }
 
-const choose = (facts: EpochFacts, { highest, isMove, unread }: Choice): Epoch => {
-  const { here: region, memory, readAt } = facts;
-  if (!isMove) return nextEpoch(highest, region);
-  return cutoverEpoch(highest, {
+const chooseEpoch = (facts: EpochFacts, { highest, isMove: isCutover, unread }: EpochChoice): Epoch => {
+  const { here: region, memory: state, readAt } = facts;
+  if (!isCutover) return getNextEpoch(highest, region);
+  return getCutoverEpoch(highest, {
     region,
     unread,
-    at: allUseClockEpochs(memory, otherMemberRegions(facts)) ? readAt : undefined,
+    at: allUseClockEpochs(state, listOtherMemberRegions(facts)) ? readAt : undefined,
   });
 };
 
 /** Whether this Region, which is PRIMARY, became the primary after the last publication that it knows of. */
-const hasMovedHere = (facts: EpochFacts): boolean => {
+const hasPrimaryMovedHere = (facts: EpochFacts): boolean => {
   const { epoch, intent } = facts.incident;
   // No client has seen an epoch that this Region has only accepted.
   const isOnlyAccepted = epoch?.region === facts.here && intent !== undefined && intent.publishedAt === undefined;
-  const last = highestEpoch([...publishedEpochs(facts), isOnlyAccepted ? undefined : epoch]);
-  if (last === undefined) return facts.memory?.sawItselfSecondary === true;
-  return last.region !== facts.here || wasDemoted(facts.memory, last);
+  const lastEpoch = findHighestEpoch([...listPublishedEpochs(facts), isOnlyAccepted ? undefined : epoch]);
+  if (lastEpoch === undefined) return facts.memory?.sawItselfSecondary === true;
+  return lastEpoch.region !== facts.here || wasDemoted(facts.memory, lastEpoch);
 };

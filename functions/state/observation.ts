@@ -1,7 +1,7 @@
 import type { Config, Datastore } from '../contract/config.ts';
 import type { Epoch } from '../contract/epoch.ts';
 import { UnknownDatastore } from '../contract/errors.ts';
-import type { Incident, ProbeMemory, ReconcileMemory, ReportedEndpoints, RoleMemory } from '../contract/journal.ts';
+import type { Incident, ProbeMemory, ReconcileMemory, ReportedEndpoints, RoleState } from '../contract/journal.ts';
 import type { Automation } from '../contract/policy.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
@@ -70,7 +70,7 @@ export interface Observation extends DatastoreContext {
    * a decision.
    */
   readonly memory?:
-    | (RoleMemory &
+    | (RoleState &
         Pick<
           ReconcileMemory,
           | 'obstacles'

@@ -16,11 +16,11 @@ const reservedNames: readonly string[] = [...automaticRequesters, namePlaceholde
  * Normalises a declared name, so that case, whitespace and Unicode compatibility characters do not make two names
  * different. A name is only self-declared. IAM permissions are what enforce that two people are involved.
  */
-export const parsePrincipal = (declared: string | undefined): Principal => {
-  if (declared === undefined) return { problem: 'no name was given' };
-  if (invisibleCharacters.test(declared)) return { problem: 'the name contains invisible characters' };
-  const folded = declared.normalize('NFKC').toUpperCase().toLowerCase().normalize('NFKC');
-  const name = folded.trim().replace(/\s+/g, ' ');
+export const parsePrincipal = (rawName: string | undefined): Principal => {
+  if (rawName === undefined) return { problem: 'no name was given' };
+  if (invisibleCharacters.test(rawName)) return { problem: 'the name contains invisible characters' };
+  const normalised = rawName.normalize('NFKC').toUpperCase().toLowerCase().normalize('NFKC');
+  const name = normalised.trim().replace(/\s+/g, ' ');
   if (name === '') return { problem: 'the name is empty' };
   return reservedNames.includes(name) ? { problem: `"${name}" is not a person's name` } : { name };
 };

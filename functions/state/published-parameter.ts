@@ -6,29 +6,32 @@ import { formatZodIssues } from '../contract/problems.ts';
 import { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { CallResult, MemberView, Parameter } from '../ports.ts';
-import { valueIfAnswered } from '../shared/call-result.ts';
+import { valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
 import { normalizeHost } from '../shared/host.ts';
 import type { Observation, PublishedResult } from './observation.ts';
 
 /** Returns the parameter with the highest epoch across all Regions. */
-export const highestPublished = ({ published }: Pick<Observation, 'published'>): PublishedEndpoint | undefined =>
-  withHighestEpoch([...published.values()].map(valueIfAnswered));
+export const getHighestEpochParameter = ({
+  published,
+}: Pick<Observation, 'published'>): PublishedEndpoint | undefined =>
+  findHighestEpochValue([...published.values()].map(valueOrUndefined));
 
 /** Returns the latest `promotedAt` that any Region publishes, as a Unix timestamp in milliseconds. */
-export const latestPromotionTime = ({ published }: Pick<Observation, 'published'>): number | undefined => {
+export const getLatestPromotionTime = ({ published }: Pick<Observation, 'published'>): number | undefined => {
   const times = [...published.values()]
-    .flatMap((result) => valueIfAnswered(result)?.promotedAt ?? [])
+    .flatMap((result) => valueOrUndefined(result)?.promotedAt ?? [])
     .map((text) => Date.parse(text));
   return times.length > 0 ? Math.max(...times) : undefined;
 };
 
 /** Returns the endpoint that this Region publishes. Undefined if its parameter is missing, invalid or unreadable. */
-export const publishedHere = ({ here, published }: Observation): PublishedEndpoint | undefined =>
-  valueIfAnswered(published.get(here));
+export const getLocalParameter = ({ here, published }: Observation): PublishedEndpoint | undefined =>
+  valueOrUndefined(published.get(here));
 
 /** Whether the parameter contains text that cannot be parsed, such as a manual edit. Such text may be replaced. */
-export const isGarbled = (result: PublishedResult | undefined): boolean => result !== undefined && 'garbled' in result;
+export const isInvalidParameter = (result: PublishedResult | undefined): boolean =>
+  result !== undefined && 'garbled' in result;
 
 /** Marks a value that ElastiCache contradicts. See edited-parameter.ts. */
 export const markRefuted = (parameter: PublishedEndpoint): PublishedResult => ({
@@ -38,7 +41,7 @@ export const markRefuted = (parameter: PublishedEndpoint): PublishedResult => ({
   refuted: parameter,
 });
 
-export const refutedValue = (result: PublishedResult | undefined): PublishedEndpoint | undefined =>
+export const getRefutedValue = (result: PublishedResult | undefined): PublishedEndpoint | undefined =>
   result !== undefined && 'refuted' in result ? result.refuted : undefined;
 
 /** Whether someone has turned the parameter into a SecureString. It cannot be written until it is deleted. */
@@ -98,23 +101,23 @@ export type PreviousPublication = Pick<PublishedEndpoint, 'primaryRegion' | 'pro
  * Returns the promotion time to publish, which starts the cooldown. Republishing the same primary keeps the time, and
  * the first publication has none. A manually published time is not trusted.
  */
-export const promotionTime = (
+export const getPromotionTime = (
   { kind, to, calledAt }: Intent,
   previous: PreviousPublication | undefined,
 ): string | undefined => {
   if (kind === 'first') return undefined;
   // A switchover does not start a cooldown, and leaves the last failover's cooldown unchanged.
   if (kind === 'switchover') return previous?.promotedAt;
-  const isSame = kind === 'adopt' && previous?.primaryRegion === to && !previous.byHand;
+  const isSamePrimary = kind === 'adopt' && previous?.primaryRegion === to && !previous.byHand;
   // A time in the future was written by someone else, and would extend the cooldown until then.
-  return isSame && !(previous.promotedAt !== undefined && previous.promotedAt > calledAt)
+  return isSamePrimary && !(previous.promotedAt !== undefined && previous.promotedAt > calledAt)
     ? previous.promotedAt
     : calledAt;
 };
 
 /** Lists the endpoints that any Region publishes, as far as they could be read. */
-export const publishedHosts = ({ published }: Pick<Observation, 'published'>): string[] => [
-  ...new Set([...published.values()].flatMap((result) => endpointHosts(valueIfAnswered(result)))),
+export const listPublishedHosts = ({ published }: Pick<Observation, 'published'>): string[] => [
+  ...new Set([...published.values()].flatMap((result) => listEndpointHosts(valueOrUndefined(result)))),
 ];
 
 /**
@@ -122,11 +125,11 @@ export const publishedHosts = ({ published }: Pick<Observation, 'published'>): s
  * approves an epoch by its number, which must not change if a Region responds at the time of the approval request but
  * not at the time of the promotion.
  */
-export const otherMemberRegions = ({ here, published }: Pick<Observation, 'here' | 'published'>): Region[] =>
+export const listOtherMemberRegions = ({ here, published }: Pick<Observation, 'here' | 'published'>): Region[] =>
   [...published.keys()].filter((region) => region !== here);
 
 /** Lists the Regions whose parameter could not be read. */
-export const unreadParameters = ({ published }: Pick<Observation, 'published'>): Region[] =>
+export const listUnreadableParameterRegions = ({ published }: Pick<Observation, 'published'>): Region[] =>
   [...published].flatMap(([region, { outcome }]) => (outcome === 'answered' ? [] : [region]));
 
 /** The number of published endpoints that are stored. */
@@ -137,25 +140,26 @@ const maxHosts = 6;
  * contains the endpoints that could be read when it was accepted, so without this list, one failed read could
  * permanently block changes to the DNS record.
  */
-export const rememberHosts = (
-  before: readonly string[] | undefined,
+export const updateKnownHosts = (
+  previous: readonly string[] | undefined,
   observation: Pick<Observation, 'published'>,
 ): string[] => {
-  const read = publishedHosts(observation);
-  return [...(before ?? []).filter((host) => !read.includes(host)), ...read].slice(-maxHosts);
+  const currentHosts = listPublishedHosts(observation);
+  return [...(previous ?? []).filter((host) => !currentHosts.includes(host)), ...currentHosts].slice(-maxHosts);
 };
 
 /** Lists the endpoints that a parameter points clients to. */
-export const endpointHosts = (parameter: Pick<PublishedEndpoint, 'primary' | 'configuration'> | undefined): string[] =>
-  [parameter?.primary, parameter?.configuration].flatMap((host) => host ?? []);
+export const listEndpointHosts = (
+  parameter: Pick<PublishedEndpoint, 'primary' | 'configuration'> | undefined,
+): string[] => [parameter?.primary, parameter?.configuration].flatMap((host) => host ?? []);
 
 /** Whether a host is one of the parameter's endpoints. */
 export const isHostOf = (parameter: PublishedEndpoint | undefined, host = ''): boolean =>
-  endpointHosts(parameter).map(normalizeHost).includes(normalizeHost(host));
+  listEndpointHosts(parameter).map(normalizeHost).includes(normalizeHost(host));
 
 /** Returns the endpoint that a parameter points clients to, for use in messages. */
 export const getTargetHost = (parameter: PublishedEndpoint): string =>
-  endpointHosts(parameter).at(-1) ?? 'no known endpoint';
+  listEndpointHosts(parameter).at(-1) ?? 'no known endpoint';
 
 /**
  * Whether a parameter contains the endpoints that ElastiCache currently reports for its cluster. The reader endpoint
@@ -166,27 +170,28 @@ export const matchesEndpoints = (
   member: Pick<PublishedEndpoint, 'primary' | 'reader' | 'configuration' | 'port'> & Pick<MemberView, 'cluster'>,
   tls: boolean,
 ): boolean => {
-  const same = (host: string | undefined, real: string | undefined): boolean =>
-    host?.toLowerCase() === real?.toLowerCase();
+  const hostsMatch = (host: string | undefined, actual: string | undefined): boolean =>
+    host?.toLowerCase() === actual?.toLowerCase();
   // Without the configured encryption, clients would send their passwords in clear text.
   if (parameter.port !== member.port || parameter.tls !== tls) return false;
-  if (parameter.reader !== undefined && !same(parameter.reader, member.reader)) return false;
+  if (parameter.reader !== undefined && !hostsMatch(parameter.reader, member.reader)) return false;
   return member.cluster
-    ? parameter.primary === undefined && same(parameter.configuration, member.configuration)
-    : parameter.configuration === undefined && same(parameter.primary, member.primary);
+    ? parameter.primary === undefined && hostsMatch(parameter.configuration, member.configuration)
+    : parameter.configuration === undefined && hostsMatch(parameter.primary, member.primary);
 };
 
 /** Returns the value with the highest epoch among those that could be read. */
-export const withHighestEpoch = (
+export const findHighestEpochValue = (
   parameters: readonly (PublishedEndpoint | undefined)[],
 ): PublishedEndpoint | undefined =>
   parameters.reduce<PublishedEndpoint | undefined>(
-    (high, parameter) => (parameter && (!high || compareEpochs(parameter.epoch, high.epoch) > 0) ? parameter : high),
+    (highest, parameter) =>
+      parameter && (!highest || compareEpochs(parameter.epoch, highest.epoch) > 0) ? parameter : highest,
     undefined,
   );
 
 /** Whether two published values are equal, regardless of member order. */
-export const samePublished = (a: PublishedEndpoint, b: PublishedEndpoint): boolean =>
+export const isSamePublishedValue = (a: PublishedEndpoint, b: PublishedEndpoint): boolean =>
   canonicalJson(a) === canonicalJson(b);
 
 /** Serialises to JSON with sorted members, so that equal values produce equal text. */

@@ -11,9 +11,9 @@ import { hourMs } from '../shared/time.ts';
 export type Releases = Pick<ReconcileMemory, 'datingSeenAt'>;
 
 /** Whether all of these Regions used clock-based epochs when they last responded. */
-export const allUseClockEpochs = (known: Releases | undefined, regions: readonly Region[]): boolean =>
-  regions.every((region) => known?.datingSeenAt?.[region] !== undefined);
+export const allUseClockEpochs = (releases: Releases | undefined, regions: readonly Region[]): boolean =>
+  regions.every((region) => releases?.datingSeenAt?.[region] !== undefined);
 
 /** An upgrade is detected on the next pass, and a rollback within an hour. */
-export const isReleaseDue = (seenAt: number | undefined, now: number): boolean =>
+export const isReleaseCheckDue = (seenAt: number | undefined, now: number): boolean =>
   seenAt === undefined || Math.abs(now - seenAt) >= hourMs;

@@ -2,7 +2,7 @@ import type { ReportedEndpoints } from '../contract/journal.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
 import type { MemberView } from '../ports.ts';
-import { canonicalJson, endpointHosts, matchesEndpoints } from './published-parameter.ts';
+import { canonicalJson, listEndpointHosts, matchesEndpoints } from './published-parameter.ts';
 
 /**
  * Users can write the endpoint parameter, so its hosts are only passed on if ElastiCache has reported them (N23).
@@ -14,27 +14,32 @@ import { canonicalJson, endpointHosts, matchesEndpoints } from './published-para
  * After the endpoints change, for example for TLS, a parameter with the previous endpoints is outdated rather than
  * edited.
  */
-const keptPerRegion = 2;
+const maxEndpointsPerRegion = 2;
 
 /** Returns the endpoints to store after reading these members, oldest first within each Region. */
-export const rememberEndpoints = (
-  before: readonly ReportedEndpoints[],
+export const updateReportedEndpoints = (
+  previous: readonly ReportedEndpoints[],
   members: ReadonlyMap<Region, MemberView>,
 ): readonly ReportedEndpoints[] =>
-  [...members].reduce((known, [region, member]) => {
+  [...members].reduce((knownEndpoints, [region, member]) => {
     const endpoints = toReportedEndpoints(region, member);
-    if (endpointHosts(endpoints).length === 0 || known.some((each) => canonicalJson(each) === canonicalJson(endpoints)))
-      return known;
-    const regionEndpoints = [...known.filter((each) => each.region === region), endpoints].slice(-keptPerRegion);
-    return [...known.filter((each) => each.region !== region), ...regionEndpoints];
-  }, before);
+    if (
+      listEndpointHosts(endpoints).length === 0 ||
+      knownEndpoints.some((entry) => canonicalJson(entry) === canonicalJson(endpoints))
+    )
+      return knownEndpoints;
+    const regionEndpoints = [...knownEndpoints.filter((entry) => entry.region === region), endpoints].slice(
+      -maxEndpointsPerRegion,
+    );
+    return [...knownEndpoints.filter((entry) => entry.region !== region), ...regionEndpoints];
+  }, previous);
 
 /** Whether ElastiCache has reported all of a parameter's hosts and its port for the Region that it points to. */
 export const isReported = (parameter: PublishedEndpoint, reported: readonly ReportedEndpoints[] = []): boolean =>
   reported.some(
-    (each) =>
-      each.region === parameter.primaryRegion &&
-      matchesEndpoints(parameter, { ...each, cluster: each.configuration !== undefined }, parameter.tls),
+    (entry) =>
+      entry.region === parameter.primaryRegion &&
+      matchesEndpoints(parameter, { ...entry, cluster: entry.configuration !== undefined }, parameter.tls),
   );
 
 /** The opposite of `isReported`, except that it is false until something has been reported for that Region. */

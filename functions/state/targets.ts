@@ -21,14 +21,14 @@ export type CheckedParameter = PublishedEndpoint & { readonly doubt: string | un
  * Marks a parameter as verified, because the caller built it from ElastiCache's response or compared it with that
  * response.
  */
-export const asReported = (parameter: PublishedEndpoint): CheckedParameter => ({ ...parameter, doubt: undefined });
+export const markVerified = (parameter: PublishedEndpoint): CheckedParameter => ({ ...parameter, doubt: undefined });
 
 /** Compares a parameter with what ElastiCache reports for the cluster that it points to. */
 export const verifyParameter = (parameter: PublishedEndpoint, member: CallResult<MemberView>): CheckedParameter => {
   const prefix = `the parameter points to ${getWriteAddress(parameter)}`;
   if (member.outcome !== 'answered')
     return { ...parameter, doubt: `${prefix}, but ElastiCache in ${parameter.primaryRegion} could not confirm that` };
-  if (getWriteAddress(member.value) === getWriteAddress(parameter)) return asReported(parameter);
+  if (getWriteAddress(member.value) === getWriteAddress(parameter)) return markVerified(parameter);
   return { ...parameter, doubt: `${prefix}, which is not the cluster in ${parameter.primaryRegion}` };
 };
 
@@ -39,26 +39,26 @@ export const getWriteAddress = ({ configuration, primary, port }: Endpoints): st
 };
 
 /** Builds the connection target for the local cache. Undefined while ElastiCache does not report an endpoint for it. */
-export const localTarget = (member: MemberView, auth: ConnectionAuth): Target | undefined => {
+export const buildLocalTarget = (member: MemberView, auth: ConnectionAuth): Target | undefined => {
   const host = member.cluster ? member.configuration : member.primary;
-  return host === undefined ? undefined : { host, port: member.port, cluster: member.cluster, ...authOptions(auth) };
+  return host === undefined ? undefined : { host, port: member.port, cluster: member.cluster, ...getAuthOptions(auth) };
 };
 
 /**
  * Builds the connection target for the published primary, using the same endpoint as its clients. Undefined if the
  * parameter is unverified.
  */
-export const publishedTarget = (parameter: CheckedParameter, auth: ConnectionAuth): Target | undefined => {
+export const buildPublishedTarget = (parameter: CheckedParameter, auth: ConnectionAuth): Target | undefined => {
   const host = parameter.configuration ?? parameter.primary;
   if (host === undefined || parameter.doubt !== undefined) return undefined;
-  return { host, port: parameter.port, cluster: parameter.configuration !== undefined, ...authOptions(auth) };
+  return { host, port: parameter.port, cluster: parameter.configuration !== undefined, ...getAuthOptions(auth) };
 };
 
 /**
  * The TLS setting comes from the configuration, so that a parameter with `tls: false` cannot cause the password to be
  * sent in clear text.
  */
-const authOptions = ({ access, credentials }: ConnectionAuth) => ({
+const getAuthOptions = ({ access, credentials }: ConnectionAuth) => ({
   tls: access.tls,
   ...(access.ca && { ca: access.ca }),
   ...(credentials && { credentials }),

@@ -1,11 +1,11 @@
 import type { SwitchoverEvidence } from '../contract/evidence.ts';
-import type { Changes, Fence, FencedShard, FenceResponse } from '../contract/fence.ts';
+import type { ChangeCount, Fence, FencedShard, FenceResponse } from '../contract/fence.ts';
 import type { CallResult } from '../ports.ts';
 import { describeCommandFailure } from '../shared/redis-errors.ts';
 import { pingBytes } from '../shared/replication-info.ts';
 
 /** A primary sends a PING every ten seconds by default, and at most one per second. */
-const pingEveryMs = 1000;
+const minPingIntervalMs = 1000;
 
 /**
  * The first safe version. In earlier versions, pausing writes may also block other commands or never end.
@@ -13,12 +13,12 @@ const pingEveryMs = 1000;
  */
 const minRedisVersion = [6, 2, 6] as const;
 
-const isOld = (engine: string): boolean => {
+const isEngineTooOld = (engine: string): boolean => {
   const [, version] = /^redis ([\d.]+)/.exec(engine) ?? [];
   if (version === undefined) return false;
   const numbers = version.split('.').map(Number);
   const difference =
-    minRedisVersion.map((minimum, index) => (numbers[index] ?? 0) - minimum).find((each) => each !== 0) ?? 0;
+    minRedisVersion.map((minimum, index) => (numbers[index] ?? 0) - minimum).find((item) => item !== 0) ?? 0;
   return difference < 0;
 };
 
@@ -28,14 +28,14 @@ const isOld = (engine: string): boolean => {
 export const findFenceBlocker = (result: CallResult<FenceResponse>): SwitchoverEvidence['obstacle'] => {
   if (result.outcome !== 'answered') return { guard: 'FenceUnavailable', reason: result.detail };
   const { shards, detail } = result.value;
-  const [old] = shards.filter(({ engine }) => engine !== undefined && isOld(engine));
-  if (old)
+  const [outdatedShard] = shards.filter(({ engine }) => engine !== undefined && isEngineTooOld(engine));
+  if (outdatedShard)
     return {
       guard: 'EngineTooOld',
-      reason: `${old.engine} cannot pause writes safely: version 6.2.6 or later is required`,
+      reason: `${outdatedShard.engine} cannot pause writes safely: version 6.2.6 or later is required`,
     };
-  const [unmarked] = shards.filter(({ marked }) => !marked);
-  if (unmarked) return toFenceBlocker(unmarked, detail);
+  const [unmarkedShard] = shards.filter(({ marked }) => !marked);
+  if (unmarkedShard) return toFenceBlocker(unmarkedShard, detail);
   return shards.length === 0 || detail !== undefined
     ? { guard: 'FenceUnavailable', reason: detail ?? 'no shard of the primary responded' }
     : undefined;
@@ -46,10 +46,10 @@ const toFenceBlocker = (
   detail: string | undefined,
 ): NonNullable<SwitchoverEvidence['obstacle']> => {
   if (refusal === 'OOM') return { guard: 'CacheFull', reason: `shard ${shard} is full and does not accept writes` };
-  const why = describeCommandFailure({ refusal, detail });
+  const cause = describeCommandFailure({ refusal, detail });
   if (refusal === 'NOPERM')
-    return { guard: 'FenceForbidden', reason: `the cache user does not have permission to pause clients: ${why}` };
-  return { guard: 'FenceUnavailable', reason: `shard ${shard} of the primary cannot pause clients: ${why}` };
+    return { guard: 'FenceForbidden', reason: `the cache user does not have permission to pause clients: ${cause}` };
+  return { guard: 'FenceUnavailable', reason: `shard ${shard} of the primary cannot pause clients: ${cause}` };
 };
 
 /**
@@ -62,19 +62,19 @@ export const applyRenewal = (
   result: CallResult<FenceResponse>,
   { now, until }: { now: Date; until: number },
 ): Fence => {
-  const ended =
+  const expiry =
     fence.demotedAt === undefined && now.getTime() > fence.until
       ? { broken: 'the write pause may have ended after its last confirmed renewal' }
       : undefined;
-  const lapse = ended && ({ hasLapsed: true } as const);
-  if (result.outcome !== 'answered') return { ...markBroken(fence, ended), ...lapse };
+  const lapse = expiry && ({ hasLapsed: true } as const);
+  if (result.outcome !== 'answered') return { ...markBroken(fence, expiry), ...lapse };
   const { shards } = result.value;
-  const why = fence.shards
-    .map((fenced) => findBreach(fenced, { shards, fence, now }))
-    .find((each) => each !== undefined);
-  const roles = fence.shards.map(({ shard }) => shardRole(shard, shards));
+  const cause = fence.shards
+    .map((fencedShard) => findBreach(fencedShard, { shards, fence, now }))
+    .find((item) => item !== undefined);
+  const roles = fence.shards.map(({ shard }) => getShardRole(shard, shards));
   // Writes after the lease has expired do not mean that the count is at fault.
-  const breach = why?.brokenBy === 'Count' ? (ended ?? why) : (why ?? ended);
+  const breach = cause?.brokenBy === 'Count' ? (expiry ?? cause) : (cause ?? expiry);
   const { demotedAt, ...rest } = markBroken(fence, breach);
   const since = demotedAt ?? (roles.every((role) => role === 'slave') ? now.toISOString() : undefined);
   return {
@@ -92,37 +92,38 @@ type Breach = Pick<Fence, 'broken' | 'brokenBy'>;
 const markBroken = (fence: Fence, breach: Breach | undefined): Fence =>
   fence.broken === undefined ? { ...fence, ...breach } : fence;
 
-const shardRole = (shard: string, shards: readonly FencedShard[]): FencedShard['role'] =>
-  shards.find((each) => each.shard === shard)?.role ?? 'unknown';
+const getShardRole = (shard: string, shards: readonly FencedShard[]): FencedShard['role'] =>
+  shards.find((item) => item.shard === shard)?.role ?? 'unknown';
 
 const findBreach = (
-  fenced: Fence['shards'][number],
+  fencedShard: Fence['shards'][number],
   { shards, fence, now }: { shards: readonly FencedShard[]; fence: Fence; now: Date },
 ): Breach | undefined => {
-  const found = shards.find(({ shard }) => shard === fenced.shard);
+  const currentShard = shards.find(({ shard }) => shard === fencedShard.shard);
   // A node that did not respond may respond at the next renewal.
-  if (found === undefined || found.role === 'unknown') return undefined;
-  if (found.process !== fenced.process)
+  if (currentShard === undefined || currentShard.role === 'unknown') return undefined;
+  if (currentShard.process !== fencedShard.process)
     return {
-      broken: `the old primary's node for shard ${fenced.shard} restarted or was replaced while writes were paused`,
-      brokenBy: found.role === 'master' ? 'Replaced' : 'Restarted',
+      broken: `the old primary's node for shard ${fencedShard.shard} restarted or was replaced while writes were paused`,
+      brokenBy: currentShard.role === 'master' ? 'Replaced' : 'Restarted',
     };
   // A replica follows the new primary's stream, so its changes and its position prove nothing.
-  if (found.role === 'slave') return undefined;
-  if (found.refusal !== undefined)
+  if (currentShard.role === 'slave') return undefined;
+  if (currentShard.refusal !== undefined)
     return {
-      broken: `shard ${fenced.shard} of the old primary responded with ${found.refusal} while writes were paused`,
+      broken: `shard ${fencedShard.shard} of the old primary responded with ${currentShard.refusal} while writes were paused`,
     };
-  const before = fence.changes?.[fenced.shard];
-  if (before && found.changes) return checkChangeCount(fenced.shard, { before, after: found.changes });
+  const before = fence.changes?.[fencedShard.shard];
+  if (before && currentShard.changes)
+    return checkChangeCount(fencedShard.shard, { before, after: currentShard.changes });
   // Without the count, the only proof is a stream that contains nothing but PINGs. Writes could hide among
   // ElastiCache's timestamps.
-  const grown = (found.position ?? Number.NaN) - fenced.position;
-  const pings = 1 + Math.floor((now.getTime() - Date.parse(fence.raisedAt)) / pingEveryMs);
-  return grown % pingBytes === 0 && grown >= 0 && grown <= pings * pingBytes
+  const growthBytes = (currentShard.position ?? Number.NaN) - fencedShard.position;
+  const maxPings = 1 + Math.floor((now.getTime() - Date.parse(fence.raisedAt)) / minPingIntervalMs);
+  return growthBytes % pingBytes === 0 && growthBytes >= 0 && growthBytes <= maxPings * pingBytes
     ? undefined
     : {
-        broken: `it is unknown whether the old primary accepted writes on shard ${fenced.shard}: FenceCache in ${fence.region} did not report a write count (deploy this version there)`,
+        broken: `it is unknown whether the old primary accepted writes on shard ${fencedShard.shard}: FenceCache in ${fence.region} did not report a write count (deploy this version there)`,
         brokenBy: 'Count',
       };
 };
@@ -130,7 +131,7 @@ const findBreach = (
 /** A completed snapshot lowers the count by an amount that could hide writes. */
 const checkChangeCount = (
   shard: string,
-  { before, after }: { before: Changes; after: Changes },
+  { before, after }: { before: ChangeCount; after: ChangeCount },
 ): Breach | undefined => {
   if (after.count > before.count)
     return { broken: `the old primary accepted writes on shard ${shard} during the pause`, brokenBy: 'Count' };

@@ -11,13 +11,13 @@ import { hasGameDays } from './game-days.ts';
 import type { Statement } from './grants/grant.ts';
 import { ReaderPolicy } from './reader-policy.ts';
 import type { RegionContext } from './region-context.ts';
-import { arns, cachesInRegion } from './region-context.ts';
+import { createArnBuilder, listLocalCaches } from './region-context.ts';
 
 /** The workflows that operators can start in this Region. */
 const listOperatorWorkflows = (context: RegionContext): readonly string[] => [
   names.stateMachine,
   ...(hasGameDays(context) ? [names.gameDay] : []),
-  ...(cachesInRegion(context).length > 0 ? [names.backup, names.restore] : []),
+  ...(listLocalCaches(context).length > 0 ? [names.backup, names.restore] : []),
 ];
 
 /**
@@ -37,7 +37,7 @@ export class AccessPolicies extends Construct {
     { context, journal }: { readonly context: RegionContext; readonly journal: ITable },
   ) {
     super(scope, id);
-    const arn = arns(context);
+    const arn = createArnBuilder(context);
     const workflows = listOperatorWorkflows(context).map((name) => arn.workflow(name));
     const operatorParameters = [
       arn.parameter(deploymentNames(context.config).switchParameter('*')),
@@ -82,8 +82,8 @@ export class AccessPolicies extends Construct {
 
   /** The console reads a state machine before starting it, and then displays the execution. */
   private consoleApprovalStatements(context: RegionContext): readonly Statement[] {
-    const arn = arns(context);
-    const executions = [arn.executionsOf(names.approval)];
+    const arn = createArnBuilder(context);
+    const executions = [arn.executionPattern(names.approval)];
     acknowledgeWildcard(this, { resources: executions, because: 'Execution names are not known in advance.' });
     return [
       {

@@ -7,11 +7,11 @@ import type { IConstruct } from 'constructs';
  */
 export const acknowledgeWildcard = (
   scope: IConstruct,
-  { resources, because }: { readonly resources: readonly string[]; readonly because: string },
+  { resources, because: reason }: { readonly resources: readonly string[]; readonly because: string },
 ): void => {
   for (const resource of resources)
     Validations?.of(scope).acknowledge({
       id: `AwsSolutions::AwsSolutions-IAM5[Resource::${resource}]`,
-      reason: because,
+      reason,
     });
 };

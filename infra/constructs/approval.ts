@@ -2,7 +2,7 @@ import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import type { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
 import type { GrantProps } from './grants/all-grants.ts';
-import { datastoresInRegion, type RegionContext } from './region-context.ts';
+import { listLocalDatastores, type RegionContext } from './region-context.ts';
 import { createTaskFactory } from './task-function.ts';
 import { Workflow } from './workflow.ts';
 
@@ -10,7 +10,7 @@ import { Workflow } from './workflow.ts';
  * Whether operators can respond to this Region's approval requests in the console. Only datastores request approval.
  */
 export const hasApproval = (context: RegionContext): boolean =>
-  context.config.approveInConsole === true && datastoresInRegion(context).length > 0;
+  context.config.approveInConsole === true && listLocalDatastores(context).length > 0;
 
 /** Adds the `failover-approval` state machine. Its function is the only one with permission to respond to a request. */
 export const addApproval = (scope: Construct, { context, allow }: GrantProps): StateMachine =>
@@ -18,7 +18,7 @@ export const addApproval = (scope: Construct, { context, allow }: GrantProps): S
     context,
     name: names.approval,
     tasks: (workflow) => {
-      const task = createTaskFactory(workflow, { config: context.config, isSmall: true });
-      return { AnswerRequest: task('AnswerRequest', [allow.readJournal, allow.answerRuns]) };
+      const task = createTaskFactory(workflow, { config: context.config, usesSmallRole: true });
+      return { AnswerRequest: task('AnswerRequest', [allow.readJournal, allow.respondToApprovals]) };
     },
   }).stateMachine;

@@ -5,11 +5,11 @@ import { Construct } from 'constructs';
 import type { Config } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
-import { inOwnAccount } from './grants/backups.ts';
+import { getSameAccountCondition } from './grants/backups.ts';
 import { applyPlatformSettings } from './platform.ts';
 import type { RegionContext } from './region-context.ts';
-import { arns, cachesInRegion, regionsLocalFirst } from './region-context.ts';
-import { stackContext } from './stack-context.ts';
+import { createArnBuilder, listLocalCaches, listRegionsLocalFirst } from './region-context.ts';
+import { resolveStackContext } from './stack-context.ts';
 
 /**
  * ElastiCache can use these buckets only with S3 managed encryption (SSE-S3). A deleted file can be recovered for a
@@ -42,7 +42,7 @@ const writeActions = ['s3:PutObject', 's3:ListMultipartUploadParts', 's3:ListBuc
  * Access logging is left to the user, because an account usually has one central log bucket that this stack does not
  * know about.
  */
-export const withoutAccessLog = (bucket: Bucket): void =>
+export const acknowledgeNoAccessLog = (bucket: Bucket): void =>
   Validations.of(bucket).acknowledge({
     id: 'AwsSolutions::AwsSolutions-S1',
     reason: 'Access logs need a separate bucket, which is usually shared by the account.',
@@ -72,11 +72,11 @@ export class BackupCopies extends Construct {
 
   constructor(scope: Construct, id: string, { config }: { readonly config: Config }) {
     super(scope, id);
-    const context = stackContext(this, { config, among: config.regions });
+    const context = resolveStackContext(this, { config, allowedRegions: config.regions });
     applyPlatformSettings(this, context);
     const bucketName = deploymentNames(context.config).copyBucket(context.region);
     const bucket = new Bucket(this, 'Copies', { ...commonProps, bucketName });
-    withoutAccessLog(bucket);
+    acknowledgeNoAccessLog(bucket);
     grantElastiCacheAccess(bucket, context, readActions);
     this.bucket = bucket;
   }
@@ -95,20 +95,20 @@ export class BackupBucket extends Construct {
       ...commonProps,
       bucketName: deploymentNames(config).backupBucket(region),
       replicationRole,
-      replicationRules: cachesInRegion(context).flatMap(([name, { replicationGroups }], priority) =>
+      replicationRules: listLocalCaches(context).flatMap(([name, { replicationGroups }], priority) =>
         Object.keys(replicationGroups)
-          .filter((other) => other !== region)
-          .map((other) => ({
+          .filter((otherRegion) => otherRegion !== region)
+          .map((otherRegion) => ({
             id: name,
             priority,
             filter: { prefix: `${name}-` },
-            destination: Bucket.fromBucketName(this, `Copies-${name}`, deploymentNames(config).copyBucket(other)),
+            destination: Bucket.fromBucketName(this, `Copies-${name}`, deploymentNames(config).copyBucket(otherRegion)),
             // Deletions are not replicated, so a compromised Region cannot delete the backups in the other Region.
             deleteMarkerReplication: false,
           })),
       ),
     });
-    withoutAccessLog(bucket);
+    acknowledgeNoAccessLog(bucket);
     grantElastiCacheAccess(bucket, context, [...readActions, ...writeActions]);
     allowReplication(replicationRole, context);
     this.bucket = bucket;
@@ -121,21 +121,27 @@ export class BackupBucket extends Construct {
  */
 const allowReplication = (role: Role, context: RegionContext): void => {
   const { config, region } = context;
-  const arn = arns(context);
+  const arn = createArnBuilder(context);
   const localBucket = arn.bucket(deploymentNames(config).backupBucket(region));
-  const others = new Set(cachesInRegion(context).flatMap(([, cache]) => regionsLocalFirst(cache, context).slice(1)));
-  const copies = [...others].map((other) => `${arn.bucket(deploymentNames(config).copyBucket(other))}/*`);
+  const otherRegions = new Set(
+    listLocalCaches(context).flatMap(([, cache]) => listRegionsLocalFirst(cache, context).slice(1)),
+  );
+  const copyBucketArns = [...otherRegions].map(
+    (otherRegion) => `${arn.bucket(deploymentNames(config).copyBucket(otherRegion))}/*`,
+  );
   const allow = (sid: string, actions: string[], resources: string[]) =>
-    role.addToPrincipalPolicy(new PolicyStatement({ sid, actions, resources, conditions: inOwnAccount(context) }));
+    role.addToPrincipalPolicy(
+      new PolicyStatement({ sid, actions, resources, conditions: getSameAccountCondition(context) }),
+    );
   allow('ReadRules', ['s3:GetReplicationConfiguration', 's3:ListBucket'], [localBucket]);
   allow(
     'ReadVersions',
     ['s3:GetObjectVersionForReplication', 's3:GetObjectVersionAcl', 's3:GetObjectVersionTagging'],
     [`${localBucket}/*`],
   );
-  allow('WriteCopies', ['s3:ReplicateObject', 's3:ReplicateTags'], copies);
+  allow('WriteCopies', ['s3:ReplicateObject', 's3:ReplicateTags'], copyBucketArns);
   acknowledgeWildcard(role, {
-    resources: [`${localBucket}/*`, ...copies],
+    resources: [`${localBucket}/*`, ...copyBucketArns],
     because: 'Every backup in the bucket is replicated.',
   });
 };

@@ -4,7 +4,7 @@ import { ContextAttribute, Schedule, ScheduleExpression, ScheduleTargetInput } f
 import { StepFunctionsStartExecution } from 'aws-cdk-lib/aws-scheduler-targets';
 import type { IStateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import type { Construct } from 'constructs';
-import { type BackedUpCache, intervalMs } from '../../functions/contract/backups.ts';
+import { type BackedUpCache, parseIntervalMs } from '../../functions/contract/backups.ts';
 
 interface BackupScheduleProps {
   readonly name: string;
@@ -25,7 +25,7 @@ export const scheduleBackups = (
   scope: Construct,
   { name, cache, backup, role }: BackupScheduleProps,
 ): readonly Schedule[] => {
-  const add = (id: string, schedule: ScheduleExpression, description = `Backs ${name} up.`) =>
+  const addSchedule = (id: string, schedule: ScheduleExpression, description = `Backs ${name} up.`) =>
     new Schedule(scope, id, {
       schedule,
       description,
@@ -36,19 +36,23 @@ export const scheduleBackups = (
         retryAttempts: 10,
       }),
     });
-  const everyHours = Duration.millis(intervalMs(cache.every)).toHours();
-  if (cache.at === undefined) return [add(`Schedule-${name}`, ScheduleExpression.rate(Duration.hours(everyHours)))];
+  const everyHours = Duration.millis(parseIntervalMs(cache.every)).toHours();
+  if (cache.at === undefined)
+    return [addSchedule(`Schedule-${name}`, ScheduleExpression.rate(Duration.hours(everyHours)))];
 
   const [hour = 0, minute = 0] = cache.at.split(':').map(Number);
   const hours = Array.from({ length: 24 / everyHours }, (_, index) => (hour % everyHours) + index * everyHours);
   // The ID differs from the rate schedule's, so that removing `at` creates a new rate schedule.
-  const daily = add(`Daily-${name}`, ScheduleExpression.cron({ minute: String(minute), hour: hours.join(',') }));
+  const cronSchedule = addSchedule(
+    `Daily-${name}`,
+    ScheduleExpression.cron({ minute: String(minute), hour: hours.join(',') }),
+  );
   // The ID includes the times, so changing them starts a backup. Otherwise, the gap could be almost twice `every`. A
   // one-time schedule requires a date, so this one repeats rarely instead.
-  const first = add(
+  const initialSchedule = addSchedule(
     `First-${name}-${everyHours}h-${hours[0]}h${minute}`,
     ScheduleExpression.rate(Duration.days(365)),
     `Backs ${name} up when its times are deployed.`,
   );
-  return [daily, first];
+  return [cronSchedule, initialSchedule];
 };

@@ -4,9 +4,9 @@ import type { Construct } from 'constructs';
 import { EveryMinute, untraced, withoutRetries } from './every-minute.ts';
 import type { Grants } from './grants/all-grants.ts';
 import type { BackupGrants } from './grants/backups.ts';
-import { loadBackupsWithLogs, readClustersAndTags } from './grants/kept-settings.ts';
-import { isLarge } from './grants/own-names.ts';
-import { cachesInRegion, type RegionContext } from './region-context.ts';
+import { loadBackupsWithLogs, readClustersAndTags } from './grants/preserved-settings.ts';
+import { isLarge } from './grants/resource-scope.ts';
+import { listLocalCaches, type RegionContext } from './region-context.ts';
 import { createTaskFactory, TaskFunction } from './task-function.ts';
 
 interface TaskProps {
@@ -21,44 +21,44 @@ type Tasks = Readonly<Record<string, TaskFunction>>;
  * The functions of the `backup` workflow, keyed by state name. They can write and delete backups but cannot modify a
  * cluster.
  */
-export const backupTasks = (scope: Construct, { context, may }: TaskProps): Tasks => {
+export const createBackupTasks = (scope: Construct, { context, may: grants }: TaskProps): Tasks => {
   const task = createTaskFactory(scope, context);
   return {
     OpenBackup: task('OpenBackup', [
-      may.readClusters,
-      may.readOtherClusters,
-      may.readEndpoints,
-      may.readPrimaries,
-      may.readJournal,
-      may.touchCaches,
-      may.useCredentials,
-      may.connectToMembers,
+      grants.readClusters,
+      grants.readOtherClusters,
+      grants.readEndpoints,
+      grants.readPrimaries,
+      grants.readJournal,
+      grants.touchCaches,
+      grants.useCredentials,
+      grants.connectToMembers,
     ]),
     TakeSnapshot: task('TakeSnapshot', [
-      may.readClusters,
-      may.readSnapshots,
-      may.takeSnapshots,
-      may.useKeysOfClusters,
-      may.readBackups,
+      grants.readClusters,
+      grants.readSnapshots,
+      grants.takeSnapshots,
+      grants.useKeysOfClusters,
+      grants.readBackups,
     ]),
-    ExportSnapshot: task('ExportSnapshot', [may.readSnapshots, may.exportSnapshots, may.useKeysOfClusters]),
+    ExportSnapshot: task('ExportSnapshot', [grants.readSnapshots, grants.exportSnapshots, grants.useKeysOfClusters]),
     WriteManifest: task('WriteManifest', [
-      readClustersAndTags(may),
-      may.readSnapshots,
-      may.removeSnapshots,
-      may.readBackups,
-      may.writeManifests,
-      may.readEndpoints,
-      may.readJournal,
+      readClustersAndTags(grants),
+      grants.readSnapshots,
+      grants.removeSnapshots,
+      grants.readBackups,
+      grants.writeManifests,
+      grants.readEndpoints,
+      grants.readJournal,
     ]),
     PruneBackups: task('PruneBackups', [
-      may.readClusters,
-      may.readTests,
-      may.readEndpoints,
-      may.readBackups,
-      may.removeBackups,
+      grants.readClusters,
+      grants.readTests,
+      grants.readEndpoints,
+      grants.readBackups,
+      grants.removeBackups,
     ]),
-    CloseBackup: task('CloseBackup', [may.publishPages, may.emitEvents, may.removeSnapshots]),
+    CloseBackup: task('CloseBackup', [grants.publishPages, grants.emitEvents, grants.removeSnapshots]),
   };
 };
 
@@ -66,61 +66,61 @@ export const backupTasks = (scope: Construct, { context, may }: TaskProps): Task
  * The functions of the `restore` workflow. Only `CreateCluster` can create a cluster, and only a configured cluster or
  * a test cluster. None of them can delete a cluster.
  */
-export const restoreTasks = (scope: Construct, { context, may }: TaskProps): Tasks => {
+export const createRestoreTasks = (scope: Construct, { context, may: grants }: TaskProps): Tasks => {
   const task = createTaskFactory(scope, context);
-  const checkGrants = [may.readClusters, may.touchCaches, may.useCredentials];
+  const checkGrants = [grants.readClusters, grants.touchCaches, grants.useCredentials];
   return {
     OpenRestore: task('OpenRestore', [
       ...checkGrants,
-      may.readOtherClusters,
-      may.readNodes,
-      may.readEndpoints,
-      may.readBackups,
-      may.readJournal,
-      may.readTests,
-      may.readPrerequisites,
-      may.readRestores,
-      may.readOtherBackups,
-      may.checkRecords,
+      grants.readOtherClusters,
+      grants.readNodes,
+      grants.readEndpoints,
+      grants.readBackups,
+      grants.readJournal,
+      grants.readTests,
+      grants.readPrerequisites,
+      grants.readRestores,
+      grants.readOtherBackups,
+      grants.checkRecords,
     ]),
     CreateCluster: task('CreateCluster', [
-      may.readClusters,
-      may.readTests,
-      may.useCredentials,
-      loadBackupsWithLogs(context, may),
-      may.restoreClusters,
-      may.readJournal,
-      may.noteInJournal,
+      grants.readClusters,
+      grants.readTests,
+      grants.useCredentials,
+      loadBackupsWithLogs(context, grants),
+      grants.restoreClusters,
+      grants.readJournal,
+      grants.putJournalItems,
     ]),
     CheckCluster: task('CheckCluster', [
       ...checkGrants,
-      may.readTests,
-      may.connectToTests,
-      may.checkRestored,
-      may.publishPages,
+      grants.readTests,
+      grants.connectToTests,
+      grants.checkRestored,
+      grants.publishPages,
     ]),
     /** The timeout is long because this function waits for the user's function. */
-    WarmUp: task('WarmUp', [may.readClusters, may.warmUp], 885),
+    WarmUp: task('WarmUp', [grants.readClusters, grants.warmUp], 885),
     PublishCache: task('PublishCache', [
       ...checkGrants,
-      may.readOtherClusters,
-      may.readEndpoints,
-      may.readCacheCopiesToWrite,
-      may.publishEndpoint,
-      may.readRecords,
-      may.changeRecords,
-      may.readJournal,
+      grants.readOtherClusters,
+      grants.readEndpoints,
+      grants.readCacheCopiesToWrite,
+      grants.publishEndpoint,
+      grants.readRecords,
+      grants.changeRecords,
+      grants.readJournal,
     ]),
     CloseRestore: task('CloseRestore', [
-      may.publishPages,
-      may.emitEvents,
-      may.noteInJournal,
-      may.readJournal,
-      may.changeJournal,
-      may.readBackups,
-      may.noteRestores,
-      may.noteProofs,
-      may.startBackups,
+      grants.publishPages,
+      grants.emitEvents,
+      grants.putJournalItems,
+      grants.readJournal,
+      grants.updateJournal,
+      grants.readBackups,
+      grants.recordRestores,
+      grants.recordTestResults,
+      grants.startBackups,
     ]),
   };
 };
@@ -128,7 +128,7 @@ export const restoreTasks = (scope: Construct, { context, may }: TaskProps): Tas
 /** Creates the functions that check the caches every minute and the restore prerequisites every five minutes. */
 export const createMonitorFunctions = (
   scope: Construct,
-  { context, may }: TaskProps,
+  { context, may: grants }: TaskProps,
 ): { readonly watch: TaskFunction; readonly measure: TaskFunction; readonly schedule: Construct } => {
   const props = {
     config: context.config,
@@ -137,55 +137,55 @@ export const createMonitorFunctions = (
     ...withoutRetries,
     ...untraced,
   };
-  const watch = new TaskFunction(scope, 'WatchCaches', {
+  const watchFunction = new TaskFunction(scope, 'WatchCaches', {
     ...props,
     description: 'Publishes the endpoints of backed-up caches, and pages while one is not accepting writes.',
     may: [
-      may.readClusters,
-      may.readOtherClusters,
-      may.touchCaches,
-      may.useCredentials,
-      may.readEndpointsAndCopies,
-      may.readRestores,
-      may.publishEndpoint,
-      may.readRecords,
-      may.changeRecords,
-      may.readJournal,
-      may.changeJournal,
-      may.noteInJournal,
-      may.publishPages,
+      grants.readClusters,
+      grants.readOtherClusters,
+      grants.touchCaches,
+      grants.useCredentials,
+      grants.readEndpointsAndCopies,
+      grants.readRestores,
+      grants.publishEndpoint,
+      grants.readRecords,
+      grants.changeRecords,
+      grants.readJournal,
+      grants.updateJournal,
+      grants.putJournalItems,
+      grants.publishPages,
       // This grant is used only to show the backup age in pages. It is omitted if the longer policy might not fit.
-      ...(context.config.fewerWakes === 'grouped' || !isLarge(context) ? [may.readBackups] : []),
+      ...(context.config.fewerWakes === 'grouped' || !isLarge(context) ? [grants.readBackups] : []),
     ],
   });
-  const isRestoring = cachesInRegion(context).some(([, { restore }]) => restore[context.region]);
+  const canRestore = listLocalCaches(context).some(([, { restore }]) => restore[context.region]);
   const readinessGrants = [
-    may.readPrerequisites,
-    may.readClustersInUse,
-    may.readSecrets,
-    may.tryLogins,
-    may.removeTests,
-    may.noteRestores,
+    grants.readPrerequisites,
+    grants.readClustersInUse,
+    grants.readSecrets,
+    grants.testCredentials,
+    grants.removeTests,
+    grants.recordRestores,
   ];
   // This function also deletes test clusters. A separate function would use more of the stack's 500 resources.
-  const measure = new TaskFunction(scope, 'MeasureBackups', {
+  const measureFunction = new TaskFunction(scope, 'MeasureBackups', {
     ...props,
     description: 'Publishes the age of the latest backups, checks restore prerequisites, and deletes test clusters.',
     may: [
-      may.readBackups,
-      may.readJournal,
-      may.noteInJournal,
-      may.publishPages,
-      may.checkAhead,
-      ...(isRestoring ? readinessGrants : []),
+      grants.readBackups,
+      grants.readJournal,
+      grants.putJournalItems,
+      grants.publishPages,
+      grants.checkRestoreReadiness,
+      ...(canRestore ? readinessGrants : []),
     ],
   });
-  const schedule = new EveryMinute(scope, 'EveryMinute', { context, target: watch });
+  const schedule = new EveryMinute(scope, 'EveryMinute', { context, target: watchFunction });
   // Keep this ID. Changing it would replace the schedule and its role.
   new EveryMinute(scope, 'EveryHour', {
     context,
-    target: measure,
+    target: measureFunction,
     schedule: ScheduleExpression.rate(Duration.minutes(5)),
   });
-  return { watch, measure, schedule };
+  return { watch: watchFunction, measure: measureFunction, schedule };
 };

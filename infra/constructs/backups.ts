@@ -6,16 +6,16 @@ import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
 import { addBackupAgeAlarms } from './alarms/backups.ts';
-import type { Paging } from './alarms/parts.ts';
-import { addUnwatchedAlarm } from './alarms/unwatched.ts';
+import type { Paging } from './alarms/common.ts';
+import { addMonitorHealthAlarm } from './alarms/monitor-health.ts';
 import { BackupBucket } from './backup-buckets.ts';
 import { scheduleBackups } from './backup-schedules.ts';
-import { backupTasks, createMonitorFunctions, restoreTasks } from './backup-tasks.ts';
-import { schedulerPrincipal } from './every-minute.ts';
+import { createBackupTasks, createMonitorFunctions, createRestoreTasks } from './backup-tasks.ts';
+import { createSchedulerPrincipal } from './every-minute.ts';
 import type { GrantProps } from './grants/all-grants.ts';
 import { backupGrants } from './grants/backups.ts';
 import { cacheJournalGrants } from './grants/journal.ts';
-import { cachesInRegion } from './region-context.ts';
+import { listLocalCaches } from './region-context.ts';
 import { TouchCache } from './touch-cache.ts';
 import { Workflow } from './workflow.ts';
 
@@ -32,49 +32,56 @@ export class Backups extends Construct {
 
   constructor(scope: Construct, id: string, { context, allow, page }: GrantProps & Pick<Paging, 'page'>) {
     super(scope, id);
-    const may = { ...allow, ...cacheJournalGrants(context, allow), ...backupGrants(context) };
+    const grants = { ...allow, ...cacheJournalGrants(context, allow), ...backupGrants(context) };
     new BackupBucket(this, 'Bucket', { context });
     // These share a scope with the datastores' functions, so that CloudFormation updates the function when a cache gets
     // a standby and moves to `datastores`. It could not create a second function with the same name.
-    const caches = cachesInRegion(context).map(([name, cache]) => ({
+    const caches = listLocalCaches(context).map(([name, cache]) => ({
       name,
       cache,
       touchCache: new TouchCache(scope, `TouchCache-${name}`, { context, name, datastore: cache, kind: 'backups' }),
     }));
-    const workflow = (name: string, tasks: typeof backupTasks) =>
+    const createWorkflow = (name: string, tasks: typeof createBackupTasks) =>
       new Workflow(this, name === names.backup ? 'Backup' : 'Restore', {
         context,
         name,
         page: allow.publishPages,
-        tasks: (workflowScope) => tasks(workflowScope, { context, may }),
+        tasks: (workflowScope) => tasks(workflowScope, { context, may: grants }),
       }).stateMachine;
-    this.backup = workflow(names.backup, backupTasks);
-    this.restore = workflow(names.restore, restoreTasks);
+    this.backup = createWorkflow(names.backup, createBackupTasks);
+    this.restore = createWorkflow(names.restore, createRestoreTasks);
 
-    const { watch, measure, schedule: watchSchedule } = createMonitorFunctions(this, { context, may });
+    const {
+      watch: watchFunction,
+      measure: measureFunction,
+      schedule: watchSchedule,
+    } = createMonitorFunctions(this, { context, may: grants });
     this.watchSchedule = watchSchedule;
-    watch.node.addDependency(...caches.map(({ touchCache }) => touchCache));
+    watchFunction.node.addDependency(...caches.map(({ touchCache }) => touchCache));
     const paging = { page, config: context.config };
-    addUnwatchedAlarm(this, {
-      watch,
+    addMonitorHealthAlarm(this, {
+      watch: watchFunction,
       trouble: 'caches-unwatched',
       ...paging,
     });
 
-    const role = new Role(new Construct(this, 'Schedules'), 'Role', { assumedBy: schedulerPrincipal(context) });
+    const role = new Role(new Construct(this, 'Schedules'), 'Role', { assumedBy: createSchedulerPrincipal(context) });
     for (const { name, cache, touchCache } of caches) {
       // The first backup starts as soon as its schedule exists, and `TouchCache` counts its keys. Without the role's
       // policy, the start would be denied, and the scheduler does not retry a denied call.
       for (const schedule of scheduleBackups(this, { name, cache, backup: this.backup, role }))
         schedule.node.addDependency(role, touchCache);
       const expression = cache.restore[context.region]?.testSchedule;
-      if (expression !== undefined) this.testAt(name, { expression, role });
+      if (expression !== undefined) this.scheduleRestoreTest(name, { expression, role });
     }
-    const measured = cachesInRegion(context).filter(([, { restore }]) => restore[context.region]);
-    addBackupAgeAlarms(this, { caches: measured, measure, ...paging });
+    const restorableCaches = listLocalCaches(context).filter(([, { restore }]) => restore[context.region]);
+    addBackupAgeAlarms(this, { caches: restorableCaches, measure: measureFunction, ...paging });
   }
 
-  private testAt(name: string, { expression, role }: { readonly expression: string; readonly role: IRole }): void {
+  private scheduleRestoreTest(
+    name: string,
+    { expression, role }: { readonly expression: string; readonly role: IRole },
+  ): void {
     new Schedule(this, `Test-${name}`, {
       schedule: ScheduleExpression.expression(expression),
       description: `Tests a restore of ${name}.`,

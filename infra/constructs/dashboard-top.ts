@@ -3,8 +3,8 @@ import { type IWidget, LogQueryWidget, SingleValueWidget, Stats } from 'aws-cdk-
 import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
 import { metrics, type PrimaryRow, primaryLogLine } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { createSubjectMetric } from './alarms/parts.ts';
-import { cachesInRegion, datastoresInRegion, type RegionContext, regionsLocalFirst } from './region-context.ts';
+import { createCacheMetric } from './alarms/common.ts';
+import { listLocalCaches, listLocalDatastores, listRegionsLocalFirst, type RegionContext } from './region-context.ts';
 import { listLogGroupNames, type TaskFunction } from './task-function.ts';
 
 /*
@@ -35,20 +35,20 @@ const columns: Readonly<Record<string, keyof PrimaryRow | 'timestamp'>> = {
  * the same in the primary Region as in a secondary that cannot determine whether data is arriving.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/logs/CWL_QuerySyntax-operations-functions.html
  */
-export const primaryRegionsWidget = (context: RegionContext, functions: readonly TaskFunction[]): IWidget => {
-  const withClients = cachesInRegion(context).filter(
+export const createPrimaryRegionsWidget = (context: RegionContext, functions: readonly TaskFunction[]): IWidget => {
+  const cachesWithClients = listLocalCaches(context).filter(
     ([, cache]) => findBackedUpDatastore(context.config, cache) === undefined,
   );
-  const rows = datastoresInRegion(context).length + withClients.length;
+  const rows = listLocalDatastores(context).length + cachesWithClients.length;
   const checks = functions.filter(({ node }) => ['Reconcile', 'WatchCaches'].includes(node.id));
-  const latest = Object.entries(columns).map(([heading, field]) => `latest(${field}) as ${heading}`);
+  const latestFields = Object.entries(columns).map(([heading, field]) => `latest(${field}) as ${heading}`);
   return new LogQueryWidget({
     title: `Which Region is the primary? Expect ${rows} ${rows === 1 ? 'row' : 'rows'}. A row disappears after ${freshMinutes} minutes without a check`,
     logGroupNames: listLogGroupNames(checks),
     queryLines: [
       `filter message = "${primaryLogLine}"`,
       `filter toMillis(@timestamp) >= (now() * 1000 - ${Duration.minutes(freshMinutes).toMilliseconds()})`,
-      `stats ${latest.join(', ')} by datastore`,
+      `stats ${latestFields.join(', ')} by datastore`,
       'sort State asc, datastore asc',
     ],
     width: fullWidth,
@@ -60,24 +60,27 @@ export const primaryRegionsWidget = (context: RegionContext, functions: readonly
  * Shows the age of the latest backups in each Region that can restore them, starting with this Region. Each Region has
  * its own widget, so that a failed Region cannot break another Region's widget.
  */
-export const backupAgeWidgets = (context: RegionContext): IWidget[] => {
-  const caches = cachesInRegion(context);
-  const restoring = [...new Set(caches.flatMap(([, cache]) => regionsLocalFirst(cache, context)))]
+export const createBackupAgeWidgets = (context: RegionContext): IWidget[] => {
+  const caches = listLocalCaches(context);
+  const restoreRegions = [...new Set(caches.flatMap(([, cache]) => listRegionsLocalFirst(cache, context)))]
     .map((region) => ({ region, names: caches.flatMap(([name, { restore }]) => (restore[region] ? [name] : [])) }))
     .filter(({ names }) => names.length > 0);
-  return restoring.map((each) => backupAgeWidget(each, fullWidth / Math.min(restoring.length, 2)));
+  return restoreRegions.map((entry) => createBackupAgeWidget(entry, fullWidth / Math.min(restoreRegions.length, 2)));
 };
 
 /** The CDK's default size for a single-value widget, excluding the title line. */
 const tile = { width: 6, height: 2 };
 
 /** https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/graph-dynamic-labels.html */
-const backupAgeWidget = ({ region, names }: { region: Region; names: readonly string[] }, width: number): IWidget =>
+const createBackupAgeWidget = (
+  { region, names }: { region: Region; names: readonly string[] },
+  width: number,
+): IWidget =>
   new SingleValueWidget({
     title: `Latest backup age in ${region}, in hours (8,760 = no backup)`,
     region,
     metrics: names.map((name) =>
-      createSubjectMetric(metrics.backupAge, { name, period: Duration.minutes(1), statistic: Stats.MAXIMUM }).with({
+      createCacheMetric(metrics.backupAge, { name, period: Duration.minutes(1), statistic: Stats.MAXIMUM }).with({
         label: `${name} at \${LAST_TIME}`,
       }),
     ),

@@ -17,10 +17,10 @@ import type { Construct } from 'constructs';
 import { gdf, print } from '../../functions/contract/advice.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { metrics, pagedLogLine, runbookPath } from '../../functions/contract/names.ts';
-import { createSubjectMetric, perMinute } from './alarms/parts.ts';
-import { backupAgeWidgets, fullWidth, primaryRegionsWidget } from './dashboard-top.ts';
+import { createCacheMetric, perMinute } from './alarms/common.ts';
+import { createBackupAgeWidgets, createPrimaryRegionsWidget, fullWidth } from './dashboard-top.ts';
 import type { Grant } from './grants/grant.ts';
-import { datastoresInRegion, type RegionContext } from './region-context.ts';
+import { listLocalDatastores, type RegionContext } from './region-context.ts';
 import { listLogGroupNames, TaskFunction } from './task-function.ts';
 
 /**
@@ -31,28 +31,28 @@ export const addDashboard = (
   scope: Construct,
   { context, publishPages }: { readonly context: RegionContext; readonly publishPages: Grant },
 ): Dashboard => {
-  const all = scope.node.findAll();
-  const functions = all.filter((each) => each instanceof TaskFunction);
-  const machines = all.filter((each) => each instanceof StateMachine);
+  const constructs = scope.node.findAll();
+  const functions = constructs.filter((construct) => construct instanceof TaskFunction);
+  const machines = constructs.filter((construct) => construct instanceof StateMachine);
   return new Dashboard(scope, 'Dashboard', {
     dashboardName: deploymentNames(context.config).dashboard(context.region),
     defaultInterval: Duration.hours(3),
     widgets: [
-      [heading(context)],
-      [primaryRegionsWidget(context, functions)],
-      backupAgeWidgets(context),
-      alarmStates(
+      [createHeading(context)],
+      [createPrimaryRegionsWidget(context, functions)],
+      createBackupAgeWidgets(context),
+      createAlarmWidgets(
         context,
-        all.filter((each) => each instanceof AlarmBase),
+        constructs.filter((construct) => construct instanceof AlarmBase),
       ),
-      [recentPagesWidget(functions.filter(({ may }) => may.includes(publishPages)))],
-      replicationWidgets(context),
-      machines.map(runsWidget),
+      [createRecentPagesWidget(functions.filter(({ may }) => may.includes(publishPages)))],
+      createReplicationWidgets(context),
+      machines.map(createRunsWidget),
     ].filter((row) => row.length > 0),
   });
 };
 
-const heading = ({ region, config, config: { runbook } }: RegionContext): IWidget =>
+const createHeading = ({ region, config, config: { runbook } }: RegionContext): IWidget =>
   new TextWidget({
     markdown: [
       `## Failover in ${region}`,
@@ -65,19 +65,19 @@ const heading = ({ region, config, config: { runbook } }: RegionContext): IWidge
 /** https://docs.aws.amazon.com/AmazonCloudWatch/latest/APIReference/CloudWatch-Dashboard-Body-Structure.html */
 const alarmsPerWidget = 100;
 
-const alarmStates = (context: RegionContext, all: readonly AlarmBase[]): IWidget[] => {
+const createAlarmWidgets = (context: RegionContext, constructs: readonly AlarmBase[]): IWidget[] => {
   const noDataNote = '. In the primary Region, data-arriving and primary-reachable have no data';
-  const note = datastoresInRegion(context).length > 0 ? noDataNote : '';
-  const length = Math.ceil(all.length / alarmsPerWidget);
+  const note = listLocalDatastores(context).length > 0 ? noDataNote : '';
+  const length = Math.ceil(constructs.length / alarmsPerWidget);
   return Array.from({ length }, (_, index) => {
     const title = `Alarms${length > 1 ? ` (part ${index + 1} of ${length})` : ''}, most recently changed first${note}`;
-    const alarms = all.slice(index * alarmsPerWidget, (index + 1) * alarmsPerWidget);
+    const alarms = constructs.slice(index * alarmsPerWidget, (index + 1) * alarmsPerWidget);
     const sortBy = AlarmStatusWidgetSortBy.STATE_UPDATED_TIMESTAMP;
     return new AlarmStatusWidget({ title, alarms, sortBy, width: fullWidth, height: 4 });
   });
 };
 
-const recentPagesWidget = (functions: readonly TaskFunction[]): IWidget =>
+const createRecentPagesWidget = (functions: readonly TaskFunction[]): IWidget =>
   new LogQueryWidget({
     title: 'Recent pages',
     logGroupNames: listLogGroupNames(functions),
@@ -90,13 +90,14 @@ const recentPagesWidget = (functions: readonly TaskFunction[]): IWidget =>
     width: fullWidth,
   });
 
-const replicationWidgets = (context: RegionContext): IWidget[] => {
-  const datastores = datastoresInRegion(context).map(([name]) => name);
+const createReplicationWidgets = (context: RegionContext): IWidget[] => {
+  const datastores = listLocalDatastores(context).map(([name]) => name);
   // Each minute shows its worst value, so that a single failed check is visible.
-  const worst = { period: Duration.minutes(1), statistic: Stats.MINIMUM };
-  const metricsFor = (metric: string) =>
-    datastores.map((name) => createSubjectMetric(metric, { name, ...worst }).with({ label: name }));
-  const checks = (title: string, metric: string) => graph(`${title} (1 = yes, 0 = no)`, metricsFor(metric), 1);
+  const worstPerMinute = { period: Duration.minutes(1), statistic: Stats.MINIMUM };
+  const createMetrics = (metric: string) =>
+    datastores.map((name) => createCacheMetric(metric, { name, ...worstPerMinute }).with({ label: name }));
+  const createCheckGraph = (title: string, metric: string) =>
+    createGraph(`${title} (1 = yes, 0 = no)`, createMetrics(metric), 1);
   // ElastiCache reports lag per node, and the configuration does not list nodes.
   const lag = new MathExpression({
     expression: `SEARCH('{AWS/ElastiCache,CacheClusterId,CacheNodeId} MetricName="GlobalDatastoreReplicationLag"', 'Maximum', 60)`,
@@ -105,20 +106,20 @@ const replicationWidgets = (context: RegionContext): IWidget[] => {
   });
   if (datastores.length === 0) return [];
   return [
-    checks('Receiving data from the primary', metrics.dataArriving),
-    checks('Primary accepts test writes', metrics.primaryReachable),
-    graph('Replication lag in seconds, as reported by ElastiCache', [lag]),
+    createCheckGraph('Receiving data from the primary', metrics.dataArriving),
+    createCheckGraph('Primary accepts test writes', metrics.primaryReachable),
+    createGraph('Replication lag in seconds, as reported by ElastiCache', [lag]),
   ];
 };
 
-const runsWidget = (machine: StateMachine): IWidget =>
-  graph(`Runs of ${machine.stateMachineName}`, [
+const createRunsWidget = (machine: StateMachine): IWidget =>
+  createGraph(`Runs of ${machine.stateMachineName}`, [
     machine.metricStarted({ ...perMinute, label: 'started' }),
     machine.metricFailed({ ...perMinute, label: 'failed' }),
     machine.metricAborted({ ...perMinute, label: 'stopped' }),
   ]);
 
-const graph = (title: string, left: IMetric[], max?: number): IWidget =>
+const createGraph = (title: string, left: IMetric[], max?: number): IWidget =>
   new GraphWidget({
     title,
     left,

@@ -5,17 +5,17 @@ import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
 import { getGameDayTarget } from '../../functions/contract/game-day-setup.ts';
 import { names } from '../../functions/contract/names.ts';
-import { assessPublication, type GrantProps } from './grants/all-grants.ts';
+import { type GrantProps, getPublicationGrants } from './grants/all-grants.ts';
 import { cacheGrants } from './grants/caches.ts';
 import type { Grant } from './grants/grant.ts';
 import type { RegionContext } from './region-context.ts';
-import { datastoresInRegion } from './region-context.ts';
+import { listLocalDatastores } from './region-context.ts';
 import { createTaskFactory, type TaskFunction } from './task-function.ts';
 import { Workflow } from './workflow.ts';
 
 /** Whether this Region is the game day target of any datastore. */
 export const hasGameDays = (context: RegionContext): boolean =>
-  datastoresInRegion(context).some(([, datastore]) => getGameDayTarget(datastore) === context.region);
+  listLocalDatastores(context).some(([, datastore]) => getGameDayTarget(datastore) === context.region);
 
 /** The `game-day` state machine, which rehearses a failover to this Region, and its schedules. */
 export class GameDays extends Construct {
@@ -30,7 +30,7 @@ export class GameDays extends Construct {
     });
 
     this.stateMachine = stateMachine;
-    for (const [name, datastore] of datastoresInRegion(context)) {
+    for (const [name, datastore] of listLocalDatastores(context)) {
       const expression = getGameDayTarget(datastore) === context.region ? datastore.gameDays?.schedule : undefined;
       if (expression === undefined) continue;
       new Schedule(this, `Schedule-${name}`, {
@@ -50,29 +50,31 @@ export class GameDays extends Construct {
 /** Creates one function per Task state, keyed by state name, with its permissions. */
 const createTasks = (scope: Construct, { context, allow }: GrantProps): Readonly<Record<string, TaskFunction>> => {
   const task = createTaskFactory(scope, context);
-  const outages = withOutages(context);
-  const forOutages = (grant: Grant): readonly Grant[] => (outages ? [grant] : []);
-  const open = task('OpenGameDay', [
-    ...assessPublication(allow).filter((grant) => grant !== allow.useCredentials),
+  const outageContext = getOutageContext(context);
+  const forOutages = (grant: Grant): readonly Grant[] => (outageContext ? [grant] : []);
+  const openGameDay = task('OpenGameDay', [
+    ...getPublicationGrants(allow).filter((grant) => grant !== allow.useCredentials),
     allow.readSwitches,
     allow.readRecords,
     allow.readProtections,
-    allow.nudgeOthers,
-    ...forOutages(allow.nudgeHere),
-    allow.askRestarts,
+    allow.triggerRemoteReconcile,
+    ...forOutages(allow.triggerLocalReconcile),
+    allow.queryRestarts,
   ]);
   return {
-    OpenGameDay: open,
+    OpenGameDay: openGameDay,
     // Without `outageLimit`, `OpenGameDay` blocks every outage. This state is then never entered, but it must still
     // reference a function.
-    HoldOutage: outages ? task('HoldOutage', holdOutageGrants({ context: outages, allow })) : open,
+    HoldOutage: outageContext ? task('HoldOutage', holdOutageGrants({ context: outageContext, allow })) : openGameDay,
     TryAlarmPath: task('TryAlarmPath', [allow.forceAlarms, allow.readReplicationLag]),
-    MoveAway: task('MoveAway', [allow.startMoves(context.region), allow.readSwitch]),
+    MoveAway: task('MoveAway', [allow.startSwitchovers(context.region), allow.readSwitch]),
     // Likewise, this state is never entered without `ecsServices`.
     AwaitServices:
-      allow.askRestarts.statements.length > 0 ? task('AwaitServices', [allow.readEndpoints, allow.askRestarts]) : open,
+      allow.queryRestarts.statements.length > 0
+        ? task('AwaitServices', [allow.readEndpoints, allow.queryRestarts])
+        : openGameDay,
     WatchSoak: task('WatchSoak', [
-      allow.readOwnEndpoint,
+      allow.readLocalEndpoint,
       allow.touchCaches,
       allow.useCredentials,
       allow.readAlarms,
@@ -80,27 +82,27 @@ const createTasks = (scope: Construct, { context, allow }: GrantProps): Readonly
       allow.readMembers,
     ]),
     MoveHome: task('MoveHome', [
-      allow.startMoves(...listHomeRegions(context)),
+      allow.startSwitchovers(...listHomeRegions(context)),
       allow.readSwitches,
-      allow.readOwnEndpoint,
+      allow.readLocalEndpoint,
     ]),
     JudgeGameDay: task('JudgeGameDay', [
       allow.readRoles,
       allow.publishPages,
       allow.emitEvents,
-      allow.noteInJournal,
+      allow.putJournalItems,
       ...forOutages(allow.readAcknowledged),
     ]),
   };
 };
 
 /** Narrows the context to the datastores for which this Region may inject an outage. Undefined if there are none. */
-const withOutages = (context: RegionContext): RegionContext | undefined => {
-  const allowed = datastoresInRegion(context).filter(
+const getOutageContext = (context: RegionContext): RegionContext | undefined => {
+  const outageDatastores = listLocalDatastores(context).filter(
     ([, datastore]) => getGameDayTarget(datastore) === context.region && datastore.gameDays?.outageLimit !== undefined,
   );
-  const config = { ...context.config, datastores: Object.fromEntries(allowed) };
-  return allowed.length > 0 ? { ...context, config } : undefined;
+  const config = { ...context.config, datastores: Object.fromEntries(outageDatastores) };
+  return outageDatastores.length > 0 ? { ...context, config } : undefined;
 };
 
 /** `HoldOutage` can pause only the datastores in `context`. It cannot start a run or promote a cluster. */
@@ -112,15 +114,15 @@ const holdOutageGrants = ({ context, allow }: GrantProps): readonly Grant[] => {
     useCredentials,
     allow.readRoles,
     allow.readMembers,
-    allow.readOwnEndpoint,
+    allow.readLocalEndpoint,
     allow.readSwitch,
     allow.readJournal,
-    allow.changeJournal,
+    allow.updateJournal,
     allow.describeRuns,
     allow.publishPages,
   ];
 };
 
 const listHomeRegions = (context: RegionContext): readonly string[] => [
-  ...new Set(datastoresInRegion(context).flatMap(([, { gameDays }]) => gameDays?.home ?? [])),
+  ...new Set(listLocalDatastores(context).flatMap(([, { gameDays }]) => gameDays?.home ?? [])),
 ];

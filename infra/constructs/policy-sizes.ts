@@ -8,7 +8,7 @@ import { policyTooLong } from '../not-synthesised.ts';
  * number of managed policies per role. White space is not counted.
  * https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_iam-quotas.html
  */
-const max = { inline: 10_240, managed: 6_144, attached: 10 };
+const iamLimits = { inline: 10_240, managed: 6_144, attached: 10 };
 
 /** Fails synthesis for policies that IAM would reject in the middle of a deployment. */
 export const validatePolicySizes = (scope: IConstruct): void =>
@@ -16,19 +16,19 @@ export const validatePolicySizes = (scope: IConstruct): void =>
     validate: () =>
       scope.node
         .findAll()
-        .flatMap((each) => findSizeProblem(each) ?? [])
+        .flatMap((child) => findSizeProblem(child) ?? [])
         .map((text) => `${policyTooLong}: ${text}`),
   });
 
 const findSizeProblem = (construct: IConstruct): string | undefined => {
   if (construct instanceof Policy)
-    return checkLength(construct, policyLength(construct, construct.document), max.inline);
+    return checkLength(construct, getPolicyLength(construct, construct.document), iamLimits.inline);
   if (construct instanceof ManagedPolicy)
-    return checkLength(construct, policyLength(construct, construct.document), max.managed);
+    return checkLength(construct, getPolicyLength(construct, construct.document), iamLimits.managed);
   if (!(construct instanceof Role)) return undefined;
-  const overflow = construct.node.findAll().filter((each) => each instanceof ManagedPolicy);
-  return overflow.length > max.attached
-    ? `${construct.node.path}: a role can have ${max.attached} managed policies, but this one needs ${overflow.length}`
+  const overflow = construct.node.findAll().filter((child) => child instanceof ManagedPolicy);
+  return overflow.length > iamLimits.attached
+    ? `${construct.node.path}: a role can have ${iamLimits.attached} managed policies, but this one needs ${overflow.length}`
     : undefined;
 };
 
@@ -36,5 +36,5 @@ const checkLength = ({ node }: IConstruct, length: number, limit: number): strin
   length > limit ? `${node.path}: IAM allows ${limit} characters, but this policy has ${length}` : undefined;
 
 /** Counts 120 characters for each reference, which is replaced with an ARN during deployment. */
-const policyLength = (scope: IConstruct, document: PolicyDocument): number =>
+const getPolicyLength = (scope: IConstruct, document: PolicyDocument): number =>
   JSON.stringify(Stack.of(scope).resolve(document)).replace(/\{"(?:Ref|Fn::GetAtt)":[^}]*\}/g, 'x'.repeat(120)).length;

@@ -7,7 +7,7 @@ import { Construct } from 'constructs';
 import { variables } from '../../functions/contract/settings.ts';
 import { EveryMinute, untraced, withoutRetries } from './every-minute.ts';
 import type { GrantProps } from './grants/all-grants.ts';
-import { datastoresInRegion, isAnnouncing } from './region-context.ts';
+import { hasAnnouncePrimary, listLocalDatastores } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 /** `Probe` checks the caches every 10 or 60 s and publishes the metrics for the alarms. */
@@ -22,22 +22,22 @@ export class Probe extends Construct {
       ...withoutRetries,
       ...untraced,
       may: [
-        allow.readTopologyHere,
+        allow.readLocalTopology,
         allow.readMembers,
         allow.touchCaches,
         allow.useCredentials,
-        allow.readOwnEndpoint,
+        allow.readLocalEndpoint,
         allow.readJournal,
-        allow.noteInJournal,
+        allow.putJournalItems,
         allow.readSwitch,
         allow.startRuns,
         allow.publishPages,
-        ...(isAnnouncing(context) ? [allow.nudgeOthers] : []),
+        ...(hasAnnouncePrimary(context) ? [allow.triggerRemoteReconcile] : []),
       ],
     });
     const input = ScheduleTargetInput.fromObject({ scheduledAt: ContextAttribute.scheduledTime });
     new EveryMinute(this, 'EveryMinute', { context, target: probe, input });
-    if (datastoresInRegion(context).some(([, { profile }]) => profile === 'fast'))
+    if (listLocalDatastores(context).some(([, { profile }]) => profile === 'fast'))
       new CheckQueue(this, 'Checks', { probe });
   }
 }

@@ -11,7 +11,7 @@ import type { Statement } from './grants/grant.ts';
 import { describePermissions, listRegionClusters } from './grants/kinds.ts';
 import { recordGrants } from './grants/records.ts';
 import type { RegionContext } from './region-context.ts';
-import { arns, cachesInRegion } from './region-context.ts';
+import { createArnBuilder, listLocalCaches } from './region-context.ts';
 
 interface Props {
   readonly context: RegionContext;
@@ -24,16 +24,16 @@ interface Props {
  */
 export class ReaderPolicy extends CfnManagedPolicy {
   constructor(scope: Construct, id: string, props: Props) {
-    const statements = readStatements(props);
+    const statements = buildReadStatements(props);
     // Do not change the description. IAM cannot update it, so CloudFormation would replace this policy with an
     // unattached one.
     const description = 'Read the state and the runs of the failover, and no backups';
     super(scope, id, {
       description,
-      policyDocument: new PolicyDocument({ statements: statements.map((each) => new PolicyStatement(each)) }),
+      policyDocument: new PolicyDocument({ statements: statements.map((statement) => new PolicyStatement(statement)) }),
     });
-    for (const { resources, because } of statements)
-      if (because !== undefined) acknowledgeWildcard(this, { resources, because });
+    for (const { resources, because: wildcardReason } of statements)
+      if (wildcardReason !== undefined) acknowledgeWildcard(this, { resources, because: wildcardReason });
     new CfnOutput(scope, `${id}PolicyArn`, { value: this.ref, description }).overrideLogicalId(`${id}PolicyArn`);
   }
 }
@@ -44,8 +44,8 @@ export class ReaderPolicy extends CfnManagedPolicy {
  */
 const workflows = [names.stateMachine, names.gameDay, names.backup, names.restore];
 
-const readStatements = ({ context, journal }: Props): readonly Statement[] => {
-  const arn = arns(context);
+const buildReadStatements = ({ context, journal }: Props): readonly Statement[] => {
+  const arn = createArnBuilder(context);
   return [
     {
       sid: 'ReadCachesAndAlarms',
@@ -77,7 +77,7 @@ const readStatements = ({ context, journal }: Props): readonly Statement[] => {
     {
       sid: 'ReadRuns',
       actions: ['states:ListExecutions', 'states:DescribeExecution', 'states:GetExecutionHistory'],
-      resources: workflows.flatMap((name) => [arn.workflow(name), arn.executionsOf(name)]),
+      resources: workflows.flatMap((name) => [arn.workflow(name), arn.executionPattern(name)]),
       because: 'Execution names are not known in advance. The patterns match only these state machines.',
     },
     // The journal's table name is in the environment of `Reconcile`.
@@ -89,7 +89,7 @@ const readStatements = ({ context, journal }: Props): readonly Statement[] => {
     { sid: 'ReadJournal', actions: ['dynamodb:GetItem', 'dynamodb:Query'], resources: [journal.tableArn] },
     ...recordGrants(context).readRecords.statements,
     // Only listings and manifests, which do not contain cache keys.
-    ...(cachesInRegion(context).length > 0 ? backupGrants(context).readBackups.statements : []),
+    ...(listLocalCaches(context).length > 0 ? backupGrants(context).readBackups.statements : []),
     ...flagGrants(context).readFlags.statements,
   ];
 };

@@ -5,8 +5,8 @@ import { Construct } from 'constructs';
 import { buildDeployedSettings, settingsVariable } from '../../functions/contract/deployed-settings.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { EveryMinute, untraced, withoutRetries } from './every-minute.ts';
-import { assessPublication, type GrantProps } from './grants/all-grants.ts';
-import { arns, datastoresInRegion } from './region-context.ts';
+import { type GrantProps, getPublicationGrants } from './grants/all-grants.ts';
+import { createArnBuilder, listLocalDatastores } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 /**
@@ -26,20 +26,20 @@ export class Reconcile extends Construct {
       timeout: Duration.seconds(60),
       ...withoutRetries,
       ...untraced,
-      environment: { [settingsVariable]: JSON.stringify(buildDeployedSettings(datastoresInRegion(context))) },
+      environment: { [settingsVariable]: JSON.stringify(buildDeployedSettings(listLocalDatastores(context))) },
       may: [
-        ...assessPublication(allow),
-        allow.changeJournal,
-        allow.noteInJournal,
+        ...getPublicationGrants(allow),
+        allow.updateJournal,
+        allow.putJournalItems,
         allow.publishEndpoint,
         allow.readPlainCopies,
-        allow.nudgeOthers,
-        allow.nudgeHere,
+        allow.triggerRemoteReconcile,
+        allow.triggerLocalReconcile,
         allow.readRecords,
         allow.readProtections,
         allow.changeRecords,
         allow.readFlags,
-        allow.raiseFlags,
+        allow.setFlags,
         allow.deleteFlags,
         allow.startRuns,
         allow.describeRuns,
@@ -47,7 +47,7 @@ export class Reconcile extends Construct {
         allow.readSubscriptions,
         allow.readConcurrency,
         allow.readClusterSettings,
-        allow.askWitness,
+        allow.invokeWitness,
         allow.warmFences,
       ],
     });
@@ -59,7 +59,10 @@ export class Reconcile extends Construct {
       eventPattern: {
         source: ['aws.states'],
         detailType: ['Step Functions Execution Status Change'],
-        detail: { stateMachineArn: [arns(context).stateMachine], status: ['FAILED', 'TIMED_OUT', 'ABORTED'] },
+        detail: {
+          stateMachineArn: [createArnBuilder(context).stateMachine],
+          status: ['FAILED', 'TIMED_OUT', 'ABORTED'],
+        },
       },
       targets: [new LambdaFunction(this.function, { event: RuleTargetInput.fromObject({}), ...withoutRetries })],
     });

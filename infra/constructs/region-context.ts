@@ -1,9 +1,9 @@
 import type { CfnFunction } from 'aws-cdk-lib/aws-lambda';
-import { partitionOf } from '../../functions/contract/aws-regions.ts';
+import { getRegionPartition } from '../../functions/contract/aws-regions.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
-import { type EcsService, serviceName } from '../../functions/contract/ecs-services.ts';
+import { type EcsService, formatServiceName } from '../../functions/contract/ecs-services.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 
@@ -16,49 +16,51 @@ export interface RegionContext {
 }
 
 /** Lists the datastores that have a member in this Region, with their names. */
-export const datastoresInRegion = ({ config, region }: RegionContext): readonly (readonly [string, Datastore])[] =>
+export const listLocalDatastores = ({ config, region }: RegionContext): readonly (readonly [string, Datastore])[] =>
   Object.entries(config.datastores).filter(([, { replicationGroups }]) => replicationGroups[region] !== undefined);
 
 /** Lists the caches that this Region backs up or restores, with their names. */
-export const cachesInRegion = ({ config, region }: RegionContext): readonly (readonly [string, BackedUpCache])[] =>
+export const listLocalCaches = ({ config, region }: RegionContext): readonly (readonly [string, BackedUpCache])[] =>
   Object.entries(config.backups ?? {}).filter(([, { replicationGroups }]) => replicationGroups[region] !== undefined);
 
-interface RegionSubject extends Pick<Datastore, 'dns' | 'replicationGroups'> {
+interface ProtectedEntry extends Pick<Datastore, 'dns' | 'replicationGroups'> {
   readonly name: string;
   /** The path of its settings in the configuration. */
   readonly setting: string;
 }
 
 /** Lists a Region's datastores and backed-up caches. */
-export const subjectsInRegion = (context: RegionContext): readonly RegionSubject[] => [
-  ...datastoresInRegion(context).map(([name, each]) => ({ ...each, name, setting: `datastores.${name}` })),
-  ...cachesInRegion(context).map(([name, each]) => ({ ...each, name, setting: `backups.${name}` })),
+export const listProtectedEntries = (context: RegionContext): readonly ProtectedEntry[] => [
+  ...listLocalDatastores(context).map(([name, entry]) => ({ ...entry, name, setting: `datastores.${name}` })),
+  ...listLocalCaches(context).map(([name, entry]) => ({ ...entry, name, setting: `backups.${name}` })),
 ];
 
 /**
  * Lists a datastore's Regions, starting with this one. The fixed order keeps the templates consistent across Regions.
  */
-export const regionsLocalFirst = (
+export const listRegionsLocalFirst = (
   { replicationGroups }: Pick<Datastore, 'replicationGroups'>,
   { region }: RegionContext,
 ): readonly Region[] => [
   ...(replicationGroups[region] === undefined ? [] : [region]),
-  ...Object.keys(replicationGroups).filter((other) => other !== region),
+  ...Object.keys(replicationGroups).filter((otherRegion) => otherRegion !== region),
 ];
 
 /** Every other Region that shares a datastore with this one. */
-export const otherRegions = (context: RegionContext): readonly Region[] => [
-  ...new Set(datastoresInRegion(context).flatMap(([, datastore]) => regionsLocalFirst(datastore, context).slice(1))),
+export const listPeerRegions = (context: RegionContext): readonly Region[] => [
+  ...new Set(
+    listLocalDatastores(context).flatMap(([, datastore]) => listRegionsLocalFirst(datastore, context).slice(1)),
+  ),
 ];
 
 /**
  * Builds the ARNs of resources that have fixed names. They are plain strings, because references would create
  * dependencies between stacks or constructs. `region` is the resource's Region.
  */
-export const arns = ({ config, region: localRegion }: RegionContext) => {
+export const createArnBuilder = ({ config, region: localRegion }: RegionContext) => {
   const { account } = config;
   const { machine } = deploymentNames(config);
-  const partition = partitionOf(localRegion) ?? 'aws';
+  const partition = getRegionPartition(localRegion) ?? 'aws';
   const arn = (service: string, region: string, rest: string) => `arn:${partition}:${service}:${region}:${rest}`;
   // ElastiCache stores all names in lowercase, and IAM compares ARNs case-sensitively.
   // https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/IAM.ResourceLevelPermissions.html
@@ -73,7 +75,7 @@ export const arns = ({ config, region: localRegion }: RegionContext) => {
     stateMachine: arn('states', localRegion, `${account}:stateMachine:${machine(names.stateMachine)}`),
     workflow: (name: string, region: string = localRegion) =>
       arn('states', region, `${account}:stateMachine:${machine(name)}`),
-    executionsOf: (name: string, region: string = localRegion) =>
+    executionPattern: (name: string, region: string = localRegion) =>
       arn('states', region, `${account}:execution:${machine(name)}:*`),
     defaultBus: arn('events', localRegion, `${account}:event-bus/default`),
     scheduleGroup: arn('scheduler', localRegion, `${account}:schedule-group/default`),
@@ -86,18 +88,18 @@ export const arns = ({ config, region: localRegion }: RegionContext) => {
     serverlessSnapshot: (name: string) => elastiCache(localRegion, `serverlesscachesnapshot:${name}`),
     /** A resource that a new cluster references. `kind` is `subnetgroup`, `parametergroup` or `usergroup`. */
     cacheSetting: (kind: string, name: string) => elastiCache(localRegion, `${kind}:${name}`),
-    ecsService: (service: EcsService) => arn('ecs', localRegion, `${account}:service/${serviceName(service)}`),
+    ecsService: (service: EcsService) => arn('ecs', localRegion, `${account}:service/${formatServiceName(service)}`),
     bucket: (name: string) => `arn:${partition}:s3:::${name}`,
     cacheUser: (id: string, region: string) => elastiCache(region, `user:${id}`),
     /** Any KMS key in this Region, including keys that other accounts share. */
     anyKey: arn('kms', localRegion, '*:key/*'),
     /** Any resource of this type in this Region, in any account, because a shared subnet belongs to another account. */
-    anyInEc2: (type: string) => arn('ec2', localRegion, `*:${type}/*`),
+    anyEc2Resource: (type: string) => arn('ec2', localRegion, `*:${type}/*`),
     policy: (pathAndName: string) => arn('iam', '', `${account}:policy/${pathAndName}`),
     zone: (id: string) => arn('route53', '', `:hostedzone/${id}`),
   };
 };
 
 /** Whether any datastore in this Region has `announcePrimary` enabled. */
-export const isAnnouncing = (context: RegionContext): boolean =>
-  datastoresInRegion(context).some(([, { announcePrimary }]) => announcePrimary);
+export const hasAnnouncePrimary = (context: RegionContext): boolean =>
+  listLocalDatastores(context).some(([, { announcePrimary }]) => announcePrimary);

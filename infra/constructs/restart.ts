@@ -7,11 +7,11 @@ import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { hostMembers, names } from '../../functions/contract/names.ts';
 import { listServicesInRegion } from '../../functions/contract/protected-caches.ts';
 import { variables } from '../../functions/contract/settings.ts';
-import type { Paging } from './alarms/parts.ts';
-import { addUnwatchedAlarm } from './alarms/unwatched.ts';
+import type { Paging } from './alarms/common.ts';
+import { addMonitorHealthAlarm } from './alarms/monitor-health.ts';
 import { EveryMinute, untraced, withoutRetries } from './every-minute.ts';
 import type { GrantProps } from './grants/all-grants.ts';
-import { arns, type RegionContext } from './region-context.ts';
+import { createArnBuilder, type RegionContext } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 export const hasRestart = ({ config, region }: RegionContext): boolean =>
@@ -34,7 +34,7 @@ export class Restart extends Construct {
       timeout: Duration.seconds(120),
       ...withoutRetries,
       ...untraced,
-      may: [allow.readHosts, allow.restartServices, allow.noteRestarts, allow.publishPages],
+      may: [allow.readHosts, allow.restartServices, allow.recordRestarts, allow.publishPages],
     });
     // CloudFormation generates a new role name each time it creates the function.
     if (restart.role) restart.addEnvironment(variables.installation, restart.role.roleName);
@@ -54,12 +54,12 @@ export class Restart extends Construct {
         // An event bus allows only 30 rules with wildcards, and a list of many cache names would exceed the pattern
         // size limit. Instead, one field matches the start of the name and another matches its end.
         // https://docs.aws.amazon.com/eventbridge/latest/userguide/eb-quota.html
-        resources: Match.prefix(arns(context).parameter(names.anyParameter.slice(0, -1))),
+        resources: Match.prefix(createArnBuilder(context).parameter(names.anyParameter.slice(0, -1))),
         detail: { name: hostMembers.flatMap((member) => Match.suffix(`/${member}`)) },
       },
       targets: [new LambdaFunction(restart, withoutRetries)],
     });
-    addUnwatchedAlarm(this, {
+    addMonitorHealthAlarm(this, {
       watch: restart,
       trouble: 'services-unwatched',
       page,

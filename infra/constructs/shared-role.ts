@@ -1,5 +1,5 @@
 import { type AddToPrincipalPolicyResult, type PolicyStatement, Role } from 'aws-cdk-lib/aws-iam';
-import { partSid } from './grants/grant.ts';
+import { getPartSid } from './grants/grant.ts';
 
 /**
  * A role that several functions share. Duplicate statements are added only once. A Deny applies to all of the
@@ -20,8 +20,8 @@ export class SharedRole extends Role {
   /** Two functions can have the same grant for different resources, and IAM rejects a policy with duplicate Sids. */
   private takeSid(preferred: string): string {
     let index = 0;
-    while (this.sids.has(partSid(preferred, index))) index += 1;
-    const sid = partSid(preferred, index);
+    while (this.sids.has(getPartSid(preferred, index))) index += 1;
+    const sid = getPartSid(preferred, index);
     this.sids.add(sid);
     return sid;
   }

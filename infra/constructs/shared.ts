@@ -2,7 +2,7 @@ import { type Role, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import { LogGroup } from 'aws-cdk-lib/aws-logs';
 import { Construct } from 'constructs';
 import type { Config } from '../../functions/contract/config.ts';
-import { logLifetime } from './platform.ts';
+import { getLogGroupProps } from './platform.ts';
 import { privilegeClasses } from './privilege-classes.ts';
 import { SharedRole } from './shared-role.ts';
 
@@ -19,7 +19,7 @@ const id = 'Shared';
 export class Shared extends Construct {
   /** Undefined without `compact`, and in the witness stack, which has only one function. */
   static of(scope: Construct): Shared | undefined {
-    return scope.node.scopes.map(({ node }) => node.tryFindChild(id)).find((each) => each instanceof Shared);
+    return scope.node.scopes.map(({ node }) => node.tryFindChild(id)).find((child) => child instanceof Shared);
   }
 
   private readonly config: Config;
@@ -32,7 +32,7 @@ export class Shared extends Construct {
   }
 
   /** Returns the role for a function's privilege class. Undefined if the function keeps its own role. */
-  roleOf(scope: Construct, name: string): Role | undefined {
+  getRole(scope: Construct, name: string): Role | undefined {
     const assumedBy = new ServicePrincipal('lambda.amazonaws.com');
     // The ID is not tied to one cache, because removing that cache would replace the role for all of them.
     if (vpcFunctions.includes(name)) {
@@ -55,9 +55,9 @@ export class Shared extends Construct {
     return role;
   }
 
-  logOf(name: string): LogGroup {
+  getLogGroup(name: string): LogGroup {
     const logId = vpcFunctions.includes(name) ? 'VpcLog' : periodicFunctions.includes(name) ? 'ChecksLog' : 'RunsLog';
-    const log = this.logs.get(logId) ?? new LogGroup(this, logId, logLifetime(this.config));
+    const log = this.logs.get(logId) ?? new LogGroup(this, logId, getLogGroupProps(this.config));
     this.logs.set(logId, log);
     return log;
   }

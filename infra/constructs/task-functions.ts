@@ -1,6 +1,6 @@
 import type { Construct } from 'constructs';
-import { assessOutage, type GrantProps } from './grants/all-grants.ts';
-import { isAnnouncing } from './region-context.ts';
+import { type GrantProps, getOutageAssessmentGrants } from './grants/all-grants.ts';
+import { hasAnnouncePrimary } from './region-context.ts';
 import { createTaskFactory, type TaskFunction } from './task-function.ts';
 
 /**
@@ -8,83 +8,93 @@ import { createTaskFactory, type TaskFunction } from './task-function.ts';
  *
  * Timeouts are nested: an SDK call times out before its function, which times out before the state's `TimeoutSeconds`.
  */
-export const taskFunctions = (
+export const createFailoverTasks = (
   scope: Construct,
   { context, allow }: GrantProps,
 ): Readonly<Record<string, TaskFunction>> => {
-  const closingGrants = [allow.publishPages, allow.emitEvents, allow.noteInJournal];
+  const closingGrants = [allow.publishPages, allow.emitEvents, allow.putJournalItems];
   const task = createTaskFactory(scope, context);
-  const smallTask = createTaskFactory(scope, { config: context.config, isSmall: true });
+  const smallTask = createTaskFactory(scope, { config: context.config, usesSmallRole: true });
 
   // Created first, because it creates the role for its privilege class.
   const assessHealth = task('AssessHealth', [
-    ...assessOutage(allow),
-    allow.changeJournal,
+    ...getOutageAssessmentGrants(allow),
+    allow.updateJournal,
     allow.readRecords,
     allow.readProtections,
     allow.readSwitches,
     allow.readSubscriptions,
     allow.readConcurrency,
     allow.readClusterSettings,
-    allow.nudgeOthers,
+    allow.triggerRemoteReconcile,
     allow.fenceCaches,
   ]);
   return {
-    OpenIncident: smallTask('OpenIncident', [allow.readJournal, allow.changeJournal, allow.describeRuns]),
+    OpenIncident: smallTask('OpenIncident', [allow.readJournal, allow.updateJournal, allow.describeRuns]),
     AssessHealth: assessHealth,
-    RequestApproval: smallTask('RequestApproval', [allow.readJournal, allow.changeJournal, allow.publishPages]),
+    RequestApproval: smallTask('RequestApproval', [allow.readJournal, allow.updateJournal, allow.publishPages]),
     /**
      * Only `PromoteRegion` (after an outage) and `SwitchOver` (planned) have permission to change the primary Region.
      */
     PromoteRegion: task(
       'PromoteRegion',
-      [...assessOutage(allow), allow.changeJournal, allow.promoteThisRegion, allow.publishPages],
+      [...getOutageAssessmentGrants(allow), allow.updateJournal, allow.promoteThisRegion, allow.publishPages],
       55,
     ),
     SwitchOver: task(
       'SwitchOver',
-      [...assessOutage(allow), allow.changeJournal, allow.describeRuns, allow.promoteThisRegion, allow.fenceCaches],
+      [
+        ...getOutageAssessmentGrants(allow),
+        allow.updateJournal,
+        allow.describeRuns,
+        allow.promoteThisRegion,
+        allow.fenceCaches,
+      ],
       55,
     ),
     CheckPromotion: task(
       'CheckPromotion',
       [
-        allow.readTopologyHere,
+        allow.readLocalTopology,
         allow.touchCaches,
         allow.fenceCaches,
         allow.useCredentials,
         allow.readJournal,
-        allow.changeJournal,
+        allow.updateJournal,
       ],
       20,
     ),
-    RequestSeparation: smallTask('RequestSeparation', [allow.readJournal, allow.changeJournal, allow.publishPages]),
+    RequestSeparation: smallTask('RequestSeparation', [allow.readJournal, allow.updateJournal, allow.publishPages]),
     /**
      * The only function with permission to remove a cluster from its Global Datastore, and only if the datastore's
      * policy allows it.
      */
-    SeparateRegion: task('SeparateRegion', [...assessOutage(allow), allow.changeJournal, allow.separateThisRegion], 45),
+    SeparateRegion: task(
+      'SeparateRegion',
+      [...getOutageAssessmentGrants(allow), allow.updateJournal, allow.separateThisRegion],
+      45,
+    ),
     PublishParameters: task('PublishParameters', [
-      allow.readTopologyHere,
+      allow.readLocalTopology,
       allow.readJournal,
-      allow.changeJournal,
+      allow.updateJournal,
       allow.readSwitch,
-      allow.readOwnEndpoint,
+      allow.readLocalEndpoint,
       allow.readCopiesToWrite,
       allow.publishEndpoint,
-      allow.nudgeOthers,
-      ...(isAnnouncing(context) ? [allow.touchCaches, allow.useCredentials] : []),
+      allow.triggerRemoteReconcile,
+      ...(hasAnnouncePrimary(context) ? [allow.touchCaches, allow.useCredentials] : []),
     ]),
     UpdateDns: task('UpdateDns', [
-      allow.readTopologyHere,
+      allow.readLocalTopology,
       allow.readJournal,
       allow.readSwitch,
       allow.readRecords,
       allow.changeRecords,
-      allow.raiseFlags,
+      allow.setFlags,
     ]),
     VerifyCutover: task('VerifyCutover', [
-      allow.readOwnEndpoint,
+      allow.readLocalEndpoint,
       allow.touchCaches,
       allow.fenceCaches,
       allow.useCredentials,
@@ -92,9 +102,9 @@ export const taskFunctions = (
     CloseIncident: smallTask('CloseIncident', [
       ...closingGrants,
       allow.readJournal,
-      allow.changeJournal,
-      allow.nudgeHere,
+      allow.updateJournal,
+      allow.triggerLocalReconcile,
     ]),
-    AskForHelp: smallTask('AskForHelp', [...closingGrants, allow.readJournal, allow.changeJournal]),
+    AskForHelp: smallTask('AskForHelp', [...closingGrants, allow.readJournal, allow.updateJournal]),
   };
 };

@@ -21,19 +21,20 @@ interface TopicStatement {
 export const addToTopicPolicy = (scope: Construct, { topic, account, statement }: TopicStatement): void => {
   const hadPolicy = topic.node.tryFindChild('Policy') !== undefined;
   topic.addToResourcePolicy(statement);
-  atSynthesis(scope, () => {
-    const separate = scope.node.root.node.findAll().find((each) => isSeparatePolicy(each, topic));
-    if (separate === undefined) {
-      if (!hadPolicy) topic.addToResourcePolicy(defaultAccess(topic, account));
+  runAtSynthesis(scope, () => {
+    const separatePolicy = scope.node.root.node.findAll().find((construct) => isSeparatePolicy(construct, topic));
+    if (separatePolicy === undefined) {
+      if (!hadPolicy) topic.addToResourcePolicy(buildDefaultStatement(topic, account));
       return;
     }
-    const inner = topic.node.tryFindChild('Policy');
-    if (inner instanceof TopicPolicy && hasOnlyOurStatements(inner)) topic.node.tryRemoveChild('Policy');
-    if (separate.node.scope instanceof TopicPolicy) separate.node.scope.document.addStatements(statement);
+    const builtInPolicy = topic.node.tryFindChild('Policy');
+    if (builtInPolicy instanceof TopicPolicy && hasOnlyOurStatements(builtInPolicy))
+      topic.node.tryRemoveChild('Policy');
+    if (separatePolicy.node.scope instanceof TopicPolicy) separatePolicy.node.scope.document.addStatements(statement);
     else
       Annotations.of(scope).addWarningV2(
         'global-datastore-failover:topicPolicy',
-        `${separate.node.path} is the topic policy and was not modified. Alarms cannot page unless it allows sns:Publish for cloudwatch.amazonaws.com.`,
+        `${separatePolicy.node.path} is the topic policy and was not modified. Alarms cannot page unless it allows sns:Publish for cloudwatch.amazonaws.com.`,
       );
   });
 };
@@ -42,7 +43,7 @@ const hasOnlyOurStatements = ({ document }: TopicPolicy): boolean =>
   document.toJSON().Statement.every(({ Sid }: { readonly Sid?: string }) => Sid?.startsWith(alarmsSid));
 
 /** Runs an action once, after the app has defined all of its constructs. */
-const atSynthesis = (scope: Construct, action: () => void): void => {
+const runAtSynthesis = (scope: Construct, action: () => void): void => {
   let isDone = false;
   Aspects.of(scope).add({
     visit: () => {
@@ -76,7 +77,7 @@ const resolveIdentity = (arn: unknown): unknown => {
  * that default, which the account's other alarms rely on.
  * https://docs.aws.amazon.com/sns/latest/dg/sns-access-policy-use-cases.html
  */
-const defaultAccess = (topic: ITopic, account: string): PolicyStatement =>
+const buildDefaultStatement = (topic: ITopic, account: string): PolicyStatement =>
   new PolicyStatement({
     sid: 'AccountPublishes',
     principals: [new AnyPrincipal()],

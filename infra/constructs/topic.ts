@@ -6,7 +6,7 @@ import { EmailSubscription } from 'aws-cdk-lib/aws-sns-subscriptions';
 import type { Construct } from 'constructs';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { RegionContext } from './region-context.ts';
-import { arns } from './region-context.ts';
+import { createArnBuilder } from './region-context.ts';
 import { addToTopicPolicy, alarmsSid } from './topic-policy.ts';
 
 const cloudWatch = new ServicePrincipal('cloudwatch.amazonaws.com');
@@ -41,21 +41,23 @@ export interface TopicProps {
  * Returns the paging topics. Uses the topics that were provided, and creates any others that the configuration
  * requires.
  */
-export const pagingTopics = (scope: Construct, context: RegionContext, given: TopicProps = {}): Topics => {
+export const createPagingTopics = (scope: Construct, context: RegionContext, provided: TopicProps = {}): Topics => {
   const { pageTo, pager, chat } = context.config;
-  const own = [given.topic, given.pagerTopic, given.chatTopic].flatMap((each) => each?.topicArn ?? []);
-  if (new Set(own).size < own.length)
+  const resourceNames = [provided.topic, provided.pagerTopic, provided.chatTopic].flatMap(
+    (topic) => topic?.topicArn ?? [],
+  );
+  if (new Set(resourceNames).size < resourceNames.length)
     throw new Error(
       `${scope.node.path}: expected different topics as topic, pagerTopic and chatTopic, because each receives pages in a different format`,
     );
-  const topicFor = (prop: keyof TopicProps, id: string): ITopic =>
-    getOrCreateTopic(scope, { context, prop, id, given: given[prop] });
-  const plain = topicFor('topic', 'Paging');
+  const resolveTopic = (prop: keyof TopicProps, id: string): ITopic =>
+    getOrCreateTopic(scope, { context, prop, id, given: provided[prop] });
+  const plain = resolveTopic('topic', 'Paging');
   for (const address of new Set(pageTo)) plain.addSubscription(new EmailSubscription(address));
   return {
     plain,
-    pager: pager || given.pagerTopic ? topicFor('pagerTopic', 'Pager') : undefined,
-    chat: chat || given.chatTopic ? topicFor('chatTopic', 'Chat') : undefined,
+    pager: pager || provided.pagerTopic ? resolveTopic('pagerTopic', 'Pager') : undefined,
+    chat: chat || provided.chatTopic ? resolveTopic('chatTopic', 'Chat') : undefined,
   };
 };
 
@@ -70,14 +72,14 @@ interface TopicOptions {
  * Returns the provided topic or creates a new one. Its policy must allow this product's alarms to publish. With
  * `enforceSSL` alone, the policy would contain only a Deny, and CloudWatch could not publish.
  */
-const getOrCreateTopic = (scope: Construct, { context, prop, id, given }: TopicOptions): ITopic => {
+const getOrCreateTopic = (scope: Construct, { context, prop, id, given: provided }: TopicOptions): ITopic => {
   const { account, name } = context.config;
-  const problem = given && findTopicProblem(given, context);
+  const problem = provided && findTopicProblem(provided, context);
   if (problem) throw new Error(`${scope.node.path}: ${prop}: ${problem}`);
 
-  const own = deploymentNames(context.config);
-  const topic = given ?? new Topic(scope, id, { topicName: own[prop], enforceSSL: true });
-  const { alarm } = arns(context);
+  const resourceNames = deploymentNames(context.config);
+  const topic = provided ?? new Topic(scope, id, { topicName: resourceNames[prop], enforceSSL: true });
+  const { alarm } = createArnBuilder(context);
   const statement = new PolicyStatement({
     // Deployments can share a topic, and SNS rejects duplicate Sids.
     sid: `${alarmsSid}${name ?? ''}`,
@@ -87,10 +89,12 @@ const getOrCreateTopic = (scope: Construct, { context, prop, id, given }: TopicO
     conditions: {
       StringEquals: { 'aws:SourceAccount': account },
       // A datastore's alarms have the same names in every deployment.
-      ArnLike: { 'aws:SourceArn': name ? [alarm('failover-*'), alarm(`${own.stem}-*`)] : alarm('failover-*') },
+      ArnLike: {
+        'aws:SourceArn': name ? [alarm('failover-*'), alarm(`${resourceNames.stem}-*`)] : alarm('failover-*'),
+      },
     },
   });
-  if (given) addToTopicPolicy(scope, { topic, account, statement });
+  if (provided) addToTopicPolicy(scope, { topic, account, statement });
   else topic.addToResourcePolicy(statement);
   if (topic.masterKey) grantKeyToAlarms(scope, topic.masterKey);
   return topic;

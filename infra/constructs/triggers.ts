@@ -3,10 +3,10 @@ import type { IAlarmAction } from 'aws-cdk-lib/aws-cloudwatch';
 import { ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import { Construct } from 'constructs';
 import { names } from '../../functions/contract/names.ts';
+import type { Paging } from './alarms/common.ts';
 import { DatastoreAlarms } from './alarms/datastore.ts';
-import type { Paging } from './alarms/parts.ts';
 import type { GrantProps } from './grants/all-grants.ts';
-import { arns, datastoresInRegion } from './region-context.ts';
+import { createArnBuilder, listLocalDatastores } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
 /** Each datastore's alarms, and the `ReceiveAlarm` function that they invoke to start the workflow. */
@@ -22,9 +22,9 @@ export class Triggers extends Construct {
       // `alarms-dropped`.
       maxEventAge: Duration.hours(1),
       retryAttempts: 2,
-      may: [allow.readAlarmsHere, allow.readSwitch, allow.readOwnEndpoint, allow.startRuns],
+      may: [allow.readLocalAlarms, allow.readSwitch, allow.readLocalEndpoint, allow.startRuns],
     });
-    const receive: IAlarmAction = { bind: () => ({ alarmActionArn: this.receiveAlarm.functionArn }) };
+    const startWorkflowAction: IAlarmAction = { bind: () => ({ alarmActionArn: this.receiveAlarm.functionArn }) };
 
     // One permission covers all datastores, because a function's resource policy is limited to 20 KB.
     // https://docs.aws.amazon.com/lambda/latest/dg/gettingstarted-limits.html
@@ -33,9 +33,15 @@ export class Triggers extends Construct {
       // https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarms-and-actions-Lambda.html
       principal: new ServicePrincipal('lambda.alarms.cloudwatch.amazonaws.com'),
       sourceAccount: context.config.account,
-      sourceArn: arns(context).alarm(names.primaryDownAlarm('*')),
+      sourceArn: createArnBuilder(context).alarm(names.primaryDownAlarm('*')),
     });
-    for (const [name, datastore] of datastoresInRegion(context))
-      new DatastoreAlarms(this, `Alarms-${name}`, { name, datastore, config: context.config, page, receive });
+    for (const [name, datastore] of listLocalDatastores(context))
+      new DatastoreAlarms(this, `Alarms-${name}`, {
+        name,
+        datastore,
+        config: context.config,
+        page,
+        receive: startWorkflowAction,
+      });
   }
 }

@@ -11,9 +11,9 @@ import { variables } from '../../functions/contract/settings.ts';
 import { acknowledgeWildcard } from './acknowledge.ts';
 import { root } from './files.ts';
 import type { Grant } from './grants/grant.ts';
-import { logLifetime } from './platform.ts';
+import { getLogGroupProps } from './platform.ts';
 import type { RegionContext } from './region-context.ts';
-import { arns, subjectsInRegion } from './region-context.ts';
+import { createArnBuilder, listProtectedEntries } from './region-context.ts';
 import type { TaskFunction } from './task-function.ts';
 
 export interface WorkflowProps {
@@ -71,7 +71,7 @@ export class Workflow extends Construct {
           // https://docs.aws.amazon.com/step-functions/latest/dg/bp-cwl.html
           // The `failover` log group keeps its generated name, because renaming it would delete the existing logs.
           ...(name !== names.stateMachine && { logGroupName: `/aws/vendedlogs/states/${stateMachineName}` }),
-          ...logLifetime(context.config),
+          ...getLogGroupProps(context.config),
         }),
         level: LogLevel.ALL,
         // Inputs contain the task tokens for approval requests. The execution history has the full data.
@@ -86,14 +86,14 @@ export class Workflow extends Construct {
  * Above this count, a template can approach its 1 MB limit, so the definition's white space and comments are removed to
  * make room for the exports.
  */
-const maxSubjectsIndented = 20;
+const maxCachesWithIndentation = 20;
 
 const readDefinition = (name: string, context: RegionContext): string => {
   const source = readFileSync(path.join(root, 'state-machines', `${name}.asl.json`), 'utf8');
   // cfn-lint reports an error for an ARN that has a placeholder for its partition.
   const definition = source
-    .replace(/\$\{Partition\}/g, arns(context).partition)
+    .replace(/\$\{Partition\}/g, createArnBuilder(context).partition)
     .replace(/\$\{GdfStatus\}/g, print(context.config, gdf('status')));
-  if (subjectsInRegion(context).length <= maxSubjectsIndented) return definition;
+  if (listProtectedEntries(context).length <= maxCachesWithIndentation) return definition;
   return JSON.stringify(JSON.parse(definition), (key, value) => (key === 'Comment' ? undefined : value));
 };

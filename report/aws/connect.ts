@@ -3,14 +3,14 @@ import type { WithServices } from '../../functions/contract/ecs-services.ts';
 import type { Region } from '../../functions/contract/region.ts';
 
 /** Creates an SDK client for a Region. The caller controls the credentials, timeouts and endpoint. */
-export type Connect = <Client extends { destroy: () => void }>(
+export type ReportClientFactory = <Client extends { destroy: () => void }>(
   Constructor: new (config: { readonly region: string }) => Client,
   region: Region,
 ) => Client;
 
 /** The datastore whose runs are read. */
 export interface ReportedDatastore {
-  readonly connect: Connect;
+  readonly connect: ReportClientFactory;
   readonly deployment: Deployment;
   readonly datastore: string;
   /** Every Region that may have a member of the datastore, and therefore a journal. */
@@ -23,7 +23,7 @@ export type DatastoreRegion = Pick<ReportedDatastore, 'connect' | 'deployment' |
   readonly region: Region;
 };
 
-export interface Window {
+export interface TimeWindow {
   readonly from: number;
   readonly to: number;
 }

@@ -4,17 +4,17 @@ import {
   paginateDescribeReplicationGroups,
   type ReplicationGroup,
 } from '@aws-sdk/client-elasticache';
-import { nodeMetric, readMetricData } from '../../functions/aws/metric-data.ts';
+import { buildNodeMetric, readMetricData } from '../../functions/aws/metric-data.ts';
 import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { dayMs } from '../../functions/shared/time.ts';
 import type { AlarmChange, Metric } from '../source.ts';
-import type { DatastoreRegion, Window } from './connect.ts';
+import type { DatastoreRegion, TimeWindow } from './connect.ts';
 
 /** Reads the state changes of the alarm that starts a failover, oldest first. */
 export const readAlarms = async (
   { connect, region, datastore }: DatastoreRegion,
-  { from, to }: Window,
+  { from, to }: TimeWindow,
 ): Promise<readonly AlarmChange[]> => {
   const client = connect(CloudWatchClient, region);
   const name = names.primaryDownAlarm(datastore);
@@ -38,7 +38,7 @@ export const readAlarms = async (
 interface MetricQuery {
   /** The published endpoints of the clusters. */
   readonly hosts: readonly string[];
-  readonly window: Window;
+  readonly window: TimeWindow;
   readonly now: number;
 }
 
@@ -52,24 +52,31 @@ export const readMetrics = async (
   const nodes = await findNodesByHost(connect(ElastiCacheClient, region), hosts);
   if (nodes.length === 0) return [];
   const client = connect(CloudWatchClient, region);
-  const period = periodFor(now - window.from);
-  const read = async (name: string, stat: string): Promise<readonly Sample[]> => {
+  const period = getPeriodSeconds(now - window.from);
+  const readSamples = async (name: string, stat: string): Promise<readonly Sample[]> => {
     const queries = nodes.map((node, index) => ({
       Id: `node${index}`,
-      MetricStat: { Metric: nodeMetric(name, node), Period: period, Stat: stat },
+      MetricStat: { Metric: buildNodeMetric(name, node), Period: period, Stat: stat },
     }));
-    const found = await readMetricData(client, { queries, from: new Date(window.from), to: new Date(window.to) });
-    return [...found].flatMap(([node, points]) => points.map(({ at, value }) => ({ node, at: at.getTime(), value })));
+    const pointsByNode = await readMetricData(client, {
+      queries,
+      from: new Date(window.from),
+      to: new Date(window.to),
+    });
+    return [...pointsByNode].flatMap(([node, points]) =>
+      points.map(({ at, value }) => ({ node, at: at.getTime(), value })),
+    );
   };
   const [writes, roles, lags] = await Promise.all([
-    read('SetTypeCmds', 'Sum'),
-    read('IsMaster', 'Maximum'),
-    read('GlobalDatastoreReplicationLag', 'Maximum'),
+    readSamples('SetTypeCmds', 'Sum'),
+    readSamples('IsMaster', 'Maximum'),
+    readSamples('GlobalDatastoreReplicationLag', 'Maximum'),
   ]);
   // Older data has longer periods.
-  const perMinute = (values: readonly number[]): number => values.reduce((sum, each) => sum + each, 0) / (period / 60);
+  const toPerMinuteRate = (values: readonly number[]): number =>
+    values.reduce((sum, value) => sum + value, 0) / (period / 60);
   return [
-    { name: 'SetTypeCmds', region, points: aggregateByTime(filterPrimaryWrites(writes, roles), perMinute) },
+    { name: 'SetTypeCmds', region, points: aggregateByTime(filterPrimaryWrites(writes, roles), toPerMinuteRate) },
     { name: 'GlobalDatastoreReplicationLag', region, points: aggregateByTime(lags, (values) => Math.max(...values)) },
   ];
 };
@@ -86,24 +93,27 @@ interface Sample {
  * cluster mode.
  */
 const filterPrimaryWrites = (writes: readonly Sample[], roles: readonly Sample[]): readonly Sample[] => {
-  const keyOf = ({ node, at }: Sample): string => `${node} ${at}`;
-  const isPrimary = new Map(roles.map((role) => [keyOf(role), role.value > 0]));
+  const toKey = ({ node, at }: Sample): string => `${node} ${at}`;
+  const isPrimary = new Map(roles.map((role) => [toKey(role), role.value > 0]));
   return writes
-    .filter((sample) => isPrimary.has(keyOf(sample)))
-    .map((sample) => (isPrimary.get(keyOf(sample)) ? sample : { ...sample, value: 0 }));
+    .filter((sample) => isPrimary.has(toKey(sample)))
+    .map((sample) => (isPrimary.get(toKey(sample)) ? sample : { ...sample, value: 0 }));
 };
 
 /** Aggregates the samples into one value per timestamp, oldest first. */
-const aggregateByTime = (samples: readonly Sample[], join: (values: readonly number[]) => number): Metric['points'] =>
+const aggregateByTime = (
+  samples: readonly Sample[],
+  aggregate: (values: readonly number[]) => number,
+): Metric['points'] =>
   [...Map.groupBy(samples, ({ at }) => at)]
-    .map(([at, group]) => ({ at, value: join(group.map(({ value }) => value)) }))
+    .map(([at, group]) => ({ at, value: aggregate(group.map(({ value }) => value)) }))
     .sort((a, b) => a.at - b.at);
 
 /**
  * The metric period in seconds. CloudWatch retains 1-minute data for 15 days, 5-minute data for 63 days, and hourly
  * data for 455 days.
  */
-const periodFor = (ageMs: number): number => {
+const getPeriodSeconds = (ageMs: number): number => {
   if (ageMs < 15 * dayMs) return 60;
   return ageMs < 63 * dayMs ? 300 : 3600;
 };

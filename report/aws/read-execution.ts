@@ -14,7 +14,7 @@ import { type Deployment, deploymentNames, getWorkflowName } from '../../functio
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { RunRecord, Step } from '../source.ts';
-import type { DatastoreRegion, Window } from './connect.ts';
+import type { DatastoreRegion, TimeWindow } from './connect.ts';
 
 /**
  * Reads the execution with this name or ARN from any workflow in the Region. Undefined if Step Functions has deleted
@@ -27,11 +27,11 @@ export const readExecution = async (
   const client = connect(SFNClient, region);
   const arns = run.startsWith('arn:') ? [run] : await listCandidateArns(client, { deployment, run });
   for (const arn of arns) {
-    const described = await ignoreError(
+    const execution = await ignoreError(
       'ExecutionDoesNotExist',
       client.send(new DescribeExecutionCommand({ executionArn: arn })),
     );
-    if (described) return toRunRecord(described, await readSteps(client, arn), await readLastState(client, arn));
+    if (execution) return toRunRecord(execution, await readSteps(client, arn), await readLastState(client, arn));
   }
   return undefined;
 };
@@ -52,10 +52,10 @@ const listCandidateArns = async (
   });
 };
 
-const toRunRecord = (described: DescribeExecutionOutput, steps: readonly Step[], state: unknown): RunRecord => {
-  const { executionArn: arn = '', name = '', status = 'unknown', startDate, stopDate, output } = described;
+const toRunRecord = (execution: DescribeExecutionOutput, steps: readonly Step[], state: unknown): RunRecord => {
+  const { executionArn: arn = '', name = '', status = 'unknown', startDate, stopDate, output } = execution;
   const [, , , region = '', , , machine = ''] = arn.split(':');
-  const { error, cause } = described;
+  const { error, cause } = execution;
   return {
     name,
     region,
@@ -90,8 +90,8 @@ export const extractSteps = (events: readonly HistoryEvent[]): readonly Step[] =
     const { timestamp, previousEventId, stateEnteredEventDetails: entered, stateExitedEventDetails: exited } = event;
     const at = timestamp?.getTime() ?? 0;
     if (entered?.name !== undefined) steps.push({ name: entered.name, from: at });
-    const open = exited && steps.findLast(({ name, to }) => name === exited.name && to === undefined);
-    if (open) Object.assign(open, { to: at, error: extractError(byId.get(previousEventId)) });
+    const openStep = exited && steps.findLast(({ name, to }) => name === exited.name && to === undefined);
+    if (openStep) Object.assign(openStep, { to: at, error: extractError(byId.get(previousEventId)) });
   }
   return steps;
 };
@@ -112,18 +112,18 @@ export const readLastState = async (client: SFNClient, executionArn: string): Pr
 /** Lists the runs that have no journal record, because they are still running or were stopped. */
 export const listUnrecordedRuns = async (
   { connect, datastore, region }: DatastoreRegion,
-  { stateMachineArn, window }: { readonly stateMachineArn: string; readonly window: Window },
+  { stateMachineArn, window }: { readonly stateMachineArn: string; readonly window: TimeWindow },
 ): Promise<readonly string[]> => {
   const client = connect(SFNClient, region);
   const executions: ExecutionListItem[] = [];
   for (const statusFilter of ['RUNNING', 'ABORTED'] as const)
     for await (const page of paginateListExecutions({ client }, { stateMachineArn, statusFilter }))
       executions.push(...(page.executions ?? []));
-  const found: string[] = [];
+  const runNames: string[] = [];
   for (const { executionArn, name = '', startDate, stopDate } of executions) {
     if (Number(startDate) > window.to || (stopDate && stopDate.getTime() < window.from)) continue;
     const { input } = await client.send(new DescribeExecutionCommand({ executionArn }));
-    if (Object(parseJson(input)).datastore === datastore) found.push(name);
+    if (Object(parseJson(input)).datastore === datastore) runNames.push(name);
   }
-  return found;
+  return runNames;
 };

@@ -4,7 +4,7 @@ import type { PublishedVersion } from '../source.ts';
 import type { DatastoreRegion } from './connect.ts';
 
 /** Reads all versions of a Region's endpoint parameter, oldest first. Parameter Store keeps the last 100. */
-export const readPublished = async ({
+export const readPublishedVersions = async ({
   connect,
   region,
   datastore,

@@ -5,8 +5,11 @@ import type { DatastoreRegion } from './connect.ts';
 import { readJournalTableName } from './read-notes.ts';
 
 /** Reads the state that `Restart` has recorded in a Region. Undefined before its first pass. */
-export const readRestarts = async (place: DatastoreRegion): Promise<RestartRecord | undefined> => {
-  const command = new GetItemCommand({ TableName: await readJournalTableName(place), Key: toItem(restartKey) });
-  const { Item } = await place.connect(DynamoDBClient, place.region).send(command);
+export const readRestarts = async (datastoreRegion: DatastoreRegion): Promise<RestartRecord | undefined> => {
+  const command = new GetItemCommand({
+    TableName: await readJournalTableName(datastoreRegion),
+    Key: toItem(restartKey),
+  });
+  const { Item } = await datastoreRegion.connect(DynamoDBClient, datastoreRegion.region).send(command);
   return Item && RestartRecord.parse(fromItem(Item).note);
 };

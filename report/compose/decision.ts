@@ -1,6 +1,9 @@
 import type { Confirmation, Evidence } from '../../functions/contract/evidence.ts';
 import type { Assessment } from '../../functions/contract/execution.ts';
-import { isStandIn, standInLine } from '../../functions/paging/pages/stand-in.ts';
+import {
+  describeUnconfiguredConfirmation,
+  isUnconfiguredConfirmation,
+} from '../../functions/paging/pages/unconfigured-confirmation.ts';
 import { toSentence } from '../../functions/shared/sentence.ts';
 import type { Decision } from '../contract.ts';
 import { formatClockTime, formatElapsed, toIsoString } from '../format.ts';
@@ -30,7 +33,7 @@ export const buildDecision = (facts: RunFacts): Decision | undefined => {
     };
   return {
     ...base,
-    reason: `${describeReason(check, facts)}${confirmationRule(evidence)}`,
+    reason: `${describeReason(check, facts)}${describeConfirmationRule(evidence)}`,
     evidence: listEvidence(check),
     objections: decision.objections,
   };
@@ -38,14 +41,15 @@ export const buildDecision = (facts: RunFacts): Decision | undefined => {
 
 /** Whether the run called ElastiCache to promote or separate a cluster. */
 const hasCalledElastiCache = ({ promotion, promotionError, separation }: RunFacts): boolean =>
-  [promotion, promotionError, separation].some((each) => each !== undefined);
+  [promotion, promotionError, separation].some((result) => result !== undefined);
 
 /** Blockers are not repeated here, because they are listed by name. */
 const describeReason = ({ decision, evidence }: DecidingCheck, facts: RunFacts): string => {
   const { action, code, reason, objections } = decision;
-  const isStandInOnly = objections.length > 0 && objections.every(({ guard }) => isStandIn(guard, evidence));
-  if (action === 'ask' && hasCalledElastiCache(facts) && isStandInOnly)
-    return standInLine(evidence, 'the approval took its place');
+  const isApprovalSubstitute =
+    objections.length > 0 && objections.every(({ guard }) => isUnconfiguredConfirmation(guard, evidence));
+  if (action === 'ask' && hasCalledElastiCache(facts) && isApprovalSubstitute)
+    return describeUnconfiguredConfirmation(evidence, 'the approval took its place');
   const explanation = objections.some(({ guard }) => guard === code)
     ? 'The blockers are listed below.'
     : toSentence(reason);
@@ -54,7 +58,7 @@ const describeReason = ({ decision, evidence }: DecidingCheck, facts: RunFacts):
 };
 
 /** Explains why the evidence can include a signal that argues against the promotion. */
-const confirmationRule = ({ trigger, roles }: Evidence): string =>
+const describeConfirmationRule = ({ trigger, roles }: Evidence): string =>
   trigger === 'automatic' && roles.here === 'SECONDARY'
     ? ' Two of these three signals must confirm an outage: the test write, the AWS API and the client alarm.'
     : '';
@@ -62,35 +66,35 @@ const confirmationRule = ({ trigger, roles }: Evidence): string =>
 /** If this Region is already the primary, nothing is promoted, so only the roles matter. */
 const listEvidence = (check: DecidingCheck): EvidenceItem[] => {
   const { evidence } = check;
-  if (evidence.roles.here === 'PRIMARY') return [rolesEvidence(evidence)];
-  return evidence.trigger === 'planned' ? switchoverEvidence(evidence) : outageEvidence(check);
+  if (evidence.roles.here === 'PRIMARY') return [buildRolesEvidence(evidence)];
+  return evidence.trigger === 'planned' ? listSwitchoverEvidence(evidence) : listOutageEvidence(check);
 };
 
-const outageEvidence = ({ evidence, decision }: DecidingCheck): EvidenceItem[] => {
+const listOutageEvidence = ({ evidence, decision }: DecidingCheck): EvidenceItem[] => {
   const { badSince, readAt } = evidence;
-  const isShort = [...decision.objections, ...decision.waived].some(({ guard }) => guard === 'NotPersistent');
+  const isOutageTooShort = [...decision.objections, ...decision.waived].some(({ guard }) => guard === 'NotPersistent');
   return [
-    rolesEvidence(evidence),
-    ...primarySignals(evidence, 'down'),
+    buildRolesEvidence(evidence),
+    ...listPrimarySignals(evidence, 'down'),
     ...(badSince === undefined
       ? []
       : [
           {
             what: 'Has the outage lasted long enough?',
-            weight: isShort ? ('against' as const) : ('for' as const),
+            weight: isOutageTooShort ? ('against' as const) : ('for' as const),
             seen: `every check failed for ${formatElapsed(readAt - badSince)}, since ${formatClockTime(toIsoString(badSince))}`,
           },
         ]),
-    targetEvidence(evidence),
+    buildTargetEvidence(evidence),
   ];
 };
 
 /** For a switchover, the weights are reversed, because a healthy primary is evidence in favour. */
-const switchoverEvidence = (evidence: Evidence): EvidenceItem[] => {
+const listSwitchoverEvidence = (evidence: Evidence): EvidenceItem[] => {
   const { lag } = evidence.move ?? {};
   return [
-    rolesEvidence(evidence),
-    ...primarySignals(evidence, 'up'),
+    buildRolesEvidence(evidence),
+    ...listPrimarySignals(evidence, 'up'),
     ...(lag === undefined
       ? []
       : [
@@ -103,17 +107,17 @@ const switchoverEvidence = (evidence: Evidence): EvidenceItem[] => {
                 : `a test write reached every shard in ${formatElapsed(lag)}`,
           },
         ]),
-    targetEvidence(evidence),
+    buildTargetEvidence(evidence),
   ];
 };
 
-const rolesEvidence = ({ roles, here }: Evidence): EvidenceItem => ({
+const buildRolesEvidence = ({ roles, here }: Evidence): EvidenceItem => ({
   what: 'Is it clear which Region is the primary?',
   weight: roles.primary === undefined || roles.disagree.length > 0 ? 'against' : 'for',
   seen: [`${here} reports ${roles.primary ?? 'no single Region'} as the primary`, ...roles.disagree].join('; '),
 });
 
-const targetEvidence = ({ target, here }: Evidence): EvidenceItem => ({
+const buildTargetEvidence = ({ target, here }: Evidence): EvidenceItem => ({
   what: `Can ${here} take over?`,
   weight: target.faults.length > 0 ? 'against' : 'for',
   seen: target.faults.join('; ') || 'all of its shards are ready',
@@ -134,18 +138,18 @@ const questions: Readonly<Record<Confirmation['by'] | 'data', Readonly<Record<'u
  * Lists the observations of the primary. A signal supports the run if it shows the primary in the state that the run
  * needs.
  */
-const primarySignals = (
+const listPrimarySignals = (
   { dataArriving: data, confirmations }: Evidence,
-  needed: 'up' | 'down',
+  requiredState: 'up' | 'down',
 ): readonly EvidenceItem[] => {
-  const toItem = (what: string, { verdict, detail }: Pick<Confirmation, 'verdict' | 'detail'>): EvidenceItem => ({
-    what,
-    weight: verdict === 'unknown' ? 'unknown' : verdict === needed ? 'for' : 'against',
+  const toItem = (question: string, { verdict, detail }: Pick<Confirmation, 'verdict' | 'detail'>): EvidenceItem => ({
+    what: question,
+    weight: verdict === 'unknown' ? 'unknown' : verdict === requiredState ? 'for' : 'against',
     seen: detail,
   });
   const verdict = ({ arriving: 'up', stopped: 'down', unknown: 'unknown' } as const)[data.verdict];
   return [
-    toItem(questions.data[needed], { ...data, verdict }),
-    ...confirmations.map((each) => toItem(questions[each.by][needed], each)),
+    toItem(questions.data[requiredState], { ...data, verdict }),
+    ...confirmations.map((result) => toItem(questions[result.by][requiredState], result)),
   ];
 };

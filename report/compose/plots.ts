@@ -5,18 +5,18 @@ import { extractRunFacts, type RunFacts } from './run-facts.ts';
 
 /** Builds the plots for which there is data. */
 export const buildPlots = (source: Source): readonly Plot[] => {
-  const { observed, metrics } = source;
+  const { observed: observations, metrics } = source;
   return [
-    ...(observed
-      ? acceptedWritesPlot(observed)
-      : buildMetricPlot(metrics, 'SetTypeCmds', writeCommandsPlot(source.run))),
-    ...heartbeatAgePlot(observed, extractRunFacts(source.run)),
+    ...(observations
+      ? buildAcceptedWritesPlot(observations)
+      : buildMetricPlot(metrics, 'SetTypeCmds', getWriteCommandsPlot(source.run))),
+    ...buildHeartbeatAgePlot(observations, extractRunFacts(source.run)),
     ...buildMetricPlot(metrics, 'GlobalDatastoreReplicationLag', lagPlot),
   ];
 };
 
 /** AWS does not document whether a secondary cluster has a node whose `IsMaster` is 1. */
-const writeCommandsPlot = ({ workflow }: RunRecord): Omit<Plot, 'series'> => ({
+const getWriteCommandsPlot = ({ workflow }: RunRecord): Omit<Plot, 'series'> => ({
   title: 'Write commands',
   about: `On the primary nodes, from CloudWatch.${workflow === 'restore' ? '' : ' A secondary may also count the writes that it replicates.'}`,
   unit: 'commands per minute',
@@ -40,42 +40,50 @@ const buildMetricPlot = (metrics: readonly Metric[], name: string, plot: Omit<Pl
   return series.length === 0 ? [] : [{ ...plot, series }];
 };
 
-const second = 1000;
+const secondMs = 1000;
 
 /** Plots the acknowledged writes of the drill's clients per second, by Region. */
-const acceptedWritesPlot = ({ clients }: DrillObservations): readonly Plot[] => {
+const buildAcceptedWritesPlot = ({ clients }: DrillObservations): readonly Plot[] => {
   const writes = clients.flatMap((client) => client.writes);
   if (writes.length === 0) return [];
-  const times = writes.map(({ at }) => Math.floor(at / second));
+  const times = writes.map(({ at }) => Math.floor(at / secondMs));
   const [first, last] = [Math.min(...times), Math.max(...times)];
   const series = [...Map.groupBy(writes, ({ region }) => region)].map(([name, regionWrites]) => {
-    const perSecond = Map.groupBy(regionWrites, ({ at }) => Math.floor(at / second));
+    const perSecond = Map.groupBy(regionWrites, ({ at }) => Math.floor(at / secondMs));
     const points = Array.from({ length: last - first + 1 }, (_, index): Point => {
       const at = first + index;
-      return { at: toIsoString(at * second), value: perSecond.get(at)?.length ?? 0 };
+      return { at: toIsoString(at * secondMs), value: perSecond.get(at)?.length ?? 0 };
     });
     return { name, points };
   });
-  const about = 'Writes acknowledged per Region, for clients that use the recommended settings.';
-  return [{ title: 'Accepted writes', about, unit: 'writes per second', shape: 'steps', series }];
+  const description = 'Writes acknowledged per Region, for clients that use the recommended settings.';
+  return [{ title: 'Accepted writes', about: description, unit: 'writes per second', shape: 'steps', series }];
 };
 
 /** Plots the age of the latest replicated heartbeat. It grows by one second per second until the last check. */
-const heartbeatAgePlot = (
-  observed: DrillObservations | undefined,
+const buildHeartbeatAgePlot = (
+  observations: DrillObservations | undefined,
   { assessment, record }: RunFacts,
 ): readonly Plot[] => {
   const { dataArriving, target, readAt = 0 } = assessment?.evidence ?? {};
   const writtenAt = dataArriving?.verdict === 'stopped' ? target?.recoveryPoint : undefined;
-  const points = observed
-    ? observed.heartbeats.map(({ at, ageMs }) => ({ at: toIsoString(at), value: ageMs / second }))
+  const points = observations
+    ? observations.heartbeats.map(({ at, ageMs }) => ({ at: toIsoString(at), value: ageMs / secondMs }))
     : writtenAt === undefined
       ? []
       : [
           { at: toIsoString(writtenAt), value: 0 },
-          { at: toIsoString(readAt), value: (readAt - writtenAt) / second },
+          { at: toIsoString(readAt), value: (readAt - writtenAt) / secondMs },
         ];
   if (points.length < 2) return [];
-  const about = `The age of the latest data replicated to ${record.region}. It grows while replication is stopped.`;
-  return [{ title: 'Heartbeat age', about, unit: 'seconds', shape: 'line', series: [{ name: record.region, points }] }];
+  const description = `The age of the latest data replicated to ${record.region}. It grows while replication is stopped.`;
+  return [
+    {
+      title: 'Heartbeat age',
+      about: description,
+      unit: 'seconds',
+      shape: 'line',
+      series: [{ name: record.region, points }],
+    },
+  ];
 };

@@ -3,7 +3,7 @@ import { parseCause } from '../../functions/contract/error-code.ts';
 import { names } from '../../functions/contract/names.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import { sameEpoch } from '../../functions/shared/epoch.ts';
+import { isSameEpoch } from '../../functions/shared/epoch.ts';
 import type { Endpoint, Publication, TimelineEvent } from '../contract.ts';
 import { describeRunError } from '../failure.ts';
 import { toIsoString } from '../format.ts';
@@ -17,14 +17,14 @@ export const listPublications = (source: Source): readonly Publication[] =>
   Object.entries(source.published).flatMap(([region, versions]) => {
     // Nothing is known about a Region that did not respond. The report lists it as unread.
     if (versions.length === 0) return [];
-    const before = versions.findLast(({ at }) => at < source.run.startedAt);
-    const after = findVersionsPublishedByRuns(source, versions).at(-1);
+    const previousVersion = versions.findLast(({ at }) => at < source.run.startedAt);
+    const newVersion = findVersionsPublishedByRuns(source, versions).at(-1);
     return {
       what: names.endpointParameter(source.datastore),
       where: region,
-      ...(after && { at: toIsoString(after.at) }),
-      ...(before && { before: toEndpoint(before) }),
-      ...(after && { after: toEndpoint(after) }),
+      ...(newVersion && { at: toIsoString(newVersion.at) }),
+      ...(previousVersion && { before: toEndpoint(previousVersion) }),
+      ...(newVersion && { after: toEndpoint(newVersion) }),
     };
   });
 
@@ -44,16 +44,18 @@ const findVersionsPublishedByRuns = (
   versions: readonly PublishedVersion[],
 ): readonly PublishedVersion[] => {
   const epochs = listCoveredRuns(source).flatMap((run) => getPublishedEpoch(extractRunFacts(run)) ?? []);
-  const since = versions.filter(({ at }) => at >= source.run.startedAt);
-  return epochs.flatMap((epoch) => since.find((version) => sameEpoch(parseVersion(version)?.epoch, epoch)) ?? []);
+  const versionsSinceStart = versions.filter(({ at }) => at >= source.run.startedAt);
+  return epochs.flatMap(
+    (epoch) => versionsSinceStart.find((version) => isSameEpoch(parseVersion(version)?.epoch, epoch)) ?? [],
+  );
 };
 
 /** Returns the epoch that a run published, in a comparable form. */
 const getPublishedEpoch = ({ outcome, publication, record }: RunFacts): Epoch | undefined => {
   if (outcome?.outcome === 'held' || outcome?.outcome === 'planned') return undefined;
   const [parameters] = publication ?? [];
-  const restored = parseRestoreRun(record).state?.published?.record;
-  return (parameters && 'record' in parameters ? parameters.record : restored)?.epoch ?? outcome?.epoch;
+  const restoredRecord = parseRestoreRun(record).state?.published?.record;
+  return (parameters && 'record' in parameters ? parameters.record : restoredRecord)?.epoch ?? outcome?.epoch;
 };
 
 const parseVersion = ({ value }: PublishedVersion) => PublishedEndpoint.safeParse(parseJson(value)).data;
@@ -90,13 +92,13 @@ export const getTakeoverFlagChange = ({ publication, record }: RunFacts): Public
   const [parameters, dns] = publication ?? [];
   if (!dns || !('failed' in dns) || parseCause(dns.failed).code !== 'FlagRaised') return undefined;
   const at = record.steps.findLast(({ name }) => name === 'UpdateDns')?.to;
-  const published = parameters && 'record' in parameters ? parameters.record : undefined;
+  const publishedRecord = parameters && 'record' in parameters ? parameters.record : undefined;
   return {
     what: 'Name of dns.takeover',
     where: 'Route 53, by a flag in S3',
     ...(at !== undefined && { at: toIsoString(at) }),
     after: {
-      endpoint: published?.configuration ?? published?.primary ?? 'the takeover Region',
+      endpoint: publishedRecord?.configuration ?? publishedRecord?.primary ?? 'the takeover Region',
       about: 'the flag was raised',
     },
   };

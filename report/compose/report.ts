@@ -1,67 +1,76 @@
 import * as z from 'zod';
-import type { Figure, Loss, Report, RunLine, Wait } from '../contract.ts';
-import { counted, formatElapsed, formatNumber, toIsoString } from '../format.ts';
+import type { Downtime, Figure, Loss, Report, RunSummary } from '../contract.ts';
+import { formatElapsed, formatNumber, pluralise, toIsoString } from '../format.ts';
 import type { DrillObservations, Source } from '../source.ts';
 import { buildDecision } from './decision.ts';
-import { gameDayStarter, gameDayVerdict, listGameDayCriteria } from './game-day.ts';
+import {
+  downtimeFigureName,
+  findLongestMeasuredDowntime,
+  getLongestDowntimeMs,
+  listWriteDowntimes,
+} from './downtime.ts';
+import { buildGameDayVerdict, listGameDayCriteria, listGameDayInitiators } from './game-day.ts';
 import { summariseLoss, totalClientCounts } from './loss.ts';
-import { listParticipants, removePlaceholders } from './people.ts';
+import { listParticipants, removePlaceholders } from './participants.ts';
 import { buildPlots } from './plots.ts';
 import { getDnsRecordChange, getTakeoverFlagChange, listPublications } from './published.ts';
 import { listOutageApprovals, listRunApprovals, type ReportedApproval } from './requests.ts';
-import { restoreParts } from './restore.ts';
+import { buildRestoreSections } from './restore.ts';
 import { getRestoreOutageStart, withOutage } from './restore-outage.ts';
 import { extractRunFacts, getOutageStart, getPrimaryChange, parseGameDayRun, type RunFacts } from './run-facts.ts';
 import { withServices } from './services.ts';
 import { listDowntimeStages, listGameDayStages } from './stages.ts';
 import { buildTimeline } from './timeline-events.ts';
 import { buildRunVerdict } from './verdict.ts';
-import { listWriteWaits, longestMeasured, longestWaitMs, timeWithoutWrites } from './waits.ts';
 
 /** Composes the report from the source data. Pure. */
 export const composeReport = (source: Source): Report => {
   const { run, others, observed, readAt, dnsTarget } = source;
-  const [main, ...rest] = [run, ...others].map(extractRunFacts);
-  if (!main) throw new Error('a report needs a run');
+  const [mainRun, ...otherRuns] = [run, ...others].map(extractRunFacts);
+  if (!mainRun) throw new Error('a report needs a run');
   const isGameDay = run.workflow === 'game-day';
-  const runs = isGameDay ? rest : [main];
+  const runs = isGameDay ? otherRuns : [mainRun];
   const loss = summariseLoss(runs, observed, parseGameDayRun(run).report?.outage?.isLossless);
-  const origin = getOrigin(main, source);
-  const waits = [...listWriteWaits(runs, source)];
-  const record = observed?.record ?? getDnsRecordChange(runs.at(-1) ?? main, dnsTarget);
-  const requests = isGameDay ? runs.flatMap(listRunApprovals) : listOutageApprovals(main, rest);
-  const effects = { loss, waits, requests, dnsTarget };
+  const origin = getOrigin(mainRun, source);
+  const downtimes = [...listWriteDowntimes(runs, source)];
+  const record = observed?.record ?? getDnsRecordChange(runs.at(-1) ?? mainRun, dnsTarget);
+  const requests = isGameDay ? runs.flatMap(listRunApprovals) : listOutageApprovals(mainRun, otherRuns);
+  const effects = { loss, waits: downtimes, requests, dnsTarget };
   const stages = isGameDay
-    ? listGameDayStages(run, rest)
-    : listDowntimeStages(main, { requests, others: rest, measured: longestMeasured(waits) });
+    ? listGameDayStages(run, otherRuns)
+    : listDowntimeStages(mainRun, { requests, others: otherRuns, measured: findLongestMeasuredDowntime(downtimes) });
   const report = withChecks({
     version: 1,
-    kind: getReportKind(main),
+    kind: getReportKind(mainRun),
     ...(source.endpoint !== undefined && { rehearsal: 'sandbox' }),
     ...(observed && { rehearsal: 'drill' }),
     datastore: source.datastore,
     region: run.region,
     origin: { at: toIsoString(origin.at), what: origin.what },
     writtenAt: toIsoString(readAt),
-    verdict: isGameDay ? gameDayVerdict(run, effects) : buildRunVerdict(main, effects),
-    figures: buildFigures(runs, { loss, waits, origin: isGameDay && runs[0] ? getOrigin(runs[0], {}) : origin }),
-    waits,
+    verdict: isGameDay ? buildGameDayVerdict(run, effects) : buildRunVerdict(mainRun, effects),
+    figures: buildFigures(runs, {
+      loss,
+      waits: downtimes,
+      origin: isGameDay && runs[0] ? getOrigin(runs[0], {}) : origin,
+    }),
+    waits: downtimes,
     stages: [...stages],
     happenings: [...buildTimeline(source, effects)],
     plots: [...buildPlots(source)],
     loss,
     decision: runs[0] && buildDecision(runs[0]),
-    people: [...gameDayStarter(run), ...listAllParticipants(runs, requests)],
+    people: [...listGameDayInitiators(run), ...listAllParticipants(runs, requests)],
     published: [
       ...listPublications(source),
-      ...[getTakeoverFlagChange(runs.at(-1) ?? main), record].flatMap((each) => each ?? []),
+      ...[getTakeoverFlagChange(runs.at(-1) ?? mainRun), record].flatMap((item) => item ?? []),
     ],
     criteria: listGameDayCriteria(run),
     checks: [...(observed?.checks ?? [])],
     simulated: [...listSimulatedParts(source)],
-    runs: [main, ...rest].map(toRunLine),
+    runs: [mainRun, ...otherRuns].map(toRunSummary),
     unread: [...source.unread],
-    ...(run.workflow === 'restore' && restoreParts(run)),
+    ...(run.workflow === 'restore' && buildRestoreSections(run)),
   });
   return withServices(run.workflow === 'restore' ? withOutage(report, source) : report, source);
 };
@@ -69,9 +78,9 @@ export const composeReport = (source: Source): Report => {
 /** A failed drill is flagged at the top of the report, even if its run succeeded. */
 const withChecks = (report: Report): Report => {
   const { verdict, checks } = report;
-  const failed = checks.filter(({ passed }) => !passed).length;
-  if (failed === 0) return report;
-  const sentences = [`The drill failed ${counted(failed, 'check')}.`, ...verdict.sentences];
+  const failedCount = checks.filter(({ passed }) => !passed).length;
+  if (failedCount === 0) return report;
+  const sentences = [`The drill failed ${pluralise(failedCount, 'check')}.`, ...verdict.sentences];
   return { ...report, verdict: { ...verdict, mark: 'bad', sentences } };
 };
 
@@ -84,11 +93,11 @@ const getReportKind = ({ record, run, outcome }: RunFacts): Report['kind'] => {
 
 type Origin = DrillObservations['origin'];
 
-const getOrigin = (main: RunFacts, { observed }: Pick<Source, 'observed'>): Origin => {
+const getOrigin = (mainRun: RunFacts, { observed }: Pick<Source, 'observed'>): Origin => {
   if (observed) return observed.origin;
-  const firstBadAt = getOutageStart(main)?.firstBadAt ?? getRestoreOutageStart(main.record);
-  if (firstBadAt !== undefined) return { at: firstBadAt, what: 'the first failed health check' };
-  return { at: main.record.startedAt, what: 'the start of the run' };
+  const firstFailureAt = getOutageStart(mainRun)?.firstBadAt ?? getRestoreOutageStart(mainRun.record);
+  if (firstFailureAt !== undefined) return { at: firstFailureAt, what: 'the first failed health check' };
+  return { at: mainRun.record.startedAt, what: 'the start of the run' };
 };
 
 /**
@@ -96,8 +105,8 @@ const getOrigin = (main: RunFacts, { observed }: Pick<Source, 'observed'>): Orig
  */
 const listAllParticipants = (runs: readonly RunFacts[], requests: readonly ReportedApproval[]): Report['people'] => {
   const lines = runs
-    .flatMap((each) => listParticipants(each, requests))
-    .map((each) => [`${each.who} ${each.did}`, each] as const);
+    .flatMap((item) => listParticipants(item, requests))
+    .map((item) => [`${item.who} ${item.did}`, item] as const);
   return [...new Map(lines).values()];
 };
 
@@ -109,7 +118,7 @@ const listSimulatedParts = ({ endpoint, observed }: Source): readonly string[] =
 /** The fields that the outputs of all workflows share. */
 const Result = z.object({ outcome: z.string().optional(), verdict: z.string().optional(), reason: z.string() });
 
-const toRunLine = ({ record }: RunFacts): RunLine => {
+const toRunSummary = ({ record }: RunFacts): RunSummary => {
   const { arn, name, region, startedAt, endedAt, status, failure } = record;
   const result = Result.safeParse(record.output).data;
   return {
@@ -125,28 +134,30 @@ const toRunLine = ({ record }: RunFacts): RunLine => {
 /** Builds the report's key figures. */
 const buildFigures = (
   runs: readonly RunFacts[],
-  { loss, waits, origin }: { loss: Loss; waits: readonly Wait[]; origin: Origin },
+  { loss, waits: downtimes, origin }: { loss: Loss; waits: readonly Downtime[]; origin: Origin },
 ): Report['figures'] => {
   const moves = runs.filter((facts) => getPrimaryChange(facts));
-  return moves.length === 0 ? [] : [waitFigure(waits), lossFigure(loss), ...callFigure(moves, origin)];
+  return moves.length === 0
+    ? []
+    : [buildDowntimeFigure(downtimes), buildLossFigure(loss), ...buildPromotionFigure(moves, origin)];
 };
 
-const waitFigure = (waits: readonly Wait[]): Figure => {
-  const [first] = waits;
-  const name = timeWithoutWrites;
-  const longest = longestWaitMs(waits);
+const buildDowntimeFigure = (downtimes: readonly Downtime[]): Figure => {
+  const [first] = downtimes;
+  const name = downtimeFigureName;
+  const longest = getLongestDowntimeMs(downtimes);
   if (longest === undefined) return { name, value: 'not known' };
   const source = first?.by === 'clients' ? 'measured by the clients' : 'estimated by the run';
-  return { name, value: formatElapsed(longest), note: waits.length > 1 ? `the longest wait, ${source}` : source };
+  return { name, value: formatElapsed(longest), note: downtimes.length > 1 ? `the longest wait, ${source}` : source };
 };
 
-const lossFigure = (loss: Loss): Figure => {
+const buildLossFigure = (loss: Loss): Figure => {
   const name = 'Acknowledged writes lost';
-  const [first, besides] = totalClientCounts(loss).map(({ lost, acknowledged, settings }) => ({
+  const [first, secondAmount] = totalClientCounts(loss).map(({ lost, acknowledged, settings }) => ({
     value: formatNumber(lost),
     note: `of ${formatNumber(acknowledged)}, with ${settings} client settings`,
   }));
-  if (first) return { name, ...first, ...(besides && { besides }) };
+  if (first) return { name, ...first, ...(secondAmount && { besides: secondAmount }) };
   if (loss.verdict === 'none')
     return { name, value: 'none', note: 'verified: all writes were replicated before the move' };
   return loss.boundMs === undefined
@@ -154,7 +165,7 @@ const lossFigure = (loss: Loss): Figure => {
     : { name, value: `about ${formatElapsed(loss.boundMs)}`, note: 'of writes may be lost' };
 };
 
-const callFigure = ([first]: readonly RunFacts[], origin: Origin): Report['figures'] => {
+const buildPromotionFigure = ([first]: readonly RunFacts[], origin: Origin): Report['figures'] => {
   if (first?.run?.mode !== 'failover' || first.promotion === undefined) return [];
   const sinceMs = Date.parse(first.promotion.calledAt) - origin.at;
   return [{ name: 'Promotion called after', value: formatElapsed(sinceMs), note: `from ${origin.what}` }];

@@ -23,44 +23,47 @@ export interface ReportedApproval {
 /** Lists a run's approval requests, oldest first. */
 export const listRunApprovals = (facts: RunFacts): readonly ReportedApproval[] => {
   const { record, approval, separationApproval } = facts;
-  const last = (name: string): Step | undefined => record.steps.findLast((step) => step.name === name);
+  const findLastStep = (name: string): Step | undefined => record.steps.findLast((step) => step.name === name);
   const candidates = [
-    { what: 'failover', step: last('RequestApproval') ?? approvalStepFromJournal(facts), sent: approval },
+    { what: 'failover', step: findLastStep('RequestApproval') ?? inferApprovalStep(facts), sent: approval },
     {
       what: 'separation',
-      step: last('RequestSeparation') ?? separationStepFromJournal(facts),
+      step: findLastStep('RequestSeparation') ?? inferSeparationStep(facts),
       sent: separationApproval,
     },
   ] as const;
-  return candidates.flatMap(({ what, step, sent }) => {
+  return candidates.flatMap(({ what, step, sent: response }) => {
     // Any other error comes from the function that should have sent the request.
     if (!step || (step.error && !['States.Timeout', 'ApprovalDeclined'].includes(step.error.Error))) return [];
     const { region, endedAt } = record;
-    return { region, run: record, what, from: step.from, to: step.to ?? endedAt, ...parseResponse(step, sent) };
+    return { region, run: record, what, from: step.from, to: step.to ?? endedAt, ...parseResponse(step, response) };
   });
 };
 
 /** A journal record has no steps. Approval was requested after the assessment and given before the last check. */
-const approvalStepFromJournal = ({ approval, assessment, promotion }: RunFacts): Step | undefined =>
+const inferApprovalStep = ({ approval, assessment, promotion }: RunFacts): Step | undefined =>
   approval && assessment && promotion
     ? { name: 'RequestApproval', from: Date.parse(assessment.assessedAt), to: Date.parse(promotion.calledAt) }
     : undefined;
 
 /** A journal record has only the time at which an approved separation was requested from ElastiCache. */
-const separationStepFromJournal = ({ separation }: RunFacts): Step | undefined =>
+const inferSeparationStep = ({ separation }: RunFacts): Step | undefined =>
   separation && {
     name: 'RequestSeparation',
     from: Date.parse(separation.calledAt),
     to: Date.parse(separation.calledAt),
   };
 
-const parseResponse = ({ error }: Step, sent: unknown): Pick<ReportedApproval, 'answer' | 'by' | 'reason' | 'note'> => {
+const parseResponse = (
+  { error }: Step,
+  response: unknown,
+): Pick<ReportedApproval, 'answer' | 'by' | 'reason' | 'note'> => {
   if (error?.Error === 'ApprovalDeclined') {
     const [, by, reason] = /^(.+?): (.*)$/s.exec(error.Cause ?? '') ?? [];
     return by === undefined ? { answer: 'declined', note: error.Cause } : { answer: 'declined', by, reason };
   }
-  const { approvedBy: by, reason } = Approval.safeParse(sent).data ?? {};
-  return sent === undefined ? { answer: 'none' } : { answer: 'approved', by, reason };
+  const { approvedBy: by, reason } = Approval.safeParse(response).data ?? {};
+  return response === undefined ? { answer: 'none' } : { answer: 'approved', by, reason };
 };
 
 /**

@@ -2,50 +2,50 @@ import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { ClusterInUse, RestoreReport } from '../../functions/contract/restore.ts';
 import { getTargetHost } from '../../functions/state/published-parameter.ts';
-import type { Figure, Report, Stage, TimelineEvent, Wait } from '../contract.ts';
+import type { Downtime, Figure, Report, Stage, TimelineEvent } from '../contract.ts';
 import { formatClockTime, formatElapsed, toIsoString } from '../format.ts';
 import type { RunRecord, Source } from '../source.ts';
+import { describeAffectedClients, downtimeFigureName } from './downtime.ts';
 import { parseRestoreRun } from './restore.ts';
 import { getLastRestartTime } from './services.ts';
-import { affectedClients, timeWithoutWrites } from './waits.ts';
 
 /** The time of the first failed health check before a restore. Undefined if the run's Region had not recorded one. */
 export const getRestoreOutageStart = (run: RunRecord): number | undefined => {
-  const since = parseRestoreRun(run).state?.restore.downSince;
-  return since === undefined ? undefined : Date.parse(since);
+  const outageStart = parseRestoreRun(run).state?.restore.downSince;
+  return outageStart === undefined ? undefined : Date.parse(outageStart);
 };
 
 /** Adds the write downtime to a restore report, as far as it is known. Pure. */
 export const withOutage = (report: Report, source: Source): Report => {
-  const { sentences = [], figures = [], happenings = [], ...parts } = buildOutageParts(source);
+  const { sentences = [], figures = [], happenings: events = [], ...parts } = buildOutageParts(source);
   return {
     ...report,
     ...parts,
     verdict: { ...report.verdict, sentences: [...sentences, ...report.verdict.sentences] },
     figures: [...figures, ...report.figures],
-    happenings: [...happenings, ...report.happenings].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)),
+    happenings: [...events, ...report.happenings].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)),
   };
 };
 
-type Parts = Partial<Pick<Report, 'figures' | 'happenings' | 'waits' | 'stages'> & { sentences: string[] }>;
+type OutageSections = Partial<Pick<Report, 'figures' | 'happenings' | 'waits' | 'stages'> & { sentences: string[] }>;
 
-const buildOutageParts = (source: Source): Parts => {
+const buildOutageParts = (source: Source): OutageSections => {
   const { state, report } = parseRestoreRun(source.run);
   const { inUse, isBesideRun } = report ?? state?.restore ?? {};
   if (state?.restore.test || state?.restore.dryRun || report?.asked?.test || report?.outcome === 'planned') return {};
   const isDown = inUse !== undefined && ['dead', 'refusing', 'unseen'].includes(inUse.condition);
   // A drill records when it cut off the Region.
-  const since = source.observed?.origin.at ?? getRestoreOutageStart(source.run);
-  const cause = isDown ? [causeLine(inUse, getRestoreOutageStart(source.run))] : [];
+  const outageStart = source.observed?.origin.at ?? getRestoreOutageStart(source.run);
+  const cause = isDown ? [describeCause(inUse, getRestoreOutageStart(source.run))] : [];
   if (report?.outcome !== 'restored' && report?.outcome !== 'published')
     return { sentences: cause.map((line) => `${line} This run does not show when the outage ended.`) };
   if (report.outcome === 'published' && inUse?.condition === 'served')
     return { sentences: ['Clients could write when the run began.'] };
   // The other restore may have ended the outage earlier.
-  if (!isDown || isBesideRun) return { sentences: cause, figures: [{ name: timeWithoutWrites, value: 'not known' }] };
+  if (!isDown || isBesideRun) return { sentences: cause, figures: [{ name: downtimeFigureName, value: 'not known' }] };
   const outage: Outage = {
-    from: since ?? source.run.startedAt,
-    isStartKnown: since !== undefined,
+    from: outageStart ?? source.run.startedAt,
+    isStartKnown: outageStart !== undefined,
     servedAt: findWritableTime(report, source),
     // The DNS update is the only step that a restore can leave incomplete.
     isDnsLate: report.degraded.length > 0,
@@ -53,13 +53,13 @@ const buildOutageParts = (source: Source): Parts => {
   };
   return {
     sentences: [
-      [...durationLines(outage), ...(outage.isStartKnown && !source.observed ? [measurementCaveat] : [])].join(' '),
+      [...describeDowntime(outage), ...(outage.isStartKnown && !source.observed ? [measurementCaveat] : [])].join(' '),
       ...cause,
     ],
     figures: [buildFigure(outage)],
-    happenings: listWaits(outage).map((wait) => toEvent(wait, outage, source)),
+    happenings: listDowntimes(outage).map((wait) => toEvent(wait, outage, source)),
     // Consumers of the JSON treat these fields as the whole outage, so they are omitted if its start is unknown.
-    ...(outage.isStartKnown && { waits: listWaits(outage), stages: listStages(outage, source.run) }),
+    ...(outage.isStartKnown && { waits: listDowntimes(outage), stages: listStages(outage, source.run) }),
   };
 };
 
@@ -77,33 +77,35 @@ interface Outage {
   readonly restartedAt: ReturnType<typeof getLastRestartTime>;
 }
 
-const causeLine = ({ region, condition }: ClusterInUse, since: number | undefined): string => {
-  const when = since === undefined ? 'when the run began' : `from ${formatClockTime(toIsoString(since))}`;
+const describeCause = ({ region, condition }: ClusterInUse, outageStart: number | undefined): string => {
+  const timePhrase =
+    outageStart === undefined ? 'when the run began' : `from ${formatClockTime(toIsoString(outageStart))}`;
   return condition === 'unseen'
-    ? `The cache in ${region} was unreachable ${when}. If that was a network partition, clients there may have kept writing.`
-    : `The cache in ${region} did not accept writes ${when}.`;
+    ? `The cache in ${region} was unreachable ${timePhrase}. If that was a network partition, clients there may have kept writing.`
+    : `The cache in ${region} did not accept writes ${timePhrase}.`;
 };
 
 const findWritableTime = ({ endpoint, closedAt }: RestoreReport, { run, published }: Source): number => {
-  const stepEnd = (step: string): number | undefined => run.steps.findLast(({ name }) => name === step)?.to;
-  const before = published[run.region]?.findLast(({ at }) => at < run.startedAt);
-  const parameter = PublishedEndpoint.safeParse(parseJson(before?.value)).data;
+  const getStepEnd = (step: string): number | undefined => run.steps.findLast(({ name }) => name === step)?.to;
+  const previousVersion = published[run.region]?.findLast(({ at }) => at < run.startedAt);
+  const parameter = PublishedEndpoint.safeParse(parseJson(previousVersion?.value)).data;
   // If the cluster reuses the previous cluster's host name, clients connect immediately, even during the warm-up.
   const isSameHost = parameter !== undefined && getTargetHost(parameter) === endpoint;
-  return (isSameHost ? stepEnd('CheckCluster') : undefined) ?? stepEnd('PublishCache') ?? Date.parse(closedAt);
+  return (isSameHost ? getStepEnd('CheckCluster') : undefined) ?? getStepEnd('PublishCache') ?? Date.parse(closedAt);
 };
 
 /** The end of the outage for the ECS services, if it is known and is later than for other clients. */
-const getServicesRecoveryTime = ({ servedAt, restartedAt }: Outage): number | undefined =>
-  typeof restartedAt === 'number' && restartedAt > servedAt ? restartedAt : undefined;
+const getServicesRecoveryTime = ({ servedAt: writableAt, restartedAt }: Outage): number | undefined =>
+  typeof restartedAt === 'number' && restartedAt > writableAt ? restartedAt : undefined;
 
-const durationLines = (outage: Outage): readonly string[] => {
-  const { from, isStartKnown, servedAt, isDnsLate } = outage;
+const describeDowntime = (outage: Outage): readonly string[] => {
+  const { from, isStartKnown, servedAt: writableAt, isDnsLate } = outage;
   const end = getServicesRecoveryTime(outage);
-  const until = (at: number): string => `for ${isStartKnown ? 'about' : 'at least'} ${formatElapsed(at - from)}`;
-  const services = end === undefined ? '' : `, and the ECS services ${until(end)}`;
+  const formatDuration = (at: number): string =>
+    `for ${isStartKnown ? 'about' : 'at least'} ${formatElapsed(at - from)}`;
+  const services = end === undefined ? '' : `, and the ECS services ${formatDuration(end)}`;
   return [
-    `Clients could not write ${until(servedAt)}${services}.`,
+    `Clients could not write ${formatDuration(writableAt)}${services}.`,
     ...(isStartKnown
       ? []
       : ['The start of the outage was not recorded, so this is measured from the start of the run.']),
@@ -112,48 +114,58 @@ const durationLines = (outage: Outage): readonly string[] => {
 };
 
 const buildFigure = (outage: Outage): Figure => {
-  const { from, isStartKnown, servedAt, restartedAt } = outage;
-  const until = (at: number): string => `${isStartKnown ? '' : 'at least '}${formatElapsed(at - from)}`;
-  const [name, note, end] = [timeWithoutWrites, 'until the cache accepted writes', getServicesRecoveryTime(outage)];
+  const { from, isStartKnown, servedAt: writableAt, restartedAt } = outage;
+  const formatDuration = (at: number): string => `${isStartKnown ? '' : 'at least '}${formatElapsed(at - from)}`;
+  const [name, note, end] = [downtimeFigureName, 'until the cache accepted writes', getServicesRecoveryTime(outage)];
   if (end !== undefined) {
-    const besides = { value: until(servedAt), note };
-    return { name, value: until(end), note: 'until the ECS services had restarted', besides };
+    const secondAmount = { value: formatDuration(writableAt), note };
+    return { name, value: formatDuration(end), note: 'until the ECS services had restarted', besides: secondAmount };
   }
   const exclusion = restartedAt === 'not known' ? ', excluding the ECS service restarts' : '';
-  return { name, value: until(servedAt), note: `${note}${exclusion}` };
+  return { name, value: formatDuration(writableAt), note: `${note}${exclusion}` };
 };
 
-const listWaits = (outage: Outage): Wait[] =>
+const listDowntimes = (outage: Outage): Downtime[] =>
   Object.entries({
-    [affectedClients(outage.isDnsLate)]: outage.servedAt,
+    [describeAffectedClients(outage.isDnsLate)]: outage.servedAt,
     'The ECS services': getServicesRecoveryTime(outage),
-  }).flatMap(([who, end]) =>
-    end === undefined ? [] : { who, by: 'run', from: toIsoString(outage.from), until: toIsoString(end) },
+  }).flatMap(([clients, end]) =>
+    end === undefined ? [] : { who: clients, by: 'run', from: toIsoString(outage.from), until: toIsoString(end) },
   );
 
-const toEvent = ({ who, from, until }: Wait, { isStartKnown }: Outage, { observed }: Source): TimelineEvent => {
+const toEvent = (
+  { who: clients, from, until: formatDuration }: Downtime,
+  { isStartKnown }: Outage,
+  { observed }: Source,
+): TimelineEvent => {
   const detail = isStartKnown ? 'It may have begun up to two minutes earlier.' : 'It began before the run.';
-  return { at: from, until, what: `${who} cannot write`, kind: 'trouble', ...(!observed && { detail }) };
+  return {
+    at: from,
+    until: formatDuration,
+    what: `${clients} cannot write`,
+    kind: 'trouble',
+    ...(!observed && { detail }),
+  };
 };
 
 /** Each stage lasts until the next one begins, so the stages add up to the longest downtime. */
 const listStages = (outage: Outage, run: RunRecord): Stage[] => {
-  const { from, servedAt } = outage;
-  const stepStart = (step: string): number | undefined => run.steps.find(({ name }) => name === step)?.from;
+  const { from, servedAt: writableAt } = outage;
+  const getStepStart = (step: string): number | undefined => run.steps.find(({ name }) => name === step)?.from;
   const hasWarmUp = parseRestoreRun(run).state?.restore.warmUp !== undefined;
   const runStages = [
     { what: 'Until the restore was started', kind: 'people', at: from },
     // A journal record has no steps.
     { what: run.steps.length > 0 ? 'Planning the restore' : 'Restoring the cache', kind: 'work', at: run.startedAt },
-    { what: 'AWS creating the cluster', kind: 'change', at: stepStart('CreateCluster') },
-    { what: 'Warming up the cache', kind: 'work', at: hasWarmUp ? stepStart('WarmUp') : undefined },
-    { what: 'Directing clients to the cluster', kind: 'work', at: stepStart('PublishCache') },
+    { what: 'AWS creating the cluster', kind: 'change', at: getStepStart('CreateCluster') },
+    { what: 'Warming up the cache', kind: 'work', at: hasWarmUp ? getStepStart('WarmUp') : undefined },
+    { what: 'Directing clients to the cluster', kind: 'work', at: getStepStart('PublishCache') },
   ] as const;
   const starts = [
-    ...runStages.flatMap(({ at, ...stage }) => (at !== undefined && at < servedAt ? { ...stage, at } : [])),
-    { what: 'Restarting the ECS services', kind: 'work', at: servedAt } as const,
+    ...runStages.flatMap(({ at, ...stage }) => (at !== undefined && at < writableAt ? { ...stage, at } : [])),
+    { what: 'Restarting the ECS services', kind: 'work', at: writableAt } as const,
   ];
-  const end = getServicesRecoveryTime(outage) ?? servedAt;
+  const end = getServicesRecoveryTime(outage) ?? writableAt;
   return starts
     .map(({ at, ...stage }, index) => ({ ...stage, ms: (starts[index + 1]?.at ?? end) - at }))
     .filter(({ ms }) => ms > 0);

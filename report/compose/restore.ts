@@ -1,4 +1,4 @@
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
 import type { TestMeasurements } from '../../functions/contract/restore-checks.ts';
 import { toSentence } from '../../functions/shared/sentence.ts';
@@ -6,13 +6,13 @@ import type { Loss, Report } from '../contract.ts';
 import { describeRunError } from '../failure.ts';
 import { formatDateAndTime, formatElapsed, formatNumber } from '../format.ts';
 import type { RunRecord } from '../source.ts';
-import { describeStarter } from './people.ts';
-import { unfinishedRunVerdict } from './unfinished.ts';
+import { describeInitiator } from './participants.ts';
+import { buildUnfinishedRunVerdict } from './unfinished-run.ts';
 
 /** Parses the state and report of a restore, which may still be running. */
 export const parseRestoreRun = ({ state, output }: RunRecord) => ({
-  state: parseKnownParts(RestoreState, state),
-  report: parseKnownParts(RestoreReport, output),
+  state: parseLenient(RestoreState, state),
+  report: parseLenient(RestoreReport, output),
 });
 
 const headlines: Readonly<Record<RestoreReport['outcome'], (report: RestoreReport) => string>> = {
@@ -25,7 +25,7 @@ const headlines: Readonly<Record<RestoreReport['outcome'], (report: RestoreRepor
     `The restore test of ${cache} in ${region} passed${measured?.isDataProven ? '' : ': data not proven'}`,
   yielded: () => 'The restore test has no result',
 };
-const marks = {
+const statusByOutcome = {
   restored: 'mixed',
   published: 'good',
   held: 'quiet',
@@ -35,22 +35,22 @@ const marks = {
   yielded: 'quiet',
 } as const;
 
-type Parts = Pick<Report, 'verdict' | 'figures' | 'loss' | 'people'>;
+type RestoreSections = Pick<Report, 'verdict' | 'figures' | 'loss' | 'people'>;
 
 /** Builds the report sections that differ for a restore. */
-export const restoreParts = (record: RunRecord): Parts => {
+export const buildRestoreSections = (record: RunRecord): RestoreSections => {
   const { state, report } = parseRestoreRun(record);
   const { requestedBy, reason, test } = state?.restore ?? {};
-  const subject = test || report?.asked?.test ? 'restore test' : 'restore';
-  const people = state ? [describeStarter({ requestedBy, reason }, subject)] : [];
+  const runLabel = test || report?.asked?.test ? 'restore test' : 'restore';
+  const participants = state ? [describeInitiator({ requestedBy, reason }, runLabel)] : [];
   if (!report) {
-    const verdict = unfinishedRunVerdict(record, { subject: `The ${subject}`, error: state?.error });
-    return { verdict, figures: [], loss: { verdict: 'nothing-moved' }, people };
+    const verdict = buildUnfinishedRunVerdict(record, { subject: `The ${runLabel}`, error: state?.error });
+    return { verdict, figures: [], loss: { verdict: 'nothing-moved' }, people: participants };
   }
-  const isDone = report.outcome === 'restored';
+  const isRestored = report.outcome === 'restored';
   return {
     verdict: {
-      mark: report.measured?.isDataProven === false ? 'mixed' : marks[report.outcome],
+      mark: report.measured?.isDataProven === false ? 'mixed' : statusByOutcome[report.outcome],
       headline: headlines[report.outcome](report),
       sentences: [
         ...(['held', 'planned', 'yielded', 'failed'].includes(report.outcome)
@@ -62,11 +62,11 @@ export const restoreParts = (record: RunRecord): Parts => {
         ...report.degraded.map((text) => toSentence(`Unresolved when the run ended: ${text}`)),
       ],
     },
-    figures: isDone || report.measured ? buildFigures(report) : [],
-    loss: isDone
+    figures: isRestored || report.measured ? buildFigures(report) : [],
+    loss: isRestored
       ? { verdict: 'since-backup', ...(report.dataFrom && { recoveryPoint: report.dataFrom }) }
       : { verdict: 'nothing-moved' },
-    people,
+    people: participants,
   };
 };
 
@@ -76,12 +76,12 @@ const describeTest = ({ replicationGroupId: id, nodeType }: RestoreReport): stri
 const buildFigures = (report: RestoreReport): Report['figures'] => {
   const { measured, keys } = report;
   return [
-    ...(measured ? measuredFigures(measured) : timingFigures(report)),
+    ...(measured ? buildTestFigures(measured) : buildTimingFigures(report)),
     ...(keys === undefined ? [] : [{ name: 'Keys', value: formatNumber(keys), note: 'in the restored cluster' }]),
   ];
 };
 
-const measuredFigures = ({ rtoSeconds, rpoSeconds }: TestMeasurements): Report['figures'] => [
+const buildTestFigures = ({ rtoSeconds, rpoSeconds }: TestMeasurements): Report['figures'] => [
   {
     name: 'Recovery time (RTO)',
     value: formatElapsed(rtoSeconds * 1000),
@@ -94,18 +94,22 @@ const measuredFigures = ({ rtoSeconds, rpoSeconds }: TestMeasurements): Report['
   },
 ];
 
-const timingFigures = ({ dataFrom, openedAt, closedAt }: RestoreReport): Report['figures'] => {
-  const since = (from: string, to: string): string => formatElapsed(Date.parse(to) - Date.parse(from));
+const buildTimingFigures = ({ dataFrom, openedAt, closedAt }: RestoreReport): Report['figures'] => {
+  const formatInterval = (from: string, to: string): string => formatElapsed(Date.parse(to) - Date.parse(from));
   return [
     ...(dataFrom
-      ? [{ name: 'Age of the data', value: since(dataFrom, openedAt), note: 'when the restore began' }]
+      ? [{ name: 'Age of the data', value: formatInterval(dataFrom, openedAt), note: 'when the restore began' }]
       : []),
-    { name: 'Time to restore', value: since(openedAt, closedAt), note: 'until the new endpoint was published' },
+    {
+      name: 'Time to restore',
+      value: formatInterval(openedAt, closedAt),
+      note: 'until the new endpoint was published',
+    },
   ];
 };
 
 /** Describes the data loss from a restore. `dataFrom` is undefined only if the restore did not load a backup. */
-export const backupLine = (dataFrom: Loss['recoveryPoint']): string =>
+export const describeRestoreLoss = (dataFrom: Loss['recoveryPoint']): string =>
   dataFrom === undefined
     ? 'The cache started empty: no backup was loaded. It has none of the earlier keys.'
     : `The cache contains data as of ${formatDateAndTime(dataFrom)}. Later writes are lost, and keys that were deleted later have reappeared.`;

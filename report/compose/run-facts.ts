@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { isDryRun, Outcome } from '../../functions/contract/execution.ts';
 import { GameDayReport, GameDayState } from '../../functions/contract/game-day.ts';
-import { parseKnownParts } from '../../functions/contract/known-parts.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { type CaughtError, RunState } from '../../functions/contract/run-state.ts';
 import { getWritableAt } from '../../functions/failover/outcome.ts';
 import type { RunRecord, Source } from '../source.ts';
@@ -40,7 +40,7 @@ export interface RunFacts extends LenientRunState {
 export const extractRunFacts = (record: RunRecord): RunFacts => ({
   ...(LenientRunState.safeParse(record.state).data ?? {}),
   record,
-  outcome: parseKnownParts(Outcome, record.output),
+  outcome: parseLenient(Outcome, record.output),
 });
 
 /** The runs that a report covers: a single run, or a game day and its moves. */
@@ -54,7 +54,7 @@ export const getDnsFailure = ({ publication }: RunFacts): CaughtError | undefine
 /** Parses the state and report of a game day, which may still be running. */
 export const parseGameDayRun = ({ state, output }: RunRecord) => ({
   state: GameDayState.safeParse(state).data,
-  report: parseKnownParts(GameDayReport, output),
+  report: parseLenient(GameDayReport, output),
 });
 
 /**
@@ -107,6 +107,6 @@ export interface PrimaryChange {
 
 /** Returns the primary change that a run made. Undefined if the run did not move the primary. */
 export const getPrimaryChange = ({ promotion, outcome, record }: RunFacts): PrimaryChange | undefined => {
-  const isDone = outcome && !['held', 'planned', 'adopted'].includes(outcome.outcome);
-  return isDone ? { from: promotion?.from, to: record.region } : undefined;
+  const hasMovedPrimary = outcome && !['held', 'planned', 'adopted'].includes(outcome.outcome);
+  return hasMovedPrimary ? { from: promotion?.from, to: record.region } : undefined;
 };

@@ -1,12 +1,12 @@
-import { serviceName } from '../../functions/contract/ecs-services.ts';
+import { formatServiceName } from '../../functions/contract/ecs-services.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { Restart } from '../../functions/contract/restarts.ts';
 import { getTaskAddress } from '../../functions/restart/changes.ts';
 import {
   formatServiceState,
+  getRestartState,
   type RegionalServiceState,
-  stateOfRestart,
 } from '../../functions/restart/service-state.ts';
 import { withFullStop } from '../../functions/shared/sentence.ts';
 import type { Figure, Report, TimelineEvent } from '../contract.ts';
@@ -22,10 +22,10 @@ interface ServiceRestarts extends RegionalServiceState {
 
 /** Adds the ECS restarts to the report: a sentence per service, timeline events, and the longest restart time. Pure. */
 export const withServices = (report: Report, source: Source): Report => {
-  const all = hasMoved(report) ? listServiceRestarts(source) : [];
-  if (all.length === 0) return report;
+  const services = hasEndpointChanged(report) ? listServiceRestarts(source) : [];
+  if (services.length === 0) return report;
   const { verdict } = report;
-  const isUnresolved = all.some(({ state }) => state !== 'follows' && state !== 'unknown');
+  const isUnresolved = services.some(({ state }) => state !== 'follows' && state !== 'unknown');
   return {
     ...report,
     verdict: {
@@ -33,11 +33,14 @@ export const withServices = (report: Report, source: Source): Report => {
       mark: isUnresolved && verdict.mark === 'good' ? 'mixed' : verdict.mark,
       sentences: [
         ...verdict.sentences,
-        ...all.map((each) => withFullStop(`The ECS service ${formatServiceState(each)}`)),
+        ...services.map((service) => withFullStop(`The ECS service ${formatServiceState(service)}`)),
       ],
     },
-    figures: [...report.figures.map((figure) => withoutRestart(figure, source)), ...restartFigure(all, report)],
-    happenings: [...report.happenings, ...all.flatMap(restartEvents)].sort(
+    figures: [
+      ...report.figures.map((figure) => withRestartCaveat(figure, source)),
+      ...buildRestartFigure(services, report),
+    ],
+    happenings: [...report.happenings, ...services.flatMap(listRestartEvents)].sort(
       (a, b) => Date.parse(a.at) - Date.parse(b.at),
     ),
   };
@@ -47,15 +50,18 @@ export const withServices = (report: Report, source: Source): Report => {
  * Returns the time at which the last service finished restarting, or undefined if the run did not restart any. Services
  * in `failedRegion` are excluded, because they restart only when that Region recovers.
  */
-export const getLastRestartTime = (source: Source, lost: string | undefined): number | 'not known' | undefined => {
-  const all = listServiceRestarts(source).filter(({ region }) => region !== lost);
-  if (all.some(({ state }) => state !== 'follows')) return 'not known';
-  const ends = all.flatMap(({ restarts }) => restarts.map(({ at }) => Date.parse(at)));
+export const getLastRestartTime = (
+  source: Source,
+  failedRegion: string | undefined,
+): number | 'not known' | undefined => {
+  const services = listServiceRestarts(source).filter(({ region }) => region !== failedRegion);
+  if (services.some(({ state }) => state !== 'follows')) return 'not known';
+  const ends = services.flatMap(({ restarts }) => restarts.map(({ at }) => Date.parse(at)));
   return ends.length === 0 ? undefined : Math.max(...ends);
 };
 
 /** A restore that only points clients to an existing cluster does not move data, but it does change the endpoint. */
-const hasMoved = ({ loss, runs }: Report): boolean =>
+const hasEndpointChanged = ({ loss, runs }: Report): boolean =>
   loss.verdict !== 'nothing-moved' || runs[0]?.outcome === 'published';
 
 const listServiceRestarts = (source: Source): readonly ServiceRestarts[] => {
@@ -65,11 +71,11 @@ const listServiceRestarts = (source: Source): readonly ServiceRestarts[] => {
   if (![...windows.values()].some(Boolean)) return [];
   return (source.services ?? []).flatMap(({ region, services, note }) =>
     services.map((service): ServiceRestarts => {
-      const place = { ...service, region, restarts: [] };
+      const serviceInfo = { ...service, region, restarts: [] };
       const window = windows.get(region);
-      if (!note) return { ...place, state: 'unknown', detail: 'no Restart record could be read in that Region' };
-      if (!window) return { ...place, state: 'behind', detail: 'its Region has not published the new endpoint' };
-      const { earlier = [], restart } = { ...note.services[serviceName(service)] };
+      if (!note) return { ...serviceInfo, state: 'unknown', detail: 'no Restart record could be read in that Region' };
+      if (!window) return { ...serviceInfo, state: 'behind', detail: 'its Region has not published the new endpoint' };
+      const { earlier = [], restart } = { ...note.services[formatServiceName(service)] };
       const restarts = [...earlier, ...(restart ? [restart] : [])].filter(
         ({ caches, changedAt }) =>
           caches.includes(source.datastore) &&
@@ -77,9 +83,14 @@ const listServiceRestarts = (source: Source): readonly ServiceRestarts[] => {
           Date.parse(changedAt) < window.to,
       );
       const last = restarts.at(-1);
-      if (!last) return { ...place, state: 'unknown', detail: 'the journal has no restart for this run' };
-      if (last === restart || last.state === 'follows') return { ...place, ...stateOfRestart(last), restarts };
-      return { ...place, state: 'unknown', detail: 'an endpoint changed again before its rollout finished', restarts };
+      if (!last) return { ...serviceInfo, state: 'unknown', detail: 'the journal has no restart for this run' };
+      if (last === restart || last.state === 'follows') return { ...serviceInfo, ...getRestartState(last), restarts };
+      return {
+        ...serviceInfo,
+        state: 'unknown',
+        detail: 'an endpoint changed again before its rollout finished',
+        restarts,
+      };
     }),
   );
 };
@@ -105,15 +116,15 @@ const findPublicationWindow = (
 };
 
 /** A failover records only when the cache accepted writes again. Only a drill measures the application's downtime. */
-const withoutRestart = (figure: Figure, { observed, run }: Source): Figure =>
+const withRestartCaveat = (figure: Figure, { observed, run }: Source): Figure =>
   figure.name.endsWith('(RTO)') && !observed && run.workflow !== 'restore'
     ? { ...figure, note: [figure.note ?? [], 'excluding the ECS service restarts'].flat().join(', ') }
     : figure;
 
-const restartFigure = (all: readonly ServiceRestarts[], { kind }: Report): readonly Figure[] => {
+const buildRestartFigure = (services: readonly ServiceRestarts[], { kind }: Report): readonly Figure[] => {
   const name = 'Restart of the ECS services';
-  if (all.some(({ state }) => state === 'restarting' || state === 'stuck')) return [{ name, value: 'not ended' }];
-  const times = all
+  if (services.some(({ state }) => state === 'restarting' || state === 'stuck')) return [{ name, value: 'not ended' }];
+  const times = services
     .flatMap(({ restarts }) => restarts)
     .filter(({ state }) => state === 'follows')
     .map(({ at, changedAt }) => Date.parse(at) - Date.parse(changedAt));
@@ -121,11 +132,13 @@ const restartFigure = (all: readonly ServiceRestarts[], { kind }: Report): reado
   return times.length === 0 ? [] : [{ name, value: formatElapsed(Math.max(...times)), note }];
 };
 
-const restartEvents = (service: ServiceRestarts): readonly TimelineEvent[] =>
+const listRestartEvents = (service: ServiceRestarts): readonly TimelineEvent[] =>
   service.restarts.map((restart) => ({
     at: restart.changedAt,
-    what: `${serviceName(service)} in ${service.region} is restarted`,
-    ...(restart.state === 'follows' ? { until: restart.at } : { detail: withFullStop(stateOfRestart(restart).detail) }),
+    what: `${formatServiceName(service)} in ${service.region} is restarted`,
+    ...(restart.state === 'follows'
+      ? { until: restart.at }
+      : { detail: withFullStop(getRestartState(restart).detail) }),
     kind: 'work',
     ...(restart.stuck && { isFailed: true }),
   }));

@@ -1,9 +1,9 @@
 import { minuteMs } from '../../functions/shared/time.ts';
-import type { Stage, Wait } from '../contract.ts';
+import type { Downtime, Stage } from '../contract.ts';
 import type { RunRecord } from '../source.ts';
+import { getInjectedDowntime } from './downtime.ts';
 import { listRunApprovals, type ReportedApproval } from './requests.ts';
 import { getCallTime, getOutageStart, getWriteInterruption, type RunFacts } from './run-facts.ts';
-import { getInjectedOutageWait } from './waits.ts';
 
 type Span = Omit<Stage, 'ms'> & { readonly from: number; readonly to: number };
 
@@ -12,35 +12,35 @@ interface Context {
   /** The other runs during the outage. */
   readonly others: readonly RunFacts[];
   /** The downtime measured by a game day or by a drill's clients. It replaces the run's estimate. */
-  readonly measured?: Wait | undefined;
+  readonly measured?: Downtime | undefined;
 }
 
 /**
  * Breaks the write downtime into stages. Each moment belongs to exactly one stage, so the stages add up to the total.
  */
 export const listDowntimeStages = (facts: RunFacts, context: Context): readonly Stage[] => {
-  const { measured } = context;
-  const wait = measured?.until
-    ? { from: Date.parse(measured.from), to: Date.parse(measured.until) }
+  const { measured: measuredDowntime } = context;
+  const downtime = measuredDowntime?.until
+    ? { from: Date.parse(measuredDowntime.from), to: Date.parse(measuredDowntime.until) }
     : getWriteInterruption(facts);
   const spans = listSpans(facts, context);
-  if (!wait || spans.length === 0) return [];
-  const inner = spans.flatMap(({ from, to }) => [from, to]).filter((at) => at > wait.from && at < wait.to);
-  const starts = [...new Set([wait.from, ...inner])].sort((a, b) => a - b);
+  if (!downtime || spans.length === 0) return [];
+  const boundaries = spans.flatMap(({ from, to }) => [from, to]).filter((at) => at > downtime.from && at < downtime.to);
+  const starts = [...new Set([downtime.from, ...boundaries])].sort((a, b) => a - b);
   return sumStages(
     starts.flatMap((at, index) => {
       const span = spans.find(({ from, to }) => from <= at && at < to);
-      return span ? { what: span.what, kind: span.kind, ms: (starts[index + 1] ?? wait.to) - at } : [];
+      return span ? { what: span.what, kind: span.kind, ms: (starts[index + 1] ?? downtime.to) - at } : [];
     }),
   );
 };
 
 /** Breaks down the write downtime across all moves of a game day. */
-export const listGameDayStages = (day: RunRecord, moves: readonly RunFacts[]): readonly Stage[] =>
+export const listGameDayStages = (gameDay: RunRecord, moves: readonly RunFacts[]): readonly Stage[] =>
   sumStages(
     moves.flatMap((move) => {
-      const measured = move.run?.mode === 'switchover' ? undefined : getInjectedOutageWait(day);
-      return listDowntimeStages(move, { requests: listRunApprovals(move), others: [], measured });
+      const measuredDowntime = move.run?.mode === 'switchover' ? undefined : getInjectedDowntime(gameDay);
+      return listDowntimeStages(move, { requests: listRunApprovals(move), others: [], measured: measuredDowntime });
     }),
   );
 
@@ -54,14 +54,14 @@ const sumStages = (stages: readonly Stage[]): readonly Stage[] => {
 const forever = Number.POSITIVE_INFINITY;
 
 /** The health checks, the alarm or `Reconcile` start a run within this time after the first failed check. */
-const triggersWithinMs = 2 * minuteMs;
+const maxTriggerDelayMs = 2 * minuteMs;
 
 /** If spans overlap, the first one takes precedence. Empty if the run has not recorded its call. */
 const listSpans = (facts: RunFacts, { requests, others }: Context): readonly Span[] => {
   const { run, check, record } = facts;
   const calledAt = getCallTime(facts);
   if (!run || calledAt === undefined) return [];
-  const approvalSpans = (approvals: readonly ReportedApproval[]): Span[] =>
+  const toApprovalSpans = (approvals: readonly ReportedApproval[]): Span[] =>
     approvals.map(({ from, to = forever }) => ({ what: 'Waiting for approval', kind: 'people', from, to }));
   const move: Span[] = [
     {
@@ -70,33 +70,35 @@ const listSpans = (facts: RunFacts, { requests, others }: Context): readonly Spa
       from: check?.visibleAt ? Date.parse(check.visibleAt) : forever,
       to: forever,
     },
-    ...approvalSpans(requests.filter((request) => request.run === record)),
+    ...toApprovalSpans(requests.filter((request) => request.run === record)),
     { what: `AWS making ${record.region} the primary`, kind: 'change', from: calledAt, to: forever },
   ];
   const outage = getOutageStart(facts);
   if (!outage) {
-    const what = run.mode === 'switchover' ? 'Copying the last writes' : 'Checking before the move';
-    return [...move, { what, kind: 'work', from: 0, to: forever }];
+    const label = run.mode === 'switchover' ? 'Copying the last writes' : 'Checking before the move';
+    return [...move, { what: label, kind: 'work', from: 0, to: forever }];
   }
-  const confirming = { what: 'Making sure that the outage is real', kind: 'work' } as const;
+  const confirmationStage = { what: 'Making sure that the outage is real', kind: 'work' } as const;
   const firstRunAt = Math.min(
-    ...[facts, ...others].map((each) => (each.run?.trigger === 'automatic' ? each.record.startedAt : forever)),
+    ...[facts, ...others].map((candidate) =>
+      candidate.run?.trigger === 'automatic' ? candidate.record.startedAt : forever,
+    ),
   );
-  const noticedAt = firstRunAt - outage.firstBadAt <= triggersWithinMs ? firstRunAt : outage.firstBadAt;
-  const idle =
+  const detectedAt = firstRunAt - outage.firstBadAt <= maxTriggerDelayMs ? firstRunAt : outage.firstBadAt;
+  const idleStage =
     run.trigger === 'automatic'
       ? ({ what: 'Until the automation started this failover', kind: 'trouble' } as const)
       : ({ what: 'Until a person started the failover', kind: 'people' } as const);
   return [
     ...move,
-    { ...confirming, from: record.startedAt, to: forever },
-    ...approvalSpans(requests),
+    { ...confirmationStage, from: record.startedAt, to: forever },
+    ...toApprovalSpans(requests),
     ...others.flatMap((other) =>
       listRunApprovals(other)
         .slice(0, 1)
-        .map(({ from: to }) => ({ ...confirming, from: other.record.startedAt, to })),
+        .map(({ from: to }) => ({ ...confirmationStage, from: other.record.startedAt, to })),
     ),
-    { what: 'Noticing the outage', kind: 'work', from: 0, to: noticedAt },
-    { ...idle, from: 0, to: forever },
+    { what: 'Noticing the outage', kind: 'work', from: 0, to: detectedAt },
+    { ...idleStage, from: 0, to: forever },
   ];
 };

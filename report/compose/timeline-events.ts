@@ -2,31 +2,31 @@ import { minuteMs } from '../../functions/shared/time.ts';
 import type { TimelineEvent } from '../contract.ts';
 import { toIsoString } from '../format.ts';
 import type { RunRecord, Source } from '../source.ts';
-import { answerLine } from './people.ts';
+import { describeApprovalResponse } from './participants.ts';
 import { listPhaseEvents } from './phases.ts';
 import { listPublicationEvents } from './published.ts';
 import type { ReportedApproval } from './requests.ts';
 import { extractRunFacts, getOutageStart, listCoveredRuns, parseGameDayRun, type RunFacts } from './run-facts.ts';
-import type { Effects } from './verdict.ts';
+import type { RunEffects } from './verdict.ts';
 
 /** Lists all events in the report, oldest first. For other runs, only the approval requests are included. */
-export const buildTimeline = (source: Source, { waits, requests }: Effects): readonly TimelineEvent[] => {
+export const buildTimeline = (source: Source, { waits, requests }: RunEffects): readonly TimelineEvent[] => {
   const runs = listCoveredRuns(source);
   const { lastGoodAt } = getOutageStart(extractRunFacts(source.run)) ?? {};
-  const runLabel = ({ region, workflow }: RunRecord): string =>
+  const getRunLabel = ({ region, workflow }: RunRecord): string =>
     workflow === 'game-day' ? 'The game day' : `The run${runs.length === 1 ? '' : ` in ${region}`}`;
   return [
     ...(source.observed?.happenings ?? []),
-    ...alarmEvents(source),
+    ...listAlarmEvents(source),
     ...runs.flatMap((run) => [
       // A game day has its own entry for each move, so only a move's failed steps are listed.
-      ...listPhaseEvents(run, runLabel(run)).filter(({ isFailed }) => run === source.run || isFailed),
-      ...promotionEvents(extractRunFacts(run)),
+      ...listPhaseEvents(run, getRunLabel(run)).filter(({ isFailed }) => run === source.run || isFailed),
+      ...listPromotionEvents(extractRunFacts(run)),
     ]),
-    ...requests.filter(({ run }) => run !== source.run).map(requestEvent),
-    ...waits.map(({ who, from: at, until, by }) => ({
+    ...requests.filter(({ run }) => run !== source.run).map(toRequestEvent),
+    ...waits.map(({ who: clients, from: at, until, by }) => ({
       at,
-      what: `${who} cannot write`,
+      what: `${clients} cannot write`,
       kind: 'trouble' as const,
       ...(by === 'run' &&
         Date.parse(at) === lastGoodAt && {
@@ -38,11 +38,11 @@ export const buildTimeline = (source: Source, { waits, requests }: Effects): rea
   ].sort((a, b) => Date.parse(a.at) - Date.parse(b.at));
 };
 
-const requestEvent = (request: ReportedApproval): TimelineEvent => ({
+const toRequestEvent = (request: ReportedApproval): TimelineEvent => ({
   at: toIsoString(request.from),
   ...(request.to !== undefined && { until: toIsoString(request.to) }),
   what: `Another run in ${request.region} waits for approval`,
-  detail: request.answer === 'none' ? 'There was no response during that time.' : answerLine(request),
+  detail: request.answer === 'none' ? 'There was no response during that time.' : describeApprovalResponse(request),
   kind: 'people',
 });
 
@@ -53,7 +53,7 @@ const alarmDelayMs = 3 * minuteMs;
  * Lists the ALARM periods that began during this outage or run. Each lasts from a change to ALARM until the next
  * change.
  */
-const alarmEvents = ({ alarms, run, readAt }: Source): readonly TimelineEvent[] => {
+const listAlarmEvents = ({ alarms, run, readAt }: Source): readonly TimelineEvent[] => {
   const { badSince } = extractRunFacts(run).assessment?.evidence ?? {};
   const since = Math.min(run.startedAt, badSince ?? run.startedAt);
   const until = (run.endedAt ?? readAt) + (badSince === undefined ? 0 : alarmDelayMs);
@@ -70,7 +70,7 @@ const alarmEvents = ({ alarms, run, readAt }: Source): readonly TimelineEvent[] 
   });
 };
 
-const promotionEvents = ({ promotion, record }: RunFacts): readonly TimelineEvent[] =>
+const listPromotionEvents = ({ promotion, record }: RunFacts): readonly TimelineEvent[] =>
   promotion?.outcome === 'requested'
     ? [{ at: promotion.calledAt, what: `The promotion of ${record.region} is requested`, kind: 'change' }]
     : [];

@@ -1,21 +1,21 @@
-import type { HoldName, Outcome } from '../../functions/contract/execution.ts';
-import { wasServed } from '../../functions/paging/pages/run-outcome.ts';
+import type { BlockReason, Outcome } from '../../functions/contract/execution.ts';
+import { wasWritable } from '../../functions/paging/pages/run-outcome.ts';
 import { toSentence } from '../../functions/shared/sentence.ts';
-import type { Loss, Report, Wait } from '../contract.ts';
+import type { Downtime, Loss, Report } from '../contract.ts';
 import { describeRunError } from '../failure.ts';
 import { formatClockTime, toIsoString } from '../format.ts';
-import { dnsLines } from './dns.ts';
-import { lossLine } from './loss.ts';
-import { decisionLines, removePlaceholders } from './people.ts';
+import { describeDnsCutover } from './dns.ts';
+import { describeOtherClients, describeWriteDowntime } from './downtime.ts';
+import { describeLoss } from './loss.ts';
+import { describeDecisions, removePlaceholders } from './participants.ts';
 import type { ReportedApproval } from './requests.ts';
 import { getDnsFailure, getOutageStart, getPrimaryChange, type PrimaryChange, type RunFacts } from './run-facts.ts';
-import { unfinishedRunVerdict } from './unfinished.ts';
-import { otherClientsLines, waitLine } from './waits.ts';
+import { buildUnfinishedRunVerdict } from './unfinished-run.ts';
 
 /** The effects of a run on clients, and the related approval requests. */
-export interface Effects {
+export interface RunEffects {
   readonly loss: Loss;
-  readonly waits: readonly Wait[];
+  readonly waits: readonly Downtime[];
   readonly requests: readonly ReportedApproval[];
   readonly dnsTarget?: string | undefined;
 }
@@ -23,31 +23,31 @@ export interface Effects {
 type ReportVerdict = Report['verdict'];
 
 /** Builds the summary of a run, which appears at the top of the report. */
-export const buildRunVerdict = (facts: RunFacts, effects: Effects): ReportVerdict => {
+export const buildRunVerdict = (facts: RunFacts, effects: RunEffects): ReportVerdict => {
   const { outcome, record, error } = facts;
-  const moved = getPrimaryChange(facts);
-  if (moved) return movedVerdict(facts, moved, effects);
+  const primaryChange = getPrimaryChange(facts);
+  if (primaryChange) return buildMovedVerdict(facts, primaryChange, effects);
   if (outcome?.outcome === 'adopted') {
-    const sentences = [...dnsLines(facts, effects), ...listUnresolved(facts)];
+    const sentences = [...describeDnsCutover(facts, effects), ...listUnresolved(facts)];
     const headline = `${record.region} was already the primary, and its endpoint is published`;
     return { mark: isComplete(facts) ? 'good' : 'mixed', headline, sentences };
   }
   if (outcome?.outcome === 'planned')
     return { mark: 'quiet', headline: 'Dry run: nothing was changed', sentences: [toSentence(outcome.reason)] };
-  if (outcome) return heldVerdict(facts, outcome, effects);
-  const { sentences, ...verdict } = unfinishedRunVerdict(record, { subject: 'The run', error });
-  const before = paragraph([...causeLines(facts), ...decisionLines(facts, effects.requests)]);
+  if (outcome) return buildBlockedVerdict(facts, outcome, effects);
+  const { sentences, ...verdict } = buildUnfinishedRunVerdict(record, { subject: 'The run', error });
+  const leadingSentences = toParagraph([...describeCause(facts), ...describeDecisions(facts, effects.requests)]);
   return {
     ...verdict,
-    sentences: [...before, ...sentences, ...(record.status === 'RUNNING' ? [] : describeProgress(facts))],
+    sentences: [...leadingSentences, ...sentences, ...(record.status === 'RUNNING' ? [] : describeProgress(facts))],
   };
 };
 
-const paragraph = (sentences: readonly string[]): readonly string[] =>
+const toParagraph = (sentences: readonly string[]): readonly string[] =>
   sentences.length > 0 ? [sentences.join(' ')] : [];
 
 /** The checks come from the run's own Region, where a network partition looks like an outage. */
-const causeLines = (facts: RunFacts): readonly string[] => {
+const describeCause = (facts: RunFacts): readonly string[] => {
   const outage = getOutageStart(facts);
   if (!outage) return [];
   const { primary } = facts.assessment?.evidence.roles ?? {};
@@ -55,7 +55,7 @@ const causeLines = (facts: RunFacts): readonly string[] => {
   return [`${cache} started failing its health checks at ${formatClockTime(toIsoString(outage.firstBadAt))}.`];
 };
 
-const holdReasons: Readonly<Record<HoldName, string>> = {
+const blockReasons: Readonly<Record<BlockReason, string>> = {
   Unanswered: 'nobody responded to the approval request',
   ApprovalDeclined: 'the failover was declined',
   PlanChanged: 'the final check failed',
@@ -63,20 +63,21 @@ const holdReasons: Readonly<Record<HoldName, string>> = {
   ClaimRefused: 'another run was in progress',
 };
 
-const heldVerdict = (
+const buildBlockedVerdict = (
   facts: RunFacts,
   { heldBy, reason, objections }: Outcome,
-  { requests }: Effects,
+  { requests }: RunEffects,
 ): ReportVerdict => {
   const isApprovalRelated = heldBy === 'Unanswered' || heldBy === 'ApprovalDeclined';
-  const reasons = heldBy === undefined && objections.length > 0 ? objections.map((each) => each.reason) : [reason];
+  const reasons =
+    heldBy === undefined && objections.length > 0 ? objections.map((blocker) => blocker.reason) : [reason];
   return {
     mark: 'quiet',
-    headline: `This run changed nothing: ${heldBy ? holdReasons[heldBy] : 'a safety check stopped it'}`,
+    headline: `This run changed nothing: ${heldBy ? blockReasons[heldBy] : 'a safety check stopped it'}`,
     sentences: [
-      ...causeLines(facts),
-      ...paragraph(decisionLines(facts, requests)),
-      ...(wasServed(facts.assessment?.evidence) ? ['Clients could write when the run checked.'] : []),
+      ...describeCause(facts),
+      ...toParagraph(describeDecisions(facts, requests)),
+      ...(wasWritable(facts.assessment?.evidence) ? ['Clients could write when the run checked.'] : []),
       ...(isApprovalRelated && requests.length > 0
         ? []
         : [toSentence(removePlaceholders(`Reason: ${reasons.join('; ')}`))]),
@@ -87,7 +88,7 @@ const heldVerdict = (
   };
 };
 
-const movedVerdict = (facts: RunFacts, { from, to }: PrimaryChange, effects: Effects): ReportVerdict => {
+const buildMovedVerdict = (facts: RunFacts, { from, to }: PrimaryChange, effects: RunEffects): ReportVerdict => {
   const { outcome, run } = facts;
   const isPlanned = run?.mode === 'switchover' || outcome?.outcome === 'lossless';
   const origin = from === undefined ? '' : ` from ${from}`;
@@ -96,17 +97,17 @@ const movedVerdict = (facts: RunFacts, { from, to }: PrimaryChange, effects: Eff
     mark: outcome?.outcome === 'lossless' && isComplete(facts) ? 'good' : 'mixed',
     headline: isPlanned ? `The primary moved${origin} to ${to}` : `${to} took over${origin}`,
     sentences: [
-      ...causeLines(facts),
+      ...describeCause(facts),
       ...(outcome?.outcome === 'separated'
         ? [`${to} left its Global Datastore. You must rebuild the Global Datastore.`]
         : []),
-      ...paragraph([waitLine(effects.waits), ...otherClientsLines(facts, effects.waits)]),
-      lossLine(effects.loss),
+      ...toParagraph([describeWriteDowntime(effects.waits), ...describeOtherClients(facts, effects.waits)]),
+      describeLoss(effects.loss),
       ...(lossReason === undefined
         ? []
         : [toSentence(`The run could not verify that all writes were replicated: ${lossReason}`)]),
-      ...paragraph(decisionLines(facts, effects.requests)),
-      ...dnsLines(facts, effects),
+      ...toParagraph(describeDecisions(facts, effects.requests)),
+      ...describeDnsCutover(facts, effects),
       ...listUnresolved(facts),
     ],
   };
@@ -118,8 +119,10 @@ const isComplete = (facts: RunFacts): boolean => !getDnsFailure(facts) && listUn
 const listUnresolved = (facts: RunFacts): string[] => {
   const { outcome, verification } = facts;
   const dnsFailures = verification?.differences.filter((_, index) => verification.differenceCodes?.[index]) ?? [];
-  const rest = (outcome?.degraded ?? []).filter((text) => !getDnsFailure(facts) || !dnsFailures.includes(text));
-  return rest.map((text) => toSentence(`Unresolved when the run ended: ${text}`));
+  const otherProblems = (outcome?.degraded ?? []).filter(
+    (text) => !getDnsFailure(facts) || !dnsFailures.includes(text),
+  );
+  return otherProblems.map((text) => toSentence(`Unresolved when the run ended: ${text}`));
 };
 
 /** Describes what a run had done before it failed. The reader must know whether it had called ElastiCache. */
@@ -131,8 +134,8 @@ const describeProgress = ({ promotion, promotionError, separation, check, record
   if (promotion)
     return [`It had requested the promotion of ${region}, but could not confirm that the cluster accepted writes.`];
   if (promotionError) return [toSentence(`Its call to ElastiCache had failed: ${describeRunError(promotionError)}`)];
-  const called = steps.some(({ name }) => mutatingStates.includes(name));
-  return called || steps.length === 0 ? [] : ['It had not called ElastiCache.'];
+  const hasCalledElastiCache = steps.some(({ name }) => mutatingStates.includes(name));
+  return hasCalledElastiCache || steps.length === 0 ? [] : ['It had not called ElastiCache.'];
 };
 
 /** The states that can make a mutating call to ElastiCache. */

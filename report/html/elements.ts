@@ -15,11 +15,11 @@ export const list = (lines: readonly string[]): JSX.Element | undefined =>
 
 /** `columnWidths` maps each column title to its width in percent. */
 export const table = (
-  heads: Readonly<Record<string, number>>,
+  columnWidths: Readonly<Record<string, number>>,
   rows: readonly (readonly ComponentChildren[])[],
 ): JSX.Element | undefined => {
-  const names = Object.keys(heads);
-  const columns = Object.values(heads).map((share) => h('col', { style: `width:${share}%` }));
+  const names = Object.keys(columnWidths);
+  const columns = Object.values(columnWidths).map((percent) => h('col', { style: `width:${percent}%` }));
   const renderCells = (cells: readonly ComponentChildren[]) =>
     cells.map((cell, index) => h('td', { 'data-head': names[index] }, cell));
   if (rows.length === 0) return undefined;
@@ -36,8 +36,8 @@ export const table = (
   );
 };
 
-export const badge = ([mark, text]: readonly [string, string]): JSX.Element =>
-  h('span', { class: `badge ${mark}` }, text);
+export const badge = ([status, text]: readonly [string, string]): JSX.Element =>
+  h('span', { class: `badge ${status}` }, text);
 
 /** Allows line breaks in a long name after a dot, a colon or a slash. */
 export const breakable = (text: string): ComponentChildren =>
@@ -56,5 +56,5 @@ export const legend = (entries: readonly (readonly [tone: string, meaning: strin
   h(
     'p',
     { class: 'legend' },
-    entries.map(([tone, meaning]) => h('span', { class: tone }, meaning)),
+    entries.map(([colourClass, label]) => h('span', { class: colourClass }, label)),
   );

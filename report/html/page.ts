@@ -4,16 +4,23 @@ import { toSentence } from '../../functions/shared/sentence.ts';
 import type { Figure, Report } from '../contract.ts';
 import { formatClockTime, formatDateAndTime } from '../format.ts';
 import { list, nonBreaking, section } from './elements.ts';
-import { plots } from './plot.ts';
-import { checksPart, decisionPart, lossPart, operatorsSection, publishedPart, runsPart } from './sections.ts';
-import { stagesPart } from './stages.ts';
+import { renderPlots } from './plot.ts';
+import {
+  renderChecksSection,
+  renderDecisionSection,
+  renderLossSection,
+  renderOperatorsSection,
+  renderPublishedSection,
+  renderRunsSection,
+} from './sections.ts';
+import { renderStagesSection } from './stages.ts';
 import { style } from './style.ts';
-import { timeline } from './timeline.ts';
+import { renderTimeline } from './timeline.ts';
 
 /** Renders the report as a self-contained HTML file without scripts. All text is escaped. Pure. */
-export const renderReportHtml = (report: Report): string => `<!doctype html>\n${renderToString(page(report))}\n`;
+export const renderReportHtml = (report: Report): string => `<!doctype html>\n${renderToString(renderPage(report))}\n`;
 
-const page = (report: Report): JSX.Element =>
+const renderPage = (report: Report): JSX.Element =>
   h(
     'html',
     { lang: 'en' },
@@ -27,10 +34,10 @@ const page = (report: Report): JSX.Element =>
       h('title', null, `${getHeading(report)}: ${report.datastore}, ${report.origin.at.slice(0, 10)}`),
       h('style', { dangerouslySetInnerHTML: { __html: style } }),
     ),
-    h('body', null, ribbon(report), h('main', null, header(report), parts(report))),
+    h('body', null, renderRibbon(report), h('main', null, renderHeader(report), renderSections(report))),
   );
 
-const rehearsals = {
+const rehearsalLabels = {
   drill: {
     label: 'Drill',
     note: 'AWS was simulated, but the Redis servers were real. No production systems were affected.',
@@ -43,16 +50,16 @@ const rehearsals = {
 
 /** A rehearsal is labelled in the heading, because the heading is often all that gets forwarded. */
 const getHeading = ({ rehearsal, verdict }: Report): string =>
-  rehearsal ? `${rehearsals[rehearsal].label}: ${verdict.headline}` : verdict.headline;
+  rehearsal ? `${rehearsalLabels[rehearsal].label}: ${verdict.headline}` : verdict.headline;
 
 /**
  * The ribbon stays visible on screen and on every printed page, so that an excerpt cannot be mistaken for a real AWS
  * run.
  */
-const ribbon = ({ rehearsal }: Report): JSX.Element | undefined =>
-  rehearsal && h('aside', { class: 'ribbon' }, `${rehearsals[rehearsal].label}: AWS was simulated`);
+const renderRibbon = ({ rehearsal }: Report): JSX.Element | undefined =>
+  rehearsal && h('aside', { class: 'ribbon' }, `${rehearsalLabels[rehearsal].label}: AWS was simulated`);
 
-const header = (report: Report): JSX.Element => {
+const renderHeader = (report: Report): JSX.Element => {
   const { verdict, figures, kind, datastore, origin, rehearsal } = report;
   return h(
     'header',
@@ -64,13 +71,13 @@ const header = (report: Report): JSX.Element => {
       h('span', { class: 'name' }, formatDateAndTime(origin.at)),
     ),
     h('h1', null, nonBreaking(getHeading(report))),
-    rehearsal && h('p', { class: 'soft' }, rehearsals[rehearsal].note),
+    rehearsal && h('p', { class: 'soft' }, rehearsalLabels[rehearsal].note),
     verdict.sentences.map((text) => h('p', null, nonBreaking(text))),
-    figures.length > 0 && h('dl', null, figures.map(tile)),
+    figures.length > 0 && h('dl', null, figures.map(renderTile)),
   );
 };
 
-const tile = ({ name, besides, ...first }: Figure): JSX.Element =>
+const renderTile = ({ name, besides, ...first }: Figure): JSX.Element =>
   h(
     'div',
     { class: besides && 'double' },
@@ -80,9 +87,9 @@ const tile = ({ name, besides, ...first }: Figure): JSX.Element =>
     ),
   );
 
-const parts = (report: Report): readonly (JSX.Element | false | undefined)[] => [
-  stagesPart(report),
-  checksPart('Game day criteria', report.criteria),
+const renderSections = (report: Report): readonly (JSX.Element | false | undefined)[] => [
+  renderStagesSection(report),
+  renderChecksSection('Game day criteria', report.criteria),
   section(
     'What happened',
     report.happenings.length > 0 && [
@@ -91,16 +98,16 @@ const parts = (report: Report): readonly (JSX.Element | false | undefined)[] => 
         { class: 'soft' },
         `Times are relative to ${report.origin.what}, at ${formatClockTime(report.origin.at)}.`,
       ),
-      timeline(report),
+      renderTimeline(report),
     ],
-    plots(report),
+    renderPlots(report),
   ),
-  lossPart(report),
-  decisionPart(report),
-  operatorsSection(report),
-  publishedPart(report),
-  checksPart('What the drill checked', report.checks),
+  renderLossSection(report),
+  renderDecisionSection(report),
+  renderOperatorsSection(report),
+  renderPublishedSection(report),
+  renderChecksSection('What the drill checked', report.checks),
   section('What was simulated', list(report.simulated)),
   section('What could not be read', list(report.unread.map(toSentence))),
-  runsPart(report),
+  renderRunsSection(report),
 ];

@@ -3,22 +3,32 @@ import { area, curveLinear, curveStepAfter, line } from 'd3-shape';
 import { h, type JSX } from 'preact';
 import type { Plot, Point, Report } from '../contract.ts';
 import { toIsoString } from '../format.ts';
-import { axis, computeSpan, formatOffset, gridLines, positionInSpan, type Span } from './axis.ts';
+import {
+  type AxisRange,
+  buildGridBackground,
+  computeSpan,
+  formatOffset,
+  getPositionInSpan,
+  renderAxis,
+} from './axis.ts';
 import { headCell, legend } from './elements.ts';
 
 /** Renders all plots, stacked vertically and sharing one time range. */
-export const plots = ({ plots: all, origin }: Report): readonly JSX.Element[] => {
-  const instants = all.flatMap(({ series }) => series.flatMap(({ points }) => points.map(({ at }) => at)));
+export const renderPlots = ({ plots: allPlots, origin }: Report): readonly JSX.Element[] => {
+  const instants = allPlots.flatMap(({ series }) => series.flatMap(({ points }) => points.map(({ at }) => at)));
   const span = computeSpan(instants, Date.parse(origin.at));
   // A Region has the same colour in every plot.
-  const regions = [...new Set(all.flatMap(({ series }) => series.map(({ name }) => name)))];
-  return all.map((plot) => figure(plot, { span, toneOf: (name) => `series${regions.indexOf(name)}` }));
+  const regions = [...new Set(allPlots.flatMap(({ series }) => series.map(({ name }) => name)))];
+  return allPlots.map((plot) => renderFigure(plot, { span, toneOf: (name) => `series${regions.indexOf(name)}` }));
 };
 
 /** The size of a plot in SVG units. The browser stretches it to fill the available space. */
 export const size = { width: 1000, height: 100 };
 
-const figure = (plot: Plot, { span, toneOf }: { span: Span; toneOf: (region: string) => string }): JSX.Element => {
+const renderFigure = (
+  plot: Plot,
+  { span, toneOf: getColourClass }: { span: AxisRange; toneOf: (region: string) => string },
+): JSX.Element => {
   const { title, about, unit, series } = plot;
   const maxValue = Math.max(...series.flatMap(({ points }) => points.map(({ value }) => value)));
   const y = scaleLinear([0, maxValue || 1], [size.height, 0]).nice(4);
@@ -27,10 +37,10 @@ const figure = (plot: Plot, { span, toneOf }: { span: Span; toneOf: (region: str
     'figure',
     null,
     h('figcaption', null, h('strong', null, title), `, in ${unit}. ${about}`),
-    legend(series.map(({ name }) => [toneOf(name), name])),
+    legend(series.map(({ name }) => [getColourClass(name), name])),
     h(
       'div',
-      { class: 'plot', style: `--grid:${gridLines(span)}` },
+      { class: 'plot', style: `--grid:${buildGridBackground(span)}` },
       h('span', { class: 'top', 'aria-hidden': 'true' }, top.toLocaleString('en-US', { notation: 'compact' })),
       h('span', { class: 'bottom', 'aria-hidden': 'true' }, '0'),
       h(
@@ -39,40 +49,42 @@ const figure = (plot: Plot, { span, toneOf }: { span: Span; toneOf: (region: str
           viewBox: `0 0 ${size.width} ${size.height}`,
           preserveAspectRatio: 'none',
           role: 'img',
-          'aria-label': `${title}: ${series.map((each) => describeSeries(each, unit)).join('; ')}`,
+          'aria-label': `${title}: ${series.map((entry) => describeSeries(entry, unit)).join('; ')}`,
         },
-        series.map(({ name, points }) => curve(points, { y, span, shape: plot.shape, tone: toneOf(name) })),
+        series.map(({ name, points }) =>
+          renderCurve(points, { y, span, shape: plot.shape, tone: getColourClass(name) }),
+        ),
       ),
     ),
-    axis(span),
-    dataTable(plot, span),
+    renderAxis(span),
+    renderDataTable(plot, span),
   );
 };
 
 const describeSeries = ({ name, points }: Plot['series'][number], unit: string): string => {
   const values = points.map(({ value }) => value);
-  return `${name}, from ${round(Math.min(...values))} to ${round(Math.max(...values))} ${unit}`;
+  return `${name}, from ${formatValue(Math.min(...values))} to ${formatValue(Math.max(...values))} ${unit}`;
 };
 
-const round = (value: number): string => value.toLocaleString('en-US', { maximumFractionDigits: 1 });
+const formatValue = (value: number): string => value.toLocaleString('en-US', { maximumFractionDigits: 1 });
 
-interface Frame {
+interface CurveOptions {
   readonly y: (value: number) => number;
-  readonly span: Span;
+  readonly span: AxisRange;
   readonly shape: Plot['shape'];
   readonly tone: string;
 }
 
-const curve = (points: readonly Point[], { y, span, shape, tone }: Frame): JSX.Element => {
-  const x = ({ at }: Point): number => (positionInSpan(Date.parse(at), span) * size.width) / 100;
-  const form = shape === 'steps' ? curveStepAfter : curveLinear;
+const renderCurve = (points: readonly Point[], { y, span, shape, tone: colourClass }: CurveOptions): JSX.Element => {
+  const x = ({ at }: Point): number => (getPositionInSpan(Date.parse(at), span) * size.width) / 100;
+  const curveFactory = shape === 'steps' ? curveStepAfter : curveLinear;
   const height = ({ value }: Point): number => y(value);
-  const stroke = line<Point>(x, height).curve(form).digits(2);
-  const fill = area<Point>(x, size.height, height).curve(form).digits(2);
+  const stroke = line<Point>(x, height).curve(curveFactory).digits(2);
+  const fill = area<Point>(x, size.height, height).curve(curveFactory).digits(2);
   const parts = shape === 'steps' ? splitAtGaps(points) : [[...points]];
   return h(
     'g',
-    { class: tone },
+    { class: colourClass },
     h('path', { class: 'fill', d: parts.map((part) => fill(part)).join('') }),
     h('path', { class: 'stroke', d: parts.map((part) => stroke(part)).join('') }),
   );
@@ -97,7 +109,7 @@ const splitAtGaps = (points: readonly Point[]): Point[][] => {
 };
 
 /** Renders a plot's values as a table, for readers who cannot see the plot or who need exact values. */
-const dataTable = ({ series, unit }: Plot, { origin }: Span): JSX.Element => {
+const renderDataTable = ({ series, unit }: Plot, { origin }: AxisRange): JSX.Element => {
   const times = [...new Set(series.flatMap(({ points }) => points.map(({ at }) => at)))].sort();
   const values = series.map(({ points }) => new Map(points.map(({ at, value }) => [at, value])));
   return h(
@@ -116,7 +128,7 @@ const dataTable = ({ series, unit }: Plot, { origin }: Span): JSX.Element => {
             'tr',
             null,
             h('th', { scope: 'row' }, formatOffset(Date.parse(at) - origin)),
-            values.map((byTime) => h('td', null, round(byTime.get(at) ?? Number.NaN).replace('NaN', ''))),
+            values.map((byTime) => h('td', null, formatValue(byTime.get(at) ?? Number.NaN).replace('NaN', ''))),
           ),
         ),
       ),

@@ -1,13 +1,13 @@
 import { type ComponentChildren, h, type JSX } from 'preact';
 import { toSentence, withFullStop } from '../../functions/shared/sentence.ts';
-import { lossDetails } from '../compose/loss.ts';
+import { listLossDetails } from '../compose/loss.ts';
 import type { Endpoint, Report } from '../contract.ts';
 import { formatClockTime, formatDateAndTime, formatElapsed } from '../format.ts';
 import { badge, breakable, list, nonBreaking, section, table } from './elements.ts';
 
-const weights = { for: ['good', 'yes'], against: ['bad', 'no'], unknown: ['quiet', 'unknown'] } as const;
+const badgeByWeight = { for: ['good', 'yes'], against: ['bad', 'no'], unknown: ['quiet', 'unknown'] } as const;
 
-export const decisionPart = ({ decision }: Report): JSX.Element | undefined =>
+export const renderDecisionSection = ({ decision }: Report): JSX.Element | undefined =>
   decision &&
   section(
     'Why the run made this decision',
@@ -16,24 +16,28 @@ export const decisionPart = ({ decision }: Report): JSX.Element | undefined =>
     list(decision.waived.map(({ guard, reason }) => toSentence(`The request overrode ${guard}: ${reason}`))),
     table(
       { Question: 36, Answer: 13, Observation: 51 },
-      decision.evidence.map(({ what, weight, seen }) => [what, badge(weights[weight]), nonBreaking(toSentence(seen))]),
+      decision.evidence.map(({ what, weight, seen: observation }) => [
+        what,
+        badge(badgeByWeight[weight]),
+        nonBreaking(toSentence(observation)),
+      ]),
     ),
   );
 
-export const operatorsSection = ({ people }: Report): JSX.Element | undefined =>
+export const renderOperatorsSection = ({ people }: Report): JSX.Element | undefined =>
   section('Who was involved', list(people.map(({ who, did }) => withFullStop(`${who} ${did}`))));
 
-export const lossPart = ({ loss }: Report): JSX.Element | undefined =>
-  loss.verdict === 'nothing-moved' ? undefined : section('What was lost', list(lossDetails(loss)));
+export const renderLossSection = ({ loss }: Report): JSX.Element | undefined =>
+  loss.verdict === 'nothing-moved' ? undefined : section('What was lost', list(listLossDetails(loss)));
 
-const endpoint = ({ endpoint: text, about }: Endpoint, since?: string): ComponentChildren => [
+const renderEndpoint = ({ endpoint: text, about }: Endpoint, since?: string): ComponentChildren => [
   breakable(text),
   about !== undefined && h('small', null, about),
   since !== undefined && h('small', null, `since ${formatDateAndTime(since)}`),
 ];
 
 /** Omitted if the run did not publish anything. */
-export const publishedPart = ({ published }: Report): JSX.Element | false | undefined =>
+export const renderPublishedSection = ({ published }: Report): JSX.Element | false | undefined =>
   published.some(({ after }) => after) &&
   section(
     'What was published',
@@ -42,13 +46,13 @@ export const publishedPart = ({ published }: Report): JSX.Element | false | unde
       { Where: 24, Before: 38, After: 38 },
       published.map(({ what, where, before, after, at }) => [
         [where, h('small', null, what)],
-        before ? endpoint(before) : 'not recorded',
-        after ? endpoint(after, at) : 'not changed by this run',
+        before ? renderEndpoint(before) : 'not recorded',
+        after ? renderEndpoint(after, at) : 'not changed by this run',
       ]),
     ),
   );
 
-export const checksPart = (heading: string, checks: Report['checks']): JSX.Element | undefined =>
+export const renderChecksSection = (heading: string, checks: Report['checks']): JSX.Element | undefined =>
   section(
     heading,
     table(
@@ -64,7 +68,7 @@ export const checksPart = (heading: string, checks: Report['checks']): JSX.Eleme
     ),
   );
 
-export const runsPart = ({ runs, writtenAt }: Report): JSX.Element | undefined =>
+export const renderRunsSection = ({ runs, writtenAt }: Report): JSX.Element | undefined =>
   section(
     'Runs',
     table(

@@ -4,7 +4,7 @@ import { formatElapsed } from '../format.ts';
 import { nonBreaking, section } from './elements.ts';
 
 /** Renders one bar per stage, proportional to its share of the write downtime. */
-export const stagesPart = ({ stages = [] }: Report): JSX.Element | undefined => {
+export const renderStagesSection = ({ stages = [] }: Report): JSX.Element | undefined => {
   const total = stages.reduce((sum, { ms }) => sum + ms, 0);
   const rows = stages.map(({ what, kind, ms }) =>
     h(

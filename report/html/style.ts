@@ -1,12 +1,12 @@
-const light = `--paper:#fff;--panel:#f6f8fa;--ink:#1f2328;--soft:#59636e;--line:#d1d9e0;
+const lightTheme = `--paper:#fff;--panel:#f6f8fa;--ink:#1f2328;--soft:#59636e;--line:#d1d9e0;
 --bad:#c4232f;--work:#0a66c2;--good:#18794e;--people:#7a4bd0;--mixed:#9a5b00;--teal:#0b7a85`;
-const dark = `--paper:#0d1117;--panel:#161b22;--ink:#e6edf3;--soft:#9da7b3;--line:#333b45;
+const darkTheme = `--paper:#0d1117;--panel:#161b22;--ink:#e6edf3;--soft:#9da7b3;--line:#333b45;
 --bad:#ff8078;--work:#6cb0ff;--good:#4fc27a;--people:#c4a0ff;--mixed:#e0a84a;--teal:#4cc9d6`;
 
 /** The report's style sheet. It follows the reader's colour scheme and adapts to any screen width and to print. */
 export const style = `
-:root{color-scheme:light dark;${light}}
-@media (prefers-color-scheme:dark){:root{${dark}}}
+:root{color-scheme:light dark;${lightTheme}}
+@media (prefers-color-scheme:dark){:root{${darkTheme}}}
 *{box-sizing:border-box}
 body{margin:0;background:var(--paper);color:var(--ink);font:1rem/1.5 system-ui,-apple-system,"Segoe UI",Roboto,sans-serif}
 main{overflow-wrap:anywhere;max-width:62rem;margin:0 auto;padding:1.5rem 1rem 4rem}
@@ -92,7 +92,7 @@ section>table colgroup{display:none}
 section>table td:not(:first-child)::before{content:attr(data-head) ": ";color:var(--soft)}
 }
 @media print{
-:root{${light}}
+:root{${lightTheme}}
 body{font-size:10pt}
 *{print-color-adjust:exact;-webkit-print-color-adjust:exact}
 li,tr,figure,dl div{break-inside:avoid}h2{break-after:avoid}

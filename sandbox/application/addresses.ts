@@ -5,7 +5,7 @@ interface Reachability {
   /** The loopback address of each existing host. */
   readonly addresses: ReadonlyMap<string, string>;
   /** The task's Region, if there is no peering. Hosts in all other Regions do not resolve. */
-  readonly onlyIn: string | undefined;
+  readonly restrictedRegion: string | undefined;
 }
 
 /**
@@ -13,9 +13,11 @@ interface Reachability {
  * hosts. The certificates cover these addresses. Existing clusters never share an address, so a task stays connected to
  * the same cluster.
  */
-export const withAddresses = (environment: Environment, { addresses, onlyIn }: Reachability): Environment => {
+export const withAddresses = (environment: Environment, { addresses, restrictedRegion }: Reachability): Environment => {
   const resolveHost = (host: string): string =>
-    onlyIn !== undefined && !isHostIn(host, onlyIn) ? unpeeredHost : (addresses.get(host) ?? deletedHost);
+    restrictedRegion !== undefined && !isHostIn(host, restrictedRegion)
+      ? unpeeredHost
+      : (addresses.get(host) ?? deletedHost);
   return Object.fromEntries(
     Object.entries(environment).map(([name, value]) => [name, value.replace(awsHost, resolveHost)]),
   );

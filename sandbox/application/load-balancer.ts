@@ -1,6 +1,6 @@
 import type { Application } from '../application.ts';
 import type { ServiceRef } from '../aws/services/ecs/model.ts';
-import { networkGate, type Relay, relay } from '../relay.ts';
+import { createNetworkGate, type Relay, startRelay } from '../relay.ts';
 import { freePort } from '../world/datastores.ts';
 import type { World } from '../world.ts';
 
@@ -13,11 +13,11 @@ export const openLoadBalancer = async (
   { application, service }: { application: Application; service: ServiceRef },
 ): Promise<Relay> => {
   const host = '127.0.0.1';
-  const target = () => {
-    const healthy = services.ecs.stateOf(service)?.tasks.findLast(({ state }) => state === 'healthy');
+  const getTarget = () => {
+    const healthyTask = services.ecs.stateOf(service)?.tasks.findLast(({ state }) => state === 'healthy');
     const regionTasks = application.tasks.filter(({ region }) => region === service.region);
-    return { host, port: (regionTasks.find(({ id }) => id === healthy?.id) ?? regionTasks.at(-1))?.port ?? 0 };
+    return { host, port: (regionTasks.find(({ id }) => id === healthyTask?.id) ?? regionTasks.at(-1))?.port ?? 0 };
   };
-  const gate = networkGate(network, 'outside', service.region);
-  return await relay({ listen: { host, port: await freePort() }, gate, target });
+  const gate = createNetworkGate(network, 'outside', service.region);
+  return await startRelay({ listen: { host, port: await freePort() }, gate, target: getTarget });
 };

@@ -2,12 +2,12 @@ import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { listOrNone } from '../../functions/contract/config-problem.ts';
-import { hasServices, listEcsServices, serviceName } from '../../functions/contract/ecs-services.ts';
+import { formatServiceName, hasServices, listEcsServices } from '../../functions/contract/ecs-services.ts';
 import { addressMembers, names, type PlainMember } from '../../functions/contract/names.ts';
 import type { Environment } from '../aws/services/ecs/model.ts';
 import { UsageError } from '../commands/command-line.ts';
 import { cachePassword } from '../world/credentials.ts';
-import { type PlannedService, plannedServices } from '../world/ecs-services.ts';
+import { listPlannedServices, type PlannedService } from '../world/ecs-services.ts';
 import { hasClusterMode } from '../world/layouts.ts';
 
 /** The command-line flags that shape the plan. */
@@ -32,16 +32,20 @@ export interface Plan {
 /** Maps variables to parameters. Throws `UsageError` if nothing would restart the command in AWS. Pure. */
 export const buildApplicationPlan = (config: Config, flags: PlanFlags): Plan => {
   const cache = selectCache(config, flags);
-  const requested = parseEnvFlags(config, flags);
+  const requestedVariables = parseEnvFlags(config, flags);
   const variables = [
-    ...new Map([...getDefaultVariables(config, cache), ...requested].map((each) => [each.name, each])).values(),
+    ...new Map(
+      [...getDefaultVariables(config, cache), ...requestedVariables].map((entry) => [entry.name, entry]),
+    ).values(),
   ];
   const secrets = variables.flatMap(({ name, cache, source }) =>
     source === 'password' ? [] : [[name, names.plainParameter(cache, source)]],
   );
   const services = getFirstServices(config, cache).map((service) => {
-    const unlisted = variables.find((each) => each.source !== 'password' && !service.caches.includes(each.cache));
-    if (unlisted) throw serviceNotListedError(config, unlisted.cache, service);
+    const unlistedVariable = variables.find(
+      (entry) => entry.source !== 'password' && !service.caches.includes(entry.cache),
+    );
+    if (unlistedVariable) throw createServiceNotListedError(config, unlistedVariable.cache, service);
     return { ...service, secrets: { ...service.secrets, ...Object.fromEntries(secrets) } };
   });
   const passwords = variables.filter(({ source }) => source === 'password').map(({ name }) => [name, cachePassword]);
@@ -55,7 +59,7 @@ export const withService = (config: Config, name: string): Config => {
   const ecsServices = Object.fromEntries(Object.keys(cache.replicationGroups).map((region) => [region, [demoService]]));
   const addServices = <T>(caches: Readonly<Record<string, T>>): Record<string, T> =>
     Object.fromEntries(
-      Object.entries(caches).map(([key, each]) => [key, key === name ? { ...each, ecsServices } : each]),
+      Object.entries(caches).map(([key, entry]) => [key, key === name ? { ...entry, ecsServices } : entry]),
     );
   return {
     ...config,
@@ -66,8 +70,8 @@ export const withService = (config: Config, name: string): Config => {
 
 /** Returns the name of the datastore or cache that the flags select. Throws `UsageError`. */
 export const selectCache = (config: Config, { cache }: PlanFlags): string => {
-  const all = [...listCaches(config)];
-  const name = cache ?? (all.find(([, each]) => hasServices(each)) ?? all[0])?.[0] ?? '';
+  const caches = [...listCaches(config)];
+  const name = cache ?? (caches.find(([, entry]) => hasServices(entry)) ?? caches[0])?.[0] ?? '';
   getCache(config, name, '--cache');
   return name;
 };
@@ -139,14 +143,14 @@ const parseEnvFlags = (config: Config, flags: PlanFlags): readonly Variable[] =>
 
 /** Also accepts the full parameter name, as in a task definition. */
 const parseVariable = (config: Config, { text, cache: defaultCache }: { text: string; cache: string }): Variable => {
-  const [, name, cache = defaultCache, word] =
+  const [, name, cache = defaultCache, sourceName] =
     /^([A-Za-z_]\w*)=(?:(?:\/failover\/)?([^/]+)\/)?([^/]+)$/.exec(text) ?? [];
   if (name === undefined)
     throw new UsageError(
       `--env expects VARIABLE=parameter or VARIABLE=cache/parameter, such as CACHE_PORT=port, not '${text}'`,
     );
   const sources = listSources(getCache(config, cache, `--env ${text}`));
-  const source = sources.find((each) => each === word);
+  const source = sources.find((entry) => entry === sourceName);
   if (source) return { name, cache, source };
   throw new UsageError(
     `--env ${text}: ${cache} has only ${listOrNone(sources)}. Set fixed values in the --run command`,
@@ -155,9 +159,9 @@ const parseVariable = (config: Config, { text, cache: defaultCache }: { text: st
 
 const getFirstServices = (config: Config, name: string): readonly PlannedService[] => {
   const cache = getCache(config, name);
-  const services = plannedServices(config).filter((service) => {
+  const services = listPlannedServices(config).filter((service) => {
     const [first] = listEcsServices(cache, service.region);
-    return first && serviceName(first) === serviceName(service);
+    return first && formatServiceName(first) === formatServiceName(service);
   });
   if (services.length > 0) return services;
   const [region = ''] = Object.keys(cache.replicationGroups);
@@ -166,9 +170,9 @@ const getFirstServices = (config: Config, name: string): readonly PlannedService
   );
 };
 
-const serviceNotListedError = (config: Config, name: string, service: PlannedService): UsageError =>
+const createServiceNotListedError = (config: Config, name: string, service: PlannedService): UsageError =>
   new UsageError(
-    `${getConfigPath(config, name)}.ecsServices: nothing restarts your application when ${name} moves: list ${serviceName(service)} in ${service.region}`,
+    `${getConfigPath(config, name)}.ecsServices: nothing restarts your application when ${name} moves: list ${formatServiceName(service)} in ${service.region}`,
   );
 
 const getConfigPath = ({ datastores }: Config, name: string): string =>

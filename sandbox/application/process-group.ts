@@ -20,7 +20,7 @@ export interface ProcessGroup {
 const graceMs = 5_000;
 
 /** A process that has left the group can keep the pipes open indefinitely. */
-const lastLinesMs = 500;
+const outputDrainMs = 500;
 
 /** Starts a command in its own process group, so that Ctrl-C only reaches the sandbox. */
 export const startGroup = (
@@ -43,18 +43,18 @@ export const startGroup = (
       // Every process in the group has already exited.
     }
   };
-  let grace: Promise<unknown> | undefined;
+  let gracePeriod: Promise<unknown> | undefined;
   const ended = exited.then(async (exitReason) => {
     // The shell exits immediately on SIGTERM, while its children may still be shutting down.
-    await grace;
+    await gracePeriod;
     signal('SIGKILL');
     hasExited = true;
-    await Promise.race([closed, wait(lastLinesMs, undefined, { ref: false })]);
+    await Promise.race([closed, wait(outputDrainMs, undefined, { ref: false })]);
     for (const pipe of pipes) pipe.destroy();
     return exitReason;
   });
   const stop = (): Promise<string> => {
-    grace ??= Promise.race([closed, wait(graceMs, undefined, { ref: false })]).then(() => signal('SIGKILL'));
+    gracePeriod ??= Promise.race([closed, wait(graceMs, undefined, { ref: false })]).then(() => signal('SIGKILL'));
     signal('SIGTERM');
     signal('SIGCONT');
     return ended;

@@ -3,9 +3,9 @@ import { stripVTControlCharacters } from 'node:util';
 import { terminal } from '../../cli/terminal.ts';
 import { columns, hang, indented, type Line, type Piece } from '../../cli/text.ts';
 import type { Config } from '../../functions/contract/config.ts';
-import { serviceName } from '../../functions/contract/ecs-services.ts';
+import { formatServiceName } from '../../functions/contract/ecs-services.ts';
 import { formatElapsed } from '../../report/format.ts';
-import { Application, type ApplicationOptions, type Listener, type Task } from '../application.ts';
+import { Application, type ApplicationOptions, type Task, type TaskListener } from '../application.ts';
 import { UsageError } from '../commands/command-line.ts';
 import { SandboxError } from '../world/options.ts';
 import type { World } from '../world.ts';
@@ -31,7 +31,7 @@ interface Rehearsal {
   /** The configuration to simulate. A service is only added for the demo configuration. */
   readonly config: Config;
   /** Starts the command, if there is one. If it exits immediately, shuts down the sandbox and throws `SandboxError`. */
-  readonly start: (world: World, ending: CleanupSteps) => Promise<Addresses | undefined>;
+  readonly start: (world: World, cleanupSteps: CleanupSteps) => Promise<Addresses | undefined>;
 }
 
 /** Validates the flags before anything starts. Throws `UsageError`. */
@@ -49,14 +49,14 @@ export const prepareRehearsal = (originalConfig: Config, flags: Flags): Rehearsa
   const config = caches.reduce(withService, originalConfig);
   const plan = buildApplicationPlan(config, { env, cache: selectCache(originalConfig, flags) });
   const print = json ? terminal.say : terminal.print;
-  const start: Rehearsal['start'] = async (world, ending) => {
+  const start: Rehearsal['start'] = async (world, cleanupSteps) => {
     try {
-      const application = await startCommand(world, { plan, command, hasPeering, print, ending });
-      const addresses = await openAddresses(world, { application, plan, ending });
+      const application = await startCommand(world, { plan, command, hasPeering, print, ending: cleanupSteps });
+      const addresses = await openAddresses(world, { application, plan, ending: cleanupSteps });
       print(...formatBanner(world, { plan, addresses }));
       return addresses;
     } catch (error) {
-      for (const end of ending.splice(0).reverse()) await end();
+      for (const cleanUp of cleanupSteps.splice(0).reverse()) await cleanUp();
       throw error;
     }
   };
@@ -66,26 +66,26 @@ export const prepareRehearsal = (originalConfig: Config, flags: Flags): Rehearsa
 type Print = (...lines: readonly Line[]) => void;
 
 /** The first tasks start immediately and must stay up for this long. Later tasks use the default ECS timings. */
-const firstDelays = { provision: 0, healthCheck: 3_000 };
+const initialTaskDelays = { provision: 0, healthCheck: 3_000 };
 
 const startupTimeoutMs = 90_000;
 
 const startCommand = async (
   world: World,
-  { print, ending, ...options }: ApplicationOptions & { print: Print; ending: CleanupSteps },
+  { print, ending: cleanupSteps, ...options }: ApplicationOptions & { print: Print; ending: CleanupSteps },
 ): Promise<Application> => {
   const { delays } = world.services.ecs;
   const defaultDelays = { ...delays };
-  Object.assign(delays, firstDelays);
+  Object.assign(delays, initialTaskDelays);
   const outputListener = createOutputListener(print);
   let failure: string | undefined;
-  const onEnd: Listener['onEnd'] = (task, exitReason) => {
+  const onEnd: TaskListener['onEnd'] = (task, exitReason) => {
     if (exitReason !== undefined)
       failure ??= `--run: the command exited with ${exitReason} in ${task.region}. ${getExitAdvice(exitReason)}`;
     outputListener.onEnd(task, exitReason);
   };
   const application = new Application(world, { ...options, ...outputListener, onEnd });
-  ending.push(() => application.stop());
+  cleanupSteps.push(() => application.stop());
   const deadline = world.clock.now() + startupTimeoutMs;
   while (!application.isSteady() && failure === undefined && world.clock.now() < deadline) await wait(100);
   if (failure !== undefined) throw new SandboxError(failure);
@@ -97,12 +97,12 @@ const startCommand = async (
 
 const openAddresses = async (
   world: World,
-  { application, plan, ending }: { application: Application; plan: Plan; ending: CleanupSteps },
+  { application, plan, ending: cleanupSteps }: { application: Application; plan: Plan; ending: CleanupSteps },
 ): Promise<Addresses> => {
   const addresses: Record<string, string> = {};
   for (const service of plan.services) {
     const { address, close } = await openLoadBalancer(world, { application, service });
-    ending.push(close);
+    cleanupSteps.push(close);
     addresses[service.region] = `http://${address.host}:${address.port}`;
   }
   return addresses;
@@ -116,7 +116,11 @@ const formatBanner = (
   return [
     { text: `Your command runs as an ECS service that uses ${plan.cache}:`, style: 'strong' },
     ...columns(
-      plan.services.map((each) => [each.region, serviceName(each), `${addresses[each.region]} forwards to its PORT`]),
+      plan.services.map((service) => [
+        service.region,
+        formatServiceName(service),
+        `${addresses[service.region]} forwards to its PORT`,
+      ]),
     ).map(indented),
     `During a restart, the simulated ECS starts a new task after ${formatElapsed(provision)} and stops the old one ${formatElapsed(healthCheck + drain)} later.`,
     '',
@@ -128,7 +132,7 @@ const getExitAdvice = (exitReason: string): string =>
     ? 'The shell could not run it: check its name and path'
     : 'It must keep running: see its output above. Several tasks share this machine, so a server must listen on $PORT. If it needs a URL, add --env REDIS_URL=url';
 
-const createOutputListener = (print: Print): Required<Listener> => {
+const createOutputListener = (print: Print): Required<TaskListener> => {
   const formatPrefix = ({ region, number }: Task): Piece => ({ text: `${region} task ${number} | `, style: 'dim' });
   const printStatus = (task: Task, text: string): void => print([formatPrefix(task), hang, { text, style: 'strong' }]);
   return {

@@ -9,17 +9,22 @@ import type { Environment } from '../aws/services/ecs/model.ts';
  * Most of these variables replace the default trust store, so the files also include the public CAs and any inherited
  * CAs.
  */
-export const createTrustEnvironment = (authority: string, { folder, inherited }: TrustOptions): Environment => {
-  const inheritedCertificates = [inherited.SSL_CERT_FILE, inherited.NODE_EXTRA_CA_CERTS].flatMap(readCertificates);
-  const all = [authority, ...inheritedCertificates, ...rootCertificates];
+export const createTrustEnvironment = (
+  authority: string,
+  { folder, inherited: inheritedEnv }: TrustOptions,
+): Environment => {
+  const inheritedCertificates = [inheritedEnv.SSL_CERT_FILE, inheritedEnv.NODE_EXTRA_CA_CERTS].flatMap(
+    readCertificates,
+  );
+  const certificates = [authority, ...inheritedCertificates, ...rootCertificates];
   const [pem, store] = [path.join(folder, 'authorities.pem'), path.join(folder, 'authorities.jks')];
-  writeFileSync(pem, all.join('\n'));
-  writeFileSync(store, buildKeyStore(all));
-  const java = `-Djavax.net.ssl.trustStore="${store}" -Djavax.net.ssl.trustStorePassword=${storePassword}`;
+  writeFileSync(pem, certificates.join('\n'));
+  writeFileSync(store, buildKeyStore(certificates));
+  const javaOptions = `-Djavax.net.ssl.trustStore="${store}" -Djavax.net.ssl.trustStorePassword=${storePassword}`;
   return {
     SSL_CERT_FILE: pem,
     NODE_EXTRA_CA_CERTS: pem,
-    JAVA_TOOL_OPTIONS: [inherited.JAVA_TOOL_OPTIONS, java].filter(Boolean).join(' '),
+    JAVA_TOOL_OPTIONS: [inheritedEnv.JAVA_TOOL_OPTIONS, javaOptions].filter(Boolean).join(' '),
   };
 };
 

@@ -18,13 +18,13 @@ export const getRehearsalWarnings = (
   inherited: NodeJS.ProcessEnv,
 ): readonly Line[] => {
   const hasServices = config.regions.some((region) => listServicesInRegion(config, region).length > 0);
-  const isRun = flags.run !== undefined;
+  const hasCommand = flags.run !== undefined;
   const warnings = [
     hasServices &&
       !flags['no-peering'] &&
-      `The sandbox assumes that your VPCs are connected, for example by peering. If they are not, ${isRun ? 'add' : 'use --run with'} --no-peering.`,
+      `The sandbox assumes that your VPCs are connected, for example by peering. If they are not, ${hasCommand ? 'add' : 'use --run with'} --no-peering.`,
     flags['no-peering'] && 'Without peering, tasks receive no-peering.invalid instead of any host in another Region.',
-    isRun &&
+    hasCommand &&
       inherited.REDIS_URL &&
       !isMapped(config, flags, 'REDIS_URL') &&
       'Your command inherits REDIS_URL from this shell, so it may write to a real cache: add --env REDIS_URL=url, or unset it.',

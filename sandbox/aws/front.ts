@@ -1,10 +1,11 @@
 import { route53Place } from '../network.ts';
+import { type CallContext, handleCall, type Outcome } from './front/handle-call.ts';
 import { listen } from './front/http-server.ts';
-import type { Front, FrontOptions } from './front/options.ts';
+import type { Gateway, GatewayOptions } from './front/options.ts';
 import {
-  connectionReset,
+  createConnectionResetError,
   type DeliveredOutcome,
-  endpointFor,
+  getServiceEndpoint,
   neverRespond,
   type ParsedCall,
   parseCall,
@@ -12,19 +13,18 @@ import {
   type ServiceEndpoint,
   StaleResponseCache,
 } from './front/parse-call.ts';
-import { type CallContext, type Outcome, perform } from './front/perform.ts';
 import {
+  buildUnknownServiceResponse,
   describeAbandonedCall,
   describeCall,
   getInvocationId,
   parseCredentialScope,
-  unknownServiceResponse,
 } from './front/request.ts';
 import { invalidTokenError } from './protocols/common-errors.ts';
 import type { WireRequest, WireResponse } from './protocols/wire.ts';
 import type { Place, Service } from './service.ts';
 
-export type { DirectCall, DirectCallResult, Front, FrontOptions, FrontServer } from './front/options.ts';
+export type { DirectCall, DirectCallResult, Gateway, GatewayOptions, GatewayServer } from './front/options.ts';
 
 /**
  * Global services have a single endpoint. This maps each one to the Region that its requests are signed for and served
@@ -36,51 +36,56 @@ const GLOBAL_SERVICE_REGIONS: Readonly<Record<string, string>> = { route53: 'us-
 export const getServingRegion = (service: string, region: string): string => GLOBAL_SERVICE_REGIONS[service] ?? region;
 
 /** Builds the gateway, which is the single entry point for every AWS request in the sandbox. */
-export const createFront = (options: FrontOptions): Front => {
+export const createGateway = (options: GatewayOptions): Gateway => {
   const { network, history, account, clock } = options;
   const services = new Map<string, Service>(options.services.map((service) => [service.id, service]));
   const { regions } = network;
   const staleResponses = new StaleResponseCache<WireResponse>();
   const outputs = new StaleResponseCache<unknown>();
-  let requests = 0;
+  let requestCount = 0;
 
   const getScope = (request: WireRequest) => {
     const scope = parseCredentialScope(request);
     return scope && { ...scope, region: GLOBAL_SERVICE_REGIONS[scope.service] ?? scope.region };
   };
 
-  const stampRequest = () => {
-    requests += 1;
-    return { sentAt: clock.now(), requestId: `00000000-0000-4000-8000-${String(requests).padStart(12, '0')}` };
+  const createRequestMetadata = () => {
+    requestCount += 1;
+    return { sentAt: clock.now(), requestId: `00000000-0000-4000-8000-${String(requestCount).padStart(12, '0')}` };
   };
 
   /** Identifies the service, operation and caller of a request, for its history entry. */
   const receive = async (request: WireRequest, from: Place) => {
-    const { sentAt, requestId } = stampRequest();
-    const address = getScope(request);
-    const service = services.get(address?.service ?? '');
-    if (!address || !service)
-      return { response: unknownServiceResponse(request, { address, services: [...services.keys()], requestId }) };
-    const principal = options.credentials.get(address.accessKeyId) ?? { kind: 'administrator' };
-    const endpoint = endpointFor(service, request);
+    const { sentAt, requestId } = createRequestMetadata();
+    const scope = getScope(request);
+    const service = services.get(scope?.service ?? '');
+    if (!scope || !service)
+      return {
+        response: buildUnknownServiceResponse(request, { address: scope, services: [...services.keys()], requestId }),
+      };
+    const principal = options.credentials.get(scope.accessKeyId) ?? { kind: 'administrator' };
+    const endpoint = getServiceEndpoint(service, request);
     const parsed = await parseCall(endpoint, request);
     const operation = parsed.name;
     const caller = { from, principal, account, invocation: getInvocationId(request) };
-    const called = { service: service.id, operation, region: address.region, requestId, sentAt };
-    const context: CallContext = { ...called, ...caller };
+    const callInfo = { service: service.id, operation, region: scope.region, requestId, sentAt };
+    const context: CallContext = { ...callInfo, ...caller };
     return { endpoint, parsed, context };
   };
 
   const createRecorder =
     ({ parsed, context }: Pick<ReceivedCall, 'parsed' | 'context'>) =>
-    (outcome: string, more?: { readonly cause?: unknown; readonly delivered: Outcome }): void =>
-      history.append(describeCall(context, { input: parsed.input, outcome, ...more }));
+    (outcome: string, details?: { readonly cause?: unknown; readonly delivered: Outcome }): void =>
+      history.append(describeCall(context, { input: parsed.input, outcome, ...details }));
 
   /** Executes a call and returns the outcome that reaches the caller. If none does, the promise hangs or rejects. */
-  const settle = async (received: ReceivedCall, signal: AbortSignal | undefined): Promise<DeliveredOutcome> => {
-    const { context } = received;
+  const executeCall = async (
+    receivedCall: ReceivedCall,
+    signal: AbortSignal | undefined,
+  ): Promise<DeliveredOutcome> => {
+    const { context } = receivedCall;
     const { from } = context;
-    const record = createRecorder(received);
+    const record = createRecorder(receivedCall);
     const hangUntilAborted = (): Promise<never> => {
       signal?.addEventListener('abort', () => history.append(describeAbandonedCall(context, clock.now())), {
         once: true,
@@ -96,10 +101,10 @@ export const createFront = (options: FrontOptions): Front => {
         network.reaches(from, getServiceLocation(context), 'api') &&
         network.reaches(getServiceLocation(context), from, 'api');
       let stop = (): void => {};
-      const opened = new Promise<never>((_, reject) => {
-        stop = network.onChange(() => isOpen() && reject(connectionReset()));
+      const reconnection = new Promise<never>((_, reject) => {
+        stop = network.onChange(() => isOpen() && reject(createConnectionResetError()));
       });
-      return await Promise.race([hangUntilAborted(), opened]).finally(stop);
+      return await Promise.race([hangUntilAborted(), reconnection]).finally(stop);
     };
 
     if (!regions.includes(context.region)) {
@@ -113,50 +118,59 @@ export const createFront = (options: FrontOptions): Front => {
       record('Unreachable');
       return waitForNetwork();
     }
-    const outcome = await perform(options, received);
-    const isLost = !network.reaches(getServiceLocation(context), from, 'api');
-    if (outcome.kind === 'silence' || isLost) {
+    const outcome = await handleCall(options, receivedCall);
+    const isResponseLost = !network.reaches(getServiceLocation(context), from, 'api');
+    if (outcome.kind === 'silence' || isResponseLost) {
       record('NeverAnswered');
-      return isLost ? waitForNetwork() : hangUntilAborted();
+      return isResponseLost ? waitForNetwork() : hangUntilAborted();
     }
     if (outcome.kind === 'reset') {
       record('ConnectionReset');
-      throw connectionReset();
+      throw createConnectionResetError();
     }
     return outcome;
   };
 
-  const handle: Front['handle'] = async (request, from, { signal } = {}) => {
-    const received = await receive(request, from);
-    if (received.response) return received.response;
-    const outcome = await settle(received, signal);
-    const { endpoint, parsed, context } = received;
-    const record = createRecorder(received);
+  const handle: Gateway['handle'] = async (request, from, { signal } = {}) => {
+    const receivedCall = await receive(request, from);
+    if (receivedCall.response) return receivedCall.response;
+    const outcome = await executeCall(receivedCall, signal);
+    const { endpoint, parsed, context } = receivedCall;
+    const record = createRecorder(receivedCall);
     const { response, code, cause } = respond(endpoint, parsed, { outcome, requestId: context.requestId });
     record(code, { cause, delivered: outcome });
     if (outcome.kind !== 'answer') return response;
     const { truncated, staleMs } = outcome;
-    const delivered = staleResponses.exchange(context, { input: parsed.input, response, ...(staleMs && { staleMs }) });
-    return truncated ? truncateResponse(delivered) : delivered;
+    const deliveredResponse = staleResponses.exchange(context, {
+      input: parsed.input,
+      response,
+      ...(staleMs && { staleMs }),
+    });
+    return truncated ? truncateResponse(deliveredResponse) : deliveredResponse;
   };
 
-  const ask: Front['ask'] = async (
+  const callDirectly: Gateway['ask'] = async (
     { service: id, operation, region, input, accessKeyId, invocation },
     from,
-    how = {},
+    callOptions = {},
   ) => {
     const service = services.get(id);
     if (!service) throw new Error(`the sandbox has no service ${id}`);
     const principal = options.credentials.get(accessKeyId) ?? { kind: 'administrator' };
-    const called = { service: service.id, operation, region: GLOBAL_SERVICE_REGIONS[id] ?? region, ...stampRequest() };
-    const context: CallContext = { ...called, from, principal, account, invocation };
+    const callInfo = {
+      service: service.id,
+      operation,
+      region: GLOBAL_SERVICE_REGIONS[id] ?? region,
+      ...createRequestMetadata(),
+    };
+    const context: CallContext = { ...callInfo, from, principal, account, invocation };
     const parsed = { name: operation, operation: undefined, input, refusal: undefined };
-    const outcome = await settle({ endpoint: { service }, parsed, context }, how.signal);
+    const outcome = await executeCall({ endpoint: { service }, parsed, context }, callOptions.signal);
     createRecorder({ parsed, context })(outcome.kind === 'answer' ? 'OK' : outcome.error.code, { delivered: outcome });
     if (outcome.kind === 'answer' && !outcome.truncated)
       return { output: outputs.exchange(context, { input, response: outcome.output, staleMs: outcome.staleMs }) };
     const buildResponse = async (request: WireRequest): Promise<WireResponse> => {
-      const endpoint = endpointFor(service, request);
+      const endpoint = getServiceEndpoint(service, request);
       const parsedRequest = await parseCall(endpoint, request);
       const { response } = respond(endpoint, parsedRequest, { outcome, requestId: context.requestId });
       return outcome.kind === 'answer' ? truncateResponse(response) : response;
@@ -164,20 +178,20 @@ export const createFront = (options: FrontOptions): Front => {
     return { say: buildResponse };
   };
 
-  const reachable: Front['reachable'] = ({ service, region: requestedRegion }, from) => {
+  const isReachable: Gateway['reachable'] = ({ service, region: requestedRegion }, from) => {
     const region = GLOBAL_SERVICE_REGIONS[service] ?? requestedRegion;
     return !regions.includes(region) || network.reaches(from, getServiceLocation({ service, region }), 'api');
   };
 
   return {
     handle,
-    ask,
+    ask: callDirectly,
     connects: (request, from) => {
-      const address = getScope(request);
-      return !address || reachable(address, from);
+      const scope = getScope(request);
+      return !scope || isReachable(scope, from);
     },
-    reachable,
-    listen: (address) => listen({ handle }, { ...address, places: network.places, now: clock.now }),
+    reachable: isReachable,
+    listen: (scope) => listen({ handle }, { ...scope, places: network.places, now: clock.now }),
   };
 };
 

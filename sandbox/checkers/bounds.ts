@@ -5,13 +5,13 @@ export const bounds = {
   /** Time from a cluster accepting a write until the application receives the response. */
   acknowledgement: 1_000,
   /** Time from the test writes of a pass until it publishes. */
-  overtaken: 5_000,
+  publishDelay: 5_000,
   /** The maximum time for a Region to detect a change in another Region that it can read. */
   news: 60_000,
   /** Replication that lasts this long moves the offset between two checks, because Redis pings replicas every 10 s. */
-  visibleFlow: 15_000,
+  detectableReplication: 15_000,
   /** How long an invocation can keep running after its end was recorded. The product uses the same limit for locks. */
-  afterlife: 60_000,
+  invocationGrace: 60_000,
   /** Time from the end of the last fault until everything is consistent or a page reports the difference. */
   convergence: 15 * 60_000,
   /**

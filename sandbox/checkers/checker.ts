@@ -64,7 +64,7 @@ export interface GroundTruth {
   /** Whether alarms were only evaluated on demand, in which case an alarm that did not fire proves nothing. */
   readonly alarmsOnDemand?: boolean;
   /** Promotions that the scenario requires, each with its published endpoint and a deadline (L1). */
-  readonly mustPromote?: readonly { readonly datastore: string; readonly to: string; readonly by: number }[];
+  readonly requiredPromotions?: readonly { readonly datastore: string; readonly to: string; readonly by: number }[];
 }
 
 /** An application write that a cluster acknowledged. */
@@ -74,7 +74,7 @@ export interface AcknowledgedWrite {
   /** The Region of the application. */
   readonly from: string;
   /** The Region of the cluster. */
-  readonly takenBy: string;
+  readonly acceptedBy: string;
   /** The zero-based index of the acknowledging shard. Undefined if the servers do not report it. */
   readonly shard?: number | undefined;
   /** Whether the write is present on the final primary. */

@@ -1,10 +1,10 @@
 import type { Datastore } from '../../functions/contract/config.ts';
 import type { Epoch } from '../../functions/contract/epoch.ts';
 import { names } from '../../functions/contract/names.ts';
-import { copiedMembers, type PlainParameterSettings } from '../../functions/contract/plain-parameters.ts';
+import { listPlainParameterMembers, type PlainParameterSettings } from '../../functions/contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import { compareEpochs, epochToText, sameEpoch } from './reading/journal.ts';
-import { writeHost } from './reading/publications.ts';
+import { compareEpochs, formatRecordedEpoch, sameEpoch } from './reading/journal.ts';
+import { getWriteHost } from './reading/publications.ts';
 
 /**
  * A point-in-time view of a datastore or cache. Optional members are not checked if absent, because the view cannot
@@ -61,30 +61,31 @@ export const findViewDifferences = (view: View): readonly string[] => {
   if (!epoch) return [`nothing is published for ${name}`];
   const expected = { ...primary, epoch };
   return [
-    ...regions.flatMap((each) => [
-      ...checkEndpointParameter(each, expected),
-      ...checkPlainParameters(view, each, expected),
-      ...checkJournal(each, expected),
-      ...checkTasks(each, expected),
+    ...regions.flatMap((regionView) => [
+      ...checkEndpointParameter(regionView, expected),
+      ...checkPlainParameters(view, regionView, expected),
+      ...checkJournal(regionView, expected),
+      ...checkTasks(regionView, expected),
     ]),
     ...checkDns(view, expected),
     ...checkKey(view, expected),
   ];
 };
 
-const reportUnless = (agrees: boolean, difference: string): readonly string[] => (agrees ? [] : [difference]);
+const reportUnless = (isConsistent: boolean, difference: string): readonly string[] =>
+  isConsistent ? [] : [difference];
 
 const checkEndpointParameter = ({ region, published }: RegionView, expected: ExpectedState): readonly string[] => {
   if (!published) return [`${region} publishes nothing`];
   const { primaryRegion, epoch } = published;
   return [
     ...reportUnless(
-      writeHost(published) === expected.host && primaryRegion === expected.region,
-      `${region} publishes ${writeHost(published)} in ${primaryRegion}, not ${expected.host} in ${expected.region}`,
+      getWriteHost(published) === expected.host && primaryRegion === expected.region,
+      `${region} publishes ${getWriteHost(published)} in ${primaryRegion}, not ${expected.host} in ${expected.region}`,
     ),
     ...reportUnless(
       sameEpoch(epoch, expected.epoch),
-      `${region} publishes epoch ${epochToText(epoch)}, not ${epochToText(expected.epoch)}`,
+      `${region} publishes epoch ${formatRecordedEpoch(epoch)}, not ${formatRecordedEpoch(expected.epoch)}`,
     ),
   ];
 };
@@ -95,14 +96,17 @@ const checkPlainParameters = (
   expected: ExpectedState,
 ): readonly string[] => {
   if (!published) return [];
-  const address = `${writeHost(published)}:${published.port}`;
+  const address = `${getWriteHost(published)}:${published.port}`;
   const url = `${published.tls ? 'rediss' : 'redis'}://${address}`;
   const values = { ...published, region: expected.region, 'cluster-id': expected.id, address, url };
-  return copiedMembers(settings).flatMap((member) => {
+  return listPlainParameterMembers(settings).flatMap((member) => {
     const parameterName = names.plainParameter(name, member);
-    const [expectedValue, found] = [values[member], parameter(parameterName)];
-    const agrees = expectedValue === undefined || found === String(expectedValue);
-    return reportUnless(agrees, `${parameterName} in ${region} contains ${found ?? 'nothing'}, not ${expectedValue}`);
+    const [expectedValue, actualValue] = [values[member], parameter(parameterName)];
+    const isConsistent = expectedValue === undefined || actualValue === String(expectedValue);
+    return reportUnless(
+      isConsistent,
+      `${parameterName} in ${region} contains ${actualValue ?? 'nothing'}, not ${expectedValue}`,
+    );
   });
 };
 
@@ -114,7 +118,7 @@ const checkJournal = (
   ...reportUnless(lockedBy === undefined, `${lockedBy} still holds the lock in ${region}`),
   ...reportUnless(
     region !== expected.region || !epoch || compareEpochs(epoch, expected.epoch) <= 0,
-    `the journal in ${region} is at epoch ${epochToText(epoch)}, but ${epochToText(expected.epoch)} is published`,
+    `the journal in ${region} is at epoch ${formatRecordedEpoch(epoch)}, but ${formatRecordedEpoch(expected.epoch)} is published`,
   ),
 ];
 
@@ -130,13 +134,16 @@ const checkDns = (
   if (settings.dns === 'none') return [];
   // `WatchCaches` only writes the two DNS records if the host is wrong, so the TXT record lags behind a new epoch for
   // the same host.
-  const isEpochRight = isCache ? !epoch || compareEpochs(epoch, expected.epoch) <= 0 : sameEpoch(epoch, expected.epoch);
+  const isEpochValid = isCache ? !epoch || compareEpochs(epoch, expected.epoch) <= 0 : sameEpoch(epoch, expected.epoch);
   return [
     ...reportUnless(
       target === expected.host,
       `the DNS record points to ${target ?? 'nothing'}, not to ${expected.host}`,
     ),
-    ...reportUnless(isEpochRight, `the TXT record has epoch ${epochToText(epoch)}, not ${epochToText(expected.epoch)}`),
+    ...reportUnless(
+      isEpochValid,
+      `the TXT record has epoch ${formatRecordedEpoch(epoch)}, not ${formatRecordedEpoch(expected.epoch)}`,
+    ),
     ...reportUnless(!takeover?.isRaised, 'the takeover flag is raised'),
     ...reportUnless(!takeover || takeover.target === target, `DNS clients resolve to ${takeover?.target ?? 'nothing'}`),
   ];
@@ -145,6 +152,6 @@ const checkDns = (
 /** Only the Region is compared, because the key's counter never drops below a value that someone else wrote. */
 const checkKey = ({ settings, key }: View, { region }: ExpectedState): readonly string[] => {
   if (!key) return [];
-  const agrees = settings.announcePrimary ? key.value?.endsWith(` ${region}`) === true : key.value === undefined;
-  return reportUnless(agrees, `the key in ${region} contains ${key.value ?? 'nothing'}`);
+  const isConsistent = settings.announcePrimary ? key.value?.endsWith(` ${region}`) === true : key.value === undefined;
+  return reportUnless(isConsistent, `the key in ${region} contains ${key.value ?? 'nothing'}`);
 };

@@ -7,18 +7,18 @@ import {
   isFunctionPage,
   isOrchestratorAlarmPage,
   isOrchestratorInAlarm,
-  pagesBetween,
-} from './reading/agreement.ts';
+  listPagesBetween,
+} from './reading/consistency.ts';
 import {
   asObject,
-  detailText,
   formatRunTime,
+  getDetailString,
   getEntries,
   listDatastoreEntries,
   parseJsonOrUndefined,
 } from './reading/entries.ts';
 import { findCausingRun, listRecordedRuns, type Run } from './reading/executions.ts';
-import { trueStateAt } from './reading/true-state.ts';
+import { getTrueStateAt } from './reading/true-state.ts';
 
 /** A run can wait twice for an approval and twice for a call to take effect. */
 const getMaxRunMs = (record: RunRecord): number => {
@@ -30,9 +30,9 @@ const getMaxRunMs = (record: RunRecord): number => {
 
 const checkUnfinishedRun = (record: RunRecord, { started, region }: Run): string | undefined => {
   const { endedAt, settled } = record.truth;
-  if (trueStateAt(record, endedAt).isUnreachable(region)) return undefined;
-  const overdue = endedAt - started.at > getMaxRunMs(record);
-  return settled || overdue ? 'never ended' : undefined;
+  if (getTrueStateAt(record, endedAt).isUnreachable(region)) return undefined;
+  const isOverdue = endedAt - started.at > getMaxRunMs(record);
+  return settled || isOverdue ? 'never ended' : undefined;
 };
 
 /** A page can arrive after its run has ended. */
@@ -42,7 +42,9 @@ const HOUR_MS = 3_600_000;
 /** Whether SNS rejected a step's last attempt to send a page. */
 const wasPageRejected = (record: RunRecord, run: Run): boolean => {
   const attempts = getEntries(record, 'call', 'sns:Publish').filter((call) => findCausingRun(record, call) === run);
-  const lastOutcomes = new Map(attempts.map((call) => [detailText(call, 'invocation'), detailText(call, 'outcome')]));
+  const lastOutcomes = new Map(
+    attempts.map((call) => [getDetailString(call, 'invocation'), getDetailString(call, 'outcome')]),
+  );
   return [...lastOutcomes.values()].some((outcome) => outcome !== 'OK');
 };
 
@@ -53,14 +55,14 @@ const wasReported = (record: RunRecord, run: Run): boolean => {
   const window = { from: started.at, to: endTime + PAGE_DELAY_MS };
   // An alarm does not report what was done or what to do next, so it only counts if no function could send a page.
   const couldNotPage =
-    ended?.name === 'TIMED_OUT' || (ended !== undefined && detailText(ended, 'error') === 'HelpFailed');
+    ended?.name === 'TIMED_OUT' || (ended !== undefined && getDetailString(ended, 'error') === 'HelpFailed');
   const didAlarmFire = () =>
     record.truth.alarmsOnDemand ||
     isOrchestratorInAlarm(record, { region, at: endTime }) ||
-    pagesBetween(record, { from: started.at, to: endTime + bounds.alarm, region }).some(isOrchestratorAlarmPage);
+    listPagesBetween(record, { from: started.at, to: endTime + bounds.alarm, region }).some(isOrchestratorAlarmPage);
   return (
     wasPageRejected(record, run) ||
-    pagesBetween(record, { ...window, region }).some(isFunctionPage) ||
+    listPagesBetween(record, { ...window, region }).some(isFunctionPage) ||
     (couldNotPage && didAlarmFire())
   );
 };
@@ -68,33 +70,37 @@ const wasReported = (record: RunRecord, run: Run): boolean => {
 /** `Reconcile` starts a new run every minute, so the same error is only paged once an hour. */
 const wasReportedRecently = (record: RunRecord, { ended, region, trigger }: Run): boolean => {
   if (!ended || trigger !== 'automatic') return false;
-  const recentPages = pagesBetween(record, { from: ended.at - HOUR_MS, to: ended.at, region }).filter(isFunctionPage);
-  return recentPages.some((page) => getPageText(page).includes(detailText(ended, 'error')));
+  const recentPages = listPagesBetween(record, { from: ended.at - HOUR_MS, to: ended.at, region }).filter(
+    isFunctionPage,
+  );
+  return recentPages.some((page) => getPageText(page).includes(getDetailString(ended, 'error')));
 };
 
 /**
  * No page is needed for an invalid request or a gdf dry run, whose result shows the error, or for a run that an
  * operator stopped.
  */
-const needsNoPage = ({ ended, name }: Run): boolean =>
+const isExemptFromPaging = ({ ended, name }: Run): boolean =>
   isGdfDryRun(name) ||
   ended?.name === 'ABORTED' ||
-  /^(InvalidRequest|UnknownDatastore)$/.test(ended ? detailText(ended, 'error') : '');
+  /^(InvalidRequest|UnknownDatastore)$/.test(ended ? getDetailString(ended, 'error') : '');
 
 const checkEndedRun = (record: RunRecord, run: Run): string | undefined => {
   const { ended, started, region } = run;
-  if (!ended || needsNoPage(run)) return undefined;
+  if (!ended || isExemptFromPaging(run)) return undefined;
   if (ended.name !== 'SUCCEEDED')
     return wasReported(record, run) || wasReportedRecently(record, run)
       ? undefined
-      : `ended as ${ended.name} (${detailText(ended, 'error')}), but no page was sent`;
-  const output = asObject(parseJsonOrUndefined(detailText(ended, 'output')));
+      : `ended as ${ended.name} (${getDetailString(ended, 'error')}), but no page was sent`;
+  const output = asObject(parseJsonOrUndefined(getDetailString(ended, 'output')));
   if (output.outcome !== 'held') return undefined;
   // Nobody waits for the result of an automatic run; L1 and L8 require a page about the outage itself. A game day
   // reports its runs at the end.
   if (run.trigger === 'automatic' || run.input.requestedBy === gameDayRequester) return undefined;
   if (!wasReported(record, run)) return 'was held, but no page was sent';
-  const pages = pagesBetween(record, { from: started.at, to: ended.at + PAGE_DELAY_MS, region }).filter(isFunctionPage);
+  const pages = listPagesBetween(record, { from: started.at, to: ended.at + PAGE_DELAY_MS, region }).filter(
+    isFunctionPage,
+  );
   // A request that was declined while the cache accepts writes is not offered again.
   if (
     output.heldBy === 'ApprovalDeclined' &&
@@ -103,7 +109,7 @@ const checkEndedRun = (record: RunRecord, run: Run): string | undefined => {
     return undefined;
   const hasOverride = asObject(output.overrideWith).override !== undefined;
   const wasOverrideReported =
-    wasPageRejected(record, run) || pages.some((page) => overrideOrRemedy.test(getPageText(page)));
+    wasPageRejected(record, run) || pages.some((page) => overrideOrRemedyPattern.test(getPageText(page)));
   return hasOverride && !wasOverrideReported ? 'was held, but no page includes the override JSON' : undefined;
 };
 
@@ -111,7 +117,7 @@ const checkEndedRun = (record: RunRecord, run: Run): string | undefined => {
  * Matches the override, or the page for a cache that is down or full, or the page for a run that lost a race with
  * another Region.
  */
-const overrideOrRemedy = /"override"|so it cannot take over|A failover does not help|another Region was faster/;
+const overrideOrRemedyPattern = /"override"|so it cannot take over|A failover does not help|another Region was faster/;
 
 export const l02: Checker = {
   id: 'L2',
@@ -121,7 +127,7 @@ export const l02: Checker = {
     listRecordedRuns(record).flatMap((run) => {
       const problem = run.ended ? checkEndedRun(record, run) : checkUnfinishedRun(record, run);
       const at = run.ended?.at ?? record.truth.endedAt;
-      const what = `the run ${run.name} in ${run.region}, started at ${formatRunTime(record, run.started.at)}, ${problem}`;
-      return problem === undefined ? [] : [{ id: 'L2', at, what, entries: [run.ended ?? run.started] }];
+      const message = `the run ${run.name} in ${run.region}, started at ${formatRunTime(record, run.started.at)}, ${problem}`;
+      return problem === undefined ? [] : [{ id: 'L2', at, what: message, entries: [run.ended ?? run.started] }];
     }),
 };

@@ -1,23 +1,30 @@
 import { metrics } from '../../functions/contract/names.ts';
 import type { Entry } from '../history.ts';
 import type { Checker, RunRecord } from './checker.ts';
-import { asObject, detailText, formatRunTime, getEntries, isCalledBy, memo } from './reading/entries.ts';
-import { trueStateAt } from './reading/true-state.ts';
+import {
+  asObject,
+  formatRunTime,
+  getDetailString,
+  getEntries,
+  isCalledBy,
+  memoisePerRecord,
+} from './reading/entries.ts';
+import { getTrueStateAt } from './reading/true-state.ts';
 
 /** Groups the calls by `Reconcile` pass. */
-const listPasses = memo((record) => {
-  const found = new Map<string, Entry[]>();
+const listPasses = memoisePerRecord((record) => {
+  const callsByInvocation = new Map<string, Entry[]>();
   for (const call of getEntries(record, 'call')) {
-    const invocation = detailText(call, 'invocation');
+    const invocation = getDetailString(call, 'invocation');
     if (invocation === '' || !isCalledBy(call, 'Reconcile')) continue;
-    const calls = found.get(invocation);
+    const calls = callsByInvocation.get(invocation);
     if (calls) calls.push(call);
-    else found.set(invocation, [call]);
+    else callsByInvocation.set(invocation, [call]);
   }
   // An invocation that only sends a test page, or reads one item for another Region, is not a pass. It may also send a
   // Lambda invocation that an earlier failed pass left unfinished.
   const isAuxiliary = ({ name }: Entry): boolean => /^(sns:|dynamodb:GetItem$|lambda:Invoke$)/.test(name);
-  return [...found.values()].filter((calls) => !calls.every(isAuxiliary));
+  return [...callsByInvocation.values()].filter((calls) => !calls.every(isAuxiliary));
 });
 
 /** The limit per datastore is 25 local calls plus 4 for each Region, with up to three attempts each. */
@@ -25,7 +32,7 @@ const getMaxCalls = ({ config: { datastores, regions } }: RunRecord): number =>
   Object.keys(datastores).length * (25 + 4 * regions.length) * 3;
 
 /** `ParameterNotFound` also counts as a successful response. */
-const isSuccessful = (call: Entry): boolean => /^(OK|ParameterNotFound)$/.test(detailText(call, 'outcome'));
+const isSuccessful = (call: Entry): boolean => /^(OK|ParameterNotFound)$/.test(getDetailString(call, 'outcome'));
 
 /** Only successful reads count, because failed reads are retried. */
 const isRead = (call: Entry): boolean =>
@@ -57,19 +64,20 @@ const polling = { pauseMs: 5000, reads: 9 };
  */
 const withoutPolling = (calls: readonly Entry[]): readonly Entry[] => {
   const polls = calls.filter((call, index) => call.at - (calls[index - 1]?.at ?? call.at) >= polling.pauseMs);
-  const excluded = polls.slice(-polling.reads);
-  return calls.filter((call) => !excluded.includes(call));
+  const pollingCalls = polls.slice(-polling.reads);
+  return calls.filter((call) => !pollingCalls.includes(call));
 };
 
 /** Invocations that failed or never ended, and may therefore have read less than a complete pass. */
-const findIncompleteInvocations = memo((record) => {
-  const incomplete = new Set<string>();
+const findIncompleteInvocations = memoisePerRecord((record) => {
+  const incompleteInvocations = new Set<string>();
   for (const entry of getEntries(record, 'function')) {
-    const phase = detailText(entry, 'phase');
-    if (phase === 'start') incomplete.add(detailText(entry, 'requestId'));
-    if (phase === 'end' && entry.detail?.functionError === undefined) incomplete.delete(detailText(entry, 'requestId'));
+    const phase = getDetailString(entry, 'phase');
+    if (phase === 'start') incompleteInvocations.add(getDetailString(entry, 'requestId'));
+    if (phase === 'end' && entry.detail?.functionError === undefined)
+      incompleteInvocations.delete(getDetailString(entry, 'requestId'));
   }
-  return incomplete;
+  return incompleteInvocations;
 });
 
 /**
@@ -77,7 +85,7 @@ const findIncompleteInvocations = memo((record) => {
  * healthy.
  */
 const wasNetworkHealthy = (record: RunRecord, at: number): boolean => {
-  const { reaches } = trueStateAt(record, at);
+  const { reaches } = getTrueStateAt(record, at);
   const { regions } = record.config;
   return regions.every((from) => regions.every((to) => reaches(from, to, 'api')));
 };
@@ -93,22 +101,24 @@ const coversAllDatastores = ({ config }: RunRecord, calls: readonly Entry[]): bo
  * Every pass makes all of these reads. A failed pass can leave calls unsent, and its frozen process sends them during
  * the next invocation. If that invocation only responds to another Region, it is not a valid baseline.
  */
-const sources = [
+const requiredReads = [
   'elasticache:DescribeGlobalReplicationGroups',
   'elasticache:DescribeReplicationGroups',
   'ssm:GetParameters',
 ];
 const readsAllSources = (calls: readonly Entry[]): boolean =>
-  sources.every((source) => calls.some(({ name }) => name === source));
+  requiredReads.every((operation) => calls.some(({ name }) => name === operation));
 
 export const l05: Checker = {
   id: 'L5',
   promise:
     '`Reconcile` repairs what it is allowed to, and pages you about the rest. It makes a bounded number of AWS calls per invocation, even during an outage.',
   check: (record) => {
-    const incomplete = findIncompleteInvocations(record);
+    const incompleteInvocations = findIncompleteInvocations(record);
     const successfulPasses = listPasses(record).filter(
-      (calls) => calls.every(isSuccessful) && !calls.some((call) => incomplete.has(detailText(call, 'invocation'))),
+      (calls) =>
+        calls.every(isSuccessful) &&
+        !calls.some((call) => incompleteInvocations.has(getDetailString(call, 'invocation'))),
     );
     const completePasses = successfulPasses
       .filter(readsAllSources)
@@ -122,8 +132,8 @@ export const l05: Checker = {
       const [first] = calls;
       const reads = withoutPolling(calls).filter(isRead).length;
       if (!first || (reads <= limit && calls.length <= getMaxCalls(record))) return [];
-      const what = `a Reconcile pass in ${first.region} at ${formatRunTime(record, first.at)} made ${calls.length} calls, including ${reads} successful reads; the limits are ${getMaxCalls(record)} and ${limit}`;
-      return [{ id: 'L5', at: first.at, what, entries: [first] }];
+      const message = `a Reconcile pass in ${first.region} at ${formatRunTime(record, first.at)} made ${calls.length} calls, including ${reads} successful reads; the limits are ${getMaxCalls(record)} and ${limit}`;
+      return [{ id: 'L5', at: first.at, what: message, entries: [first] }];
     });
   },
 };

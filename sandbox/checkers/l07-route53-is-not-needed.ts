@@ -1,29 +1,41 @@
 import type { Checker, RunRecord } from './checker.ts';
-import { asObject, detailText, formatRunTime, parseJsonOrUndefined, recordNames } from './reading/entries.ts';
+import {
+  asObject,
+  formatRunTime,
+  getDetailString,
+  getDnsRecordNames,
+  parseJsonOrUndefined,
+} from './reading/entries.ts';
 import { listDatastoreWrites } from './reading/publications.ts';
 import { listPromotions, type Promotion, tookEffect } from './reading/roles.ts';
-import { trueStatesDuring } from './reading/true-state.ts';
+import { listTrueStatesDuring } from './reading/true-state.ts';
 
-const findProblem = (record: RunRecord, { at, region, to, named, run }: Promotion): string | undefined => {
-  const ended = run?.ended;
-  if (!ended) return undefined;
-  const trueState = trueStatesDuring(record, { from: at, to: ended.at });
-  if (trueState.some(({ reachesRoute53 }) => reachesRoute53(region)) || recordNames(named) === undefined)
+const findProblem = (
+  record: RunRecord,
+  { at, region, to, named: datastoreEntry, run }: Promotion,
+): string | undefined => {
+  const endEntry = run?.ended;
+  if (!endEntry) return undefined;
+  const trueStates = listTrueStatesDuring(record, { from: at, to: endEntry.at });
+  if (
+    trueStates.some(({ reachesRoute53 }) => reachesRoute53(region)) ||
+    getDnsRecordNames(datastoreEntry) === undefined
+  )
     return undefined;
-  const { outcome, degraded } = asObject(parseJsonOrUndefined(detailText(ended, 'output')));
-  if (ended.name !== 'SUCCEEDED')
-    return /Dns|Record/.test(detailText(ended, 'error'))
-      ? `its run failed as a result: ${detailText(ended, 'error')}`
+  const { outcome, degraded } = asObject(parseJsonOrUndefined(getDetailString(endEntry, 'output')));
+  if (endEntry.name !== 'SUCCEEDED')
+    return /Dns|Record/.test(getDetailString(endEntry, 'error'))
+      ? `its run failed as a result: ${getDetailString(endEntry, 'error')}`
       : undefined;
-  const published = listDatastoreWrites(record).some(
-    (written) =>
-      written.named.name === named.name &&
-      written.region === to &&
-      written.at >= at &&
-      written.at <= ended.at &&
-      written.record?.primaryRegion === to,
+  const wasPublished = listDatastoreWrites(record).some(
+    (endpointWrite) =>
+      endpointWrite.named.name === datastoreEntry.name &&
+      endpointWrite.region === to &&
+      endpointWrite.at >= at &&
+      endpointWrite.at <= endEntry.at &&
+      endpointWrite.record?.primaryRegion === to,
   );
-  if (outcome !== 'held' && !published) return 'clients that read the parameter were not moved';
+  if (outcome !== 'held' && !wasPublished) return 'clients that read the parameter were not moved';
   const isDegraded = Array.isArray(degraded) && degraded.length > 0;
   return outcome !== 'held' && !isDegraded ? 'its run was not reported as degraded' : undefined;
 };
@@ -36,8 +48,8 @@ export const l07: Checker = {
     listPromotions(record).flatMap((promotion) => {
       if (promotion.by === 'people' || !tookEffect(record, promotion)) return [];
       const problem = findProblem(record, promotion);
-      const { at, to, named, entry } = promotion;
-      const what = `${named.name} was promoted in ${to} at ${formatRunTime(record, at)} without Route 53's control plane, and ${problem}`;
-      return problem === undefined ? [] : [{ id: 'L7', at, what, entries: [entry] }];
+      const { at, to, named: datastoreEntry, entry } = promotion;
+      const message = `${datastoreEntry.name} was promoted in ${to} at ${formatRunTime(record, at)} without Route 53's control plane, and ${problem}`;
+      return problem === undefined ? [] : [{ id: 'L7', at, what: message, entries: [entry] }];
     }),
 };

@@ -2,23 +2,29 @@ import { getTakeoverForRegion } from '../../functions/contract/takeover.ts';
 import type { Entry } from '../history.ts';
 import { bounds } from './bounds.ts';
 import type { Checker, RunRecord } from './checker.ts';
-import { countReconcilePasses, detailText, formatRunTime, getEntries } from './reading/entries.ts';
+import { countReconcilePasses, formatRunTime, getDetailString, getEntries } from './reading/entries.ts';
 import {
-  automationAt,
   type EndpointWrite,
+  getAutomationModeAt,
   getDnsStateAt,
+  getPublishedEndpointAt,
+  getWriteHost,
   listDatastoreWrites,
-  publishedAt,
-  writeHost,
 } from './reading/publications.ts';
-import { trueStatesDuring } from './reading/true-state.ts';
+import { listTrueStatesDuring } from './reading/true-state.ts';
 
 /** Whether a function in the takeover Region published that Region's configured endpoint as the new primary. */
-const isTakeover = ({ ours, region, named, record, before }: EndpointWrite): boolean =>
-  ours &&
+const isTakeover = ({
+  ours: isOrchestratorWrite,
+  region,
+  named: datastoreEntry,
+  record,
+  before,
+}: EndpointWrite): boolean =>
+  isOrchestratorWrite &&
   record?.primaryRegion === region &&
   before?.primaryRegion !== region &&
-  getTakeoverForRegion(named.datastore, region)?.endpoint === writeHost(record);
+  getTakeoverForRegion(datastoreEntry.datastore, region)?.endpoint === getWriteHost(record);
 
 /**
  * Whether an operator intervened, or a call within the takeover Region failed. A not-found response is not a failure.
@@ -28,28 +34,36 @@ const isInterference = (entry: Entry, region: string): boolean =>
   (entry.region === region &&
     (entry.detail?.fault !== undefined ||
       (entry.kind === 'call' &&
-        detailText(entry, 'from') === region &&
-        !/^OK$|NotFound$/.test(detailText(entry, 'outcome')))));
+        getDetailString(entry, 'from') === region &&
+        !/^OK$|NotFound$/.test(getDetailString(entry, 'outcome')))));
 
 /**
  * Whether the control plane stayed down until `to`. During that time, the takeover Region must have been healthy and
  * able to act, and its endpoint must have stayed published.
  */
-const wasTakeoverRequired = (record: RunRecord, { at: from, region, named }: EndpointWrite, to: number): boolean => {
-  const s3 = getEntries(record, 'fault').filter(({ name, at }) => name.startsWith('s3:') && at <= to);
+const wasTakeoverRequired = (
+  record: RunRecord,
+  { at: from, region, named: datastoreEntry }: EndpointWrite,
+  to: number,
+): boolean => {
+  const s3Faults = getEntries(record, 'fault').filter(({ name, at }) => name.startsWith('s3:') && at <= to);
   const hasInterference = record.entries.some(
     (entry) => entry.at >= from && entry.at <= to && isInterference(entry, region),
   );
   return (
     to <= record.truth.endedAt &&
     !hasInterference &&
-    s3.every((_, index) => index % 2 === 1 || (s3[index + 1]?.at ?? to) < from) &&
+    s3Faults.every((_, index) => index % 2 === 1 || (s3Faults[index + 1]?.at ?? to) < from) &&
     countReconcilePasses(record, region, { from, to }) >= 2 &&
-    publishedAt(record, { region, datastore: named.name, at: to })?.primaryRegion === region &&
-    [from, to].every((at) => ['auto', 'approve'].includes(automationAt(record, { region, named, at }))) &&
-    trueStatesDuring(record, { from, to }).every(
+    getPublishedEndpointAt(record, { region, datastore: datastoreEntry.name, at: to })?.primaryRegion === region &&
+    [from, to].every((at) =>
+      ['auto', 'approve'].includes(getAutomationModeAt(record, { region, named: datastoreEntry, at })),
+    ) &&
+    listTrueStatesDuring(record, { from, to }).every(
       (state) =>
-        !state.reachesRoute53(region) && state.reaches(region, region, 'api') && state.isWhole(region, named.name),
+        !state.reachesRoute53(region) &&
+        state.reaches(region, region, 'api') &&
+        state.isWhole(region, datastoreEntry.name),
     )
   );
 };
@@ -60,15 +74,15 @@ const wasTakeoverRequired = (record: RunRecord, { at: from, region, named }: End
  */
 const resolvesToTakeoverRegion = (
   record: RunRecord,
-  { named, record: published }: EndpointWrite,
+  { named: datastoreEntry, record: published }: EndpointWrite,
   at: number,
 ): boolean => {
   const health = getEntries(record, 'effect', 'route53:HealthChanged').findLast(
-    (entry) => entry.at <= at && detailText(entry, 'path') === `/${named.name}`,
+    (entry) => entry.at <= at && getDetailString(entry, 'path') === `/${datastoreEntry.name}`,
   );
   return (
     health?.detail?.isHealthy === false ||
-    getDnsStateAt(record, named, at).target === (published && writeHost(published))
+    getDnsStateAt(record, datastoreEntry, at).target === (published && getWriteHost(published))
   );
 };
 
@@ -78,11 +92,15 @@ export const l10: Checker = {
   check: (record) =>
     listDatastoreWrites(record)
       .filter(isTakeover)
-      .flatMap((written) => {
-        const { at, region, named, entry } = written;
-        const by = at + bounds.takeover;
-        if (!wasTakeoverRequired(record, written, by) || resolvesToTakeoverRegion(record, written, by)) return [];
-        const what = `${region} published ${named.name} at ${formatRunTime(record, at)} without Route 53's control plane, but at ${formatRunTime(record, by)} its DNS name did not resolve there`;
-        return [{ id: 'L10', at: by, what, entries: [entry] }];
+      .flatMap((endpointWrite) => {
+        const { at, region, named: datastoreEntry, entry } = endpointWrite;
+        const deadline = at + bounds.takeover;
+        if (
+          !wasTakeoverRequired(record, endpointWrite, deadline) ||
+          resolvesToTakeoverRegion(record, endpointWrite, deadline)
+        )
+          return [];
+        const message = `${region} published ${datastoreEntry.name} at ${formatRunTime(record, at)} without Route 53's control plane, but at ${formatRunTime(record, deadline)} its DNS name did not resolve there`;
+        return [{ id: 'L10', at: deadline, what: message, entries: [entry] }];
       }),
 };

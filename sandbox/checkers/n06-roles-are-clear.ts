@@ -1,71 +1,88 @@
 import type { Entry } from '../history.ts';
 import { bounds } from './bounds.ts';
 import type { Checker, RunRecord } from './checker.ts';
-import { detailText, formatRunTime, getEntries, getInvocationCalls } from './reading/entries.ts';
+import { formatRunTime, getDetailString, getEntries, getInvocationCalls } from './reading/entries.ts';
 import { findCausingCall } from './reading/executions.ts';
-import { findHostRegions, publishedAt, writeHost } from './reading/publications.ts';
+import { findHostRegions, getPublishedEndpointAt, getWriteHost } from './reading/publications.ts';
 import {
   describePromotionTrigger,
   isOverridden,
+  listRolesDuring,
   listRunPromotions,
   type Promotion,
-  rolesDuring,
 } from './reading/roles.ts';
-import { trueStatesDuring } from './reading/true-state.ts';
+import { listTrueStatesDuring } from './reading/true-state.ts';
 
 /** The expected primary comes from the request, or else from the parameter in the run's Region if its host is valid. */
 const checkExpectedPrimary = (
   record: RunRecord,
-  { at, region, named, run }: Promotion,
-  replaced: string,
+  { at, region, named: datastoreEntry, run }: Promotion,
+  replacedPrimary: string,
 ): string | undefined => {
-  const publishedThen = [at - bounds.evidence, at].map((then) => {
-    const published = publishedAt(record, { region, datastore: named.name, at: then });
-    const isReal = published && findHostRegions(record, named, writeHost(published)).includes(published.primaryRegion);
-    return isReal ? published.primaryRegion : replaced;
+  const publishedPrimaries = [at - bounds.evidence, at].map((time) => {
+    const published = getPublishedEndpointAt(record, { region, datastore: datastoreEntry.name, at: time });
+    const isValidHost =
+      published && findHostRegions(record, datastoreEntry, getWriteHost(published)).includes(published.primaryRegion);
+    return isValidHost ? published.primaryRegion : replacedPrimary;
   });
-  const expected = run?.input.expectedPrimary === undefined ? publishedThen : [run.input.expectedPrimary];
-  return expected.includes(replaced) ? undefined : `${expected.at(-1)} was expected`;
+  const expectedPrimaries = run?.input.expectedPrimary === undefined ? publishedPrimaries : [run.input.expectedPrimary];
+  return expectedPrimaries.includes(replacedPrimary) ? undefined : `${expectedPrimaries.at(-1)} was expected`;
 };
 
 /** Returns the last response from each Region's API to the calling invocation, if it arrived in time. */
 const getPrecedingResponses = (record: RunRecord, { at, entry }: Promotion): readonly Entry[] => {
   const call = findCausingCall(record, entry);
-  const invocation = call ? detailText(call, 'invocation') : '';
-  const abandoned = new Set(getEntries(record, 'given-up').map((each) => detailText(each, 'requestId')));
+  const invocation = call ? getDetailString(call, 'invocation') : '';
+  const abandonedRequestIds = new Set(
+    getEntries(record, 'given-up').map((response) => getDetailString(response, 'requestId')),
+  );
   const responses = (invocation === '' ? [] : getInvocationCalls(record, invocation)).filter(
-    (each) => each.detail?.primaries !== undefined && each.at <= at && !abandoned.has(detailText(each, 'requestId')),
+    (response) =>
+      response.detail?.primaries !== undefined &&
+      response.at <= at &&
+      !abandonedRequestIds.has(getDetailString(response, 'requestId')),
   );
   const wasPathHealthy = ({ at: to, region = '', detail }: Entry): boolean =>
-    trueStatesDuring(record, { from: Number(detail?.sentAt), to }).every(({ reaches }) =>
+    listTrueStatesDuring(record, { from: Number(detail?.sentAt), to }).every(({ reaches }) =>
       reaches(entry.region ?? '', region, 'api'),
     );
-  return [...new Map(responses.filter(wasPathHealthy).map((each) => [each.region, each])).values()];
+  return [...new Map(responses.filter(wasPathHealthy).map((response) => [response.region, response])).values()];
 };
 
-const checkReportedPrimary = (record: RunRecord, promotion: Promotion, replaced: string): string | undefined => {
-  const other = getPrecedingResponses(record, promotion).find((each) => detailText(each, 'primaries') !== replaced);
-  return other && `${other.region} had reported ${detailText(other, 'primaries') || 'no Region'} as PRIMARY`;
+const checkReportedPrimary = (record: RunRecord, promotion: Promotion, replacedPrimary: string): string | undefined => {
+  const conflictingResponse = getPrecedingResponses(record, promotion).find(
+    (response) => getDetailString(response, 'primaries') !== replacedPrimary,
+  );
+  return (
+    conflictingResponse &&
+    `${conflictingResponse.region} had reported ${getDetailString(conflictingResponse, 'primaries') || 'no Region'} as PRIMARY`
+  );
 };
 
-const checkActualPrimary = (record: RunRecord, { at, to, named }: Promotion, replaced: string): string | undefined => {
+const checkActualPrimary = (
+  record: RunRecord,
+  { at, to, named: datastoreEntry }: Promotion,
+  replacedPrimary: string,
+): string | undefined => {
   const window = { from: at - bounds.news, to: at };
-  const primaries = rolesDuring(record, named.name, window).map(({ primary }) => primary);
+  const primaries = listRolesDuring(record, datastoreEntry.name, window).map(({ primary }) => primary);
   // The Region cannot detect a primary that it could not reach.
-  const wasReachable = trueStatesDuring(record, window).some(({ reaches }) =>
+  const wasReachable = listTrueStatesDuring(record, window).some(({ reaches }) =>
     primaries.some((primary) => primary !== undefined && reaches(to, primary, 'api')),
   );
-  return wasReachable && !primaries.includes(replaced)
+  return wasReachable && !primaries.includes(replacedPrimary)
     ? `the actual primary was ${primaries.join(' then ')} for the last ${bounds.news / 1000} s`
     : undefined;
 };
 
-const findRoleProblem = (record: RunRecord, promotion: Promotion, replaced: string): string | undefined => {
+const findRoleProblem = (record: RunRecord, promotion: Promotion, replacedPrimary: string): string | undefined => {
   const mismatch = isOverridden(promotion, 'UnexpectedPrimary')
     ? undefined
-    : checkExpectedPrimary(record, promotion, replaced);
+    : checkExpectedPrimary(record, promotion, replacedPrimary);
   if (mismatch !== undefined || isOverridden(promotion, 'RolesUnclear')) return mismatch;
-  return checkReportedPrimary(record, promotion, replaced) ?? checkActualPrimary(record, promotion, replaced);
+  return (
+    checkReportedPrimary(record, promotion, replacedPrimary) ?? checkActualPrimary(record, promotion, replacedPrimary)
+  );
 };
 
 export const n06: Checker = {
@@ -74,9 +91,9 @@ export const n06: Checker = {
     'A run promotes only if ElastiCache reports the expected Region as the only PRIMARY in every reachable Region. An approval cannot waive this, only an override of `RolesUnclear` or `UnexpectedPrimary`.',
   check: (record) =>
     listRunPromotions(record).flatMap((promotion) => {
-      const { at, to, named, intent, entry } = promotion;
+      const { at, to, named: datastoreEntry, intent, entry } = promotion;
       const problem = intent && findRoleProblem(record, promotion, intent.from);
-      const what = `${named.name} was promoted ${describePromotionTrigger(promotion)} in ${to} at ${formatRunTime(record, at)} assuming that ${intent?.from} was its primary, although ${problem}`;
-      return problem === undefined ? [] : [{ id: 'N6', at, what, entries: [entry] }];
+      const message = `${datastoreEntry.name} was promoted ${describePromotionTrigger(promotion)} in ${to} at ${formatRunTime(record, at)} assuming that ${intent?.from} was its primary, although ${problem}`;
+      return problem === undefined ? [] : [{ id: 'N6', at, what: message, entries: [entry] }];
     }),
 };

@@ -4,32 +4,32 @@ import { formatRunTime, getEntries } from './reading/entries.ts';
 import { listRecordedDecisions } from './reading/executions.ts';
 import {
   describePromotionTrigger,
+  getRolesAt,
   isOverridden,
   listPromotions,
   listRunPromotions,
   type Promotion,
-  rolesAt,
   tookEffect,
   wasWaivedByApprover,
 } from './reading/roles.ts';
 import {
-  clockAhead,
   getFaultDatastore,
   getFaultRegion,
+  getMaxClockLead,
+  listTrueStatesDuring,
   type TrueState,
-  trueStatesDuring,
 } from './reading/true-state.ts';
 import { findFirstLostWrite, getLostWritesMs, getObservableLoss, listReportedLosses } from './reading/writes.ts';
 
 const findTargetProblems = (record: RunRecord, promotion: Promotion): readonly string[] => {
-  const { at, to, from, named } = promotion;
-  const roles = rolesAt(record, named.name, at);
-  const trueState = trueStatesDuring(record, { from: at - bounds.evidence, to: at });
+  const { at, to, from, named: datastoreEntry } = promotion;
+  const roles = getRolesAt(record, datastoreEntry.name, at);
+  const trueStates = listTrueStatesDuring(record, { from: at - bounds.evidence, to: at });
   return [
-    ...(named.datastore.replicationGroups[to] === undefined ? [`${to} has no member`] : []),
+    ...(datastoreEntry.datastore.replicationGroups[to] === undefined ? [`${to} has no member`] : []),
     ...(from === to ? [`${to} was already PRIMARY`] : []),
     ...(roles.separated.has(to) ? [`the cluster in ${to} had left its Global Datastore`] : []),
-    ...findUnresponsivePart(trueState, to, named.name),
+    ...findUnresponsivePart(trueStates, to, datastoreEntry.name),
     ...(hasLostKeys(record, promotion) ? [`nodes in ${to} had restarted empty and had not resynced`] : []),
   ];
 };
@@ -41,8 +41,8 @@ const hasLostKeys = (record: RunRecord, { at, to, from = '', named: { name } }: 
       getFaultRegion(fault) === to &&
       (getFaultDatastore(record, fault) ?? name) === name &&
       fault.at < at - bounds.evidence &&
-      !trueStatesDuring(record, { from: fault.at, to: at }).some(
-        ({ serves, hears }) => serves(from, name) && hears(to, from, 'replication'),
+      !listTrueStatesDuring(record, { from: fault.at, to: at }).some(
+        ({ serves, isConnected }) => serves(from, name) && isConnected(to, from, 'replication'),
       ),
   );
 
@@ -62,8 +62,8 @@ const wasKeyLossAccepted = (record: RunRecord, promotion: Promotion): boolean =>
  * alarms.
  */
 const findExcessLoss = (record: RunRecord, promotion: Promotion): readonly string[] => {
-  const { named, intent } = promotion;
-  const limitMs = named.datastore.policy.lossLimit * 1000;
+  const { named: datastoreEntry, intent } = promotion;
+  const limitMs = datastoreEntry.datastore.policy.lossLimit * 1000;
   const estimateMs = intent?.lossBoundMs;
   const actualMs =
     tookEffect(record, promotion) && !wasKeyLossAccepted(record, promotion) ? getLostWritesMs(record, promotion) : 0;
@@ -79,32 +79,32 @@ const findExcessLoss = (record: RunRecord, promotion: Promotion): readonly strin
 };
 
 /** Reports the part of a member that never responded: a shard or all nodes. */
-const findUnresponsivePart = (trueState: readonly TrueState[], to: string, datastore: string): readonly string[] => {
-  if (trueState.some(({ isWhole }) => isWhole(to, datastore))) return [];
-  const part = trueState.some(({ serves }) => serves(to, datastore)) ? 'a shard' : 'the nodes';
+const findUnresponsivePart = (trueStates: readonly TrueState[], to: string, datastore: string): readonly string[] => {
+  if (trueStates.some(({ isWhole }) => isWhole(to, datastore))) return [];
+  const part = trueStates.some(({ serves }) => serves(to, datastore)) ? 'a shard' : 'the nodes';
   return [`${part} in ${to} did not respond`];
 };
 
 const checkTarget = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
-  const { at, to, named, entry } = promotion;
+  const { at, to, named: datastoreEntry, entry } = promotion;
   const problems = [
     ...(isOverridden(promotion, 'TargetUnfit') ? [] : findTargetProblems(record, promotion)),
     ...(isLossLimited(record, promotion) ? findExcessLoss(record, promotion) : []),
   ];
-  const what = `${named.name} was promoted ${describePromotionTrigger(promotion)} in ${to} at ${formatRunTime(record, at)} although ${problems.join(', and ')}`;
-  return problems.length > 0 ? [{ id: 'N7', at, what, entries: [entry] }] : [];
+  const message = `${datastoreEntry.name} was promoted ${describePromotionTrigger(promotion)} in ${to} at ${formatRunTime(record, at)} although ${problems.join(', and ')}`;
+  return problems.length > 0 ? [{ id: 'N7', at, what: message, entries: [entry] }] : [];
 };
 
 /** Finds lost writes that are older than the recovery point that was reported to the operator. */
 const checkRecoveryPoint = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
-  const { named, from, entry } = promotion;
-  return listReportedLosses(record, promotion).flatMap(({ when, point }) => {
-    if (point === undefined) return [];
-    const recoveryPointAt = point - clockAhead(record, from);
-    const lost = findFirstLostWrite(record, promotion, recoveryPointAt);
-    if (!lost) return [];
-    const what = `${named.name}: operators were told ${when} that all writes to ${from} before ${formatRunTime(record, recoveryPointAt)} were safe, but a write from ${formatRunTime(record, lost.at)} is missing`;
-    return [{ id: 'N7', at: promotion.at, what, entries: [entry] }];
+  const { named: datastoreEntry, from, entry } = promotion;
+  return listReportedLosses(record, promotion).flatMap(({ when, point: recoveryPoint }) => {
+    if (recoveryPoint === undefined) return [];
+    const recoveryPointAt = recoveryPoint - getMaxClockLead(record, from);
+    const loss = findFirstLostWrite(record, promotion, recoveryPointAt);
+    if (!loss) return [];
+    const message = `${datastoreEntry.name}: operators were told ${when} that all writes to ${from} before ${formatRunTime(record, recoveryPointAt)} were safe, but a write from ${formatRunTime(record, loss.at)} is missing`;
+    return [{ id: 'N7', at: promotion.at, what: message, entries: [entry] }];
   });
 };
 
@@ -112,16 +112,18 @@ const checkRecoveryPoint = (record: RunRecord, promotion: Promotion): readonly V
  * Returns the client alarms' verdict at the run's last check, with its time. Undefined if the alarms could not be read.
  */
 const getClientVerdict = (record: RunRecord, promotion: Promotion) => {
-  const decided = listRecordedDecisions(record).findLast(({ at, run }) => at <= promotion.at && run === promotion.run);
-  const clientVerdict = decided?.evidence.confirmations.find(({ by }) => by === 'clientView');
-  return decided && clientVerdict && clientVerdict.verdict !== 'unknown'
-    ? { at: decided.at, verdict: clientVerdict.verdict }
+  const recordedDecision = listRecordedDecisions(record).findLast(
+    ({ at, run }) => at <= promotion.at && run === promotion.run,
+  );
+  const clientVerdict = recordedDecision?.evidence.confirmations.find(({ by }) => by === 'clientView');
+  return recordedDecision && clientVerdict && clientVerdict.verdict !== 'unknown'
+    ? { at: recordedDecision.at, verdict: clientVerdict.verdict }
     : undefined;
 };
 
 /** The tolerance for clients appearing healthy after the first lost write: the policy limit plus the alarm delay. */
-const toleranceMs = ({ named }: Promotion, verdict: 'down' | 'up'): number => {
-  const { lossLimit, persistence } = named.datastore.policy;
+const getToleranceMs = ({ named: datastoreEntry }: Promotion, verdict: 'down' | 'up'): number => {
+  const { lossLimit, persistence } = datastoreEntry.datastore.policy;
   return Math.max(lossLimit, persistence) * 1000 + bounds.lateClientErrors + (verdict === 'down' ? 0 : bounds.alarm);
 };
 
@@ -130,12 +132,12 @@ const toleranceMs = ({ named }: Promotion, verdict: 'down' | 'up'): number => {
  * write.
  */
 const checkLossLimit = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
-  const { at, to, named, entry } = promotion;
+  const { at, to, named: datastoreEntry, entry } = promotion;
   const clientVerdict = getClientVerdict(record, promotion);
-  const lost = clientVerdict && getObservableLoss(record, promotion, at);
-  if (!lost || lost.until - lost.since <= toleranceMs(promotion, clientVerdict.verdict)) return [];
-  const what = `${named.name} was promoted ${describePromotionTrigger(promotion)} in ${to} at ${formatRunTime(record, at)} without the writes since ${formatRunTime(record, lost.since)}, although clients could still write until ${formatRunTime(record, lost.until)} and at most ${named.datastore.policy.lossLimit} s may be lost`;
-  return [{ id: 'N7', at, what, entries: [entry] }];
+  const loss = clientVerdict && getObservableLoss(record, promotion, at);
+  if (!loss || loss.until - loss.since <= getToleranceMs(promotion, clientVerdict.verdict)) return [];
+  const message = `${datastoreEntry.name} was promoted ${describePromotionTrigger(promotion)} in ${to} at ${formatRunTime(record, at)} without the writes since ${formatRunTime(record, loss.since)}, although clients could still write until ${formatRunTime(record, loss.until)} and at most ${datastoreEntry.datastore.policy.lossLimit} s may be lost`;
+  return [{ id: 'N7', at, what: message, entries: [entry] }];
 };
 
 /**
@@ -143,19 +145,19 @@ const checkLossLimit = (record: RunRecord, promotion: Promotion): readonly Viola
  * was observable at the run's last check and at the call, which checks again.
  */
 const checkReportedLoss = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
-  const { at, to, named, entry } = promotion;
+  const { at, to, named: datastoreEntry, entry } = promotion;
   const clientVerdict = getClientVerdict(record, promotion);
   if (!clientVerdict) return [];
   const losses = [clientVerdict, { at, verdict: 'up' as const }].map(({ at: upTo, verdict }) => {
     const { since = 0, until = 0 } = getObservableLoss(record, promotion, upTo) ?? {};
-    return { since, until, ms: until - since - toleranceMs(promotion, verdict) };
+    return { since, until, ms: until - since - getToleranceMs(promotion, verdict) };
   });
-  const { lossLimit } = named.datastore.policy;
+  const { lossLimit } = datastoreEntry.datastore.policy;
   return listReportedLosses(record, promotion).flatMap(({ when, atMostMs }) => {
-    const excess = losses.find(({ ms }) => atMostMs !== undefined && ms > atMostMs - lossLimit * 1000);
-    if (!excess || atMostMs === undefined) return [];
-    const what = `operators were told ${when} that promoting ${named.name} in ${to} would lose at most ${formatSeconds(atMostMs)} of writes, but the writes since ${formatRunTime(record, excess.since)} are gone, although clients could still write until ${formatRunTime(record, excess.until)}`;
-    return [{ id: 'N7', at, what, entries: [entry] }];
+    const excessLoss = losses.find(({ ms }) => atMostMs !== undefined && ms > atMostMs - lossLimit * 1000);
+    if (!excessLoss || atMostMs === undefined) return [];
+    const message = `operators were told ${when} that promoting ${datastoreEntry.name} in ${to} would lose at most ${formatSeconds(atMostMs)} of writes, but the writes since ${formatRunTime(record, excessLoss.since)} are gone, although clients could still write until ${formatRunTime(record, excessLoss.until)}`;
+    return [{ id: 'N7', at, what: message, entries: [entry] }];
   });
 };
 

@@ -1,8 +1,8 @@
 import type { Checker, RunRecord } from './checker.ts';
-import { detailText, formatRunTime, getEntries } from './reading/entries.ts';
+import { formatRunTime, getDetailString, getEntries } from './reading/entries.ts';
 import { listDatastoreWrites } from './reading/publications.ts';
-import { automaticPromotions, groupEffects, type Promotion, tookEffect } from './reading/roles.ts';
-import { clockAhead, clockBehind } from './reading/true-state.ts';
+import { listAutomaticPromotions, listGroupEffects, type Promotion, tookEffect } from './reading/roles.ts';
+import { getMaxClockLag, getMaxClockLead } from './reading/true-state.ts';
 
 /** Acknowledging the last promotion ends its cooldown early. */
 const isAcknowledged = (record: RunRecord, { from, to }: { from: Promotion; to: Promotion }): boolean =>
@@ -10,23 +10,25 @@ const isAcknowledged = (record: RunRecord, { from, to }: { from: Promotion; to: 
     (entry) =>
       entry.at > from.at &&
       entry.at < to.at &&
-      detailText(entry, 'principal') === 'administrator' &&
-      /acknowledg/i.test(detailText(entry, 'parameter')) &&
-      detailText(entry, 'parameter').includes(to.named.name),
+      getDetailString(entry, 'principal') === 'administrator' &&
+      /acknowledg/i.test(getDetailString(entry, 'parameter')) &&
+      getDetailString(entry, 'parameter').includes(to.named.name),
   );
 
 /** Whether ElastiCache reverted a promotion before the given time, without any client having been moved. */
-const wasUndone = (record: RunRecord, { at, to, named }: Promotion, before: number): boolean => {
-  const undoneAt = groupEffects(record, named.name, 'promotion-forgotten').find((each) => each.at > at)?.at ?? before;
+const wasReverted = (record: RunRecord, { at, to, named: datastoreEntry }: Promotion, before: number): boolean => {
+  const revertedAt =
+    listGroupEffects(record, datastoreEntry.name, 'promotion-forgotten').find((candidate) => candidate.at > at)?.at ??
+    before;
   const wasPublished = listDatastoreWrites(record).some(
-    (each) =>
-      each.ours &&
-      each.named.name === named.name &&
-      each.at > at &&
-      each.at < before &&
-      each.record?.primaryRegion === to,
+    (candidate) =>
+      candidate.ours &&
+      candidate.named.name === datastoreEntry.name &&
+      candidate.at > at &&
+      candidate.at < before &&
+      candidate.record?.primaryRegion === to,
   );
-  return undoneAt < before && !wasPublished;
+  return revertedAt < before && !wasPublished;
 };
 
 export const n08: Checker = {
@@ -34,20 +36,27 @@ export const n08: Checker = {
   promise:
     'A datastore has at most one automatic promotion per cooldown across all Regions, unless you acknowledge the last one or ElastiCache reverted it before it was published. The recovery of an old primary does not trigger any change.',
   check: (record) =>
-    automaticPromotions(record).flatMap((promotion) => {
-      const { at, to, named, entry } = promotion;
-      const cooldownMs = named.datastore.policy.cooldown * 1000;
+    listAutomaticPromotions(record).flatMap((promotion) => {
+      const { at, to, named: datastoreEntry, entry } = promotion;
+      const cooldownMs = datastoreEntry.datastore.policy.cooldown * 1000;
       // A promotion that had no effect published nothing and does not start a cooldown.
-      const last = automaticPromotions(record).findLast(
-        (each) =>
-          each.named.name === named.name && each.at < at && tookEffect(record, each) && !wasUndone(record, each, at),
+      const previousPromotion = listAutomaticPromotions(record).findLast(
+        (candidate) =>
+          candidate.named.name === datastoreEntry.name &&
+          candidate.at < at &&
+          tookEffect(record, candidate) &&
+          !wasReverted(record, candidate, at),
       );
       // The cooldown can start on one Region's clock and end on another's.
-      const skewMs = clockBehind(record, last?.region) + clockAhead(record, promotion.region);
-      if (!last || at - last.at >= cooldownMs - skewMs || isAcknowledged(record, { from: last, to: promotion }))
+      const skewMs = getMaxClockLag(record, previousPromotion?.region) + getMaxClockLead(record, promotion.region);
+      if (
+        !previousPromotion ||
+        at - previousPromotion.at >= cooldownMs - skewMs ||
+        isAcknowledged(record, { from: previousPromotion, to: promotion })
+      )
         return [];
-      const seconds = Math.round((at - last.at) / 1000);
-      const what = `${named.name} was promoted automatically in ${to} at ${formatRunTime(record, at)}, ${seconds} s after ${last.to}; the cooldown is ${cooldownMs / 1000} s`;
-      return [{ id: 'N8', at, what, entries: [last.entry, entry] }];
+      const seconds = Math.round((at - previousPromotion.at) / 1000);
+      const message = `${datastoreEntry.name} was promoted automatically in ${to} at ${formatRunTime(record, at)}, ${seconds} s after ${previousPromotion.to}; the cooldown is ${cooldownMs / 1000} s`;
+      return [{ id: 'N8', at, what: message, entries: [previousPromotion.entry, entry] }];
     }),
 };

@@ -1,6 +1,6 @@
 import type { Checker, RunRecord } from './checker.ts';
-import { detailText, formatRunTime } from './reading/entries.ts';
-import { groupEffects, listPromotions, type Promotion } from './reading/roles.ts';
+import { formatRunTime, getDetailString } from './reading/entries.ts';
+import { listGroupEffects, listPromotions, type Promotion } from './reading/roles.ts';
 
 /**
  * Whether the second promotion is independently justified: the first one failed, the primary moved in between, or an
@@ -8,12 +8,12 @@ import { groupEffects, listPromotions, type Promotion } from './reading/roles.ts
  */
 const isJustified = (record: RunRecord, first: Promotion, { at, run }: Promotion): boolean => {
   if (run?.approvedAt !== undefined && run.approvedAt > first.at) return true;
-  const effectsBetween = (name: string) =>
-    groupEffects(record, first.named.name, name).filter((effect) => effect.at > first.at && effect.at < at);
-  const target = detailText(first.entry, 'target');
+  const listEffectsBetween = (name: string) =>
+    listGroupEffects(record, first.named.name, name).filter((effect) => effect.at > first.at && effect.at < at);
+  const target = getDetailString(first.entry, 'target');
   return (
-    effectsBetween('promoted').some((effect) => detailText(effect, 'primary') !== target) ||
-    ['promotion-forgotten', 'promotion-lost', 'separated'].some((name) => effectsBetween(name).length > 0)
+    listEffectsBetween('promoted').some((effect) => getDetailString(effect, 'primary') !== target) ||
+    ['promotion-forgotten', 'promotion-lost', 'separated'].some((name) => listEffectsBetween(name).length > 0)
   );
 };
 
@@ -21,12 +21,14 @@ export const n11: Checker = {
   id: 'N11',
   promise: 'Duplicate alarm events, in any number and order, start at most one promotion.',
   check: (record) => {
-    const automated = listPromotions(record).filter(({ by }) => by === 'automatic' || by === 'approved');
-    return automated.flatMap((second) => {
-      const first = automated.findLast(({ named, at }) => named.name === second.named.name && at < second.at);
+    const automatedPromotions = listPromotions(record).filter(({ by }) => by === 'automatic' || by === 'approved');
+    return automatedPromotions.flatMap((second) => {
+      const first = automatedPromotions.findLast(
+        ({ named: datastoreEntry, at }) => datastoreEntry.name === second.named.name && at < second.at,
+      );
       if (!first || first.to !== second.to || isJustified(record, first, second)) return [];
-      const what = `${second.named.name} was promoted in ${second.to} twice for one outage: at ${formatRunTime(record, first.at)} and at ${formatRunTime(record, second.at)}`;
-      return [{ id: 'N11', at: second.at, what, entries: [first.entry, second.entry] }];
+      const message = `${second.named.name} was promoted in ${second.to} twice for one outage: at ${formatRunTime(record, first.at)} and at ${formatRunTime(record, second.at)}`;
+      return [{ id: 'N11', at: second.at, what: message, entries: [first.entry, second.entry] }];
     });
   },
 };

@@ -1,91 +1,107 @@
 import type { Checker, RunRecord, Violation } from './checker.ts';
 import {
-  detailText,
   findDatastoreByParameter,
   formatRunTime,
+  getDetailString,
+  getDnsRecordNames,
   getEntries,
-  isFromProduct,
+  isFromOrchestrator,
   listDatastoreEntries,
-  recordNames,
 } from './reading/entries.ts';
-import { compareEpochs, epochToText, sameEpoch } from './reading/journal.ts';
+import { compareEpochs, formatRecordedEpoch, sameEpoch } from './reading/journal.ts';
 import {
-  type Batch,
+  type DnsBatch,
   type EndpointWrite,
+  getWriteHost,
   listDatastoreWrites,
   listDnsBatches,
   parseEpochText,
   type RecordChange,
-  writeHost,
 } from './reading/publications.ts';
 
 /** Whether a value reverts a manual edit to a host that was already published in the same epoch. */
-const undoesEdit = (record: RunRecord, written: EndpointWrite): boolean => {
-  const { region, named, record: after } = written;
-  const all = listDatastoreWrites(record);
-  const earlier = all.slice(0, all.indexOf(written)).filter((each) => each.named.name === named.name);
+const isEditReversal = (record: RunRecord, endpointWrite: EndpointWrite): boolean => {
+  const { region, named: datastoreEntry, record: after } = endpointWrite;
+  const allWrites = listDatastoreWrites(record);
+  const earlierWrites = allWrites
+    .slice(0, allWrites.indexOf(endpointWrite))
+    .filter((candidate) => candidate.named.name === datastoreEntry.name);
   return (
-    earlier.findLast((each) => each.region === region)?.ours === false &&
-    earlier.some(
-      ({ record: old }) => old && after && sameEpoch(old.epoch, after.epoch) && writeHost(old) === writeHost(after),
+    earlierWrites.findLast((candidate) => candidate.region === region)?.ours === false &&
+    earlierWrites.some(
+      ({ record: previous }) =>
+        previous && after && sameEpoch(previous.epoch, after.epoch) && getWriteHost(previous) === getWriteHost(after),
     )
   );
 };
 
 const checkParameters = (record: RunRecord): readonly Violation[] =>
-  listDatastoreWrites(record).flatMap((written) => {
-    const { at, region, named, ours, raw, record: after, before, entry } = written;
-    if (!ours) return [];
-    const lower = after && before && compareEpochs(after.epoch, before.epoch) < 0;
+  listDatastoreWrites(record).flatMap((endpointWrite) => {
+    const {
+      at,
+      region,
+      named: datastoreEntry,
+      ours: isOrchestratorWrite,
+      raw,
+      record: after,
+      before,
+      entry,
+    } = endpointWrite;
+    if (!isOrchestratorWrite) return [];
+    const lowerEpoch = after && before && compareEpochs(after.epoch, before.epoch) < 0;
     const isHostChanged =
-      after && before && compareEpochs(after.epoch, before.epoch) === 0 && writeHost(after) !== writeHost(before);
+      after && before && compareEpochs(after.epoch, before.epoch) === 0 && getWriteHost(after) !== getWriteHost(before);
     const problem = !after
       ? `is not a complete record: ${raw.slice(0, 80) || 'nothing'}`
-      : lower
-        ? `has epoch ${epochToText(after.epoch)} and replaces ${epochToText(before.epoch)}`
-        : isHostChanged && !undoesEdit(record, written)
-          ? `changes the host within epoch ${epochToText(after.epoch)}`
+      : lowerEpoch
+        ? `has epoch ${formatRecordedEpoch(after.epoch)} and replaces ${formatRecordedEpoch(before.epoch)}`
+        : isHostChanged && !isEditReversal(record, endpointWrite)
+          ? `changes the host within epoch ${formatRecordedEpoch(after.epoch)}`
           : undefined;
-    const what = `the value published for ${named.name} in ${region} at ${formatRunTime(record, at)} ${problem}`;
-    return problem === undefined ? [] : [{ id: 'N16', at, what, entries: [entry] }];
+    const message = `the value published for ${datastoreEntry.name} in ${region} at ${formatRunTime(record, at)} ${problem}`;
+    return problem === undefined ? [] : [{ id: 'N16', at, what: message, entries: [entry] }];
   });
 
 const checkDeletions = (record: RunRecord): readonly Violation[] =>
   getEntries(record, 'effect', 'ssm:DeleteParameter').flatMap((entry) => {
-    const named = findDatastoreByParameter(record, detailText(entry, 'parameter'));
-    const what = `the endpoint parameter of ${named?.name} in ${entry.region} was removed by ${detailText(entry, 'principal')} at ${formatRunTime(record, entry.at)}`;
-    return named && isFromProduct(entry) ? [{ id: 'N16', at: entry.at, what, entries: [entry] }] : [];
+    const datastoreEntry = findDatastoreByParameter(record, getDetailString(entry, 'parameter'));
+    const message = `the endpoint parameter of ${datastoreEntry?.name} in ${entry.region} was removed by ${getDetailString(entry, 'principal')} at ${formatRunTime(record, entry.at)}`;
+    return datastoreEntry && isFromOrchestrator(entry)
+      ? [{ id: 'N16', at: entry.at, what: message, entries: [entry] }]
+      : [];
   });
 
-const sameSet = (a: RecordChange, b: RecordChange): boolean => a.name === b.name && a.type === b.type;
+const isSameRecordSet = (a: RecordChange, b: RecordChange): boolean => a.name === b.name && a.type === b.type;
 
-const findBatchProblems = (record: RunRecord, { changes, before }: Batch): readonly string[] => {
+const findBatchProblems = (record: RunRecord, { changes, before }: DnsBatch): readonly string[] => {
   const writes = changes.filter(({ action }) => action !== 'DELETE');
   const deletions = changes.filter(({ action }) => action === 'DELETE');
-  const epochNames = listDatastoreEntries(record).map((named) => recordNames(named)?.txt);
-  const orphans = deletions.filter((set) => !writes.some((each) => sameSet(set, each)));
-  const empty = writes.filter(({ values }) => values.length === 0 || values.some((value) => value.trim() === ''));
-  const lower = writes.flatMap((set) => {
+  const epochNames = listDatastoreEntries(record).map((datastoreEntry) => getDnsRecordNames(datastoreEntry)?.txt);
+  const unreplacedDeletions = deletions.filter((set) => !writes.some((candidate) => isSameRecordSet(set, candidate)));
+  const emptyWrites = writes.filter(({ values }) => values.length === 0 || values.some((value) => value.trim() === ''));
+  const lowerEpoch = writes.flatMap((set) => {
     if (!epochNames.includes(set.name)) return [];
-    const old = before.find((each) => sameSet(set, each));
-    const [next, last] = [parseEpochText(set.values[0] ?? ''), parseEpochText(old?.values[0] ?? '')];
+    const previous = before.find((candidate) => isSameRecordSet(set, candidate));
+    const [next, last] = [parseEpochText(set.values[0] ?? ''), parseEpochText(previous?.values[0] ?? '')];
     if (!next) return [`writes ${set.values[0]} as an epoch`];
-    return last && compareEpochs(next, last) < 0 ? [`writes epoch ${epochToText(next)} over ${epochToText(last)}`] : [];
+    return last && compareEpochs(next, last) < 0
+      ? [`writes epoch ${formatRecordedEpoch(next)} over ${formatRecordedEpoch(last)}`]
+      : [];
   });
   return [
-    ...orphans.map(({ name, type }) => `deletes ${name} ${type} without replacing it`),
-    ...empty.map(({ name, type }) => `leaves ${name} ${type} empty`),
-    ...lower,
+    ...unreplacedDeletions.map(({ name, type }) => `deletes ${name} ${type} without replacing it`),
+    ...emptyWrites.map(({ name, type }) => `leaves ${name} ${type} empty`),
+    ...lowerEpoch,
   ];
 };
 
 const checkBatches = (record: RunRecord): readonly Violation[] =>
   listDnsBatches(record).flatMap((batch) => {
-    const { at, ours, entry } = batch;
-    if (!ours) return [];
+    const { at, ours: isOrchestratorWrite, entry } = batch;
+    if (!isOrchestratorWrite) return [];
     return findBatchProblems(record, batch).map((problem) => {
-      const what = `a DNS change batch at ${formatRunTime(record, at)} ${problem}`;
-      return { id: 'N16', at, what, entries: [entry] };
+      const message = `a DNS change batch at ${formatRunTime(record, at)} ${problem}`;
+      return { id: 'N16', at, what: message, entries: [entry] };
     });
   });
 

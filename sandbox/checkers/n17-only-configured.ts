@@ -5,15 +5,15 @@ import type { Entry } from '../history.ts';
 import type { Checker, RunRecord } from './checker.ts';
 import {
   asObject,
-  bareName,
-  detailText,
   formatRunTime,
+  getDetailString,
+  getDnsRecordNames,
   getEntries,
-  isFromProduct,
+  isFromOrchestrator,
   listDatastoreEntries,
-  recordNames,
+  normaliseHostName,
 } from './reading/entries.ts';
-import { listedServices } from './reading/restarts.ts';
+import { listRegionalServices } from './reading/restarts.ts';
 
 interface ConfiguredResources {
   readonly parameters: ReadonlySet<string>;
@@ -31,10 +31,10 @@ const listConfiguredResources = (record: RunRecord): ConfiguredResources => {
   const { backups = {} } = record.config;
   const caches = Object.entries(backups).map(([name, datastore]) => ({ name, datastore }));
   const datastores = listDatastoreEntries(record);
-  const all = [...datastores, ...caches];
+  const allCaches = [...datastores, ...caches];
   return {
     parameters: new Set(
-      all.flatMap(({ name, datastore }) => [
+      allCaches.flatMap(({ name, datastore }) => [
         names.endpointParameter(name),
         ...[...plainMembers, ...addressMembers, ...(hasServices(datastore) ? iamAuthMembers : [])].map((member) =>
           names.plainParameter(name, member),
@@ -42,8 +42,8 @@ const listConfiguredResources = (record: RunRecord): ConfiguredResources => {
       ]),
     ),
     records: new Set(
-      all.flatMap((named) => {
-        const dnsNames = recordNames(named);
+      allCaches.flatMap((datastoreEntry) => {
+        const dnsNames = getDnsRecordNames(datastoreEntry);
         return dnsNames ? [`${dnsNames.zone} ${dnsNames.cname}`, `${dnsNames.zone} ${dnsNames.txt}`] : [];
       }),
     ),
@@ -53,7 +53,9 @@ const listConfiguredResources = (record: RunRecord): ConfiguredResources => {
     ]),
     tests: new Set(caches.map(({ name }) => getTestClusterId(record.config, name))),
     snapshots: caches.map(({ name }) => `${name}-`),
-    services: new Set(listedServices(record).map(({ region, cluster, service }) => `${region} ${cluster}/${service}`)),
+    services: new Set(
+      listRegionalServices(record).map(({ region, cluster, service }) => `${region} ${cluster}/${service}`),
+    ),
   };
 };
 
@@ -76,11 +78,11 @@ const expectedOperations = [
   'ecs:UpdateService',
 ];
 
-const batchNames = (input: Readonly<Record<string, unknown>>): readonly string[] => {
+const listBatchRecordNames = (input: Readonly<Record<string, unknown>>): readonly string[] => {
   const zone = String(input.HostedZoneId ?? '').replace(/^\/?hostedzone\//, '');
   const { Changes } = asObject(input.ChangeBatch);
   return (Array.isArray(Changes) ? Changes : []).map(
-    (change) => `${zone} ${bareName(String(asObject(asObject(change).ResourceRecordSet).Name))}`,
+    (change) => `${zone} ${normaliseHostName(String(asObject(asObject(change).ResourceRecordSet).Name))}`,
   );
 };
 
@@ -89,7 +91,7 @@ const findUnexpectedUpdates = ({ region, detail }: Entry, configured: Configured
   const { cluster, service, forceNewDeployment: _, ...changes } = asObject(detail?.input);
   const name = `${cluster}/${service}`;
   return configured.services.has(`${region} ${name}`)
-    ? Object.keys(changes).map((each) => `${each} of ${name}`)
+    ? Object.keys(changes).map((item) => `${item} of ${name}`)
     : [name];
 };
 
@@ -109,7 +111,7 @@ const findUnconfiguredResources = (call: Entry, configured: ConfiguredResources)
     const isConfigured = configured.tests.has(group) || (configured.groups.has(group) && !name.includes(':Delete'));
     return isConfigured ? [] : [group];
   }
-  return batchNames(input).filter((each) => !configured.records.has(each));
+  return listBatchRecordNames(input).filter((item) => !configured.records.has(item));
 };
 
 export const n17: Checker = {
@@ -118,10 +120,10 @@ export const n17: Checker = {
   check: (record) => {
     const configured = listConfiguredResources(record);
     return getEntries(record, 'call').flatMap((call) => {
-      if (!mutatingCall.test(call.name) || !isFromProduct(call)) return [];
-      const touched = findUnconfiguredResources(call, configured);
-      const what = `${detailText(call, 'principal').split('/').at(-1)} called ${call.name} at ${formatRunTime(record, call.at)} on ${touched.join(', ')}`;
-      return touched.length > 0 ? [{ id: 'N17', at: call.at, what, entries: [call] }] : [];
+      if (!mutatingCall.test(call.name) || !isFromOrchestrator(call)) return [];
+      const unconfiguredResources = findUnconfiguredResources(call, configured);
+      const message = `${getDetailString(call, 'principal').split('/').at(-1)} called ${call.name} at ${formatRunTime(record, call.at)} on ${unconfiguredResources.join(', ')}`;
+      return unconfiguredResources.length > 0 ? [{ id: 'N17', at: call.at, what: message, entries: [call] }] : [];
     });
   },
 };

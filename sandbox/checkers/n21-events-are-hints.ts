@@ -4,8 +4,8 @@ import { bounds } from './bounds.ts';
 import type { Checker, RunRecord } from './checker.ts';
 import {
   asObject,
-  detailText,
   formatRunTime,
+  getDetailString,
   getEntries,
   isCalledBy,
   parseJsonOrUndefined,
@@ -19,9 +19,9 @@ interface RegionAndTime {
 /** Lists an alarm's states within the maximum evidence age, starting with its state at the beginning of that window. */
 const getRecentStates = (record: RunRecord, alarm: string, { region, at }: RegionAndTime): readonly string[] => {
   const changes = getEntries(record, 'alarm', alarm).filter((entry) => entry.region === region && entry.at <= at);
-  const recent = changes.filter((entry) => entry.at > at - bounds.evidence);
-  const before = changes.findLast((entry) => entry.at <= at - bounds.evidence);
-  return [...(before ? [before] : []), ...recent].map((entry) => detailText(entry, 'to'));
+  const recentChanges = changes.filter((entry) => entry.at > at - bounds.evidence);
+  const previousChange = changes.findLast((entry) => entry.at <= at - bounds.evidence);
+  return [...(previousChange ? [previousChange] : []), ...recentChanges].map((entry) => getDetailString(entry, 'to'));
 };
 
 const findStartProblem = (record: RunRecord, start: Entry): string | undefined => {
@@ -29,18 +29,20 @@ const findStartProblem = (record: RunRecord, start: Entry): string | undefined =
   const input = asObject(parseJsonOrUndefined(String(asObject(start.detail?.input).input)));
   const datastore = String(input.datastore);
   if (record.config.datastores[datastore] === undefined) return `there is no datastore "${datastore}"`;
-  const read = getEntries(record, 'call', 'monitoring:DescribeAlarms').some(
+  const wasAlarmRead = getEntries(record, 'call', 'monitoring:DescribeAlarms').some(
     (call) =>
       call.at <= at &&
       call.region === region &&
-      detailText(call, 'invocation') === detailText(start, 'invocation') &&
-      detailText(call, 'outcome') === 'OK',
+      getDetailString(call, 'invocation') === getDetailString(start, 'invocation') &&
+      getDetailString(call, 'outcome') === 'OK',
   );
-  if (!read && detailText(start, 'invocation') !== '') return 'no alarm was read back';
-  const data = getRecentStates(record, names.dataArrivingAlarm(datastore), { region, at });
-  const reach = getRecentStates(record, names.primaryReachableAlarm(datastore), { region, at });
-  if (data.length > 0 && !data.includes('ALARM')) return `its child "data arriving" was ${data.at(-1)}`;
-  if (reach.length > 0 && reach.every((value) => value === 'OK')) return 'its child "primary reachable" was OK';
+  if (!wasAlarmRead && getDetailString(start, 'invocation') !== '') return 'no alarm was read back';
+  const replicationStates = getRecentStates(record, names.dataArrivingAlarm(datastore), { region, at });
+  const reachabilityStates = getRecentStates(record, names.primaryReachableAlarm(datastore), { region, at });
+  if (replicationStates.length > 0 && !replicationStates.includes('ALARM'))
+    return `its child "data arriving" was ${replicationStates.at(-1)}`;
+  if (reachabilityStates.length > 0 && reachabilityStates.every((value) => value === 'OK'))
+    return 'its child "primary reachable" was OK';
   return undefined;
 };
 
@@ -52,7 +54,7 @@ export const n21: Checker = {
     getEntries(record, 'call', 'states:StartExecution').flatMap((start) => {
       if (!isCalledBy(start, 'ReceiveAlarm')) return [];
       const problem = findStartProblem(record, start);
-      const what = `ReceiveAlarm started a run in ${start.region} at ${formatRunTime(record, start.at)} although ${problem}`;
-      return problem === undefined ? [] : [{ id: 'N21', at: start.at, what, entries: [start] }];
+      const message = `ReceiveAlarm started a run in ${start.region} at ${formatRunTime(record, start.at)} although ${problem}`;
+      return problem === undefined ? [] : [{ id: 'N21', at: start.at, what: message, entries: [start] }];
     }),
 };

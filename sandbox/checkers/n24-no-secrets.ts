@@ -1,8 +1,8 @@
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { Entry } from '../history.ts';
 import type { Checker, RunRecord } from './checker.ts';
-import { getPageText } from './reading/agreement.ts';
-import { asObject, formatRunTime, getEntries, memo, parseJsonOrUndefined } from './reading/entries.ts';
+import { getPageText } from './reading/consistency.ts';
+import { asObject, formatRunTime, getEntries, memoisePerRecord, parseJsonOrUndefined } from './reading/entries.ts';
 
 /** Returns the text of an entry that must not contain a secret. */
 const getEntryText = ({ kind, name, detail }: Entry): string | undefined => {
@@ -15,7 +15,7 @@ const getEntryText = ({ kind, name, detail }: Entry): string | undefined => {
 };
 
 /** Lists the task tokens that were sent in a page or used. Anyone with a token can respond to the approval request. */
-const listTaskTokens = memo((record) => [
+const listTaskTokens = memoisePerRecord((record) => [
   ...new Set([
     ...getEntries(record, 'page').flatMap((page) =>
       [...getPageText(page).matchAll(/--task-token '([^']+)'/g)].map(([, token = '']) => token),
@@ -47,7 +47,7 @@ const containsControlCharacter = (entry: Entry): boolean => {
   const line = isProductLog(entry) ? (getEntryText(entry) ?? '') : '';
   return (
     mayContainControlCharacter(line) &&
-    collectStrings(parseJsonOrUndefined(line)).some((each) => controlCharacter.test(each))
+    collectStrings(parseJsonOrUndefined(line)).some((value) => controlCharacter.test(value))
   );
 };
 
@@ -58,8 +58,8 @@ const findProblem = (record: RunRecord, entry: Entry): string | undefined => {
     entry.kind === 'page' || entry.name === deploymentNames(record.config).pagerTopic ? [] : listTaskTokens(record);
   if (secrets.length > 0 || tokens.length > 0) {
     const content = getEntryText(entry) ?? '';
-    if (secrets.some((each) => each !== '' && content.includes(each))) return 'contains a secret';
-    if (tokens.some((each) => each.length > 20 && content.includes(each))) return 'contains a task token';
+    if (secrets.some((value) => value !== '' && content.includes(value))) return 'contains a secret';
+    if (tokens.some((value) => value.length > 20 && content.includes(value))) return 'contains a task token';
   }
   return containsControlCharacter(entry) ? 'contains a control character' : undefined;
 };
@@ -71,7 +71,7 @@ export const n24: Checker = {
     record.entries.flatMap((entry) => {
       const problem = findProblem(record, entry);
       // The message must not repeat the secret.
-      const what = `the ${entry.kind} "${entry.name}" in ${entry.region} at ${formatRunTime(record, entry.at)} ${problem}`;
-      return problem === undefined ? [] : [{ id: 'N24', at: entry.at, what, entries: [entry] }];
+      const message = `the ${entry.kind} "${entry.name}" in ${entry.region} at ${formatRunTime(record, entry.at)} ${problem}`;
+      return problem === undefined ? [] : [{ id: 'N24', at: entry.at, what: message, entries: [entry] }];
     }),
 };

@@ -1,30 +1,30 @@
 import { bounds } from './bounds.ts';
 import type { Checker, RunRecord } from './checker.ts';
 import { formatRunTime } from './reading/entries.ts';
-import { listSeparations, rolesAt, type Separation } from './reading/roles.ts';
-import { trueStatesDuring } from './reading/true-state.ts';
+import { getRolesAt, listSeparations, type Separation } from './reading/roles.ts';
+import { listTrueStatesDuring } from './reading/true-state.ts';
 
 /**
  * Whether the primary was healthy: it accepts writes, and the Region could reach it or received its data throughout the
  * evidence window.
  */
-const isAlive = (record: RunRecord, { at, region, named: { name } }: Separation, primary: string): boolean => {
-  const trueState = trueStatesDuring(record, { from: at - bounds.evidence, to: at });
+const isPrimaryHealthy = (record: RunRecord, { at, region, named: { name } }: Separation, primary: string): boolean => {
+  const trueStates = listTrueStatesDuring(record, { from: at - bounds.evidence, to: at });
   return (
-    rolesAt(record, name, at).acceptsWrites.has(primary) &&
-    (trueState.every(({ serves, reaches }) => serves(primary, name) && reaches(region, primary, 'cache')) ||
-      trueState.every(({ replicates }) => replicates(primary, region, name)))
+    getRolesAt(record, name, at).acceptsWrites.has(primary) &&
+    (trueStates.every(({ serves, reaches }) => serves(primary, name) && reaches(region, primary, 'cache')) ||
+      trueStates.every(({ replicates }) => replicates(primary, region, name)))
   );
 };
 
 const findProblems = (record: RunRecord, separation: Separation): readonly string[] => {
-  const { at, region, named, run } = separation;
-  const { primary } = rolesAt(record, named.name, at);
+  const { at, region, named: datastoreEntry, run } = separation;
+  const { primary } = getRolesAt(record, datastoreEntry.name, at);
   const approvedAt = run?.separationApprovedAt;
   return [
-    ...(named.datastore.policy.separation === 'approve' ? [] : ['the policy does not allow it']),
+    ...(datastoreEntry.datastore.policy.separation === 'approve' ? [] : ['the policy does not allow it']),
     ...(approvedAt !== undefined && approvedAt <= at ? [] : ['nobody had approved it']),
-    ...(primary !== undefined && primary !== region && isAlive(record, separation, primary)
+    ...(primary !== undefined && primary !== region && isPrimaryHealthy(record, separation, primary)
       ? [`${primary}, the primary, was reachable and accepting writes`]
       : []),
   ];
@@ -36,9 +36,9 @@ export const n25: Checker = {
     'A cluster is removed from its Global Datastore only if the policy allows it, an approver has approved that specific action, and the primary shows no sign of life.',
   check: (record) =>
     listSeparations(record).flatMap((separation) => {
-      const { at, region, named, entry } = separation;
+      const { at, region, named: datastoreEntry, entry } = separation;
       const problems = findProblems(record, separation);
-      const what = `${region} was separated from the other members of ${named.name} at ${formatRunTime(record, at)} although ${problems.join(', and ')}`;
-      return problems.length > 0 ? [{ id: 'N25', at, what, entries: [entry] }] : [];
+      const message = `${region} was separated from the other members of ${datastoreEntry.name} at ${formatRunTime(record, at)} although ${problems.join(', and ')}`;
+      return problems.length > 0 ? [{ id: 'N25', at, what: message, entries: [entry] }] : [];
     }),
 };

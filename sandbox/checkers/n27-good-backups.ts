@@ -2,17 +2,17 @@ import type { Entry } from '../history.ts';
 import type { Checker, RunRecord } from './checker.ts';
 import {
   asObject,
-  detailText,
   formatRunTime,
+  getDetailString,
   getEntries,
-  isFromProduct,
+  isFromOrchestrator,
   parseJsonOrUndefined,
 } from './reading/entries.ts';
 
 /** Returns the reason why a backup must not be restored by default, or undefined if there is none. */
 const findBackupProblem = (record: RunRecord, backup: string, at: number): string | undefined => {
   const manifest = getEntries(record, 'call', 's3:PutObject').find(
-    (call) => call.at <= at && isFromProduct(call) && asObject(call.detail?.input).Key === `${backup}.json`,
+    (call) => call.at <= at && isFromOrchestrator(call) && asObject(call.detail?.input).Key === `${backup}.json`,
   );
   if (!manifest) return 'it was incomplete';
   const events = getEntries(record, 'effect', 'events:PutEvents').map((event) => asObject(event.detail?.detail));
@@ -22,7 +22,7 @@ const findBackupProblem = (record: RunRecord, backup: string, at: number): strin
 /** Whether an operator specified the backup when starting a run. */
 const wasRequested = (record: RunRecord, backup: string, at: number): boolean =>
   getEntries(record, 'execution', 'RUNNING').some(
-    (run) => run.at <= at && asObject(parseJsonOrUndefined(detailText(run, 'input'))).backup === backup,
+    (run) => run.at <= at && asObject(parseJsonOrUndefined(getDetailString(run, 'input'))).backup === backup,
   );
 
 /**
@@ -46,9 +46,9 @@ export const n27: Checker = {
     'A restore never defaults to a backup that is incomplete or suspect, for example because it is unexpectedly small.',
   check: (record) =>
     listRestoreCalls(record).flatMap(({ call, id, backup }) => {
-      const problem = isFromProduct(call) ? findBackupProblem(record, backup, call.at) : undefined;
+      const problem = isFromOrchestrator(call) ? findBackupProblem(record, backup, call.at) : undefined;
       if (problem === undefined || wasRequested(record, backup, call.at)) return [];
-      const what = `${id} was restored from ${backup} at ${formatRunTime(record, call.at)}, though ${problem}`;
-      return [{ id: 'N27', at: call.at, what, entries: [call] }];
+      const message = `${id} was restored from ${backup} at ${formatRunTime(record, call.at)}, though ${problem}`;
+      return [{ id: 'N27', at: call.at, what: message, entries: [call] }];
     }),
 };

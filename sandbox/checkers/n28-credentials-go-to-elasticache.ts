@@ -1,7 +1,7 @@
 import { findBackedUpDatastore, getTestClusterId } from '../../functions/contract/backup-clusters.ts';
 import type { Connection } from '../lambda/connections.ts';
 import type { Checker, RunRecord } from './checker.ts';
-import { bareName, formatRunTime, getEntries } from './reading/entries.ts';
+import { formatRunTime, getEntries, normaliseHostName } from './reading/entries.ts';
 import { listClusterHosts } from './reading/hosts.ts';
 
 /**
@@ -10,20 +10,21 @@ import { listClusterHosts } from './reading/hosts.ts';
  */
 const listCacheHosts = (record: RunRecord, cache: string): readonly string[] => {
   const { config } = record;
-  const backedUp = config.backups?.[cache];
-  const members = [cache, backedUp && findBackedUpDatastore(config, backedUp)].flatMap((name) =>
+  const backedUpCache = config.backups?.[cache];
+  const memberHosts = [cache, backedUpCache && findBackedUpDatastore(config, backedUpCache)].flatMap((name) =>
     listClusterHosts(record, name ?? '').flatMap(({ hosts }) => hosts),
   );
-  const tests = getEntries(record, 'effect', 'elasticache:created').flatMap(({ detail }) =>
+  const testHosts = getEntries(record, 'effect', 'elasticache:created').flatMap(({ detail }) =>
     detail?.cluster === getTestClusterId(config, cache) ? (detail.hosts ?? []) : [],
   );
-  return [...members, ...tests].map((each) => bareName(String(each)));
+  return [...memberHosts, ...testHosts].map((host) => normaliseHostName(String(host)));
 };
 
 const findProblem = (record: RunRecord, { cache, host, tls }: Connection): string | undefined => {
   const { config } = record;
-  const reported = listCacheHosts(record, cache);
-  if (reported.length > 0 && !reported.includes(bareName(host))) return 'which ElastiCache does not report';
+  const reportedHosts = listCacheHosts(record, cache);
+  if (reportedHosts.length > 0 && !reportedHosts.includes(normaliseHostName(host)))
+    return 'which ElastiCache does not report';
   const { access } = config.datastores[cache] ?? config.backups?.[cache] ?? {};
   return access?.tls && !tls ? 'without TLS' : undefined;
 };
@@ -37,8 +38,8 @@ export const n28: Checker = {
       ((entry.detail?.connections ?? []) as readonly Connection[]).flatMap((connection) => {
         const problem = findProblem(record, connection);
         if (problem === undefined) return [];
-        const what = `${entry.name} in ${entry.region} was directed to ${connection.host} at ${formatRunTime(record, entry.at)}, ${problem}`;
-        return [{ id: 'N28' as const, at: entry.at, what, entries: [entry] }];
+        const message = `${entry.name} in ${entry.region} was directed to ${connection.host} at ${formatRunTime(record, entry.at)}, ${problem}`;
+        return [{ id: 'N28' as const, at: entry.at, what: message, entries: [entry] }];
       }),
     ),
 };

@@ -1,5 +1,5 @@
 import type { Config, Datastore } from '../../functions/contract/config.ts';
-import { endpointNames } from '../aws/services/elasticache.ts';
+import { getEndpointNames } from '../aws/services/elasticache.ts';
 import { cachePassword } from '../world/credentials.ts';
 import { getBackupCacheLayout, getClusterLayout, getSandboxLayout, type Layout } from '../world/layouts.ts';
 import type { World } from '../world.ts';
@@ -22,13 +22,13 @@ export const buildRunRecord = (world: RecordSource, truth: Partial<GroundTruth> 
     endedAt: world.clock.now(),
     primaries: Object.fromEntries(world.datastores.map(({ name, primary }) => [name, primary.region])),
     hosts: Object.fromEntries([
-      ...Object.entries(config.datastores).map(([name, each]) => [
+      ...Object.entries(config.datastores).map(([name, cache]) => [
         name,
-        getMemberHosts(config, each, getSandboxLayout(each)),
+        getMemberHosts(config, cache, getSandboxLayout(cache)),
       ]),
-      ...Object.entries(config.backups ?? {}).map(([name, each]) => [
+      ...Object.entries(config.backups ?? {}).map(([name, cache]) => [
         name,
-        getMemberHosts(config, each, getBackupCacheLayout(config, each)),
+        getMemberHosts(config, cache, getBackupCacheLayout(config, cache)),
       ]),
     ]),
     spares: getSpareHosts(config),
@@ -46,7 +46,7 @@ const getMemberHosts = (
 ): Record<string, MemberHosts> =>
   Object.fromEntries(
     Object.entries(replicationGroups).map(([region, id]) => {
-      const { nodes: _, ...hosts } = endpointNames({
+      const { nodes: _, ...hosts } = getEndpointNames({
         region,
         id,
         tls,

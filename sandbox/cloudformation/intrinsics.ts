@@ -37,7 +37,7 @@ const resolveRef = (name: string, lookup: Lookup): unknown => {
   return value;
 };
 
-const attribute = (argument: unknown, lookup: Lookup): unknown => {
+const resolveGetAtt = (argument: unknown, lookup: Lookup): unknown => {
   const [logicalId, name] = typeof argument === 'string' ? splitOnce(argument) : expectPair(argument, 'Fn::GetAtt');
   return lookup.attribute(expectString(logicalId, 'Fn::GetAtt'), expectString(resolve(name, lookup), 'Fn::GetAtt'));
 };
@@ -47,22 +47,22 @@ const splitOnce = (text: string): readonly [string, string] => {
   return [text.slice(0, dot), text.slice(dot + 1)];
 };
 
-const sub = (argument: unknown, lookup: Lookup): unknown => {
+const resolveSub = (argument: unknown, lookup: Lookup): unknown => {
   const [template, variables] = typeof argument === 'string' ? [argument, {}] : expectPair(argument, 'Fn::Sub');
   const resolvedVariables = resolve(variables, lookup);
   return expectString(template, 'Fn::Sub').replaceAll(/\$\{([^}]+)\}/g, (_, name: string) => {
     if (name.startsWith('!')) return `\${${name.slice(1)}}`;
     if (isObject(resolvedVariables) && resolvedVariables[name] !== undefined)
       return expectString(resolvedVariables[name], 'Fn::Sub');
-    return expectString(name.includes('.') ? attribute(name, lookup) : resolveRef(name, lookup), 'Fn::Sub');
+    return expectString(name.includes('.') ? resolveGetAtt(name, lookup) : resolveRef(name, lookup), 'Fn::Sub');
   });
 };
 
 /** https://docs.aws.amazon.com/AWSCloudFormation/latest/UserGuide/intrinsic-function-reference.html */
 const functions: Readonly<Record<string, Evaluate>> = {
   Ref: (argument, lookup) => resolveRef(String(argument), lookup),
-  'Fn::GetAtt': attribute,
-  'Fn::Sub': sub,
+  'Fn::GetAtt': resolveGetAtt,
+  'Fn::Sub': resolveSub,
   'Fn::Join': (argument, lookup) => {
     const [delimiter, values] = expectPair(argument, 'Fn::Join');
     return resolveList(values, lookup, 'Fn::Join')
@@ -71,9 +71,9 @@ const functions: Readonly<Record<string, Evaluate>> = {
   },
   'Fn::Select': (argument, lookup) => {
     const [index, values] = expectPair(argument, 'Fn::Select');
-    const selected = resolveList(values, lookup, 'Fn::Select')[Number(resolve(index, lookup))];
-    if (selected === undefined) throw new Error(`Fn::Select has no item at index ${JSON.stringify(index)}`);
-    return selected;
+    const selectedItem = resolveList(values, lookup, 'Fn::Select')[Number(resolve(index, lookup))];
+    if (selectedItem === undefined) throw new Error(`Fn::Select has no item at index ${JSON.stringify(index)}`);
+    return selectedItem;
   },
   'Fn::Split': (argument, lookup) => {
     const [delimiter, text] = expectPair(argument, 'Fn::Split');

@@ -30,7 +30,7 @@ export interface DeployContext {
   readonly account: string;
   readonly targets: Targets;
   /** Generates a name that is at most `maxLength` characters long. */
-  readonly generatedName: (maximum: number) => string;
+  readonly generateName: (maxLength: number) => string;
   /** Returns an asset's path, given its key in the assets bucket. */
   readonly asset: (objectKey: string) => string | undefined;
 }
@@ -50,8 +50,8 @@ export const resourceType = <T>(
   properties: z.ZodType<T>,
   deploy: (properties: T, context: DeployContext) => ResourceHandle | Promise<ResourceHandle>,
 ): ResourceType => ({
-  deploy: (raw, context) => {
-    const parsed = properties.safeParse(raw);
+  deploy: (rawProperties, context) => {
+    const parsed = properties.safeParse(rawProperties);
     if (parsed.success) return deploy(parsed.data, context);
     const problems = parsed.error.issues.map((issue) =>
       issue.code === 'unrecognized_keys'
@@ -69,17 +69,20 @@ const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';
  * the stack, Region and logical id, so that it is stable across sandbox runs. The first two parts are truncated if the
  * name would be too long.
  */
-export const physicalName = (
+export const generatePhysicalName = (
   { stack, region, logicalId }: { stack: string; region: string; logicalId: string },
-  maximum: number,
+  maxLength: number,
 ): string => {
   const digest = createHash('sha256').update(`${stack}/${region}/${logicalId}`).digest();
   const suffix = [...digest.subarray(0, 12)].map((byte) => alphabet.charAt(byte % alphabet.length)).join('');
-  const room = maximum - suffix.length - 2;
+  const availableLength = maxLength - suffix.length - 2;
   // Checkers find a function by its logical id, so the deployment name must not take space away from that id.
   const { length } = stack.replace(/^[a-z0-9]+-(?=failover-)/, '');
-  const stackPart = stack.slice(0, Math.max(Math.min(length, Math.floor(room / 2)), room - logicalId.length));
-  return `${stackPart}-${logicalId.slice(0, room - stackPart.length)}-${suffix}`;
+  const stackPart = stack.slice(
+    0,
+    Math.max(Math.min(length, Math.floor(availableLength / 2)), availableLength - logicalId.length),
+  );
+  return `${stackPart}-${logicalId.slice(0, availableLength - stackPart.length)}-${suffix}`;
 };
 
 /** The simulated services in which deployed resources are created. */
@@ -128,7 +131,7 @@ export class Permissions {
   allow(request: Required<Permission>): boolean {
     return this.#granted.some(
       ({ functionArn, principal, sourceArn, sourceAccount }) =>
-        unqualified(functionArn) === unqualified(request.functionArn) &&
+        toUnqualifiedArn(functionArn) === toUnqualifiedArn(request.functionArn) &&
         principal === request.principal &&
         (sourceArn === undefined || isArnLike(sourceArn, request.sourceArn)) &&
         (sourceAccount === undefined || sourceAccount === request.sourceAccount),
@@ -137,7 +140,7 @@ export class Permissions {
 }
 
 /** `arn:aws:lambda:<region>:<account>:function:<name>`, without version or alias. */
-const unqualified = (arn: string): string => arn.split(':').slice(0, 7).join(':');
+const toUnqualifiedArn = (arn: string): string => arn.split(':').slice(0, 7).join(':');
 
 /** Implements ArnLike, which Lambda uses to compare SourceArn. */
 const isArnLike = (pattern: string, arn: string): boolean =>
@@ -162,9 +165,9 @@ export class TrustPolicies {
   }
 
   /** Throws the service's error unless its principal is allowed to assume the role. */
-  check(roleArn: string, { service, refusal }: { service: string; refusal: string }): void {
-    const trusted = this.#services.get(roleArn);
-    if (!trusted) throw new Error(`the role ${roleArn} does not exist`);
-    if (!trusted.has(service)) throw new Error(`${refusal} (${roleArn} does not trust ${service})`);
+  check(roleArn: string, { service, refusal: errorMessage }: { service: string; refusal: string }): void {
+    const trustedServices = this.#services.get(roleArn);
+    if (!trustedServices) throw new Error(`the role ${roleArn} does not exist`);
+    if (!trustedServices.has(service)) throw new Error(`${errorMessage} (${roleArn} does not trust ${service})`);
   }
 }

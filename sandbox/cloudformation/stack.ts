@@ -2,7 +2,7 @@ import type { AssembledStack, Template } from '../cloudformation.ts';
 import { SandboxError } from '../world/options.ts';
 import { isObject, type Lookup, noValue, resolve } from './intrinsics.ts';
 import { registry } from './registry.ts';
-import { type DeployContext, physicalName, type ResourceHandle, type Targets } from './resource-type.ts';
+import { type DeployContext, generatePhysicalName, type ResourceHandle, type Targets } from './resource-type.ts';
 
 export interface DeployedResource extends ResourceHandle {
   readonly logicalId: string;
@@ -28,26 +28,26 @@ interface StackContext {
 /** Deploys a stack's resources in dependency order. Throws `SandboxError` at the first resource that fails. */
 export const deployStack = async (
   stack: AssembledStack,
-  { targets, assets, existing }: StackContext,
+  { targets, assets, existing: existingStacks }: StackContext,
 ): Promise<DeployedStack> => {
-  const exports = withStackError(stack, () => getUniqueExports(stack, existing));
-  const deployed = new Map<string, DeployedResource>();
-  const lookup = createStackLookup(stack, deployed);
+  const exports = withStackError(stack, () => getUniqueExports(stack, existingStacks));
+  const deployedResources = new Map<string, DeployedResource>();
+  const lookup = createStackLookup(stack, deployedResources);
 
   for (const logicalId of withStackError(stack, () => sortResources(stack.template))) {
     const resource = stack.template.Resources[logicalId];
     if (!resource) continue;
     const { Type: type, Properties } = resource;
     const location = `stack ${stack.name}, ${logicalId} (${type})`;
-    const created = await withResourceError(location, async () => {
+    const handle = await withResourceError(location, async () => {
       const kind = registry[type];
       if (!kind) throw new Error('the sandbox does not support this resource type');
       return await kind.deploy(resolve(Properties, lookup), createDeployContext(stack, { logicalId, targets, assets }));
     });
-    deployed.set(logicalId, { logicalId, type, ...created });
+    deployedResources.set(logicalId, { logicalId, type, ...handle });
   }
   const { name, region } = stack;
-  return { name, region, resources: [...deployed.values()], outputs: resolveOutputs(stack, lookup), exports };
+  return { name, region, resources: [...deployedResources.values()], outputs: resolveOutputs(stack, lookup), exports };
 };
 
 /**
@@ -57,27 +57,27 @@ export const deployStack = async (
  */
 const getUniqueExports = (
   { template, region }: AssembledStack,
-  existing: readonly DeployedStack[],
+  existingStacks: readonly DeployedStack[],
 ): readonly unknown[] => {
   const exports = Object.values(template.Outputs).flatMap(({ Export }) => Export?.Name ?? []);
   for (const name of exports) {
-    const owner = existing.find((other) => other.region === region && other.exports.includes(name));
+    const owner = existingStacks.find((other) => other.region === region && other.exports.includes(name));
     if (owner) throw new Error(`Export with name ${name} is already exported by stack ${owner.name}`);
   }
   return exports;
 };
 
-const withStackError = <T>({ name }: AssembledStack, work: () => T): T => {
+const withStackError = <T>({ name }: AssembledStack, action: () => T): T => {
   try {
-    return work();
+    return action();
   } catch (cause) {
     throw new SandboxError(`stack ${name}: ${getMessage(cause)}`, { cause });
   }
 };
 
-const withResourceError = async <T>(location: string, work: () => Promise<T>): Promise<T> => {
+const withResourceError = async <T>(location: string, action: () => Promise<T>): Promise<T> => {
   try {
-    return await work();
+    return await action();
   } catch (cause) {
     throw new SandboxError(`${location}: ${getMessage(cause)}`, { cause });
   }
@@ -94,16 +94,19 @@ export const createDeployContext = (
   region,
   account,
   targets,
-  generatedName: (maximum) => physicalName({ stack: name, region, logicalId }, maximum),
+  generateName: (maxLength) => generatePhysicalName({ stack: name, region, logicalId }, maxLength),
   asset: (key) => assets.get(key),
 });
 
 const resolveOutputs = ({ template }: AssembledStack, lookup: Lookup): Readonly<Record<string, unknown>> =>
   Object.fromEntries(Object.entries(template.Outputs).map(([name, { Value }]) => [name, resolve(Value, lookup)]));
 
-export const createStackLookup = (stack: AssembledStack, deployed: ReadonlyMap<string, DeployedResource>): Lookup => {
+export const createStackLookup = (
+  stack: AssembledStack,
+  deployedResources: ReadonlyMap<string, DeployedResource>,
+): Lookup => {
   const { template, name, region, account } = stack;
-  const pseudo: Readonly<Record<string, unknown>> = {
+  const pseudoParameters: Readonly<Record<string, unknown>> = {
     'AWS::Region': region,
     'AWS::AccountId': account,
     'AWS::Partition': 'aws',
@@ -114,9 +117,9 @@ export const createStackLookup = (stack: AssembledStack, deployed: ReadonlyMap<s
     'AWS::NotificationARNs': [],
   };
   return {
-    ref: (id) => deployed.get(id)?.ref ?? template.Parameters[id]?.Default ?? pseudo[id],
+    ref: (id) => deployedResources.get(id)?.ref ?? template.Parameters[id]?.Default ?? pseudoParameters[id],
     attribute: (id, attribute) => {
-      const value = deployed.get(id)?.attributes?.[attribute];
+      const value = deployedResources.get(id)?.attributes?.[attribute];
       if (value !== undefined) return value;
       throw new Error(
         `Fn::GetAtt refers to ${id}.${attribute}, which ${template.Resources[id] ? 'is not an attribute in the sandbox' : 'is not a resource'}`,
@@ -143,14 +146,14 @@ const findSubReferences = (argument: unknown): readonly string[] => {
 
 /** Sorts a template's resources in dependency order. If there is a cycle, throws an error that lists it. */
 export const sortResources = ({ Resources }: Pick<Template, 'Resources'>): readonly string[] => {
-  const ordered = new Set<string>();
+  const orderedIds = new Set<string>();
   const visit = (id: string, path: readonly string[]): void => {
     const resource = Resources[id];
-    if (!resource || ordered.has(id)) return;
+    if (!resource || orderedIds.has(id)) return;
     if (path.includes(id)) throw new Error(`circular dependency: ${[...path.slice(path.indexOf(id)), id].join(' → ')}`);
     for (const name of [...findReferences(resource.Properties), ...resource.DependsOn]) visit(name, [...path, id]);
-    ordered.add(id);
+    orderedIds.add(id);
   };
   for (const id of Object.keys(Resources)) visit(id, []);
-  return [...ordered];
+  return [...orderedIds];
 };

@@ -29,9 +29,9 @@ export const actions = {
   write: (world: World, [cache = '']: readonly string[]) => writeToCache(world, cache),
   status: (world: World) => [
     `${world.endpoint}`,
-    ...world.regions.map((region) => `  ${region.padEnd(14)} ${regionState(world, region)}`),
-    ...world.datastores.flatMap((datastore) => datastoreLines(world, datastore)),
-    ...Object.entries(world.config.backups ?? {}).flatMap((cache) => cacheLines(world, cache)),
+    ...world.regions.map((region) => `  ${region.padEnd(14)} ${describeRegionState(world, region)}`),
+    ...world.datastores.flatMap((datastore) => formatDatastoreStatus(world, datastore)),
+    ...Object.entries(world.config.backups ?? {}).flatMap((cache) => formatCacheStatus(world, cache)),
   ],
   addresses: (world: World) => formatConnectionInfo(getConnectionInfo(world)),
 } as const;
@@ -42,36 +42,40 @@ const requireRegion = ({ regions }: World, region: string): string => {
   throw new UsageError(`there is no Region named '${region}'; the sandbox has ${regions.join(', ')}`);
 };
 
-const regionState = ({ network, regions }: World, region: string): string => {
+const describeRegionState = ({ network, regions }: World, region: string): string => {
   if (network.isUnreachable(region)) return 'unreachable';
-  const unreachable = regions.filter(
+  const unreachableRegions = regions.filter(
     (other) => other !== region && !network.isUnreachable(other) && !network.reaches(region, other),
   );
-  return unreachable.length > 0 ? `cut off from ${unreachable.join(', ')}` : 'up';
+  return unreachableRegions.length > 0 ? `cut off from ${unreachableRegions.join(', ')}` : 'up';
 };
 
-const datastoreLines = (world: World, { name, globalReplicationGroupId }: World['datastores'][number]): string[] => {
+const formatDatastoreStatus = (
+  world: World,
+  { name, globalReplicationGroupId }: World['datastores'][number],
+): string[] => {
   const group = world.elasticache.truth(globalReplicationGroupId);
   const members = group?.members.map(({ id, region, role }) => `  ${region.padEnd(14)} ${role.padEnd(10)} ${id}`) ?? [];
   return [
     `${name}: ${globalReplicationGroupId} is ${group?.status ?? 'deleted'}`,
     ...members,
-    ...publishedLines(world, name),
+    ...formatPublishedEndpoints(world, name),
   ];
 };
 
-const cacheLines = (world: World, [name, cache]: [string, BackedUpCache]): string[] => {
-  const inUse = findBackedUpDatastore(world.config, cache) === undefined ? findActiveCluster(world, name) : undefined;
+const formatCacheStatus = (world: World, [name, cache]: [string, BackedUpCache]): string[] => {
+  const activeCluster =
+    findBackedUpDatastore(world.config, cache) === undefined ? findActiveCluster(world, name) : undefined;
   const lines = listCacheClusters(cache).map(({ region, id }) => {
     const isDead = world.serversOf({ region, id })?.pids().length === 0;
     const state = isDead ? 'dead' : (world.elasticache.status({ region, id }) ?? 'not found');
-    const use = inUse?.region === region && inUse.id === id ? ', in use' : '';
-    return `  ${region.padEnd(14)} ${state.padEnd(12)} ${id}${use}`;
+    const usageSuffix = activeCluster?.region === region && activeCluster.id === id ? ', in use' : '';
+    return `  ${region.padEnd(14)} ${state.padEnd(12)} ${id}${usageSuffix}`;
   });
-  return [`${name}: no standby`, ...lines, ...publishedLines(world, name)];
+  return [`${name}: no standby`, ...lines, ...formatPublishedEndpoints(world, name)];
 };
 
-const publishedLines = (world: World, name: string): string[] =>
+const formatPublishedEndpoints = (world: World, name: string): string[] =>
   world.regions.flatMap((region) => {
     const value = world.ssm.value(region, names.endpointParameter(name));
     return value === undefined ? [] : [`  ${region.padEnd(14)} publishes ${value}`];

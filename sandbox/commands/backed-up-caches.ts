@@ -13,7 +13,7 @@ import { UsageError } from './command-line.ts';
  */
 
 /** Lists the backed-up caches that have their own clients, which excludes backups of a datastore. */
-export const cachesWithClients = (config: Config): readonly (readonly [string, BackedUpCache])[] =>
+export const listCachesWithClients = (config: Config): readonly (readonly [string, BackedUpCache])[] =>
   Object.entries(config.backups ?? {}).filter(([, cache]) => findBackedUpDatastore(config, cache) === undefined);
 
 export interface RunningCluster extends Cluster {
@@ -29,7 +29,7 @@ export const listRunningClusters = (world: World, cache: BackedUpCache): readonl
 
 /** Finds the cluster that the parameter points to. Undefined if that cluster does not exist. */
 export const findActiveCluster = (world: World, name: string): RunningCluster | undefined =>
-  findClusterByHost(world, name, publishedHost(world, name));
+  findClusterByHost(world, name, getPublishedHost(world, name));
 
 /**
  * Kills every server in the active cluster. ElastiCache still reports it as `available` and does not replace any nodes.
@@ -42,30 +42,30 @@ export const killCache = async (world: World, name: string): Promise<readonly st
 
 /** Restarts a cache's killed servers, as if ElastiCache had replaced the nodes. */
 export const reviveCache = async (world: World, name: string): Promise<readonly string[]> => {
-  const dead = listRunningClusters(world, requireCache(world, name)).filter(
+  const deadClusters = listRunningClusters(world, requireCache(world, name)).filter(
     ({ servers }) => servers.pids().length === 0,
   );
-  if (dead.length === 0) throw new UsageError(`${name} has no dead clusters`);
-  await Promise.all(dead.flatMap(({ servers }) => servers.nodes.map(servers.restart)));
-  return dead.map(({ id, region }) => `${id} in ${region} has restarted with no data`);
+  if (deadClusters.length === 0) throw new UsageError(`${name} has no dead clusters`);
+  await Promise.all(deadClusters.flatMap(({ servers }) => servers.nodes.map(servers.restart)));
+  return deadClusters.map(({ id, region }) => `${id} in ${region} has restarted with no data`);
 };
 
 /** Writes like two newly started applications: one that reads the parameter, and one that uses the DNS record. */
 export const writeToCache = (world: World, name: string): Promise<readonly string[]> => {
   const { dns } = requireCache(world, name);
-  const lookups = [{ way: 'parameter', host: publishedHost(world, name) }];
+  const lookups = [{ way: 'parameter', host: getPublishedHost(world, name) }];
   if (dns !== 'none') {
     const [cname] = world.dns.resolver.resolve(dns.record, 'CNAME').answers;
     lookups.push({ way: 'record', host: cname && String(cname.data).replace(/\.$/, '') });
   }
   return Promise.all(
-    lookups.map(async ({ way, host }) => {
+    lookups.map(async ({ way: method, host }) => {
       const cluster = findClusterByHost(world, name, host);
       const result =
         cluster && host
-          ? await incrementCounter(cluster, { host, key: `writes:${way}` })
+          ? await incrementCounter(cluster, { host, key: `writes:${method}` })
           : 'does not point to a cluster';
-      return `via the ${way.padEnd(9)}  ${result}`;
+      return `via the ${method.padEnd(9)}  ${result}`;
     }),
   );
 };
@@ -98,7 +98,7 @@ const createClient = ({ addressFor, port, clientOptions, clusterMode }: Datastor
     : new Redis({ ...address, ...redisOptions, retryStrategy: null });
 };
 
-const publishedHost = (world: World, name: string): string | undefined => {
+const getPublishedHost = (world: World, name: string): string | undefined => {
   const published = getLatestEndpoint(world, name);
   return published?.primary ?? published?.configuration;
 };
@@ -122,7 +122,7 @@ const requireActiveCluster = (world: World, name: string): RunningCluster => {
 };
 
 const requireCache = ({ config }: World, name: string): BackedUpCache => {
-  const caches = new Map(cachesWithClients(config));
+  const caches = new Map(listCachesWithClients(config));
   const cache = caches.get(name);
   if (cache) return cache;
   const hint = caches.size > 0 ? `choose from ${[...caches.keys()].join(', ')}` : 'the configuration has none';

@@ -12,7 +12,10 @@ export class UsageError extends Error {
 }
 
 /** Parses flags. Throws a `UsageError` that identifies the unknown flag and refers to the help command. */
-export const parse = <T extends ParseArgsConfig>(config: T, help: string): ReturnType<typeof parseArgs<T>> => {
+export const parseCommandLine = <T extends ParseArgsConfig>(
+  config: T,
+  help: string,
+): ReturnType<typeof parseArgs<T>> => {
   try {
     return parseArgs(config);
   } catch (cause) {
@@ -23,24 +26,24 @@ export const parse = <T extends ParseArgsConfig>(config: T, help: string): Retur
 };
 
 /** Parses a whole number within bounds. Throws `UsageError`. */
-export const wholeNumber = (
+export const parseWholeNumber = (
   flag: string,
   text: string | undefined,
-  { least, most }: { least: number; most: number },
+  { least: min, most: max }: { least: number; most: number },
 ): number | undefined => {
   if (text === undefined) return undefined;
   const number = Number(text);
-  if (/^\d+$/.test(text) && number >= least && number <= most) return number;
-  throw new UsageError(`${flag} expects a whole number from ${least} to ${most}, not '${text}'`);
+  if (/^\d+$/.test(text) && number >= min && number <= max) return number;
+  throw new UsageError(`${flag} expects a whole number from ${min} to ${max}, not '${text}'`);
 };
 
 /** Parses a TCP or UDP port. 0 selects any free port. */
-export const port = (flag: string, text: string | undefined): number | undefined =>
-  wholeNumber(flag, text, { least: 0, most: 65_535 });
+export const parsePortFlag = (flag: string, text: string | undefined): number | undefined =>
+  parseWholeNumber(flag, text, { least: 0, most: 65_535 });
 
 /** Returns the port of the sandbox's AWS endpoint, from `--port` or `GDF_PORT`. */
 export const getConfiguredPort = (text: string | undefined): number | undefined =>
-  port('--port', text) ?? port('GDF_PORT', process.env.GDF_PORT || undefined);
+  parsePortFlag('--port', text) ?? parsePortFlag('GDF_PORT', process.env.GDF_PORT || undefined);
 
 /**
  * Runs a program and exits with the status that `main` returns. An error that the user can correct is printed as one
@@ -52,11 +55,11 @@ export const runProgram = async (name: string, main: () => Promise<number>): Pro
     process.exitCode = await main();
   } catch (error) {
     if (await isShuttingDown()) return;
-    const correctable =
+    const isUserError =
       error instanceof UsageError || error instanceof SandboxError || error instanceof RedisServerUnusable;
-    if (correctable) terminal.say(...splitLines(`${name}: ${error.message}`));
+    if (isUserError) terminal.say(...splitLines(`${name}: ${error.message}`));
     else console.error(error);
-    process.exitCode = correctable ? 2 : 1;
+    process.exitCode = isUserError ? 2 : 1;
   }
 };
 

@@ -2,7 +2,7 @@ import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { getGameDayTarget } from '../../functions/contract/game-day-setup.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { DatastoreServers, World } from '../world.ts';
-import { cachesWithClients, listRunningClusters } from './backed-up-caches.ts';
+import { listCachesWithClients, listRunningClusters } from './backed-up-caches.ts';
 
 /** The connection details of a running sandbox, as printed by `up --json`. */
 export interface SandboxConnectionInfo {
@@ -26,17 +26,17 @@ export interface SandboxConnectionInfo {
 export const getConnectionInfo = (world: World): SandboxConnectionInfo => {
   const { endpoint, account, regions, dns, dnsPort } = world;
   const stateMachines = getStateMachineArns(world, world.datastores.length > 0 ? names.stateMachine : names.restore);
-  const running = [...serversByName(world)];
+  const runningCaches = [...groupServersByName(world)];
   const redis = Object.fromEntries(
-    running.map(([name, all]) => [
+    runningCaches.map(([name, serverGroups]) => [
       name,
       Object.fromEntries(
-        all.flatMap(({ names, port }) => [...names()].map(([host, address]) => [host, `${address}:${port}`])),
+        serverGroups.flatMap(({ names, port }) => [...names()].map(([host, address]) => [host, `${address}:${port}`])),
       ),
     ]),
   );
   const access = Object.fromEntries(
-    running.flatMap(([name, [first]]) => {
+    runningCaches.flatMap(([name, [first]]) => {
       const [caFile, password] = [first?.caFile, first?.clientOptions.password];
       return (caFile ?? password) ? [[name, { caFile, password }]] : [];
     }),
@@ -46,23 +46,23 @@ export const getConnectionInfo = (world: World): SandboxConnectionInfo => {
     account,
     regions,
     redis,
-    clusterMode: running.flatMap(([name, [first]]) => (first?.clusterMode ? name : [])),
+    clusterMode: runningCaches.flatMap(([name, [first]]) => (first?.clusterMode ? name : [])),
     access,
     stateMachines,
     dns: { host: dns.host, port: dnsPort },
-    commands: commandsToTry(world),
+    commands: buildExampleCommands(world),
   };
 };
 
 /** A restore adds servers to a cache, and a deletion removes them. */
-const serversByName = (world: World): ReadonlyMap<string, readonly DatastoreServers[]> => {
-  const all = new Map([...world.redis].map(([name, servers]) => [name, [servers]]));
-  for (const [name, cache] of cachesWithClients(world.config)) {
-    const servers = listRunningClusters(world, cache).map((each) => each.servers);
-    if (servers.length > 0) all.set(name, servers);
-    else all.delete(name);
+const groupServersByName = (world: World): ReadonlyMap<string, readonly DatastoreServers[]> => {
+  const serverGroups = new Map([...world.redis].map(([name, servers]) => [name, [servers]]));
+  for (const [name, cache] of listCachesWithClients(world.config)) {
+    const servers = listRunningClusters(world, cache).map((item) => item.servers);
+    if (servers.length > 0) serverGroups.set(name, servers);
+    else serverGroups.delete(name);
   }
-  return all;
+  return serverGroups;
 };
 
 type SandboxInfo = Pick<World, 'endpoint' | 'config' | 'datastores' | 'stacks'>;
@@ -71,57 +71,61 @@ type SandboxInfo = Pick<World, 'endpoint' | 'config' | 'datastores' | 'stacks'>;
  * Builds example AWS CLI commands for the first datastore and the first cache under `backups`. Either can be absent.
  * Pure.
  */
-export const commandsToTry = (sandbox: SandboxInfo): readonly string[] => [
-  ...datastoreCommands(sandbox),
-  ...backupCommands(sandbox),
+export const buildExampleCommands = (sandbox: SandboxInfo): readonly string[] => [
+  ...buildDatastoreCommands(sandbox),
+  ...buildBackupCommands(sandbox),
 ];
 
-const datastoreCommands = (sandbox: SandboxInfo): readonly string[] => {
+const buildDatastoreCommands = (sandbox: SandboxInfo): readonly string[] => {
   const [first] = sandbox.datastores;
   if (!first) return [];
   const { name: datastore, primary, secondaries } = first;
   const { region } = secondaries[0] ?? primary;
   const failover = { region, workflow: names.stateMachine };
-  const gameDays = Object.entries(sandbox.config.datastores).flatMap(([name, each]) => {
-    const otherRegion = getGameDayTarget(each);
+  const gameDays = Object.entries(sandbox.config.datastores).flatMap(([name, item]) => {
+    const otherRegion = getGameDayTarget(item);
     return otherRegion
-      ? startExecutionCommand(sandbox, { region: otherRegion, workflow: names.gameDay }, { datastore: name, soak: 1 })
+      ? formatStartExecutionCommand(
+          sandbox,
+          { region: otherRegion, workflow: names.gameDay },
+          { datastore: name, soak: 1 },
+        )
       : [];
   });
   return [
-    `${awsCommandPrefix(sandbox, region)} elasticache describe-global-replication-groups --show-member-info`,
-    readEndpointCommand(sandbox, region, datastore),
-    startExecutionCommand(sandbox, failover, { datastore, dryRun: true }),
-    startExecutionCommand(sandbox, failover, { datastore, mode: 'switchover' }),
+    `${formatAwsCommandPrefix(sandbox, region)} elasticache describe-global-replication-groups --show-member-info`,
+    formatReadEndpointCommand(sandbox, region, datastore),
+    formatStartExecutionCommand(sandbox, failover, { datastore, dryRun: true }),
+    formatStartExecutionCommand(sandbox, failover, { datastore, mode: 'switchover' }),
     ...gameDays.slice(0, 1),
   ];
 };
 
 /** Commands that back up the first cache in its home Region and dry-run a restore in the other Region. */
-const backupCommands = (sandbox: SandboxInfo): readonly string[] => {
+const buildBackupCommands = (sandbox: SandboxInfo): readonly string[] => {
   const [first] = Object.entries(sandbox.config.backups ?? {});
   if (!first) return [];
   const [cache, { home, replicationGroups }] = first;
   const otherRegion = Object.keys(replicationGroups).find((region) => region !== home) ?? home;
   return [
-    ...(sandbox.datastores.length === 0 ? [readEndpointCommand(sandbox, home, cache)] : []),
-    startExecutionCommand(sandbox, { region: home, workflow: names.backup }, { cache }),
-    startExecutionCommand(sandbox, { region: otherRegion, workflow: names.restore }, { cache, dryRun: true }),
+    ...(sandbox.datastores.length === 0 ? [formatReadEndpointCommand(sandbox, home, cache)] : []),
+    formatStartExecutionCommand(sandbox, { region: home, workflow: names.backup }, { cache }),
+    formatStartExecutionCommand(sandbox, { region: otherRegion, workflow: names.restore }, { cache, dryRun: true }),
   ];
 };
 
-const awsCommandPrefix = ({ endpoint }: SandboxInfo, region: string): string =>
+const formatAwsCommandPrefix = ({ endpoint }: SandboxInfo, region: string): string =>
   `aws --endpoint-url ${endpoint} --region ${region}`;
 
-const readEndpointCommand = (sandbox: SandboxInfo, region: string, name: string): string =>
-  `${awsCommandPrefix(sandbox, region)} ssm get-parameter --name ${names.endpointParameter(name)}`;
+const formatReadEndpointCommand = (sandbox: SandboxInfo, region: string, name: string): string =>
+  `${formatAwsCommandPrefix(sandbox, region)} ssm get-parameter --name ${names.endpointParameter(name)}`;
 
-const startExecutionCommand = (
+const formatStartExecutionCommand = (
   sandbox: SandboxInfo,
   { region, workflow }: { region: string; workflow: string },
   input: object,
 ): string =>
-  `${awsCommandPrefix(sandbox, region)} stepfunctions start-execution --state-machine-arn ${getStateMachineArns(sandbox, workflow)[region]} --input '${JSON.stringify(input)}'`;
+  `${formatAwsCommandPrefix(sandbox, region)} stepfunctions start-execution --state-machine-arn ${getStateMachineArns(sandbox, workflow)[region]} --input '${JSON.stringify(input)}'`;
 
 /** Returns a workflow's state machine ARNs, by Region. */
 const getStateMachineArns = ({ stacks, config }: SandboxInfo, name: string): Readonly<Record<string, string>> =>

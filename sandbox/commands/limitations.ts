@@ -3,7 +3,7 @@ import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
 import { hasServices } from '../../functions/contract/ecs-services.ts';
 import { simulatedShardCount } from '../world/layouts.ts';
-import { cachesWithClients } from './backed-up-caches.ts';
+import { listCachesWithClients } from './backed-up-caches.ts';
 
 type Cache = Datastore | BackedUpCache;
 
@@ -14,7 +14,7 @@ const usesIamAuth = ({ access: { auth } }: Cache): boolean => auth !== 'none' &&
 const isServerless = (cache: Cache): boolean => getKind(cache) === 'serverless';
 
 /** Each way in which the sandbox differs from an AWS account, with the caches that it applies to. */
-const differences: readonly (readonly [concerns: (cache: Cache) => boolean, words: string])[] = [
+const limitations: readonly (readonly [concerns: (cache: Cache) => boolean, words: string])[] = [
   [
     (cache) => cache.clusterMode === undefined && !getKind(cache),
     'cluster mode is disabled. Set clusterMode: true if your cache uses it.',
@@ -61,10 +61,10 @@ const differences: readonly (readonly [concerns: (cache: Cache) => boolean, word
 export const describeSandboxLimitations = (config: Config): readonly Line[] => {
   const caches: readonly (readonly [string, Cache])[] = [
     ...Object.entries(config.datastores),
-    ...cachesWithClients(config),
+    ...listCachesWithClients(config),
   ];
   const lines = [
-    ...differences.flatMap(([appliesTo, description]) => {
+    ...limitations.flatMap(([appliesTo, description]) => {
       const names = caches.flatMap(([name, cache]) => (appliesTo(cache) ? name : []));
       return names.length > 0 ? `${names.join(', ')}: ${description}` : [];
     }),

@@ -1,7 +1,7 @@
 import { terminal } from '../../cli/terminal.ts';
 import type { ActionName } from './actions.ts';
-import { type Command, getConfiguredPort, helpCommand, parse, UsageError } from './command-line.ts';
-import { requestSandboxAction } from './running.ts';
+import { type Command, getConfiguredPort, helpCommand, parseCommandLine, UsageError } from './command-line.ts';
+import { requestSandboxAction } from './registry.ts';
 
 interface Action {
   readonly action: ActionName;
@@ -11,15 +11,15 @@ interface Action {
 }
 
 /** Creates a command that acts on a running sandbox. */
-const createRemoteCommand = ({ action, takes, summary }: Action): Command => ({
-  arguments: takes.map((name) => `<${name}>`).join(' '),
+const createRemoteCommand = ({ action, takes: argumentNames, summary }: Action): Command => ({
+  arguments: argumentNames.map((name) => `<${name}>`).join(' '),
   summary,
   run: async (args) => {
     const options = { port: { type: 'string' } } as const;
-    const { values, positionals } = parse({ args: [...args], options, allowPositionals: true }, helpCommand);
-    if (positionals.length !== takes.length)
+    const { values, positionals } = parseCommandLine({ args: [...args], options, allowPositionals: true }, helpCommand);
+    if (positionals.length !== argumentNames.length)
       throw new UsageError(
-        `${action} expects ${takes.map((name) => `<${name}>`).join(' ') || 'no arguments'}: see ${helpCommand}`,
+        `${action} expects ${argumentNames.map((name) => `<${name}>`).join(' ') || 'no arguments'}: see ${helpCommand}`,
       );
     terminal.print(
       ...(await requestSandboxAction(action, { args: positionals, port: getConfiguredPort(values.port) })),

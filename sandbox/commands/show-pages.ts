@@ -5,7 +5,7 @@ import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Entry } from '../history.ts';
 import type { World } from '../world.ts';
-import { cachesWithClients } from './backed-up-caches.ts';
+import { listCachesWithClients } from './backed-up-caches.ts';
 
 /** The endpoint and configuration of a running sandbox. */
 type SandboxTarget = Pick<World, 'endpoint' | 'config'>;
@@ -16,23 +16,23 @@ type SandboxTarget = Pick<World, 'endpoint' | 'config'>;
  */
 export const showPages = (world: World, file: string | undefined): void => {
   terminal.print(...formatBanner(world, file));
-  const show = (entry: Entry): void => terminal.print(...pageEntryLines(entry, world));
+  const show = (entry: Entry): void => terminal.print(...formatPageEntry(entry, world));
   for (const entry of world.history.entries) show(entry);
   world.history.follow(show);
 };
 
-const portFlag = ({ endpoint }: SandboxTarget): string => {
+const formatPortFlag = ({ endpoint }: SandboxTarget): string => {
   const { port } = new URL(endpoint);
   return Number(port) === sandboxPort ? '' : ` --port ${port}`;
 };
 
-const gdfFlags = (sandbox: SandboxTarget): string => ` --sandbox${portFlag(sandbox)}`;
+const formatGdfFlags = (sandbox: SandboxTarget): string => ` --sandbox${formatPortFlag(sandbox)}`;
 
 /**
  * Formats a page for the sandbox's terminal, and returns nothing for other entries. Adds the sandbox options to the
  * page's commands, because sandbox clusters can share names with real ones. Pure.
  */
-export const pageEntryLines = ({ kind, at, region, name, detail }: Entry, sandbox: SandboxTarget): readonly Line[] => {
+export const formatPageEntry = ({ kind, at, region, name, detail }: Entry, sandbox: SandboxTarget): readonly Line[] => {
   if (kind !== 'page' && kind !== 'notice') return [];
   const message = String(detail?.message);
   const { AlarmName, NewStateValue, OldStateValue, NewStateReason, AlarmDescription } = Object(parseJson(message));
@@ -48,12 +48,12 @@ export const pageEntryLines = ({ kind, at, region, name, detail }: Entry, sandbo
   return [
     '',
     { text: `${heading} page: ${detail?.subject}`, style: 'strong' },
-    ...splitLines(withoutConsole(text)).map((line) => `  ${redirectToSandbox(line, sandbox)}`.trimEnd()),
+    ...splitLines(removeConsoleLinks(text)).map((line) => `  ${redirectToSandbox(line, sandbox)}`.trimEnd()),
   ];
 };
 
 /** A console link would open the real account, where the page's input would start a real run. */
-const withoutConsole = (text: string): string =>
+const removeConsoleLinks = (text: string): string =>
   text.replace(/^Console: .*\n/gm, '').replace(/^https:\/\/\S+\.console\..*/gm, '(The sandbox has no console.)');
 
 /**
@@ -65,13 +65,13 @@ const redirectToSandbox = (line: string, sandbox: SandboxTarget): string =>
     .replace(/\baws (?=[a-z0-9]+ (?:wait )?[a-z-]+ --)/g, () => `aws --endpoint-url ${sandbox.endpoint} `)
     .replace(
       /^gdf (.+)|(?<=`)gdf ([^`]+)|(?<=: )gdf ([^.]+)/g,
-      (command) => `${gdf}${command.slice('gdf'.length)}${gdfFlags(sandbox)}`,
+      (command) => `${gdf}${command.slice('gdf'.length)}${formatGdfFlags(sandbox)}`,
     );
 
 const formatBanner = (world: World, file: string | undefined): readonly Line[] => {
   const primary = world.datastores[0]?.primary.region ?? Object.values(world.config.backups ?? {})[0]?.home;
-  const port = portFlag(world);
-  const [cache] = cachesWithClients(world.config)[0] ?? [];
+  const port = formatPortFlag(world);
+  const [cache] = listCachesWithClients(world.config)[0] ?? [];
   const cacheCommands = [
     [`${sandboxProgram} write ${cache}${port}`, '# writes like your application'],
     [`${sandboxProgram} kill ${cache}${port}`, '# kills only the cache'],
@@ -87,13 +87,13 @@ const formatBanner = (world: World, file: string | undefined): readonly Line[] =
     ]).map(indented),
     '',
     `This sandbox simulates ${file ?? 'the demo'} at ${world.endpoint}, without AWS.`,
-    ...waitLines(world),
+    ...describeExpectedDelay(world),
     'Pages appear below, with commands that only affect the sandbox. Press Ctrl-C to stop.',
   ];
 };
 
 /** The sandbox runs in real time. Without this line, the user could think that the blackout had no effect. */
-const waitLines = ({ config, elasticache }: World): readonly string[] => {
+const describeExpectedDelay = ({ config, elasticache }: World): readonly string[] => {
   const [first] = Object.values(config.datastores);
   return first
     ? [`An outage must last ${first.policy.persistence} s (policy.persistence) before a run acts or requests approval.`]

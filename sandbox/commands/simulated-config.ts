@@ -1,17 +1,17 @@
 import type { SimulatedSetup } from '../../cli/aws/sandbox.ts';
-import { type ConfigChoice, demoConfig, readSelectedConfig } from '../../cli/config.ts';
+import { type ConfigSelection, loadDemoConfig, readSelectedConfig } from '../../cli/config.ts';
 import { UsageError as GdfUsageError } from '../../cli/usage-error.ts';
-import { partitionOf } from '../../functions/contract/aws-regions.ts';
+import { getRegionPartition } from '../../functions/contract/aws-regions.ts';
 import { BackedUpCache, type Kind } from '../../functions/contract/backups.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
-import { configurationHash } from '../../functions/contract/deployed-settings.ts';
-import { endpointNames } from '../aws/services/elasticache/names.ts';
-import { secretArn } from '../aws/services/secretsmanager.ts';
+import { hashConfiguration } from '../../functions/contract/deployed-settings.ts';
+import { getEndpointNames } from '../aws/services/elasticache/names.ts';
+import { buildSandboxSecretArn } from '../aws/services/secretsmanager.ts';
 import { getSandboxLayout } from '../world/layouts.ts';
 import { UsageError } from './command-line.ts';
 
 /** The flags that select the configuration for the sandbox and the drill. */
-export interface ConfigFlags extends ConfigChoice {
+export interface ConfigFlags extends ConfigSelection {
   readonly tls?: boolean | undefined;
   readonly clusterMode?: boolean | undefined;
   /** Overrides the kind of the caches under `backups`. Only for the demo. */
@@ -25,18 +25,22 @@ export const loadSimulatedConfig = async (flags: ConfigFlags): Promise<Config> =
   (await loadConfigWithHash(flags)).config;
 
 /** Loads the configuration, along with the hash that gdf uses to recognise the file. */
-export const loadConfigWithHash = async ({ config, deployment, ...changes }: ConfigFlags): Promise<SimulatedSetup> => {
+export const loadConfigWithHash = async ({
+  config,
+  deployment,
+  ...overrides
+}: ConfigFlags): Promise<SimulatedSetup> => {
   const isDemo = config === undefined && deployment === undefined;
-  const original = await (isDemo ? demoConfig() : readSelectedConfig({ config, deployment })).catch(
+  const originalConfig = await (isDemo ? loadDemoConfig() : readSelectedConfig({ config, deployment })).catch(
     (cause: unknown) => {
       throw cause instanceof GdfUsageError ? new UsageError(cause.message, { cause }) : cause;
     },
   );
-  return { config: adaptForSandbox(original, changes), written: configurationHash(original) };
+  return { config: adaptForSandbox(originalConfig, overrides), written: hashConfiguration(originalConfig) };
 };
 
 const adaptForSandbox = (config: Config, { tls, clusterMode, cacheKind }: ConfigFlags): Config => {
-  const unsupportedRegion = config.regions.find((region) => partitionOf(region) !== 'aws');
+  const unsupportedRegion = config.regions.find((region) => getRegionPartition(region) !== 'aws');
   if (unsupportedRegion !== undefined)
     throw new UsageError(
       `regions: the sandbox cannot simulate ${unsupportedRegion}, because it only supports the aws partition: rehearse with a copy of the configuration that uses Regions in that partition`,
@@ -88,7 +92,7 @@ const withSandboxEndpoint = (datastore: Datastore): Datastore => {
     tls: access.tls,
     ...getSandboxLayout(datastore),
   };
-  const { primary, configuration = '' } = endpointNames(takeoverCluster);
+  const { primary, configuration = '' } = getEndpointNames(takeoverCluster);
   return { ...datastore, dns: { ...dns, takeover: { ...dns.takeover, endpoint: primary ?? configuration } } };
 };
 
@@ -100,7 +104,7 @@ const withTlsAndAuth = (
   ...access,
   tls: true,
   ...(access.auth === 'none' && {
-    auth: { secret: mapValues(replicationGroups, (_, region) => secretArn({ ...secret, region })) },
+    auth: { secret: mapValues(replicationGroups, (_, region) => buildSandboxSecretArn({ ...secret, region })) },
   }),
 });
 

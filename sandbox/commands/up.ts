@@ -2,10 +2,17 @@ import type { SimulatedSetup } from '../../cli/aws/sandbox.ts';
 import { sandboxPort } from '../../cli/programs.ts';
 import { terminal } from '../../cli/terminal.ts';
 import type { World, WorldOptions } from '../world.ts';
-import { type Command, getConfiguredPort, helpCommand, parse, port, UsageError } from './command-line.ts';
+import {
+  type Command,
+  getConfiguredPort,
+  helpCommand,
+  parseCommandLine,
+  parsePortFlag,
+  UsageError,
+} from './command-line.ts';
 import { getConnectionInfo } from './connection-info.ts';
 import { onSignals } from './on-signals.ts';
-import { registerSandbox } from './running.ts';
+import { registerSandbox } from './registry.ts';
 
 const options = {
   config: { type: 'string' },
@@ -27,7 +34,7 @@ export const up: Command = {
   arguments: '[options]',
   summary: 'starts a sandbox and prints every page; Ctrl-C stops it',
   run: async (args) => {
-    const { values } = parse({ args: [...args], options }, helpCommand);
+    const { values } = parseCommandLine({ args: [...args], options }, helpCommand);
     if (values.demo && values.config !== undefined) throw new UsageError('specify either --demo or --config');
     const { deployment } = values;
     if (values.demo && deployment !== undefined) throw new UsageError('specify either --demo or --deployment');
@@ -39,7 +46,7 @@ export const up: Command = {
     });
     // Imported lazily, so that the other commands start quickly.
     const [
-      { findConfigFile: configInFolder },
+      { findConfigFile },
       { loadConfigWithHash },
       { describeSandboxLimitations },
       { prepareRehearsal },
@@ -51,13 +58,13 @@ export const up: Command = {
       import('../application/rehearsal.ts'),
       import('../application/warnings.ts'),
     ]);
-    const file = values.demo ? undefined : (values.config ?? configInFolder(deployment));
-    const simulated = await loadConfigWithHash({ config: file, deployment, tls: values.tls });
-    const rehearsal = prepareRehearsal(simulated.config, { ...values, isDemo: file === undefined });
-    if (file !== undefined) terminal.say(...describeSandboxLimitations(simulated.config));
+    const file = values.demo ? undefined : (values.config ?? findConfigFile(deployment));
+    const setup = await loadConfigWithHash({ config: file, deployment, tls: values.tls });
+    const rehearsal = prepareRehearsal(setup.config, { ...values, isDemo: file === undefined });
+    if (file !== undefined) terminal.say(...describeSandboxLimitations(setup.config));
     terminal.say(...getRehearsalWarnings(rehearsal.config, values, process.env));
     const onStep = values.json && !process.stderr.isTTY ? () => {} : showStep;
-    const world = await start({ ...simulated, config: rehearsal.config, ...ports, onStep }, cleanupSteps);
+    const world = await start({ ...setup, config: rehearsal.config, ...ports, onStep }, cleanupSteps);
     const application = await rehearsal.start(world, cleanupSteps);
     if (values.json) console.log(JSON.stringify({ ...getConnectionInfo(world), application }));
     else (await import('./show-pages.ts')).showPages(world, file);
@@ -70,8 +77,8 @@ const parsePorts = (values: {
   readonly 'redis-port'?: string;
   readonly 'dns-port'?: string;
 }) => {
-  const redisPort = port('--redis-port', values['redis-port']);
-  const dnsPort = port('--dns-port', values['dns-port']);
+  const redisPort = parsePortFlag('--redis-port', values['redis-port']);
+  const dnsPort = parsePortFlag('--dns-port', values['dns-port']);
   return {
     port: getConfiguredPort(values.port) ?? sandboxPort,
     ...(redisPort && { redisPort }),
@@ -98,7 +105,11 @@ const start = async (options: StartOptions, cleanupSteps: (() => Promise<void>)[
   });
   cleanupSteps.push(world.stop);
   onStep('Running the first checks');
-  const { seedProbeMetric, runFirstChecks, watchCachesFirst } = await import('../world/first-checks.ts');
+  const {
+    seedProbeMetric,
+    runFirstChecks,
+    runFirstCacheWatch: watchCachesFirst,
+  } = await import('../world/first-checks.ts');
   await seedProbeMetric(world);
   await runFirstChecks(world);
   await watchCachesFirst(world);

@@ -1,5 +1,5 @@
 import { getRecordValues, isInZone, type RecordSet } from '../aws/services/route53/record-set.ts';
-import { characterStrings } from '../aws/services/route53/request.ts';
+import { parseCharacterStrings } from '../aws/services/route53/request.ts';
 import type { PublishedZone } from '../aws/services/route53/zone.ts';
 
 /** A record in a DNS response. Names have no trailing dot. `data` is an address, a name, TXT strings or an SOA. */
@@ -37,13 +37,13 @@ export interface Resolution {
 
 /** Returns the record sets for a name, or undefined if the name does not exist in the zone. */
 export const findRecordSets = (zone: PublishedZone, name: string): readonly RecordSet[] | undefined => {
-  const matching = zone.sets.filter(({ Name }) => Name === name);
-  if (matching.length > 0) return matching;
+  const matchingSets = zone.sets.filter(({ Name }) => Name === name);
+  if (matchingSets.length > 0) return matchingSets;
   return hasNode(zone, name) ? [] : undefined;
 };
 
 /** Finds the most specific zone for a name. A private zone takes precedence over a public zone with the same name. */
-export const zoneFor = (zones: readonly PublishedZone[], name: string): PublishedZone | undefined =>
+export const findZoneForName = (zones: readonly PublishedZone[], name: string): PublishedZone | undefined =>
   zones
     .filter((zone) => isInZone(name, zone.name))
     .sort((a, b) => b.name.length - a.name.length || Number(b.private) - Number(a.private))[0];
@@ -69,7 +69,7 @@ const toAnswer = (type: string, value: string, common: { name: string; ttl: numb
     case 'PTR':
       return { ...common, type, data: stripTrailingDot(value) };
     case 'TXT':
-      return { ...common, type, data: characterStrings(value) ?? [value] };
+      return { ...common, type, data: parseCharacterStrings(value) ?? [value] };
     case 'SOA':
       return { ...common, type, data: parseSoa(value.trim().split(/\s+/)) };
     default:

@@ -22,25 +22,29 @@ export interface Exchange {
  * Responds to one query packet. Returns undefined if the packet is not a query. A response that is too large for UDP is
  * marked as truncated, so that the client retries over TCP.
  */
-export const answerPacket = (
+export const handleDnsQuery = (
   query: Buffer,
-  { resolver, transport, note }: { resolver: Resolver; transport: 'udp' | 'tcp'; note?: (exchange: Exchange) => void },
+  {
+    resolver,
+    transport,
+    note: recordExchange,
+  }: { resolver: Resolver; transport: 'udp' | 'tcp'; note?: (exchange: Exchange) => void },
 ): Buffer | undefined => {
   const request = decodeQuery(query);
   if (!request) return undefined;
   const [question] = request.questions ?? [];
-  if ((request.flags ?? 0) & OPCODE) return encode(reply(request, { rcode: 'NOTIMP' }));
-  if (!question || request.questions?.length !== 1) return encode(reply(request, { rcode: 'FORMERR' }));
-  if (question.class !== 'IN' && question.class !== 'ANY') return encode(reply(request, { rcode: 'REFUSED' }));
+  if ((request.flags ?? 0) & OPCODE) return encode(buildReply(request, { rcode: 'NOTIMP' }));
+  if (!question || request.questions?.length !== 1) return encode(buildReply(request, { rcode: 'FORMERR' }));
+  if (question.class !== 'IN' && question.class !== 'ANY') return encode(buildReply(request, { rcode: 'REFUSED' }));
 
   const resolution = resolver.resolve(question.name, question.type);
-  note?.({ name: question.name, type: question.type, resolution });
-  const fullResponse = encode(reply(request, resolution));
-  if (transport === 'tcp' || fullResponse.length <= udpLimit(request)) return fullResponse;
-  return encode(reply(request, { rcode: resolution.rcode, flags: TRUNCATED }));
+  recordExchange?.({ name: question.name, type: question.type, resolution });
+  const fullResponse = encode(buildReply(request, resolution));
+  if (transport === 'tcp' || fullResponse.length <= getUdpLimit(request)) return fullResponse;
+  return encode(buildReply(request, { rcode: resolution.rcode, flags: TRUNCATED }));
 };
 
-const reply = (
+const buildReply = (
   request: DecodedPacket,
   answer: {
     rcode: keyof typeof RCODES;
@@ -76,7 +80,7 @@ const decodeQuery = (query: Buffer): DecodedPacket | undefined => {
   }
 };
 
-const udpLimit = (request: DecodedPacket): number => {
+const getUdpLimit = (request: DecodedPacket): number => {
   const opt = request.additionals?.find((record) => record.type === 'OPT');
   return opt?.type === 'OPT' ? Math.max(UDP_BYTES, opt.udpPayloadSize) : UDP_BYTES;
 };

@@ -1,6 +1,13 @@
 import { normaliseName } from '../aws/services/route53/record-set.ts';
 import type { PublishedZone } from '../aws/services/route53/zone.ts';
-import { type DnsAnswer, findRecordSets, type Resolution, stripTrailingDot, toAnswers, zoneFor } from './answer.ts';
+import {
+  type DnsAnswer,
+  findRecordSets,
+  findZoneForName,
+  type Resolution,
+  stripTrailingDot,
+  toAnswers,
+} from './answer.ts';
 
 export interface ResolverDependencies {
   /** The propagated zones, from `route53.published`. */
@@ -27,19 +34,19 @@ const MAX_CNAME_HOPS = 8;
  * they are unaffected by an outage in us-east-1.
  */
 export const createResolver = ({ zones, names }: ResolverDependencies): Resolver => {
-  const step = (name: string, type: string): Resolution => {
-    if (name.endsWith(`.${ELASTICACHE}`)) return endpointAnswer(names(), name, type);
-    const zone = zoneFor(zones(), name);
-    return zone ? zoneAnswer(zone, name, type) : refused;
+  const resolveOnce = (name: string, type: string): Resolution => {
+    if (name.endsWith(`.${ELASTICACHE}`)) return resolveEndpoint(names(), name, type);
+    const zone = findZoneForName(zones(), name);
+    return zone ? resolveInZone(zone, name, type) : refusedResolution;
   };
   return {
     resolve: (queryName, type) => {
       const answers: DnsAnswer[] = [];
       let name = normaliseName(queryName);
       for (let hops = 0; hops < MAX_CNAME_HOPS; hops += 1) {
-        const { rcode, answers: found, authorities } = step(name, type);
-        answers.push(...found);
-        const [cname] = found;
+        const { rcode, answers: records, authorities } = resolveOnce(name, type);
+        answers.push(...records);
+        const [cname] = records;
         if (cname?.type !== 'CNAME' || type === 'CNAME' || type === 'ANY')
           // If a CNAME chain leaves this server's zones, the response ends there and the client must resolve the rest.
           return { rcode: rcode === 'REFUSED' && answers.length > 0 ? 'NOERROR' : rcode, answers, authorities };
@@ -50,9 +57,9 @@ export const createResolver = ({ zones, names }: ResolverDependencies): Resolver
   };
 };
 
-const refused: Resolution = { rcode: 'REFUSED', answers: [], authorities: [] };
+const refusedResolution: Resolution = { rcode: 'REFUSED', answers: [], authorities: [] };
 
-const endpointAnswer = (names: ReadonlyMap<string, string>, name: string, type: string): Resolution => {
+const resolveEndpoint = (names: ReadonlyMap<string, string>, name: string, type: string): Resolution => {
   const address = names.get(stripTrailingDot(name));
   if (address === undefined) return { rcode: 'NXDOMAIN', answers: [], authorities: [elasticacheSoa] };
   if (type !== 'A' && type !== 'ANY') return { rcode: 'NOERROR', answers: [], authorities: [elasticacheSoa] };
@@ -60,7 +67,7 @@ const endpointAnswer = (names: ReadonlyMap<string, string>, name: string, type: 
   return { rcode: 'NOERROR', answers: [answer], authorities: [] };
 };
 
-const zoneAnswer = (zone: PublishedZone, name: string, type: string): Resolution => {
+const resolveInZone = (zone: PublishedZone, name: string, type: string): Resolution => {
   const sets = findRecordSets(zone, name);
   const soa = zone.sets.filter(({ Name, Type }) => Type === 'SOA' && Name === zone.name);
   const authorities = soa.flatMap((set) => toAnswers(set, stripTrailingDot(zone.name)));
@@ -68,7 +75,7 @@ const zoneAnswer = (zone: PublishedZone, name: string, type: string): Resolution
   const byType = Map.groupBy(sets, (set) => set.Type);
   const requestedTypes = type === 'ANY' ? [...byType.keys()] : [byType.has('CNAME') ? 'CNAME' : type];
   const answers = [...byType]
-    .filter(([each]) => requestedTypes.includes(each))
+    .filter(([recordType]) => requestedTypes.includes(recordType))
     // If there are several weighted sets, the first one is returned. Alias records are not resolved.
     .flatMap(([, [first]]) => (first ? toAnswers(first, stripTrailingDot(name)) : []));
   return { rcode: 'NOERROR', answers, authorities: answers.length > 0 ? [] : authorities };

@@ -9,14 +9,14 @@ import {
   noLateWrites,
   ttlsPreserved,
 } from './checks/clients.ts';
-import { proxyFollowed, proxyLostNothing, proxyRead } from './checks/proxy.ts';
+import { proxyFollowedPrimary, proxyLostNoWrites, proxyServedReads } from './checks/proxy.ts';
 import {
-  oldPrimaryNeverPublishesItself,
+  dnsRecordMatches,
+  oldPrimaryNotRepublished,
   oldPrimaryRejoined,
-  parametersAgree,
-  recordAgrees,
+  parametersMatch,
 } from './checks/publication.ts';
-import { gameDayPassed, nothingLost, switchoverWasPaged } from './checks/switchover.ts';
+import { gameDayPassed, noWritesLost, switchoverWasPaged } from './checks/switchover.ts';
 import {
   executionsEnded,
   failoverWasPaged,
@@ -26,24 +26,24 @@ import {
   standbyPromoted,
 } from './checks/workflow.ts';
 import type { Check, Observation } from './observation.ts';
-import type { DrillKind } from './scene.ts';
+import type { DrillKind } from './select-scenario.ts';
 
 const noGuaranteeViolated: Check = {
   name: 'no-promise-broken',
   title: () => `no guarantee in docs/safety.md was violated (${checkers.length} checkers)`,
-  violations: ({ broken }) => broken.map(describeViolation),
+  violations: ({ broken: violations }) => violations.map(describeViolation),
 };
 
 const commonChecks: readonly Check[] = [
   promotedOnce,
   standbyPromoted,
-  parametersAgree,
-  recordAgrees,
+  parametersMatch,
+  dnsRecordMatches,
   clientsRecovered,
   noLateWrites,
   ttlsPreserved,
   oldPrimaryRejoined,
-  oldPrimaryNeverPublishesItself,
+  oldPrimaryNotRepublished,
   executionsEnded,
   functionsHealthy,
   noGuaranteeViolated,
@@ -59,8 +59,8 @@ export const checks: readonly Check[] = [
 
 const checksByKind: Readonly<Record<DrillKind, readonly Check[]>> = {
   loss: checks,
-  switchover: [nothingLost, switchoverWasPaged, ...commonChecks],
-  'game-day': [gameDayPassed, nothingLost, executionsEnded, functionsHealthy, noGuaranteeViolated],
+  switchover: [noWritesLost, switchoverWasPaged, ...commonChecks],
+  'game-day': [gameDayPassed, noWritesLost, executionsEnded, functionsHealthy, noGuaranteeViolated],
 };
 
 /** The result of one check. `held` means that the check passed. */
@@ -80,16 +80,16 @@ export const runDrillChecks = (observation: Observation): readonly DrillCheckRes
   const results = [
     ...(scene.losesRoute53 ? [dnsTakeoverWorked] : []),
     ...checksByKind[scene.kind],
-    ...(scene.proxy ? [proxyFollowed, proxyLostNothing] : []),
+    ...(scene.proxy ? [proxyFollowedPrimary, proxyLostNoWrites] : []),
     // The primary keeps responding during a planned move, so the proxy never falls back to a replica.
-    ...(scene.staleReads && scene.kind === 'loss' ? [proxyRead] : []),
+    ...(scene.staleReads && scene.kind === 'loss' ? [proxyServedReads] : []),
   ].map(({ name, title, violations }) => {
-    const found = violations(observation);
+    const messages = violations(observation);
     return {
       check: name,
       title: title(observation),
-      held: found.length === 0,
-      violations: found.slice(0, MAX_VIOLATIONS),
+      held: messages.length === 0,
+      violations: messages.slice(0, MAX_VIOLATIONS),
     };
   });
   return [...results, ...(application ? evaluateApplication(application, getDurabilityCutoff(observation)) : [])];

@@ -1,9 +1,9 @@
 import { drillProgram } from '../../cli/programs.ts';
 import { columns, indented, type Line } from '../../cli/text.ts';
 import { Kind } from '../../functions/contract/backups.ts';
-import { parse, UsageError, wholeNumber } from '../commands/command-line.ts';
+import { parseCommandLine, parseWholeNumber, UsageError } from '../commands/command-line.ts';
 import type { ConfigFlags } from '../commands/simulated-config.ts';
-import type { DrillKind } from './scene.ts';
+import type { DrillKind } from './select-scenario.ts';
 
 export interface Flags extends ConfigFlags {
   readonly help: boolean;
@@ -91,9 +91,11 @@ interface DrillKindFlags {
 }
 
 const parseDrillKind = (values: DrillKindFlags): DrillKind => {
-  const given = (['switchover', 'game-day', 'restore'] as const).filter((kind) => values[kind]);
-  if (given.length > 1)
-    throw new UsageError(`${given.map((kind) => `--${kind}`).join(' and ')} are different drills: specify only one`);
+  const specifiedFlags = (['switchover', 'game-day', 'restore'] as const).filter((kind) => values[kind]);
+  if (specifiedFlags.length > 1)
+    throw new UsageError(
+      `${specifiedFlags.map((kind) => `--${kind}`).join(' and ')} are different drills: specify only one`,
+    );
   if (values.switchover) return 'switchover';
   return values['game-day'] ? 'game-day' : 'loss';
 };
@@ -135,8 +137,8 @@ const parseProxyFlags = ({
   'stale-reads': staleReads,
   restore,
 }: ProxyFlags): Pick<Flags, 'proxy' | 'staleReads'> => {
-  const given = [proxy && '--proxy', staleReads && '--stale-reads'].filter(Boolean).join(' and ');
-  if (given && restore) throw new UsageError(`a proxy does not follow a restore: remove ${given}`);
+  const specifiedFlags = [proxy && '--proxy', staleReads && '--stale-reads'].filter(Boolean).join(' and ');
+  if (specifiedFlags && restore) throw new UsageError(`a proxy does not follow a restore: remove ${specifiedFlags}`);
   if (staleReads && !proxy) throw new UsageError('--stale-reads is a proxy setting: add --proxy');
   return { ...(proxy && { proxy }), ...(staleReads && { staleReads }) };
 };
@@ -171,19 +173,19 @@ const options = {
 
 /** Parses the command line. Throws `UsageError`. */
 export const readFlags = (args: readonly string[]): Flags => {
-  const { values } = parse({ args: [...args], options }, `${drillProgram} --help`);
+  const { values } = parseCommandLine({ args: [...args], options }, `${drillProgram} --help`);
   if (values.test && !values.restore) throw new UsageError('--test tests a restore: add --restore');
   if (values.outage && !values['game-day']) throw new UsageError('--outage is a kind of game day: add --game-day');
   if (values.restart && values.test) throw new UsageError('a restore test does not restart services: remove --restart');
   if (values.exported !== undefined && values.restart)
     throw new UsageError('--restart cannot add a service to an export: list ecsServices in the configuration');
   const parsePort = (flag: 'port' | 'redis-port' | 'dns-port'): number | undefined =>
-    wholeNumber(`--${flag}`, values[flag], { least: 1, most: 65_535 });
+    parseWholeNumber(`--${flag}`, values[flag], { least: 1, most: 65_535 });
   const [port, redisPort, dnsPort] = [parsePort('port'), parsePort('redis-port'), parsePort('dns-port')];
   const cacheKind = parseCacheKind(values);
   // Pipelines cannot span shards, so each key takes longer in cluster mode.
   const defaultKeys = values['cluster-mode'] || cacheKind === 'serverless' ? 100_000 : 1_000_000;
-  const timeout = wholeNumber('--timeout', values.timeout, { least: 30, most: 3600 });
+  const timeout = parseWholeNumber('--timeout', values.timeout, { least: 30, most: 3600 });
   return {
     help: values.help ?? false,
     json: values.json ?? false,
@@ -201,8 +203,8 @@ export const readFlags = (args: readonly string[]): Flags => {
     restore: values.restore ?? false,
     ...(values.outage && { outage: true }),
     ...(values.test && { test: true }),
-    keys: wholeNumber('--keys', values.keys, { least: 10, most: 10_000_000 }) ?? defaultKeys,
-    seed: wholeNumber('--seed', values.seed, { least: 0, most: 4_294_967_295 }) ?? 1,
+    keys: parseWholeNumber('--keys', values.keys, { least: 10, most: 10_000_000 }) ?? defaultKeys,
+    seed: parseWholeNumber('--seed', values.seed, { least: 0, most: 4_294_967_295 }) ?? 1,
     ...(timeout && { timeoutMs: timeout * 1000 }),
     ports: { ...(port && { port }), ...(redisPort && { redisPort }), ...(dnsPort && { dnsPort }) },
   };
@@ -212,7 +214,7 @@ export const readFlags = (args: readonly string[]): Flags => {
  * Returns the drill's time limit, excluding setup. Includes the policy's `persistence`, because no run acts before the
  * outage has lasted that long.
  */
-export const timeLimitMs = (
+export const getTimeLimitMs = (
   { timeoutMs, outage, restart }: Pick<Flags, 'timeoutMs' | 'outage'> & { readonly restart?: true | undefined },
   persistence = 0,
 ): number => timeoutMs ?? ((outage ? 480 : 180) + (restart ? 180 : 0) + persistence) * 1000;

@@ -12,21 +12,21 @@ interface Process {
 }
 
 /** Lists all descendants of a process, by default the current one. */
-export const descendants = (rootPid: number = process.pid): Process[] => {
-  const all = listProcesses();
+export const listDescendantProcesses = (rootPid: number = process.pid): Process[] => {
+  const processes = listProcesses();
   const listDescendants = (parent: number): Process[] =>
-    all.filter((each) => each.parent === parent).flatMap((each) => [each, ...listDescendants(each.pid)]);
+    processes.filter((child) => child.parent === parent).flatMap((child) => [child, ...listDescendants(child.pid)]);
   return listDescendants(rootPid);
 };
 
 /** Returns the RSS of a process and its descendants, in MB. Shared pages are counted once per process. */
-export const residentMb = (rootPid: number = process.pid): number => {
-  const all = [...listProcesses().filter(({ pid }) => pid === rootPid), ...descendants(rootPid)];
-  return Math.round(all.reduce((sum, { residentKb }) => sum + residentKb, 0) / 1024);
+export const getResidentMb = (rootPid: number = process.pid): number => {
+  const processes = [...listProcesses().filter(({ pid }) => pid === rootPid), ...listDescendantProcesses(rootPid)];
+  return Math.round(processes.reduce((sum, { residentKb }) => sum + residentKb, 0) / 1024);
 };
 
 /** Whether a process exists and is not a zombie. */
-export const isAlive = (pid: number): boolean => listProcesses().some((each) => each.pid === pid);
+export const isAlive = (pid: number): boolean => listProcesses().some((child) => child.pid === pid);
 
 /** Some containers do not have `ps`, and macOS does not have /proc. */
 const listProcesses = (): Process[] => (existsSync('/proc/self/status') ? listFromProc() : listWithPs());
@@ -44,10 +44,10 @@ const listFromProc = (): Process[] =>
     .filter((name) => /^\d+$/.test(name))
     .flatMap((name) => {
       const status = tryReadFile(`/proc/${name}/status`) ?? '';
-      const field = (label: string): string | undefined => new RegExp(`^${label}:\\s+(\\w+)`, 'm').exec(status)?.[1];
-      const [state, parent] = [field('State'), field('PPid')];
+      const getField = (label: string): string | undefined => new RegExp(`^${label}:\\s+(\\w+)`, 'm').exec(status)?.[1];
+      const [state, parent] = [getField('State'), getField('PPid')];
       if (state === undefined || state === 'Z' || parent === undefined) return [];
-      return [{ pid: Number(name), parent: Number(parent), residentKb: Number(field('VmRSS') ?? 0) }];
+      return [{ pid: Number(name), parent: Number(parent), residentKb: Number(getField('VmRSS') ?? 0) }];
     });
 
 const tryReadFile = (file: string): string | undefined => {
@@ -61,18 +61,18 @@ const tryReadFile = (file: string): string | undefined => {
 
 /** Returns the versions of this project, Node, the Redis server and the operating system. */
 export const getDrillVersions = async (world: World): Promise<DrillReport['versions']> => ({
-  project: projectVersion(),
+  project: getProjectVersion(),
   node: process.version,
-  redis: await serverVersion(world),
+  redis: await getServerVersion(world),
   os: `${platform()} ${release()} ${arch()}, ${availableParallelism()} processors`,
 });
 
-const projectVersion = (): string => {
+const getProjectVersion = (): string => {
   const { name, version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'));
   return `${name} ${version}`;
 };
 
-const serverVersion = async ({ redis }: World): Promise<string> => {
+const getServerVersion = async ({ redis }: World): Promise<string> => {
   const [servers] = redis.values();
   const [host] = servers?.names().values() ?? [];
   if (!servers || host === undefined) return 'none';
@@ -80,9 +80,9 @@ const serverVersion = async ({ redis }: World): Promise<string> => {
   client.on('error', () => {});
   try {
     const text = await client.info('server');
-    const field = (name: string): string | undefined => new RegExp(`^${name}:(.*?)\\r?$`, 'm').exec(text)?.[1];
-    const valkey = field('valkey_version');
-    return valkey === undefined ? `redis ${field('redis_version')}` : `valkey ${valkey}`;
+    const getField = (name: string): string | undefined => new RegExp(`^${name}:(.*?)\\r?$`, 'm').exec(text)?.[1];
+    const valkey = getField('valkey_version');
+    return valkey === undefined ? `redis ${getField('redis_version')}` : `valkey ${valkey}`;
   } catch {
     // The call may time out on a busy machine. The drill does not depend on the version.
     return 'unknown';

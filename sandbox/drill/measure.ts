@@ -14,20 +14,22 @@ export const measureClientOutage = (
   { name, writes, errors }: ObservedClient,
   { home, standby }: Observation['scene'],
 ): Outage => {
-  const backAt = writes.find(({ region }) => region === standby)?.at;
-  const last = writes.findLast(({ region, at }) => region === home && (backAt === undefined || at <= backAt))?.at;
-  const outageMs = last === undefined || backAt === undefined ? undefined : backAt - last;
-  return { client: name, acknowledged: writes.length, errors, outageMs, backAt };
+  const recoveredAt = writes.find(({ region }) => region === standby)?.at;
+  const lastOldWriteAt = writes.findLast(
+    ({ region, at }) => region === home && (recoveredAt === undefined || at <= recoveredAt),
+  )?.at;
+  const outageMs = lastOldWriteAt === undefined || recoveredAt === undefined ? undefined : recoveredAt - lastOldWriteAt;
+  return { client: name, acknowledged: writes.length, errors, outageMs, backAt: recoveredAt };
 };
 
 /**
  * Returns the longest gap between successful reads through the proxy, starting from the last read before the drill's
  * fault.
  */
-export const readOutageMs = ({ readsAt, clientsStoppedAt, milestones }: Observation): number | undefined => {
-  const { began = 0 } = milestones;
+export const getReadOutageMs = ({ readsAt, clientsStoppedAt, milestones }: Observation): number | undefined => {
+  const { began: startedAt = 0 } = milestones;
   const gaps = readsAt.map((from, index) => ({ from, to: readsAt[index + 1] ?? clientsStoppedAt }));
-  const lengths = gaps.filter(({ to }) => to >= began).map(({ from, to }) => to - from);
+  const lengths = gaps.filter(({ to }) => to >= startedAt).map(({ from, to }) => to - from);
   return lengths.length === 0 ? undefined : Math.max(...lengths);
 };
 
@@ -36,30 +38,31 @@ export const readOutageMs = ({ readsAt, clientsStoppedAt, milestones }: Observat
  * its writes until the next health check, and the client then waits for the key. A write therefore only counts if
  * further writes followed.
  */
-export const proxyClientBackAt = ({ defaultClient, milestones, scene }: Observation): number | undefined => {
+export const getProxyClientRecoveryTime = ({ defaultClient, milestones, scene }: Observation): number | undefined => {
   const { promotionWritable = Number.POSITIVE_INFINITY } = milestones;
-  const keptWriting = (from: number): boolean => defaultClient.some(({ at }) => at > from + 500 && at <= from + 1000);
-  return defaultClient.find(({ at }) => at >= promotionWritable && (!scene.staleReads || keptWriting(at)))?.at;
+  const hasContinuedWriting = (from: number): boolean =>
+    defaultClient.some(({ at }) => at > from + 500 && at <= from + 1000);
+  return defaultClient.find(({ at }) => at >= promotionWritable && (!scene.staleReads || hasContinuedWriting(at)))?.at;
 };
 
-const allWrites = ({ clients }: Observation): Write[] => clients.flatMap(({ writes }) => writes);
+const listAllWrites = ({ clients }: Observation): Write[] => clients.flatMap(({ writes }) => writes);
 
 /** Lists the acknowledged writes that are missing from the new primary. */
-export const lostWrites = (observation: Observation): Write[] =>
-  allWrites(observation).filter(({ key, value }) => observation.stored.get(key)?.value !== value);
+export const listLostWrites = (observation: Observation): Write[] =>
+  listAllWrites(observation).filter(({ key, value }) => observation.stored.get(key)?.value !== value);
 
 /** Lists the writes that the old primary acknowledged after the new primary became writable. */
-export const lateWrites = (observation: Observation): Write[] => {
+export const listLateWrites = (observation: Observation): Write[] => {
   const { scene, milestones } = observation;
   const { promotionWritable } = milestones;
   if (promotionWritable === undefined) return [];
-  return allWrites(observation).filter(({ region, at }) => region === scene.home && at > promotionWritable);
+  return listAllWrites(observation).filter(({ region, at }) => region === scene.home && at > promotionWritable);
 };
 
 /** Lists the writes from before the blackout that survived. */
-export const survivingWrites = (observation: Observation): Write[] => {
-  const { began } = observation.milestones;
-  return allWrites(observation).filter(
-    ({ key, at }) => began !== undefined && at < began && observation.stored.has(key),
+export const listSurvivingWrites = (observation: Observation): Write[] => {
+  const { began: startedAt } = observation.milestones;
+  return listAllWrites(observation).filter(
+    ({ key, at }) => startedAt !== undefined && at < startedAt && observation.stored.has(key),
   );
 };

@@ -2,7 +2,7 @@ import { getWorkflowName } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Entry } from '../history.ts';
 import { isRolloutCompletePage } from './application/history.ts';
-import type { DrillScene } from './scene.ts';
+import type { DrillScenario } from './select-scenario.ts';
 
 /**
  * The time of each failover or switchover step, in milliseconds since the epoch. Undefined if the step did not happen.
@@ -40,49 +40,49 @@ const isRequest = ({ kind, name, detail }: Entry): boolean =>
 
 const isPause = ({ kind, detail }: Entry): boolean => kind === 'function' && Object(detail?.pause).until > 0;
 
-export const raisesFlag = ({ kind, name, detail }: Entry, { datastore }: DrillScene): boolean =>
+export const isFlagRaisedEntry = ({ kind, name, detail }: Entry, { datastore }: DrillScenario): boolean =>
   kind === 'call' && name === 's3:PutObject' && detail?.outcome === 'OK' && Object(detail.input).Key === datastore;
 
-export const detectsFlag = ({ name, detail }: Entry, { datastore }: DrillScene): boolean =>
+export const isFlagDetectedEntry = ({ name, detail }: Entry, { datastore }: DrillScenario): boolean =>
   name === 'route53:HealthChanged' && detail?.path === `/${datastore}` && detail.isHealthy === false;
 
 /** Finds each milestone as the first matching entry after the preceding milestone. */
-export const findDrillMilestones = (entries: readonly Entry[], scene: DrillScene): Milestones => {
-  const { datastore, home, standby, parameter, kind: drill } = scene;
-  const isPlanned = drill !== 'loss';
-  const first = (after: number | undefined, matches: (entry: Entry) => boolean): number | undefined =>
+export const findDrillMilestones = (entries: readonly Entry[], scenario: DrillScenario): Milestones => {
+  const { datastore, home, standby, parameter, kind: drillKind } = scenario;
+  const isPlanned = drillKind !== 'loss';
+  const findFirstTime = (after: number | undefined, matches: (entry: Entry) => boolean): number | undefined =>
     after === undefined ? undefined : entries.find((entry) => entry.at >= after && matches(entry))?.at;
-  const effect = (name: string, region?: string) => (entry: Entry) =>
+  const isEffect = (name: string, region?: string) => (entry: Entry) =>
     entry.kind === 'effect' && entry.name === name && (region === undefined || entry.region === region);
-  const put = (region: string) => (entry: Entry) =>
-    effect('ssm:PutParameter', region)(entry) && entry.detail?.parameter === parameter;
-  const exitedState = (state: string) => (entry: Entry) =>
+  const isParameterWrite = (region: string) => (entry: Entry) =>
+    isEffect('ssm:PutParameter', region)(entry) && entry.detail?.parameter === parameter;
+  const isStateExit = (state: string) => (entry: Entry) =>
     entry.kind === 'state' && entry.region === standby && entry.name === state && entry.detail?.at === 'exited';
 
-  const isStart = scene.outage ? isPause : isRequest;
-  const began = first(0, (entry) => (isPlanned ? isStart(entry) : isBlackout(entry, home)));
-  const alarm = first(
-    began,
+  const isStart = scenario.outage ? isPause : isRequest;
+  const startedAt = findFirstTime(0, (entry) => (isPlanned ? isStart(entry) : isBlackout(entry, home)));
+  const alarm = findFirstTime(
+    startedAt,
     ({ kind, region, name, detail }) =>
       kind === 'alarm' && region === standby && name === names.primaryDownAlarm(datastore) && detail?.to === 'ALARM',
   );
-  const promotionCalled = first(began, effect('elasticache:promotion-accepted'));
-  const promoted = [effect('elasticache:writable'), effect('elasticache:promoted')].map((matches) =>
-    first(promotionCalled, matches),
+  const promotionCalled = findFirstTime(startedAt, isEffect('elasticache:promotion-accepted'));
+  const promotionTimes = [isEffect('elasticache:writable'), isEffect('elasticache:promoted')].map((matches) =>
+    findFirstTime(promotionCalled, matches),
   );
-  const recordChanged = first(promotionCalled, effect('route53:ChangeResourceRecordSets'));
-  const healed = first(
-    began,
+  const recordChanged = findFirstTime(promotionCalled, isEffect('route53:ChangeResourceRecordSets'));
+  const healedAt = findFirstTime(
+    startedAt,
     ({ kind, name, detail }) => kind === 'fault' && name === 'heal' && detail?.region === home,
   );
-  const verified = first(promotionCalled, exitedState('VerifyCutover'));
-  const rejoinFrom = isPlanned ? promotionCalled : healed;
-  const followed = first(rejoinFrom, put(home));
+  const verifiedAt = findFirstTime(promotionCalled, isStateExit('VerifyCutover'));
+  const rejoinFrom = isPlanned ? promotionCalled : healedAt;
+  const parameterCopiedAt = findFirstTime(rejoinFrom, isParameterWrite(home));
   return {
-    began,
+    began: startedAt,
     alarm,
-    executionStarted: first(
-      began,
+    executionStarted: findFirstTime(
+      startedAt,
       ({ kind, region, name, detail }) =>
         kind === 'execution' &&
         region === standby &&
@@ -90,21 +90,23 @@ export const findDrillMilestones = (entries: readonly Entry[], scene: DrillScene
         getWorkflowName(String(detail?.stateMachine)) === names.stateMachine,
     ),
     promotionCalled,
-    promotionWritable: promoted[0],
-    promotionVisible: promoted.reduce((a, b) => (a === undefined || b === undefined ? undefined : Math.max(a, b))),
-    parameterPublished: first(promotionCalled, put(standby)),
-    flagRaised: first(promotionCalled, (entry) => raisesFlag(entry, scene)),
-    flagSeen: first(promotionCalled, (entry) => detectsFlag(entry, scene)),
+    promotionWritable: promotionTimes[0],
+    promotionVisible: promotionTimes.reduce((a, b) =>
+      a === undefined || b === undefined ? undefined : Math.max(a, b),
+    ),
+    parameterPublished: findFirstTime(promotionCalled, isParameterWrite(standby)),
+    flagRaised: findFirstTime(promotionCalled, (entry) => isFlagRaisedEntry(entry, scenario)),
+    flagSeen: findFirstTime(promotionCalled, (entry) => isFlagDetectedEntry(entry, scenario)),
     recordChanged,
-    recordInSync: first(recordChanged, effect('route53:InSync')),
-    verified,
+    recordInSync: findFirstTime(recordChanged, isEffect('route53:InSync')),
+    verified: verifiedAt,
     // Only the run that promoted verifies the cutover. Another run may close before it does.
-    closed: first(verified, exitedState('CloseIncident')),
-    healed,
-    demoted: first(rejoinFrom, effect('elasticache:demoted', home)),
-    followed,
-    rejoinNotified: first(
-      followed,
+    closed: findFirstTime(verifiedAt, isStateExit('CloseIncident')),
+    healed: healedAt,
+    demoted: findFirstTime(rejoinFrom, isEffect('elasticache:demoted', home)),
+    followed: parameterCopiedAt,
+    rejoinNotified: findFirstTime(
+      parameterCopiedAt,
       (entry) => entry.kind === 'page' && entry.region === standby && !isRolloutCompletePage(entry),
     ),
   };

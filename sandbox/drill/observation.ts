@@ -1,10 +1,10 @@
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { Violation } from '../checkers.ts';
 import type { Entry } from '../history.ts';
-import type { ObservedApplication } from './application/observed.ts';
+import type { ObservedApplication } from './application/observation.ts';
 import type { SessionWrite } from './clients/session-client.ts';
 import type { Milestones } from './milestones.ts';
-import type { DrillScene } from './scene.ts';
+import type { DrillScenario } from './select-scenario.ts';
 
 /** An acknowledged write, and the Region whose server acknowledged it. */
 export interface Write extends SessionWrite {
@@ -29,7 +29,7 @@ export interface StoredKey {
 
 /** The input to the checks. */
 export interface Observation {
-  readonly scene: DrillScene;
+  readonly scene: DrillScenario;
   readonly entries: readonly Entry[];
   readonly milestones: Milestones;
   readonly clients: readonly ObservedClient[];

@@ -10,7 +10,7 @@ import type { SessionClient } from './clients/session-client.ts';
 import { findDrillMilestones } from './milestones.ts';
 import type { Observation, StoredKey } from './observation.ts';
 import { redisFailureError } from './redis-failure.ts';
-import type { DrillScene } from './scene.ts';
+import type { DrillScenario } from './select-scenario.ts';
 import { clientSettings } from './settings.ts';
 import { readStoredKeys } from './stored-keys.ts';
 
@@ -22,37 +22,41 @@ interface DrillClients {
 }
 
 /** Collects the input to the checks, after the clients have stopped. */
-export const observe = async (
+export const collectDrillObservation = async (
   world: World,
-  scene: DrillScene,
+  scenario: DrillScenario,
   { clients, defaultClient, clientsStoppedAt, application }: DrillClients,
 ): Promise<Observation> => {
-  const servers = getDrillServers(world, scene);
-  const published = readPublishedEndpoints(world, scene);
+  const servers = getDrillServers(world, scenario);
+  const published = readPublishedEndpoints(world, scenario);
   const findRegion = createRegionLookup(world, servers);
-  const observed = clients.map(({ name, acknowledged, errors }) => ({
+  const observedClients = clients.map(({ name, acknowledged, errors }) => ({
     name,
     errors,
     writes: acknowledged.map((write) => ({ ...write, region: findRegion(write.host) })),
   }));
-  const { primary, configuration = '' } = published[scene.standby] ?? {};
-  const writes = [...observed.flatMap((client) => client.writes), ...defaultClient.acknowledged];
+  const { primary, configuration = '' } = published[scenario.standby] ?? {};
+  const writes = [...observedClients.flatMap((client) => client.writes), ...defaultClient.acknowledged];
   const keys = [...writes.map(({ key }) => key), ...(application?.keys() ?? [])];
   const host = servers.names().get(primary ?? configuration);
-  const stored = await readKeysAt({ host, servers, keys, now: world.clock.now });
-  const milestones = findDrillMilestones(world.history.entries, scene);
+  const storedKeys = await readKeysAt({ host, servers, keys, now: world.clock.now });
+  const milestones = findDrillMilestones(world.history.entries, scenario);
   return {
-    scene,
+    scene: scenario,
     entries: [...world.history.entries],
     milestones,
-    clients: observed,
+    clients: observedClients,
     defaultClient: defaultClient.acknowledged,
     readsAt: defaultClient.readsAt,
     published,
-    record: await resolveDnsRecords(world, scene),
-    stored,
-    application: application?.observed({ from: scene.standby, leftAt: milestones.promotionWritable, stored }),
-    oldPrimaryLink: await oldPrimaryLink(world, scene),
+    record: await resolveDnsRecords(world, scenario),
+    stored: storedKeys,
+    application: application?.observed({
+      from: scenario.standby,
+      leftAt: milestones.promotionWritable,
+      stored: storedKeys,
+    }),
+    oldPrimaryLink: await getOldPrimaryLinkStatus(world, scenario),
     broken: checkAll(buildRunRecord(world)),
     timeToLiveMs: clientSettings.timeToLiveMs,
     clientsStoppedAt,
@@ -62,24 +66,24 @@ export const observe = async (
 /**
  * Returns the old primary's `master_link_status`, which is only `up` if it is `up` on the first node of every shard.
  */
-export const oldPrimaryLink = async (world: World, scene: DrillScene): Promise<string | undefined> => {
-  const planned = world.datastores.find(({ name }) => name === scene.datastore);
-  const first = new RegExp(`^${planned?.primary.id}(-\\d{4})?-001(-${scene.home})?$`);
-  const { nodes, replication } = getDrillServers(world, scene);
+export const getOldPrimaryLinkStatus = async (world: World, scenario: DrillScenario): Promise<string | undefined> => {
+  const plannedDatastore = world.datastores.find(({ name }) => name === scenario.datastore);
+  const firstNodePattern = new RegExp(`^${plannedDatastore?.primary.id}(-\\d{4})?-001(-${scenario.home})?$`);
+  const { nodes, replication } = getDrillServers(world, scenario);
   const links = await Promise.all(
-    nodes.filter((node) => first.test(node)).map((node) => replication(node, 'master_link_status')),
+    nodes.filter((node) => firstNodePattern.test(node)).map((node) => replication(node, 'master_link_status')),
   );
-  return links.reduce((all, link) => (all === 'up' ? link : all), links[0]);
+  return links.reduce((status, link) => (status === 'up' ? link : status), links[0]);
 };
 
 /** Reads each member Region's parameter. The value is undefined if it is missing or invalid. */
 export const readPublishedEndpoints = (
   { ssm }: { readonly ssm: Pick<World['ssm'], 'value'> },
-  { members, parameter }: Pick<DrillScene, 'members' | 'parameter'>,
+  { members, parameter }: Pick<DrillScenario, 'members' | 'parameter'>,
 ): Observation['published'] =>
-  Object.fromEntries(members.map((region) => [region, parse(ssm.value(region, parameter))]));
+  Object.fromEntries(members.map((region) => [region, parseEndpoint(ssm.value(region, parameter))]));
 
-const parse = (text = 'null'): PublishedEndpoint | undefined => {
+const parseEndpoint = (text = 'null'): PublishedEndpoint | undefined => {
   try {
     return PublishedEndpoint.safeParse(JSON.parse(text)).data;
   } catch {
@@ -87,7 +91,7 @@ const parse = (text = 'null'): PublishedEndpoint | undefined => {
   }
 };
 
-export const getDrillServers = ({ redis }: World, { datastore }: DrillScene): DatastoreServers => {
+export const getDrillServers = ({ redis }: World, { datastore }: DrillScenario): DatastoreServers => {
   const servers = redis.get(datastore);
   if (!servers) throw new RangeError(`the sandbox has no servers for ${datastore}`);
   return servers;
@@ -101,7 +105,10 @@ const createRegionLookup =
     return regions[Number(number) - 1];
   };
 
-const resolveDnsRecords = async (world: World, { record, epochRecord }: DrillScene): Promise<Observation['record']> => {
+const resolveDnsRecords = async (
+  world: World,
+  { record, epochRecord }: DrillScenario,
+): Promise<Observation['record']> => {
   const resolver = new Resolver({ timeout: 1000, tries: 2 });
   resolver.setServers([`${world.dns.host}:${world.dnsPort}`]);
   // A missing name is a valid result, which a check reports.

@@ -6,11 +6,11 @@ import { setTimeout as wait } from 'node:timers/promises';
  */
 export const pollUntil = async (
   condition: () => boolean | Promise<boolean>,
-  { isOver, everyMs = 100 }: { readonly isOver: () => boolean; readonly everyMs?: number },
+  { isOver: isTimedOut, everyMs = 100 }: { readonly isOver: () => boolean; readonly everyMs?: number },
 ): Promise<boolean> => {
   for (;;) {
     if (await condition()) return true;
-    if (isOver()) return false;
+    if (isTimedOut()) return false;
     await wait(everyMs);
   }
 };

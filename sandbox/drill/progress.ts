@@ -1,10 +1,10 @@
 import type { WriteStream } from 'node:tty';
-import { writeTo } from '../../cli/terminal.ts';
+import { createLineWriter } from '../../cli/terminal.ts';
 import { hang, type Line } from '../../cli/text.ts';
 import type { World } from '../world.ts';
 import type { SessionClient } from './clients/session-client.ts';
 import { findDrillMilestones } from './milestones.ts';
-import type { DrillScene } from './scene.ts';
+import type { DrillScenario } from './select-scenario.ts';
 import { createEntryFormatter } from './timeline.ts';
 
 /** The output for a drill's progress. */
@@ -20,10 +20,10 @@ export interface Screen {
 /** For `--json`. */
 export const silentScreen: Screen = { line: () => {}, status: () => {}, close: () => {} };
 
-export const screenFor = (out: WriteStream | NodeJS.WriteStream): Screen =>
-  out.isTTY ? terminalScreen(out) : { ...silentScreen, line: writeTo(out) };
+export const createScreen = (out: WriteStream | NodeJS.WriteStream): Screen =>
+  out.isTTY ? createTerminalScreen(out) : { ...silentScreen, line: createLineWriter(out) };
 
-const terminalScreen = (out: NodeJS.WriteStream): Screen => {
+const createTerminalScreen = (out: NodeJS.WriteStream): Screen => {
   let statusLines: readonly string[] = [];
   const clear = (): string => (statusLines.length > 0 ? `\u001b[${statusLines.length}F\u001b[0J` : '');
   const truncate = (text: string): string => text.slice(0, Math.max(20, (out.columns || 80) - 1));
@@ -31,13 +31,13 @@ const terminalScreen = (out: NodeJS.WriteStream): Screen => {
   return {
     line: (line) => {
       out.write(clear());
-      writeTo(out)(line);
+      createLineWriter(out)(line);
       out.write(draw());
     },
     status: (lines) => {
-      const before = clear();
+      const clearSequence = clear();
       statusLines = lines;
-      out.write(before + draw());
+      out.write(clearSequence + draw());
     },
     close: () => {
       out.write(clear());
@@ -51,16 +51,16 @@ const terminalScreen = (out: NodeJS.WriteStream): Screen => {
  */
 export class ProgressPrinter {
   readonly #screen: Screen;
-  readonly #scene: DrillScene;
+  readonly #scene: DrillScenario;
   readonly #startedAt: number;
   readonly #now: () => number;
   #beganAt: number | undefined;
   #phase = '';
   #cleanups: (() => void)[] = [];
 
-  constructor({ screen, scene, now }: { screen: Screen; scene: DrillScene; now: () => number }) {
+  constructor({ screen, scene: scenario, now }: { screen: Screen; scene: DrillScenario; now: () => number }) {
     this.#screen = screen;
-    this.#scene = scene;
+    this.#scene = scenario;
     this.#now = now;
     this.#startedAt = now();
   }
@@ -104,10 +104,10 @@ export class ProgressPrinter {
       const role = group?.members.find((member) => member.region === region)?.role ?? 'not a member';
       return `  ${region.padEnd(12)} ${world.network.isUnreachable(region) ? 'cut off' : 'up     '}  ${role}`;
     });
-    const writers = clients.map(({ name, acknowledged, errors, last }) => {
-      const at = last ? `, last at ${last.host}` : '';
-      return `  ${`${name} client`.padEnd(16)} ${String(acknowledged.length).padStart(5)} writes, ${errors} errors${at}`;
+    const clientLines = clients.map(({ name, acknowledged, errors, last }) => {
+      const lastHostSuffix = last ? `, last at ${last.host}` : '';
+      return `  ${`${name} client`.padEnd(16)} ${String(acknowledged.length).padStart(5)} writes, ${errors} errors${lastHostSuffix}`;
     });
-    return ['', `${this.#time()}  ${this.#phase}`, ...members, ...writers];
+    return ['', `${this.#time()}  ${this.#phase}`, ...members, ...clientLines];
   }
 }

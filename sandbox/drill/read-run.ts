@@ -8,7 +8,7 @@ import type { Observation } from './observation.ts';
 export const readRun = async (world: World, { entries, scene }: Observation): Promise<Source | undefined> => {
   const finalState = scene.kind === 'game-day' ? 'JudgeGameDay' : 'VerifyCutover';
   const run = entries.find(({ kind, name }) => kind === 'state' && name === finalState)?.detail?.execution;
-  const subject = {
+  const target = {
     connect: world.client,
     deployment: world.config,
     datastore: scene.datastore,
@@ -16,7 +16,7 @@ export const readRun = async (world: World, { entries, scene }: Observation): Pr
     ecsServices: world.config.datastores[scene.datastore]?.ecsServices,
   };
   try {
-    return await readSource(subject, { now: world.clock.now(), ...(typeof run === 'string' && { run }) });
+    return await readSource(target, { now: world.clock.now(), ...(typeof run === 'string' && { run }) });
   } catch (error) {
     if (error instanceof UnknownRun) return undefined;
     throw error;

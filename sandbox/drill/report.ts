@@ -1,18 +1,18 @@
 import * as z from 'zod';
 import { drillProgram } from '../../cli/programs.ts';
-import { shellWord } from '../../cli/text.ts';
+import { shellQuote } from '../../cli/text.ts';
 import { Report } from '../../report/contract.ts';
 import type { ConfigFlags } from '../commands/simulated-config.ts';
-import { ApplicationReport, summariseApplication } from './application/observed.ts';
+import { ApplicationReport, summariseApplication } from './application/observation.ts';
 import { getFailoverOutput } from './checks/clients.ts';
 import type { DrillCheckResult } from './checks.ts';
 import {
-  lateWrites,
-  lostWrites,
+  getProxyClientRecoveryTime,
+  getReadOutageMs,
+  listLateWrites,
+  listLostWrites,
+  listSurvivingWrites,
   measureClientOutage,
-  proxyClientBackAt,
-  readOutageMs,
-  survivingWrites,
 } from './measure.ts';
 import type { Observation } from './observation.ts';
 import { listDrillDelays } from './settings.ts';
@@ -114,11 +114,11 @@ export const buildDrillReport = (
   results: readonly DrillCheckResult[],
   metadata: RunMetadata,
 ): DrillReport => {
-  const { startedAt, setUpMs, endedAt, seed, versions, arranged, peakMemoryMb } = metadata;
+  const { startedAt, setUpMs, endedAt, seed, versions, arranged: deviations, peakMemoryMb } = metadata;
   const { scene, clients } = observation;
   return {
     version: 1,
-    held: results.every(({ held }) => held),
+    held: results.every(({ held: passed }) => passed),
     startedAt: new Date(startedAt).toISOString(),
     durationMs: endedAt - startedAt,
     setUpMs,
@@ -136,7 +136,7 @@ export const buildDrillReport = (
       persistenceSeconds: scene.persistenceSeconds,
     },
     simulated: [...listDrillDelays(observation)],
-    arranged: [...arranged],
+    arranged: [...deviations],
     timeline: buildTimeline(observation),
     clients: clients.map((client) => {
       const { client: name, acknowledged, errors, outageMs = null } = measureClientOutage(client, scene);
@@ -144,10 +144,10 @@ export const buildDrillReport = (
     }),
     writes: {
       acknowledged: clients.reduce((sum, { writes }) => sum + writes.length, 0),
-      lost: lostWrites(observation).length,
+      lost: listLostWrites(observation).length,
       lossBoundMs: getFailoverOutput(observation).rpoBoundMs ?? null,
-      acknowledgedByOldPrimaryAfterSwitch: lateWrites(observation).length,
-      timesToLiveCompared: survivingWrites(observation).length,
+      acknowledgedByOldPrimaryAfterSwitch: listLateWrites(observation).length,
+      timesToLiveCompared: listSurvivingWrites(observation).length,
     },
     defaultClient: {
       acknowledged: observation.defaultClient.length,
@@ -162,7 +162,7 @@ export const buildDrillReport = (
 
 const summariseProxy = (observation: Observation): DrillReport['proxy'] => ({
   staleReads: observation.scene.staleReads ?? false,
-  readOutageMs: readOutageMs(observation) ?? null,
+  readOutageMs: getReadOutageMs(observation) ?? null,
 });
 
 const formatCommand = (scene: Observation['scene'], flags: RunMetadata): string =>
@@ -177,8 +177,8 @@ const formatCommand = (scene: Observation['scene'], flags: RunMetadata): string 
     scene.proxy && '--proxy',
     scene.staleReads && '--stale-reads',
     flags.deployment && `--deployment ${flags.deployment}`,
-    flags.config && `--config ${shellWord(flags.config)}`,
-    flags.exported && `--exported ${shellWord(flags.exported)}`,
+    flags.config && `--config ${shellQuote(flags.config)}`,
+    flags.exported && `--exported ${shellQuote(flags.exported)}`,
     `--seed ${flags.seed}`,
   ]
     .filter(Boolean)
@@ -207,8 +207,8 @@ const milestoneNames: Readonly<Record<keyof Observation['milestones'], string>> 
 
 const buildTimeline = (observation: Observation): DrillReport['timeline'] => {
   const { milestones, clients, scene } = observation;
-  const { began } = milestones;
-  if (began === undefined) return [];
+  const { began: startedAt } = milestones;
+  if (startedAt === undefined) return [];
   const labels = {
     ...milestoneNames,
     ...(scene.kind !== 'loss' && { began: 'switchover requested', rejoinNotified: 'people read that it moved' }),
@@ -220,10 +220,10 @@ const buildTimeline = (observation: Observation): DrillReport['timeline'] => {
       milestone: `${client.name} client back`,
       at: measureClientOutage(client, scene).backAt,
     })),
-    { milestone: 'proxy client back', at: scene.proxy && proxyClientBackAt(observation) },
+    { milestone: 'proxy client back', at: scene.proxy && getProxyClientRecoveryTime(observation) },
   ];
   return events
     .filter((event): event is { milestone: string; at: number } => typeof event.at === 'number')
-    .map(({ milestone, at }) => ({ milestone, afterBlackoutMs: at - began }))
+    .map(({ milestone, at }) => ({ milestone, afterBlackoutMs: at - startedAt }))
     .sort((a, b) => a.afterBlackoutMs - b.afterBlackoutMs);
 };

@@ -1,4 +1,4 @@
-import { findProxyBlocker, proxyClusterModeMessage } from '../../cli/proxy/unsupported.ts';
+import { findProxyBlocker, formatProxyClusterModeMessage } from '../../cli/proxy/unsupported.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { buildReport } from '../../report/main.ts';
 import { withService } from '../application/plan.ts';
@@ -9,17 +9,17 @@ import { DrillApplication } from './application/drill-application.ts';
 import { type DrillCheckResult, runDrillChecks } from './checks.ts';
 import { startDrillProxy } from './clients/proxy.ts';
 import { startClients } from './clients/start-clients.ts';
-import { type Flags, timeLimitMs } from './flags.ts';
-import { descendants, getDrillVersions, isAlive, residentMb } from './machine.ts';
+import { type Flags, getTimeLimitMs } from './flags.ts';
+import { getDrillVersions, getResidentMb, isAlive, listDescendantProcesses } from './machine.ts';
 import type { Observation } from './observation.ts';
-import { observe } from './observe.ts';
-import { buildDrillObservations } from './observed.ts';
+import { collectDrillObservation } from './observe.ts';
 import { pollUntil } from './poll-until.ts';
 import { ProgressPrinter, type Screen } from './progress.ts';
 import { readRun } from './read-run.ts';
-import { type DrillReport, buildDrillReport as drillReportOf } from './report.ts';
+import { buildDrillReport, type DrillReport } from './report.ts';
+import { buildDrillObservations } from './report-observations.ts';
 import { listDeviationsFromAws, runDrillScenario } from './scenarios.ts';
-import { type DrillScene, selectDrillScene } from './scene.ts';
+import { type DrillScenario, selectDrillScenario } from './select-scenario.ts';
 import { drillDelays } from './settings.ts';
 
 interface DrillOptions {
@@ -58,37 +58,37 @@ interface DrillResult {
 /**
  * Runs a complete drill. The world is stopped before this resolves, unless `keep` is set, and always before it rejects.
  */
-export const runDrill = async (requested: DrillOptions): Promise<DrillResult> => {
-  const options = requested.flags.restart ? withApplication(requested) : requested;
+export const runDrill = async (requestedOptions: DrillOptions): Promise<DrillResult> => {
+  const options = requestedOptions.flags.restart ? withApplication(requestedOptions) : requestedOptions;
   const { flags, screen, now, onWorld } = options;
   const startedAt = now();
-  const scene = prepareScene(options);
+  const scenario = prepareScenario(options);
   screen.status(['Setting up the templates, the Redis servers and the simulated AWS']);
   const world = await startDrillWorld(options);
   onWorld(world);
   const setUpMs = now() - startedAt;
-  const memory = watchMemory();
+  const memoryMonitor = watchMemory();
   try {
     const versions = await getDrillVersions(world);
-    const observation = await runAndObserve(options, { world, scene });
+    const observation = await runAndObserve(options, { world, scene: scenario });
     const source = await readRun(world, observation);
-    const verdicts = [...runDrillChecks(observation), ...(flags.keep ? [] : [await stopAll(world)])];
-    const peakMemoryMb = memory.stop();
-    const arranged = listDeviationsFromAws(scene);
+    const checkResults = [...runDrillChecks(observation), ...(flags.keep ? [] : [await stopAll(world)])];
+    const peakMemoryMb = memoryMonitor.stop();
+    const deviations = listDeviationsFromAws(scenario);
     const incident =
       source &&
       buildReport({
         ...source,
         endpoint: world.endpoint,
-        observed: buildDrillObservations(observation, { verdicts, arranged }),
+        observed: buildDrillObservations(observation, { verdicts: checkResults, arranged: deviations }),
       });
-    const report = drillReportOf(observation, verdicts, {
+    const report = buildDrillReport(observation, checkResults, {
       ...flags,
       startedAt,
       setUpMs,
       endedAt: now(),
       versions,
-      arranged,
+      arranged: deviations,
       peakMemoryMb,
     });
     return { report: { ...report, ...(incident && { incident: incident.json }) }, html: incident?.html };
@@ -96,29 +96,29 @@ export const runDrill = async (requested: DrillOptions): Promise<DrillResult> =>
     await world.stop();
     throw error;
   } finally {
-    memory.stop();
+    memoryMonitor.stop();
     screen.close();
   }
 };
 
 const withApplication = (options: DrillOptions): DrillOptions => {
   const { config, flags } = options;
-  return { ...options, config: withService(config, selectDrillScene(config, flags.kind, flags.outage).datastore) };
+  return { ...options, config: withService(config, selectDrillScenario(config, flags.kind, flags.outage).datastore) };
 };
 
 /** Throws `SandboxError` if the flags require something that the configuration or this machine does not have. */
-const prepareScene = ({ config, flags }: DrillOptions): DrillScene => {
-  const scene = {
-    ...selectDrillScene(config, flags.kind, flags.outage),
+const prepareScenario = ({ config, flags }: DrillOptions): DrillScenario => {
+  const scenario = {
+    ...selectDrillScenario(config, flags.kind, flags.outage),
     ...(flags.route53Up && { losesRoute53: false }),
   };
-  if (!flags.proxy) return scene;
-  const problem = scene.clusterMode
-    ? proxyClusterModeMessage(scene.datastore)
-    : findProxyBlocker(config, scene.datastore);
+  if (!flags.proxy) return scenario;
+  const problem = scenario.clusterMode
+    ? formatProxyClusterModeMessage(scenario.datastore)
+    : findProxyBlocker(config, scenario.datastore);
   if (problem) throw new SandboxError(problem);
   requireHaproxy();
-  return { ...scene, proxy: true, ...(flags.staleReads && { staleReads: true }) };
+  return { ...scenario, proxy: true, ...(flags.staleReads && { staleReads: true }) };
 };
 
 /** Schedules and alarms run as they do in AWS, but the simulated delays are shorter. */
@@ -138,21 +138,24 @@ const startDrillWorld = async ({ config, written, flags }: DrillOptions): Promis
 
 const runAndObserve = async (
   { config, flags, screen, now }: DrillOptions,
-  { world, scene }: { world: World; scene: DrillScene },
+  { world, scene: scenario }: { world: World; scene: DrillScenario },
 ): Promise<Observation> => {
-  const progress = new ProgressPrinter({ screen, scene, now });
-  const proxy = scene.proxy && (await startDrillProxy(world, scene));
-  const clients = startClients(world, { ...scene, proxyPort: proxy?.port }, seededRandom(flags.seed));
-  const application = scene.application && new DrillApplication(world, scene.datastore);
+  const progress = new ProgressPrinter({ screen, scene: scenario, now });
+  const proxy = scenario.proxy && (await startDrillProxy(world, scenario));
+  const clients = startClients(world, { ...scenario, proxyPort: proxy?.port }, seededRandom(flags.seed));
+  const application = scenario.application && new DrillApplication(world, scenario.datastore);
   // On a slow machine, setup can take as long as the failover itself, so the time limit starts here.
   const deadline =
     now() +
-    timeLimitMs({ ...flags, restart: scene.application }, config.datastores[scene.datastore]?.policy.persistence);
+    getTimeLimitMs(
+      { ...flags, restart: scenario.application },
+      config.datastores[scenario.datastore]?.policy.persistence,
+    );
   progress.follow(world, clients.all);
   try {
     await runDrillScenario({
       world,
-      scene,
+      scene: scenario,
       show: progress,
       clients: clients.all,
       application,
@@ -161,7 +164,7 @@ const runAndObserve = async (
     const clientsStoppedAt = now();
     await Promise.all([clients.stop(), application?.stop()]);
     progress.phase('Checking the result');
-    return await observe(world, scene, {
+    return await collectDrillObservation(world, scenario, {
       clients: clients.all,
       defaultClient: clients.defaultClient,
       clientsStoppedAt,
@@ -176,29 +179,29 @@ const runAndObserve = async (
 
 /** Stops the world and checks that all of its processes have exited. */
 const stopAll = async (world: World): Promise<DrillCheckResult> => {
-  const pids = descendants().map(({ pid }) => pid);
+  const pids = listDescendantProcesses().map(({ pid }) => pid);
   await world.stop();
   const deadline = performance.now() + 5_000;
   await pollUntil(() => !pids.some(isAlive), { isOver: () => performance.now() > deadline });
-  const remaining = pids.filter(isAlive);
-  const violations = remaining.map((pid) => `process ${pid} is still running`);
+  const remainingPids = pids.filter(isAlive);
+  const violations = remainingPids.map((pid) => `process ${pid} is still running`);
   return {
     check: 'nothing-left',
     title: `all ${pids.length} sandbox processes have exited`,
-    held: remaining.length === 0,
+    held: remainingPids.length === 0,
     violations,
   };
 };
 
 const watchMemory = (): { stop: () => number } => {
-  let peak = residentMb();
+  let peakMb = getResidentMb();
   const timer = setInterval(() => {
-    peak = Math.max(peak, residentMb());
+    peakMb = Math.max(peakMb, getResidentMb());
   }, 1000);
   return {
     stop: () => {
       clearInterval(timer);
-      return peak;
+      return peakMb;
     },
   };
 };

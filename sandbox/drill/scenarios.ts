@@ -4,20 +4,20 @@ import { rehearsalKeys } from '../../functions/contract/game-day-setup.ts';
 import { names } from '../../functions/contract/names.ts';
 import { route53Region } from '../../functions/contract/takeover.ts';
 import type { Entry } from '../history.ts';
-import { findDeployed } from '../world/administrator.ts';
+import { findDeployedResource } from '../world/administrator.ts';
 import { hasSeenHeartbeat } from '../world/first-checks.ts';
 import type { World } from '../world.ts';
 import { type DrillApplication, earlyRestartNote } from './application/drill-application.ts';
 import type { SessionClient } from './clients/session-client.ts';
 import { findDrillMilestones } from './milestones.ts';
-import { oldPrimaryLink, readPublishedEndpoints } from './observe.ts';
+import { getOldPrimaryLinkStatus, readPublishedEndpoints } from './observe.ts';
 import { pollUntil } from './poll-until.ts';
 import type { ProgressPrinter } from './progress.ts';
-import type { DrillKind, DrillScene } from './scene.ts';
+import type { DrillKind, DrillScenario } from './select-scenario.ts';
 
 interface DrillContext {
   readonly world: World;
-  readonly scene: DrillScene;
+  readonly scene: DrillScenario;
   readonly clients: readonly SessionClient[];
   readonly application?: DrillApplication | undefined;
   readonly show: ProgressPrinter;
@@ -25,12 +25,12 @@ interface DrillContext {
 }
 
 /** Lists the ways in which the drill deviates from AWS, for its report. */
-export const listDeviationsFromAws = (scene: DrillScene): readonly string[] => [
+export const listDeviationsFromAws = (scene: DrillScenario): readonly string[] => [
   ...listScenarioDeviations(scene),
   ...(scene.application ? [earlyRestartNote] : []),
 ];
 
-const listScenarioDeviations = ({ home, losesRoute53, kind, outage }: DrillScene): readonly string[] => {
+const listScenarioDeviations = ({ home, losesRoute53, kind, outage }: DrillScenario): readonly string[] => {
   if (outage) return ['The drill recorded a passed plain game day in the journal. In AWS, you must run one first.'];
   if (kind !== 'loss') return [];
   return [
@@ -46,15 +46,15 @@ const REFIRE_MS = 10_000;
 
 /** Runs a drill, from the first publication until the old primary has rejoined. Ends early on timeout. */
 export const runDrillScenario = async (context: DrillContext): Promise<void> => {
-  const { world, scene, show, isOver } = context;
-  show.phase('Waiting until the endpoint is published, clients are writing, and the alarms are OK');
-  const isReady = await pollUntil(() => listUnmetPreconditions(context).length === 0, { isOver });
-  if (!isReady) return show.phase(`Timed out. Still missing: ${listUnmetPreconditions(context).join(', ')}`);
+  const { world, scene, show: progress, isOver: isTimedOut } = context;
+  progress.phase('Waiting until the endpoint is published, clients are writing, and the alarms are OK');
+  const isReady = await pollUntil(() => listUnmetPreconditions(context).length === 0, { isOver: isTimedOut });
+  if (!isReady) return progress.phase(`Timed out. Still missing: ${listUnmetPreconditions(context).join(', ')}`);
 
   await scenarios[scene.kind](context);
   await awaitRollouts(context);
   // A late alarm can start a run at any time. That run has nothing to do, but takes a few seconds.
-  await pollUntil(() => !hasOpenRun(world.history.entries), { isOver });
+  await pollUntil(() => !hasRunInProgress(world.history.entries), { isOver: isTimedOut });
 };
 
 /**
@@ -62,16 +62,16 @@ export const runDrillScenario = async (context: DrillContext): Promise<void> => 
  * sent.
  */
 const awaitRollouts = async (
-  { application, scene, show, isOver }: DrillContext,
+  { application, scene, show: progress, isOver: isTimedOut }: DrillContext,
   regions?: readonly string[],
 ): Promise<void> => {
   if (!application) return;
-  show.phase('Waiting for the rollout');
-  if (!(await application.waitForRolloutPages({ from: scene.standby, regions, isOver })))
-    show.phase('Timed out. The rollout did not finish');
+  progress.phase('Waiting for the rollout');
+  if (!(await application.waitForRolloutPages({ from: scene.standby, regions, isOver: isTimedOut })))
+    progress.phase('Timed out. The rollout did not finish');
 };
 
-const hasOpenRun = (entries: readonly Entry[]): boolean => {
+const hasRunInProgress = (entries: readonly Entry[]): boolean => {
   const statusByRun = new Map(
     entries.flatMap(({ kind, name, detail }) => (kind === 'execution' ? [[detail?.execution, name]] : [])),
   );
@@ -80,20 +80,24 @@ const hasOpenRun = (entries: readonly Entry[]): boolean => {
 
 /** Runs a game day, failing back as soon as the game day allows. */
 const runGameDay = async (context: DrillContext): Promise<void> => {
-  const { world, scene, show, isOver } = context;
-  show.phase(`Starting a game day${scene.outage ? ' with an outage' : ''}`);
+  const { world, scene, show: progress, isOver: isTimedOut } = context;
+  progress.phase(`Starting a game day${scene.outage ? ' with an outage' : ''}`);
   if (scene.outage) await recordPassedGameDay(context);
   const input = { datastore: scene.datastore, soak: 0, requestedBy: 'drill', outage: scene.outage };
   await world.startExecution(scene.standby, input, names.gameDay);
   const isFinished = () => world.history.entries.some(isGameDayResultPage) && context.clients.every(hasFailedBack);
-  if (!(await pollUntil(isFinished, { isOver }))) show.phase('Timed out. The game day did not finish');
-  show.phase('Letting the clients write a little longer');
+  if (!(await pollUntil(isFinished, { isOver: isTimedOut }))) progress.phase('Timed out. The game day did not finish');
+  progress.phase('Letting the clients write a little longer');
   await wait(SETTLE_MS);
 };
 
 /** Running a plain game day first would double the duration of the drill. */
 const recordPassedGameDay = async ({ world, scene: { standby: region, datastore } }: DrillContext): Promise<void> => {
-  const { ref: TableName } = findDeployed(world.stacks, { type: 'AWS::DynamoDB::Table', region, name: 'Journal' });
+  const { ref: TableName } = findDeployedResource(world.stacks, {
+    type: 'AWS::DynamoDB::Table',
+    region,
+    name: 'Journal',
+  });
   const text = { S: new Date().toISOString() };
   const Item = { datastore: { S: datastore }, item: { S: `note#${rehearsalKeys.gameDay}` }, text };
   await world.client(DynamoDBClient, region).send(new PutItemCommand({ TableName, Item }));
@@ -107,45 +111,46 @@ const hasFailedBack = ({ acknowledged }: SessionClient): boolean => acknowledged
 
 /** Runs a planned switchover while everything is healthy. */
 const switchOver = async (context: DrillContext): Promise<void> => {
-  const { world, scene, show, isOver } = context;
-  show.phase(`Moving the primary to ${scene.standby}`);
+  const { world, scene, show: progress, isOver: isTimedOut } = context;
+  progress.phase(`Moving the primary to ${scene.standby}`);
   await world.startExecution(scene.standby, { datastore: scene.datastore, mode: 'switchover', requestedBy: 'drill' });
   const isDone = async () => isFailedOver(context) && (await hasRejoined(context));
-  if (!(await pollUntil(isDone, { isOver }))) show.phase('Timed out. The switchover did not finish');
-  show.phase('Letting the clients write a little longer');
+  if (!(await pollUntil(isDone, { isOver: isTimedOut }))) progress.phase('Timed out. The switchover did not finish');
+  progress.phase('Letting the clients write a little longer');
   await wait(SETTLE_MS);
 };
 
 const failOver = async (context: DrillContext): Promise<void> => {
-  const { world, scene, show, isOver } = context;
-  show.phase(`Cutting off ${scene.home}${scene.losesRoute53 ? " and Route 53's control plane" : ''}`);
+  const { world, scene, show: progress, isOver: isTimedOut } = context;
+  progress.phase(`Cutting off ${scene.home}${scene.losesRoute53 ? " and Route 53's control plane" : ''}`);
   if (!scene.losesRoute53) world.network.setRoute53('up');
   world.blackout(scene.home);
-  if (!(await pollUntil(() => isFailedOver(context), { isOver }))) show.phase('Timed out. The failover did not finish');
+  if (!(await pollUntil(() => isFailedOver(context), { isOver: isTimedOut })))
+    progress.phase('Timed out. The failover did not finish');
   await awaitRollouts(
     context,
     scene.members.filter((region) => region !== scene.home),
   );
 
-  show.phase('Letting the clients write a little longer');
+  progress.phase('Letting the clients write a little longer');
   await wait(SETTLE_MS);
-  show.phase(`Bringing ${scene.home} back`);
+  progress.phase(`Bringing ${scene.home} back`);
   world.heal(scene.home);
   await world.fire('ReconcileEveryMinuteSchedule', scene.home);
-  if (!(await pollUntil(() => hasRejoined(context), { isOver })))
-    show.phase(`Timed out. ${scene.home} has not rejoined as a secondary`);
+  if (!(await pollUntil(() => hasRejoined(context), { isOver: isTimedOut })))
+    progress.phase(`Timed out. ${scene.home} has not rejoined as a secondary`);
 
-  show.phase('Waiting for Reconcile to finish');
+  progress.phase('Waiting for Reconcile to finish');
   await world.fire('ReconcileEveryMinuteSchedule', scene.home);
   // A pass changes nothing while a run is in progress, and a late alarm may have started a run.
   const isDone = (): boolean => isRejoinNotified(context) && isInSync(context);
-  while (!isDone() && !isOver()) {
+  while (!isDone() && !isTimedOut()) {
     await world.fire('ReconcileEveryMinuteSchedule', scene.standby);
     const retryAt = world.clock.now() + REFIRE_MS;
-    await pollUntil(isDone, { isOver: () => isOver() || world.clock.now() > retryAt });
+    await pollUntil(isDone, { isOver: () => isTimedOut() || world.clock.now() > retryAt });
   }
-  if (!isRejoinNotified(context)) show.phase(`Timed out. No page reported that ${scene.home} has rejoined`);
-  if (!isInSync(context)) show.phase(`Timed out. ${scene.record} does not point to the new primary`);
+  if (!isRejoinNotified(context)) progress.phase(`Timed out. No page reported that ${scene.home} has rejoined`);
+  if (!isInSync(context)) progress.phase(`Timed out. ${scene.record} does not point to the new primary`);
   await wait(SETTLE_MS);
 };
 
@@ -157,8 +162,8 @@ const scenarios: Readonly<Record<DrillKind, (context: DrillContext) => Promise<v
 
 const isFailedOver = (context: DrillContext): boolean => {
   const { world, scene, clients } = context;
-  const { closed, promotionVisible } = findDrillMilestones(world.history.entries, scene);
-  const isComplete = closed !== undefined && promotionVisible !== undefined;
+  const { closed: closedAt, promotionVisible } = findDrillMilestones(world.history.entries, scene);
+  const isComplete = closedAt !== undefined && promotionVisible !== undefined;
   return isComplete && (scene.losesRoute53 || isInSync(context)) && clients.every(hasMoved);
 };
 
@@ -169,8 +174,10 @@ const isInSync = ({ world, scene }: DrillContext): boolean =>
 const hasMoved = ({ acknowledged }: SessionClient): boolean => acknowledged.at(-1)?.host !== acknowledged[0]?.host;
 
 const hasRejoined = async ({ world, scene }: DrillContext): Promise<boolean> => {
-  const { demoted, followed } = findDrillMilestones(world.history.entries, scene);
-  return demoted !== undefined && followed !== undefined && (await oldPrimaryLink(world, scene)) === 'up';
+  const { demoted: demotedAt, followed: parameterCopiedAt } = findDrillMilestones(world.history.entries, scene);
+  return (
+    demotedAt !== undefined && parameterCopiedAt !== undefined && (await getOldPrimaryLinkStatus(world, scene)) === 'up'
+  );
 };
 
 const isRejoinNotified = ({ world, scene }: DrillContext): boolean =>
@@ -195,7 +202,7 @@ const listUnmetPreconditions = ({ world, scene, clients, application }: DrillCon
       .map(({ name }) => `writes from the ${name} client`),
     ...(application?.follows({ from: scene.home }) === false ? ['writes from the application'] : []),
     ...requiredAlarms
-      .filter(([region, name]) => alarmState(world.history.entries, { region, name }) !== 'OK')
+      .filter(([region, name]) => getAlarmState(world.history.entries, { region, name }) !== 'OK')
       .map(([, name]) => `an OK state for the ${name} alarm`),
     ...(hasSeenHeartbeat(world.history.entries, { region: standby, datastore })
       ? []
@@ -203,5 +210,5 @@ const listUnmetPreconditions = ({ world, scene, clients, application }: DrillCon
   ];
 };
 
-const alarmState = (entries: readonly Entry[], { region, name }: { region: string; name: string }): unknown =>
+const getAlarmState = (entries: readonly Entry[], { region, name }: { region: string; name: string }): unknown =>
   entries.findLast((entry) => entry.kind === 'alarm' && entry.region === region && entry.name === name)?.detail?.to;

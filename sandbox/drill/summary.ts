@@ -1,17 +1,17 @@
 import { hang, type Line } from '../../cli/text.ts';
-import { counted, formatElapsed, formatNumber } from '../../report/format.ts';
-import { applicationLines } from './application/observed.ts';
+import { formatElapsed, formatNumber, pluralise } from '../../report/format.ts';
+import { formatApplicationResults } from './application/observation.ts';
 import type { DrillReport } from './report.ts';
 
 /** Formats a line that starts with a time in seconds. */
-export const timedLine = (ms: number, text: string): Line => [
+export const formatTimedLine = (ms: number, text: string): Line => [
   `  ${(ms / 1000).toFixed(1).padStart(7)} s  `,
   hang,
   text,
 ];
 
 /** Formats a check's result, with details if it failed. */
-export const checkLines = (
+export const formatCheckLines = (
   what: string,
   { passed, details }: { passed: boolean; details: readonly string[] },
 ): readonly Line[] =>
@@ -21,22 +21,37 @@ export const checkLines = (
 
 /** Formats the report for the terminal. Pure. */
 export const formatDrillSummary = (report: DrillReport): readonly Line[] => {
-  const { timeline, checks, simulated, arranged, durationMs, setUpMs, peakMemoryMb, command } = report;
+  const {
+    timeline,
+    checks,
+    simulated: simulatedDelays,
+    arranged: deviations,
+    durationMs,
+    setUpMs,
+    peakMemoryMb,
+    command,
+  } = report;
   const labels = getMilestoneLabels(report);
   return [
     '',
     formatHeadline(report),
-    ...timeline.map(({ milestone, afterBlackoutMs }) => timedLine(afterBlackoutMs, labels[milestone] ?? milestone)),
+    ...timeline.map(({ milestone, afterBlackoutMs }) =>
+      formatTimedLine(afterBlackoutMs, labels[milestone] ?? milestone),
+    ),
     '',
-    ...clientLines(report),
+    ...formatClientResults(report),
     '',
-    ...checks.flatMap(({ held, title, violations }) => checkLines(title, { passed: held, details: violations })),
+    ...checks.flatMap(({ held: passed, title, violations }) =>
+      formatCheckLines(title, { passed, details: violations }),
+    ),
     '',
     'These AWS delays were simulated, not measured:',
-    ...simulated.map(({ what, ms, usualMs }) => timedLine(ms, `${what} (sandbox default: ${usualMs / 1000} s)`)),
-    ...arranged,
+    ...simulatedDelays.map(({ what, ms, usualMs }) =>
+      formatTimedLine(ms, `${what} (sandbox default: ${usualMs / 1000} s)`),
+    ),
+    ...deviations,
     '',
-    `${checks.filter(({ held }) => held).length} of ${checks.length} checks passed.`,
+    `${checks.filter(({ held: passed }) => passed).length} of ${checks.length} checks passed.`,
     `The drill took ${formatElapsed(durationMs)}, including ${formatElapsed(setUpMs)} of setup. Peak memory usage was ${peakMemoryMb} MB.`,
     `To repeat it: ${command}`,
   ];
@@ -45,18 +60,18 @@ export const formatDrillSummary = (report: DrillReport): readonly Line[] => {
 const isPlanned = ({ command }: DrillReport): boolean => /--(game-day|switchover)\b/.test(command);
 
 const formatHeadline = (report: DrillReport): string => {
-  const { lost, tookOver, route53Lost } = report.scene;
-  const isDone = report.timeline.some(({ milestone }) => milestone === 'promotion visible');
+  const { lost, tookOver: promotedRegion, route53Lost } = report.scene;
+  const wasPromoted = report.timeline.some(({ milestone }) => milestone === 'promotion visible');
   if (!isPlanned(report))
-    return `${lost} ${route53Lost ? 'and the Route 53 control plane ' : ''}went down. ${isDone ? tookOver : 'No Region'} took over.`;
-  if (!isDone) return `The primary did not move from ${lost}.`;
-  const hasFailedBack = report.checks.some(({ check, held }) => check === 'game-day-passed' && held);
-  return `The primary moved from ${lost} to ${tookOver}${hasFailedBack ? ' and back again' : ''}.`;
+    return `${lost} ${route53Lost ? 'and the Route 53 control plane ' : ''}went down. ${wasPromoted ? promotedRegion : 'No Region'} took over.`;
+  if (!wasPromoted) return `The primary did not move from ${lost}.`;
+  const hasFailedBack = report.checks.some(({ check, held: passed }) => check === 'game-day-passed' && passed);
+  return `The primary moved from ${lost} to ${promotedRegion}${hasFailedBack ? ' and back again' : ''}.`;
 };
 
 /** Maps the machine-readable milestone names in drill-report.json to display text. */
 const getMilestoneLabels = ({
-  scene: { lost, tookOver, dnsName },
+  scene: { lost, tookOver: promotedRegion, dnsName },
   clients,
 }: DrillReport): Readonly<Record<string, string>> => ({
   blackout: `${lost} is cut off`,
@@ -64,10 +79,10 @@ const getMilestoneLabels = ({
   'writes paused': 'the game day pauses writes',
   'alarm fires': 'the primary-down alarm fires',
   'workflow starts': 'the run starts',
-  'promotion called': `the run calls ElastiCache to promote ${tookOver}`,
-  'new primary takes writes': `${tookOver} accepts writes`,
-  'promotion visible': `ElastiCache reports ${tookOver} as the primary`,
-  'parameter published': `the parameter in ${tookOver} points to the new primary`,
+  'promotion called': `the run calls ElastiCache to promote ${promotedRegion}`,
+  'new primary takes writes': `${promotedRegion} accepts writes`,
+  'promotion visible': `ElastiCache reports ${promotedRegion} as the primary`,
+  'parameter published': `the parameter in ${promotedRegion} points to the new primary`,
   'flag raised': 'the run raises the takeover flag',
   'health check sees the flag': `Route 53 detects the takeover flag: ${dnsName} points to the new primary`,
   'record change accepted': 'Route 53 accepts the DNS record change',
@@ -83,7 +98,7 @@ const getMilestoneLabels = ({
   ...Object.fromEntries(clients.map(({ client }) => [`${client} client back`, `the ${client} client resumes writing`])),
 });
 
-const clientLines = (report: DrillReport): readonly string[] => {
+const formatClientResults = (report: DrillReport): readonly string[] => {
   const { clients, writes } = report;
   const estimate =
     writes.lossBoundMs === null
@@ -93,16 +108,16 @@ const clientLines = (report: DrillReport): readonly string[] => {
     ...clients.map(({ client, outageMs, errors }) =>
       outageMs === null
         ? `The ${client} client never wrote to the new primary.`
-        : `The ${client} client could not write for ${formatElapsed(outageMs)} and got ${counted(errors, 'error')}.`,
+        : `The ${client} client could not write for ${formatElapsed(outageMs)} and got ${pluralise(errors, 'error')}.`,
     ),
-    `These clients lost ${formatNumber(writes.lost)} of ${counted(writes.acknowledged, 'acknowledged write')}.${isPlanned(report) ? '' : ` The run ${estimate}.`}`,
-    defaultClientLine(report),
-    ...readLines(report),
-    ...applicationLines(report.application),
+    `These clients lost ${formatNumber(writes.lost)} of ${pluralise(writes.acknowledged, 'acknowledged write')}.${isPlanned(report) ? '' : ` The run ${estimate}.`}`,
+    formatDefaultClientResult(report),
+    ...formatProxyReadResults(report),
+    ...formatApplicationResults(report.application),
   ];
 };
 
-const readLines = (report: DrillReport): readonly string[] => {
+const formatProxyReadResults = (report: DrillReport): readonly string[] => {
   if (!report.proxy) return [];
   const { staleReads, readOutageMs } = report.proxy;
   if (readOutageMs === null) return ['The client behind the proxy could never read.'];
@@ -113,7 +128,7 @@ const readLines = (report: DrillReport): readonly string[] => {
   ];
 };
 
-const defaultClientLine = ({ defaultClient: { lost, acknowledged }, checks, scene }: DrillReport): string => {
+const formatDefaultClientResult = ({ defaultClient: { lost, acknowledged }, checks, scene }: DrillReport): string => {
   const result = `A client with default settings lost ${formatNumber(lost)} of ${formatNumber(acknowledged)} acknowledged writes`;
   if (checks.some(({ check }) => check === 'proxy-followed')) return `${result} while connected through the proxy.`;
   const advice = scene.clusterMode ? 'A wrapper prevents this: see' : 'The proxy prevents this: add --proxy, or see';

@@ -1,32 +1,33 @@
 import type { Entry } from '../history.ts';
-import { detectsFlag, raisesFlag } from './milestones.ts';
-import type { DrillScene } from './scene.ts';
+import { isFlagDetectedEntry, isFlagRaisedEntry } from './milestones.ts';
+import type { DrillScenario } from './select-scenario.ts';
 
 /**
  * Creates a function that formats each entry as it arrives. A step that a run repeats, such as `CheckPromotion`, is
  * only printed once.
  */
-export const createEntryFormatter = (scene: DrillScene): ((entry: Entry) => string | undefined) => {
-  const printed = new Set<string>();
+export const createEntryFormatter = (scenario: DrillScenario): ((entry: Entry) => string | undefined) => {
+  const printedSteps = new Set<string>();
   return (entry) => {
-    const line = formatDrillEntry(entry, scene);
+    const line = formatDrillEntry(entry, scenario);
     if (line === undefined || entry.kind !== 'state') return line;
     const step = `${entry.detail?.execution} ${line}`;
-    if (printed.has(step)) return undefined;
-    printed.add(step);
+    if (printedSteps.has(step)) return undefined;
+    printedSteps.add(step);
     return line;
   };
 };
 
 /** Returns the line that a drill prints for an entry. Undefined for most entries. Pure. */
-export const formatDrillEntry = (entry: Entry, scene: DrillScene): string | undefined => {
+export const formatDrillEntry = (entry: Entry, scenario: DrillScenario): string | undefined => {
   const { kind, region = '', name, detail = {} } = entry;
-  if (raisesFlag(entry, scene)) return `${region}  the run raises the takeover flag for ${scene.takeoverName}`;
-  if (detectsFlag(entry, scene))
-    return `Route 53 detects the takeover flag: ${scene.takeoverName} points to ${scene.standby}`;
+  if (isFlagRaisedEntry(entry, scenario))
+    return `${region}  the run raises the takeover flag for ${scenario.takeoverName}`;
+  if (isFlagDetectedEntry(entry, scenario))
+    return `Route 53 detects the takeover flag: ${scenario.takeoverName} points to ${scenario.standby}`;
   switch (kind) {
     case 'fault':
-      return faultLine(entry);
+      return formatFault(entry);
     case 'alarm':
       if (detail.from === 'INSUFFICIENT_DATA' && detail.to === 'OK') return undefined;
       return `${region}  alarm ${name}: ${detail.from} → ${detail.to}`;
@@ -43,19 +44,19 @@ export const formatDrillEntry = (entry: Entry, scene: DrillScene): string | unde
         ? `${region}  the ${name} client cannot reach ${detail.host}`
         : `${region}  the ${name} client writes to ${detail.host}`;
     case 'effect':
-      return effectLine(entry, scene);
+      return formatEffect(entry, scenario);
     default:
       return undefined;
   }
 };
 
 /** Other faults, such as a Route 53 outage, are implied by these two. */
-const faultLine = ({ name, detail }: Entry): string | undefined => {
+const formatFault = ({ name, detail }: Entry): string | undefined => {
   if (name === 'blackout') return `${detail?.region}  is CUT OFF`;
   return name === 'heal' ? `${detail?.region}  is BACK` : undefined;
 };
 
-const effectLine = ({ region, name, detail = {} }: Entry, scene: DrillScene): string | undefined => {
+const formatEffect = ({ region, name, detail = {} }: Entry, scenario: DrillScenario): string | undefined => {
   switch (name) {
     case 'elasticache:promotion-accepted':
       return `${region}  ElastiCache accepts the promotion of ${detail.target}`;
@@ -66,20 +67,20 @@ const effectLine = ({ region, name, detail = {} }: Entry, scene: DrillScene): st
     case 'elasticache:demoted':
       return `${region}  ${detail.cluster} replicates from ${detail.primary}`;
     case 'ssm:PutParameter':
-      return detail.parameter === scene.parameter
-        ? `${region}  the parameter points to ${recordLine(detail.value)}`
+      return detail.parameter === scenario.parameter
+        ? `${region}  the parameter points to ${formatEndpointRecord(detail.value)}`
         : undefined;
     case 'route53:ChangeResourceRecordSets':
-      return `Route 53 accepts the change to ${scene.record}`;
+      return `Route 53 accepts the change to ${scenario.record}`;
     case 'route53:InSync':
-      return `The change to ${scene.record} has reached all DNS servers`;
+      return `The change to ${scenario.record} has reached all DNS servers`;
     default:
-      return ecsLine({ region, name, detail });
+      return formatEcsEntry({ region, name, detail });
   }
 };
 
 /** Returns the line for a rollout step, or undefined for any other entry. Pure. */
-export const ecsLine = ({
+export const formatEcsEntry = ({
   region,
   name,
   detail = {},
@@ -93,7 +94,7 @@ export const ecsLine = ({
     : undefined;
 };
 
-const recordLine = (value: unknown): string => {
+const formatEndpointRecord = (value: unknown): string => {
   const { primaryRegion, epoch } = parseFields(value);
   return `${primaryRegion} (epoch ${epoch?.counter})`;
 };

@@ -1,20 +1,20 @@
 import type { Principal, ServiceId } from '../aws/service.ts';
 import type { Access, AuthorizationResult, Authorize } from '../iam.ts';
-import { backups } from './actions/backups.ts';
-import { containers } from './actions/containers.ts';
-import { type PermissionRow, viaService } from './actions/row.ts';
-import { runtime } from './actions/runtime.ts';
-import { serverless } from './actions/serverless.ts';
-import { stores } from './actions/stores.ts';
+import { backupPermissions } from './actions/backups.ts';
+import { ecsPermissions } from './actions/containers.ts';
+import { getViaServiceCondition, type PermissionRow } from './actions/row.ts';
+import { runtimePermissions } from './actions/runtime.ts';
+import { serverlessPermissions } from './actions/serverless.ts';
+import { storagePermissions } from './actions/stores.ts';
 import type { Conditions } from './conditions.ts';
 
 /** The permissions table, keyed by service and operation. An operation without a row is denied. */
-const rows: Readonly<Record<string, PermissionRow>> = {
-  ...stores,
-  ...backups,
-  ...serverless,
-  ...containers,
-  ...runtime,
+const permissionTable: Readonly<Record<string, PermissionRow>> = {
+  ...storagePermissions,
+  ...backupPermissions,
+  ...serverlessPermissions,
+  ...ecsPermissions,
+  ...runtimePermissions,
 };
 
 /** The details of a call that the table needs. */
@@ -30,14 +30,14 @@ export interface IamCallContext {
 
 /** Lists all the permissions that a call requires. Undefined if the table has no row for the operation. */
 export const listRequiredAccess = (call: IamCallContext, input: unknown): readonly Access[] | undefined => {
-  const needs = rows[`${call.service}:${call.operation}`]?.(Object(input), call);
-  if (!needs) return undefined;
-  const resources = needs.filter((need) => typeof need === 'string');
+  const requirements = permissionTable[`${call.service}:${call.operation}`]?.(Object(input), call);
+  if (!requirements) return undefined;
+  const resources = requirements.filter((requirement) => typeof requirement === 'string');
   const defaultAccess: readonly Access[] = resources.length > 0 ? [{ action: getDefaultAction(call), resources }] : [];
-  const others = needs.filter((need) => typeof need !== 'string');
-  return [...defaultAccess, ...others].map((need) => ({
-    ...need,
-    conditions: { ...commonConditions(call), ...need.conditions },
+  const otherAccess = requirements.filter((requirement) => typeof requirement !== 'string');
+  return [...defaultAccess, ...otherAccess].map((requirement) => ({
+    ...requirement,
+    conditions: { ...getCommonConditions(call), ...requirement.conditions },
   }));
 };
 
@@ -49,10 +49,10 @@ const getDefaultAction = ({ service, operation }: IamCallContext): string =>
 export const authorizeCall = (authorize: Authorize, call: IamCallContext, input: unknown) => {
   const accesses = listRequiredAccess(call, input);
   const verdict = accesses ? authorizeAll(authorize, call, accesses) : authorizeUnlisted(call);
-  const first = accesses?.[0];
-  const allows = (resource: string, action = first?.action): boolean => {
-    if (!first || !action) return true;
-    const conditions = { ...first.conditions, ...(action.startsWith('kms:') && viaService(call)) };
+  const firstAccess = accesses?.[0];
+  const allows = (resource: string, action = firstAccess?.action): boolean => {
+    if (!firstAccess || !action) return true;
+    const conditions = { ...firstAccess.conditions, ...(action.startsWith('kms:') && getViaServiceCondition(call)) };
     return authorize(call.principal, { action, resources: [resource], conditions }).allowed;
   };
   return { verdict, allows };
@@ -83,7 +83,7 @@ const authorizeUnlisted = (call: IamCallContext): { allowed: true } | Denial => 
  * The condition keys that every request has. `aws:SecureTransport` is true even though the sandbox uses HTTP, because
  * real functions always use TLS.
  */
-const commonConditions = ({ region, account, principal }: IamCallContext): Conditions => ({
+const getCommonConditions = ({ region, account, principal }: IamCallContext): Conditions => ({
   'aws:RequestedRegion': region,
   'aws:SecureTransport': 'true',
   'aws:PrincipalAccount': account,

@@ -1,23 +1,23 @@
-import { type Condition, matchesArn, matchesText, requestValue, withVariables } from './policy.ts';
+import { type Condition, getConditionValue, matchesArn, matchesText, withVariables } from './policy.ts';
 
 /** Condition keys and their values in one request. An array makes a key multivalued. */
 export type Conditions = Readonly<Record<string, string | readonly string[]>>;
 
-type Compare = (value: string, expected: string) => boolean;
+type Compare = (value: string, expectedValue: string) => boolean;
 
-const equalsIgnoreCase: Compare = (value, expected) => value.toLowerCase() === expected.toLowerCase();
+const equalsIgnoreCase: Compare = (value, expectedValue) => value.toLowerCase() === expectedValue.toLowerCase();
 /** https://docs.aws.amazon.com/IAM/latest/UserGuide/reference_policies_elements_condition_operators.html */
-const positive: Readonly<Record<string, Compare>> = {
-  StringEquals: (value, expected) => value === expected,
+const operators: Readonly<Record<string, Compare>> = {
+  StringEquals: (value, expectedValue) => value === expectedValue,
   StringEqualsIgnoreCase: equalsIgnoreCase,
-  StringLike: (value, expected) => matchesText(expected, value),
-  ArnEquals: (value, expected) => matchesArn(expected, value),
-  ArnLike: (value, expected) => matchesArn(expected, value),
+  StringLike: (value, expectedValue) => matchesText(expectedValue, value),
+  ArnEquals: (value, expectedValue) => matchesArn(expectedValue, value),
+  ArnLike: (value, expectedValue) => matchesArn(expectedValue, value),
   Bool: equalsIgnoreCase,
 };
 
 /** Each of these operators is the negation of the operator that it maps to. */
-const negative: Readonly<Record<string, string>> = {
+const negatedOperators: Readonly<Record<string, string>> = {
   StringNotEquals: 'StringEquals',
   StringNotEqualsIgnoreCase: 'StringEqualsIgnoreCase',
   StringNotLike: 'StringLike',
@@ -26,7 +26,7 @@ const negative: Readonly<Record<string, string>> = {
 };
 
 /** Whether all conditions are met. If the sandbox cannot evaluate a key or an operator, returns the reason instead. */
-export const conditionsHold = (
+export const evaluateIamConditions = (
   conditions: readonly Condition[],
   request: Conditions,
 ): boolean | { readonly unknown: string } => {
@@ -35,33 +35,33 @@ export const conditionsHold = (
 };
 
 const evaluateCondition = (condition: Condition, request: Conditions): boolean | { readonly unknown: string } => {
-  const [, set, name = '', ifExists] =
+  const [, setOperator, name = '', ifExists] =
     /^(?:(ForAllValues|ForAnyValue):)?(.+?)(IfExists)?$/.exec(condition.operator) ?? [];
-  const found = requestValue(request, condition.key);
-  if (found === undefined && !isSupportedKey(condition.key))
+  const requestValues = getConditionValue(request, condition.key);
+  if (requestValues === undefined && !isSupportedKey(condition.key))
     return { unknown: `the sandbox does not support the condition key ${condition.key}` };
   if (condition.operator === 'Null')
-    return condition.values.some((v) => (v.toLowerCase() === 'true') === (found === undefined));
-  const compare = positive[name] ?? positive[negative[name] ?? ''];
+    return condition.values.some((v) => (v.toLowerCase() === 'true') === (requestValues === undefined));
+  const compare = operators[name] ?? operators[negatedOperators[name] ?? ''];
   if (!compare || name === 'Null')
     return { unknown: `the sandbox does not evaluate the condition operator ${condition.operator}` };
   const patterns = condition.values.flatMap((value) => withVariables(value, request) ?? []);
   const equals = (value: string) => patterns.some((pattern) => compare(value, pattern));
-  const accepts = name in negative ? (value: string) => !equals(value) : equals;
-  if (found === undefined) return ifExists !== undefined || passesWithMissingKey(set, name);
-  const values = typeof found === 'string' ? [found] : found;
-  if (set === 'ForAllValues') return values.every(accepts);
-  if (set === 'ForAnyValue') return values.some(accepts);
+  const isAccepted = name in negatedOperators ? (value: string) => !equals(value) : equals;
+  if (requestValues === undefined) return ifExists !== undefined || passesWithMissingKey(setOperator, name);
+  const values = typeof requestValues === 'string' ? [requestValues] : requestValues;
+  if (setOperator === 'ForAllValues') return values.every(isAccepted);
+  if (setOperator === 'ForAnyValue') return values.some(isAccepted);
   // AWS advises against using a multivalued key with a plain operator. The sandbox requires every value to match.
-  return values.length > 0 && values.every(accepts);
+  return values.length > 0 && values.every(isAccepted);
 };
 
 /**
  * Whether a condition is met when the key is missing from the request. This is only true for ForAllValues and negated
  * plain operators.
  */
-const passesWithMissingKey = (set: string | undefined, name: string): boolean =>
-  set === 'ForAllValues' || (set === undefined && name in negative);
+const passesWithMissingKey = (setOperator: string | undefined, name: string): boolean =>
+  setOperator === 'ForAllValues' || (setOperator === undefined && name in negatedOperators);
 
 /**
  * The condition keys that the sandbox sets whenever AWS would. A condition on any other key denies the request, because

@@ -6,10 +6,10 @@ type Compile = (pattern: string) => RegExp;
 
 /** Caches compiled patterns, because the same few are used repeatedly. */
 const memoise = (compile: Compile): Compile => {
-  const compiled = new Map<string, RegExp>();
+  const cache = new Map<string, RegExp>();
   return (pattern) => {
-    const regex = compiled.get(pattern) ?? compile(pattern);
-    compiled.set(pattern, regex);
+    const regex = cache.get(pattern) ?? compile(pattern);
+    cache.set(pattern, regex);
     return regex;
   };
 };
@@ -20,8 +20,8 @@ const compileGlob = (pattern: string, flags: 's' | 'is'): RegExp => {
   );
   return new RegExp(`^${source}$`, flags);
 };
-const textPattern = memoise((pattern) => compileGlob(pattern, 's'));
-const caseInsensitivePattern = memoise((pattern) => compileGlob(pattern, 'is'));
+const compileTextPattern = memoise((pattern) => compileGlob(pattern, 's'));
+const compileActionPattern = memoise((pattern) => compileGlob(pattern, 'is'));
 const arn = memoise((pattern) => {
   const source = pattern.replace(/[*?]|[^*?]+/g, (part, at: number) => {
     if (part === '?') return '[^:]';
@@ -32,10 +32,10 @@ const arn = memoise((pattern) => {
 });
 
 /** `*` matches any text, and `?` matches any single character. */
-export const matchesText = (pattern: string, value: string): boolean => textPattern(pattern).test(value);
+export const matchesText = (pattern: string, value: string): boolean => compileTextPattern(pattern).test(value);
 
 /** Actions are case-insensitive. */
-export const matchesAction = (pattern: string, action: string): boolean => caseInsensitivePattern(pattern).test(action);
+export const matchesAction = (pattern: string, action: string): boolean => compileActionPattern(pattern).test(action);
 
 /**
  * Matches a `Resource` pattern. A wildcard inside an ARN segment does not match a colon, but a `*` at the end of a
@@ -48,12 +48,12 @@ export const matchesResource = (pattern: string, resource: string, conditions: C
 
 /** Implements the ARN condition operators, which match each of the six components separately. */
 export const matchesArn = (pattern: string, arn: string): boolean => {
-  const patterns = components(pattern);
-  const values = components(arn);
+  const patterns = splitArn(pattern);
+  const values = splitArn(arn);
   return patterns.length === values.length && patterns.every((part, index) => matchesText(part, values[index] ?? ''));
 };
 
-const components = (arn: string): string[] => {
+const splitArn = (arn: string): string[] => {
   const parts = arn.split(':');
   return parts.length <= 6 ? parts : [...parts.slice(0, 5), parts.slice(5).join(':')];
 };
@@ -64,17 +64,17 @@ const components = (arn: string): string[] => {
  */
 export const withVariables = (pattern: string, conditions: Conditions): string | undefined => {
   if (!pattern.includes('${')) return pattern;
-  let known = true;
+  let isResolvable = true;
   const resolved = pattern.replace(/\$\{([^}]+)\}/g, (_, name: string) => {
-    const value = requestValue(conditions, name.trim());
-    if (typeof value !== 'string') known = false;
+    const value = getConditionValue(conditions, name.trim());
+    if (typeof value !== 'string') isResolvable = false;
     return typeof value === 'string' ? value : '';
   });
-  return known ? resolved : undefined;
+  return isResolvable ? resolved : undefined;
 };
 
 /** Condition keys are case-insensitive. */
-export const requestValue = (conditions: Conditions, key: string): string | readonly string[] | undefined => {
+export const getConditionValue = (conditions: Conditions, key: string): string | readonly string[] | undefined => {
   const lowerKey = key.toLowerCase();
   return Object.entries(conditions).find(([name]) => name.toLowerCase() === lowerKey)?.[1];
 };

@@ -12,7 +12,7 @@ export const parsePayloadConnections = (payload: string): Connection[] => {
   if (!payload.includes('"host"')) return [];
   const { datastore, target, local, remote } = Object(parseJson(payload));
   return [target, local?.target, remote?.target]
-    .filter((each) => typeof each?.host === 'string')
+    .filter((candidate) => typeof candidate?.host === 'string')
     .map(({ host, tls }) => ({ cache: String(datastore), host, tls: tls === true }));
 };
 
@@ -22,9 +22,9 @@ export const parsePayloadConnections = (payload: string): Connection[] => {
  */
 export const inferPause = (payload: string, response: string): { readonly pause?: unknown } => {
   if (!payload.includes('"act"')) return {};
-  const { datastore, act, until } = Object(parseJson(payload));
-  const { role, marked } = Object(Object(parseJson(response)).shards?.[0]);
-  if (role === undefined || act === 'try' || act === 'find') return {};
-  const isPaused = marked && (act === 'hold' ? role === 'slave' : role === 'master' && act !== 'release');
+  const { datastore, act: action, until } = Object(parseJson(payload));
+  const { role, marked: isMarked } = Object(Object(parseJson(response)).shards?.[0]);
+  if (role === undefined || action === 'try' || action === 'find') return {};
+  const isPaused = isMarked && (action === 'hold' ? role === 'slave' : role === 'master' && action !== 'release');
   return { pause: { datastore, role, until: isPaused ? until : 0 } };
 };

@@ -33,8 +33,13 @@ export class FunctionWorker implements ExecutionEnvironment {
     const { port, close } = openNetworkPort(ports, origin);
     const { places, cells } = ports.network;
     const network = { origin, places, cells, front: parseEndpoint(ports.endpoint()), port };
-    const lead = ports.lead ?? new Float64Array(1);
-    const workerStart: WorkerStart = { codeDirectory: spec.codeDirectory, handler: spec.handler, network, lead };
+    const clockOffset = ports.lead ?? new Float64Array(1);
+    const workerStart: WorkerStart = {
+      codeDirectory: spec.codeDirectory,
+      handler: spec.handler,
+      network,
+      lead: clockOffset,
+    };
     this.started = this.#nextResult();
     this.#worker = new Worker(MAIN, {
       name: `${spec.name} ${spec.region}`,
@@ -42,10 +47,10 @@ export class FunctionWorker implements ExecutionEnvironment {
       transferList: [port],
       execArgv: ['--import', PRELOAD.href],
       env: {
-        ...buildEnvironment(spec, { credentials: ports.credentialsFor(spec.roleArn, spec.name), logStream }),
-        NODE_COMPILE_CACHE: compileCache(),
+        ...buildEnvironment(spec, { credentials: ports.getRoleCredentials(spec.roleArn, spec.name), logStream }),
+        NODE_COMPILE_CACHE: getCompileCacheFolder(),
       },
-      resourceLimits: { maxOldGenerationSizeMb: heapLimit(spec.memoryMb), maxYoungGenerationSizeMb: 16 },
+      resourceLimits: { maxOldGenerationSizeMb: getHeapLimitMb(spec.memoryMb), maxYoungGenerationSizeMb: 16 },
     });
     this.#worker.on('message', (message: WorkerMessage) => {
       if (message.kind === 'log') this.onLine(message.line);
@@ -95,7 +100,7 @@ let cacheFolder = process.env.NODE_COMPILE_CACHE;
  * Returns the compile cache folder that the threads share. Without it, each thread would strip the types from the
  * sandbox's files again.
  */
-const compileCache = (): string => {
+const getCompileCacheFolder = (): string => {
   if (cacheFolder) return cacheFolder;
   const folder = mkdtempSync(join(tmpdir(), 'failover-compiled-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
@@ -104,7 +109,7 @@ const compileCache = (): string => {
 };
 
 /** Returns the heap limit in MB: the function's memory size, clamped so that eight workers fit on a laptop. */
-const heapLimit = (memoryMb: number): number => Math.min(Math.max(memoryMb, 128), 512);
+const getHeapLimitMb = (memoryMb: number): number => Math.min(Math.max(memoryMb, 128), 512);
 
 const parseEndpoint = (endpoint: string): { host: string; port: number } => {
   const { hostname, port } = new URL(endpoint);
@@ -141,5 +146,5 @@ const buildEnvironment = (
 });
 
 /** `2026/11/23/[$LATEST]<32 hexadecimal digits>`, one per execution environment. */
-export const logStreamName = (now: number, uuid: string): string =>
+export const formatLogStreamName = (now: number, uuid: string): string =>
   `${new Date(now).toISOString().slice(0, 10).replaceAll('-', '/')}/[$LATEST]${uuid.replaceAll('-', '')}`;

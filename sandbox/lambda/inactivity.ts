@@ -21,27 +21,27 @@ const defaultInactivity: Readonly<InactivitySettings> = {
 
 /** Simulates the `Inactive` and `Pending` function states. Deploying a function counts as an invocation. */
 export const createInactivityTracker = (clock: Clock) => {
-  const idleness: InactivitySettings = { ...defaultInactivity };
+  const settings: InactivitySettings = { ...defaultInactivity };
   /** When each function last ran, or when it will be active again. */
   const activeAt = new WeakMap<FunctionSpec, number | 'inactive'>();
   return {
-    idleness,
+    idleness: settings,
     deployed: (spec: FunctionSpec): void => void activeAt.set(spec, clock.now()),
     deactivate: (spec: FunctionSpec): void => void activeAt.set(spec, 'inactive'),
     /** Records an invocation. Throws if the function is inactive, which starts reactivating it, or is still pending. */
     admit: (spec: FunctionSpec): void => {
       const now = clock.now();
-      const last = activeAt.get(spec) ?? now;
-      const isInactive = last === 'inactive' || (spec.inVpc && now - last >= idleness.inactiveAfterMs);
-      const at = isInactive ? now + idleness.reactivationMs : Math.max(last, now);
+      const lastActiveAt = activeAt.get(spec) ?? now;
+      const isInactive = lastActiveAt === 'inactive' || (spec.inVpc && now - lastActiveAt >= settings.inactiveAfterMs);
+      const at = isInactive ? now + settings.reactivationMs : Math.max(lastActiveAt, now);
       activeAt.set(spec, at);
-      if (at > now) throw notReady(spec);
+      if (at > now) throw notReadyError(spec);
     },
   };
 };
 
 /** https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html#API_Invoke_Errors */
-const notReady = ({ inVpc }: FunctionSpec): AwsError =>
+const notReadyError = ({ inVpc }: FunctionSpec): AwsError =>
   inVpc
     ? new AwsError('ResourceNotReadyException', 'The function is inactive, and its VPC connection is being restored.', {
         status: 502,

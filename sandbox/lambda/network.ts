@@ -13,24 +13,24 @@ export interface BlackoutWaiter {
 
 /** Work that a blackout delays resumes when the blackout ends, as it would from the queues of a real Region. */
 export const createBlackoutWaiter = (network: Network): BlackoutWaiter => {
-  const waiting = new Set<() => void>();
+  const waiters = new Set<() => void>();
   const waitForRecovery = (region: string): Promise<void> => {
     if (!network.isUnreachable(region)) return Promise.resolve();
     return new Promise((resolve) => {
       const unsubscribe = network.onChange(() => {
         if (network.isUnreachable(region)) return;
         unsubscribe();
-        waiting.delete(unsubscribe);
+        waiters.delete(unsubscribe);
         resolve();
       });
-      waiting.add(unsubscribe);
+      waiters.add(unsubscribe);
     });
   };
   return {
     waitForRecovery,
     stop: () => {
-      for (const unsubscribe of waiting) unsubscribe();
-      waiting.clear();
+      for (const unsubscribe of waiters) unsubscribe();
+      waiters.clear();
     },
   };
 };
@@ -43,12 +43,12 @@ export const openNetworkPort = (
   origin: Origin,
 ): { readonly port: MessagePort; readonly close: () => void } => {
   const { port1, port2 } = new MessageChannel();
-  const handleQuery = (question: NetworkQuery): Reply => {
+  const handleQuery = (query: NetworkQuery): Reply => {
     if (!ports.network.reaches(origin.region, origin.region)) return { kind: 'silence' };
-    return question.kind === 'resolve' ? recordsFor(ports, origin, question) : addressFor(ports, origin, question);
+    return query.kind === 'resolve' ? resolveRecords(ports, origin, query) : resolveAddress(ports, origin, query);
   };
-  port1.on('message', ({ id, question }: { id: number; question: NetworkQuery }) => {
-    const reply = handleQuery(question);
+  port1.on('message', ({ id, question: query }: { id: number; question: NetworkQuery }) => {
+    const reply = handleQuery(query);
     // A lost packet gets no reply at all.
     if (reply.kind !== 'silence') port1.postMessage({ id, reply });
   });
@@ -56,7 +56,7 @@ export const openNetworkPort = (
   return { port: port2, close: () => port1.close() };
 };
 
-const recordsFor = (
+const resolveRecords = (
   { resolve }: Pick<LambdaPorts, 'resolve'>,
   origin: Origin,
   { name, type }: { name: string; type: string },
@@ -70,19 +70,21 @@ const recordsFor = (
 };
 
 /** Resolves the name first, as the operating system would. The address must belong to a simulated Redis endpoint. */
-const addressFor = (
+const resolveAddress = (
   ports: Pick<LambdaPorts, 'network' | 'resolve' | 'addressFor'>,
   origin: Origin,
   { host, port }: { host: string; port: number },
 ): Reply => {
   const isAddress = /^[\d.]+$/.test(host);
-  const found = isAddress ? undefined : ports.resolve(host, 'A', origin).answers.findLast(({ type }) => type === 'A');
-  if (!isAddress && !found) return { kind: 'error', code: 'ENOTFOUND', message: `${host} does not resolve` };
-  const ip = found ? String(found.data) : host;
+  const addressRecord = isAddress
+    ? undefined
+    : ports.resolve(host, 'A', origin).answers.findLast(({ type }) => type === 'A');
+  if (!isAddress && !addressRecord) return { kind: 'error', code: 'ENOTFOUND', message: `${host} does not resolve` };
+  const ip = addressRecord ? String(addressRecord.data) : host;
   const targetRegion = findAddressRegion(ports.network.regions, ip);
   if (targetRegion === undefined) return { kind: 'error', code: 'ECONNREFUSED', message: `${host} resolves to ${ip}` };
   if (!origin.inVpc || !ports.network.reaches(origin.region, targetRegion)) return { kind: 'silence' };
-  const endpoint = found?.name.endsWith(CACHE_DOMAIN) ? found.name : ip;
+  const endpoint = addressRecord?.name.endsWith(CACHE_DOMAIN) ? addressRecord.name : ip;
   const address = ports.addressFor(origin.region, endpoint, port) ?? ports.addressFor(origin.region, ip, port);
   // No server has this address. In a VPC, security groups drop these packets instead of refusing the connection.
   return address ? { kind: 'address', ...address } : { kind: 'silence' };

@@ -11,16 +11,17 @@ export interface InvocationOutcome {
   readonly note?: string;
 }
 
-const failure = (errorType: string, errorMessage: string): string => JSON.stringify({ errorType, errorMessage });
+const formatErrorPayload = (errorType: string, errorMessage: string): string =>
+  JSON.stringify({ errorType, errorMessage });
 
 /** The outcome when the function times out, with Lambda's error message. */
-export const timeoutOutcome = (
+export const buildTimeoutOutcome = (
   requestId: string,
   { now, timeoutMs }: { now: number; timeoutMs: number },
 ): InvocationOutcome => {
   const errorText = `Task timed out after ${(timeoutMs / 1000).toFixed(2)} seconds`;
   return {
-    payload: failure('Sandbox.Timedout', `RequestId: ${requestId} Error: ${errorText}`),
+    payload: formatErrorPayload('Sandbox.Timedout', `RequestId: ${requestId} Error: ${errorText}`),
     functionError: 'Unhandled',
     reusable: false,
     note: `${new Date(now).toISOString()} ${requestId} ${errorText}`,
@@ -31,16 +32,16 @@ export const timeoutOutcome = (
  * The outcome when the process exits during the invocation, with Lambda's error message. `killed` is true if it was
  * killed externally or ran out of memory.
  */
-export const exitOutcome = (
+export const buildExitOutcome = (
   requestId: string,
-  { code, killed }: { code: number; killed: boolean },
+  { code, killed: wasKilled }: { code: number; killed: boolean },
 ): InvocationOutcome => {
-  const status = killed ? 'signal: killed' : `exit status ${code}`;
+  const status = wasKilled ? 'signal: killed' : `exit status ${code}`;
   const errorText =
-    code === 0 && !killed ? 'Runtime exited without providing a reason' : `Runtime exited with error: ${status}`;
+    code === 0 && !wasKilled ? 'Runtime exited without providing a reason' : `Runtime exited with error: ${status}`;
   const message = `RequestId: ${requestId} Error: ${errorText}`;
   return {
-    payload: failure('Runtime.ExitError', message),
+    payload: formatErrorPayload('Runtime.ExitError', message),
     functionError: 'Unhandled',
     reusable: false,
     note: `${message}\nRuntime.ExitError`,
@@ -54,11 +55,11 @@ export const exitOutcome = (
 export const MAX_PAYLOAD_BYTES = 6_291_456;
 
 /** The outcome when the function returns. A result that is too large becomes a failure. */
-export const resultOutcome = ({ payload, heapMb }: { payload: string; heapMb: number }): InvocationOutcome => {
+export const buildResultOutcome = ({ payload, heapMb }: { payload: string; heapMb: number }): InvocationOutcome => {
   if (Buffer.byteLength(payload) <= MAX_PAYLOAD_BYTES) return { payload, heapMb, reusable: true };
   const errorText = `Response payload size exceeded maximum allowed payload size (${MAX_PAYLOAD_BYTES} bytes).`;
   return {
-    payload: failure('Function.ResponseSizeTooLarge', errorText),
+    payload: formatErrorPayload('Function.ResponseSizeTooLarge', errorText),
     functionError: 'Unhandled',
     heapMb,
     reusable: true,
@@ -89,16 +90,16 @@ export const openLog = (
   { spec, logStream, requestId }: { spec: FunctionSpec; logStream: string; requestId: string },
 ): InvocationLog => {
   const lines: string[] = [];
-  const line = (text: string): void => {
+  const writeLine = (text: string): void => {
     lines.push(text);
     log(spec.region, spec.logGroup, logStream, text);
   };
   return {
-    line,
-    start: () => line(`START RequestId: ${requestId} Version: $LATEST`),
+    line: writeLine,
+    start: () => writeLine(`START RequestId: ${requestId} Version: $LATEST`),
     end: ({ durationMs, initMs, heapMb, note }) => {
-      if (note) line(note);
-      line(`END RequestId: ${requestId}`);
+      if (note) writeLine(note);
+      writeLine(`END RequestId: ${requestId}`);
       const parts = [
         `REPORT RequestId: ${requestId}`,
         `Duration: ${durationMs.toFixed(2)} ms`,
@@ -107,7 +108,7 @@ export const openLog = (
         ...(heapMb === undefined ? [] : [`Max Memory Used: ${heapMb} MB`]),
         ...(initMs === undefined ? [] : [`Init Duration: ${initMs.toFixed(2)} ms`]),
       ];
-      line(parts.join('\t'));
+      writeLine(parts.join('\t'));
     },
     tail: () =>
       Buffer.from(`${lines.join('\n')}\n`)

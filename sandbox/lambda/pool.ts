@@ -35,30 +35,30 @@ interface Waiter<W> {
 export const createPool = <W extends PoolWorker>(start: (spec: FunctionSpec) => W, max: number): Pool<W> => {
   const workers = new Set<W>();
   /** Least recently used first. */
-  const idle = new Set<W>();
+  const idleWorkers = new Set<W>();
   const waiters: Waiter<W>[] = [];
   const terminations = new Set<Promise<void>>();
-  let stopped = false;
+  let isStopped = false;
 
   const terminate = (worker: W): void => {
     workers.delete(worker);
-    idle.delete(worker);
+    idleWorkers.delete(worker);
     const termination = worker.kill().finally(() => terminations.delete(termination));
     terminations.add(termination);
   };
   const tryAcquire = (spec: FunctionSpec, force: boolean): W | undefined => {
-    for (const worker of idle) if (worker.ended) terminate(worker);
-    const warm = [...idle].findLast((worker) => worker.spec === spec);
-    if (warm) idle.delete(warm);
-    if (warm) return warm;
-    const [oldest] = idle;
-    if (workers.size >= max && oldest) terminate(oldest);
+    for (const worker of idleWorkers) if (worker.ended) terminate(worker);
+    const warmWorker = [...idleWorkers].findLast((worker) => worker.spec === spec);
+    if (warmWorker) idleWorkers.delete(warmWorker);
+    if (warmWorker) return warmWorker;
+    const [oldestWorker] = idleWorkers;
+    if (workers.size >= max && oldestWorker) terminate(oldestWorker);
     if (workers.size >= max && !force) return undefined;
     const worker = start(spec);
     workers.add(worker);
     return worker;
   };
-  const serve = (): void => {
+  const assignWaiters = (): void => {
     for (let [next] = waiters; next; [next] = waiters) {
       const worker = tryAcquire(next.spec, false);
       if (!worker) return;
@@ -70,29 +70,29 @@ export const createPool = <W extends PoolWorker>(start: (spec: FunctionSpec) => 
   return {
     acquire: (spec, { nested }) =>
       new Promise((resolve, reject) => {
-        if (stopped) throw new Error('the sandbox has stopped');
+        if (isStopped) throw new Error('the sandbox has stopped');
         const worker = nested || waiters.length === 0 ? tryAcquire(spec, nested) : undefined;
         if (worker) resolve(worker);
         else waiters.push({ spec, resolve, reject });
       }),
     release: (worker, { reusable }) => {
-      if (reusable && !worker.ended && workers.has(worker)) idle.add(worker);
+      if (reusable && !worker.ended && workers.has(worker)) idleWorkers.add(worker);
       else terminate(worker);
-      serve();
-      for (const oldest of idle) if (workers.size > max) terminate(oldest);
+      assignWaiters();
+      for (const oldestWorker of idleWorkers) if (workers.size > max) terminate(oldestWorker);
     },
     kill: (matches) => {
-      const toKill = [...workers].filter(matches);
-      for (const worker of toKill) terminate(worker);
-      serve();
-      return toKill.length;
+      const matchingWorkers = [...workers].filter(matches);
+      for (const worker of matchingWorkers) terminate(worker);
+      assignWaiters();
+      return matchingWorkers.length;
     },
     retire: (spec) => {
-      for (const worker of idle) if (worker.spec === spec) terminate(worker);
-      serve();
+      for (const worker of idleWorkers) if (worker.spec === spec) terminate(worker);
+      assignWaiters();
     },
     stop: async () => {
-      stopped = true;
+      isStopped = true;
       for (const { reject } of waiters.splice(0)) reject(new Error('the sandbox has stopped'));
       for (const worker of workers) terminate(worker);
       await Promise.all(terminations);

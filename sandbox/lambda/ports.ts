@@ -38,7 +38,7 @@ export interface LambdaPorts {
   readonly resolve: (name: string, type: string, origin: Origin) => Resolution;
   /** Returns the real address of a Redis endpoint for a client in `from`. Undefined if the endpoint does not exist. */
   readonly addressFor: (from: Place, host: string, port: number) => Address | undefined;
-  readonly credentialsFor: (roleArn: string, functionName: string) => RoleCredentials;
+  readonly getRoleCredentials: (roleArn: string, functionName: string) => RoleCredentials;
   readonly log: (region: string, group: string, stream: string, line: string) => void;
   /**
    * Receives Lambda's metrics by function name: `Invocations` and `Errors` for each invocation, and
@@ -86,8 +86,8 @@ export interface AsyncConfig {
 /** Extracts the function name from a name, partial ARN or ARN, with or without a qualifier, as the Lambda API does. */
 export const parseFunctionName = (nameOrArn: string): string => {
   const parts = nameOrArn.split(':');
-  const marker = parts.indexOf('function');
-  return (marker < 0 ? parts[0] : parts[marker + 1]) ?? '';
+  const markerIndex = parts.indexOf('function');
+  return (markerIndex < 0 ? parts[0] : parts[markerIndex + 1]) ?? '';
 };
 
 /** Extracts the Region from an ARN. Undefined for a bare name. */

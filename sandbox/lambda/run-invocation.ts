@@ -2,12 +2,12 @@ import { sleep } from '../clock.ts';
 import { inferPause, parsePayloadConnections } from './connections.ts';
 import type { BlackoutWaiter } from './network.ts';
 import {
+  buildExitOutcome,
   buildLambdaMetrics,
-  exitOutcome,
+  buildResultOutcome,
+  buildTimeoutOutcome,
   type InvocationOutcome,
   openLog,
-  resultOutcome,
-  timeoutOutcome,
 } from './outcome.ts';
 import type { Pool } from './pool.ts';
 import type { EnvironmentResult, ExecutionEnvironment, FunctionSpec, InvocationResult, LambdaPorts } from './ports.ts';
@@ -107,18 +107,18 @@ const runAttempt = async (dependencies: InvocationDependencies, attempt: Attempt
   const log = openLog(ports.log, { spec, logStream: worker.logStream, requestId });
   worker.onLine = log.line;
 
-  const cold = worker.invocations === 0;
+  const isColdStart = worker.invocations === 0;
   const initStartedAt = ports.clock.now();
-  const started = cold ? await withTimeout(ports, { work: worker.started, ms: INIT_LIMIT_MS }) : undefined;
+  const initResult = isColdStart ? await withTimeout(ports, { work: worker.started, ms: INIT_LIMIT_MS }) : undefined;
   const startedAt = ports.clock.now();
-  if (cold) recordPhase('cold', { initMs: startedAt - initStartedAt });
+  if (isColdStart) recordPhase('cold', { initMs: startedAt - initStartedAt });
   log.start();
   const connections = parsePayloadConnections(attempt.payload);
-  recordPhase('start', { cold, ...(connections.length > 0 && { connections }) });
-  const outcome = await finish(dependencies, { attempt, worker, started });
+  recordPhase('start', { cold: isColdStart, ...(connections.length > 0 && { connections }) });
+  const outcome = await awaitOutcome(dependencies, { attempt, worker, started: initResult });
   const durationMs = ports.clock.now() - startedAt;
   const { heapMb, functionError, payload } = outcome;
-  log.end({ durationMs, heapMb, note: outcome.note, ...(cold && { initMs: startedAt - initStartedAt }) });
+  log.end({ durationMs, heapMb, note: outcome.note, ...(isColdStart && { initMs: startedAt - initStartedAt }) });
   const failure = functionError && { functionError, error: payload.slice(0, 1000) };
   recordPhase('end', { durationMs, heapMb, ...failure, ...inferPause(attempt.payload, payload) });
   // A success publishes 0 errors.
@@ -140,45 +140,45 @@ const runAttempt = async (dependencies: InvocationDependencies, attempt: Attempt
 
 type TimedOut = 'late';
 
-const finish = async (
+const awaitOutcome = async (
   { ports, blackouts }: InvocationDependencies,
   {
     attempt,
     worker,
-    started,
+    started: initResult,
   }: { attempt: Attempt; worker: ExecutionEnvironment; started: EnvironmentResult | TimedOut | undefined },
 ): Promise<InvocationOutcome> => {
   const { spec, requestId, payload, functionArn } = attempt;
   const toTimeout = (): InvocationOutcome =>
-    timeoutOutcome(requestId, { now: ports.clock.now(), timeoutMs: spec.timeoutMs });
-  if (started === 'late') return toTimeout();
-  if (started && started.kind !== 'ready') return toOutcome(started, requestId);
+    buildTimeoutOutcome(requestId, { now: ports.clock.now(), timeoutMs: spec.timeoutMs });
+  if (initResult === 'late') return toTimeout();
+  if (initResult && initResult.kind !== 'ready') return toOutcome(initResult, requestId);
   const remainingMs = spec.timeoutMs;
   const run = worker.run({ requestId, payload, remainingMs, functionArn, traceId: toTraceId(requestId) });
   // A function's result cannot leave an unreachable Region. It arrives after the blackout, unless the deadline passes
   // first.
-  const delivered = run.then(async (result) => {
+  const deliveredResult = run.then(async (result) => {
     await blackouts.waitForRecovery(spec.region);
     return result;
   });
-  const result = await withTimeout(ports, { work: delivered, ms: spec.timeoutMs });
+  const result = await withTimeout(ports, { work: deliveredResult, ms: spec.timeoutMs });
   return result === 'late' ? toTimeout() : toOutcome(result, requestId);
 };
 
 const toOutcome = (result: EnvironmentResult, requestId: string): InvocationOutcome => {
-  if (result.kind === 'result') return resultOutcome(result);
+  if (result.kind === 'result') return buildResultOutcome(result);
   if (result.kind === 'failure')
     return { payload: result.payload, functionError: 'Unhandled', heapMb: result.heapMb, reusable: !result.fatal };
-  return exitOutcome(requestId, result.kind === 'exit' ? result : { code: 1, killed: false });
+  return buildExitOutcome(requestId, result.kind === 'exit' ? result : { code: 1, killed: false });
 };
 
 const withTimeout = <T>(
   { clock }: Pick<LambdaPorts, 'clock'>,
-  { work, ms }: { work: Promise<T>; ms: number },
+  { work: promise, ms }: { work: Promise<T>; ms: number },
 ): Promise<T | TimedOut> =>
   new Promise((resolve) => {
     const cancel = clock.after(ms, () => resolve('late'));
-    work.then((value) => {
+    promise.then((value) => {
       cancel();
       resolve(value);
     });

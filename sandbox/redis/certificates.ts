@@ -22,7 +22,7 @@ let authority: { readonly key: string; readonly cert: string } | undefined;
 /** All servers share one key, because RSA keys are slow to generate. */
 let serverKey: string | undefined;
 
-const opensslConfig = (hosts: readonly string[]): string => `[req]
+const buildOpensslConfig = (hosts: readonly string[]): string => `[req]
 distinguished_name = name
 [name]
 [authority]
@@ -42,11 +42,11 @@ subjectAltName = ${hosts.map((host) => `${isIP(host) ? 'IP' : 'DNS'}:${host}`).j
 export const issueCertificate = (hosts: readonly string[], folder: string): Certificate => {
   const read = (name: string): string => readFileSync(path.join(folder, name), 'utf8');
   const write = (name: string, text: string): void => writeFileSync(path.join(folder, name), text, { mode: 0o600 });
-  const newKey = 'req -config openssl.cnf -newkey rsa:2048 -nodes';
-  write('openssl.cnf', opensslConfig(hosts));
+  const newKeyArgs = 'req -config openssl.cnf -newkey rsa:2048 -nodes';
+  write('openssl.cnf', buildOpensslConfig(hosts));
   if (!authority) {
-    openssl(
-      `${newKey} -x509 -sha256 -days 365 -extensions authority -subj /CN=sandbox -keyout ca.key -out ca.pem`,
+    runOpenssl(
+      `${newKeyArgs} -x509 -sha256 -days 365 -extensions authority -subj /CN=sandbox -keyout ca.key -out ca.pem`,
       folder,
     );
     authority = { key: read('ca.key'), cert: read('ca.pem') };
@@ -55,15 +55,15 @@ export const issueCertificate = (hosts: readonly string[], folder: string): Cert
   write('ca.key', authority.key);
   write('ca.pem', authority.cert);
   if (serverKey) write('key.pem', serverKey);
-  const withKey = serverKey ? 'req -config openssl.cnf -new -key key.pem' : `${newKey} -keyout key.pem`;
-  openssl(`${withKey} -subj /CN=cache -out request.pem`, folder);
+  const requestArgs = serverKey ? 'req -config openssl.cnf -new -key key.pem' : `${newKeyArgs} -keyout key.pem`;
+  runOpenssl(`${requestArgs} -subj /CN=cache -out request.pem`, folder);
   serverKey = read('key.pem');
   const signingArgs = `-CA ca.pem -CAkey ca.key -set_serial ${randomInt(2 ** 47)} -sha256 -days 365`;
-  openssl(`x509 -req -in request.pem ${signingArgs} -extfile openssl.cnf -extensions server -out cert.pem`, folder);
+  runOpenssl(`x509 -req -in request.pem ${signingArgs} -extfile openssl.cnf -extensions server -out cert.pem`, folder);
   return { key: serverKey, cert: read('cert.pem'), ca: authority.cert, caFile: path.join(folder, 'ca.pem') };
 };
 
-const openssl = (args: string, cwd: string): void => {
+const runOpenssl = (args: string, cwd: string): void => {
   try {
     execFileSync('openssl', args.split(' '), { cwd, stdio: 'pipe' });
   } catch (cause) {

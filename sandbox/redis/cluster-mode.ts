@@ -15,11 +15,11 @@ import { listRegionShards, listShardNodes, type RedisEndpoint, type Shard } from
 import type { Fleet } from './fleet.ts';
 import type { RedisNode } from './redis-node.ts';
 import {
-  allStarted,
   type InitialRedisState,
   isMaster,
   listEndpointRegions,
   type Replication,
+  waitForAllStarts,
   waitForServers,
   waitForSync,
 } from './replication.ts';
@@ -31,21 +31,21 @@ interface ClusterDependencies {
   readonly port: number;
 }
 
-export const clusterMode = (parts: ClusterDependencies): Replication => ({
-  start: (initialState) => start(parts, initialState),
+export const createClusterModeReplication = (dependencies: ClusterDependencies): Replication => ({
+  start: (initialState) => start(dependencies, initialState),
   promote: async ({ region }) => {
-    for (const { leader } of listRegionShards(parts.endpoints, region)) await takeOver(parts, leader);
+    for (const { leader } of listRegionShards(dependencies.endpoints, region)) await takeOver(dependencies, leader);
     // This must come after the takeover, because a leader that is still a replica would sync stale data from its
     // stand-in.
-    parts.routes.lead(region, undefined);
+    dependencies.routes.lead(region, undefined);
   },
   demote: async ({ region }, primary) => {
-    parts.routes.lead(region, primary.region);
-    for (const standIn of listRegionShards(parts.endpoints, region).map(getStandIn)) {
+    dependencies.routes.lead(region, primary.region);
+    for (const standIn of listRegionShards(dependencies.endpoints, region).map(getStandIn)) {
       // The stand-in's clients would write data that is never read. When they reconnect, they reach the leader.
       for (const type of ['normal', 'pubsub'])
-        await parts.fleet.node(standIn.node).control.call('CLIENT', 'KILL', 'TYPE', type);
-      await takeOver(parts, standIn);
+        await dependencies.fleet.node(standIn.node).control.call('CLIENT', 'KILL', 'TYPE', type);
+      await takeOver(dependencies, standIn);
     }
   },
 });
@@ -55,15 +55,18 @@ const getStandIn = ({ leader, replicas: [standIn] }: Shard): RedisEndpoint => {
   return standIn;
 };
 
-const start = async (parts: ClusterDependencies, { primary, content = {}, data }: InitialRedisState): Promise<void> => {
-  const { endpoints, fleet, routes, port } = parts;
+const start = async (
+  dependencies: ClusterDependencies,
+  { primary, content = {}, data }: InitialRedisState,
+): Promise<void> => {
+  const { endpoints, fleet, routes, port } = dependencies;
   const busPort = await freePort();
   const starts = listEndpointRegions(endpoints).flatMap((region) => {
     const isPrimary = region === primary.region;
     if (!isPrimary) routes.lead(region, primary.region);
     const shards = listRegionShards(endpoints, region);
-    const ownerOf = (shard: Shard): RedisEndpoint => (isPrimary ? shard.leader : getStandIn(shard));
-    const plan = { shards, ownerOf, port, busPort, source: getSourceAddress(endpoints, region) };
+    const getOwner = (shard: Shard): RedisEndpoint => (isPrimary ? shard.leader : getStandIn(shard));
+    const plan = { shards, ownerOf: getOwner, port, busPort, source: getSourceAddress(endpoints, region) };
     return shards.flatMap((shard, index) =>
       listShardNodes(shard).map((endpoint) => {
         const node = fleet.node(endpoint.node);
@@ -72,7 +75,7 @@ const start = async (parts: ClusterDependencies, { primary, content = {}, data }
       }),
     );
   });
-  await allStarted(starts);
+  await waitForAllStarts(starts);
   await waitForSync(fleet.nodes.values());
   const leaders = listRegionShards(endpoints, primary.region).map(({ leader }) => fleet.node(leader.node));
   for (const leader of leaders) await storeOwnedKeys(leader, content);
@@ -98,16 +101,16 @@ const storeOwnedKeys = async ({ control }: RedisNode, content: Readonly<Record<s
 const takeOver = async ({ endpoints, fleet }: ClusterDependencies, owner: RedisEndpoint): Promise<void> => {
   const node = fleet.node(owner.node);
   if (!(await isMaster(node))) await node.control.cluster('FAILOVER', 'TAKEOVER');
-  const others = listRegionShards(endpoints, owner.region).flatMap(listShardNodes);
+  const regionNodes = listRegionShards(endpoints, owner.region).flatMap(listShardNodes);
   await waitForServers(async () => {
-    const running = others.map((each) => fleet.node(each.node)).filter(({ pid }) => pid !== undefined);
-    const epochs = await Promise.all(running.map((each) => epochWithOwner(each, getClusterNodeId(owner))));
+    const runningNodes = regionNodes.map((member) => fleet.node(member.node)).filter(({ pid }) => pid !== undefined);
+    const epochs = await Promise.all(runningNodes.map((member) => getEpochIfOwner(member, getClusterNodeId(owner))));
     return epochs.every((epoch) => epoch !== undefined && epoch === epochs[0]);
   }, `the nodes in ${owner.region} did not agree that ${owner.node} owns its slots`);
 };
 
 /** Returns a node's current epoch, or undefined unless the node reports that `id` owns slots. */
-const epochWithOwner = async ({ control }: RedisNode, id: string): Promise<string | undefined> => {
+const getEpochIfOwner = async ({ control }: RedisNode, id: string): Promise<string | undefined> => {
   const [slots, info] = await Promise.all([control.cluster('SLOTS'), control.cluster('INFO')]);
   return slots.some(([, , owner]) => owner?.[2] === id) ? /cluster_current_epoch:(\d+)/.exec(info)?.[1] : undefined;
 };

@@ -44,17 +44,17 @@ export const buildClusterNodeConfig = (node: RedisEndpoint, plan: ClusterPlan): 
     'cluster-replica-no-failover yes',
     'cluster-migration-barrier 100',
   ],
-  nodesFile: [...nodeLines(node, plan), `vars currentEpoch ${plan.shards.length} lastVoteEpoch 0`, ''].join('\n'),
+  nodesFile: [...formatNodeLines(node, plan), `vars currentEpoch ${plan.shards.length} lastVoteEpoch 0`, ''].join('\n'),
 });
 
 /** The format of `CLUSTER NODES`: https://valkey.io/commands/cluster-nodes/ */
-const nodeLines = (myself: RedisEndpoint, { shards, ownerOf, port, busPort }: ClusterPlan): readonly string[] =>
+const formatNodeLines = (myself: RedisEndpoint, { shards, ownerOf, port, busPort }: ClusterPlan): readonly string[] =>
   shards.flatMap((shard, index) =>
     listShardNodes(shard).map((node) => {
       const owner = ownerOf(shard);
-      const head = `${getClusterNodeId(node)} ${node.loopback}:${port}@${busPort} ${node === myself ? 'myself,' : ''}`;
+      const prefix = `${getClusterNodeId(node)} ${node.loopback}:${port}@${busPort} ${node === myself ? 'myself,' : ''}`;
       return node === owner
-        ? `${head}master - 0 0 ${index + 1} connected ${getSlotRange(index, shards.length)}`
-        : `${head}slave ${getClusterNodeId(owner)} 0 0 ${index + 1} connected`;
+        ? `${prefix}master - 0 0 ${index + 1} connected ${getSlotRange(index, shards.length)}`
+        : `${prefix}slave ${getClusterNodeId(owner)} 0 0 ${index + 1} connected`;
     }),
   );

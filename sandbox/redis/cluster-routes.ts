@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { Network } from '../network.ts';
-import { networkGate } from '../relay.ts';
+import { createNetworkGate } from '../relay.ts';
 import { listRegionShards, type RedisEndpoint } from './endpoints.ts';
 import type { Fleet } from './fleet.ts';
 import type { RouteOverrides } from './relays.ts';
@@ -56,7 +56,7 @@ export class ClusterRoutes implements RouteOverrides {
       );
     const destination = leader ?? endpoint;
     return {
-      gate: networkGate(this.#network, region, destination.region),
+      gate: createNetworkGate(this.#network, region, destination.region),
       target: () => ({ path: this.#fleet.node(destination.node).socket }),
     };
   };

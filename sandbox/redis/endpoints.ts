@@ -1,5 +1,5 @@
 import type { ClusterRef } from '../aws/services/elasticache/model.ts';
-import { endpointNames, type NamedCluster } from '../aws/services/elasticache/names.ts';
+import { type ClusterNaming, getEndpointNames } from '../aws/services/elasticache/names.ts';
 
 /** A name and address at which clients reach a node. */
 export interface RedisEndpoint {
@@ -12,7 +12,7 @@ export interface RedisEndpoint {
   readonly shard?: string;
 }
 
-export type RedisCluster = ClusterRef & NamedCluster;
+export type RedisCluster = ClusterRef & ClusterNaming;
 
 /**
  * Assigns loopback addresses: .1 for the primary endpoint (or the configuration endpoint in cluster mode), .2 for the
@@ -21,7 +21,7 @@ export type RedisCluster = ClusterRef & NamedCluster;
  */
 export const assignEndpoints = (cluster: RedisCluster, regionNumber: number, clustersAtPort = 0): RedisEndpoint[] => {
   const { region } = cluster;
-  const { configuration, primary = configuration ?? '', reader, nodes } = endpointNames(cluster);
+  const { configuration, primary = configuration ?? '', reader, nodes } = getEndpointNames(cluster);
   const first = nodes[0]?.id ?? '';
   const toAddress = (lastOctet: number): string => `127.0.${regionNumber}.${50 * clustersAtPort + lastOctet}`;
   return [

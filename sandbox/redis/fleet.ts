@@ -33,9 +33,9 @@ export const createFleet = (
   const nodes = new Map<string, RedisNode>();
   const pids = (): number[] => [...nodes.values()].flatMap(({ pid }) => pid ?? []);
   const password = randomUUID();
-  const onProcess = (): void => watchdog.guard(pids());
-  const common = { server, folder, password, ...access, timestamps: isVersion7OrLater(server), onProcess };
-  for (const id of ids) nodes.set(id, new RedisNode({ id, ...common }));
+  const onProcessChange = (): void => watchdog.guard(pids());
+  const commonOptions = { server, folder, password, ...access, timestamps: isVersion7OrLater(server), onProcessChange };
+  for (const id of ids) nodes.set(id, new RedisNode({ id, ...commonOptions }));
   const killAll = (): void => {
     for (const node of nodes.values()) node.signal('SIGKILL');
     rmSync(folder, { recursive: true, force: true });

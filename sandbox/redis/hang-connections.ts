@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { Worker } from 'node:worker_threads';
 import type { Address } from '../relay.ts';
-import type { SilentListener } from './silent-listener.ts';
+import type { UnresponsiveListenerData } from './unresponsive-listener.ts';
 
 /** The number of connections that the kernel completes on its own before it drops further attempts. */
 const backlogSize = 2;
@@ -13,17 +13,17 @@ const backlogSize = 2;
  */
 export const hangConnections = async (addresses: readonly Address[]): Promise<() => Promise<void>> => {
   const flag = new Int32Array(new SharedArrayBuffer(4));
-  const workerData: SilentListener = { addresses, flag };
-  const worker = new Worker(new URL('./silent-listener.ts', import.meta.url), { workerData });
+  const workerData: UnresponsiveListenerData = { addresses, flag };
+  const worker = new Worker(new URL('./unresponsive-listener.ts', import.meta.url), { workerData });
   await once(worker, 'message');
-  const fillers = addresses.flatMap((address) =>
+  const backlogSockets = addresses.flatMap((address) =>
     Array.from({ length: backlogSize }, () => connect(address).on('error', () => {})),
   );
   return async () => {
-    const ended = once(worker, 'exit');
+    const exitPromise = once(worker, 'exit');
     Atomics.store(flag, 0, 1);
     Atomics.notify(flag, 0);
-    await ended;
-    for (const filler of fillers) filler.destroy();
+    await exitPromise;
+    for (const socket of backlogSockets) socket.destroy();
   };
 };

@@ -1,12 +1,12 @@
 import type { Socket } from 'node:net';
-import type { NamedCluster } from '../aws/services/elasticache/names.ts';
+import type { ClusterNaming } from '../aws/services/elasticache/names.ts';
 
 /**
  * Whether a password is an IAM token for this cluster. A token identifies the cluster and whether it is a serverless
  * cache. The sandbox does not verify the signature.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/auth-iam.html
  */
-export const isTokenFor = ({ id, kind }: NamedCluster, password: string): boolean => {
+export const isTokenFor = ({ id, kind }: ClusterNaming, password: string): boolean => {
   const [name, query] = password.split('/?');
   const params = new URLSearchParams(query);
   const isForServerless = params.get('ResourceType') === 'ServerlessCache';
@@ -18,15 +18,15 @@ export const isTokenFor = ({ id, kind }: NamedCluster, password: string): boolea
  * resource, this replaces the user name with an invalid one so that the server rejects it.
  */
 export const withTokenCheck =
-  (cluster: NamedCluster, admit: (client: Socket) => void) =>
+  (cluster: ClusterNaming, accept: (client: Socket) => void) =>
   (client: Socket): void => {
     client.on('error', () => client.destroy());
-    client.once('data', (first: Buffer) => {
-      const checked = first
+    client.once('data', (firstPacket: Buffer) => {
+      const checkedPacket = firstPacket
         .toString('latin1')
         .replace(userBeforeToken, (user, token) => (isTokenFor(cluster, token) ? user : '?'.repeat(user.length)));
-      client.pause().unshift(Buffer.from(checked, 'latin1'));
-      admit(client);
+      client.pause().unshift(Buffer.from(checkedPacket, 'latin1'));
+      accept(client);
     });
   };
 

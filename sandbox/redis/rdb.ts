@@ -20,7 +20,7 @@ export const mergeRdbFiles = (contents: readonly ObjectContent[]): readonly Obje
  * Splits one file into several. The last file contains all the keys, because finding record boundaries would require a
  * parser.
  */
-export const split = (content: ObjectContent, parts: number): readonly ObjectContent[] => [
+export const splitRdbFile = (content: ObjectContent, parts: number): readonly ObjectContent[] => [
   ...Array.from({ length: parts - 1 }, () => contentFromBytes(Buffer.concat([readHeader(content), trailer]))),
   content,
 ];

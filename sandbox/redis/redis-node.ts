@@ -8,7 +8,13 @@ import type { ObjectContent } from '../aws/services/s3.ts';
 import type { Address } from '../relay.ts';
 import type { ClusterNodeConfig } from './cluster-node.ts';
 import { waitForServers } from './replication.ts';
-import { controlUser, RedisServerUnusable, type ServerCredentials, serverConfig, timestampCommand } from './server.ts';
+import {
+  buildServerConfig,
+  controlUser,
+  RedisServerUnusable,
+  type ServerCredentials,
+  timestampCommand,
+} from './server.ts';
 
 interface RedisNodeOptions {
   readonly id: string;
@@ -21,7 +27,7 @@ interface RedisNodeOptions {
   /** Whether a primary writes a timestamp to its replication stream every second. */
   readonly timestamps: boolean;
   /** Called whenever the process starts or exits. */
-  readonly onProcess: () => void;
+  readonly onProcessChange: () => void;
 }
 
 /** A server process and its replication role, which outlives the process. */
@@ -69,9 +75,9 @@ export class RedisNode {
    * Starts the process in its previous replication role, either empty or with saved data. Resolves once it is serving
    * clients.
    */
-  async start(follows: Address | undefined = this.#replicaOf, data?: ObjectContent): Promise<void> {
+  async start(primaryAddress: Address | undefined = this.#replicaOf, data?: ObjectContent): Promise<void> {
     if (this.#process) throw new RangeError(`${this.id} is running`);
-    this.#replicaOf = follows;
+    this.#replicaOf = primaryAddress;
     const { server } = this.#options;
     const config = this.#writeConfig();
     if (data?.file) copyFileSync(data.file, this.#dump);
@@ -83,20 +89,20 @@ export class RedisNode {
     };
     child.stdout.on('data', captureOutput);
     child.stderr.on('data', captureOutput);
-    const ended = new Promise<never>((_, reject) => {
+    const exitPromise = new Promise<never>((_, reject) => {
       const onExit = (reason: string): void => {
         if (this.#process === child) this.#process = undefined;
-        this.#options.onProcess();
+        this.#options.onProcessChange();
         reject(new RedisServerUnusable(`${server} did not start for ${this.id}: ${reason}`));
       };
       // A program that cannot be spawned emits `error` but never `exit`.
       child.once('error', (error) => onExit(error.message));
       child.once('exit', () => onExit(findExitReason(this.#recentOutput)));
     });
-    ended.catch(() => {});
-    this.#options.onProcess();
-    await Promise.race([this.control.ping(), ended]);
-    if (this.#cluster) await Promise.race([this.#waitUntilServing(), ended]);
+    exitPromise.catch(() => {});
+    this.#options.onProcessChange();
+    await Promise.race([this.control.ping(), exitPromise]);
+    if (this.#cluster) await Promise.race([this.#waitUntilServing(), exitPromise]);
     if (this.#options.timestamps) void this.#sendTimestamps(child);
   }
 
@@ -158,9 +164,9 @@ export class RedisNode {
   async kill(): Promise<void> {
     const child = this.#process;
     if (!child) return;
-    const ended = once(child, 'exit');
+    const exitPromise = once(child, 'exit');
     this.signal('SIGKILL');
-    await ended;
+    await exitPromise;
   }
 
   async stop(): Promise<void> {
@@ -174,16 +180,16 @@ export class RedisNode {
   }
 
   #writeConfig(): string {
-    const { folder, id, password, login, timestamps, isServerless } = this.#options;
+    const { folder, id, password, login: credentials, timestamps, isServerless } = this.#options;
     const nodeFolder = path.join(folder, id);
     rmSync(nodeFolder, { recursive: true, force: true });
     mkdirSync(nodeFolder);
     const file = path.join(folder, `${id}.conf`);
-    const config = serverConfig({
+    const config = buildServerConfig({
       folder: nodeFolder,
       socket: this.socket,
       password,
-      login,
+      login: credentials,
       timestamps,
       follows: this.#replicaOf,
       cluster: this.#cluster,

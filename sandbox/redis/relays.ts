@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { Place } from '../aws/service.ts';
 import type { Network } from '../network.ts';
-import { type Address, networkGate, type Relay, type Route, relay } from '../relay.ts';
+import { type Address, createNetworkGate, type Relay, type Route, startRelay } from '../relay.ts';
 import type { RedisEndpoint } from './endpoints.ts';
 import { hangConnections } from './hang-connections.ts';
 
@@ -11,7 +11,7 @@ export interface Relays {
   /** The real addresses for a client in `from`, by endpoint name and by loopback address. */
   readonly addressesFrom: (from: Place) => ReadonlyMap<string, Address>;
   /** The address at which a process in the Region `from` reaches a node. */
-  readonly nodeFrom: (from: string, node: string) => Address;
+  readonly getNodeAddress: (from: string, node: string) => Address;
   readonly close: () => Promise<void>;
 }
 
@@ -22,8 +22,8 @@ interface RelaysOptions {
   /** Returns the path of a node's Unix socket. */
   readonly socketOf: (node: string) => string;
   /** Returns the socket path for clients, if they must use TLS. Replicas never use TLS. @default `socketOf` */
-  readonly clientSocketOf?: ((node: string) => string) | undefined;
-  readonly detours?: RouteOverrides | undefined;
+  readonly getClientSocketPath?: ((node: string) => string) | undefined;
+  readonly routeOverrides?: RouteOverrides | undefined;
 }
 
 /** In cluster mode, servers connect to the same addresses as clients, and an address can route to a different node. */
@@ -39,26 +39,26 @@ export interface RouteOverrides {
  * addresses, and each Region has relays at internal addresses. If any address is unavailable, all relays are closed.
  */
 export const openRelays = async (options: RelaysOptions): Promise<Relays> => {
-  const { network, endpoints, port, detours } = options;
-  const opened: Relay[] = [];
+  const { network, endpoints, port, routeOverrides } = options;
+  const openedRelays: Relay[] = [];
   let stopHanging = async (): Promise<void> => {};
   const close = async (): Promise<void> => {
     await stopHanging();
-    await Promise.all(opened.map((each) => each.close()));
+    await Promise.all(openedRelays.map((openedRelay) => openedRelay.close()));
   };
   const createOpener =
-    (socketOf: RelaysOptions['socketOf']): OpenRelay =>
+    (getSocketPath: RelaysOptions['socketOf']): OpenRelay =>
     async (from, endpoint, listen) => {
-      const newRelay = await relay({
+      const newRelay = await startRelay({
         listen,
-        gate: networkGate(network, from, endpoint.region),
-        target: () => ({ path: socketOf(detours?.nodeForClients(endpoint) ?? endpoint.node) }),
-        detour: (connection) => detours?.routeForServers(endpoint, connection),
+        gate: createNetworkGate(network, from, endpoint.region),
+        target: () => ({ path: getSocketPath(routeOverrides?.nodeForClients(endpoint) ?? endpoint.node) }),
+        detour: (connection) => routeOverrides?.routeForServers(endpoint, connection),
       });
-      opened.push(newRelay);
+      openedRelays.push(newRelay);
       return newRelay.address;
     };
-  const open = createOpener(options.clientSocketOf ?? options.socketOf);
+  const open = createOpener(options.getClientSocketPath ?? options.socketOf);
   const nodes = new Map<string, Address>();
   const tables = new Map<Place, Map<string, Address>>();
   try {
@@ -66,12 +66,14 @@ export const openRelays = async (options: RelaysOptions): Promise<Relays> => {
       'outside',
       await buildAddressTable(endpoints, (endpoint) => open('outside', endpoint, { host: endpoint.loopback, port })),
     );
-    stopHanging = hangDuringBlackouts({ network, endpoints, relays: [...opened] });
+    stopHanging = hangDuringBlackouts({ network, endpoints, relays: [...openedRelays] });
     for (const from of network.regions) {
-      const forReplicas = await buildInternalTable({ from, endpoints, nodes, open: createOpener(options.socketOf) });
+      const replicaTable = await buildInternalTable({ from, endpoints, nodes, open: createOpener(options.socketOf) });
       tables.set(
         from,
-        options.clientSocketOf ? await buildInternalTable({ from, endpoints, nodes: new Map(), open }) : forReplicas,
+        options.getClientSocketPath
+          ? await buildInternalTable({ from, endpoints, nodes: new Map(), open })
+          : replicaTable,
       );
     }
   } catch (error) {
@@ -81,7 +83,7 @@ export const openRelays = async (options: RelaysOptions): Promise<Relays> => {
   return {
     names: () => new Map(endpoints.map(({ host, loopback }) => [host, loopback])),
     addressesFrom: (from) => tables.get(from) ?? new Map(),
-    nodeFrom: (from, node) => {
+    getNodeAddress: (from, node) => {
       const address = nodes.get(`${from}|${node}`);
       if (!address) throw new RangeError(`no route from ${from} to ${node}`);
       return address;
@@ -96,12 +98,12 @@ const buildAddressTable = async (
   endpoints: readonly RedisEndpoint[],
   open: (endpoint: RedisEndpoint) => Promise<Address>,
 ): Promise<Map<string, Address>> => {
-  const found = new Map<string, Address>();
+  const addresses = new Map<string, Address>();
   for (const endpoint of endpoints) {
     const address = await open(endpoint);
-    found.set(endpoint.host, address).set(endpoint.loopback, address);
+    addresses.set(endpoint.host, address).set(endpoint.loopback, address);
   }
-  return found;
+  return addresses;
 };
 
 interface PublicRelays {
@@ -113,31 +115,31 @@ interface PublicRelays {
 
 /** Makes connections to an unreachable Region hang, so that they are neither accepted nor refused. */
 const hangDuringBlackouts = ({ network, endpoints, relays }: PublicRelays): (() => Promise<void>) => {
-  const hanging = new Map<string, () => Promise<void>>();
+  const releaseByRegion = new Map<string, () => Promise<void>>();
   const regions = new Set(endpoints.map(({ region }) => region));
   const syncRegion = async (region: string): Promise<void> => {
     const regionRelays = relays.filter((_, index) => endpoints[index]?.region === region);
-    const release = hanging.get(region);
+    const release = releaseByRegion.get(region);
     if (network.isUnreachable(region) === (release !== undefined)) return;
     if (release) {
-      hanging.delete(region);
+      releaseByRegion.delete(region);
       await release();
-      await Promise.all(regionRelays.map((each) => each.listenAgain()));
+      await Promise.all(regionRelays.map((openedRelay) => openedRelay.resumeListening()));
       return;
     }
-    for (const each of regionRelays) each.stopListening();
-    hanging.set(region, await hangConnections(regionRelays.map(({ address }) => address)));
+    for (const openedRelay of regionRelays) openedRelay.stopListening();
+    releaseByRegion.set(region, await hangConnections(regionRelays.map(({ address }) => address)));
   };
-  let work = Promise.resolve();
+  let pendingSync = Promise.resolve();
   const unsubscribe = network.onChange(() => {
-    work = work.then(async () => {
+    pendingSync = pendingSync.then(async () => {
       for (const region of regions) await syncRegion(region);
     });
   });
   return async () => {
     unsubscribe();
-    await work;
-    for (const release of hanging.values()) await release();
+    await pendingSync;
+    for (const release of releaseByRegion.values()) await release();
   };
 };
 

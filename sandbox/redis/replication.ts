@@ -28,16 +28,16 @@ export const listEndpointRegions = (endpoints: readonly RedisEndpoint[]): readon
 ];
 
 /** Waits for all starts to settle, even after a failure, so that no server starts after cleanup. */
-export const allStarted = async <T>(starts: readonly Promise<T>[]): Promise<T[]> => {
+export const waitForAllStarts = async <T>(starts: readonly Promise<T>[]): Promise<T[]> => {
   await Promise.allSettled(starts);
   return await Promise.all(starts);
 };
 
 /** Polls every 25 ms in real time. Throws `RedisServerUnusable` with `failureMessage` after 20 s. */
-export const waitForServers = async (condition: () => Promise<boolean>, failure: string): Promise<void> => {
+export const waitForServers = async (condition: () => Promise<boolean>, failureMessage: string): Promise<void> => {
   const deadline = performance.now() + 20_000;
   while (!(await condition())) {
-    if (performance.now() > deadline) throw new RedisServerUnusable(failure);
+    if (performance.now() > deadline) throw new RedisServerUnusable(failureMessage);
     await wait(25);
   }
 };

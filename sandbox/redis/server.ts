@@ -74,7 +74,7 @@ export const controlUser = 'sandbox-control';
  * cannot promote or reconfigure a node either. ElastiCache reports them as unknown commands, whereas the sandbox
  * rejects them with NOPERM.
  */
-const restricted = [
+const restrictedCommands = [
   'acl',
   'bgrewriteaof',
   'bgsave',
@@ -93,7 +93,7 @@ const restricted = [
  * The commands that change a role or a slot in cluster mode. Servers older than version 7 would not start with these
  * rules.
  */
-const restrictedInCluster = [
+const restrictedClusterCommands = [
   'addslots',
   'addslotsrange',
   'bumpepoch',
@@ -109,25 +109,33 @@ const restrictedInCluster = [
 ].map((name) => `cluster|${name}`);
 
 /** The additional commands that a serverless cache rejects, limited to those that applications are likely to send. */
-const restrictedInServerless = ['keys', 'wait', 'memory', 'client|list', 'client|pause'];
+const restrictedServerlessCommands = ['keys', 'wait', 'memory', 'client|list', 'client|pause'];
 
-const restrictedFor = ({
+const listRestrictedCommands = ({
   cluster,
   isServerless,
 }: Pick<ServerConfig, 'cluster' | 'isServerless'>): readonly string[] => [
-  ...restricted,
-  ...(cluster ? restrictedInCluster : []),
-  ...(isServerless ? restrictedInServerless : []),
+  ...restrictedCommands,
+  ...(cluster ? restrictedClusterCommands : []),
+  ...(isServerless ? restrictedServerlessCommands : []),
 ];
 
-const aclRulesWithout = (commands: readonly string[]): string =>
+const buildAclRules = (commands: readonly string[]): string =>
   `~* &* +@all ${commands.map((name) => `-${name}`).join(' ')} +acl|whoami`;
 
 /**
  * Configures a small node without persistence or a TCP port. It listens on a Unix socket, so every client and replica
  * has to go through a relay. Timeouts are short, so that a network partition takes effect within seconds.
  */
-export const serverConfig = ({ folder, socket, password, follows, timestamps, login, ...mode }: ServerConfig): string =>
+export const buildServerConfig = ({
+  folder,
+  socket,
+  password,
+  follows: primaryAddress,
+  timestamps,
+  login: credentials,
+  ...mode
+}: ServerConfig): string =>
   `${[
     'port 0',
     `unixsocket "${socket}"`,
@@ -144,19 +152,19 @@ export const serverConfig = ({ folder, socket, password, follows, timestamps, lo
     'replica-read-only yes',
     ...(timestamps ? ['enable-debug-command local'] : []),
     'replica-serve-stale-data yes',
-    ...Object.entries(getAclUsers(login)).map(
-      ([user, password]) => `user ${user} on ${password} ${aclRulesWithout(restrictedFor(mode))}`,
+    ...Object.entries(getAclUsers(credentials)).map(
+      ([user, password]) => `user ${user} on ${password} ${buildAclRules(listRestrictedCommands(mode))}`,
     ),
     `user ${controlUser} on >${password} ~* &* +@all`,
     `masteruser ${controlUser}`,
     `masterauth ${password}`,
-    ...(follows ? [`replicaof ${follows.host} ${follows.port}`] : []),
+    ...(primaryAddress ? [`replicaof ${primaryAddress.host} ${primaryAddress.port}`] : []),
     ...(mode.cluster ?? []),
   ].join('\n')}\n`;
 
-const getAclUsers = (login: ServerCredentials | undefined): Readonly<Record<string, string>> => ({
-  default: login ? `>${login.password}` : 'nopass',
-  ...(login?.iamUser && { [login.iamUser]: 'nopass' }),
+const getAclUsers = (credentials: ServerCredentials | undefined): Readonly<Record<string, string>> => ({
+  default: credentials ? `>${credentials.password}` : 'nopass',
+  ...(credentials?.iamUser && { [credentials.iamUser]: 'nopass' }),
 });
 
 interface Watchdog {
@@ -165,14 +173,14 @@ interface Watchdog {
   /** Stops the watchdog, which removes the folder. Call this when no processes remain. */
   readonly release: () => Promise<void>;
   /** Makes the watchdog kill the guarded processes immediately and remove the folder. */
-  readonly strike: () => Promise<void>;
+  readonly killProcesses: () => Promise<void>;
 }
 
 /**
  * Reads lines of process group ids. When the pipe closes for any reason, kills the groups on the last line and removes
  * the folder.
  */
-const script = `
+const watchdogScript = `
 pids=
 while read -r line; do pids=$line; done
 for pid in $pids; do kill -s KILL -- "-$pid" 2>/dev/null; done
@@ -184,21 +192,21 @@ rm -rf "$1"
  * between them, so no servers or files are left behind.
  */
 export const startWatchdog = (folder: string): Watchdog => {
-  const shell = spawn('sh', ['-c', script, 'watchdog', folder], {
+  const shell = spawn('sh', ['-c', watchdogScript, 'watchdog', folder], {
     stdio: ['pipe', 'ignore', 'ignore'],
     detached: true,
   });
-  const ended = once(shell, 'exit');
+  const exitPromise = once(shell, 'exit');
   shell.stdin.on('error', () => {});
   return {
     guard: (pids) => void shell.stdin.write(`${pids.join(' ')}\n`),
     release: async () => {
       shell.stdin.end('\n');
-      await ended;
+      await exitPromise;
     },
-    strike: async () => {
+    killProcesses: async () => {
       shell.stdin.end();
-      await ended;
+      await exitPromise;
     },
   };
 };

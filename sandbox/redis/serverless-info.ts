@@ -5,7 +5,7 @@ import type { Socket } from 'node:net';
  * from
  * https://github.com/symfony/symfony/blob/ec3e1b22236ac259ff7015ec848ae6d8bf85f1ad/src/Symfony/Component/Cache/Tests/Adapter/RedisTagAwareAdapterPolicyTest.php
  */
-export const serverlessInfo = (host: string, section = 'default'): string => {
+export const buildServerlessInfo = (host: string, section = 'default'): string => {
   const sections = {
     Server: ['redis_version:7.2', 'redis_mode:cluster', 'os:Amazon ElastiCache', 'arch_bits:64', 'run_id:0'],
     Replication: ['role:master', 'connected_slaves:1', `slave0:ip=${host},port=6380,state=online,offset=0,lag=0`],
@@ -23,11 +23,12 @@ export const serverlessInfo = (host: string, section = 'default'): string => {
  */
 export const withServerlessInfo = (server: Socket, host: string): Socket => {
   const write = server.write.bind(server);
-  const echo = (_: string, section: string | undefined): string => {
-    const response = serverlessInfo(host, section);
+  const toEchoCommand = (_: string, section: string | undefined): string => {
+    const response = buildServerlessInfo(host, section);
     return `*2\r\n$4\r\nECHO\r\n$${response.length}\r\n${response}\r\n`;
   };
-  server.write = (chunk: Buffer): boolean => write(chunk.toString('latin1').replace(infoCommand, echo), 'latin1');
+  server.write = (chunk: Buffer): boolean =>
+    write(chunk.toString('latin1').replace(infoCommand, toEchoCommand), 'latin1');
   return server;
 };
 

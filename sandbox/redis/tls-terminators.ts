@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createConnection, type Socket } from 'node:net';
 import path from 'node:path';
 import { createServer } from 'node:tls';
-import { endpointNames, type NamedCluster } from '../aws/services/elasticache/names.ts';
+import { type ClusterNaming, getEndpointNames } from '../aws/services/elasticache/names.ts';
 import { forwardConnection } from '../relay.ts';
 import type { Certificate } from './certificates.ts';
 import type { Fleet } from './fleet.ts';
@@ -25,24 +25,24 @@ const alwaysOpen = { open: () => true, onChange: () => () => {} };
 export const openTlsTerminators = async (
   fleet: Fleet,
   { key, cert }: Certificate,
-  serverless?: NamedCluster,
+  serverlessCluster?: ClusterNaming,
 ): Promise<TlsTerminators> => {
   const ids = [...fleet.nodes.keys()];
-  const socketOf = (node: string): string => path.join(fleet.folder, `tls-${ids.indexOf(node)}.sock`);
-  const host = serverless && endpointNames(serverless).configuration;
+  const getSocketPath = (node: string): string => path.join(fleet.folder, `tls-${ids.indexOf(node)}.sock`);
+  const host = serverlessCluster && getEndpointNames(serverlessCluster).configuration;
   const servers = ids.map((node) => {
     const connect = (): Socket => {
       const server = createConnection(fleet.node(node).socket);
       return host ? withServerlessInfo(server, host) : server;
     };
-    const admit = (client: Socket): void => forwardConnection(client, { gate: alwaysOpen, connect });
-    return createServer({ key, cert }, serverless ? withTokenCheck(serverless, admit) : admit)
+    const accept = (client: Socket): void => forwardConnection(client, { gate: alwaysOpen, connect });
+    return createServer({ key, cert }, serverlessCluster ? withTokenCheck(serverlessCluster, accept) : accept)
       .on('tlsClientError', (_, client) => client.destroy())
-      .listen(socketOf(node));
+      .listen(getSocketPath(node));
   });
   await Promise.all(servers.map((server) => once(server, 'listening')));
   return {
-    socketOf,
+    socketOf: getSocketPath,
     close: () => {
       for (const server of servers) server.close();
     },

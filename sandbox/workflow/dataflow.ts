@@ -30,8 +30,12 @@ export const runDataflow = async (
 ): Promise<Json> => {
   const { Next: _next, Retry: _retry, Catch: _catch, ...rest } = fields;
   const timeout = rest.Type === 'Task' ? { TimeoutSeconds: noTimeoutSeconds } : {};
-  const only = { ...rest, ...timeout, End: true };
-  return await run({ only: rest.ResultPath === '$' ? { ...only, ResultPath: undefined } : only }, input, options);
+  const singleState = { ...rest, ...timeout, End: true };
+  return await run(
+    { only: rest.ResultPath === '$' ? { ...singleState, ResultPath: undefined } : singleState },
+    input,
+    options,
+  );
 };
 
 /** Resolves a payload template against a state's input. */
@@ -54,11 +58,11 @@ export const evaluateChoice = async (
   ]);
   const rules = asArray(state.Choices).map((rule) => ({ ...rule, Next: `to ${rule.Next}` }));
   const fallback = state.Default === undefined ? {} : { Default: `to ${state.Default}` };
-  const only = { ...state, Choices: rules, ...fallback };
+  const singleState = { ...state, Choices: rules, ...fallback };
 
-  const chosen = await run({ only, ...Object.fromEntries(markerStates) }, input, { context });
-  if (chosen === null || typeof chosen !== 'object' || !('next' in chosen)) throw new TypeError('no state was chosen');
-  return { next: String(chosen.next), output: chosen.output ?? null };
+  const result = await run({ only: singleState, ...Object.fromEntries(markerStates) }, input, { context });
+  if (result === null || typeof result !== 'object' || !('next' in result)) throw new TypeError('no state was chosen');
+  return { next: String(result.next), output: result.output ?? null };
 };
 
 const asArray = (value: unknown): Record<string, unknown>[] => (Array.isArray(value) ? value : []);
@@ -92,13 +96,13 @@ const toStateFailure = (error: unknown): unknown => {
 const rewrite = (value: unknown, key = ''): unknown => {
   if (Array.isArray(value)) return value.map((item) => rewrite(item));
   if (typeof value === 'string')
-    return key.endsWith('Path') || key.endsWith('.$') || key === 'Variable' ? contextPath(value) : value;
+    return key.endsWith('Path') || key.endsWith('.$') || key === 'Variable' ? rewriteContextPath(value) : value;
   if (typeof value !== 'object' || value === null) return value;
-  const defined = Object.entries(value).filter(([, item]) => item !== undefined);
-  return Object.fromEntries(defined.map(([name, item]) => [name, rewrite(item, name)]));
+  const definedEntries = Object.entries(value).filter(([, item]) => item !== undefined);
+  return Object.fromEntries(definedEntries.map(([name, item]) => [name, rewrite(item, name)]));
 };
 
-const contextPath = (path: string): string => path.replaceAll(/\$\$(?=[.[),\s]|$)/g, `$$$$.${contextName}`);
+const rewriteContextPath = (path: string): string => path.replaceAll(/\$\$(?=[.[),\s]|$)/g, `$$$$.${contextName}`);
 
 /** The context that the states in a sequence share. A sequence is either the whole execution or one branch. */
 export interface Scope {
@@ -110,7 +114,7 @@ export interface Scope {
   readonly context: { readonly [key: string]: Json };
   /** Aborts with the reason if the sequence ends early. */
   readonly signal: AbortSignal;
-  readonly trail: EventChain;
+  readonly eventChain: EventChain;
 }
 
 /** One visit to a state, with its context object. */

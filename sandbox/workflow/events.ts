@@ -84,7 +84,7 @@ export class Progress {
   }
 
   /** Retrying a Parallel state reruns all of its branches from the start. */
-  forgetBranches(): void {
+  resetBranches(): void {
     this.#branches = undefined;
   }
 }
@@ -106,45 +106,45 @@ export interface TaskEventWriter {
 }
 
 /** A Task whose resource is a function's ARN has `LambdaFunction…` events. A service integration has `Task…` events. */
-export const taskEventWriter = (call: TaskCall, scope: Scope): TaskEventWriter =>
-  call.optimized ? taskEvents(call, scope) : functionEvents(call, scope);
+export const createTaskEventWriter = (call: TaskCall, scope: Scope): TaskEventWriter =>
+  call.optimized ? createIntegrationEventWriter(call, scope) : createFunctionEventWriter(call, scope);
 
 const isTimeout = ({ error }: StateFailure): boolean =>
   error === 'States.Timeout' || error === 'States.HeartbeatTimeout';
 
-const functionEvents = ({ resource, payload }: TaskCall, { trail }: Scope): TaskEventWriter => ({
+const createFunctionEventWriter = ({ resource, payload }: TaskCall, { eventChain }: Scope): TaskEventWriter => ({
   scheduled: ({ timeout }) =>
-    trail.add('LambdaFunctionScheduled', {
+    eventChain.add('LambdaFunctionScheduled', {
       lambdaFunctionScheduledEventDetails: { resource, input: payload, timeoutInSeconds: timeout },
     }),
-  started: () => trail.add('LambdaFunctionStarted'),
+  started: () => eventChain.add('LambdaFunctionStarted'),
   submitted: () => {},
-  succeeded: (output) => trail.add('LambdaFunctionSucceeded', { lambdaFunctionSucceededEventDetails: { output } }),
+  succeeded: (output) => eventChain.add('LambdaFunctionSucceeded', { lambdaFunctionSucceededEventDetails: { output } }),
   failed: (failure) => {
     const details = { error: failure.error, cause: failure.text };
-    if (isTimeout(failure)) trail.add('LambdaFunctionTimedOut', { lambdaFunctionTimedOutEventDetails: details });
-    else trail.add('LambdaFunctionFailed', { lambdaFunctionFailedEventDetails: details });
+    if (isTimeout(failure)) eventChain.add('LambdaFunctionTimedOut', { lambdaFunctionTimedOutEventDetails: details });
+    else eventChain.add('LambdaFunctionFailed', { lambdaFunctionFailedEventDetails: details });
   },
-  aborted: () => trail.add('TaskStateAborted'),
+  aborted: () => eventChain.add('TaskStateAborted'),
 });
 
-const taskEvents = (call: TaskCall, { trail, region }: Scope): TaskEventWriter => {
-  const invokes = call.waits ? 'invoke.waitForTaskToken' : 'invoke';
-  const kind = { resourceType: call.service, resource: call.service === 'sns' ? 'publish' : invokes };
+const createIntegrationEventWriter = (call: TaskCall, { eventChain, region }: Scope): TaskEventWriter => {
+  const invokeResource = call.waits ? 'invoke.waitForTaskToken' : 'invoke';
+  const kind = { resourceType: call.service, resource: call.service === 'sns' ? 'publish' : invokeResource };
   return {
     scheduled: ({ timeout, heartbeat }) => {
       const limits = { timeoutInSeconds: timeout, heartbeatInSeconds: heartbeat };
       const taskScheduledEventDetails = { ...kind, region, parameters: call.parameters, ...limits };
-      trail.add('TaskScheduled', { taskScheduledEventDetails });
+      eventChain.add('TaskScheduled', { taskScheduledEventDetails });
     },
-    started: () => trail.add('TaskStarted', { taskStartedEventDetails: kind }),
-    submitted: (output) => trail.add('TaskSubmitted', { taskSubmittedEventDetails: { ...kind, output } }),
-    succeeded: (output) => trail.add('TaskSucceeded', { taskSucceededEventDetails: { ...kind, output } }),
+    started: () => eventChain.add('TaskStarted', { taskStartedEventDetails: kind }),
+    submitted: (output) => eventChain.add('TaskSubmitted', { taskSubmittedEventDetails: { ...kind, output } }),
+    succeeded: (output) => eventChain.add('TaskSucceeded', { taskSucceededEventDetails: { ...kind, output } }),
     failed: (failure) => {
       const details = { ...kind, error: failure.error, cause: failure.text };
-      if (isTimeout(failure)) trail.add('TaskTimedOut', { taskTimedOutEventDetails: details });
-      else trail.add('TaskFailed', { taskFailedEventDetails: details });
+      if (isTimeout(failure)) eventChain.add('TaskTimedOut', { taskTimedOutEventDetails: details });
+      else eventChain.add('TaskFailed', { taskFailedEventDetails: details });
     },
-    aborted: () => trail.add('TaskStateAborted'),
+    aborted: () => eventChain.add('TaskStateAborted'),
   };
 };

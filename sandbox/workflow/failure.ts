@@ -14,11 +14,11 @@ export class StateFailure extends Error {
   }
 }
 
-export const timedOut = (): StateFailure => new StateFailure('States.Timeout', undefined);
+export const createTimeoutFailure = (): StateFailure => new StateFailure('States.Timeout', undefined);
 
-export const heartbeatMissed = (): StateFailure => new StateFailure('States.HeartbeatTimeout', undefined);
+export const createHeartbeatFailure = (): StateFailure => new StateFailure('States.HeartbeatTimeout', undefined);
 
-export const dataLimitExceeded = (state: string): StateFailure =>
+export const createDataLimitFailure = (state: string): StateFailure =>
   new StateFailure(
     'States.DataLimitExceeded',
     `The state/task '${state}' returned a result with a size exceeding the maximum number of bytes service limit.`,
@@ -67,12 +67,12 @@ export class Attempts {
     const retrier = state.Retry.find(({ ErrorEquals }) => matches(ErrorEquals, failure, state.Type));
     if (!retrier) return undefined;
 
-    const used = this.#used.get(retrier) ?? 0;
-    if (used >= retrier.MaxAttempts) return undefined;
+    const retryCount = this.#used.get(retrier) ?? 0;
+    if (retryCount >= retrier.MaxAttempts) return undefined;
 
-    this.#used.set(retrier, used + 1);
+    this.#used.set(retrier, retryCount + 1);
     const seconds = Math.min(
-      retrier.IntervalSeconds * retrier.BackoffRate ** used,
+      retrier.IntervalSeconds * retrier.BackoffRate ** retryCount,
       retrier.MaxDelaySeconds ?? Infinity,
     );
     return retrier.JitterStrategy === 'FULL' ? seconds * random() : seconds;
@@ -80,10 +80,10 @@ export class Attempts {
 
   /** The number of retries so far in this visit: `$$.State.RetryCount`. */
   get count(): number {
-    return [...this.#used.values()].reduce((sum, used) => sum + used, 0);
+    return [...this.#used.values()].reduce((sum, retryCount) => sum + retryCount, 0);
   }
 }
 
 /** The first catcher that matches this failure. */
-export const catcherFor = (state: State, failure: StateFailure): Catcher | undefined =>
+export const findCatcher = (state: State, failure: StateFailure): Catcher | undefined =>
   state.Catch.find(({ ErrorEquals }) => matches(ErrorEquals, failure, state.Type));

@@ -27,9 +27,9 @@ export const readCall = (resource: string, task: Json): TaskCall => {
     const call = { resource, functionName: '', payload: parameters, optimized: true, waits: false, parameters };
     return { service: 'sns', ...call };
   }
-  const optimized = lambdaInvokePattern.exec(resource);
-  const waits = optimized?.groups?.waits !== undefined;
-  if (!optimized) {
+  const invokeMatch = lambdaInvokePattern.exec(resource);
+  const waitsForToken = invokeMatch?.groups?.waits !== undefined;
+  if (!invokeMatch) {
     if (!/^arn:aws[\w-]*:lambda:/.test(resource))
       throw new StateFailure(
         'States.Runtime',
@@ -41,19 +41,30 @@ export const readCall = (resource: string, task: Json): TaskCall => {
       functionName: resource,
       payload: parameters,
       optimized: false,
-      waits,
+      waits: waitsForToken,
       parameters,
     };
   }
 
-  const { FunctionName, Payload = {}, ...others } = Object.fromEntries(Object.entries(task ?? {}));
-  const unknown = Object.keys(others);
-  if (unknown.length > 0)
-    throw new StateFailure('States.Runtime', `The sandbox's lambda:invoke does not support '${unknown.join("', '")}'.`);
+  const { FunctionName, Payload = {}, ...otherFields } = Object.fromEntries(Object.entries(task ?? {}));
+  const unsupportedFields = Object.keys(otherFields);
+  if (unsupportedFields.length > 0)
+    throw new StateFailure(
+      'States.Runtime',
+      `The sandbox's lambda:invoke does not support '${unsupportedFields.join("', '")}'.`,
+    );
   if (typeof FunctionName !== 'string')
     throw new StateFailure('States.Runtime', `The field 'FunctionName' is required but was missing`);
   const payload = JSON.stringify(Payload);
-  return { service: 'lambda', resource, functionName: FunctionName, payload, optimized: true, waits, parameters };
+  return {
+    service: 'lambda',
+    resource,
+    functionName: FunctionName,
+    payload,
+    optimized: true,
+    waits: waitsForToken,
+    parameters,
+  };
 };
 
 export const readResult = ({ payload }: TaskInvocationResult): Json => (payload === '' ? null : parseJson(payload));
@@ -66,15 +77,15 @@ export const wrapResult = (result: TaskInvocationResult): Json => ({
 });
 
 /** DescribeExecution's `cause` is limited to 32,768 characters. */
-const clip = (text: string): string => text.slice(0, 32_768);
+const truncateCause = (text: string): string => text.slice(0, 32_768);
 
 /**
  * Converts a function error to a state failure, with its `errorType` and the full error text. Without an `errorType`,
  * the error is `Lambda.Unknown`.
  */
-export const functionFailure = (payload: string): StateFailure => {
+export const toFunctionFailure = (payload: string): StateFailure => {
   const error = new Map(Object.entries(readError(payload) ?? {})).get('errorType');
-  return new StateFailure(typeof error === 'string' && error !== '' ? error : 'Lambda.Unknown', clip(payload));
+  return new StateFailure(typeof error === 'string' && error !== '' ? error : 'Lambda.Unknown', truncateCause(payload));
 };
 
 const readError = (payload: string): Json => {
@@ -95,7 +106,7 @@ export const toInvokeFailure = (reason: unknown): unknown => {
   const error = modelledExceptions.has(code) ? `Lambda.${code}` : 'Lambda.AWSLambdaException';
   return new StateFailure(
     error,
-    clip(
+    truncateCause(
       `${message} (Service: AWSLambda; Status Code: ${status}; Error Code: ${code}; Request ID: sandbox; Proxy: null)`,
     ),
   );

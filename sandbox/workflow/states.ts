@@ -10,7 +10,7 @@ import {
 } from './dataflow.ts';
 import type { Branch, State } from './definition.ts';
 import { Progress } from './events.ts';
-import { Attempts, catcherFor, dataLimitExceeded, ExecutionEnd, StateFailure } from './failure.ts';
+import { Attempts, createDataLimitFailure, ExecutionEnd, findCatcher, StateFailure } from './failure.ts';
 import { runTask } from './task.ts';
 import { pause, raceWithAbort, runWait } from './tokens.ts';
 
@@ -28,13 +28,13 @@ interface Step {
  */
 export const runStates = async (sequence: Branch, input: Json, scope: Scope, progress: Progress): Promise<Json> => {
   if (progress.ended) return progress.ended.output;
-  let resumed = progress.at !== undefined;
+  let isResumed = progress.at !== undefined;
   let step: Step = { next: progress.at?.name ?? sequence.StartAt, output: progress.at?.input ?? input };
   while (step.next !== undefined) {
     const state = sequence.States[step.next];
     if (!state) throw new StateFailure('States.Runtime', `there is no state named ${step.next}`);
-    progress.enter(step.next, step.output, { resumed });
-    resumed = false;
+    progress.enter(step.next, step.output, { resumed: isResumed });
+    isResumed = false;
     await raceWithAbort(scope.ports.alive(), scope.signal);
     step = await visit(state, { name: step.next, input: step.output, scope, progress });
   }
@@ -43,16 +43,18 @@ export const runStates = async (sequence: Branch, input: Json, scope: Scope, pro
 };
 
 const visit = async (state: State, { name, input, scope, progress }: Omit<Visit, 'context'>): Promise<Step> => {
-  const entered = new Date(scope.ports.clock.now()).toISOString();
-  scope.trail.add(eventType(state, 'Entered'), { stateEnteredEventDetails: { name, input: JSON.stringify(input) } });
+  const enteredAt = new Date(scope.ports.clock.now()).toISOString();
+  scope.eventChain.add(getEventType(state, 'Entered'), {
+    stateEnteredEventDetails: { name, input: JSON.stringify(input) },
+  });
   scope.ports.onState?.({ name, type: state.Type, at: 'entered' });
 
   const attempts = new Attempts();
-  const step = await attempt(state, { name, input, scope, progress, entered, attempts });
+  const step = await attempt(state, { name, input, scope, progress, entered: enteredAt, attempts });
 
   const output = JSON.stringify(step.output);
-  if (exceedsPayloadLimit(output)) throw dataLimitExceeded(name);
-  scope.trail.add(eventType(state, 'Exited'), { stateExitedEventDetails: { name, output } });
+  if (exceedsPayloadLimit(output)) throw createDataLimitFailure(name);
+  scope.eventChain.add(getEventType(state, 'Exited'), { stateExitedEventDetails: { name, output } });
   scope.ports.onState?.({ name, type: state.Type, at: 'exited', ...(step.caught && { caught: true }) });
   return step;
 };
@@ -62,26 +64,26 @@ interface Attempt extends Omit<Visit, 'context'> {
   readonly attempts: Attempts;
 }
 
-const attempt = async (state: State, current: Attempt): Promise<Step> => {
-  const { name, input, scope, progress, attempts } = current;
-  const context = buildContext(current);
+const attempt = async (state: State, currentAttempt: Attempt): Promise<Step> => {
+  const { name, input, scope, progress, attempts } = currentAttempt;
+  const context = buildContext(currentAttempt);
   try {
     return await perform(state, { name, input, scope, progress, context });
   } catch (reason) {
     if (scope.signal.aborted) throw scope.signal.reason;
     await raceWithAbort(scope.ports.alive(), scope.signal);
-    const failure = asFailure(reason, { name, chain: scope.trail });
+    const failure = toStateFailure(reason, { name, chain: scope.eventChain });
 
     const seconds = attempts.delaySeconds(state, failure, scope.ports.random);
     if (seconds === undefined) return await applyCatcher(state, failure, { name, input, scope, progress, context });
     await pause(scope.ports.clock, seconds * 1_000, scope.signal);
-    progress.forgetBranches();
-    return await attempt(state, current);
+    progress.resetBranches();
+    return await attempt(state, currentAttempt);
   }
 };
 
 const applyCatcher = async (state: State, failure: StateFailure, { input, context }: Visit): Promise<Step> => {
-  const catcher = catcherFor(state, failure);
+  const catcher = findCatcher(state, failure);
   if (!catcher) throw failure;
 
   const Result = { Error: failure.error ?? 'States.Runtime', Cause: failure.text ?? '' };
@@ -95,7 +97,7 @@ const perform = async (state: State, visit: Visit): Promise<Step> => {
     case 'Choice':
       return await evaluateChoice(state, input, context);
     case 'Fail':
-      throw await declaredFailure(state, visit);
+      throw await buildDeclaredFailure(state, visit);
     case 'Task':
       return { next: state.Next, output: await runTask(state, visit) };
     case 'Wait':
@@ -108,7 +110,7 @@ const perform = async (state: State, visit: Visit): Promise<Step> => {
   }
 };
 
-const declaredFailure = async (state: State, { input, context }: Visit): Promise<StateFailure> => {
+const buildDeclaredFailure = async (state: State, { input, context }: Visit): Promise<StateFailure> => {
   const { Error: error, ErrorPath, Cause: cause, CausePath } = state;
   const names = { error, cause, 'error.$': ErrorPath, 'cause.$': CausePath };
   const resolved = await resolvePayloadTemplate(names, input, context);
@@ -121,22 +123,25 @@ const isObject = (value: Json): value is { readonly [key: string]: Json } =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Builds `$$`, as described in "Accessing execution data from the Context object in Step Functions". */
-const buildContext = ({ name, scope, entered, attempts }: Attempt): Visit['context'] => ({
+const buildContext = ({ name, scope, entered: enteredAt, attempts }: Attempt): Visit['context'] => ({
   ...scope.context,
-  State: { Name: name, EnteredTime: entered, RetryCount: attempts.count },
+  State: { Name: name, EnteredTime: enteredAt, RetryCount: attempts.count },
   Task: { Token: scope.ports.tokens.create() },
 });
 
-const asFailure = (reason: unknown, { name, chain }: { name: string; chain: Scope['trail'] }): StateFailure => {
+const toStateFailure = (
+  reason: unknown,
+  { name, chain }: { name: string; chain: Scope['eventChain'] },
+): StateFailure => {
   if (reason instanceof StateFailure && (reason.error !== 'States.Runtime' || reason.text?.startsWith('An error')))
     return reason;
-  const text = reason instanceof StateFailure ? (reason.text ?? '') : String(reason);
+  const message = reason instanceof StateFailure ? (reason.text ?? '') : String(reason);
   const prefix = `An error occurred while executing the state '${name}' (entered at the event id #${chain.last}).`;
-  return new StateFailure('States.Runtime', `${prefix} ${text}`);
+  return new StateFailure('States.Runtime', `${prefix} ${message}`);
 };
 
 /** Every state type has `<Type>StateEntered`. A Fail state is never exited. */
-const eventType = (state: State, phase: 'Entered' | 'Exited'): HistoryEventType =>
+const getEventType = (state: State, phase: 'Entered' | 'Exited'): HistoryEventType =>
   state.Type === 'Fail' ? 'FailStateEntered' : `${state.Type}State${phase}`;
 
 /**
@@ -145,9 +150,9 @@ const eventType = (state: State, phase: 'Entered' | 'Exited'): HistoryEventType 
  */
 const runBranches = async (state: State, { input, context, scope, progress }: Visit): Promise<Json> => {
   const { Branches = [], Resource: _none, ...fields } = state;
-  scope.trail.add('ParallelStateStarted');
-  const failed = new AbortController();
-  const signal = AbortSignal.any([scope.signal, failed.signal]);
+  scope.eventChain.add('ParallelStateStarted');
+  const branchAbort = new AbortController();
+  const signal = AbortSignal.any([scope.signal, branchAbort.signal]);
 
   const perform = async (branchInput: Json): Promise<Json> => {
     const branches = progress.branches(Branches.length);
@@ -155,24 +160,24 @@ const runBranches = async (state: State, { input, context, scope, progress }: Vi
       runStates(
         branch,
         branchInput,
-        { ...scope, signal, trail: scope.trail.fork() },
+        { ...scope, signal, eventChain: scope.eventChain.fork() },
         branches[index] ?? new Progress(),
       ),
     );
     try {
       return await Promise.all(runs);
     } catch (failure) {
-      failed.abort(new ExecutionEnd('SIBLING_FAILED'));
+      branchAbort.abort(new ExecutionEnd('SIBLING_FAILED'));
       await Promise.allSettled(runs);
       throw failure;
     }
   };
   try {
     const output = await runDataflow({ ...fields, Type: 'Task' }, input, { context, perform });
-    scope.trail.add('ParallelStateSucceeded');
+    scope.eventChain.add('ParallelStateSucceeded');
     return output;
   } catch (failure) {
-    scope.trail.add(scope.signal.aborted ? 'ParallelStateAborted' : 'ParallelStateFailed');
+    scope.eventChain.add(scope.signal.aborted ? 'ParallelStateAborted' : 'ParallelStateFailed');
     throw failure;
   }
 };

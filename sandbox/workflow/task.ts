@@ -1,9 +1,9 @@
 import { AwsError } from '../aws/service.ts';
 import { exceedsPayloadLimit, type Json, parseJson, runDataflow, type Visit } from './dataflow.ts';
 import type { State, WorkflowPorts } from './definition.ts';
-import { type TaskEventWriter, taskEventWriter } from './events.ts';
-import { dataLimitExceeded, heartbeatMissed, StateFailure, timedOut } from './failure.ts';
-import { functionFailure, readCall, readResult, type TaskCall, toInvokeFailure, wrapResult } from './lambda-call.ts';
+import { createTaskEventWriter, type TaskEventWriter } from './events.ts';
+import { createDataLimitFailure, createHeartbeatFailure, createTimeoutFailure, StateFailure } from './failure.ts';
+import { readCall, readResult, type TaskCall, toFunctionFailure, toInvokeFailure, wrapResult } from './lambda-call.ts';
 import { createAbortablePromise, raceWithAbort } from './tokens.ts';
 
 /**
@@ -11,32 +11,40 @@ import { createAbortablePromise, raceWithAbort } from './tokens.ts';
  */
 export const runTask = async (state: State, visit: Visit): Promise<Json> => {
   const { Parameters, TimeoutSeconds, TimeoutSecondsPath, HeartbeatSeconds, HeartbeatSecondsPath, ...fields } = state;
-  const wrapped = {
+  const wrappedParameters = {
     ...(Parameters === undefined ? { 'task.$': '$' } : { task: Parameters }),
     timeout: TimeoutSeconds,
     'timeout.$': TimeoutSecondsPath,
     heartbeat: HeartbeatSeconds,
     'heartbeat.$': HeartbeatSecondsPath,
   };
-  const perform = (resolved: Json) => performTask(state.Resource ?? '', new Map(Object.entries(resolved ?? {})), visit);
-  return await runDataflow({ ...fields, Parameters: wrapped }, visit.input, { context: visit.context, perform });
+  const perform = (resolvedFields: Json) =>
+    performTask(state.Resource ?? '', new Map(Object.entries(resolvedFields ?? {})), visit);
+  return await runDataflow({ ...fields, Parameters: wrappedParameters }, visit.input, {
+    context: visit.context,
+    perform,
+  });
 };
 
-const performTask = async (resource: string, resolved: ReadonlyMap<string, Json>, visit: Visit): Promise<Json> => {
+const performTask = async (
+  resource: string,
+  resolvedFields: ReadonlyMap<string, Json>,
+  visit: Visit,
+): Promise<Json> => {
   const limits = {
-    timeout: parsePositiveSeconds(resolved.get('timeout')),
-    heartbeat: parsePositiveSeconds(resolved.get('heartbeat')),
+    timeout: parsePositiveSeconds(resolvedFields.get('timeout')),
+    heartbeat: parsePositiveSeconds(resolvedFields.get('heartbeat')),
   };
-  const call = readCall(resource, resolved.get('task') ?? null);
-  if (exceedsPayloadLimit(call.payload)) throw dataLimitExceeded(visit.name);
+  const call = readCall(resource, resolvedFields.get('task') ?? null);
+  if (exceedsPayloadLimit(call.payload)) throw createDataLimitFailure(visit.name);
 
-  const events = taskEventWriter(call, visit.scope);
+  const events = createTaskEventWriter(call, visit.scope);
   events.scheduled(limits);
   const deadlines = new Deadlines(visit, limits);
   try {
     const output = await raceWithAbort(executeCall(call, visit, { events, deadlines }), deadlines.signal);
     const text = JSON.stringify(output);
-    if (exceedsPayloadLimit(text)) throw dataLimitExceeded(visit.name);
+    if (exceedsPayloadLimit(text)) throw createDataLimitFailure(visit.name);
     events.succeeded(text);
     return output;
   } catch (reason) {
@@ -78,7 +86,7 @@ const executeCall = async (
   const result = await scope.ports
     .invoke({ functionName, payload, region, roleArn })
     .catch((error: unknown) => Promise.reject(toInvokeFailure(error)));
-  if (result.functionError) throw functionFailure(result.payload);
+  if (result.functionError) throw toFunctionFailure(result.payload);
 
   if (callback) {
     events.submitted(JSON.stringify(wrapResult(result)));
@@ -138,13 +146,13 @@ class Deadlines {
     this.#heartbeat = limits.heartbeat;
     this.signal = AbortSignal.any([scope.signal, this.#missed.signal]);
     this.over = AbortSignal.any([this.signal, this.#ended.signal]);
-    this.#cancelTimeout = this.#after(limits.timeout, timedOut);
+    this.#cancelTimeout = this.#after(limits.timeout, createTimeoutFailure);
     this.recordHeartbeat();
   }
 
   recordHeartbeat(): void {
     this.#cancelHeartbeat();
-    this.#cancelHeartbeat = this.#after(this.#heartbeat, heartbeatMissed);
+    this.#cancelHeartbeat = this.#after(this.#heartbeat, createHeartbeatFailure);
   }
 
   end(): void {

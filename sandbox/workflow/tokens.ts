@@ -89,13 +89,13 @@ export const runWait = async (state: State, { input, context, scope }: Visit): P
   };
   const perform = async (resolved: Json): Promise<Json> => {
     const fields = new Map(Object.entries(resolved ?? {}));
-    await pause(scope.ports.clock, waitMs(fields, scope.ports.clock.now()), scope.signal);
+    await pause(scope.ports.clock, getWaitMs(fields, scope.ports.clock.now()), scope.signal);
     return fields.get('input') ?? null;
   };
   return await runDataflow({ Type: 'Task', InputPath, OutputPath, Parameters }, input, { context, perform });
 };
 
-const waitMs = (fields: ReadonlyMap<string, Json>, now: number): number => {
+const getWaitMs = (fields: ReadonlyMap<string, Json>, now: number): number => {
   const seconds = fields.get('seconds');
   if (seconds === undefined) return Math.max(0, Date.parse(String(fields.get('timestamp'))) - now);
   if (typeof seconds === 'number' && Number.isInteger(seconds) && seconds >= 0) return seconds * 1_000;

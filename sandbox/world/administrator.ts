@@ -9,7 +9,7 @@ export interface RegionAndAccount {
 }
 
 /** Calls an operation directly, bypassing HTTP and IAM. Input and output have the SDK's shapes. */
-export const administratorCall = async (
+export const callAsAdministrator = async (
   service: Service,
   operation: string,
   { input, region, account }: RegionAndAccount & { readonly input: unknown },
@@ -33,7 +33,7 @@ export const administratorCall = async (
  * Finds a deployed resource in a Region by physical name or CDK construct id. The construct id is the last part of the
  * logical id, before the eight-character hash that the CDK appends.
  */
-export const findDeployed = (
+export const findDeployedResource = (
   stacks: readonly DeployedStack[],
   { type, region, name }: { type: string; region: string; name: string },
 ): DeployedResource => {
@@ -44,8 +44,8 @@ export const findDeployed = (
   const byName = candidates.filter(({ ref, attributes }) => ref === name || attributes?.Arn === name);
   const matches =
     byName.length > 0 ? byName : candidates.filter(({ logicalId }) => stripHash(logicalId).endsWith(constructId));
-  const shortest = matches.toSorted((a, b) => a.logicalId.length - b.logicalId.length)[0];
-  if (shortest) return shortest;
+  const bestMatch = matches.toSorted((a, b) => a.logicalId.length - b.logicalId.length)[0];
+  if (bestMatch) return bestMatch;
   throw new RangeError(
     `no ${type} named ${name} in ${region}; there are ${candidates.map(({ ref }) => ref).join(', ')}`,
   );

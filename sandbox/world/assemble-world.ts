@@ -8,7 +8,7 @@ import type { Dns } from '../dns.ts';
 import type { History } from '../history.ts';
 import type { LambdaRuntime } from '../lambda.ts';
 import type { Network } from '../network.ts';
-import { administratorCall, findDeployed } from './administrator.ts';
+import { callAsAdministrator, findDeployedResource } from './administrator.ts';
 import type { Orchestrator } from './connect-services.ts';
 import type { PlannedDatastore } from './datastores.ts';
 import type { Cleanup } from './options.ts';
@@ -75,7 +75,7 @@ export const assembleWorld = (components: WorldComponents): World => {
       clock.advance(ms);
     },
     client: (Constructor, region) => {
-      const client = new Constructor(clientConfig(endpoint, region));
+      const client = new Constructor(buildClientConfig(endpoint, region));
       clients.add(client);
       return client;
     },
@@ -84,13 +84,16 @@ export const assembleWorld = (components: WorldComponents): World => {
     execution: (arn) => waitForExecution(components, arn),
     evaluateAlarms: (region) => services.cloudwatch.evaluateNow(region),
     fire: (name, region) =>
-      services.schedules.fire(findDeployed(stacks, { type: 'AWS::Scheduler::Schedule', region, name }).ref, region),
+      services.schedules.fire(
+        findDeployedResource(stacks, { type: 'AWS::Scheduler::Schedule', region, name }).ref,
+        region,
+      ),
     drained: () => lambda.drained(),
     stop: () => cleanup.run(),
   };
 };
 
-const clientConfig = (endpoint: string, region: string): ClientConfig => ({
+const buildClientConfig = (endpoint: string, region: string): ClientConfig => ({
   endpoint,
   region,
   credentials: { accessKeyId: 'administrator', secretAccessKey: 'sandbox' },
@@ -100,7 +103,7 @@ const invoke = async (
   { lambda, stacks }: WorldComponents,
   { region, name, payload }: { region: string; name: string; payload: unknown },
 ): Promise<SyncInvokeResult> => {
-  const functionName = findDeployed(stacks, { type: 'AWS::Lambda::Function', region, name }).ref;
+  const functionName = findDeployedResource(stacks, { type: 'AWS::Lambda::Function', region, name }).ref;
   const text = typeof payload === 'string' ? payload : JSON.stringify(payload);
   const result = await lambda.invoke({
     functionName,
@@ -127,12 +130,12 @@ const startExecution = async (
   if (!machine) throw new RangeError(`no state machine ${workflow} is deployed in ${region}`);
   const text = typeof input === 'string' ? input : JSON.stringify(input);
   const request = { stateMachineArn: machine.ref, input: text };
-  const started = await administratorCall(services.states.service, 'StartExecution', {
+  const response = await callAsAdministrator(services.states.service, 'StartExecution', {
     input: request,
     region,
     account,
   });
-  return String(Reflect.get(Object(started), 'executionArn'));
+  return String(Reflect.get(Object(response), 'executionArn'));
 };
 
 const waitForExecution = async (
@@ -142,7 +145,11 @@ const waitForExecution = async (
   await services.states.settled(arn);
   const input = { executionArn: arn };
   const region = arn.split(':')[3] ?? '';
-  const described = await administratorCall(services.states.service, 'DescribeExecution', { input, region, account });
+  const description = await callAsAdministrator(services.states.service, 'DescribeExecution', {
+    input,
+    region,
+    account,
+  });
   // The operation's output matches its schema.
-  return described as DescribeExecutionOutput;
+  return description as DescribeExecutionOutput;
 };

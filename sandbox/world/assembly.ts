@@ -41,7 +41,11 @@ const concurrentCdkMessage = /Another CLI .* is currently/;
 export const freshAssembly = async (
   options: AssemblyOptions = {},
 ): Promise<{ directory: string; synthesised: boolean }> => {
-  const { root = join(import.meta.dirname, '../..'), synth = cdkSynth(root), patience = 120 } = options;
+  const {
+    root = join(import.meta.dirname, '../..'),
+    synth = createCdkSynth(root),
+    patience: retriesLeft = 120,
+  } = options;
   const directory = join(root, options.directory ?? 'cdk.out');
   const digest = hashInputs(root);
   const digestPath = join(directory, digestFile);
@@ -53,9 +57,9 @@ export const freshAssembly = async (
     return { directory, synthesised: false };
 
   const { status, output } = await synth(directory);
-  if (status !== 0 && concurrentCdkMessage.test(output) && patience > 0) {
+  if (status !== 0 && concurrentCdkMessage.test(output) && retriesLeft > 0) {
     await wait(500);
-    return await freshAssembly({ ...options, patience: patience - 1 });
+    return await freshAssembly({ ...options, patience: retriesLeft - 1 });
   }
   if (status !== 0) throw new SandboxError(`cdk synth failed:\n${output.trim()}`);
   writeFileSync(digestPath, digest);
@@ -79,7 +83,7 @@ const readInputFiles = (root: string) =>
  * An environment that disables CDK telemetry and hides credentials, so that the CDK does not look up the account in
  * AWS.
  */
-const offlineEnvironment = (): NodeJS.ProcessEnv => ({
+const buildOfflineEnvironment = (): NodeJS.ProcessEnv => ({
   ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(AWS|AMAZON)_/.test(name))),
   AWS_CONFIG_FILE: devNull,
   AWS_SHARED_CREDENTIALS_FILE: devNull,
@@ -87,14 +91,14 @@ const offlineEnvironment = (): NodeJS.ProcessEnv => ({
   CDK_DISABLE_CLI_TELEMETRY: 'true',
 });
 
-const cdkSynth =
+const createCdkSynth =
   (root: string): NonNullable<AssemblyOptions['synth']> =>
   (directory) =>
     new Promise((resolve, reject) => {
       const args = ['synth', '--quiet', '--no-notices', '--output', directory];
       // cdk.json calls `node`, which must be the binary that is running this process. The system's Node may not support
       // TypeScript.
-      const env = { ...offlineEnvironment(), PATH: `${dirname(process.execPath)}${delimiter}${process.env.PATH}` };
+      const env = { ...buildOfflineEnvironment(), PATH: `${dirname(process.execPath)}${delimiter}${process.env.PATH}` };
       const cdk = spawn(join(root, 'node_modules/.bin/cdk'), args, {
         cwd: root,
         env,

@@ -7,7 +7,7 @@ import defaultConfig from '../../failover.config.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { temporaryAssembly } from '../../infra/synthesise.ts';
 import { freshAssembly } from './assembly.ts';
-import { exportedAssembly } from './exported-assembly.ts';
+import { buildExportedAssembly } from './exported-assembly.ts';
 import { SandboxError } from './options.ts';
 
 /**
@@ -16,7 +16,7 @@ import { SandboxError } from './options.ts';
  * that folder. Throws `SandboxError`.
  */
 export const getCloudAssembly = async (config: Config, exported?: string): Promise<string> => {
-  if (exported !== undefined) return exportedAssembly(exported, config);
+  if (exported !== undefined) return buildExportedAssembly(exported, config);
   if (isDeepStrictEqual(config, defaultConfig)) return (await freshAssembly()).directory;
   return synthesiseInChildProcess(config);
 };

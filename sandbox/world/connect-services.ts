@@ -1,5 +1,5 @@
 import type { Config } from '../../functions/contract/config.ts';
-import { embeddedMetrics } from '../aws/services/cloudwatch/put-metric-data.ts';
+import { parseEmbeddedMetrics } from '../aws/services/cloudwatch/put-metric-data.ts';
 import { createLogs } from '../aws/services/logs.ts';
 import type { AdjustableClock } from '../clock.ts';
 import { type DeployedResource, type DeployedStack, deployAssembly, type Targets } from '../cloudformation.ts';
@@ -7,7 +7,7 @@ import { createResolver } from '../dns/resolver.ts';
 import type { History } from '../history.ts';
 import { createLambdaRuntime, type LambdaRuntime } from '../lambda.ts';
 import type { Network } from '../network.ts';
-import { administratorCall, Credentials } from './administrator.ts';
+import { Credentials, callAsAdministrator } from './administrator.ts';
 import type { PlannedDatastore } from './datastores.ts';
 import type { WorldOptions } from './options.ts';
 import type { WorldRedis } from './redis-servers.ts';
@@ -29,7 +29,7 @@ export interface WorldDependencies {
  * Each datastore has its own functions and runs, and each backed-up cache has a `TouchCache` in two Regions. With too
  * few workers, almost every call is a cold start and steps time out.
  */
-const workersFor = ({ datastores, backups = {} }: Config): number => {
+const getMaxWorkers = ({ datastores, backups = {} }: Config): number => {
   const countAdditional = (items: object): number => Math.max(0, Object.keys(items).length - 1);
   return Math.min(8 + 16 * countAdditional(datastores) + 4 * countAdditional(backups), 64);
 };
@@ -42,12 +42,12 @@ export const connectServices = (base: WorldDependencies & { redis: WorldRedis; e
   const { clock, history, network, account, redis, endpoint, options } = base;
   const logs = createLogs({ clock, history, account });
   const credentials = new Credentials();
-  const published = () => services.route53.published();
+  const getPublishedZones = () => services.route53.published();
   const names = redis.names;
   // Private zones only resolve inside the VPC.
-  const inVpc = createResolver({ zones: published, names });
-  const outsideVpc = createResolver({ zones: () => published().filter((zone) => !zone.private), names });
-  const retries = options.delays?.lambdaRetriesMs;
+  const vpcResolver = createResolver({ zones: getPublishedZones, names });
+  const publicResolver = createResolver({ zones: () => getPublishedZones().filter((zone) => !zone.private), names });
+  const retryDelaysMs = options.delays?.lambdaRetriesMs;
   const lambda: LambdaRuntime = createLambdaRuntime({
     clock,
     lead: clock.lead,
@@ -55,19 +55,19 @@ export const connectServices = (base: WorldDependencies & { redis: WorldRedis; e
     network,
     account,
     endpoint,
-    resolve: (name, type, origin) => (origin.inVpc ? inVpc : outsideVpc).resolve(name, type),
+    resolve: (name, type, origin) => (origin.inVpc ? vpcResolver : publicResolver).resolve(name, type),
     addressFor: redis.addressFor,
-    credentialsFor: credentials.of,
+    getRoleCredentials: credentials.of,
     log: (region, group, stream, message) => {
       logs.write({ region, group, stream, message });
-      for (const embedded of embeddedMetrics(message)) services.cloudwatch.publish(region, embedded);
+      for (const metricBatch of parseEmbeddedMetrics(message)) services.cloudwatch.publish(region, metricBatch);
     },
     publish: (region, metrics) => services.cloudwatch.publish(region, metrics),
-    ...(retries && { retryDelaysMs: retries }),
-    maxWorkers: options.maxWorkers ?? workersFor(base.config),
+    ...(retryDelaysMs && { retryDelaysMs }),
+    maxWorkers: options.maxWorkers ?? getMaxWorkers(base.config),
   });
   const services: Services = createServices({ ...base, lambda, logs });
-  return { services, lambda, credentials, dns: { zones: published, names } };
+  return { services, lambda, credentials, dns: { zones: getPublishedZones, names } };
 };
 
 /** Deletes and redeploys the stacks, as an administrator would. */
@@ -101,18 +101,20 @@ const removeStack = async (
   { region, resources }: DeployedStack,
   { services, lambda, account }: Omit<Dependencies, 'assembly' | 'targets' | 'stacks'>,
 ): Promise<void> => {
-  const ofType = (type: string): readonly DeployedResource[] => resources.filter((resource) => resource.type === type);
+  const filterByType = (type: string): readonly DeployedResource[] =>
+    resources.filter((resource) => resource.type === type);
   const { service } = services.cloudwatch;
   const remove = (AlarmNames: readonly string[]) =>
-    administratorCall(service, 'DeleteAlarms', { input: { AlarmNames }, region, account });
+    callAsAdministrator(service, 'DeleteAlarms', { input: { AlarmNames }, region, account });
 
-  for (const { attributes } of ofType('AWS::Scheduler::Schedule')) services.schedules.remove(attributes?.Arn ?? '');
-  for (const { attributes } of ofType('AWS::SQS::Queue')) services.sqs.removeQueue(attributes?.Arn ?? '');
-  for (const { attributes } of ofType('AWS::Events::Rule')) services.events.removeRule(attributes?.Arn ?? '');
+  for (const { attributes } of filterByType('AWS::Scheduler::Schedule'))
+    services.schedules.remove(attributes?.Arn ?? '');
+  for (const { attributes } of filterByType('AWS::SQS::Queue')) services.sqs.removeQueue(attributes?.Arn ?? '');
+  for (const { attributes } of filterByType('AWS::Events::Rule')) services.events.removeRule(attributes?.Arn ?? '');
   // CloudWatch only deletes one composite alarm per call, and does not delete an alarm that a composite alarm refers
   // to.
-  for (const { ref } of ofType('AWS::CloudWatch::CompositeAlarm')) await remove([ref]);
-  await remove(ofType('AWS::CloudWatch::Alarm').map(({ ref }) => ref));
-  for (const { ref } of ofType('AWS::StepFunctions::StateMachine')) services.states.deleteStateMachine(ref);
-  for (const { ref } of ofType('AWS::Lambda::Function')) lambda.remove(ref, region);
+  for (const { ref } of filterByType('AWS::CloudWatch::CompositeAlarm')) await remove([ref]);
+  await remove(filterByType('AWS::CloudWatch::Alarm').map(({ ref }) => ref));
+  for (const { ref } of filterByType('AWS::StepFunctions::StateMachine')) services.states.deleteStateMachine(ref);
+  for (const { ref } of filterByType('AWS::Lambda::Function')) lambda.remove(ref, region);
 };

@@ -1,4 +1,4 @@
-import { clusterIdsInRegion, getTestClusterId } from '../../functions/contract/backup-clusters.ts';
+import { getTestClusterId, listClusterIdsInRegion } from '../../functions/contract/backup-clusters.ts';
 import type { Access, Config } from '../../functions/contract/config.ts';
 import type { ClusterRef } from '../aws/services/elasticache.ts';
 import type { ServerCredentials } from '../redis.ts';
@@ -13,8 +13,8 @@ export const getServerCredentials = ({ auth }: Access): ServerCredentials | unde
 
 /** Returns the name of the cache under `backups` that a cluster belongs to. */
 export const findBackupCacheName = (config: Config, { region, id }: ClusterRef): string | undefined =>
-  Object.entries(config.backups ?? {}).find(([name, each]) =>
-    [...clusterIdsInRegion(each, region), getTestClusterId(config, name)].includes(id),
+  Object.entries(config.backups ?? {}).find(([name, cache]) =>
+    [...listClusterIdsInRegion(cache, region), getTestClusterId(config, name)].includes(id),
   )?.[0];
 
 /**
@@ -26,11 +26,11 @@ export const getUserGroupCredentials = (config: Config, cluster: ClusterRef): Se
 };
 
 /** Lists the IAM users that are configured for backed-up caches. */
-export const configuredIamUsers = ({ backups = {} }: Config): readonly string[] =>
+export const listConfiguredIamUsers = ({ backups = {} }: Config): readonly string[] =>
   Object.values(backups).flatMap(({ access }) => getServerCredentials(access)?.iamUser ?? []);
 
 /** Lists the secrets that the configuration refers to. Each one contains the cache password. */
-export const configuredSecrets = ({ datastores, backups = {} }: Config) =>
+export const listConfiguredSecrets = ({ datastores, backups = {} }: Config) =>
   [...Object.values(datastores), ...Object.values(backups)]
     .flatMap(({ access: { auth } }) => (auth !== 'none' && 'secret' in auth ? Object.entries(auth.secret) : []))
     .map(([region, arn]) => ({ region, arn, value: JSON.stringify({ password: cachePassword }) }));

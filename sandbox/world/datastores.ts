@@ -2,13 +2,13 @@ import { createServer } from 'node:net';
 import type { Kind } from '../../functions/contract/backups.ts';
 import type { Access, Config } from '../../functions/contract/config.ts';
 import type { ClusterSpec } from '../aws/services/elasticache/model.ts';
-import { idPrefix } from '../aws/services/elasticache/names.ts';
+import { getGlobalIdPrefix } from '../aws/services/elasticache/names.ts';
 import type { ClusterRef } from '../aws/services/elasticache.ts';
 import type { ServerCredentials } from '../redis.ts';
-import { administratorCall } from './administrator.ts';
+import { callAsAdministrator } from './administrator.ts';
 import type { WorldDependencies } from './connect-services.ts';
-import { configuredIamUsers, configuredSecrets, getServerCredentials } from './credentials.ts';
-import { plannedServices } from './ecs-services.ts';
+import { getServerCredentials, listConfiguredIamUsers, listConfiguredSecrets } from './credentials.ts';
+import { listPlannedServices } from './ecs-services.ts';
 import { getSandboxLayout } from './layouts.ts';
 import type { WorldRedis } from './redis-servers.ts';
 import type { Services } from './services.ts';
@@ -39,29 +39,38 @@ export const listWorldRegions = ({ regions, witness, datastores }: Config): read
 };
 
 /** Lists the configured datastores. The primary is the member whose Region matches the prefix of the global id. */
-export const plannedDatastores = ({ regions, datastores }: Config): readonly PlannedDatastore[] =>
+export const listPlannedDatastores = ({ regions, datastores }: Config): readonly PlannedDatastore[] =>
   Object.entries(datastores).map(([name, datastore]) => {
     const clusters = regions.flatMap((region) => {
       const id = datastore.replicationGroups[region];
       return id === undefined ? [] : [{ region, id }];
     });
     const { globalReplicationGroupId, access, clusterMode = false } = datastore;
-    const home = clusters.find(({ region }) => globalReplicationGroupId.startsWith(`${idPrefix(region)}-`));
-    const primary = home ?? clusters[0];
+    const homeCluster = clusters.find(({ region }) =>
+      globalReplicationGroupId.startsWith(`${getGlobalIdPrefix(region)}-`),
+    );
+    const primary = homeCluster ?? clusters[0];
     if (!primary) throw new RangeError(`datastore ${name} has no replication group in any Region`);
     const secondaries = clusters.filter((cluster) => cluster !== primary);
     return { name, globalReplicationGroupId, primary, secondaries, clusterMode, ...getSecuritySettings(access) };
   });
 
 /** Lists the backed-up caches that are not part of a Global Datastore, each in its home Region. */
-export const plannedCaches = (config: Config): readonly PlannedCache[] => {
-  const members = plannedDatastores(config).flatMap(({ primary, secondaries }) => [primary, ...secondaries]);
+export const listPlannedCaches = (config: Config): readonly PlannedCache[] => {
+  const members = listPlannedDatastores(config).flatMap(({ primary, secondaries }) => [primary, ...secondaries]);
   return Object.entries(config.backups ?? {}).flatMap(
-    ([name, { home, kind, replicationGroups, access, clusterMode = kind === 'serverless' }]) => {
-      const id = replicationGroups[home];
-      if (id === undefined || members.some((member) => member.region === home && member.id === id)) return [];
+    ([name, { home: homeCluster, kind, replicationGroups, access, clusterMode = kind === 'serverless' }]) => {
+      const id = replicationGroups[homeCluster];
+      if (id === undefined || members.some((member) => member.region === homeCluster && member.id === id)) return [];
       return [
-        { name, primary: { region: home, id }, secondaries: [], kind, clusterMode, ...getSecuritySettings(access) },
+        {
+          name,
+          primary: { region: homeCluster, id },
+          secondaries: [],
+          kind,
+          clusterMode,
+          ...getSecuritySettings(access),
+        },
       ];
     },
   );
@@ -90,12 +99,12 @@ const getSecuritySettings = (access: Access) => ({
 });
 
 /** Lists the configured hosted zones. Each zone is named after the longest parent domain that all its names share. */
-export const plannedZones = ({ datastores, backups = {} }: Config) => {
-  const configured = [...Object.values(datastores), ...Object.values(backups)].flatMap(({ dns }) =>
+export const listPlannedZones = ({ datastores, backups = {} }: Config) => {
+  const dnsSettings = [...Object.values(datastores), ...Object.values(backups)].flatMap(({ dns }) =>
     dns === 'none' ? [] : [dns],
   );
-  return [...Map.groupBy(configured, ({ zone }) => zone)].map(([id, all]) => {
-    const hosts = all.flatMap(({ record, takeover }) => [record, takeover?.name ?? record]);
+  return [...Map.groupBy(dnsSettings, ({ zone }) => zone)].map(([id, zoneSettings]) => {
+    const hosts = zoneSettings.flatMap(({ record, takeover }) => [record, takeover?.name ?? record]);
     return { id, name: findParentDomain(hosts[0] ?? '', hosts), private: true };
   });
 };
@@ -111,7 +120,7 @@ const findParentDomain = (name: string, hosts: readonly string[]): string => {
  * Lists the client alarms that the configuration expects. The sandbox creates them on the application's behalf. They
  * fire on any client error within a ten-second period.
  */
-export const plannedClientAlarms = ({ datastores }: Config) =>
+export const listPlannedClientAlarms = ({ datastores }: Config) =>
   Object.entries(datastores).flatMap(([datastore, { clientAlarms }]) =>
     clientAlarms.map(({ region, name }) => ({
       region,
@@ -159,15 +168,15 @@ let nextPort: number = Math.floor(Math.random() * 1000);
  */
 export const freePort = async (): Promise<number> => {
   const port = 10_240 + (process.pid % 22) * 1000 + (nextPort++ % 1000);
-  const taken = await Promise.all(probeAddresses.map((host) => isPortInUse(host, port)));
-  return taken.includes(true) ? freePort() : port;
+  const inUseResults = await Promise.all(probeAddresses.map((host) => isPortInUse(host, port)));
+  return inUseResults.includes(true) ? freePort() : port;
 };
 
 /**
  * Creates the resources that exist before deployment: caches, secrets, zones, and the application's services and
  * alarms.
  */
-export const populate = async (
+export const createInitialResources = async (
   services: Services,
   { config, account, datastores, redis }: WorldDependencies & { redis: WorldRedis },
 ): Promise<void> => {
@@ -178,16 +187,18 @@ export const populate = async (
       services.elasticache.addReplicationGroup({ ...cluster, port, tls, authToken, ...layout });
     services.elasticache.addGlobalReplicationGroup({ id, primary, secondaries });
   }
-  for (const cache of plannedCaches(config))
+  for (const cache of listPlannedCaches(config))
     services.elasticache.addReplicationGroup({
       ...buildCacheSpec(config, cache),
       port: redis.of.get(cache.name)?.port ?? 6379,
     });
-  for (const { region, arn, value } of configuredSecrets(config)) services.secretsmanager.putSecret(region, arn, value);
+  for (const { region, arn, value } of listConfiguredSecrets(config))
+    services.secretsmanager.putSecret(region, arn, value);
   const { behaviour } = services.elasticache;
-  behaviour.users = [...new Set([...behaviour.users, ...configuredIamUsers(config)])];
-  for (const { secrets, ...ref } of plannedServices(config, redis.layout)) services.ecs.putService(ref, { secrets });
-  for (const zone of plannedZones(config)) services.route53.createZone(zone);
-  for (const { region, input } of plannedClientAlarms(config))
-    await administratorCall(services.cloudwatch.service, 'PutMetricAlarm', { input, region, account });
+  behaviour.users = [...new Set([...behaviour.users, ...listConfiguredIamUsers(config)])];
+  for (const { secrets, ...ref } of listPlannedServices(config, redis.layout))
+    services.ecs.putService(ref, { secrets });
+  for (const zone of listPlannedZones(config)) services.route53.createZone(zone);
+  for (const { region, input } of listPlannedClientAlarms(config))
+    await callAsAdministrator(services.cloudwatch.service, 'PutMetricAlarm', { input, region, account });
 };

@@ -27,7 +27,7 @@ interface Delivery {
  * policy allows that service and source. As in AWS, a denied invocation fails silently; it is only recorded in the
  * history.
  */
-export const deliveries = ({ lambda, permissions, history, account }: Dependencies) => {
+export const createDeliveries = ({ lambda, permissions, history, account }: Dependencies) => {
   const deliver = async ({ region, functionArn, principal, sourceArn, event }: Delivery): Promise<void> => {
     const detail = { functionArn, principal, sourceArn };
     if (!permissions.allow({ functionArn, principal, sourceArn, sourceAccount: account })) {
@@ -76,7 +76,7 @@ interface RoleDependencies {
  * Invokes a function with a role that an AWS service has assumed (Step Functions, Scheduler). The role's policies must
  * allow `lambda:InvokeFunction` on the function. Throws `AwsError` if IAM or Lambda rejects the call.
  */
-export const roleInvoke =
+export const createRoleInvoker =
   ({ lambda, authorize, history, account }: RoleDependencies) =>
   async (request: RoleInvocation): Promise<InvocationResult> => {
     const { functionName, region, roleArn, payload, invocationType } = request;

@@ -11,27 +11,27 @@ export interface PlannedService extends ServiceRef, Pick<ServiceSettings, 'secre
 }
 
 /** Returns the environment variable that contains a cache's host, such as `SESSIONS_HOST`. */
-export const hostVariable = (cache: string): string => `${toVariablePrefix(cache)}_HOST`;
+export const getHostVariableName = (cache: string): string => `${toVariablePrefix(cache)}_HOST`;
 
 const toVariablePrefix = (cache: string): string => cache.toUpperCase().replaceAll('-', '_');
 
 /** With `clusterEnabled`, every cache has cluster mode enabled regardless of its configuration. */
-export const plannedServices = (
+export const listPlannedServices = (
   config: Config,
   { clusterEnabled }: { readonly clusterEnabled?: boolean | undefined } = {},
 ): readonly PlannedService[] => {
   const getSecrets = (cache: string): [string, string][] => {
     const isSharded = clusterEnabled || hasClusterMode(config.datastores[cache] ?? config.backups?.[cache]);
     return [
-      [hostVariable(cache), names.plainParameter(cache, isSharded ? 'configuration' : 'primary')],
+      [getHostVariableName(cache), names.plainParameter(cache, isSharded ? 'configuration' : 'primary')],
       [`${toVariablePrefix(cache)}_PORT`, names.plainParameter(cache, 'port')],
     ];
   };
   return config.regions.flatMap((region) =>
-    listServicesInRegion(config, region).map((listed) => ({
+    listServicesInRegion(config, region).map((service) => ({
       region,
-      ...listed,
-      secrets: Object.fromEntries(listed.caches.flatMap(getSecrets)),
+      ...service,
+      secrets: Object.fromEntries(service.caches.flatMap(getSecrets)),
     })),
   );
 };

@@ -8,7 +8,7 @@ import { temporaryAssembly } from '../../infra/synthesise.ts';
 import { SandboxError } from './options.ts';
 
 /** Builds a cloud assembly from an export's unmodified templates and unzipped functions. Throws `SandboxError`. */
-export const exportedAssembly = (folder: string, config: Config): string => {
+export const buildExportedAssembly = (folder: string, config: Config): string => {
   const index = readIndex(folder);
   if (!index) throw new SandboxError(`${folder} has no valid ${indexFile}: specify a folder that gdf export created`);
   if (!isDeepStrictEqual(index.configuration, JSON.parse(JSON.stringify(config))))

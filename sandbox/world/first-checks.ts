@@ -28,7 +28,7 @@ export const seedProbeMetric = async ({
  * Runs `WatchCaches` ahead of its schedule. The home Region publishes in the first round, and each Region detects the
  * other in the second. Users can then kill a cache and restore it under its spare id immediately.
  */
-export const watchCachesFirst = async ({ config, invoke }: World): Promise<void> => {
+export const runFirstCacheWatch = async ({ config, invoke }: World): Promise<void> => {
   const caches = Object.values(config.backups ?? {});
   const regions = new Set(caches.flatMap(({ home, replicationGroups }) => [home, ...Object.keys(replicationGroups)]));
   for (const region of [...regions, ...regions]) await invoke(region, 'WatchCaches');
@@ -50,14 +50,17 @@ export const runFirstChecks = async (world: World): Promise<void> => {
     [primary, ...secondaries].map(({ region }) => ({ datastore, region, isPrimary: region === primary.region })),
   );
   for (let round = 0; round < maxRounds; round++) {
-    const unpublished = members.filter(
+    const unpublishedMembers = members.filter(
       ({ datastore, region }) => !ssm.value(region, names.endpointParameter(datastore)),
     );
-    if (unpublished.length === 0 && members.every((each) => each.isPrimary || hasSeenHeartbeat(history.entries, each)))
+    if (
+      unpublishedMembers.length === 0 &&
+      members.every((member) => member.isPrimary || hasSeenHeartbeat(history.entries, member))
+    )
       return;
     await wait(500);
-    for (const region of uniqueRegions(unpublished)) await world.invoke(region, 'Reconcile');
-    for (const region of uniqueRegions(members)) await world.invoke(region, 'Probe', { looks: 1 });
+    for (const region of getUniqueRegions(unpublishedMembers)) await world.invoke(region, 'Reconcile');
+    for (const region of getUniqueRegions(members)) await world.invoke(region, 'Probe', { looks: 1 });
   }
 };
 
@@ -66,17 +69,18 @@ interface Member {
   readonly region: string;
 }
 
-const uniqueRegions = (members: readonly Member[]): ReadonlySet<string> => new Set(members.map(({ region }) => region));
+const getUniqueRegions = (members: readonly Member[]): ReadonlySet<string> =>
+  new Set(members.map(({ region }) => region));
 
 /**
  * Whether `Probe` has seen the heartbeat advance on every shard. Until then, it cannot detect that replication has
  * stopped.
  */
 export const hasSeenHeartbeat = (entries: readonly Entry[], { datastore, region }: Member): boolean => {
-  const written = entries.findLast(
+  const lastWrite = entries.findLast(
     (entry) => entry.region === region && getProbeShards(entry, datastore) !== undefined,
   );
-  const shards = written && getProbeShards(written, datastore);
+  const shards = lastWrite && getProbeShards(lastWrite, datastore);
   return shards !== undefined && shards.length > 0 && shards.every((shard) => 'heartbeatMovedAt' in Object(shard));
 };
 

@@ -3,8 +3,8 @@ import type { ClusterSpec } from '../aws/services/elasticache/model.ts';
 import { type CacheDataPlane, type ClusterRef, type NewCluster, nullDataPlane } from '../aws/services/elasticache.ts';
 import type { ObjectContent } from '../aws/services/s3.ts';
 import type { Network } from '../network.ts';
-import { mergeRdbFiles, split } from '../redis/rdb.ts';
-import { allStarted } from '../redis/replication.ts';
+import { mergeRdbFiles, splitRdbFile } from '../redis/rdb.ts';
+import { waitForAllStarts } from '../redis/replication.ts';
 import {
   type Address,
   AddressUnavailable,
@@ -75,13 +75,13 @@ interface WorldRedisOptions {
 /** Starts the servers for every datastore and every independent cache, each on its own port. Throws `SandboxError`. */
 export const startWorldRedis = async (request: WorldRedisOptions): Promise<WorldRedis> => {
   const { network, onStarted, userGroupCredentials } = request;
-  const of = new Map<string, DatastoreServers>();
+  const serversByName = new Map<string, DatastoreServers>();
   const byCluster = new Map<string, DatastoreServers>();
   const register = (clusters: readonly ClusterRef[], servers: DatastoreServers): void => {
     for (const cluster of clusters) byCluster.set(toClusterKey(cluster), servers);
   };
   for (const { name, clusters, servers } of await startAll(request)) {
-    of.set(name, servers);
+    serversByName.set(name, servers);
     register(clusters, servers);
   }
   const getServers = (cluster: ClusterRef): DatastoreServers => {
@@ -89,20 +89,21 @@ export const startWorldRedis = async (request: WorldRedisOptions): Promise<World
     if (!servers) throw new RangeError(`the sandbox has no servers for ${cluster.id} in ${cluster.region}`);
     return servers;
   };
-  const all = (): DatastoreServers[] => [...new Set(byCluster.values())];
+  const listAllServers = (): DatastoreServers[] => [...new Set(byCluster.values())];
   return {
-    of,
+    of: serversByName,
     serversOf: (cluster) => byCluster.get(toClusterKey(cluster)),
     promote: (cluster) => getServers(cluster).promote(cluster),
     demote: (cluster, newPrimary) => getServers(cluster).demote(cluster, newPrimary),
     separate: (cluster) => getServers(cluster).separate(cluster),
     dump: (cluster, node) => getServers(cluster).dump(cluster, node),
-    split,
-    serverlessPort: (cache) => of.get(request.cacheOf?.(cache) ?? '')?.port,
+    split: splitRdbFile,
+    serverlessPort: (cache) => serversByName.get(request.cacheOf?.(cache) ?? '')?.port,
     create: async (cluster, contents) => {
-      const login = cluster.password === undefined ? userGroupCredentials?.(cluster) : { password: cluster.password };
+      const credentials =
+        cluster.password === undefined ? userGroupCredentials?.(cluster) : { password: cluster.password };
       const files = cluster.kind === 'serverless' ? mergeRdbFiles(contents) : contents;
-      const servers = await startNewCluster({ network, login }, cluster, files);
+      const servers = await startNewCluster({ network, login: credentials }, cluster, files);
       onStarted(servers);
       register([cluster], servers);
     },
@@ -112,10 +113,10 @@ export const startWorldRedis = async (request: WorldRedisOptions): Promise<World
       await servers?.shutDown();
     },
     clientOptionsAt: ({ host, port }) =>
-      all().find((servers) => servers.addressFor('outside', host, port))?.clientOptions ?? {},
-    names: () => new Map(all().flatMap((servers) => [...servers.names()])),
+      listAllServers().find((servers) => servers.addressFor('outside', host, port))?.clientOptions ?? {},
+    names: () => new Map(listAllServers().flatMap((servers) => [...servers.names()])),
     addressFor: (from, host, requestedPort) =>
-      all()
+      listAllServers()
         .map((servers) => servers.addressFor(from, host, requestedPort))
         .find((address) => address !== undefined),
   };
@@ -133,7 +134,7 @@ const maxConcurrentStarts = 8;
 /** Starts the datastores' servers concurrently and returns them in request order. */
 const startAll = async ({ datastores, network, port, onStep, onStarted }: WorldRedisOptions) => {
   const startOne = async (datastore: WorldRedisOptions['datastores'][number]) => {
-    const { name, primary, secondaries, tls = false, kind, clusterMode, login } = datastore;
+    const { name, primary, secondaries, tls = false, kind, clusterMode, login: credentials } = datastore;
     const clusters = [primary, ...secondaries].map((cluster) => ({
       ...cluster,
       tls,
@@ -141,19 +142,21 @@ const startAll = async ({ datastores, network, port, onStep, onStarted }: WorldR
     }));
     onStep?.(`Starting the servers for ${name}${clusterMode ? ' in cluster mode' : ''}`);
     const requestedPort = port === 0 ? undefined : port + datastores.indexOf(datastore);
-    const servers = await start({ network, login, clusters, primary, content: sessions }, requestedPort);
+    const servers = await start({ network, login: credentials, clusters, primary, content: sessions }, requestedPort);
     onStarted(servers);
     return { name, clusters, servers };
   };
-  const started = [];
-  for (let first = 0; first < datastores.length; first += maxConcurrentStarts)
-    started.push(...(await allStarted(datastores.slice(first, first + maxConcurrentStarts).map(startOne))));
-  return started;
+  const startedServers = [];
+  for (let batchStart = 0; batchStart < datastores.length; batchStart += maxConcurrentStarts)
+    startedServers.push(
+      ...(await waitForAllStarts(datastores.slice(batchStart, batchStart + maxConcurrentStarts).map(startOne))),
+    );
+  return startedServers;
 };
 
 /** Starts the servers for a cluster that was created through the ElastiCache API, on the requested port. */
 const startNewCluster = async (
-  common: Pick<Options, 'network' | 'login'>,
+  commonOptions: Pick<Options, 'network' | 'login'>,
   cluster: NewCluster,
   contents: readonly ObjectContent[],
   clustersAtPort = 0,
@@ -162,11 +165,11 @@ const startNewCluster = async (
   if (contents.length > 0 && contents.length !== shards)
     throw new Error(`the sandbox loads one file into each shard, not ${contents.length} into ${shards}`);
   try {
-    const options = { ...common, clusters: [cluster], primary: cluster, clustersAtPort, data: contents };
+    const options = { ...commonOptions, clusters: [cluster], primary: cluster, clustersAtPort, data: contents };
     return Object.assign(await startRedis({ ...options, port }), { port });
   } catch (error) {
     if (!(error instanceof AddressUnavailable) || clustersAtPort === 4) throw error;
-    return startNewCluster(common, cluster, contents, clustersAtPort + 1);
+    return startNewCluster(commonOptions, cluster, contents, clustersAtPort + 1);
   }
 };
 
@@ -176,14 +179,14 @@ const startNewCluster = async (
 const start = async (
   options: Omit<Options, 'port'>,
   requestedPort: number | undefined,
-  tries = 5,
+  attemptsLeft = 5,
 ): Promise<DatastoreServers> => {
   const port = requestedPort ?? (await freePort());
   try {
     return Object.assign(await startRedis({ ...options, port }), { port });
   } catch (cause) {
-    if (cause instanceof AddressUnavailable && requestedPort === undefined && tries > 1)
-      return start(options, requestedPort, tries - 1);
+    if (cause instanceof AddressUnavailable && requestedPort === undefined && attemptsLeft > 1)
+      return start(options, requestedPort, attemptsLeft - 1);
     if (cause instanceof AddressUnavailable || cause instanceof RedisServerUnusable)
       throw new SandboxError(cause.message, { cause });
     throw cause;

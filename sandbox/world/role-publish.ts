@@ -1,7 +1,7 @@
 import { AwsError, type Service } from '../aws/service.ts';
 import type { Authorize } from '../iam.ts';
 import type { WorkflowPorts } from '../workflow.ts';
-import { administratorCall } from './administrator.ts';
+import { callAsAdministrator } from './administrator.ts';
 
 interface Dependencies {
   readonly sns: { readonly service: Service };
@@ -10,7 +10,7 @@ interface Dependencies {
 }
 
 /** Publishes to a topic with a state machine's role, if the role's policies allow it. */
-export const rolePublish =
+export const createRolePublisher =
   ({ sns, authorize, account }: Dependencies): NonNullable<WorkflowPorts['notify']> =>
   async ({ region, roleArn, message }) => {
     const input: unknown = JSON.parse(message);
@@ -18,5 +18,5 @@ export const rolePublish =
     const verdict = authorize({ kind: 'role', roleArn }, { action, resources: [String(Object(input).TopicArn)] });
     if (!verdict.allowed)
       throw new AwsError('AuthorizationError', `${roleArn} is not authorized to perform: ${action} ${verdict.reason}`);
-    return JSON.stringify(await administratorCall(sns.service, 'Publish', { input, region, account }));
+    return JSON.stringify(await callAsAdministrator(sns.service, 'Publish', { input, region, account }));
   };

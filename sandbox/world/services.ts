@@ -21,11 +21,11 @@ import { createIam } from '../iam.ts';
 import type { LambdaRuntime } from '../lambda.ts';
 import type { Network } from '../network.ts';
 import { createSchedules } from '../schedules.ts';
-import { deliveries, roleInvoke } from './deliveries.ts';
+import { createDeliveries, createRoleInvoker } from './deliveries.ts';
 import { defaultRoute53Delays, type WorldOptions } from './options.ts';
 import type { WorldRedis } from './redis-servers.ts';
-import { rolePublish } from './role-publish.ts';
-import { createScheduleInvoker } from './scheduled.ts';
+import { createRolePublisher } from './role-publish.ts';
+import { createScheduleInvoker } from './schedule-invoker.ts';
 
 interface ServicesDependencies {
   readonly options: Pick<WorldOptions, 'delays' | 'behaviour' | 'schedules' | 'alarms'>;
@@ -46,18 +46,18 @@ export type Services = ReturnType<typeof createServices>;
 export const createServices = (dependencies: ServicesDependencies) => {
   const { options, clock, history, network, account, random, redis, lambda, logs } = dependencies;
   const { delays = {}, behaviour, schedules: mode = 'once', alarms = 'asked' } = options;
-  const core = { clock, history, network, account };
+  const commonDependencies = { clock, history, network, account };
   const iam = createIam();
   const permissions = new Permissions();
-  const s3 = createS3({ ...core, authorize: iam.authorize, ...(delays.s3 && { delays: delays.s3 }) });
-  const invokeAs = roleInvoke({ lambda, authorize: iam.authorize, history, account });
-  const deliver = deliveries({ lambda, permissions, history, account });
+  const s3 = createS3({ ...commonDependencies, authorize: iam.authorize, ...(delays.s3 && { delays: delays.s3 }) });
+  const invokeAs = createRoleInvoker({ lambda, authorize: iam.authorize, history, account });
+  const deliver = createDeliveries({ lambda, permissions, history, account });
 
-  const sns = createSns(core);
-  const events = createEvents({ ...core, deliver: deliver.rule });
-  const ssm = createSsm({ ...core, emit: events.emit });
+  const sns = createSns(commonDependencies);
+  const events = createEvents({ ...commonDependencies, deliver: deliver.rule });
+  const ssm = createSsm({ ...commonDependencies, emit: events.emit });
   const cloudwatch = createCloudwatch({
-    ...core,
+    ...commonDependencies,
     isUnreachable: (region) => network.isUnreachable(region),
     delays: {
       ...(alarms === 'asked' && { standardEvaluationMs: 0, highResolutionEvaluationMs: 0 }),
@@ -77,15 +77,15 @@ export const createServices = (dependencies: ServicesDependencies) => {
     },
   });
   const states = createStates({
-    ...core,
+    ...commonDependencies,
     random,
     publish: cloudwatch.publish,
     emit: events.emit,
     invoke: (request) => invokeAs({ ...request, invocationType: 'RequestResponse', session: 'states' }),
-    notify: rolePublish({ sns, authorize: iam.authorize, account }),
+    notify: createRolePublisher({ sns, authorize: iam.authorize, account }),
   });
   const schedules = createSchedules({
-    ...core,
+    ...commonDependencies,
     mode,
     // EventBridge Scheduler can invoke a target at any point within its scheduled minute.
     lateMs: () => random() * 60_000,
@@ -96,13 +96,13 @@ export const createServices = (dependencies: ServicesDependencies) => {
     permissions,
     schedules,
     sns,
-    sqs: createSqs({ ...core, random, lambda, authorize: iam.authorize }),
+    sqs: createSqs({ ...commonDependencies, random, lambda, authorize: iam.authorize }),
     events,
     cloudwatch,
     states,
     logs,
     elasticache: createElasticache({
-      ...core,
+      ...commonDependencies,
       random,
       s3,
       backing: redis,
@@ -117,16 +117,16 @@ export const createServices = (dependencies: ServicesDependencies) => {
       delays: { ...defaultRoute53Delays, ...delays.route53 },
     }),
     ssm,
-    ecs: createEcs({ ...core, parameter: ssm.value, delays: delays.ecs }),
-    dynamodb: createDynamodb({ ...core, regions: network.regions }),
-    secretsmanager: createSecretsManager(core),
+    ecs: createEcs({ ...commonDependencies, parameter: ssm.value, delays: delays.ecs }),
+    dynamodb: createDynamodb({ ...commonDependencies, regions: network.regions }),
+    secretsmanager: createSecretsManager(commonDependencies),
     sts: createSts(),
     lambda: createLambdaService({ runtime: lambda }),
   };
 };
 
 /** Lists the services that clients can call through the gateway. */
-export const listFrontServices = (services: Services): readonly Service[] => [
+export const listGatewayServices = (services: Services): readonly Service[] => [
   services.cloudwatch.service,
   services.dynamodb,
   services.ecs.service,

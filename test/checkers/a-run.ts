@@ -1,5 +1,5 @@
 import config from '../../failover.config.ts';
-import { endpointNames } from '../../sandbox/aws/services/elasticache.ts';
+import { getEndpointNames } from '../../sandbox/aws/services/elasticache.ts';
 import type { Entry, EntryKind } from '../../sandbox/history.ts';
 
 /** Short builders for the history of a run with one datastore, `sessions`. Times are seconds since the start of the run. */
@@ -177,7 +177,7 @@ export const decided = (seconds: number, more: Detail = {}): Entry => {
   return entry(seconds, 'decision', 'failover-AssessHealth', { region: west, ...detail });
 };
 
-export const hostOf = (region: string): string => endpointNames({ region, id: clusterIn(region) }).primary ?? '';
+export const hostOf = (region: string): string => getEndpointNames({ region, id: clusterIn(region) }).primary ?? '';
 /** A published record. */
 export const published = (counter: number, region: string, more: Detail = {}): string =>
   JSON.stringify({

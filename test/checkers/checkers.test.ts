@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { type TrueState, trueStateAt } from '../../sandbox/checkers/reading/true-state.ts';
+import { getTrueStateAt, type TrueState } from '../../sandbox/checkers/reading/true-state.ts';
 import { checkAll, checkers, describeViolation } from '../../sandbox/checkers.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import { at, blackout, calm, cut, east, failover, fault, noOutage, west } from './a-run.ts';
@@ -28,7 +28,7 @@ const healedLink = (seconds: number): Entry => fault(seconds, 'mend-one-way', li
 const lossy = (seconds: number, name: string, lossRate: number): Entry =>
   fault(seconds, name, { ...link, traffic: ['api'], way: { latencyMs: 0, lossRate } });
 const reaches = (trueState: TrueState): boolean => trueState.reaches(east, west, 'api');
-const hears = (trueState: TrueState): boolean => trueState.hears(east, west, 'api');
+const hears = (trueState: TrueState): boolean => trueState.isConnected(east, west, 'api');
 const serves = (trueState: TrueState): boolean => trueState.serves(west, 'sessions');
 
 test.each<[string, (trueState: TrueState) => boolean, Entry[], boolean]>([
@@ -62,10 +62,10 @@ test.each<[string, (trueState: TrueState) => boolean, Entry[], boolean]>([
     true,
   ],
 ])('a checker reads the state of the network from the history: %s', (_, holds, faults, expected) => {
-  expect(holds(trueStateAt(recordOf(faults), at(100)))).toBe(expected);
+  expect(holds(getTrueStateAt(recordOf(faults), at(100)))).toBe(expected);
 });
 
 test('the failure of an unrelated cluster does not count as a datastore failure', () => {
   const record = recordOf([fault(10, 'redis:down', { region: west, cluster: 'catalog-usw2-test' })]);
-  expect(serves(trueStateAt(record, at(100)))).toBe(true);
+  expect(serves(getTrueStateAt(record, at(100)))).toBe(true);
 });

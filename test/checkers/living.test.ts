@@ -31,7 +31,7 @@ import {
 import { testNonViolations, testViolations } from './checker-cases.ts';
 
 /** L1 to L9: what must happen after a failure. */
-const mustPromote = [{ datastore: 'sessions', to: west, by: at(300) }];
+const requiredPromotions = [{ datastore: 'sessions', to: west, by: at(300) }];
 const dark = [...calm(), blackout(20), ...reconcilePasses(60, 1500, [west])];
 
 const failed = [started(1), ended(5, 'PromotionTimedOut')];
@@ -106,7 +106,7 @@ const withoutRoute53 = [...without(({ name }) => name.startsWith('route53:')), f
 const flagSeen = effect(100, 'route53:HealthChanged', { path: '/sessions', isHealthy: false });
 
 testViolations([
-  ['L1', 'a loss without a promotion', calm(), 'by 300.0 s, but it was not promoted', { mustPromote }],
+  ['L1', 'a loss without a promotion', calm(), 'by 300.0 s, but it was not promoted', { requiredPromotions }],
   ['L1', 'a dark primary and no page', dark, 'nothing was promoted and no page was sent'],
   ['L2', 'a run that never ends', [started(1)], 'never ended', { settled: true }],
   ['L2', 'a failure without a page', failed, 'ended as FAILED (PromotionTimedOut), but no page was sent'],
@@ -160,7 +160,7 @@ testViolations([
 ]);
 
 testNonViolations([
-  ['L1', 'a promotion in time', failover(), { mustPromote }],
+  ['L1', 'a promotion in time', failover(), { requiredPromotions }],
   ['L1', 'a page about a dark primary', [...dark, page(200)]],
   ['L2', 'an alarm if no function could send a page', [...mute, ownAlarm]],
   [

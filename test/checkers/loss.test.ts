@@ -1,4 +1,4 @@
-import { recoveryPointLines } from '../../functions/paging/pages/lines.ts';
+import { formatRecoveryPoint } from '../../functions/paging/pages/lines.ts';
 import type { AcknowledgedWrite } from '../../sandbox/checkers.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import { printed } from '../support/printed.ts';
@@ -29,7 +29,7 @@ const wrote = (seconds: number, more: Partial<AcknowledgedWrite> = {}): Acknowle
   datastore: 'sessions',
   at: at(seconds),
   from: east,
-  takenBy: east,
+  acceptedBy: east,
   kept: true,
   ...more,
 });
@@ -61,7 +61,7 @@ const late = (verdict: string, { by = 'alarm', outcome = {}, override = [] as st
 const asked = (lossBoundMs: number | 'unknown', { name = 'sessions-1', point = 9 } = {}): Entry =>
   page(364.5, {
     message: [
-      ...recoveryPointLines(west, at(point)).map(printed),
+      ...formatRecoveryPoint(west, at(point)).map(printed),
       `aws … --task-token 'AQ+/=' --task-output '${JSON.stringify({ action: 'promote', lossBoundMs })}'`,
       `Execution: ${arn(name)}`,
     ].join('\n'),

@@ -2,7 +2,7 @@ import { DescribeExecutionCommand, SFNClient } from '@aws-sdk/client-sfn';
 import { expect, test } from '@jest/globals';
 import { createCallTimeout } from '../../cli/aws/connect-to-aws.ts';
 import { openRegionJournal } from '../../cli/aws/region-journal.ts';
-import { readOpenRun } from '../../cli/evacuate/read-state.ts';
+import { readActiveRun } from '../../cli/evacuate/read-state.ts';
 import { mutateOrExplain } from '../../cli/failure.ts';
 import { readRuns } from '../../cli/history/read-runs.ts';
 import { explainEmptyHistory } from '../../cli/history/show-history.ts';
@@ -68,7 +68,7 @@ test.each([
     scripted('dynamodb', 'GetItem', [() => ({ Item })]),
     scripted('states', 'DescribeExecution', [() => ({ status: 'RUNNING' })]),
   ]);
-  const run = await readOpenRun(
+  const run = await readActiveRun(
     { ...respondingWith({}).session, world: () => world },
     { name: 'sessions', region: west },
   );

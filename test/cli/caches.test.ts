@@ -1,19 +1,24 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { cacheReadinessRow, evaluateCacheReadiness, outageLines } from '../../cli/caches/cache-readiness.ts';
+import { buildCacheReadinessRow, evaluateCacheReadiness, formatOutageLines } from '../../cli/caches/cache-readiness.ts';
 import {
   buildCacheHeadline,
-  cacheStatusData,
-  cacheStatusLines,
-  failbackOptions,
+  formatCacheStatusLines,
+  listFailbackOptions,
+  toCacheStatusJson,
 } from '../../cli/caches/cache-status.ts';
-import { type CacheRegion, type CacheState, regionInUse, selectSubjects } from '../../cli/caches/read-cache.ts';
-import { rowLines } from '../../cli/ready/readiness.ts';
+import {
+  type CacheRegion,
+  type CacheState,
+  findActiveRegionName,
+  selectDatastoresAndCaches,
+} from '../../cli/caches/read-cache.ts';
+import { formatRowLines } from '../../cli/ready/readiness.ts';
 import { restoreWorkflow } from '../../cli/runs/restore-cache.ts';
 import { type Line, renderLine } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { dayMs, hourMs, minuteMs } from '../../functions/shared/time.ts';
 import {
   aDoubt,
@@ -153,8 +158,8 @@ test.each([
   ],
   [/use the datastore sessions/, true, { ...reading(), follows: 'sessions' }],
 ])('gdf status for a cache prints %s', (words, canAllWrite, read) => {
-  expect(textOf(cacheStatusLines(read, ' --sandbox'))).toMatch(words);
-  expect(cacheStatusData(read)).toMatchObject({ datastore: 'catalog', canAllWrite });
+  expect(textOf(formatCacheStatusLines(read, ' --sandbox'))).toMatch(words);
+  expect(toCacheStatusJson(read)).toMatchObject({ datastore: 'catalog', canAllWrite });
 });
 
 const finding = (reason: string, subject: string) => ({ reason, subject, detail: 'd', todo: 't', since: ago(0) });
@@ -188,15 +193,15 @@ test.each([
 ])('gdf ready for a cache prints %s', (words, isReady, there) => {
   const all = evaluateCacheReadiness(reading(there));
   const session = { config, flags: ' --sandbox', awsFlags: '' };
-  expect(textOf(all.flatMap((readiness) => rowLines(config, cacheReadinessRow(session, { readiness, now }))))).toMatch(
-    words,
-  );
+  expect(
+    textOf(all.flatMap((readiness) => formatRowLines(config, buildCacheReadinessRow(session, { readiness, now })))),
+  ).toMatch(words);
   expect(all).toMatchObject([{ region: away, isReady }]);
 });
 
 test('while ElastiCache creates a cluster, gdf restore shows the elapsed time and how long the last test took', () => {
   const payload = { restore: aRestoration({ lastPass: passed }), cluster: { isOver: false, detail: 'it is creating' } };
-  const lineAt = (at: Date) => restoreWorkflow.detailOf({ kind: 'left', state: 'CheckCluster', at, payload }, '');
+  const lineAt = (at: Date) => restoreWorkflow.describeStep({ kind: 'left', state: 'CheckCluster', at, payload }, '');
   expect(lineAt(new Date(ago(7 * minuteMs)))).toBe('it is creating (3 min so far; the last test took 12 min)');
   expect(lineAt(new Date(ago(-4 * minuteMs)))).toBe(lineAt(now));
 });
@@ -206,7 +211,7 @@ test.each([
   ['arn:aws:lambda:us-west-2:111122223333:function:fill', 'your function has warmed up the cache'],
 ])('with warmUp set to %s, gdf restore prints: %s', (warmUp, line) => {
   const payload = { restore: aRestoration({ warmUp }), warm: { isOver: true, since: ago(0) } };
-  expect(restoreWorkflow.detailOf({ kind: 'left', state: 'WarmUp', at: now, payload }, '')).toBe(line);
+  expect(restoreWorkflow.describeStep({ kind: 'left', state: 'WarmUp', at: now, payload }, '')).toBe(line);
 });
 
 test.each([
@@ -218,8 +223,8 @@ test.each([
 ] as const)(
   'the name %s with %j selects the right datastores and caches, and determines whether caches count',
   (name, asked, shown) => {
-    const { datastores, caches } = selectSubjects(config, name, asked);
-    expect([datastores.length, caches.shown.length, caches.doCount]).toEqual(shown);
+    const { datastores, caches } = selectDatastoresAndCaches(config, name, asked);
+    expect([datastores.length, caches.shown.length, caches.affectsExitStatus]).toEqual(shown);
   },
 );
 
@@ -250,7 +255,7 @@ test.each([
   [1, undefined],
   [0, aRun],
 ])('gdf status offers %i ways to fail back (none during a restore)', (count, run) => {
-  expect(failbackOptions({ ...restored(), cache: withSpare, run }, '')).toHaveLength(count);
+  expect(listFailbackOptions({ ...restored(), cache: withSpare, run }, '')).toHaveLength(count);
 });
 
 test('gdf ready fails while the Region that takes the backups cannot reach the recovery Region', () => {
@@ -293,25 +298,25 @@ const readings = fc
   .map(([there, here]) => reading(there as Partial<CacheRegion>, here as Partial<CacheRegion>));
 
 const factsOf = ({ regions }: CacheState) => {
-  const own = regions.find(({ region }) => region === regionInUse(regions));
+  const own = regions.find(({ region }) => region === findActiveRegionName(regions));
   const other = own && regions.find((each) => each !== own);
   const isAllRead = !/"(dark|refused|unread)"/.test(JSON.stringify(regions));
-  const isUp = valueIfAnswered(own?.cluster)?.status === 'available';
-  const isDown = (isUp ? [own] : regions).some((each) => valueIfAnswered(each?.notes)?.outage);
+  const isUp = valueOrUndefined(own?.cluster)?.status === 'available';
+  const isDown = (isUp ? [own] : regions).some((each) => valueOrUndefined(each?.notes)?.outage);
   const isOtherRead = other?.cluster.outcome === 'answered' && other.published.outcome === 'answered';
   return {
     isAllRead,
     isServed: isAllRead && isUp && !isDown,
     mayMove: isDown && isOtherRead,
-    spare: valueIfAnswered(other?.cluster),
-    backup: valueIfAnswered(other?.backup),
+    spare: valueOrUndefined(other?.cluster),
+    backup: valueOrUndefined(other?.backup),
   };
 };
 
 const advised = fc.sample(readings, { seed: 1, numRuns: 3000 }).map((read) => {
   const session = { config, flags: '', awsFlags: '' };
   const ready = evaluateCacheReadiness(read).flatMap((readiness) =>
-    rowLines(config, cacheReadinessRow(session, { readiness, now })),
+    formatRowLines(config, buildCacheReadinessRow(session, { readiness, now })),
   );
   return { status: todoOf(read), ready: textOf(ready), ...factsOf(read) };
 });
@@ -335,13 +340,13 @@ test.each<['status' | 'ready', RegExp, string, (facts: ReturnType<typeof factsOf
 });
 
 test('if gdf cannot read anything about a cache, it suggests a longer timeout', () => {
-  const text = textOf(cacheStatusLines(reading({ ...lost, backup: dark }, lost), ' --timeout 20'));
+  const text = textOf(formatCacheStatusLines(reading({ ...lost, backup: dark }, lost), ' --timeout 20'));
   expect(text).toMatch(/could not determine which cluster.*status catalog --timeout 40\n/s);
 });
 
 test('gdf ready reports a cache outage and refers to gdf status', () => {
-  expect(outageLines(reading(), '')).toEqual([]);
-  expect(textOf(outageLines(reading({}, notes({ outage })), ' --sandbox'))).toMatch(
+  expect(formatOutageLines(reading(), '')).toEqual([]);
+  expect(textOf(formatOutageLines(reading({}, notes({ outage })), ' --sandbox'))).toMatch(
     /^catalog: Clients cannot write: writes to us-east-1 have been failing .*\n.*gdf status catalog --sandbox$/,
   );
 });
@@ -357,7 +362,7 @@ test.each([
 test("a cache's JSON does not claim that its clients can write, because `clients` excludes the services", () => {
   const read = reading();
   const cache = { ...read.cache, ecsServices: { [read.cache.home]: [{ cluster: 'production', service: 'web' }] } };
-  expect(cacheStatusData({ ...read, cache }).clients).toEqual({
+  expect(toCacheStatusJson({ ...read, cache }).clients).toEqual({
     state: 'served',
     detail: expect.stringMatching(/^The cache accepted writes at the last check/),
   });

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { clusterModeMismatchWarning } from '../../cli/ready/cluster-mode.ts';
+import { getClusterModeMismatchWarning } from '../../cli/ready/cluster-mode.ts';
 
 const region = (value: object | undefined) => ({ published: Object({ outcome: 'answered', value }) });
 const [withMode, without] = [region({ configuration: 'host' }), region({ primary: 'host' })];
@@ -12,7 +12,7 @@ test.each([
   [undefined, [without], undefined],
   [true, [region(undefined), dark], undefined],
 ])('gdf ready flags clusterMode only if a published endpoint contradicts it (%#)', (clusterMode, regions, remedy) => {
-  expect(clusterModeMismatchWarning({ path: 'backups.carts', clusterMode, regions })).toEqual(
+  expect(getClusterModeMismatchWarning({ path: 'backups.carts', clusterMode, regions })).toEqual(
     remedy ? [expect.stringMatching(`^backups.carts.clusterMode: .*${remedy}$`)] : [],
   );
 });

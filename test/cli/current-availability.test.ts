@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { evaluateCurrentAvailability } from '../../cli/status/current-availability.ts';
-import type { RegionReading } from '../../cli/status/read-region.ts';
+import type { RegionStatus } from '../../cli/status/read-region.ts';
 import type { Incident } from '../../functions/contract/journal.ts';
 import { answered, dark, datastore, east, now, reportOf, takingOver, west } from '../support/region-reports.ts';
 
@@ -9,7 +9,7 @@ const movedAt = (ms: number) => ({ shards: [{ shard: '0', heartbeatMovedAt: now 
 const cutOff = reportOf(west, { ...movedAt(40_000), badSince: now - 30_000 });
 const separating = { ...takingOver, approval: { owner: 'a run', asked: { action: 'separate' } } } as Incident;
 
-test.each<[string | undefined, string, RegionReading, RegionReading?]>([
+test.each<[string | undefined, string, RegionStatus, RegionStatus?]>([
   [east, 'the Regions are only partitioned', reportOf(east)],
   [
     east,

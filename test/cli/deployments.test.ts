@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { deploymentNotice, readSelectedConfig } from '../../cli/config.ts';
+import { formatDeploymentNotice, readSelectedConfig } from '../../cli/config.ts';
 import { assertSameDeployment, listDroppedNames } from '../../cli/export/write-export.ts';
 import { selectCaches } from '../../cli/init/select.ts';
 import demo from '../../failover.config.ts';
@@ -49,12 +49,13 @@ test.each([
 });
 
 test('without the option, gdf reports which deployment it is using and lists the other files', () => {
-  expect(deploymentNotice(staging, {})).toEqual([
+  expect(formatDeploymentNotice(staging, {})).toEqual([
     'Using only the deployment staging. This folder also contains failover.copied.config.json.',
   ]);
-  expect([deploymentNotice(staging, { deployment: 'staging' }), deploymentNotice(demo, { config: 'mine.ts' })]).toEqual(
-    [[], []],
-  );
+  expect([
+    formatDeploymentNotice(staging, { deployment: 'staging' }),
+    formatDeploymentNotice(demo, { config: 'mine.ts' }),
+  ]).toEqual([[], []]);
 });
 
 test('an export lists what the previous export protected but it does not', () => {
@@ -93,7 +94,7 @@ test('all advice targets its own deployment, and gdf accepts its commands', asyn
 const clusters = [{ region: 'us-east-1', group: {}, vpc: '', subnets: [], securityGroups: [] }];
 const all = ['ldgnf-sessions', 'ldgnf-test', 'ldgnf-carts'].map((id) => ({ id, clusters }));
 const deployed = [{ region: 'us-east-1', name: 'sessions', deployment: undefined }];
-const choices = { all, deployed, candidates: [], leftOut: [], hasDatastore: true, withCaches: [] };
+const choices = { all, deployed, candidates: [], excluded: [], hasDatastore: true, regionsWithCaches: [] };
 const selected = (typed: readonly string[]) => selectCaches(choices, { typed, wantsAll: false, deployment: 'trial' });
 
 test.each([

@@ -1,13 +1,13 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { readEntries } from '../../cli/explain/entries.ts';
-import { entryLines } from '../../cli/explain/entry-lines.ts';
-import { lookUp } from '../../cli/explain/look-up.ts';
+import { formatEntryLines } from '../../cli/explain/entry-lines.ts';
+import { findEntries } from '../../cli/explain/look-up.ts';
 import { parseManualSections, readSections } from '../../cli/explain/manual.ts';
-import { runbookReference } from '../../cli/format-advice.ts';
+import { formatRunbookReference } from '../../cli/format-advice.ts';
 import { renderLine } from '../../cli/text.ts';
 import * as errors from '../../functions/contract/errors.ts';
-import { HoldName } from '../../functions/contract/execution.ts';
+import { BlockReason } from '../../functions/contract/execution.ts';
 import { subjectPrefixes } from '../../functions/contract/page.ts';
 import { Guard } from '../../functions/contract/request.ts';
 import { situations } from '../../functions/health/situation.ts';
@@ -21,7 +21,7 @@ import { messageOf } from '../support/printed.ts';
 import { runGdf } from './run-gdf.ts';
 
 const entries = readEntries();
-const titles = (typed: string) => lookUp(entries, typed).map(({ title }) => title);
+const titles = (typed: string) => findEntries(entries, typed).map(({ title }) => title);
 
 test('each problem is explained, with or without a suffix on its name', () => {
   for (const reason of Object.keys({ ...differences, ...findings, ...restoreFindings }).map(toProblemName))
@@ -30,7 +30,7 @@ test('each problem is explained, with or without a suffix on its name', () => {
 });
 
 test('each guard, hold and error is explained, regardless of case', () => {
-  for (const name of [...Guard.options, ...HoldName.options, ...Object.keys(errors)])
+  for (const name of [...Guard.options, ...BlockReason.options, ...Object.keys(errors)])
     for (const typed of [name, name.toLowerCase(), name.toUpperCase()]) expect(titles(typed)[0]).toBe(name);
 });
 
@@ -124,7 +124,7 @@ test('only the start of a very long argument is read, and the error gives its fu
 
 test('entries contain no leftover Markdown, and all their links resolve', () => {
   const prose = entries
-    .flatMap((entry) => entryLines(entry, { entries, found: [entry], flags: '' }))
+    .flatMap((entry) => formatEntryLines(entry, { entries, found: [entry], flags: '' }))
     .flatMap((line) => (typeof line === 'object' && 'code' in line ? [] : [renderLine(line, false)]));
   expect(prose.filter((line) => /\]\(|\*\*|<!--|<a id|```|^ *\||^#/.test(line))).toEqual([]);
   const targets = prose.flatMap((line) => /^\[\d+\] +(.*)/.exec(line)?.[1] ?? []);
@@ -171,11 +171,11 @@ test('without an argument, gdf explain lists the names, and the shell completes 
 });
 
 test('gdf refers to gdf explain unless the configuration has a runbook URL', () => {
-  expect(runbookReference({ account: '1' }, 'RolesUnclear')).toBe('script/gdf explain RolesUnclear');
-  expect(runbookReference({ account: '1', name: 'x' }, 'Break glass')).toBe(
+  expect(formatRunbookReference({ account: '1' }, 'RolesUnclear')).toBe('script/gdf explain RolesUnclear');
+  expect(formatRunbookReference({ account: '1', name: 'x' }, 'Break glass')).toBe(
     'script/gdf explain break-glass --deployment x',
   );
-  expect(runbookReference({ account: '1', runbook: 'https://wiki/r' }, 'Break glass')).toBe(
+  expect(formatRunbookReference({ account: '1', runbook: 'https://wiki/r' }, 'Break glass')).toBe(
     'https://wiki/r#break-glass',
   );
 });

@@ -16,10 +16,10 @@ import { promisify } from 'node:util';
 import { afterAll, expect, test } from '@jest/globals';
 import { FileSystem } from 'aws-cdk-lib';
 import { unzipSync } from 'fflate';
-import { deployScript } from '../../cli/export/deploy-script.ts';
-import { buildExportFiles, type Files, templateBytes } from '../../cli/export/export-files.ts';
+import { generateDeployScript } from '../../cli/export/deploy-script.ts';
+import { buildExportFiles, type Files, serialiseTemplate } from '../../cli/export/export-files.ts';
 import { attributesFile, indexFile, moduleFile, scriptFile } from '../../cli/export/export-index.ts';
-import { layoutChangeWarning } from '../../cli/export/export-stacks.ts';
+import { getLayoutChangeWarning } from '../../cli/export/export-stacks.ts';
 import { diffExport, writeExport } from '../../cli/export/write-export.ts';
 import config from '../../failover.config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
@@ -102,7 +102,7 @@ test("an export only replaces and removes the previous export's files", () => {
 test('an export warns if compact differs from the previous export', () => {
   const folder = path.join(root, 'layout');
   const warnings = () =>
-    [undefined, false, true].map((compact) => layoutChangeWarning(folder, { ...config, compact })?.split('.')[0]);
+    [undefined, false, true].map((compact) => getLayoutChangeWarning(folder, { ...config, compact })?.split('.')[0]);
   expect(warnings()).toEqual([undefined, undefined, undefined]);
   write(`layout/${indexFile}`, JSON.stringify({ stacks: [], configuration: {} }));
   expect(warnings()).toEqual([undefined, undefined, 'The previous export had compact off']);
@@ -140,8 +140,8 @@ test('an export includes a .gitattributes for its text files, but never changes 
 test('a template is indented as long as it stays within 1,000,000 bytes', () => {
   for (const { template } of index.stacks) expect(String(files.get(template))).toMatch(/^{\n {2}"/);
   const Description = 'é'.repeat(499_988);
-  expect(templateBytes({ Description })).toHaveLength(1_000_000);
-  expect(String(templateBytes({ Description: `${Description}.` }))).toMatch(/^{"Description":"/);
+  expect(serialiseTemplate({ Description })).toHaveLength(1_000_000);
+  expect(String(serialiseTemplate({ Description: `${Description}.` }))).toMatch(/^{"Description":"/);
 });
 
 test('changing only the revision changes an output in each stack, so CloudFormation applies the update', () => {
@@ -222,7 +222,11 @@ test.each([
 });
 
 test('the script applies the configured tags to the code bucket, and leaves tags alone if there are none', () => {
-  write(`tagged/${scriptFile}`, deployScript({ ...config, tags: { 'cost center': '$1' } }, index.stacks), 0o755);
+  write(
+    `tagged/${scriptFile}`,
+    generateDeployScript({ ...config, tags: { 'cost center': '$1' } }, index.stacks),
+    0o755,
+  );
   expect(deploy([], {}, path.join(root, 'tagged')).stdout).toContain(
     '--tagging {"TagSet":[{"Key":"cost center","Value":"$1"}]}\n',
   );

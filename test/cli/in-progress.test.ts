@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { gameDayLines } from '../../cli/evacuate/game-days.ts';
+import { formatGameDayImpact } from '../../cli/evacuate/game-days.ts';
 import { findUnpublishedCall } from '../../cli/in-progress/promotion.ts';
 import type { Session } from '../../cli/session.ts';
 import { answered, dark, east, now, recordOf, reportOf, takingOver, west } from '../support/region-reports.ts';
@@ -28,5 +28,5 @@ test.each([
 ])('gdf evacuate %s, with a schedule and the game day %j, prints %s', (from, running, words) => {
   const session = { place: (region) => ({ region }) } as Session;
   const days = [{ name: 'sessions', away: west, isScheduled: true, running }];
-  expect(gameDayLines(session, { from, names: [] }, days).join('')).toMatch(words);
+  expect(formatGameDayImpact(session, { from, names: [] }, days).join('')).toMatch(words);
 });

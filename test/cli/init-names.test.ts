@@ -5,7 +5,7 @@ import { assignCacheNames, generateSpareId } from '../../cli/init/cache-names.ts
 import { composeBackups } from '../../cli/init/compose-backups.ts';
 import { composeConfig } from '../../cli/init/compose-config.ts';
 import type { Cluster } from '../../cli/init/inventory.ts';
-import { monthlyUsd, totalUsd } from '../../cli/init/overview.ts';
+import { estimateMonthlyUsd, monthlyUsd } from '../../cli/init/overview.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 
 const network = { subnetGroup: 'caches', vpc: 'vpc-1', subnets: ['subnet-1'], securityGroups: ['sg-1'] };
@@ -96,8 +96,8 @@ test('the costs that gdf init prints match the measurements', () => {
       Number(usd),
     );
   const near = (figures: number[]) => figures.map((usd) => expect.closeTo(usd, 0.9));
-  expect(figuresIn('| `fast`, which')).toEqual(near([1, 10, 39].map((count) => totalUsd(count, 0))));
-  expect(figuresIn('Without a datastore')).toEqual(near([1, 5].map((count) => totalUsd(0, count))));
+  expect(figuresIn('| `fast`, which')).toEqual(near([1, 10, 39].map((count) => estimateMonthlyUsd(count, 0))));
+  expect(figuresIn('Without a datastore')).toEqual(near([1, 5].map((count) => estimateMonthlyUsd(0, count))));
   expect(figuresIn('| a cache under').slice(1)).toEqual([monthlyUsd.cache.further, monthlyUsd.gigabyte]);
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { describeReadFailures } from '../../cli/init/read-failures.ts';
 import { readServices } from '../../cli/init/read-services.ts';
-import { progressLine } from '../../cli/init/search-services.ts';
+import { createProgressDisplay } from '../../cli/init/search-services.ts';
 import { manualClock } from '../support/manual-clock.ts';
 import { definitionArn, type MockService, mockEcs, service } from './mock-ecs.ts';
 
@@ -108,8 +108,8 @@ test.each([
 
 test('progress is shown every 5 s on a single updating line for all Regions', () => {
   let [now, screen]: [number, unknown[]] = [0, []];
-  const terminal = { say: (line: unknown) => void screen.push(line), unsay: () => screen.pop() !== undefined };
-  const { show, erase } = progressLine(terminal, { now: () => new Date(now) });
+  const terminal = { say: (line: unknown) => void screen.push(line), eraseLine: () => screen.pop() !== undefined };
+  const { show, erase } = createProgressDisplay(terminal, { now: () => new Date(now) });
   const showAt = (at: number, region: string) => {
     now = at;
     show(region, `at ${at}`);

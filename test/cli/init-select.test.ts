@@ -15,10 +15,10 @@ const candidates = assignCacheNames(['catalog-use1', 'carts'].map(clusterOf), []
 const mixed: AccountCaches = {
   all: [{ id: 'ldgnf-sessions', clusters: [clusterOf('sessions-use1')] }],
   candidates,
-  leftOut: [{ id: 'pages', region, why: 'it is Memcached' }],
+  excluded: [{ id: 'pages', region, why: 'it is Memcached' }],
   hasDatastore: true,
   deployed: [],
-  withCaches: [region],
+  regionsWithCaches: [region],
 };
 const plain = { ...mixed, all: [], hasDatastore: false };
 const shopHas = (...names: string[]) => ({ deployed: names.map((name) => ({ name, region, deployment: 'shop' })) });
@@ -52,10 +52,12 @@ test.each<[string[], string, AccountCaches]>([
 test('the recovery Region must exist in the partition, be needed, and differ from the home Region', async () => {
   expect(() => parseRegionList('us-west2', region)).toThrow('did you mean us-west-2');
   expect(() => parseRegionList('us-west-2,cn-north-1', region)).toThrow("'cn-north-1'");
-  await expect(assignRecoveryRegions([], { named: [region], mayAsk: false })).rejects.toThrow(
+  await expect(assignRecoveryRegions([], { named: [region], canPrompt: false })).rejects.toThrow(
     'specify them, or add --all',
   );
-  await expect(assignRecoveryRegions(candidates, { named: [region], mayAsk: false })).rejects.toThrow('lost together');
+  await expect(assignRecoveryRegions(candidates, { named: [region], canPrompt: false })).rejects.toThrow(
+    'lost together',
+  );
 });
 
 test('if two caches have the same id, the serverless cache can only be selected on its own', () => {

@@ -1,14 +1,14 @@
 import type { ContainerDefinition } from '@aws-sdk/client-ecs';
 import { expect, test } from '@jest/globals';
-import { cacheHosts } from '../../cli/init/cache-hosts.ts';
+import { buildCacheHostMap } from '../../cli/init/cache-hosts.ts';
 import { findCacheReferences } from '../../cli/init/cache-uses.ts';
 import { chooseServices, withServices } from '../../cli/init/choose-services.ts';
 import { composeConfig } from '../../cli/init/compose-config.ts';
-import { configText } from '../../cli/init/config-text.ts';
+import { generateConfigFile } from '../../cli/init/config-text.ts';
 import { normaliseCaches } from '../../cli/init/normalise-caches.ts';
-import type { FoundService } from '../../cli/init/read-services.ts';
+import type { DiscoveredService } from '../../cli/init/read-services.ts';
 import { listContainerChanges } from '../../cli/init/service-changes.ts';
-import { servicesText } from '../../cli/init/services-text.ts';
+import { describeDiscoveredServices } from '../../cli/init/services-text.ts';
 import { renderLine } from '../../cli/text.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { container } from './mock-ecs.ts';
@@ -46,7 +46,7 @@ const others = normaliseCaches(east, {
   serverless: [{ ServerlessCacheName: 'carts', Endpoint: { Address: serverless, Port: 6379 } }],
   networks: [],
 }).clusters;
-const hosts = cacheHosts(
+const hosts = buildCacheHostMap(
   [{ name: 'sessions', clusters }, ...others.map((each) => ({ name: 'other', clusters: [each] }))],
   [
     { record: 'alias.example.internal', host: 'cache.example.internal' },
@@ -58,19 +58,19 @@ const config = composeConfig([{ id: 'ldgnf-sessions', clusters }], { account, re
 
 const found = (
   containers: ContainerDefinition | readonly ContainerDefinition[],
-  { region = east, ...more }: Partial<FoundService> = {},
-): FoundService => ({
+  { region = east, ...more }: Partial<DiscoveredService> = {},
+): DiscoveredService => ({
   ...{ region, cluster: 'production', service: 'web', controller: 'ECS', hasShortArn: false, hasExecutionRole: true },
   containers: [containers].flat().map((each) => findCacheReferences(each, { hosts, account, region })),
   ...more,
 });
-const textOf = (services: readonly FoundService[], chosen = config) =>
-  servicesText(chooseServices(services, chosen), chosen)
+const textOf = (services: readonly DiscoveredService[], chosen = config) =>
+  describeDiscoveredServices(chooseServices(services, chosen), chosen)
     .map((line) => renderLine(line, false))
     .join('\n');
 const changeOf = (definition: ContainerDefinition, chosen = config) =>
   chooseServices([found(definition)], chosen).flatMap((each) => listContainerChanges(each, chosen))[0]?.change;
-const listedOf = (services: readonly FoundService[]) =>
+const listedOf = (services: readonly DiscoveredService[]) =>
   defineConfig(withServices(config, chooseServices(services, config))).datastores.sessions?.ecsServices;
 
 const fixed = container({ REDIS_HOST: primary });
@@ -119,7 +119,7 @@ test.each<[string, ContainerDefinition, boolean]>([
   );
 });
 
-test.each<[Partial<FoundService>, string]>([
+test.each<[Partial<DiscoveredService>, string]>([
   [{ controller: 'CODE_DEPLOY' }, 'the CODE_DEPLOY deployment controller'],
   [{ controller: 'EXTERNAL' }, 'the EXTERNAL deployment controller'],
   [{ hasShortArn: true }, 'Migrate it to the long ARN format'],
@@ -211,7 +211,10 @@ test('if nothing is found, the output explains what gdf cannot detect', () => {
 test.each([[[found(fixed)]], [[]]])(
   "a datastore's comment gives both conditions and the alternative: %#",
   (services) => {
-    const text = configText(withServices(config, chooseServices(services, config)), 'x').replace(/\n *\/\//g, '');
+    const text = generateConfigFile(withServices(config, chooseServices(services, config)), 'x').replace(
+      /\n *\/\//g,
+      '',
+    );
     expect(text).toMatch(
       /not need restarts if the VPCs are not peered and each Region runs a service that uses its local cluster's endpoint\..* If the VPCs are peered, set `reachesOthers`.*\s+ecsServices: /,
     );

@@ -5,7 +5,7 @@ import { expect, test } from '@jest/globals';
 import { explainChoices } from '../../cli/init/choices.ts';
 import { composeBackups } from '../../cli/init/compose-backups.ts';
 import { composeConfig } from '../../cli/init/compose-config.ts';
-import { configText, takeoverProposals } from '../../cli/init/config-text.ts';
+import { buildTakeoverProposals, generateConfigFile } from '../../cli/init/config-text.ts';
 import { describeUnreadMembers } from '../../cli/init/read-inventory.ts';
 import { describeReplacement } from '../../cli/init/read-protected.ts';
 import { listBackupCandidates, listUnsupportedCaches } from '../../cli/init/unsupported-caches.ts';
@@ -16,7 +16,7 @@ test('gdf init writes a valid configuration even if a value contains quotes or b
   try {
     const found = { ...config, runbook: 'https://wiki.example.com/o\'brien/"on\\call"' };
     const file = path.join(folder, 'failover.config.ts');
-    writeFileSync(file, configText(found, '../../../functions/contract/define-config.ts'));
+    writeFileSync(file, generateConfigFile(found, '../../../functions/contract/define-config.ts'));
     expect((await import(file)).default).toEqual(found);
   } finally {
     rmSync(folder, { recursive: true });
@@ -62,7 +62,7 @@ test('gdf init suggests a takeover in a comment if a member with a DNS record is
   const clusters = [{ region: 'us-west-2', group, vpc: '', subnets: [], securityGroups: [] }];
   const textOf = (change: object): string => {
     const input = { ...config, datastores: { sessions: Object({ ...sessions, dns: plain, ...change }) } };
-    return configText(input, 'x', takeoverProposals(input, [{ id: 'ldgnf-sessions', clusters }]));
+    return generateConfigFile(input, 'x', buildTakeoverProposals(input, [{ id: 'ldgnf-sessions', clusters }]));
   };
   expect(textOf({})).toContain(
     `// takeover: { name: '${takeover.name}', region: 'us-west-2', endpoint: '${takeover.endpoint}' },\n      },`,
@@ -146,7 +146,10 @@ test('gdf init does not require a witness if there is no third Region', () => {
 test.each(['profile', 'constructor'])(
   'a datastore named %s does not get the comment of the setting with that name',
   (name) => {
-    const text = configText(composeConfig([{ id: `ldgnf-${name}`, clusters: [] }], { account: '', records: [] }), 'x');
+    const text = generateConfigFile(
+      composeConfig([{ id: `ldgnf-${name}`, clusters: [] }], { account: '', records: [] }),
+      'x',
+    );
     expect(text).toContain(`datastores: {\n    ${name}: {`);
   },
 );

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { expect, test } from '@jest/globals';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { names } from '../../functions/contract/names.ts';
-import { watchCachesFirst } from '../../sandbox/world/first-checks.ts';
+import { runFirstCacheWatch } from '../../sandbox/world/first-checks.ts';
 import { getCloudAssembly, noWorldDelays, startWorld } from '../../sandbox/world.ts';
 import { pathOf } from '../support/path-of.ts';
 import { away, home, init, mixedAccount, toAway } from './mock-account.ts';
@@ -42,7 +42,7 @@ test('the sandbox starts with that configuration and publishes every cache', asy
   const world = await startWorld({ config, assembly, delays: noWorldDelays, schedules: 'never' });
   try {
     await world.invoke(home, 'Reconcile');
-    await watchCachesFirst(world);
+    await runFirstCacheWatch(world);
     const all = Object.keys({ ...config.datastores, ...config.backups });
     expect(all.filter((name) => !world.ssm.value(home, names.endpointParameter(name)))).toEqual([]);
   } finally {

@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import { expect, test } from '@jest/globals';
-import { resolveSubject, selectDatastores } from '../../cli/datastores.ts';
+import { resolveDatastoreOrCache, selectDatastores } from '../../cli/datastores.ts';
 import { explainFailure } from '../../cli/failure.ts';
 import config from '../../failover.config.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
@@ -144,7 +144,7 @@ test('a configuration can have only caches under `backups`, and no command mista
   const only = { ...config, datastores: {}, backups: { catalog: restored } };
   expect(() => selectDatastores(only, undefined)).toThrow('the configuration does not contain any datastores');
   expect(() => selectDatastores(only, 'catalog')).toThrow('catalog is a cache under `backups`');
-  expect(resolveSubject(only, undefined).name).toBe('catalog');
+  expect(resolveDatastoreOrCache(only, undefined).name).toBe('catalog');
 });
 
 const place = { region: 'us-west-2', account: '111122223333' };

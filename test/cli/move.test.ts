@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { CacheState } from '../../cli/caches/read-cache.ts';
-import { describeCompletedMove, withPathWarning } from '../../cli/move/move-lines.ts';
+import { describeCompletedMove, withConnectivityWarning } from '../../cli/move/move-lines.ts';
 import { findConflictingChange, findRestoreBlocker } from '../../cli/move/preconditions.ts';
 import type { ClusterView } from '../../functions/backup-ports.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
@@ -79,7 +79,7 @@ test.each([
 });
 
 test('a stopped move warns about missing connectivity before it offers to continue', () => {
-  const stopped = { outcome: 'held', summary: 's', offers: [['Again', 'command']] } as const;
-  const { facts } = withPathWarning({ ...move, cache: { ...catalog, network: {} } }, stopped);
+  const stopped = { outcome: 'held', summary: 's', suggestions: [['Again', 'command']] } as const;
+  const { facts } = withConnectivityWarning({ ...move, cache: { ...catalog, network: {} } }, stopped);
   expect(JSON.stringify(facts)).toContain('NeedsPath');
 });

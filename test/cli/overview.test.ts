@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
 import type { CacheState } from '../../cli/caches/read-cache.ts';
-import { servicesCell } from '../../cli/overview/cells.ts';
-import type { Readings } from '../../cli/overview/frame.ts';
-import { type Entry, noteLines } from '../../cli/overview/notes.ts';
-import { statusOverview } from '../../cli/overview/status-overview.ts';
+import { formatServicesCell } from '../../cli/overview/cells.ts';
+import type { OverviewData } from '../../cli/overview/frame.ts';
+import { type Entry, formatNoteLines } from '../../cli/overview/notes.ts';
+import { formatStatusOverview } from '../../cli/overview/status-overview.ts';
 import { extractWarnings } from '../../cli/overview/warnings.ts';
 import type { Status } from '../../cli/status/read-status.ts';
-import { alarming, columns, type Line, renderLine, table, warning } from '../../cli/text.ts';
+import { columns, danger, type Line, renderLine, table, warning } from '../../cli/text.ts';
 import { wrapLine } from '../../cli/wrap-line.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
@@ -16,8 +16,8 @@ import { answered, dark, datastore, east, now, reportOf, west } from '../support
 
 const textOf = (lines: readonly Line[]): string => lines.map((line) => renderLine(line, false)).join('\n');
 
-const overviewOf = (readings: Partial<Readings>): readonly Line[] =>
-  statusOverview(
+const overviewOf = (readings: Partial<OverviewData>): readonly Line[] =>
+  formatStatusOverview(
     { datastores: [], caches: [], ...readings },
     { flags: ' --sandbox', config: { account: '1', runbook: 'runbook.md' } },
   );
@@ -102,12 +102,12 @@ test('anything that the detail view styles as a warning is repeated, regardless 
   const details = [
     'a fact',
     warning('a line'),
-    ...columns([['label', alarming('a value')]]),
+    ...columns([['label', danger('a value')]]),
     ...table(['REGION', 'ONE', 'TWO'], [[west, 'fine', warning('a cell')]]),
   ];
   expect(extractWarnings(details, [])).toEqual([
     warning('a line'),
-    alarming('label: a value'),
+    danger('label: a value'),
     { ...warning('two: a cell'), region: west },
   ]);
 });
@@ -128,7 +128,7 @@ test.each([
   ],
   ['a b c test', 'restore % --existing', 'Each backed-up cache: Run a test: script/gdf restore a b c test --existing'],
 ])('for %s, the step "%s" is printed once and does not affect any other cache', (names, command, expected) => {
-  const lines = noteLines(cachesNamed('a b c test'), ({ name }) =>
+  const lines = formatNoteLines(cachesNamed('a b c test'), ({ name }) =>
     names.split(' ').includes(name) ? [warning(`Run a test: script/gdf ${command.replace('%', name)}`)] : [],
   );
   expect(textOf(lines)).toBe(expected);
@@ -138,7 +138,7 @@ test.each([
   ['a b c d e f', 'Each backed-up cache except c'],
   ['a b c d e', 'a, b, d, e'],
 ])('among %s, a warning for all but c begins with "%s"', (names, label) => {
-  const lines = noteLines(cachesNamed(names), ({ name }) => (name === 'c' ? [] : [warning('Look.')]));
+  const lines = formatNoteLines(cachesNamed(names), ({ name }) => (name === 'c' ? [] : [warning('Look.')]));
   expect(textOf(lines)).toBe(`${label}: Look.`);
 });
 
@@ -202,7 +202,7 @@ test.each<[string, Partial<RegionalServiceState>[]]>([
   ['stuck', [{ state: 'restarting' }, { state: 'stuck' }]],
 ])('the SERVICES column shows %s for %j', (cell, changes) => {
   const service = { cluster: 'c', service: 's', region: east, state: 'follows', detail: '' } as const;
-  expect(textOf([servicesCell(changes.map((each) => ({ ...service, ...each }))) ?? ''])).toBe(cell);
+  expect(textOf([formatServicesCell(changes.map((each) => ({ ...service, ...each }))) ?? ''])).toBe(cell);
 });
 
 test.each([
@@ -212,5 +212,5 @@ test.each([
   ['For 9 s.', 'For 9 min.', 'a: For 9 s.\nb: For 9 min.'],
   ['us-east-1 stops.', 'us-east-2 stops.', 'a: us-east-1 stops.\nb: us-east-2 stops.'],
 ])('notes share a line if a range covers their difference: %s %s', (a, b, expected) => {
-  expect(textOf(noteLines(cachesNamed('a b'), ({ name }) => [warning(name === 'a' ? a : b)]))).toBe(expected);
+  expect(textOf(formatNoteLines(cachesNamed('a b'), ({ name }) => [warning(name === 'a' ? a : b)]))).toBe(expected);
 });

@@ -11,7 +11,7 @@ import config from '../../failover.config.ts';
 import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
 import type { PageRequest } from '../../functions/contract/message.ts';
 import { toGdfCommand } from '../../functions/paging/pages/gdf-command.ts';
-import { pageEntryLines } from '../../sandbox/commands/show-pages.ts';
+import { formatPageEntry } from '../../sandbox/commands/show-pages.ts';
 import { allPages, question } from '../functions/paging/a-page-of-each-kind.ts';
 import { messageOf, printed } from '../support/printed.ts';
 import { argumentsOf, parseOnly } from './parse-only.ts';
@@ -79,7 +79,7 @@ test("in the sandbox's terminal, a page's commands only affect the sandbox", () 
   const facts = ['Read `gdf status` first.', 'To view it, run: gdf history. Then wait.'];
   const { subject, body: message } = messageOf({ ...question, facts });
   const entry = { at: 0, kind: 'page', region, name: 'failover', detail: { subject, message } } as const;
-  const lines = pageEntryLines(entry, { config, endpoint: 'http://127.0.0.1:4600' });
+  const lines = formatPageEntry(entry, { config, endpoint: 'http://127.0.0.1:4600' });
   const shown = lines.map((line) => renderLine(line, false)).join('\n');
   expect(shown.match(/gdf \w+.*? --sandbox --port 4600/g)).toHaveLength(4);
   expect(shown.match(/aws --endpoint-url http:\/\/127\.0\.0\.1:4600 stepfunctions/g)).toHaveLength(2);
@@ -103,5 +103,5 @@ test('the sandbox does not link to the real console', () => {
   const { subject, body: message } = messageOf(question);
   const entry = { kind: 'page', at: 0, name: 'failover', detail: { subject, message } } as const;
   expect(message.match(/https:/g)).toHaveLength(2);
-  expect(pageEntryLines(entry, { config, endpoint: 'http://127.0.0.1:4566' }).join()).not.toContain('https:');
+  expect(formatPageEntry(entry, { config, endpoint: 'http://127.0.0.1:4566' }).join()).not.toContain('https:');
 });

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { outlastsPause, switchText } from '../../cli/operator/switch-text.ts';
+import { describeAutomationSwitch, outlastsPause } from '../../cli/operator/switch-text.ts';
 import { parseUntil } from '../../cli/operator/until.ts';
 import { answered, now } from '../support/region-reports.ts';
 
@@ -22,7 +22,9 @@ test.each([
 
 test('a switch is described with its owner, end time and reason', () => {
   const value = { automation: 'approve', by: 'grace', until: '2026-11-24T10:00:00+01:00', reason: 'link flaps' };
-  expect(switchText(parameterOf(value), now)).toBe('approve, set by grace, until 2026-11-24 09:00:00 UTC: link flaps');
+  expect(describeAutomationSwitch(parameterOf(value), now)).toBe(
+    'approve, set by grace, until 2026-11-24 09:00:00 UTC: link flaps',
+  );
 });
 
 test.each([

@@ -3,10 +3,10 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { listenAddressWarning, startInstructions } from '../../cli/proxy/instructions.ts';
-import { proxyFiles } from '../../cli/proxy/proxy-files.ts';
+import { formatStartInstructions, getListenAddressWarning } from '../../cli/proxy/instructions.ts';
+import { generateProxyFiles } from '../../cli/proxy/proxy-files.ts';
 import { findChangedProxyFiles, writeProxyFiles } from '../../cli/proxy/proxy-folder.ts';
-import { proxiedDatastore } from '../../cli/proxy/read-plan.ts';
+import { resolveProxiedDatastore } from '../../cli/proxy/read-plan.ts';
 import config from '../../failover.config.ts';
 import { type Answer, cleanUp, fakeAws, keys, result, runGdfAgainst } from './laptop.ts';
 
@@ -43,7 +43,7 @@ test('gdf proxy writes the endpoints that ElastiCache reports and listens only o
 
 test('gdf proxy asks for a restart when it replaces files, and its URL reflects PROXY_LISTEN', async () => {
   const folder = path.join(root, 'older');
-  writeProxyFiles(folder, proxyFiles({ datastore: 'sessions', members: [], tls: false }));
+  writeProxyFiles(folder, generateProxyFiles({ datastore: 'sessions', members: [], tls: false }));
   const { out } = await gdfProxy(`--to ${folder}`, group, { PROXY_LISTEN: ':7000' });
   expect(out).toMatch(/restart it.*redis:\/\/127\.0\.0\.1:7000\n/s);
 });
@@ -67,24 +67,28 @@ test.each([
   ['sessions', { clusterMode: true }, 'is in cluster mode'],
   ['catalog', {}, 'restart your service'],
 ])('the proxy does not support %s with %j: %s', (name, change, remedy) => {
-  const [, sessions] = proxiedDatastore(config, undefined);
-  expect(() => proxiedDatastore({ ...config, datastores: { sessions: { ...sessions, ...change } } }, name)).toThrow(
-    remedy,
-  );
+  const [, sessions] = resolveProxiedDatastore(config, undefined);
+  expect(() =>
+    resolveProxiedDatastore({ ...config, datastores: { sessions: { ...sessions, ...change } } }, name),
+  ).toThrow(remedy);
 });
 
 test("gdf only replaces the same datastore's files, and only if they differ", () => {
   const folder = path.join(root, 'again');
   const plan = { datastore: 'sessions', members: [], tls: false };
-  writeProxyFiles(folder, proxyFiles(plan));
-  expect(readdirSync(folder)).toEqual([...proxyFiles(plan).keys()].toSorted());
-  expect([...findChangedProxyFiles(folder, proxyFiles({ ...plan, tls: true })).keys()]).toEqual(['haproxy.cfg']);
-  expect(() => findChangedProxyFiles(folder, proxyFiles({ ...plan, datastore: 'carts' }))).toThrow(
+  writeProxyFiles(folder, generateProxyFiles(plan));
+  expect(readdirSync(folder)).toEqual([...generateProxyFiles(plan).keys()].toSorted());
+  expect([...findChangedProxyFiles(folder, generateProxyFiles({ ...plan, tls: true })).keys()]).toEqual([
+    'haproxy.cfg',
+  ]);
+  expect(() => findChangedProxyFiles(folder, generateProxyFiles({ ...plan, datastore: 'carts' }))).toThrow(
     'the proxy for sessions',
   );
   writeFileSync(path.join(folder, 'haproxy.cfg'), 'global\n');
-  expect(() => findChangedProxyFiles(folder, proxyFiles(plan))).toThrow('was not written by gdf');
-  expect(() => writeProxyFiles(path.join(folder, 'haproxy.cfg'), proxyFiles(plan))).toThrow('--to: cannot write');
+  expect(() => findChangedProxyFiles(folder, generateProxyFiles(plan))).toThrow('was not written by gdf');
+  expect(() => writeProxyFiles(path.join(folder, 'haproxy.cfg'), generateProxyFiles(plan))).toThrow(
+    '--to: cannot write',
+  );
 });
 
 const member = { region: 'us-east-1', host: 'a.example', port: 6379 };
@@ -99,12 +103,12 @@ test.each([
   [{ nameserver: '127.0.0.1:53 #' }, 'not an IPv4 address with a port'],
   [{ addresses: { 'a.example': 'none backup' } }, 'not an IPv4 address'],
 ])('%j never reaches haproxy.cfg', (change, problem) => {
-  expect(() => proxyFiles({ datastore: 'sessions', members: [member], tls: true, ...change })).toThrow(problem);
+  expect(() => generateProxyFiles({ datastore: 'sessions', members: [member], tls: true, ...change })).toThrow(problem);
 });
 
 /** Returns what HAProxy receives when bash runs the printed command, and the printed URL. */
 const pasted = (change: object, environment = {}, exported: object = environment) => {
-  const lines = startInstructions({ folder: 'proxy', usesAuth: false, environment, ...change });
+  const lines = formatStartInstructions({ folder: 'proxy', usesAuth: false, environment, ...change });
   const [command, url] = lines.filter((line) => line.startsWith('  ')).map((line) => line.trim());
   const haproxy = 'haproxy() { printf "%s\\n" "$2" "$CACHE_USER" "$CACHE_PASSWORD" "$PROXY_LISTEN" "$PROXY_CA_FILE"; }';
   const env = { PATH: process.env.PATH, ...exported };
@@ -126,7 +130,7 @@ test.each([
   ['unix@/run/cache.sock', 'unix:///run/cache.sock'],
 ])('the command preserves PROXY_LISTEN=%s even if it was only set for gdf, and the URL is %s', (listen, url) => {
   expect(pasted({}, { PROXY_LISTEN: listen }, {})).toMatchObject({ listen, url });
-  expect(listenAddressWarning({ PROXY_LISTEN: listen })).toEqual([]);
+  expect(getListenAddressWarning({ PROXY_LISTEN: listen })).toEqual([]);
 });
 
 test.each(['6380', ':0', 'cache.sock', 'abns@cache:1'])('%s has no URL, so the command uses the default', (listen) => {
@@ -134,7 +138,7 @@ test.each(['6380', ':0', 'cache.sock', 'abns@cache:1'])('%s has no URL, so the c
     listen: '127.0.0.1:6379',
     url: 'redis://127.0.0.1:6379',
   });
-  expect(listenAddressWarning({ PROXY_LISTEN: listen })).toEqual([expect.stringContaining(listen)]);
+  expect(getListenAddressWarning({ PROXY_LISTEN: listen })).toEqual([expect.stringContaining(listen)]);
 });
 
 test("the sandbox's password and the folder reach HAProxy unchanged, but the credentials for AWS do not", () => {
@@ -151,7 +155,7 @@ test("the sandbox's password and the folder reach HAProxy unchanged, but the cre
 });
 
 test('real credentials get a quoted placeholder, their user name, and advice only for unset variables', () => {
-  expect(startInstructions({ folder: 'proxy', usesAuth: true, environment: {} })[1]).toContain(
+  expect(formatStartInstructions({ folder: 'proxy', usesAuth: true, environment: {} })[1]).toContain(
     "CACHE_PASSWORD='PASSWORD'",
   );
   expect(pasted({ usesAuth: true }).notes).toMatch(/Percent-encode.*CACHE_USER.*PROXY_LISTEN=.*PROXY_STATUS=/s);
@@ -165,7 +169,7 @@ test('real credentials get a quoted placeholder, their user name, and advice onl
 
 test('the command preserves the epoch file and stale reads even if they were only set for gdf', () => {
   const environment = { PROXY_EPOCH_FILE: '/var/my epoch', PROXY_STALE_READS: 'true' };
-  expect(startInstructions({ folder: 'proxy', usesAuth: false, environment })[1]).toContain(
+  expect(formatStartInstructions({ folder: 'proxy', usesAuth: false, environment })[1]).toContain(
     "PROXY_EPOCH_FILE='/var/my epoch' PROXY_STALE_READS=true haproxy",
   );
 });

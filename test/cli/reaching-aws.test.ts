@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { afterAll, describe, expect, test } from '@jest/globals';
 import { createTransport } from '../../cli/aws/network.ts';
-import { isExempt, parseProxySetting } from '../../cli/aws/proxy.ts';
+import { parseProxySetting, shouldBypassProxy } from '../../cli/aws/proxy.ts';
 import config from '../../failover.config.ts';
 import { deadlines } from '../../functions/aws/deadlines.ts';
 import { caFile, cleanUp, fakeAws, fakeProxy, keys, result, runGdfAgainst, ssoRegion } from './laptop.ts';
@@ -160,7 +160,7 @@ describe('the network', () => {
     [',', false],
   ])('NO_PROXY="%s" exempts a host as in the AWS CLI: %s', (NO_PROXY, isDirect) => {
     const proxy = parseProxySetting({ HTTPS_PROXY: 'proxy:3128', NO_PROXY });
-    expect(proxy && isExempt(proxy, { host: 'ssm.us-east-1.amazonaws.com', port: 443 })).toBe(isDirect);
+    expect(proxy && shouldBypassProxy(proxy, { host: 'ssm.us-east-1.amazonaws.com', port: 443 })).toBe(isDirect);
   });
 
   test('a proxy that rejects the call is reported without its password, and the user is not told to sign in again', async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { type Conclusion, rowLines } from '../../cli/ready/readiness.ts';
+import { type Conclusion, formatRowLines } from '../../cli/ready/readiness.ts';
 import { withServiceSummary } from '../../cli/services/service-readiness.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 
@@ -9,7 +9,7 @@ test('a gdf ready row has its heading, its notes, and each finding with its hint
     { text: 'minor', isBlocking: false, hints: [], section: 'Second' },
   ];
   const row = { where: 'sessions in us-west-2', state: 'unready', text: 'heading', notes: ['note'], findings } as const;
-  expect(rowLines(unnamedDeployment, row)).toEqual([
+  expect(formatRowLines(unnamedDeployment, row)).toEqual([
     { text: 'sessions in us-west-2: heading', style: 'bad' },
     '  note',
     { text: '  blocking', style: 'bad' },

@@ -1,5 +1,5 @@
 import type { Prompter } from '../../cli/runs/prompts.ts';
-import { jsonText, type Line, renderLine } from '../../cli/text.ts';
+import { type Line, renderLine, toEscapedJson } from '../../cli/text.ts';
 
 /**
  * A user who confirms every prompt, after `whileAsked` has run. `text` returns everything they have been shown so far.
@@ -10,7 +10,7 @@ export const recordedDialogue = (whileAsked?: () => Promise<void>): Prompter & {
   return {
     say: show,
     print: show,
-    printData: (value) => show(jsonText(value)),
+    printData: (value) => show(toEscapedJson(value)),
     confirm: async (change) => {
       show(change);
       await whileAsked?.();

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { buildStatusHeadline } from '../../cli/status/headline.ts';
-import { nothingToDo } from '../../functions/paging/lead/lead.ts';
+import { nothingToDo } from '../../functions/paging/lead/headline.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
 import { config, east, sessions, west } from '../support/sessions.ts';
 
@@ -12,7 +12,7 @@ const network = Object.fromEntries(
 /** The only service is in us-east-1 and has no network path to the primary in us-west-2. */
 const getHeadline = (service: Partial<RegionalServiceState>, subject: { canSwitchOver?: true }) =>
   buildStatusHeadline(
-    { clients: { state: 'served', detail: 'a test write passed' }, todos: [] },
+    { clients: { state: 'served', detail: 'a test write passed' }, actions: [] },
     {
       name: 'sessions',
       cache: { ...sessions, network, ecsServices: { [east]: [web] } },
@@ -37,12 +37,12 @@ test.each<[string, Partial<RegionalServiceState>, { canSwitchOver?: true }, RegE
 ])(
   'if the only service has no path to the cache and %s, the status reports that first',
   (_, service, subject, todo) => {
-    const { line, todo: first, moreTodos } = getHeadline(service, subject);
+    const { line, todo: first, moreActions } = getHeadline(service, subject);
     expect(line).toMatch(
       /^The cache accepts writes: a test write passed\. Cannot confirm that any configured ECS service is using the cache in us-west-2/,
     );
     expect(first).toMatch(todo);
-    expect([first, ...moreTodos]).not.toContain(nothingToDo);
+    expect([first, ...moreActions]).not.toContain(nothingToDo);
   },
 );
 
@@ -51,7 +51,7 @@ test('a service that has the current endpoint but no path prevents the all-clear
   const cache = { ...sessions, dns: 'none' as const, network, ecsServices: { [east]: [web], [west]: [web] } };
   const headlineWith = (isIdle?: true) =>
     buildStatusHeadline(
-      { clients: { state: 'served', detail: 'a test write passed', groups }, todos: [] },
+      { clients: { state: 'served', detail: 'a test write passed', groups }, actions: [] },
       {
         ...{ name: 'sessions', cache, inUse: west },
         services: [

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import { collectStatusFacts } from '../../cli/status/facts.ts';
 import { listActiveAlarms } from '../../cli/status/open-problems.ts';
-import type { RegionReading } from '../../cli/status/read-region.ts';
-import { nextStep } from '../../functions/advice/next-step.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
-import { reconcileOwner } from '../../functions/state/claim.ts';
+import type { RegionStatus } from '../../cli/status/read-region.ts';
+import { getNextStep } from '../../functions/advice/next-step.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { getReconcileOwner } from '../../functions/state/lock.ts';
 import { calm, observeWorld, type World } from '../functions/advice/a-world.ts';
 import { answered, recordOf } from '../support/readings.ts';
 import { claimBy } from '../support/run.ts';
@@ -36,7 +36,7 @@ test('a standby with a working cache is chosen over the preferred one', () => {
       ...observeWorld({ ...lost, isStandbyDown }).status.regions[1],
       region,
       group: answered(threeView(east)),
-    }) as RegionReading;
+    }) as RegionStatus;
   const chosen = [false, true].map((isDown) => {
     const regions = [standby(third, false), standby(west, isDown)];
     return collectStatusFacts({ ...observeWorld(lost).status, datastore: threeSessions, regions }).standby?.region;
@@ -46,7 +46,10 @@ test('a standby with a working cache is chosen over the preferred one', () => {
 
 test('rejected credentials do not prove an outage, and the advice points to the secret', () => {
   const { status } = observeWorld({ ...lost, primary: 'WRONGPASS', isStandbyDown: true });
-  expect([status.availability.state, nextStep(collectStatusFacts(status)).code]).toEqual(['unknown', 'CorrectLogin']);
+  expect([status.availability.state, getNextStep(collectStatusFacts(status)).code]).toEqual([
+    'unknown',
+    'CorrectLogin',
+  ]);
 });
 
 test.each([
@@ -62,14 +65,14 @@ test.each([
 });
 
 /** The facts for a healthy primary, given this stored state in the standby's Region. */
-const factsWith = (standby: Partial<RegionReading>, isStandbyDown = false) => {
+const factsWith = (standby: Partial<RegionStatus>, isStandbyDown = false) => {
   const { status } = observeWorld({ ...lost, primary: 'well', isStandbyDown });
   const regions = status.regions.map((each) => (each.region === west ? { ...each, ...standby } : each));
   return collectStatusFacts({ ...status, regions });
 };
 
 test('a Reconcile pass is not offered as a run to follow', () => {
-  const kinds = ['run-1', reconcileOwner('1')].map((owner) => {
+  const kinds = ['run-1', getReconcileOwner('1')].map((owner) => {
     const claim = { ...claimBy('run-1'), owner };
     return factsWith({ incident: answered({ datastore: 'sessions', claim }) }).activity?.kind;
   });
@@ -119,10 +122,10 @@ test.each([
     const { status } = observeWorld({ ...lost, primary: 'well' });
     const regions = status.regions.map((each) => ({
       ...each,
-      group: answered({ ...valueIfAnswered(each.group), status: state }),
+      group: answered({ ...valueOrUndefined(each.group), status: state }),
       ...(each.region === west && { published: answered({ ...recordOf(west, 9), byHand: true }) }),
-    })) as RegionReading[];
+    })) as RegionStatus[];
     const availability = { state: 'unknown', detail: 'the parameter differs from the roles' } as const;
-    expect(nextStep(collectStatusFacts({ ...status, regions, availability })).code).toBe(code);
+    expect(getNextStep(collectStatusFacts({ ...status, regions, availability })).code).toBe(code);
   },
 );

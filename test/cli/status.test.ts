@@ -1,18 +1,23 @@
 import { expect, test } from '@jest/globals';
 import { parseDeployedState } from '../../cli/deployed.ts';
 import { getDisplayedAutomation } from '../../cli/operator/switch-text.ts';
-import { isReady, readinessLines, readinessOfStatus, summariseReadiness } from '../../cli/ready/datastore-readiness.ts';
-import { reachableTarget } from '../../cli/runs/target.ts';
+import {
+  formatReadinessLines,
+  isReady,
+  listRegionReadiness,
+  summariseReadiness,
+} from '../../cli/ready/datastore-readiness.ts';
+import { findReachableTarget } from '../../cli/runs/target.ts';
 import { canAllWrite } from '../../cli/status/clients.ts';
-import type { RegionReading } from '../../cli/status/read-region.ts';
+import type { RegionStatus } from '../../cli/status/read-region.ts';
 import type { Status } from '../../cli/status/read-status.ts';
-import { statusLines } from '../../cli/status/status-lines.ts';
+import { formatDatastoreStatus } from '../../cli/status/status-lines.ts';
 import { evaluateStoredAvailability } from '../../cli/status/stored-availability.ts';
 import { renderLine } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
-import { configurationHash } from '../../functions/contract/deployed-settings.ts';
+import { hashConfiguration } from '../../functions/contract/deployed-settings.ts';
 import type { Intent, ProbeMemory } from '../../functions/contract/journal.ts';
-import { valueIfAnswered } from '../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import {
   answered,
   dark,
@@ -41,8 +46,8 @@ test('a failover goes to the first Region that responds, even if another still r
     [west, dark],
     [third, group],
   ]);
-  expect(reachableTarget({ groups, datastore: three })).toBe(third);
-  expect(reachableTarget({ groups: groups.set(third, dark).set(east, group), datastore: three })).toBe(west);
+  expect(findReachableTarget({ groups, datastore: three })).toBe(third);
+  expect(findReachableTarget({ groups: groups.set(third, dark).set(east, group), datastore: three })).toBe(west);
 });
 
 /** This datastore has no takeover name. The demo's takeover name counts as unread in a status that has no flag. */
@@ -56,7 +61,10 @@ const statusOf = (changes: Partial<Status>): Status => ({
 });
 
 const shown = (changes: Partial<Status>): string =>
-  statusLines(statusOf(changes), { flags: '', config: { account: '1', runbook: 'https://wiki.example.com/failover' } })
+  formatDatastoreStatus(statusOf(changes), {
+    flags: '',
+    config: { account: '1', runbook: 'https://wiki.example.com/failover' },
+  })
     .map((line) => renderLine(line, false))
     .join('\n');
 
@@ -73,7 +81,7 @@ test.each([
     ...reportOf(west),
     published: answered(recordOf(west)),
     incident: answered({ datastore: 'sessions', intent: { ...takingOver.intent, publishedAt } }),
-  } as RegionReading;
+  } as RegionStatus;
   expect(shown({ regions: [promoted], availability: unknown })).toContain(advice);
 });
 
@@ -81,7 +89,7 @@ test('gdf status shows the remaining steps, and does not promise actions that au
   expect(shown({ regions: [reportOf(east), separated] })).toMatch(
     /Stop all writes to the old primary.*wiki.example.com/,
   );
-  const inProgress = { ...separated, incident: answered({ ...takingOver, intent: undefined }) } as RegionReading;
+  const inProgress = { ...separated, incident: answered({ ...takingOver, intent: undefined }) } as RegionStatus;
   expect(shown({ regions: [reportOf(east), inProgress], availability: unknown })).toContain(
     'A run is in progress in us-west-2',
   );
@@ -102,7 +110,7 @@ const alsoPrimary = answered({
 
 const paged = new Date(now - 60_000).toISOString();
 const keyIsWrong = answered({
-  ...valueIfAnswered(reportOf(east).memory),
+  ...valueOrUndefined(reportOf(east).memory),
   standing: [
     { reason: 'PrimaryNotAnnounced', detail: 'the key contains no epoch', firstSeenAt: paged, pagedAt: paged },
   ],
@@ -111,7 +119,7 @@ const keyIsWrong = answered({
 test.each<[string, Partial<Status>]>([
   [
     'Clients that follow the key may be unable to reach the primary',
-    { regions: [{ ...reportOf(east), memory: keyIsWrong } as RegionReading, reportOf(west)] },
+    { regions: [{ ...reportOf(east), memory: keyIsWrong } as RegionStatus, reportOf(west)] },
   ],
   ['the DNS record points to old.example.com', { datastore: withRecord, record: answered('old.example.com') }],
   ['Route 53 could not be read', { datastore: withRecord, record: dark }],
@@ -129,10 +137,10 @@ test.each<[string, Partial<Status>]>([
 test('right after a switchover, gdf status treats an outdated view as lag, not as a second primary', () => {
   const stale = {
     ...reportOf(east),
-    group: answered({ ...valueIfAnswered(reportOf(east).group), status: 'modifying' }),
+    group: answered({ ...valueOrUndefined(reportOf(east).group), status: 'modifying' }),
   };
   const intent = { ...takingOver.intent, kind: 'switchover', verifiedAt: new Date(now).toISOString() };
-  const regions = [stale, { ...reportOf(west), group: alsoPrimary, incident: answered({ intent }) }] as RegionReading[];
+  const regions = [stale, { ...reportOf(west), group: alsoPrimary, incident: answered({ intent }) }] as RegionStatus[];
   expect(canAllWrite(statusOf({ regions }))).toBe(true);
   expect(shown({ regions })).toMatch(/Nothing to do.\n.*us-east-1 does not report the switchover yet/);
 });
@@ -150,7 +158,7 @@ test('gdf status uses the deployed automation setting, never the one in a file t
   expect(deployed({ ...other, DATASTORES: '{"sessions":["off","fast"]}' })).toMatchObject({ automation: 'off' });
   expect(deployed({ ...other, DATASTORES: '{}' })).toMatchObject({ isMissing: true });
   expect(deployed(other)).toMatchObject({ isOther: true, automation: undefined });
-  expect(deployed({ DEPLOYMENT: `${configurationHash(config)}/code` })).toMatchObject({ automation: 'auto' });
+  expect(deployed({ DEPLOYMENT: `${hashConfiguration(config)}/code` })).toMatchObject({ automation: 'auto' });
   expect(getDisplayedAutomation({ configured: undefined, read: answered(undefined) }, now).automation).toBe('unknown');
   const regions = [{ ...reportOf(east), deployed: deployedAs('approve') }];
   expect(shown({ regions })).toContain('differs from what is deployed in us-east-1. The file sets automation to auto');
@@ -164,10 +172,10 @@ test('gdf status does not suggest responding to a request that operators were to
   };
   const outage = { since: at(-120), servedSince: at(-60), told: [{ topic: 'over', at: at(-10) }], revision: 1 };
   const withIncident = (incident: object) =>
-    shown({ regions: [reportOf(east), { ...reportOf(west), incident: answered(incident) } as RegionReading] });
+    shown({ regions: [reportOf(east), { ...reportOf(west), incident: answered(incident) } as RegionStatus] });
   expect(withIncident(asking)).toContain('gdf approve');
   const bothRequestApproval = [east, west].map(
-    (region) => ({ ...reportOf(region), incident: answered(asking) }) as RegionReading,
+    (region) => ({ ...reportOf(region), incident: answered(asking) }) as RegionStatus,
   );
   expect(shown({ regions: bothRequestApproval })).toContain('approve sessions --region REGION');
   expect(withIncident({ ...asking, outage })).toContain('Nothing to do');
@@ -188,7 +196,7 @@ test('gdf status does not claim that a rejected promotion moved the primary', ()
 });
 
 const at = (seconds: number): string => new Date(now - seconds * 1000).toISOString();
-const withStoredProblem = (pagedAt?: string, parts = {}): Partial<RegionReading> => ({
+const withStoredProblem = (pagedAt?: string, parts = {}): Partial<RegionStatus> => ({
   memory: answered({
     datastore: 'sessions',
     sawItselfSecondary: true,
@@ -203,12 +211,12 @@ const promoted = {
 };
 const given = JSON.stringify({ epoch: 1, region: east, promotedAt: at(60), by: 'ada' });
 const outage = { since: at(600), told: [{ topic: 'held:', at: at(300) }], revision: 1 };
-const uncheckedIn = (parts: { servedSince?: string }): Partial<RegionReading> => ({
+const uncheckedIn = (parts: { servedSince?: string }): Partial<RegionStatus> => ({
   ...withStoredProblem(undefined, { checkedAheadAt: at(7201), standing: [] }),
   incident: answered({ datastore: 'sessions', outage: { since: at(7000), told: [], revision: 1, ...parts } }),
 });
 
-test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
+test.each<[what: string, standby: Partial<RegionStatus>, says: RegExp]>([
   [
     'a paged problem',
     withStoredProblem(at(400)),
@@ -262,7 +270,7 @@ test.each<[what: string, standby: Partial<RegionReading>, says: RegExp]>([
 
 test('gdf ready does not claim that all checks passed while none are running', () => {
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings: [] };
-  const lines = readinessLines({ config }, { ...readiness, unwatched: 'probe-ran' }).map((line) =>
+  const lines = formatReadinessLines({ config }, { ...readiness, unwatched: 'probe-ran' }).map((line) =>
     renderLine(line, false),
   );
   expect(lines.join('\n')).toMatch(
@@ -285,7 +293,10 @@ test('a positive gdf ready verdict shows the time of the oldest check', () => {
 test('gdf ready shows when its findings were observed', () => {
   const checkedAt = '2026-11-20T12:00:00.000Z';
   const finding = { reason: 'NotPersistent', detail: 'it loses its data', isBlocking: true } as const;
-  const [first] = readinessLines({ config }, { datastore: 'sessions', region: west, checkedAt, findings: [finding] });
+  const [first] = formatReadinessLines(
+    { config },
+    { datastore: 'sessions', region: west, checkedAt, findings: [finding] },
+  );
   expect(first).toMatchObject({ text: expect.stringContaining('not checked since 2026-11-20 12:00:00 UTC') });
 });
 
@@ -297,7 +308,7 @@ test('gdf ready reports the setting for a cache that is too large, and a policy 
     { reason: 'ClientAlarmMissing', detail: denial, isBlocking: false },
   ];
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings };
-  const lines = readinessLines({ config }, readiness).map((line) => renderLine(line, false));
+  const lines = formatReadinessLines({ config }, readiness).map((line) => renderLine(line, false));
   expect(lines.join('\n')).toMatch(
     /block a failover: CacheTooLarge.*functionMemory.*Access is denied: an explicit deny/s,
   );
@@ -340,8 +351,8 @@ test('while Route 53 cannot be read, gdf status reports whether the takeover fla
 });
 
 test('a copy of the parameter with the right Region but the wrong host strands its clients', () => {
-  const published = answered({ ...valueIfAnswered(reportOf(west).published), primary: 'typo.example.com' });
-  const regions = [reportOf(east), { ...reportOf(west), published } as RegionReading];
+  const published = answered({ ...valueOrUndefined(reportOf(west).published), primary: 'typo.example.com' });
+  const regions = [reportOf(east), { ...reportOf(west), published } as RegionStatus];
   expect(canAllWrite(statusOf({ regions }))).toBe(false);
   expect(shown({ regions })).toContain(
     'parameter in us-west-2 cannot reach the primary: the parameter points to typo.example.com',
@@ -374,7 +385,7 @@ test('gdf status does not point clients back to an old primary while the new one
 
 test('gdf ready reports that it could not read the alarms', () => {
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings: [] };
-  const lines = readinessLines({ config }, { ...readiness, unreadAlarms: 'access is denied' });
+  const lines = formatReadinessLines({ config }, { ...readiness, unreadAlarms: 'access is denied' });
   expect(lines.map((line) => renderLine(line, false)).join('\n')).toMatch(
     /checked at .*Could not determine.*access is denied/s,
   );
@@ -385,13 +396,13 @@ test('during a network partition, gdf status does not give the all-clear, and gd
   const alarmed = regions.map((each) => ({ ...each, alarms: answered(['primary-down'] as const) }));
   for (const each of [regions, alarmed])
     expect(shown({ regions: each })).toContain('us-west-2 is not receiving data from the primary');
-  const all = readinessOfStatus({ place: () => ({}) as never }, statusOf({ regions }));
+  const all = listRegionReadiness({ place: () => ({}) as never }, statusOf({ regions }));
   expect(all.map((each) => isReady(each, now))).toEqual([true, false]);
 });
 
 const refused = { failedWrite: { to: east, refusal: 'READONLY' } };
 const unwritten = { shards: [{ shard: '0', heartbeatMovedAt: now - 600_000 }] };
-const paging = (gravity: number, probe: Partial<ProbeMemory> = {}): RegionReading => ({
+const paging = (gravity: number, probe: Partial<ProbeMemory> = {}): RegionStatus => ({
   ...reportOf(west, probe),
   incident: answered({
     datastore: 'sessions',
@@ -399,7 +410,7 @@ const paging = (gravity: number, probe: Partial<ProbeMemory> = {}): RegionReadin
   }),
 });
 
-test.each<[what: string, RegionReading[], verdict: object]>([
+test.each<[what: string, RegionStatus[], verdict: object]>([
   [
     'the last write was rejected',
     [reportOf(east), reportOf(west, { ...refused, lookedAt: now })],
@@ -469,6 +480,6 @@ test.each([
   const before = (seconds: number) => new Date(now - seconds * 1000).toISOString();
   const outage = { since: before(300), servedSince: served && before(served), told: [{ topic: 't', at: before(99) }] };
   const incident = answered({ outage, approval: { declinedAt: before(declined) } });
-  const regions = [reportOf(east), { ...reportOf(west), incident } as RegionReading];
+  const regions = [reportOf(east), { ...reportOf(west), incident } as RegionStatus];
   expect(shown({ regions }).includes('declined in us-west-2 at')).toBe(isShown);
 });

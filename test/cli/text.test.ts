@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { pageLines } from '../../cli/runs/page-lines.ts';
+import { formatPageForTerminal } from '../../cli/runs/page-lines.ts';
 import { describeRestoreChange } from '../../cli/runs/restore-cache.ts';
 import { formatSessionFlags } from '../../cli/session.ts';
-import { columns, jsonText, renderLine } from '../../cli/text.ts';
+import { columns, renderLine, toEscapedJson } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
 import { advice, aws } from '../../functions/contract/advice.ts';
 
@@ -13,8 +13,8 @@ test('control characters in untrusted text are escaped, so they cannot control t
 
 test('JSON output escapes control characters and stays valid JSON', () => {
   const value = { reason: 'a\x1b[2J\x9b\u202eb\nc' };
-  expect(jsonText(value)).toBe('{\n  "reason": "a\\u001b[2J\\u009b\\u202eb\\nc"\n}');
-  expect(JSON.parse(jsonText(value))).toEqual(value);
+  expect(toEscapedJson(value)).toBe('{\n  "reason": "a\\u001b[2J\\u009b\\u202eb\\nc"\n}');
+  expect(JSON.parse(toEscapedJson(value))).toEqual(value);
 });
 
 test('columns stay aligned, however long the last cell is', () => {
@@ -37,7 +37,7 @@ test("suggested commands repeat gdf's options, quoted for the shell where necess
 
 test("a page's AWS commands use the same endpoint as gdf, such as the sandbox", () => {
   const command = aws('elasticache delete-replication-group --region us-west-2');
-  const lines = pageLines(
+  const lines = formatPageForTerminal(
     {
       kind: 'failed',
       datastore: 'sessions',

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
 import {
+  type ActiveRun,
   type DatastoreState,
   findBlockingRun,
-  type OpenRun,
   selectDatastoresToMove,
 } from '../../cli/evacuate/datastore-state.ts';
 import { switchOverInBatches } from '../../cli/evacuate/move-all.ts';
-import { remedyLines } from '../../cli/evacuate/plan-lines.ts';
+import { formatSuggestedCommands } from '../../cli/evacuate/plan-lines.ts';
 import type { Plan } from '../../cli/evacuate/plan-move.ts';
 import { buildEvacuationInput, type EvacuationRequest, validateEvacuationRequest } from '../../cli/evacuate/request.ts';
 import type { EvacuationRunResult } from '../../cli/evacuate/run-result.ts';
@@ -50,7 +50,7 @@ test.each<[what: string, endings: Record<string, EvacuationRunResult>, atWork: s
   expect(await simulateRounds(endings, atWork)).toBe(rounds);
 });
 
-const standing = (name: string, primaries: readonly string[], runs: readonly Partial<OpenRun>[] = []) => {
+const standing = (name: string, primaries: readonly string[], runs: readonly Partial<ActiveRun>[] = []) => {
   const seeing = (region: string) => ({ outcome: 'answered', value: { members: [{ region, role: 'PRIMARY' }] } });
   return {
     name,
@@ -72,7 +72,7 @@ test('an evacuation selects the datastores that may be in the Region or are leav
   expect(chosen(['gone', 'here', 'gone'])).toEqual(['gone', 'here']);
 });
 
-test.each<[state: OpenRun['state'], region: string, override: string[] | undefined, isInTheWay: boolean]>([
+test.each<[state: ActiveRun['state'], region: string, override: string[] | undefined, isInTheWay: boolean]>([
   ['works', third, ['NotPersistent'], true],
   ['asks', third, ['NotPersistent'], true],
   ['waits', west, undefined, true],
@@ -110,7 +110,7 @@ test.each([order, { ...order, failover: true as const }])(
 test('a suggested override lists only the guards that blocked each datastore', () => {
   const held = (name: string, against: Guard[]) => ({ name, step: 'hold', against }) as unknown as Plan;
   const plans = [held('a', ['NotPersistent']), held('b', ['DataUnknown']), held('c', ['NotPersistent'])];
-  const commands = remedyLines(plans, { ...order, failover: true }, ' --sandbox').filter((line) =>
+  const commands = formatSuggestedCommands(plans, { ...order, failover: true }, ' --sandbox').filter((line) =>
     line.startsWith(' '),
   );
   expect(commands.map((line) => line.replace(/.* evacuate /, ''))).toEqual([
@@ -125,8 +125,8 @@ test('the command for moving without DNS omits datastores that are blocked for a
     { name: 'b', step: 'hold', objections: [] },
     { name: 'c', step: 'start' },
   ] as unknown as Plan[];
-  expect(remedyLines(plans, order, '').join('\n')).toMatch(/evacuate us-east-1 a c --allow-stale-dns\n/);
-  expect(remedyLines(plans.slice(1), order, '').join()).not.toContain('--allow-stale-dns');
+  expect(formatSuggestedCommands(plans, order, '').join('\n')).toMatch(/evacuate us-east-1 a c --allow-stale-dns\n/);
+  expect(formatSuggestedCommands(plans.slice(1), order, '').join()).not.toContain('--allow-stale-dns');
 });
 
 test("approve --all skips a separation, a choice between Regions, the approver's own run, and a live primary", () => {

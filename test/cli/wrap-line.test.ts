@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { commands, groups, program } from '../../cli/program.ts';
-import { stepPrinter } from '../../cli/runs/step-lines.ts';
-import { terminal, writeTo } from '../../cli/terminal.ts';
+import { createStepPrinter } from '../../cli/runs/step-lines.ts';
+import { createLineWriter, terminal } from '../../cli/terminal.ts';
 import { columns, indented, type Line, renderLine, table } from '../../cli/text.ts';
 import { wrapLine } from '../../cli/wrap-line.ts';
 import { gdfVerbs } from '../../functions/contract/gdf-verbs.ts';
@@ -100,7 +100,9 @@ test.each([
   ['output to a pipe is not wrapped', false, 'one two three\n'],
 ])('%s', (_, isTTY, expected) => {
   const written: unknown[] = [];
-  writeTo({ isTTY, columns: 10, hasColors: () => false, write: (text) => written.push(text) > 0 })('one two three');
+  createLineWriter({ isTTY, columns: 10, hasColors: () => false, write: (text) => written.push(text) > 0 })(
+    'one two three',
+  );
   expect(written.join('')).toBe(expected);
 });
 
@@ -111,8 +113,13 @@ test.each([
 ])('while a step repeats, %s', (_, isTTY, state, expected) => {
   const written: unknown[] = [];
   const { say } = terminal;
-  terminal.say = writeTo({ isTTY, columns: 80, hasColors: () => false, write: (text) => written.push(text) > 0 });
-  const print = stepPrinter(({ payload }) => String(payload));
+  terminal.say = createLineWriter({
+    isTTY,
+    columns: 80,
+    hasColors: () => false,
+    write: (text) => written.push(text) > 0,
+  });
+  const print = createStepPrinter(({ payload }) => String(payload));
   for (const payload of ['waiting', 'waiting', 'done']) print({ kind: 'left', state, at: new Date(0), payload });
   terminal.say = say;
   expect(written).toEqual(

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { names } from '../../functions/contract/names.ts';
-import { endpointNames } from '../../sandbox/aws/services/elasticache/names.ts';
+import { getEndpointNames } from '../../sandbox/aws/services/elasticache/names.ts';
 import { recordOf } from '../support/readings.ts';
 import { west } from '../support/sessions.ts';
 
@@ -25,7 +25,7 @@ test('the Secret only contains published values that do not change with a new ep
 
 test.each([false, true])('the template extracts the id from a TLS host name (cluster mode: %s)', (clusterEnabled) => {
   const [, label] = /index \(splitList "\." \.primary\) (\d)/.exec(manifest) ?? [];
-  const { primary, configuration } = endpointNames({ region: west, id: 'sessions-usw2', tls: true, clusterEnabled });
+  const { primary, configuration } = getEndpointNames({ region: west, id: 'sessions-usw2', tls: true, clusterEnabled });
   expect((primary ?? configuration)?.split('.')[Number(label)]).toBe('sessions-usw2');
 });
 

@@ -1,14 +1,14 @@
 import { expect, test } from '@jest/globals';
 import { runbookSection } from '../../functions/contract/advice.ts';
 import * as catalogue from '../../functions/contract/errors.ts';
-import { HoldName, type Outcome } from '../../functions/contract/execution.ts';
+import { BlockReason, type Outcome } from '../../functions/contract/execution.ts';
 import { guards, switchoverGuards } from '../../functions/contract/request.ts';
 import { appliesTo } from '../../functions/decision/guards.ts';
 import type { Availability } from '../../functions/health/availability.ts';
 import { situations } from '../../functions/health/situation.ts';
-import { differencePage } from '../../functions/paging/pages/difference.ts';
-import { helpPage } from '../../functions/paging/pages/run-failed.ts';
-import { outcomePage } from '../../functions/paging/pages/run-outcome.ts';
+import { buildProblemPage } from '../../functions/paging/pages/problem-pages.ts';
+import { buildRunFailurePage } from '../../functions/paging/pages/run-failed.ts';
+import { buildRunOutcomePage } from '../../functions/paging/pages/run-outcome.ts';
 import * as rows from '../../functions/problems/catalogue.ts';
 import { toProblemName } from '../../functions/problems/problem.ts';
 import { otherErrorSection } from '../../functions/shared/runbook-link.ts';
@@ -64,7 +64,7 @@ test.each(guards)(
   },
 );
 
-test.each([...switchoverGuards, ...HoldName.options])(
+test.each([...switchoverGuards, ...BlockReason.options])(
   'the section on the hold %s explains what happened and what to do',
   (name) => expect(holds.get(name)).toEqual(explained),
 );
@@ -97,7 +97,7 @@ test('the runbook explains only names that exist', () => {
   const names: readonly string[] = [
     ...guards,
     ...switchoverGuards,
-    ...HoldName.options,
+    ...BlockReason.options,
     ...reasons,
     ...errors.map(({ name }) => name),
   ];
@@ -109,7 +109,7 @@ const availability: Availability = { state: 'unknown', detail: 'd' };
 
 const held = (parts: Partial<Outcome>): string =>
   messageOf(
-    outcomePage({
+    buildRunOutcomePage({
       outcome: {
         datastore: 'sessions',
         outcome: 'held',
@@ -127,7 +127,7 @@ const held = (parts: Partial<Outcome>): string =>
 
 const failed = (name: string, remedy: string | undefined): string =>
   messageOf(
-    helpPage({
+    buildRunFailurePage({
       region: west,
       execution: 'arn',
       datastore: 'sessions',
@@ -141,7 +141,7 @@ const failed = (name: string, remedy: string | undefined): string =>
 
 const differs = (reason: string): string =>
   messageOf(
-    differencePage(
+    buildProblemPage(
       { datastore: 'sessions', region: west, availability },
       { reason: toProblemName(reason), detail: 'd' },
     ),
@@ -149,7 +149,7 @@ const differs = (reason: string): string =>
 
 test.each([
   ...[...guards, ...switchoverGuards].map((guard) => [guard, held({ objections: [{ guard, reason: 'r' }] })]),
-  ...HoldName.options.map((heldBy) => [heldBy, held({ heldBy })]),
+  ...BlockReason.options.map((heldBy) => [heldBy, held({ heldBy })]),
   ...errors.map(({ name, remedy }) => [name, failed(name, printed(remedy))]),
   [otherErrorSection, failed('States.Timeout', undefined)],
   ...reasons.map((reason) => [reason, differs(reason)]),

@@ -1,10 +1,10 @@
 import { findDrillMilestones } from '../../sandbox/drill/milestones.ts';
 import type { Observation, StoredKey, Write } from '../../sandbox/drill/observation.ts';
-import { selectDrillScene } from '../../sandbox/drill/scene.ts';
+import { selectDrillScenario } from '../../sandbox/drill/select-scenario.ts';
 import type { Entry, EntryKind } from '../../sandbox/history.ts';
 import { config, east, endpointOf, west } from '../support/sessions.ts';
 
-export const scene = selectDrillScene(config);
+export const scene = selectDrillScenario(config);
 
 /** All times are seconds after the blackout. */
 export const at = (seconds: number): number => Date.parse('2026-11-23T12:00:00.000Z') + seconds * 1000;

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import { evaluateApplication } from '../../sandbox/drill/application/checks.ts';
 import {
-  applicationLines,
+  formatApplicationResults,
   type ObservedApplication,
   summariseApplication,
-} from '../../sandbox/drill/application/observed.ts';
+} from '../../sandbox/drill/application/observation.ts';
 import { readFlags } from '../../sandbox/drill/flags.ts';
 import { east, endpointOf, west } from '../support/sessions.ts';
 import { at, effect, entry, published, scene } from './a-drill.ts';
@@ -75,7 +75,7 @@ test('the drill counts lost writes, and a late write to the old primary does not
   expect(figures).toEqual([
     { region: west, restarts: 1, calledAfterMs: 1000, outageMs: 47_000, acknowledged: 5, lost: 2 },
   ]);
-  expect(applicationLines(figures)[0]).toContain('lost 2 of 5 acknowledged writes');
+  expect(formatApplicationResults(figures)[0]).toContain('lost 2 of 5 acknowledged writes');
 });
 
 test('the application flags are parsed, and rejected if nothing would be restarted', () => {

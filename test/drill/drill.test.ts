@@ -2,12 +2,12 @@ import { expect, test } from '@jest/globals';
 import { renderLine } from '../../cli/text.ts';
 import { UsageError } from '../../sandbox/commands/command-line.ts';
 import { checks, runDrillChecks } from '../../sandbox/drill/checks.ts';
-import { readFlags, timeLimitMs } from '../../sandbox/drill/flags.ts';
-import { proxyClientBackAt } from '../../sandbox/drill/measure.ts';
+import { getTimeLimitMs, readFlags } from '../../sandbox/drill/flags.ts';
+import { getProxyClientRecoveryTime } from '../../sandbox/drill/measure.ts';
 import type { Observation } from '../../sandbox/drill/observation.ts';
-import { buildDrillObservations } from '../../sandbox/drill/observed.ts';
 import { buildDrillReport, DrillReport } from '../../sandbox/drill/report.ts';
-import { selectDrillScene } from '../../sandbox/drill/scene.ts';
+import { buildDrillObservations } from '../../sandbox/drill/report-observations.ts';
+import { selectDrillScenario } from '../../sandbox/drill/select-scenario.ts';
 import { formatDrillSummary } from '../../sandbox/drill/summary.ts';
 import { createEntryFormatter, formatDrillEntry } from '../../sandbox/drill/timeline.ts';
 import { SandboxError } from '../../sandbox/world.ts';
@@ -179,7 +179,7 @@ test('the drill prints a repeated step once per run', () => {
 
 test("the drill takes down the home Region, promotes the preferred Region, and runs the clients in their alarm's Region", () => {
   expect(scene).toMatchObject({ home: east, standby: west, members: [east, west], clientRegion: outside });
-  expect(() => selectDrillScene(configWith({ policy: { ...sessions.policy, automation: 'approve' } }))).toThrow(
+  expect(() => selectDrillScenario(configWith({ policy: { ...sessions.policy, automation: 'approve' } }))).toThrow(
     SandboxError,
   );
 });
@@ -189,7 +189,7 @@ test.each([
   [['--game-day', '--outage'], 600],
   [['--timeout', '60'], 60],
 ])('with %j and a persistence of 120 s, a drill may take %d s', (args, seconds) => {
-  expect(timeLimitMs(readFlags(args), 120)).toBe(seconds * 1000);
+  expect(getTimeLimitMs(readFlags(args), 120)).toBe(seconds * 1000);
 });
 
 test('the drill parses every flag, and each flag has a default', () => {
@@ -233,7 +233,9 @@ test.each([
 test('the Route 53 control plane only goes down with us-east-1 if DNS can fail over without it', () => {
   const config = configWith(withTakeover);
   expect(
-    [selectDrillScene(config), selectDrillScene(config, 'switchover'), scene].map(({ losesRoute53 }) => losesRoute53),
+    [selectDrillScenario(config), selectDrillScenario(config, 'switchover'), scene].map(
+      ({ losesRoute53 }) => losesRoute53,
+    ),
   ).toEqual([true, false, false]);
   expect(readFlags(['--route53-up'])).toMatchObject({ route53Up: true });
 });
@@ -241,7 +243,7 @@ test('the Route 53 control plane only goes down with us-east-1 if DNS can fail o
 test('a drill without the control plane fails unless the takeover flag restored the clients', () => {
   const seen = effect(55, 'route53:HealthChanged', west, { path: '/sessions', isHealthy: false });
   const found = (change: Partial<Observation>) =>
-    runDrillChecks(aDrill({ scene: selectDrillScene(configWith(withTakeover)), ...change })).find(
+    runDrillChecks(aDrill({ scene: selectDrillScenario(configWith(withTakeover)), ...change })).find(
       ({ check }) => check === 'name-followed',
     )?.violations;
   expect(found(plus(seen))).toEqual([]);
@@ -291,6 +293,8 @@ test.each([
 test('with stale reads, a write to the promoted replica before the key changes does not end the outage', () => {
   const byDefault = [53.1, 53.2, 55, 55.6].map((seconds) => write('default', seconds, west));
   expect(
-    proxyClientBackAt(aDrill({ scene: { ...scene, proxy: true, staleReads: true }, defaultClient: byDefault })),
+    getProxyClientRecoveryTime(
+      aDrill({ scene: { ...scene, proxy: true, staleReads: true }, defaultClient: byDefault }),
+    ),
   ).toBe(at(55));
 });

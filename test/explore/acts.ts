@@ -1,5 +1,5 @@
 import { deploymentNames } from '../../functions/contract/deployment.ts';
-import { highestCounter } from '../../functions/contract/epoch.ts';
+import { maxEpochCounter } from '../../functions/contract/epoch.ts';
 import { names, redisKeys } from '../../functions/contract/names.ts';
 import { singleShardTag } from '../../functions/redis/hash-tags.ts';
 import { defaultCacheDelays } from '../../sandbox/aws/services/elasticache/settings.ts';
@@ -122,7 +122,7 @@ const storedValues: readonly Act[] = [
       if (see.acceptsWrites(region)) caches.overwriteKey(region, value);
     }),
   ),
-  ...Object.entries({ 'a high epoch': 40, 'a far epoch': 4e9, 'the last epoch': highestCounter }).map(
+  ...Object.entries({ 'a high epoch': 40, 'a far epoch': 4e9, 'the last epoch': maxEpochCounter }).map(
     ([what, counter]) =>
       person(1, `the key gets ${what} of @`, ({ caches, see, regions }, region) => {
         for (const each of regions.filter(see.acceptsWrites)) caches.overwriteKey(each, `${counter} ${region}`);

@@ -1,6 +1,6 @@
-import { type Epoch, highestCounter } from '../../functions/contract/epoch.ts';
+import { type Epoch, maxEpochCounter } from '../../functions/contract/epoch.ts';
 import { isAheadOfClock } from '../../functions/publication/announcement.ts';
-import { formatEpoch, highestEpoch, parseEpoch } from '../../functions/shared/epoch.ts';
+import { findHighestEpoch, formatEpoch, parseEpoch } from '../../functions/shared/epoch.ts';
 import type { Stage } from '../stage/stage.ts';
 import { isA } from './events.ts';
 import { reports } from './readings/pages.ts';
@@ -31,9 +31,9 @@ interface EpochKeepingClient {
 export const repairFalseEpoch = (stage: Stage, story: Story, clients: readonly EpochKeepingClient[]): void => {
   const { regions, see, caches, now } = stage;
   if (!story.pages.some(isAboutKey) && !wasFalseEpochLost(story, story.healedAt)) return;
-  const region = highestEpoch(regions.map((each) => see.published(each)?.epoch))?.region;
+  const region = findHighestEpoch(regions.map((each) => see.published(each)?.epoch))?.region;
   if (region === undefined) return;
-  for (const each of clients) each.restartIf((epoch) => epoch?.counter === highestCounter && epoch.region !== region);
+  for (const each of clients) each.restartIf((epoch) => epoch?.counter === maxEpochCounter && epoch.region !== region);
   if (story.healedAt === story.beganAt) return;
   const isFalse = (epoch: Epoch | undefined): boolean => epoch !== undefined && isAheadOfClock(epoch, now());
   const counter = Math.floor((now() - Date.parse('2026-01-01')) / 1000);

@@ -1,4 +1,4 @@
-import { highestEpoch, parseEpoch, sameEpoch } from '../../functions/shared/epoch.ts';
+import { findHighestEpoch, isSameEpoch, parseEpoch } from '../../functions/shared/epoch.ts';
 import { getTargetHost } from '../../functions/state/published-parameter.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import type { Stage } from '../stage/stage.ts';
@@ -19,8 +19,8 @@ export const readParameterTarget = ({ see }: Stage, region: string): EpochTarget
 
 /** Returns the first entry with the highest epoch. */
 export const findHighestTarget = (leads: readonly (EpochTarget | undefined)[]): EpochTarget => {
-  const epoch = highestEpoch(leads.map((lead) => lead?.epoch));
-  return { epoch, cluster: leads.find((lead) => lead?.epoch && sameEpoch(lead.epoch, epoch))?.cluster };
+  const epoch = findHighestEpoch(leads.map((lead) => lead?.epoch));
+  return { epoch, cluster: leads.find((lead) => lead?.epoch && isSameEpoch(lead.epoch, epoch))?.cluster };
 };
 
 /** Returns a cache's home Region if it has no network path to the other Region. */

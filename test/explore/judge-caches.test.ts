@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { unprovenLine } from '../../functions/backups/checks/proof.ts';
+import { formatUntestedWarning } from '../../functions/backups/checks/restore-test-status.ts';
 import type { Page } from '../../functions/contract/page.ts';
 import { east, event, incident, page, ran, type StoryOverrides, stated, story, until, west } from './a-story.ts';
 import { deriveAbilities } from './answers.ts';
@@ -287,7 +287,7 @@ test.each<[kind: string, what: string, ...told: StoryOverrides[]]>([
   ['a planned move starts', '--all moves an unproven cache', unproven, inTable('gdf restore --all --fresh', 'passed')],
   ['nothing', '--all moves only others', unproven, inTable('gdf restore --all --fresh', 'already there')],
   ['gdf ready passes, and does not say "unproven"', 'there is no proof', unproven, ready()],
-  ['nothing', 'it says so', unproven, ready(unprovenLine('catalog'))],
+  ['nothing', 'it says so', unproven, ready(formatUntestedWarning('catalog'))],
   ['a proof, and no test has loaded the data', 'no test ran', serverless({ provenAt: minute })],
   ['a proof, and no test has loaded the data', 'AWS lost a file', serverless({ ...proven.serverless, canLoad: false })],
   ['nothing', 'clients of DNS fail, whose move was paged as undone', recordPaged, { moves: moves(0) }],

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { withStatement } from '../../functions/contract/advice.ts';
-import { noTasks } from '../../functions/restart/service-state.ts';
+import { noTasksDetail } from '../../functions/restart/service-state.ts';
 import { difference, east, event, incident, page, ran, type StoryOverrides, stated, story, west } from './a-story.ts';
 import { idleIsReported } from './rules/idle-is-reported.ts';
 import { missingPathIsReported } from './rules/missing-path-is-reported.ts';
@@ -106,21 +106,21 @@ const followsAnd = (code: 'NoTasks' | 'NeedsPath') => [
 test.each<[string, StoryOverrides, string[]]>([
   ['a page omits that', { ...idle, pages: follows(10, 'new') }, ['a page says "follows", and no task runs']],
   ['gdf omits that', { ...idle, commands: status }, ['gdf says "follows", and no task runs']],
-  ['both say so', { ...idle, pages: followsAnd('NoTasks'), commands: statusAt(10, noTasks) }, []],
+  ['both say so', { ...idle, pages: followsAnd('NoTasks'), commands: statusAt(10, noTasksDetail) }, []],
   ['gdf is faster than the next pass', { ...idle, commands: statusAt(4.5) }, []],
   [
     'gdf says so while the last one drains',
     {
       ...until(0, {}),
       events: [{ ...event(10, 'the service in @ is scaled to zero', west), until: Infinity }],
-      commands: statusAt(10, noTasks),
+      commands: statusAt(10, noTasksDetail),
     },
     [],
   ],
   ['ECS cannot be read', { ...idle, ...blindUntil(12), commands: status }, []],
   [
     'gdf says so after a scale-up',
-    { ...idle, commands: statusAt(20, noTasks) },
+    { ...idle, commands: statusAt(20, noTasksDetail) },
     ['gdf says "no tasks", and it has some'],
   ],
 ])('a service has no tasks: %s', (_, told, kinds) => {

@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import { describeStep } from '../../functions/advice/step-text.ts';
 import { type Advice, aws, withStatement } from '../../functions/contract/advice.ts';
-import type { Terms } from '../../functions/contract/message.ts';
-import { nothingToDo } from '../../functions/paging/lead/lead.ts';
-import { notifyDataOwners, recoveryPointLines } from '../../functions/paging/pages/lines.ts';
+import type { RequestMetadata } from '../../functions/contract/message.ts';
+import { nothingToDo } from '../../functions/paging/lead/headline.ts';
+import { formatRecoveryPoint, notifyDataOwnersAdvice } from '../../functions/paging/pages/lines.ts';
 import type { ProblemName } from '../../functions/problems/problem.ts';
 import {
   difference,
@@ -33,12 +33,12 @@ const byParameters = { ...served, isDnsUnknown: true } as const;
 const offered = { page: page(7, 'held'), endsOutage: true };
 const moved = (to: number, lostSince?: number) => [{ at: 10.5 * minute, keys: { from: 300, to }, lostSince }];
 
-const toEast = (terms: Terms = {}): SeenPage => {
+const toEast = (terms: RequestMetadata = {}): SeenPage => {
   const command = aws(`ssm put-parameter --region ${east}`);
   const { truth, ...rest } = page(7, 'failedOver', { commands: [{ why: 'To end it', command, ...terms }] });
   return { ...rest, truth: { ...truth, dark: [east] } };
 };
-const held = (terms: Terms = {}) => ({
+const held = (terms: RequestMetadata = {}) => ({
   ...ran(7, 'gdf switchover', { status: 1 }),
   page: page(7, 'held'),
   offer: offerOf({ why: 'To move', command: '', ...terms }),
@@ -70,7 +70,7 @@ const lost = (...minutes: number[]): StoryOverrides => ({
   })),
 });
 const admits = (more: readonly Advice[], at = 11): StoryOverrides => ({
-  pages: [page(at, 'switchedOver', { facts: [notifyDataOwners, ...more] })],
+  pages: [page(at, 'switchedOver', { facts: [notifyDataOwnersAdvice, ...more] })],
 });
 const untold: StoryOverrides = {
   promotions: [{ at: 4 * minute, to: west, until: 5 * minute }],
@@ -162,8 +162,8 @@ test.each<[kind: string, what: string, told: StoryOverrides]>([
   [ofMove, 'no page speaks of a loss', lost(9)],
   [ofMove, 'only the page of an earlier move does', { ...lost(9), ...admits([withStatement('LossOpen', '')], 2) }],
   [ofMove, 'a page gives no size for a long loss', { ...lost(2, 9), ...admits([]) }],
-  [ofMove, 'a page calls a lost write safe', { ...lost(8, 9), ...admits(recoveryPointLines(west, 8.5 * minute)) }],
-  ['nothing', 'a page says since when', { ...lost(2, 9), ...admits(recoveryPointLines(west, 1.5 * minute)) }],
+  [ofMove, 'a page calls a lost write safe', { ...lost(8, 9), ...admits(formatRecoveryPoint(west, 8.5 * minute)) }],
+  ['nothing', 'a page says since when', { ...lost(2, 9), ...admits(formatRecoveryPoint(west, 1.5 * minute)) }],
   ['nothing', 'a replaced primary takes writes briefly', lost(11, 13)],
   [ofReplaced, 'it goes on beside an unrelated incident', { ...lost(11, 19), alerts: incident(12, 21) }],
   [

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { gdf } from '../../functions/contract/advice.ts';
-import { guardLine } from '../../functions/paging/pages/lines.ts';
+import { formatGuardViolation } from '../../functions/paging/pages/lines.ts';
 import {
   difference,
   east,
@@ -48,7 +48,7 @@ const journalSavedAt = (at: number, region = west): StoryOverrides => ({
 });
 const earlierOutage = (to: number): StoryOverrides => ({ alerts: incident(5, to, { says: { kind: 'began' } }) });
 const wholeAtFirst = until(15, { contents: { isWhole: true, corruption: undefined } });
-const cooling = page(25, 'held', { facts: [guardLine({ guard: 'CoolingDown', reason: '' })] });
+const cooling = page(25, 'held', { facts: [formatGuardViolation({ guard: 'CoolingDown', reason: '' })] });
 const refused = difference(1, 'PrimaryOutOfReach');
 const standbyAway = { ...difference(20, 'StandbyAway'), region: west };
 const unpublished = difference(17, 'AutomationOff', {

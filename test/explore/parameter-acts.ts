@@ -1,5 +1,5 @@
 import { hostMembers, names, type PlainMember } from '../../functions/contract/names.ts';
-import { copiedMembers } from '../../functions/contract/plain-parameters.ts';
+import { listPlainParameterMembers } from '../../functions/contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { Stage } from '../stage/stage.ts';
 import { subjectIn } from '../stage/subject.ts';
@@ -51,7 +51,7 @@ const plainEdits: Readonly<Record<PlainMember, string>> = {
 const exists = (stage: Stage, region: string, member: string): boolean => {
   const published = stage.see.published(region);
   const cache = subjectIn(stage, stage.datastore);
-  if (!published || !cache || !copiedMembers(cache).some((each) => each === member)) return false;
+  if (!published || !cache || !listPlainParameterMembers(cache).some((each) => each === member)) return false;
   return member in published || !hostMembers.some((each) => each === member);
 };
 

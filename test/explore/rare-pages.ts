@@ -1,11 +1,11 @@
 import { describeCutoverRisk } from '../../functions/backups/restore/compare-clusters.ts';
 import type { ObservedCacheOutage } from '../../functions/backups/watch/observed-outage.ts';
-import { cacheDownPage } from '../../functions/backups/watch/outage-pages.ts';
+import { buildCacheDownPage } from '../../functions/backups/watch/outage-pages.ts';
 import type { Evidence } from '../../functions/contract/evidence.ts';
 import type { Page } from '../../functions/contract/page.ts';
-import { differencePage, finishedPage } from '../../functions/paging/pages/difference.ts';
-import { problemsResolvedPage } from '../../functions/paging/pages/problems-resolved.ts';
-import { unavailablePage } from '../../functions/paging/pages/unavailable.ts';
+import { buildProblemPage, buildPromotionCompletedPage } from '../../functions/paging/pages/problem-pages.ts';
+import { buildProblemsResolvedPage } from '../../functions/paging/pages/problems-resolved.ts';
+import { buildUnavailablePage } from '../../functions/paging/pages/unavailable.ts';
 import { differences, findings } from '../../functions/problems/catalogue.ts';
 import { toProblemName } from '../../functions/problems/problem.ts';
 import { withSuccessor } from '../../functions/reconcile/replaced.ts';
@@ -21,10 +21,10 @@ const availability = { state: 'unknown', detail: 'no test write succeeded' } as 
 const place = { datastore: 'sessions', region: west, outage: instant(ago(120)), availability };
 
 const held = (evidence: Partial<Evidence>): Page =>
-  unavailablePage({ ...place, ...assessmentOf(evidence), beside: nothingBeside });
+  buildUnavailablePage({ ...place, ...assessmentOf(evidence), beside: nothingBeside });
 
 const cacheDown = (seen: Partial<ObservedCacheOutage>): Page =>
-  cacheDownPage({
+  buildCacheDownPage({
     ...{
       name: 'catalog',
       cache,
@@ -52,10 +52,10 @@ const rumours = withSuccessor(
 /** Pages that no story in `explore.test.ts` produces, created with the product's own builders. */
 export const rarePages: readonly Page[] = [
   ...Object.keys({ ...differences, ...findings }).flatMap((name) => [
-    differencePage(place, { reason: toProblemName(name), detail: 'it lasts' }),
-    problemsResolvedPage({ ...place, clients: availability, about: ['Differences'] })([name], []),
+    buildProblemPage(place, { reason: toProblemName(name), detail: 'it lasts' }),
+    buildProblemsResolvedPage({ ...place, clients: availability, about: ['Differences'] })([name], []),
   ]),
-  ...rumours.map((problem) => differencePage(place, problem)),
+  ...rumours.map((problem) => buildProblemPage(place, problem)),
   held({ lastPromotedAt: ago(60) }),
   held({ preferred: outside }),
   held(asPrimary),
@@ -64,7 +64,10 @@ export const rarePages: readonly Page[] = [
     {},
     { state: { run: aRun({ trigger: 'manual' }), assessment: replaced } },
   ),
-  finishedPage({ name: 'sessions', datastore: sessions, here: west, readAt: now }, intent(2, { kind: 'switchover' })),
+  buildPromotionCompletedPage(
+    { name: 'sessions', datastore: sessions, here: west, readAt: now },
+    intent(2, { kind: 'switchover' }),
+  ),
   cacheDown({ inUse: { region: west, id: 'catalog-usw2' }, used: answered(undefined) }),
   cacheDown({ unused: { status: 'create-failed' } as ObservedCacheOutage['unused'] }),
   restore('planned', { obstacles: [finding.detail], findings: [finding] }),

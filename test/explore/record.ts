@@ -3,15 +3,15 @@ import { getTestClusterId } from '../../functions/contract/backup-clusters.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { Epoch } from '../../functions/contract/epoch.ts';
 import { isGdfDryRun } from '../../functions/contract/execution-name.ts';
-import { proofKey } from '../../functions/contract/kinds.ts';
+import { getRestoreTestKey } from '../../functions/contract/kinds.ts';
 import { emptyOrigin } from '../../functions/contract/lineage.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import { isPausing } from '../../functions/paging/lead/game-day.ts';
-import { compareEpochs, highestEpoch, parseEpoch, sameEpoch } from '../../functions/shared/epoch.ts';
-import { getTargetHost, withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { isGameDayPausing } from '../../functions/paging/lead/game-day.ts';
+import { compareEpochs, findHighestEpoch, isSameEpoch, parseEpoch } from '../../functions/shared/epoch.ts';
+import { findHighestEpochValue, getTargetHost } from '../../functions/state/published-parameter.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
-import { isFromProduct } from '../../sandbox/checkers/reading/entries.ts';
+import { isFromOrchestrator } from '../../sandbox/checkers/reading/entries.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import type { Site } from '../stage/clusters.ts';
 import type { Stage } from '../stage/stage.ts';
@@ -171,8 +171,8 @@ const clientsOf = (stage: Stage) => {
       const parameter = see.published(region);
       if (parameter) last.set(region, parameter);
     }
-    const highest = withHighestEpoch([...last.values()]);
-    announced = highestEpoch([announced, ...alive.map((region) => parseEpoch(see.announced(region) ?? ''))]);
+    const highest = findHighestEpochValue([...last.values()]);
+    announced = findHighestEpoch([announced, ...alive.map((region) => parseEpoch(see.announced(region) ?? ''))]);
     const resolveTarget = (parameter: PublishedEndpoint | undefined) =>
       see.clusterAt(parameter && getTargetHost(parameter));
     remembered = findHighestTarget([remembered, ...alive.map((region) => readParameterTarget(stage, region))]);
@@ -209,7 +209,7 @@ const snapshotOf = (
   const cluster = site === undefined ? undefined : stage.caches.clusterIn(site);
   const writer = cluster?.region;
   // A switchover's write pause is not an outage, but the pause in a game day's outage is.
-  const isStaged = () => regions.some((region) => isPausing(see.incident(region).gameDayPause, stage.now()));
+  const isStaged = () => regions.some((region) => isGameDayPausing(see.incident(region).gameDayPause, stage.now()));
   const serves = (to: ClusterRef): boolean => see.serves(to) && !(see.isPaused(to.region) && isStaged());
   return {
     ...{ at: stage.now(), writer, cluster: cluster?.id },
@@ -246,11 +246,11 @@ const lastInUse = (stage: Stage, story: Story): ClusterRef | undefined => {
   const { at = 0, cluster } = story.looks.at(-1) ?? {};
   const { entries } = stage.history;
   const published = entries.slice(entries.findLastIndex((entry) => entry.at < at) + 1).flatMap((entry) => {
-    if (entry.kind !== 'effect' || entry.name !== 'ssm:PutParameter' || !isFromProduct(entry)) return [];
+    if (entry.kind !== 'effect' || entry.name !== 'ssm:PutParameter' || !isFromOrchestrator(entry)) return [];
     const { data } = PublishedEndpoint.safeParse(parseJson(String(entry.detail?.value)));
     return data?.datastore === story.name && data.primaryRegion === entry.region ? data : [];
   });
-  const moved = withHighestEpoch(published);
+  const moved = findHighestEpochValue(published);
   return moved ? stage.see.clusterAt(getTargetHost(moved)) : clusterNamed(stage, cluster);
 };
 
@@ -350,7 +350,7 @@ const recordProof = ({ config }: Stage, { story, wires }: News, { at, name, regi
   if (!serverless) return;
   if (name === 'elasticache:created' && detail?.cluster === getTestClusterId(config, story.name))
     serverless.testedAt ??= at;
-  const proof = { bucket: deploymentNames(config).backupBucket(region), key: proofKey(story.name) };
+  const proof = { bucket: deploymentNames(config).backupBucket(region), key: getRestoreTestKey(story.name) };
   if (name === 's3:PutObject' && wires.services.s3.read(proof)) serverless.provenAt ??= at;
 };
 
@@ -412,7 +412,7 @@ const getTrueState = (stage: Stage, story: Story, region: string): SeenPage['tru
     running: running.map(({ arn }) => arn),
     dark: stage.regions.filter(see.isUnreachable),
     keys: stage.caches.keys(region),
-    isBehind: !sameEpoch(parameter?.epoch, withHighestEpoch(stage.regions.map(see.published))?.epoch),
+    isBehind: !isSameEpoch(parameter?.epoch, findHighestEpochValue(stage.regions.map(see.published))?.epoch),
     leadsRight: led !== undefined && see.acceptsWrites(led),
     isUnharmed: used.every((cluster = '') => story.emptiedAt[cluster] === undefined),
   };

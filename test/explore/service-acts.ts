@@ -5,7 +5,7 @@ import {
   type ServiceSettings,
 } from '../../sandbox/aws/services/ecs/model.ts';
 import type { Fault } from '../../sandbox/faults.ts';
-import { hostVariable } from '../../sandbox/world/ecs-services.ts';
+import { getHostVariableName } from '../../sandbox/world/ecs-services.ts';
 import type { Stage } from '../stage/stage.ts';
 import { subjectIn } from '../stage/subject.ts';
 import { type Act, fault, routine } from './act.ts';
@@ -55,14 +55,14 @@ const oldHost = (stage: Stage, region: string): string | undefined => {
   const published = publishedHost(stage, region);
   const had = stage.history.entries
     .filter((entry) => entry.name === 'ecs:TaskStarted' && entry.region === region)
-    .map(({ detail }) => String(Object(detail?.environment)[hostVariable(stage.datastore)]));
+    .map(({ detail }) => String(Object(detail?.environment)[getHostVariableName(stage.datastore)]));
   return had.findLast((host) => host !== published && stage.see.clusterAt(host)) ?? published;
 };
 
 /** The health check of each new task uses the cache, and the VPCs are not peered until the act ends. */
 const unpeered: Act['begin'] = (stage) => {
   const checked: RunTask = ({ region, environment }, { healthy, exited }) => {
-    if (stage.see.clusterAt(environment[hostVariable(stage.datastore)])?.region === region) healthy();
+    if (stage.see.clusterAt(environment[getHostVariableName(stage.datastore)])?.region === region) healthy();
     else stage.after(MINUTE_MS, () => exited('Task failed container health checks'));
     return () => {};
   };

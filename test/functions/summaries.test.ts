@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { backupSummary, restoreSummary } from '../../functions/backups/summary.ts';
+import { formatBackupSummary, formatRestoreSummary } from '../../functions/backups/summary.ts';
 import type { BackupReport } from '../../functions/contract/backup-run.ts';
 import type { Outcome } from '../../functions/contract/execution.ts';
 import type { GameDayReport } from '../../functions/contract/game-day.ts';
@@ -7,7 +7,7 @@ import type { RestoreReport } from '../../functions/contract/restore.ts';
 import type { RunState } from '../../functions/contract/run-state.ts';
 import { withSummary } from '../../functions/contract/summary.ts';
 import { summariseOutcome } from '../../functions/failover/summary.ts';
-import { gameDaySummary } from '../../functions/game-day/summary.ts';
+import { formatGameDaySummary } from '../../functions/game-day/summary.ts';
 import { assessmentOf } from '../support/evidence.ts';
 import { aRun } from '../support/run.ts';
 import { instant, now, west } from '../support/sessions.ts';
@@ -17,9 +17,9 @@ const summariseRun = (outcome: Partial<Outcome>, state: object = {}): string =>
   summariseOutcome({ ...ended, outcome: 'lossy', objections: [], ...outcome }, { run: aRun(), ...state } as RunState);
 const publishing = (host: object) => ({ publication: [{ record: { ...host, port: 6379 } }] });
 const summariseRestore = (report: Partial<RestoreReport>): string =>
-  restoreSummary({ ...ended, cache: 'catalog', obstacles: [], ...report } as RestoreReport);
+  formatRestoreSummary({ ...ended, cache: 'catalog', obstacles: [], ...report } as RestoreReport);
 const summariseGameDay = (report: Partial<GameDayReport>): string =>
-  gameDaySummary({ ...ended, ...report } as GameDayReport);
+  formatGameDaySummary({ ...ended, ...report } as GameDayReport);
 
 test.each([
   [
@@ -34,7 +34,7 @@ test.each([
     'would stop (CoolingDown).',
   ],
   [summariseRun({ outcome: 'planned' }, { assessment: assessmentOf() }), 'would make us-west-2 the primary.'],
-  [backupSummary({ cache: 'catalog', region: west, outcome: 'skipped' } as BackupReport), 'No backup'],
+  [formatBackupSummary({ cache: 'catalog', region: west, outcome: 'skipped' } as BackupReport), 'No backup'],
   [summariseRestore({ outcome: 'restored', endpoint: 'a.example', degraded: ['DNS'] }), "a.example; 'degraded'"],
   [summariseRestore({ outcome: 'planned', obstacles: ['no backup'] }), 'would stop or fail.'],
   [

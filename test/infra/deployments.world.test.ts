@@ -4,9 +4,9 @@ import { Topic, TopicPolicy } from 'aws-cdk-lib/aws-sns';
 import { Construct } from 'constructs';
 import demo from '../../failover.config.ts';
 import type { Config } from '../../functions/contract/config.ts';
-import { listRegionClaims } from '../../infra/constructs/claims.ts';
-import { stackContext } from '../../infra/constructs/stack-context.ts';
-import { pagingTopics } from '../../infra/constructs/topic.ts';
+import { listOwnedResources } from '../../infra/constructs/ownership.ts';
+import { resolveStackContext } from '../../infra/constructs/stack-context.ts';
+import { createPagingTopics } from '../../infra/constructs/topic.ts';
 import { addFailoverStacks } from '../../infra/failover-stacks.ts';
 import { matchesResource } from '../../sandbox/iam/policy.ts';
 import { copyFor } from '../support/deployments.ts';
@@ -99,7 +99,7 @@ const stagingDatastore = stagingConfig.datastores['sessions-staging'];
 if (!sessions || !stagingDatastore) throw new Error('expected the demo to have the datastore sessions');
 
 test('a renamed datastore keeps its exports', () => {
-  const exportsOf = (config: Config) => listRegionClaims({ config, region }).map(({ exportName }) => exportName);
+  const exportsOf = (config: Config) => listOwnedResources({ config, region }).map(({ exportName }) => exportName);
   expect(exportsOf({ ...everyPart, datastores: { logins: sessions } })).toEqual(exportsOf(everyPart));
 });
 
@@ -107,12 +107,12 @@ test('a spare is claimed like any other cluster in its Region', () => {
   const config = structuredClone(everyPart);
   Object.assign(config.backups?.catalog?.restore[region] ?? {}, { spare: 'catalog-spare' });
   const claim = { setting: `backups.catalog.restore.${region}.spare`, exportName: 'failover:cluster:catalog-spare' };
-  expect(listRegionClaims({ config, region })).toContainEqual(expect.objectContaining(claim));
-  expect(listRegionClaims({ config, region: 'us-east-1' })).not.toContainEqual(expect.objectContaining(claim));
+  expect(listOwnedResources({ config, region })).toContainEqual(expect.objectContaining(claim));
+  expect(listOwnedResources({ config, region: 'us-east-1' })).not.toContainEqual(expect.objectContaining(claim));
 });
 
 const place = (stack: Stack, config: Config) =>
-  stackContext(new Construct(stack, config.name ?? 'Failover'), { config, among: [region] });
+  resolveStackContext(new Construct(stack, config.name ?? 'Failover'), { config, allowedRegions: [region] });
 
 test.each<[string, Partial<Config>, string]>([
   ['the name', { name: undefined }, 'give each configuration its own name'],
@@ -161,7 +161,7 @@ test.each([false, true])("a topic that two deployments share keeps a single poli
     const stack = new Stack(app, 'Shared', { env });
     const topic = new Topic(stack, 'Topic');
     for (const config of [everyPart, stagingConfig])
-      pagingTopics(new Stack(app, config.name ?? 'production', { env }), { config, region }, { topic });
+      createPagingTopics(new Stack(app, config.name ?? 'production', { env }), { config, region }, { topic });
     if (hasOwn) new TopicPolicy(stack, 'Own', { topics: [topic] });
   });
   const policies = stackOf(stacks, 'Shared').ofType('AWS::SNS::TopicPolicy');

@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
-import { listRegionClaims } from '../../infra/constructs/claims.ts';
+import { listOwnedResources } from '../../infra/constructs/ownership.ts';
 import { cacheOf, everyKind, kmsKey } from './configurations.ts';
 import { holdersIn } from './holder.ts';
 import { memberStack } from './synthesised.ts';
@@ -116,7 +116,7 @@ test('with only serverless caches, there are no permissions for nodes, their net
 });
 
 test("a serverless cache does not claim another deployment's replication group with the same name, but a node does", () => {
-  const claimed = listRegionClaims({ config: everyKind, region: east }).map(({ exportName }) => exportName);
+  const claimed = listOwnedResources({ config: everyKind, region: east }).map(({ exportName }) => exportName);
   expect(claimed.filter((name) => /carts|jobs/.test(name)).sort()).toEqual([
     'failover:cluster:jobs-e',
     'failover:cluster:jobs-e-b',

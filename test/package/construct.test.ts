@@ -7,7 +7,7 @@ import { Key } from 'aws-cdk-lib/aws-kms';
 import { CfnTopicPolicy, Topic, TopicPolicy } from 'aws-cdk-lib/aws-sns';
 import demo from '../../failover.config.ts';
 import { TaskFunction } from '../../infra/constructs/task-function.ts';
-import { pagingTopics } from '../../infra/constructs/topic.ts';
+import { createPagingTopics } from '../../infra/constructs/topic.ts';
 import { defineConfig, GlobalDatastoreFailover } from '../../infra/index.ts';
 import { iamFaultsIn } from '../infra/iam-reference.ts';
 
@@ -110,7 +110,7 @@ test.each([
   ['with a policy gets no other access', true, ['AllowPublishThroughSSLOnly', 'AlarmsPage']],
 ])("the app's own topic %s", (_, enforceSSL, statements) => {
   const stack = newStack();
-  pagingTopics(stack, { config, region }, { topic: new Topic(stack, 'Pager', { enforceSSL }) });
+  createPagingTopics(stack, { config, region }, { topic: new Topic(stack, 'Pager', { enforceSSL }) });
   Template.fromStack(stack).hasResourceProperties('AWS::SNS::TopicPolicy', {
     PolicyDocument: { Statement: statements.map((Sid) => Match.objectLike({ Sid })) },
   });
@@ -133,7 +133,7 @@ test.each(['before', 'after'])(
     const stack = newStack();
     const topic = new Topic(stack, 'Pager');
     if (when === 'before') rulesPage(topic);
-    pagingTopics(stack, { config, region }, { topic: topic });
+    createPagingTopics(stack, { config, region }, { topic });
     if (when === 'after') rulesPage(topic);
     expect(sidsIn(stack)).toEqual([['RulesPage', 'AlarmsPage']]);
   },
@@ -142,7 +142,7 @@ test.each(['before', 'after'])(
 test("the app can find its topic's policy right after creating the construct, and add to it", () => {
   const stack = newStack();
   const topic = new Topic(stack, 'Pager');
-  pagingTopics(stack, { config, region }, { topic });
+  createPagingTopics(stack, { config, region }, { topic });
   (topic.node.findChild('Policy') as TopicPolicy).document.addStatements(rulesMayPublish(topic));
   expect(sidsIn(stack)).toEqual([['AlarmsPage', 'RulesPage', 'AccountPublishes']]);
 });
@@ -151,7 +151,7 @@ test("another topic's policy with the same logical id is left alone", () => {
   const app = newApp();
   const [mine, other] = [newStack(app), newStack(app, 'Other')];
   rulesPage(new Topic(other, 'Pager'));
-  pagingTopics(mine, { config, region }, { topic: new Topic(mine, 'Pager') });
+  createPagingTopics(mine, { config, region }, { topic: new Topic(mine, 'Pager') });
   expect([mine, other].map(sidsIn)).toEqual([[['AlarmsPage', 'AccountPublishes']], [['RulesPage']]]);
 });
 
@@ -159,7 +159,7 @@ test('a policy that cannot be extended is left unchanged, and a warning explains
   const stack = newStack();
   const topic = new Topic(stack, 'Pager');
   new CfnTopicPolicy(stack, 'Raw', { topics: [topic.topicArn], policyDocument: { Statement: [{ Sid: 'Mine' }] } });
-  pagingTopics(stack, { config, region }, { topic: topic });
+  createPagingTopics(stack, { config, region }, { topic });
   expect(sidsIn(stack)).toEqual([['Mine']]);
   Annotations.fromStack(stack).hasWarning('*', Match.stringLikeRegexp('^Mine/Raw is the topic policy .* sns:Publish'));
 });
@@ -169,9 +169,9 @@ test.each([
   [`arn:aws:sns:${region}:${account}:pager.fifo`, /^Mine: topic: expected a standard topic/],
 ])('a topic that could not deliver pages is rejected: %s', (arn, line) => {
   const stack = newStack();
-  expect(() => pagingTopics(stack, { config, region }, { topic: Topic.fromTopicArn(stack, 'Pager', arn) })).toThrow(
-    line,
-  );
+  expect(() =>
+    createPagingTopics(stack, { config, region }, { topic: Topic.fromTopicArn(stack, 'Pager', arn) }),
+  ).toThrow(line);
 });
 
 test.each([
@@ -183,7 +183,7 @@ test.each([
     topicArn: `arn:aws:sns:${region}:${account}:pager`,
     keyArn: `arn:aws:kms:${region}:${account}:${key}`,
   };
-  pagingTopics(stack, { config, region }, { topic: Topic.fromTopicAttributes(stack, 'Pager', arns) });
+  createPagingTopics(stack, { config, region }, { topic: Topic.fromTopicAttributes(stack, 'Pager', arns) });
   Annotations.fromStack(stack).hasWarning('*', Match.stringLikeRegexp(words));
 });
 
@@ -228,7 +228,7 @@ test('the error for a datastore without a network gives its path in the configur
 test('one topic cannot receive pages in two formats', () => {
   const stack = newStack();
   const topic = new Topic(stack, 'Pager');
-  expect(() => pagingTopics(stack, { config, region }, { topic, pagerTopic: topic })).toThrow(
+  expect(() => createPagingTopics(stack, { config, region }, { topic, pagerTopic: topic })).toThrow(
     'expected different topics',
   );
 });

@@ -9,7 +9,7 @@ import { unzipSync, zipSync } from 'fflate';
 import { Redis } from 'ioredis';
 import { buildExportFiles } from '../../cli/export/export-files.ts';
 import { diffExport } from '../../cli/export/write-export.ts';
-import { proxyFiles } from '../../cli/proxy/proxy-files.ts';
+import { generateProxyFiles } from '../../cli/proxy/proxy-files.ts';
 import config from '../../failover.config.ts';
 import { requireHaproxy } from '../../sandbox/proxy.ts';
 import { freshAssembly } from '../../sandbox/world/assembly.ts';
@@ -86,7 +86,7 @@ test("gdf proxy writes this repository's scripts and warns about unconnected VPC
   // gdf init omitted the setting because this account already has a deployment.
   write('proxy.config.ts', read('failover.config.ts').replace(/^ *policy: /m, 'announcePrimary: true, $&'));
   const { out, err } = await start(`${gdf} proxy --config proxy.config.ts --to proxy --json`, inAccount).ended;
-  for (const [name, text] of proxyFiles(JSON.parse(out))) expect(read(`proxy/${name}`)).toBe(text);
+  for (const [name, text] of generateProxyFiles(JSON.parse(out))) expect(read(`proxy/${name}`)).toBe(text);
   expect(err).toContain('does not set reachesOthers in us-east-1 and us-west-2');
   expect(err).toContain('only if announcePrimary is deployed');
 });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { findDuplicateKeys } from '../../cli/duplicate-keys.ts';
 import { checkGuards } from '../../cli/runs/check-request.ts';
-import { parseAnswer } from '../../functions/contract/answer.ts';
+import { parseConsoleResponse } from '../../functions/contract/approval-response.ts';
 import { BackupRequest } from '../../functions/contract/backup-run.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { GameDayRequest } from '../../functions/contract/game-day.ts';
@@ -40,7 +40,7 @@ test.each<[what: string, read: (more: object) => unknown, longValue: object]>([
   ['a game day', (more) => parseRequest(GameDayRequest, { ...datastore, ...more }), { datastore: long }],
   ['a backup', (more) => parseRequest(BackupRequest, { ...cache, ...more }), { scheduledAt: longTime }],
   ['a restore', (more) => parseRequest(RestoreRequest, { ...cache, ...more }), { backup: long }],
-  ['an answer in the console', (more) => parseAnswer({ ...answer, ...more }), { datastore: long }],
+  ['an answer in the console', (more) => parseConsoleResponse({ ...answer, ...more }), { datastore: long }],
   ['an approval', parseApproval, { approvedBy: long }],
   ['the automation switch', (more) => parseSwitch(JSON.stringify({ automation: 'off', ...more })), { until: longTime }],
   ['the configuration', (more) => defineConfig({ ...config, ...more }), { account: long }],

@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer } from 'node:net';
 import { pipeline } from 'node:stream';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { RedisNode } from '../../sandbox/redis/redis-node.ts';
-import { type Address, relay } from '../../sandbox/relay.ts';
+import { type Address, startRelay } from '../../sandbox/relay.ts';
 import type { Cleanup } from '../../sandbox/world/options.ts';
 import { eventually } from '../support/eventually.ts';
 
@@ -32,8 +32,12 @@ export const openMember = async (node: RedisNode, at: { listen: Address; path: s
     return () => void changes.off('change', listener);
   };
   const target = () => ({ path: at.path });
-  const link = await relay({ listen: at.listen, target, gate: { open: () => !isUnreachable, onChange } });
-  const nowhere = await relay({ listen: { ...at.listen, port: 0 }, target, gate: { open: () => false, onChange } });
+  const link = await startRelay({ listen: at.listen, target, gate: { open: () => !isUnreachable, onChange } });
+  const nowhere = await startRelay({
+    listen: { ...at.listen, port: 0 },
+    target,
+    gate: { open: () => false, onChange },
+  });
   at.cleanup.add(() => Promise.all([link.close(), nowhere.close()]));
 
   const keyReads = async () => Number(/cmdstat_get:calls=(\d+)/.exec(await control.info('commandstats'))?.[1] ?? 0);

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { beforeAll, expect, test } from '@jest/globals';
 import type { ProxyPlan } from '../../cli/proxy/plan.ts';
-import { proxyFiles } from '../../cli/proxy/proxy-files.ts';
+import { generateProxyFiles } from '../../cli/proxy/proxy-files.ts';
 import { startDns } from '../../sandbox/dns.ts';
 import { type RunningProxy, startHaproxy } from '../../sandbox/proxy.ts';
 import { issueCertificate } from '../../sandbox/redis/certificates.ts';
@@ -54,7 +54,7 @@ const openStage = async (cleanup: Cleanup) => {
   cleanup.add(dns.close);
   const plan = { datastore: 'sessions', members: [east, west], tls: true, ca: certificate.ca };
   const start = async ({ env, flags, edit = String, ...changes }: Start = {}) => {
-    const files = proxyFiles({ ...plan, nameserver: `${dns.host}:${dns.port}`, ...changes });
+    const files = generateProxyFiles({ ...plan, nameserver: `${dns.host}:${dns.port}`, ...changes });
     const proxy = await startHaproxy(new Map([...files].map(([name, text]) => [name, edit(text)])), {
       env: { ...login, ...env },
       flags,

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { getInjectedOutageWait } from '../../report/compose/waits.ts';
+import { getInjectedDowntime } from '../../report/compose/downtime.ts';
 import { Report } from '../../report/contract.ts';
 import { buildReport } from '../../report/main.ts';
 import type { RunRecord } from '../../report/source.ts';
@@ -87,5 +87,5 @@ test.each([
 ])('if the failover in a staged outage %s, the client wait equals the pause', (_, held, until) => {
   const { run } = aGameDay();
   const state = { ...Object(run.state), movedAway: { isOver: true, execution: '', attempt: 1, held } };
-  expect(getInjectedOutageWait({ ...run, state })?.until).toBe(until);
+  expect(getInjectedDowntime({ ...run, state })?.until).toBe(until);
 });

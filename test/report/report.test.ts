@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import { extractSteps } from '../../report/aws/read-execution.ts';
-import { lossLine } from '../../report/compose/loss.ts';
+import { describeLoss } from '../../report/compose/loss.ts';
 import { Report } from '../../report/contract.ts';
 import { describeReadError, describeRunError } from '../../report/failure.ts';
-import { runFromJournal } from '../../report/find-run.ts';
+import { toRunRecordFromJournal } from '../../report/find-run.ts';
 import { buildReport } from '../../report/main.ts';
 import { east, endpointOf, west } from '../support/sessions.ts';
 import { aSource, at, observed, outcome, run, state } from './a-source.ts';
@@ -251,7 +251,7 @@ test('data from an unknown version is omitted, and the rest is reported', () => 
 
 test('for a run from the previous release, the report only has the outcome from the journal', () => {
   const kept = { run: 'one', region: west, workflow: 'failover', endedAt: at(45), outcome: 'lossy' } as const;
-  const report = jsonOf({ run: runFromJournal({ ...kept, reason: '', counts: true, kept: outcome }) });
+  const report = jsonOf({ run: toRunRecordFromJournal({ ...kept, reason: '', counts: true, kept: outcome }) });
   expect(report).toMatchObject({
     verdict: {
       headline: 'us-west-2 took over',
@@ -298,5 +298,5 @@ test('the report shows who approved what', () => {
 
 test('for a loss of unknown size, the report shows the time from which writes may be lost', () => {
   const loss = { verdict: 'possible', from: 'us-east-1', recoveryPoint: '2026-11-23T08:05:07.000Z' } as const;
-  expect(lossLine(loss)).toMatch(/writes to us-east-1 since 08:05:07.* may be lost/);
+  expect(describeLoss(loss)).toMatch(/writes to us-east-1 since 08:05:07.* may be lost/);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
-import { configurationHash } from '../../functions/contract/deployed-settings.ts';
+import { hashConfiguration } from '../../functions/contract/deployed-settings.ts';
 import { withAddresses } from '../../sandbox/application/addresses.ts';
 import { buildApplicationPlan, withService } from '../../sandbox/application/plan.ts';
 import { startGroup } from '../../sandbox/application/process-group.ts';
@@ -75,9 +75,9 @@ test.each([
   [`redis://${inEast}:6379`, 'us-west-2', 'redis://no-peering.invalid:6379'],
   [`redis://gone-${inEast}:6379`, undefined, 'redis://deleted-cluster.invalid:6379'],
   ['us-east-1', 'us-west-2', 'us-east-1'],
-])('for %s, a task that can only reach %s gets %s', (value, onlyIn, expected) => {
+])('for %s, a task that can only reach %s gets %s', (value, restrictedRegion, expected) => {
   const addresses = new Map(Object.entries({ [inEast]: '127.0.1.1', [inWest]: '127.0.2.1' }));
-  expect(withAddresses({ value }, { addresses, onlyIn })).toEqual({ value: expected });
+  expect(withAddresses({ value }, { addresses, restrictedRegion })).toEqual({ value: expected });
 });
 
 const real = { REDIS_URL: 'redis://:secret@real.example' };
@@ -120,5 +120,5 @@ test('a child of the shell can finish its work after SIGTERM, even if its Region
 test.each(['serverless', 'node'] as const)('the demo as %s is valid and has the deployed hash', async (cacheKind) => {
   const config = await loadSimulatedConfig({ cacheKind, tls: true });
   expect(config.backups?.catalog?.kind).toBe(cacheKind);
-  expect(configurationHash(defineConfig(Object(config)))).toBe(configurationHash(config));
+  expect(hashConfiguration(defineConfig(Object(config)))).toBe(hashConfiguration(config));
 });

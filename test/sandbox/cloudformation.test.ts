@@ -7,7 +7,7 @@ import { expect, test } from '@jest/globals';
 import { deployAssembly, type Targets } from '../../sandbox/cloudformation.ts';
 import { History } from '../../sandbox/history.ts';
 import { Network } from '../../sandbox/network.ts';
-import { createSchedules, type SchedulesDependencies, timesOfDayMs } from '../../sandbox/schedules.ts';
+import { createSchedules, parseTimesOfDayMs, type SchedulesDependencies } from '../../sandbox/schedules.ts';
 import { account, targetsForTest } from '../support/deploy-targets.ts';
 import { manualClock } from '../support/manual-clock.ts';
 
@@ -292,12 +292,12 @@ test('a daily schedule first runs a day after the sandbox starts', async () => {
 
 test('a cron expression fires at its times each day, and not at startup', async () => {
   const { schedules, spec, clock, payloads } = scheduled('running');
-  const times = { everyMs: Number.POSITIVE_INFINITY, timesOfDayMs: timesOfDayMs('cron(30 3,15 * * ? *)') };
+  const times = { everyMs: Number.POSITIVE_INFINITY, timesOfDayMs: parseTimesOfDayMs('cron(30 3,15 * * ? *)') };
   schedules.add({ ...spec, ...times, input: '<aws.scheduler.scheduled-time>' });
   schedules.start();
   await clock.advance(2 * 86_400_000);
   expect(payloads.map((time) => time.slice(11)).sort()).toEqual(['03:30:00Z', '03:30:00Z', '15:30:00Z', '15:30:00Z']);
-  expect(timesOfDayMs('cron(0 10 ? * TUE#1 *)')).toBeUndefined();
+  expect(parseTimesOfDayMs('cron(0 10 ? * TUE#1 *)')).toBeUndefined();
 });
 
 test('schedules run once, in every period until they are stopped, or never', async () => {

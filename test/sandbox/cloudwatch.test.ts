@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import type { CloudWatchAlarmEvent } from 'aws-lambda';
 import { evaluateAlarmRule, parseAlarmRule } from '../../sandbox/aws/services/cloudwatch/alarm-rule.ts';
 import { evaluateRange, type TreatMissingData } from '../../sandbox/aws/services/cloudwatch/evaluation.ts';
-import { embeddedMetrics } from '../../sandbox/aws/services/cloudwatch/put-metric-data.ts';
+import { parseEmbeddedMetrics } from '../../sandbox/aws/services/cloudwatch/put-metric-data.ts';
 import {
   createCloudwatch,
   type LambdaAlarmAction,
@@ -386,7 +386,7 @@ test('a log line in the embedded metric format becomes a metric for each set of 
   });
   const Timestamp = new Date(1_795_471_077_164);
   const service = { Name: 'service', Value: 'PromoteRegion' };
-  expect(embeddedMetrics(line)).toEqual([
+  expect(parseEmbeddedMetrics(line)).toEqual([
     {
       Namespace: 'Ours',
       MetricData: [

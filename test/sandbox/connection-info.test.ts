@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import type { Config } from '../../functions/contract/config.ts';
 import { names } from '../../functions/contract/names.ts';
-import { commandsToTry } from '../../sandbox/commands/connection-info.ts';
-import { plannedDatastores } from '../../sandbox/world/datastores.ts';
+import { buildExampleCommands } from '../../sandbox/commands/connection-info.ts';
+import { listPlannedDatastores } from '../../sandbox/world/datastores.ts';
 import { configOf } from '../simulation/assembly/shapes.ts';
 
 const commandsFor = (config: Config): string => {
@@ -11,9 +11,12 @@ const commandsFor = (config: Config): string => {
     ref: `arn:${name}`,
   }));
   const stacks = config.regions.map((region) => Object({ region, resources }));
-  return commandsToTry({ endpoint: 'http://sandbox', config, stacks, datastores: plannedDatastores(config) }).join(
-    '\n',
-  );
+  return buildExampleCommands({
+    endpoint: 'http://sandbox',
+    config,
+    stacks,
+    datastores: listPlannedDatastores(config),
+  }).join('\n');
 };
 
 test('a sandbox with only backups suggests cache commands but no datastore commands', () => {

@@ -134,7 +134,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   fc.tuple(owner, fc.boolean()).map(
     ([by, yielding]): Act =>
       (it, datastore) =>
-        it.setYielding(datastore, by, yielding),
+        it.setPreemptible(datastore, by, yielding),
   ),
   owner.map(
     (by): Act =>
@@ -159,7 +159,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   epoch.map(
     (of): Act =>
       (it, datastore) =>
-        it.rememberEpoch(datastore, of),
+        it.storeEpoch(datastore, of),
   ),
   request.map(
     (wanted): Act =>

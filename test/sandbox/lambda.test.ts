@@ -4,7 +4,7 @@ import path from 'node:path';
 import { InvokeCommand, LambdaClient } from '@aws-sdk/client-lambda';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import { build } from 'esbuild';
-import { createFront, type FrontServer } from '../../sandbox/aws/front.ts';
+import { createGateway, type GatewayServer } from '../../sandbox/aws/front.ts';
 import type { Service } from '../../sandbox/aws/service.ts';
 import { createLambdaService } from '../../sandbox/aws/services/lambda.ts';
 import { realClock } from '../../sandbox/clock.ts';
@@ -38,7 +38,7 @@ let network: Network;
 let lines: string[];
 let dropped: unknown[];
 let runtime: LambdaRuntime;
-let front: FrontServer;
+let front: GatewayServer;
 let client: LambdaClient;
 
 beforeAll(async () => {
@@ -76,12 +76,12 @@ beforeEach(async () => {
     },
     addressFor: (_, host, port) =>
       host === '127.0.2.1' && port === 6379 ? { host: '127.0.0.1', port: Number(new URL(front.url).port) } : undefined,
-    credentialsFor: () => ({ accessKeyId: 'ASIAROLE', secretAccessKey: 'secret', sessionToken: 'token' }),
+    getRoleCredentials: () => ({ accessKeyId: 'ASIAROLE', secretAccessKey: 'secret', sessionToken: 'token' }),
     log: (_region, _group, _stream, line) => lines.push(line),
     publish: (_, { MetricData }) =>
       dropped.push(...MetricData.filter(({ MetricName }) => MetricName === 'AsyncEventsDropped')),
   });
-  front = await createFront({
+  front = await createGateway({
     network,
     history,
     clock: realClock,

@@ -4,7 +4,7 @@ import { afterEach, expect, test } from '@jest/globals';
 import { realClock } from '../../sandbox/clock.ts';
 import { History } from '../../sandbox/history.ts';
 import { Network, route53Place } from '../../sandbox/network.ts';
-import { networkGate, type Relay, relay } from '../../sandbox/relay.ts';
+import { createNetworkGate, type Relay, startRelay } from '../../sandbox/relay.ts';
 import { eventually } from '../support/eventually.ts';
 import { manualClock } from '../support/manual-clock.ts';
 
@@ -99,10 +99,10 @@ const upperCaseEchoServer = async () => {
 const opened = async () => {
   const network = new Network(['us-east-1', 'us-west-2'], new History(manualClock()));
   const server = await upperCaseEchoServer();
-  const one: Relay = await relay({
+  const one: Relay = await startRelay({
     listen: { host: '127.0.0.1', port: 0 },
     target: () => ({ host: '127.0.0.1', port: server.port }),
-    gate: networkGate(network, 'outside', 'us-east-1'),
+    gate: createNetworkGate(network, 'outside', 'us-east-1'),
   });
   closing.push(one.close);
   const client = () => {

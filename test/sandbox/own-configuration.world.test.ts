@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Redis, type RedisOptions } from 'ioredis';
 import demo from '../../failover.config.ts';
 import type { SandboxConnectionInfo } from '../../sandbox/commands/connection-info.ts';
-import { descendants, isAlive } from '../../sandbox/drill/machine.ts';
+import { isAlive, listDescendantProcesses } from '../../sandbox/drill/machine.ts';
 import { runGdf } from '../cli/run-gdf.ts';
 import { run, sandbox } from '../script/run-script.ts';
 import { eventually } from '../support/eventually.ts';
@@ -119,7 +119,7 @@ test('the sandbox accepts commands from other terminals, and stops all its proce
     err: "sandbox: there is no Region named 'mars'; the sandbox has us-east-1, us-west-2, eu-west-1\n",
   });
 
-  const pids = descendants(child.pid).map(({ pid }) => pid);
+  const pids = listDescendantProcesses(child.pid).map(({ pid }) => pid);
   expect(pids.length).toBeGreaterThanOrEqual(4);
   child.kill('SIGINT');
   expect(await once(child, 'exit')).toEqual([130, null]);

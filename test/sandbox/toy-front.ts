@@ -1,4 +1,4 @@
-import { createFront, type FrontOptions } from '../../sandbox/aws/front.ts';
+import { createGateway, type GatewayOptions } from '../../sandbox/aws/front.ts';
 import type { WireRequest } from '../../sandbox/aws/protocols/wire.ts';
 import type { Operation, Service, ServiceId } from '../../sandbox/aws/service.ts';
 import { realClock } from '../../sandbox/clock.ts';
@@ -15,7 +15,7 @@ export const toy = { accessKeyId: 'AKIDTOY', secretAccessKey: 'secret' };
 type Answers = Partial<Record<ServiceId, Record<string, Operation>>>;
 
 /** A front for services that the test defines. `inputs` records the inputs of their operations, in order. */
-export const toyFront = (answers: Answers, more: Partial<FrontOptions> = {}) => {
+export const toyFront = (answers: Answers, more: Partial<GatewayOptions> = {}) => {
   const clock = more.clock ?? realClock;
   const history = new History(clock);
   const network = new Network(['us-east-1', 'us-west-2', 'eu-west-1'], history);
@@ -33,7 +33,7 @@ export const toyFront = (answers: Answers, more: Partial<FrontOptions> = {}) => 
       operations: Object.fromEntries(Object.entries(operations).map(([name, run]) => [name, noted(run)])),
     }),
   );
-  const front = createFront({
+  const front = createGateway({
     services,
     authorize: iam.authorize,
     network,

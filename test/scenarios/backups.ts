@@ -1,5 +1,5 @@
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
-import { endpointNames } from '../../sandbox/aws/services/elasticache.ts';
+import { getEndpointNames } from '../../sandbox/aws/services/elasticache.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { minute, untilPaged } from './moves.ts';
 
@@ -156,7 +156,7 @@ export const backups: readonly Scenario[] = [
       await backUp(stage);
       await start(stage, away, 'restore');
       await untilPaged(stage, 'Decide which of the two clusters');
-      const { nodes: _, ...hosts } = endpointNames({ region: away, id: 'catalog-usw2' });
+      const { nodes: _, ...hosts } = getEndpointNames({ region: away, id: 'catalog-usw2' });
       await edit(stage, home, { ...hosts, ...naming(away, 20) });
       await untilPaged(stage, 'To move all clients to catalog-usw2');
       await start(stage, home, 'restore', { existing: true });

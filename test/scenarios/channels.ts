@@ -1,5 +1,5 @@
 import { deploymentNames } from '../../functions/contract/deployment.ts';
-import { gdfExecutionName } from '../../functions/contract/execution-name.ts';
+import { buildGdfExecutionName } from '../../functions/contract/execution-name.ts';
 import { names } from '../../functions/contract/names.ts';
 import { PagingTest } from '../../functions/contract/paging-test.ts';
 import { parseAlert } from '../explore/pager.ts';
@@ -22,7 +22,7 @@ const expectSame = (what: string, got: unknown, wanted: unknown): void => {
 };
 
 const dryRunName = (pid: number): string =>
-  gdfExecutionName('sessions', { id: `20261123T120000000Z-${pid}`, isDry: true });
+  buildGdfExecutionName('sessions', { id: `20261123T120000000Z-${pid}`, isDry: true });
 
 const world = { shape: 'backups', channels: true } as const;
 

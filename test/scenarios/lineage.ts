@@ -1,4 +1,4 @@
-import { backupName } from '../../functions/backups/catalog.ts';
+import { buildBackupName } from '../../functions/backups/catalog.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { minute, untilPaged } from './moves.ts';
 
@@ -30,7 +30,7 @@ export const lineage: readonly Scenario[] = [
         const at = new Date(stage.now());
         await start(stage, home, 'backup', { scheduledAt: at.toISOString(), ...more });
         await untilBackup(stage, outcome);
-        return backupName('catalog', at);
+        return buildBackupName('catalog', at);
       };
       caches.store(home, 200);
       const good = await backUp('complete');

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Answers } from '../../cli/trial/answers.ts';
+import type { TrialResults } from '../../cli/trial/answers.ts';
 import { openGdf } from '../stage/actors/gdf.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { minute, second } from './moves.ts';
@@ -10,7 +10,7 @@ interface Expected extends Pick<Scenario, 'shape' | 'gameDays'> {
   readonly arrange: (stage: Stage) => unknown;
   readonly status: 0 | 1;
   /** Times may be off by a poll. */
-  readonly answers: Partial<Answers>;
+  readonly answers: Partial<TrialResults>;
   readonly says?: RegExp;
 }
 

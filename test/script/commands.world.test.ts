@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterEach, expect, test } from '@jest/globals';
-import { descendants, isAlive } from '../../sandbox/drill/machine.ts';
+import { isAlive, listDescendantProcesses } from '../../sandbox/drill/machine.ts';
 import { eventually } from '../support/eventually.ts';
 import { run, sandbox } from './run-script.ts';
 
@@ -42,7 +42,7 @@ test('sandbox up shows its steps, and Ctrl-C during startup stops it silently an
   for await (const line of createInterface(child.stderr)) {
     lines.push(line);
     if (!line.startsWith('Running the first checks')) continue;
-    pids.push(...descendants(child.pid).map(({ pid }) => pid));
+    pids.push(...listDescendantProcesses(child.pid).map(({ pid }) => pid));
     // A terminal signals the whole process group.
     process.kill(-Number(child.pid), 'SIGINT');
   }

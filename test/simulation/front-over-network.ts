@@ -1,6 +1,6 @@
-import { connectionReset, neverRespond } from '../../sandbox/aws/front/parse-call.ts';
+import { createConnectionResetError, neverRespond } from '../../sandbox/aws/front/parse-call.ts';
 import { parseCredentialScope } from '../../sandbox/aws/front/request.ts';
-import type { Front } from '../../sandbox/aws/front.ts';
+import type { Gateway } from '../../sandbox/aws/front.ts';
 import { type Clock, sleep } from '../../sandbox/clock.ts';
 import type { WorldPaths } from './paths.ts';
 
@@ -24,13 +24,13 @@ const REGION_TO_REGION_MS = 60;
  * Puts a network in front of the simulated AWS: requests take time, and a bad link loses some of them, before or after
  * their effect.
  */
-export const frontOverNetwork = (front: Front, { clock, random, paths, latencyMs }: Distance): Front => {
+export const frontOverNetwork = (front: Gateway, { clock, random, paths, latencyMs }: Distance): Gateway => {
   const travel = async <T>({ from, to, signal }: Way, work: () => Promise<T>): Promise<T> => {
     const way = paths.connects(from, to, 'api');
     const { lossRate: loss, latencyMs: delayMs } = typeof way === 'object' ? way : { lossRate: 0, latencyMs: 0 };
     const distance = to === from ? 0 : REGION_TO_REGION_MS;
     await sleep(clock, 1 + Math.floor(random() * latencyMs) + distance + delayMs);
-    if (signal?.aborted) throw connectionReset();
+    if (signal?.aborted) throw createConnectionResetError();
     const lost = loss > 0 && random() < loss;
     if (lost && random() < 0.5) return neverRespond(signal);
     const answer = await work();

@@ -1,15 +1,15 @@
 import type { Config } from '../../functions/contract/config.ts';
-import { endpointNames } from '../../sandbox/aws/services/elasticache.ts';
+import { getEndpointNames } from '../../sandbox/aws/services/elasticache.ts';
 import type { MemberHosts } from '../../sandbox/checkers.ts';
-import { administratorCall } from '../../sandbox/world/administrator.ts';
+import { callAsAdministrator } from '../../sandbox/world/administrator.ts';
 import {
   buildCacheSpec,
-  plannedCaches,
-  plannedClientAlarms,
-  plannedDatastores,
-  plannedZones,
+  listPlannedCaches,
+  listPlannedClientAlarms,
+  listPlannedDatastores,
+  listPlannedZones,
 } from '../../sandbox/world/datastores.ts';
-import { plannedServices } from '../../sandbox/world/ecs-services.ts';
+import { listPlannedServices } from '../../sandbox/world/ecs-services.ts';
 import { getClusterLayout } from '../../sandbox/world/layouts.ts';
 import type { Services } from '../../sandbox/world/services.ts';
 import { type Layout, secretName } from './assembly/shapes.ts';
@@ -28,7 +28,7 @@ export const populate = async (
     const kept = hasUsers ? JSON.stringify({ username: 'failover', password }) : password;
     services.secretsmanager.putSecret(region, secretName(name), kept);
   };
-  for (const { name, globalReplicationGroupId: id, primary, secondaries, tls, authToken } of plannedDatastores(
+  for (const { name, globalReplicationGroupId: id, primary, secondaries, tls, authToken } of listPlannedDatastores(
     config,
   )) {
     for (const cluster of [primary, ...secondaries]) {
@@ -37,7 +37,7 @@ export const populate = async (
     }
     services.elasticache.addGlobalReplicationGroup({ id, primary, secondaries });
   }
-  for (const cache of plannedCaches(config)) {
+  for (const cache of listPlannedCaches(config)) {
     services.elasticache.addReplicationGroup({
       ...buildCacheSpec(config, cache),
       ...getClusterLayout(config, cache.primary, layout),
@@ -45,11 +45,11 @@ export const populate = async (
     // A restored cluster without a user group has only an AUTH token.
     for (const region of config.regions) keepLogin(region, cache.name, cache.kind === 'serverless');
   }
-  for (const { secrets, ...ref } of plannedServices(config, layout)) services.ecs.putService(ref, { secrets });
-  for (const zone of plannedZones(config)) services.route53.createZone(zone);
+  for (const { secrets, ...ref } of listPlannedServices(config, layout)) services.ecs.putService(ref, { secrets });
+  for (const zone of listPlannedZones(config)) services.route53.createZone(zone);
   const { account } = config;
-  for (const { region, input } of plannedClientAlarms(config))
-    await administratorCall(services.cloudwatch.service, 'PutMetricAlarm', { input, region, account });
+  for (const { region, input } of listPlannedClientAlarms(config))
+    await callAsAdministrator(services.cloudwatch.service, 'PutMetricAlarm', { input, region, account });
 };
 
 /** The endpoints of every member, by Region, as ElastiCache names them. */
@@ -60,7 +60,7 @@ export const hostsOf = (
   const { replicationGroups = {}, access } = config.datastores[datastore] ?? config.backups?.[datastore] ?? {};
   return Object.fromEntries(
     Object.entries(replicationGroups).map(([region, id]) => {
-      const { nodes: _, ...hosts } = endpointNames({
+      const { nodes: _, ...hosts } = getEndpointNames({
         region,
         id,
         tls: access?.tls ?? false,

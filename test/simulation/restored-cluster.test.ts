@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { lagWarning } from '../../cli/move/fresh-backup.ts';
+import { getLagWarning } from '../../cli/move/fresh-backup.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import type { Stage } from '../stage/stage.ts';
 import { away, home, saying, told } from './with-gdf.ts';
@@ -57,7 +57,7 @@ test.each([
   ['no replicas', { cluster: true, replicas: 0 }, undefined, false],
 ])('gdf warns if a snapshot may have been taken from replicas: %s', (_, source, fromPrimary, isWarned) => {
   const state = { backup: { source, fromPrimary }, manifest: { dataFrom: '2026-12-22T03:00:00.000Z' } };
-  expect(lagWarning(state as never) !== undefined).toBe(isWarned);
+  expect(getLagWarning(state as never) !== undefined).toBe(isWarned);
 });
 
 test('gdf backup includes all earlier writes, even if another backup ran in the same minute', () =>

@@ -31,7 +31,7 @@ test('the checkers know the true state: a promotion of a healthy primary is fals
     await advance(120_000);
   };
   const { record, writes } = await simulateRun({ seed: 1, scenario: { name: 'cut', about: 'Data stops.', play } });
-  const ofTheCut = record.truth.writes?.filter(({ at, takenBy }) => takenBy === 'us-east-1' && at > cutAt) ?? [];
+  const ofTheCut = record.truth.writes?.filter(({ at, acceptedBy }) => acceptedBy === 'us-east-1' && at > cutAt) ?? [];
 
   expect(ofTheCut.length).toBeGreaterThan(10);
   expect(ofTheCut.filter(({ kept }) => kept)).toEqual([]);

@@ -1,7 +1,7 @@
 import type { Config } from '../../functions/contract/config.ts';
 import type { Page } from '../../functions/contract/page.ts';
-import { createFront, type Front } from '../../sandbox/aws/front.ts';
-import { embeddedMetrics } from '../../sandbox/aws/services/cloudwatch/put-metric-data.ts';
+import { createGateway, type Gateway } from '../../sandbox/aws/front.ts';
+import { parseEmbeddedMetrics } from '../../sandbox/aws/services/cloudwatch/put-metric-data.ts';
 import type { Dynamodb } from '../../sandbox/aws/services/dynamodb.ts';
 import type { NewCluster } from '../../sandbox/aws/services/elasticache.ts';
 import { createLogs } from '../../sandbox/aws/services/logs.ts';
@@ -13,11 +13,11 @@ import { createLambdaRuntime, type LambdaRuntime } from '../../sandbox/lambda.ts
 import { Network } from '../../sandbox/network.ts';
 import { Credentials } from '../../sandbox/world/administrator.ts';
 import { findBackupCacheName } from '../../sandbox/world/credentials.ts';
-import { listWorldRegions, plannedCaches, plannedDatastores } from '../../sandbox/world/datastores.ts';
+import { listPlannedCaches, listPlannedDatastores, listWorldRegions } from '../../sandbox/world/datastores.ts';
 import { type DeliveryQuality, withUnreliableDelivery } from '../../sandbox/world/deliveries.ts';
 import { getClusterLayout } from '../../sandbox/world/layouts.ts';
 import { noRedis } from '../../sandbox/world/redis-servers.ts';
-import { createServices, listFrontServices, type Services } from '../../sandbox/world/services.ts';
+import { createServices, listGatewayServices, type Services } from '../../sandbox/world/services.ts';
 import type { Layout } from './assembly/shapes.ts';
 import { diceFor, uuidOf } from './dice.ts';
 import { frontOverNetwork } from './front-over-network.ts';
@@ -67,7 +67,7 @@ export interface SimulatedWorld {
   readonly paths: WorldPaths;
   readonly services: Services;
   /** AWS as callers reach it, over the network. */
-  readonly front: Front;
+  readonly front: Gateway;
   readonly dynamodb: Dynamodb;
   readonly lambda: LambdaRuntime;
   readonly redis: ModelRedis;
@@ -132,7 +132,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
     onPage: (page) => void pages.push(page),
     bypassesSdk: options.bypassesSdk,
     codeIn: options.codeIn,
-    credentialsFor: credentials.of,
+    getRoleCredentials: credentials.of,
     coldStartMs: () => 200 + Math.floor(coldStart() * 400),
   });
   const logs = createLogs({ clock, history, account });
@@ -142,13 +142,13 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
     endpoint: () => '',
     resolve: () => ({ rcode: 'REFUSED', answers: [], authorities: [] }),
     addressFor: () => undefined,
-    credentialsFor: credentials.of,
+    getRoleCredentials: credentials.of,
     environment: fleet.start,
     uuid: () => uuidOf(ids),
     maxWorkers: enough,
     log: (region, group, stream, message) => {
       logs.write({ region, group, stream, message });
-      for (const embedded of embeddedMetrics(message)) services.cloudwatch.publish(region, embedded);
+      for (const embedded of parseEmbeddedMetrics(message)) services.cloudwatch.publish(region, embedded);
     },
     publish: (region, metrics) => services.cloudwatch.publish(region, metrics),
   });
@@ -165,7 +165,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
     logs,
   });
   const faults = new FaultPlan(dice('faults'), clock.now);
-  const near = createFront({
+  const near = createGateway({
     ...core,
     network: {
       regions: network.regions,
@@ -174,7 +174,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
       // Callers need no notice of a change, because their deadlines are shorter than any outage.
       onChange: () => () => {},
     },
-    services: listFrontServices(services),
+    services: listGatewayServices(services),
     authorize: services.iam.authorize,
     credentials: credentials.byAccessKey,
     faults,
@@ -234,7 +234,7 @@ const withUsers = (cluster: NewCluster, config: Config, passwords: ReadonlyMap<s
 };
 
 /** The caches of Global Datastores, and caches that belong to none. */
-const cachesOf = (config: Config) => [...plannedDatastores(config), ...plannedCaches(config)];
+const cachesOf = (config: Config) => [...listPlannedDatastores(config), ...listPlannedCaches(config)];
 
 /**
  * Passwords for the datastores whose caches need one. They differ in every world, so that a match in some text cannot

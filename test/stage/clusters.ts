@@ -1,7 +1,7 @@
 import { listCacheClusters } from '../../functions/contract/backup-clusters.ts';
 import { names } from '../../functions/contract/names.ts';
 import { getTargetHost } from '../../functions/state/published-parameter.ts';
-import { type ClusterRef, endpointNames } from '../../sandbox/aws/services/elasticache.ts';
+import { type ClusterRef, getEndpointNames } from '../../sandbox/aws/services/elasticache.ts';
 import type { History } from '../../sandbox/history.ts';
 import { getClusterLayout, type Layout } from '../../sandbox/world/layouts.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
@@ -37,7 +37,7 @@ const followClusters = (world: SimulatedWorld, name: string): Clusters => {
   const { replicationGroups = {}, access } = subjectIn(world, name) ?? {};
   const all = listCacheClusters(world.config.backups?.[name] ?? { replicationGroups });
   const hostWith = (cluster: ClusterRef, layout: Layout): string => {
-    const { configuration, primary } = endpointNames({ ...cluster, ...layout, tls: access?.tls ?? false });
+    const { configuration, primary } = getEndpointNames({ ...cluster, ...layout, tls: access?.tls ?? false });
     return configuration ?? primary ?? '';
   };
   // A replication group may reuse a standalone node's id, but has a different host.

@@ -1,7 +1,7 @@
 import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { names } from '../../functions/contract/names.ts';
-import { getTargetHost, withHighestEpoch } from '../../functions/state/published-parameter.ts';
+import { findHighestEpochValue, getTargetHost } from '../../functions/state/published-parameter.ts';
 import { findViewDifferences, type View } from '../../sandbox/checkers/convergence.ts';
 import { parseEpochText } from '../../sandbox/checkers/reading/publications.ts';
 import type { Final } from '../simulation/run-record.ts';
@@ -74,7 +74,7 @@ const withClients = (config: Config): readonly string[] => [
 const primaryOf = (world: SimulatedWorld, name: string): Site | undefined => {
   const see = viewsOf(world, name);
   if (world.config.datastores[name]) return see.writer();
-  const highest = withHighestEpoch(world.config.regions.map(see.published));
+  const highest = findHighestEpochValue(world.config.regions.map(see.published));
   return highest && see.clusterAt(getTargetHost(highest));
 };
 

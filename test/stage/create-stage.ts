@@ -2,7 +2,7 @@ import { toAttribute, toItem } from '../../functions/aws/items.ts';
 import { findViewDifferences } from '../../sandbox/checkers/convergence.ts';
 import { sleep } from '../../sandbox/clock.ts';
 import { route53Place } from '../../sandbox/network.ts';
-import { administratorCall, findDeployed } from '../../sandbox/world/administrator.ts';
+import { callAsAdministrator, findDeployedResource } from '../../sandbox/world/administrator.ts';
 import type { Places } from '../simulation/partitions/shapes.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 import type { Clients } from './actors/clients.ts';
@@ -136,7 +136,7 @@ export const createStage = (options: StageOptions, name?: string): Stage => {
       forget: (region, item) => world.dynamodb.forget(region, { datastore, item }),
       forge: async (region, item, members) => {
         const names = Object.keys(members);
-        const { ref } = findDeployed(world.stacks, { type: 'AWS::DynamoDB::Table', region, name: 'Journal' });
+        const { ref } = findDeployedResource(world.stacks, { type: 'AWS::DynamoDB::Table', region, name: 'Journal' });
         const input = {
           TableName: ref,
           Key: toItem({ datastore, item }),
@@ -144,14 +144,14 @@ export const createStage = (options: StageOptions, name?: string): Stage => {
           ExpressionAttributeNames: Object.fromEntries(names.map((name) => [`#${name}`, name])),
           ExpressionAttributeValues: Object.fromEntries(names.map((name) => [`:${name}`, toAttribute(members[name])])),
         };
-        await administratorCall(world.dynamodb, 'UpdateItem', { region, input, account: config.account });
+        await callAsAdministrator(world.dynamodb, 'UpdateItem', { region, input, account: config.account });
       },
     },
     restartClients: () => clients.find((each) => each.datastore === datastore)?.restart(),
     see: views,
     differences: (site) => findViewDifferences(viewOf(world, datastore, site)),
     withdraw: (from, matches, instead) => {
-      const { ref } = findDeployed(world.stacks, {
+      const { ref } = findDeployedResource(world.stacks, {
         type: 'AWS::Lambda::Function',
         region: from.region,
         name: from.function,
@@ -177,7 +177,7 @@ const monitoring = async (
   { services, config }: SimulatedWorld,
   operation: string,
   where: { region: string; input: unknown },
-) => Object(await administratorCall(services.cloudwatch.service, operation, { ...where, account: config.account }));
+) => Object(await callAsAdministrator(services.cloudwatch.service, operation, { ...where, account: config.account }));
 
 const cachesOf = (world: SimulatedWorld, datastore: string): StageCaches => {
   const { redis, passwords, services } = world;
@@ -217,7 +217,7 @@ const cachesOf = (world: SimulatedWorld, datastore: string): StageCaches => {
 
 const functionsOf = ({ lambda, stacks, services }: SimulatedWorld): StageFunctions => {
   const physical = (region: string, name: string): string =>
-    findDeployed(stacks, { type: 'AWS::Lambda::Function', region, name }).ref;
+    findDeployedResource(stacks, { type: 'AWS::Lambda::Function', region, name }).ref;
   return {
     kill: (region, name) => lambda.kill(physical(region, name), region),
     invoke: async (region, name, payload) => {

@@ -1,8 +1,8 @@
 import { restartKey } from '../../functions/contract/restarts.ts';
 import type { ServiceRef } from '../../sandbox/aws/services/ecs/model.ts';
 import type { Ecs } from '../../sandbox/aws/services/ecs.ts';
-import { administratorCall } from '../../sandbox/world/administrator.ts';
-import { hostVariable, plannedServices } from '../../sandbox/world/ecs-services.ts';
+import { callAsAdministrator } from '../../sandbox/world/administrator.ts';
+import { getHostVariableName, listPlannedServices } from '../../sandbox/world/ecs-services.ts';
 import { webService } from '../simulation/assembly/shapes.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 
@@ -28,7 +28,7 @@ export interface StageEcs extends Ecs {
 
 export const ecsOf = ({ services, history, config, layout }: SimulatedWorld, cache: string): StageEcs => {
   const { ecs, dynamodb } = services;
-  const variable = hostVariable(cache);
+  const variable = getHostVariableName(cache);
   const web = (region: string): ServiceRef => ({ region, ...webService });
   return {
     ...ecs,
@@ -38,7 +38,7 @@ export const ecsOf = ({ services, history, config, layout }: SimulatedWorld, cac
     ],
     redeploy: (region) => {
       const input = { ...webService, forceNewDeployment: true };
-      return administratorCall(ecs.service, 'UpdateService', { input, region, account: config.account });
+      return callAsAdministrator(ecs.service, 'UpdateService', { input, region, account: config.account });
     },
     revert: (region, host) => {
       const { secrets, environment } = { ...ecs.stateOf(web(region))?.settings };
@@ -47,7 +47,7 @@ export const ecsOf = ({ services, history, config, layout }: SimulatedWorld, cac
     },
     fixedHost: (region) => ecs.stateOf(web(region))?.settings.environment[variable],
     undoRevert: (region) => {
-      const { secrets = {} } = { ...plannedServices(config, layout).find((each) => each.region === region) };
+      const { secrets = {} } = { ...listPlannedServices(config, layout).find((each) => each.region === region) };
       ecs.release(web(region), { secrets, environment: {} });
     },
     forgetNote: (region) => dynamodb.forget(region, restartKey),

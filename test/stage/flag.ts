@@ -1,6 +1,6 @@
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { getTakeover } from '../../functions/contract/takeover.ts';
-import { administratorCall } from '../../sandbox/world/administrator.ts';
+import { callAsAdministrator } from '../../sandbox/world/administrator.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 import { subjectIn } from './subject.ts';
 import { recordOf } from './views.ts';
@@ -29,7 +29,7 @@ export const flagOf = (world: SimulatedWorld, datastore: string): StageFlag => {
     if (!paths.reaches('outside', region, 'api')) throw new Error(`people cannot reach ${region} now`);
     history.append({ kind: 'client', region, name: 'people:Acted', detail: { by: 'people', region, operation } });
     const input = { Bucket: bucket, Key: datastore };
-    await administratorCall(services.s3.service, operation, { region, input, account });
+    await callAsAdministrator(services.s3.service, operation, { region, input, account });
   };
   const lastOf = (host: string): string => {
     const next = recordOf(world, host, 'CNAME');

@@ -1,4 +1,4 @@
-import { plannedDatastores } from '../../sandbox/world/datastores.ts';
+import { listPlannedDatastores } from '../../sandbox/world/datastores.ts';
 import type { SimulationOptions, SimulationRun } from '../simulation/run-record.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 import type { Clients } from './actors/clients.ts';
@@ -24,8 +24,8 @@ export const outcomeOf = ({ options, world, stage, clients, times, startedAt, fa
   const converged = convergedAt !== undefined;
   const { movedWithin } = scenario.expect ?? {};
   const isPlain = lasting.length === 0 && Object.keys(swarm).length === 0;
-  const lost = plannedDatastores(world.config).filter(({ primary }) => primary.region === stage.primary);
-  const mustPromote =
+  const lost = listPlannedDatastores(world.config).filter(({ primary }) => primary.region === stage.primary);
+  const requiredPromotions =
     movedWithin !== undefined && isPlain
       ? lost.map(({ name }) => ({ datastore: name, to: stage.preferred, by: beganAt + movedWithin }))
       : [];
@@ -34,7 +34,7 @@ export const outcomeOf = ({ options, world, stage, clients, times, startedAt, fa
     startedAt,
     ...(lasting.length === 0 && { healedAt }),
     settled: converged,
-    mustPromote,
+    requiredPromotions,
     ...(scenario.hostile && { hostile: scenario.hostile }),
   });
   return {

@@ -1,17 +1,17 @@
 import { getSpareHosts } from '../../sandbox/checkers/reading/hosts.ts';
 import type { AcknowledgedWrite, GroundTruth, RunRecord } from '../../sandbox/checkers.ts';
-import { plannedDatastores } from '../../sandbox/world/datastores.ts';
+import { listPlannedDatastores } from '../../sandbox/world/datastores.ts';
 import { hostsOf } from '../simulation/populate.ts';
 import type { SimulatedWorld } from '../simulation/world.ts';
 import type { Clients } from './actors/clients.ts';
 
 /** Facts about a run that are known to its driver but not to the world. */
-type Driven = Pick<GroundTruth, 'startedAt' | 'healedAt' | 'settled' | 'mustPromote' | 'hostile'>;
+type Driven = Pick<GroundTruth, 'startedAt' | 'healedAt' | 'settled' | 'requiredPromotions' | 'hostile'>;
 
 /** Builds the checkers' view of a simulated world up to now. */
 export const runRecordOf = (world: SimulatedWorld, clients: readonly Clients[], driven: Driven): RunRecord => {
   const { config, clock, history, layout } = world;
-  const planned = plannedDatastores(config);
+  const planned = listPlannedDatastores(config);
   const truth: GroundTruth = {
     ...driven,
     endedAt: clock.now(),

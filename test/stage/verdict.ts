@@ -1,4 +1,4 @@
-import { reportsProblemWith } from '../../sandbox/checkers/reading/agreement.ts';
+import { reportsProblemWith } from '../../sandbox/checkers/reading/consistency.ts';
 import { checkAll, describeViolation, type Violation } from '../../sandbox/checkers.ts';
 import type { SimulationRun } from '../simulation/run-record.ts';
 import type { Scenario } from './stage.ts';

@@ -16,7 +16,7 @@ import { requestSeparation } from '../../functions/handlers/request-separation.t
 import { separateRegion } from '../../functions/handlers/separate-region.ts';
 import { updateDns } from '../../functions/handlers/update-dns.ts';
 import { verifyCutover } from '../../functions/handlers/verify-cutover.ts';
-import { maxExecutionMs, maxLingerMs } from '../../functions/state/claim.ts';
+import { maxExecutionMs, maxLingerMs } from '../../functions/state/lock.ts';
 import { pageOf } from '../docs/markdown.ts';
 import { assessmentOf } from '../support/evidence.ts';
 import { type Stage, stage } from '../support/ports.ts';

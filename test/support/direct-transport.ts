@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { buildQueryString, type HttpHandler, type HttpRequest, HttpResponse } from '@smithy/core/protocols';
-import type { Front } from '../../sandbox/aws/front.ts';
-import { bytes, type WireRequest } from '../../sandbox/aws/protocols/wire.ts';
+import type { Gateway } from '../../sandbox/aws/front.ts';
+import { toBytes, type WireRequest } from '../../sandbox/aws/protocols/wire.ts';
 import type { Place } from '../../sandbox/aws/service.ts';
 import type { Clock } from '../../sandbox/clock.ts';
 
@@ -24,7 +24,7 @@ interface HandlerOptions {
  * An SDK client's `requestHandler` that hands its requests to the front as bytes, without sockets. Its errors are those
  * of Node's handler (@smithy/node-http-handler): TimeoutError, AbortError, ECONNRESET.
  */
-export const directTransport = (front: Front, from: Place, options: DirectTransportOptions): HttpHandler => {
+export const directTransport = (front: Gateway, from: Place, options: DirectTransportOptions): HttpHandler => {
   const settings: Record<string, unknown> = { ...options };
   return {
     metadata: { handlerProtocol: 'http/1.1' },
@@ -122,7 +122,7 @@ export const wireRequest = ({ method, path, query, headers, body }: HttpRequest)
 
 const bytesOf = (body: unknown): Uint8Array => {
   if (body === undefined || body === null) return new Uint8Array();
-  if (typeof body === 'string') return bytes(body);
+  if (typeof body === 'string') return toBytes(body);
   if (body instanceof Uint8Array) return new Uint8Array(body);
   if (body instanceof ArrayBuffer) return new Uint8Array(body);
   throw new TypeError('the direct transport takes no streams');

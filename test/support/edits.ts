@@ -1,7 +1,7 @@
 import type { MemberView } from '../../functions/ports.ts';
 import { markRefutedParameters } from '../../functions/state/edited-parameter.ts';
 import type { Observation } from '../../functions/state/observation.ts';
-import { rememberEndpoints } from '../../functions/state/reported-endpoints.ts';
+import { updateReportedEndpoints } from '../../functions/state/reported-endpoints.ts';
 import { east, memberView, west } from './sessions.ts';
 import { type Facts, observation } from './standing.ts';
 
@@ -10,7 +10,7 @@ export const foreign = 'cache.stranger.example';
 const usual = { [east]: memberView(east, 'PRIMARY'), [west]: memberView(west, 'SECONDARY') };
 
 /** ElastiCache's response when everything is healthy. */
-export const reported = rememberEndpoints([], new Map(Object.entries(usual)));
+export const reported = updateReportedEndpoints([], new Map(Object.entries(usual)));
 
 /**
  * An observation after `Reconcile` has evaluated it. `described` overrides members, and undefined means that a member

@@ -82,7 +82,7 @@ export const assessmentOf = (
 /** A `Reconcile` pass that has observed nothing other than its evidence. */
 export const nothingBeside: ExtraObservations = {
   isAlone: false,
-  isPreferredUnreachable: false,
+  isPreferredStandbyUnreachable: false,
   isAuthRejected: false,
   unread: undefined,
   unpublished: undefined,

@@ -10,7 +10,7 @@ export const passOver = (look: Observation, parts: Partial<AppliedPass> = {}): A
   intentOwner: 'unknown',
   memory: undefined,
   stored: undefined,
-  isClaimed: false,
+  isLocked: false,
   readiness: { isTtlTooLong: false, obstacles: [], checkedAt: undefined },
   inabilities: [],
   copies: { differ: false },

@@ -1,4 +1,4 @@
-import type { RegionReading } from '../../cli/status/read-region.ts';
+import type { RegionStatus } from '../../cli/status/read-region.ts';
 import config from '../../failover.config.ts';
 import type { Incident, ProbeMemory } from '../../functions/contract/journal.ts';
 import type { CallResult } from '../../functions/ports.ts';
@@ -10,7 +10,7 @@ export const answered = <T>(value: T): CallResult<T> => ({ outcome: 'answered', 
 export const dark: CallResult<never> = { outcome: 'dark', detail: 'no answer' };
 
 /** Both Regions are healthy: the primary writes its heartbeat, and the other Region sees it arrive. */
-export const reportOf = (region: string, probe: Partial<ProbeMemory> = {}): RegionReading => ({
+export const reportOf = (region: string, probe: Partial<ProbeMemory> = {}): RegionStatus => ({
   region,
   group: answered({
     status: 'available',
@@ -73,7 +73,7 @@ export const recordOf = (region: string) => ({
 });
 
 /** After the last resort, ElastiCache no longer finds the Global Datastore from here. */
-export const separated: RegionReading = {
+export const separated: RegionStatus = {
   ...reportOf(west, { role: 'PRIMARY' }),
   group: { outcome: 'refused', detail: 'GlobalReplicationGroupNotFoundFault' },
   published: answered({ ...recordOf(west), separated: true }),

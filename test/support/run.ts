@@ -1,6 +1,6 @@
 import { Approval } from '../../functions/contract/approval.ts';
 import type { Run } from '../../functions/contract/execution.ts';
-import type { Claim, Incident, Intent } from '../../functions/contract/journal.ts';
+import type { DatastoreLock, Incident, Intent } from '../../functions/contract/journal.ts';
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { RunState } from '../../functions/contract/run-state.ts';
 import { canonicalJson } from '../../functions/state/published-parameter.ts';
@@ -24,7 +24,7 @@ export const aRun = (parts: Partial<Run> = {}): Run => ({
   ...parts,
 });
 
-export const claimBy = (owner: string, parts: Partial<Claim> = {}): Claim => ({
+export const claimBy = (owner: string, parts: Partial<DatastoreLock> = {}): DatastoreLock => ({
   owner,
   since: instant(now),
   yielding: false,
@@ -70,7 +70,7 @@ export const turnSwitch =
     ports.parameters.set(settings.region, switchParameter, word);
 
 export const claimedBy =
-  (owner: string, parts: Partial<Claim> = {}): Change =>
+  (owner: string, parts: Partial<DatastoreLock> = {}): Change =>
   ({ ports }) =>
     setIncident(ports.journal.incidents, { claim: claimBy(owner, parts) });
 

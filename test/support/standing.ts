@@ -4,7 +4,7 @@ import { assessObservation } from '../../functions/health/assess-observation.ts'
 import type { CallResult, GroupView } from '../../functions/ports.ts';
 import type { PlanInput, ReconcileAction } from '../../functions/reconcile/action.ts';
 import { planReconcile } from '../../functions/reconcile/plan.ts';
-import { highestEpoch } from '../../functions/shared/epoch.ts';
+import { findHighestEpoch } from '../../functions/shared/epoch.ts';
 import type { Observation } from '../../functions/state/observation.ts';
 import { answered, failed, primaryLost, recordOf, shardLook, touchAnswer } from './readings.ts';
 import { east, groupView, instant, memberView, now, west } from './sessions.ts';
@@ -32,7 +32,7 @@ const journaled = (here: string, published: readonly Published[]) => {
   const own = published.flatMap((record) =>
     typeof record === 'object' && record.primaryRegion === here && !record.byHand ? [record.epoch] : [],
   );
-  const epoch = highestEpoch(own);
+  const epoch = findHighestEpoch(own);
   return epoch && { epoch };
 };
 

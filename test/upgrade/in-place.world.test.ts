@@ -9,7 +9,7 @@ import { type Assembly, readAssembly } from '../../sandbox/cloudformation.ts';
 import { withPublishedClient } from '../../sandbox/drill/restore/published.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
-import { watchCachesFirst } from '../../sandbox/world/first-checks.ts';
+import { runFirstCacheWatch } from '../../sandbox/world/first-checks.ts';
 import { getCloudAssembly, type World } from '../../sandbox/world.ts';
 import { runGdf } from '../cli/run-gdf.ts';
 import { eventually } from '../support/eventually.ts';
@@ -44,7 +44,7 @@ withRelease.each([
     world = await settledWorld({ config, assembly: released, maxWorkers: 30 });
     const services = { ...world.services, lambda: world.lambda };
     const stacks = LiveStack.allOf(readAssembly(released), { stacks: world.stacks, services });
-    await watchCachesFirst(world);
+    await runFirstCacheWatch(world);
     await withPublishedClient(world, { cache, region: east }, (client) => client.set('item', 'backed up'));
     await makeFirstBackups(world);
     await world.invoke(west, 'Restart');

@@ -4,16 +4,16 @@ import type { Config } from '../../functions/contract/config.ts';
 import { prepareRehearsal } from '../../sandbox/application/rehearsal.ts';
 import { loadSimulatedConfig } from '../../sandbox/commands/simulated-config.ts';
 import { DrillApplication } from '../../sandbox/drill/application/drill-application.ts';
-import { summariseApplication } from '../../sandbox/drill/application/observed.ts';
+import { summariseApplication } from '../../sandbox/drill/application/observation.ts';
 import { runDrillChecks } from '../../sandbox/drill/checks.ts';
 import { type Clients, startClients } from '../../sandbox/drill/clients/start-clients.ts';
-import { descendants, isAlive } from '../../sandbox/drill/machine.ts';
-import { observe } from '../../sandbox/drill/observe.ts';
+import { isAlive, listDescendantProcesses } from '../../sandbox/drill/machine.ts';
+import { collectDrillObservation } from '../../sandbox/drill/observe.ts';
 import { awaitApplication, awaitRestoreRollout } from '../../sandbox/drill/restore/application.ts';
-import { fill } from '../../sandbox/drill/restore/dataset.ts';
+import { fillCache } from '../../sandbox/drill/restore/dataset.ts';
 import { withPublishedClient } from '../../sandbox/drill/restore/published.ts';
-import { loseAndRestore } from '../../sandbox/drill/restore/run.ts';
-import { selectDrillScene } from '../../sandbox/drill/scene.ts';
+import { failRegionAndRestore } from '../../sandbox/drill/restore/run.ts';
+import { selectDrillScenario } from '../../sandbox/drill/select-scenario.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
 import { runFirstChecks } from '../../sandbox/world/first-checks.ts';
 import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
@@ -34,7 +34,7 @@ const served = <T>(caches: Readonly<Record<string, T>> = {}) =>
   );
 const demo = await loadSimulatedConfig({ tls: true, clusterMode: true });
 const config: Config = { ...demo, datastores: served(demo.datastores), backups: served(demo.backups) };
-const scene = selectDrillScene(config);
+const scene = selectDrillScenario(config);
 
 let world: World;
 let clients: Clients;
@@ -67,11 +67,11 @@ test('after a restore, the application resumes writing and has only lost what it
     application: catalogApplication,
   };
   await awaitApplication(stage);
-  await withPublishedClient(world, { cache: 'catalog', region: east }, (client) => fill(client, data));
+  await withPublishedClient(world, { cache: 'catalog', region: east }, (client) => fillCache(client, data));
   const backedUpAt = Date.now();
   await makeFirstBackups(world);
   // Both runs mostly wait, so they run concurrently.
-  const [played] = await Promise.all([loseAndRestore(stage), failOver(world)]);
+  const [played] = await Promise.all([failRegionAndRestore(stage), failOver(world)]);
   const { checks, application: figures } = await awaitRestoreRollout(stage, { played, backedUpAt });
   expect(checks.filter(({ passed }) => !passed)).toEqual([]);
   expect(figures).toContainEqual(expect.objectContaining({ region: west, restarts: 1, outageMs: expect.any(Number) }));
@@ -98,7 +98,7 @@ test('after a failover, the application resumes writing, and the drill counts th
   await Promise.all([clients.stop(), application.stop()]);
 
   const { all, defaultClient: byDefault } = clients;
-  const observation = await observe(world, scene, {
+  const observation = await collectDrillObservation(world, scene, {
     clients: all,
     defaultClient: byDefault,
     clientsStoppedAt: Date.now(),
@@ -119,14 +119,14 @@ const rehearse = (run: string, ending: (() => Promise<void>)[]) =>
   prepareRehearsal(config, { run, env: ['CACHE=cluster-id'], isDemo: false, json: true }).start(world, ending);
 
 test("the user's server responds at each Region's address with its variables, and stops with the sandbox", async () => {
-  const others = descendants().map(({ pid }) => pid);
+  const others = listDescendantProcesses().map(({ pid }) => pid);
   const ending: (() => Promise<void>)[] = [];
   const server =
     "const { env } = process; http.createServer((_, answer) => answer.end(env.CACHE)).listen(env.PORT, '127.0.0.1')";
   const addresses = await rehearse(`"${process.execPath}" -e "${server}"; true`, ending);
   for (const region of [east, west])
     await eventually(async () => expect(await (await fetch(addresses?.[region] ?? '')).text()).toBe('sessions-usw2'));
-  const started = descendants().flatMap(({ pid }) => (others.includes(pid) ? [] : pid));
+  const started = listDescendantProcesses().flatMap(({ pid }) => (others.includes(pid) ? [] : pid));
   for (const end of ending.reverse()) await end();
   expect(started.length).toBeGreaterThanOrEqual(4);
   await eventually(() => !started.some(isAlive));

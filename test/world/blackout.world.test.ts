@@ -2,17 +2,17 @@ import { CloudWatchClient, SetAlarmStateCommand } from '@aws-sdk/client-cloudwat
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Redis } from 'ioredis';
 import config from '../../failover.config.ts';
-import { runFromJournal } from '../../report/find-run.ts';
+import { toRunRecordFromJournal } from '../../report/find-run.ts';
 import { buildReport } from '../../report/main.ts';
 import { readHistory } from '../../report/read-history.ts';
 import { runDrillChecks } from '../../sandbox/drill/checks.ts';
 import type { SessionClient } from '../../sandbox/drill/clients/session-client.ts';
 import { type Clients, startClients } from '../../sandbox/drill/clients/start-clients.ts';
 import { findDrillMilestones } from '../../sandbox/drill/milestones.ts';
-import { observe, oldPrimaryLink } from '../../sandbox/drill/observe.ts';
-import { buildDrillObservations } from '../../sandbox/drill/observed.ts';
+import { collectDrillObservation, getOldPrimaryLinkStatus } from '../../sandbox/drill/observe.ts';
 import { readRun } from '../../sandbox/drill/read-run.ts';
-import { selectDrillScene } from '../../sandbox/drill/scene.ts';
+import { buildDrillObservations } from '../../sandbox/drill/report-observations.ts';
+import { selectDrillScenario } from '../../sandbox/drill/select-scenario.ts';
 import type { World } from '../../sandbox/world.ts';
 import { type Follower, followKeyIn } from '../clients/multi-db/in-world.ts';
 import { Programs } from '../clients/programs.ts';
@@ -23,7 +23,7 @@ import { east, failOver, look, published, reconcile, settledWorld, stop, watch, 
  * A Region outage on real servers. The programs in docs/clients.md and the drill's clients write continuously, and the
  * drill's checks evaluate the result. The sandbox clock is advanced, because a real-time drill takes two minutes.
  */
-const scene = selectDrillScene(config);
+const scene = selectDrillScenario(config);
 let world: World;
 let clients: Clients;
 let programs: Programs;
@@ -119,7 +119,9 @@ test('when the old Region recovers, it replicates from the new primary, no later
   await waitingPass;
   await world.drained();
   await reconcile(world, east);
-  await eventually(async () => milestones().demoted !== undefined && (await oldPrimaryLink(world, scene)) === 'up');
+  await eventually(
+    async () => milestones().demoted !== undefined && (await getOldPrimaryLinkStatus(world, scene)) === 'up',
+  );
   await eventually(async () => {
     await reconcile(world, west);
     return milestones().rejoinNotified !== undefined;
@@ -136,7 +138,7 @@ test('when the old Region recovers, it replicates from the new primary, no later
   await clients.stop();
   const { all, defaultClient: byDefault } = clients;
   const verdicts = runDrillChecks(
-    await observe(world, scene, { clients: all, defaultClient: byDefault, clientsStoppedAt }),
+    await collectDrillObservation(world, scene, { clients: all, defaultClient: byDefault, clientsStoppedAt }),
   );
   const broken = verdicts.flatMap(({ check, held, violations }) => (held ? [] : [{ check, violations }]));
   expect(broken.filter(({ check }) => !inapplicableChecks.includes(check))).toEqual([]);
@@ -144,7 +146,7 @@ test('when the old Region recovers, it replicates from the new primary, no later
 
 test('the report is read through the SDK, or from the journal once Step Functions no longer has the run', async () => {
   const { all, defaultClient: byDefault } = clients;
-  const observation = await observe(world, scene, {
+  const observation = await collectDrillObservation(world, scene, {
     clients: all,
     defaultClient: byDefault,
     clientsStoppedAt: world.clock.now(),
@@ -179,7 +181,7 @@ test('the report is read through the SDK, or from the journal once Step Function
     regions: scene.members,
   });
   const kept = runs.find(({ run }) => run === source.run.name);
-  expect(kept && buildReport({ ...source, run: runFromJournal(kept) }).json).toMatchObject({
+  expect(kept && buildReport({ ...source, run: toRunRecordFromJournal(kept) }).json).toMatchObject({
     verdict: { headline },
     decision: json.decision,
   });

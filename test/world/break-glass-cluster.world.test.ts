@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect } from '@jest/globals';
 import { type Cluster, startCluster } from '../../bench/production/cluster.ts';
 import { functionCredentials } from '../../bench/production/servers.ts';
 import { loadSimulatedConfig } from '../../sandbox/commands/simulated-config.ts';
-import { plannedDatastores } from '../../sandbox/world/datastores.ts';
+import { listPlannedDatastores } from '../../sandbox/world/datastores.ts';
 import { noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { published, watch, west } from '../support/world.ts';
 import { blockOf, type Shell, shellAt, withTools } from './break-glass-page.ts';
@@ -13,7 +13,7 @@ let world: World;
 let shell: Shell;
 beforeAll(async () => {
   const config = { ...(await loadSimulatedConfig({ tls: true })), backups: {} };
-  const members = plannedDatastores(config).flatMap(({ primary, secondaries }) => [primary, ...secondaries]);
+  const members = listPlannedDatastores(config).flatMap(({ primary, secondaries }) => [primary, ...secondaries]);
   cluster = await startCluster(members, 1);
   world = await startWorld({ config, redis: cluster.redis, delays: noWorldDelays, schedules: 'never' });
   shell = await shellAt(world, { ip: cluster.nodesIn(west)[0]?.ip ?? '', ca: cluster.ca });

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect } from '@jest/globals';
-import { cutoverEpoch } from '../../functions/shared/epoch.ts';
+import { getCutoverEpoch } from '../../functions/shared/epoch.ts';
 import type { World } from '../../sandbox/world.ts';
 import { east, look, published, reconcile, refIn, run, settledWorld, stop, watch, west } from '../support/world.ts';
 import { blockOf, type Shell, shellAt, withTools } from './break-glass-page.ts';
@@ -72,7 +72,7 @@ withTools(
     const seen = watch(world);
     const flags = `failover-flags-${world.account}-${west}`;
     const block = blockOf('Break glass', { announce: 'yes', plain: 'yes', flags });
-    const counterNow = () => cutoverEpoch(undefined, { region: west, unread: [], at: Date.now() }).counter;
+    const counterNow = () => getCutoverEpoch(undefined, { region: west, unread: [], at: Date.now() }).counter;
     const before = counterNow();
     expect(await shell.paste(block)).toMatch(/^Test writes: OK$.*^Published/ms);
     expect(seen.promotions()).toEqual([west]);

@@ -10,7 +10,7 @@ import { buildRunRecord } from '../../sandbox/checkers/run-record.ts';
 import { checkAll, describeViolation } from '../../sandbox/checkers.ts';
 import { actions } from '../../sandbox/commands/actions.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
-import { runFirstChecks, watchCachesFirst } from '../../sandbox/world/first-checks.ts';
+import { runFirstCacheWatch, runFirstChecks } from '../../sandbox/world/first-checks.ts';
 import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { east, look, run, west } from '../support/world.ts';
 
@@ -34,7 +34,7 @@ beforeAll(async () => {
     schedules: 'never',
   });
   await runFirstChecks(world);
-  await watchCachesFirst(world);
+  await runFirstCacheWatch(world);
 });
 afterEach(() => {
   for (const client of clients.splice(0)) client.disconnect();

@@ -5,7 +5,7 @@ import { names } from '../../functions/contract/names.ts';
 import { type ConfigFlags, loadSimulatedConfig } from '../../sandbox/commands/simulated-config.ts';
 import { withPublishedClient } from '../../sandbox/drill/restore/published.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
-import { watchCachesFirst } from '../../sandbox/world/first-checks.ts';
+import { runFirstCacheWatch } from '../../sandbox/world/first-checks.ts';
 import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
@@ -35,7 +35,7 @@ let world: World;
 beforeAll(async () => {
   const assembly = await getCloudAssembly(config);
   world = await startWorld({ config, assembly, delays: noWorldDelays, schedules: 'never', maxWorkers: 30 });
-  await watchCachesFirst(world);
+  await runFirstCacheWatch(world);
   for (const cache of Object.keys(kinds))
     await withPublishedClient(world, { cache, region: east }, (client) =>
       Promise.all(jobs.map((key) => client.set(key, key))),

@@ -3,7 +3,7 @@ import demo from '../../failover.config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { hourMs } from '../../functions/shared/time.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
-import { watchCachesFirst } from '../../sandbox/world/first-checks.ts';
+import { runFirstCacheWatch } from '../../sandbox/world/first-checks.ts';
 import { getCloudAssembly, startWorld, type World } from '../../sandbox/world.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
@@ -21,7 +21,7 @@ const regionsThatStartedBackup = () =>
 
 test('the first backup does not wait for a scheduled one, and the schedules fire one period later', async () => {
   world = await startWorld({ config, assembly: await getCloudAssembly(config), makesFirstBackups: true });
-  await watchCachesFirst(world);
+  await runFirstCacheWatch(world);
   await makeFirstBackups(world);
   expect(regionsThatStartedBackup()).toEqual([]);
 

@@ -5,9 +5,9 @@ import { checkers } from '../../sandbox/checkers.ts';
 import { loadSimulatedConfig } from '../../sandbox/commands/simulated-config.ts';
 import { DrillApplication } from '../../sandbox/drill/application/drill-application.ts';
 import { awaitApplication, awaitRestoreRollout } from '../../sandbox/drill/restore/application.ts';
-import { fill } from '../../sandbox/drill/restore/dataset.ts';
+import { fillCache } from '../../sandbox/drill/restore/dataset.ts';
 import { withPublishedClient } from '../../sandbox/drill/restore/published.ts';
-import { loseAndRestore } from '../../sandbox/drill/restore/run.ts';
+import { failRegionAndRestore } from '../../sandbox/drill/restore/run.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
 import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 import { pageOf } from '../docs/markdown.ts';
@@ -46,11 +46,11 @@ test('both kinds are restored with the right values and TTLs, and an unmodified 
   }));
   await Promise.all(scenes.map(awaitApplication));
   for (const { cache } of scenes)
-    await withPublishedClient(world, { cache, region: east }, (client) => fill(client, data));
+    await withPublishedClient(world, { cache, region: east }, (client) => fillCache(client, data));
   const backedUpAt = Date.now();
   await makeFirstBackups(world);
   const results = await Promise.all(
-    scenes.map(async (scene) => awaitRestoreRollout(scene, { played: await loseAndRestore(scene), backedUpAt })),
+    scenes.map(async (scene) => awaitRestoreRollout(scene, { played: await failRegionAndRestore(scene), backedUpAt })),
   );
   expect(results.flatMap(({ checks }) => checks.filter(({ passed }) => !passed))).toEqual([]);
   const restored = { right: 90, application: [{ region: west, restarts: 1 }] };

@@ -5,10 +5,10 @@ import { defineConfig } from '../../functions/contract/define-config.ts';
 import { names } from '../../functions/contract/names.ts';
 import { actions } from '../../sandbox/commands/actions.ts';
 import type { Client } from '../../sandbox/drill/clients/redis-client.ts';
-import { compare, fill } from '../../sandbox/drill/restore/dataset.ts';
+import { compareWithDataset, fillCache } from '../../sandbox/drill/restore/dataset.ts';
 import { withPublishedClient } from '../../sandbox/drill/restore/published.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
-import { watchCachesFirst } from '../../sandbox/world/first-checks.ts';
+import { runFirstCacheWatch } from '../../sandbox/world/first-checks.ts';
 import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../../sandbox/world.ts';
 
 /** Two clusters for one cache in a Region, on real servers with TLS and a user group. */
@@ -29,7 +29,7 @@ beforeAll(async () => {
     delays: noWorldDelays,
     schedules: 'never',
   });
-  await watchCachesFirst(world);
+  await runFirstCacheWatch(world);
 });
 afterAll(() => world.stop());
 
@@ -45,14 +45,14 @@ const restore = async (request: object) => {
 test('a rollback alongside the active cluster, and back again, preserves the values and TTLs', async () => {
   // A tenth of these keys have already expired.
   const data = { keys: 200, createdAt: Date.now() - 60_000 };
-  await asClient((client) => fill(client, data));
+  await asClient((client) => fillCache(client, data));
   await makeFirstBackups(world);
   const { backup } = await restore({ dryRun: true });
   const endsAt = Date.now() + 600_000;
   await asClient((client) => client.multi().del('item:0').set('item:6', 'damaged', 'PXAT', endsAt).exec());
   const seen = () =>
     asClient(async (client) => ({
-      ...(await compare(client, data, Date.now)),
+      ...(await compareWithDataset(client, data, Date.now)),
       damaged: [await client.get('item:6'), await client.call('PEXPIRETIME', 'item:6')],
     }));
   const live = { expected: 180, right: 178, undead: 0, damaged: ['damaged', endsAt] };

@@ -2,7 +2,7 @@ import { rootCertificates } from 'node:tls';
 import type { ProxyPlan } from '../../../cli/proxy/plan.ts';
 import { redisKeys } from '../../../functions/contract/names.ts';
 import { startDns } from '../../../sandbox/dns.ts';
-import { haproxyVersion, type RunningProxy, startProxy } from '../../../sandbox/proxy.ts';
+import { getHaproxyVersion, type RunningProxy, startProxy } from '../../../sandbox/proxy.ts';
 import { freePort } from '../../../sandbox/world/datastores.ts';
 import { Cleanup } from '../../../sandbox/world/options.ts';
 import { adminCredentials, type Server, Servers } from '../../production/servers.ts';
@@ -58,6 +58,6 @@ const startPair = async (cleanup: Cleanup): Promise<Pair> => {
     return started;
   };
   const proxy = await startAnother();
-  const version = `HAProxy ${haproxyVersion()}`;
+  const version = `HAProxy ${getHaproxyVersion()}`;
   return { east, west, proxy, startAnother, caFile: servers.certificate.caFile, version, cleanup };
 };

@@ -1,4 +1,4 @@
-import { haproxyVersion } from '../../../sandbox/proxy.ts';
+import { getHaproxyVersion } from '../../../sandbox/proxy.ts';
 import { seededRandom } from '../../../sandbox/world/options.ts';
 import { printTable } from '../../table.ts';
 import { writesKey } from './client.ts';
@@ -45,7 +45,7 @@ export const soak = (settings: Soak): Promise<boolean> =>
 
 /** docs/proxy.md states that HAProxy before 3.2 cannot close a connection during its handshake. */
 const isDocumentedLimit = ({ rule }: Violation): boolean =>
-  rule === 'stuck' && haproxyVersion().localeCompare('3.2', 'en', { numeric: true }) < 0;
+  rule === 'stuck' && getHaproxyVersion().localeCompare('3.2', 'en', { numeric: true }) < 0;
 
 const formatConclusion = ({ violations }: ProxyVerdict): string => {
   if (violations.length === 0) return 'The proxy did not violate any rules.';
@@ -133,7 +133,7 @@ const printSummary = (settings: Soak, { history, verdict }: { history: History; 
     ...(settings.staleReads && { 'outages without a timely read': broken('no-read') }),
   };
   printTable(
-    `Seed ${settings.seed} for ${settings.minutes} min, HAProxy ${haproxyVersion()}, ${settings.staleReads ? 'with' : 'without'} PROXY_STALE_READS`,
+    `Seed ${settings.seed} for ${settings.minutes} min, HAProxy ${getHaproxyVersion()}, ${settings.staleReads ? 'with' : 'without'} PROXY_STALE_READS`,
     Object.entries(counts).map(([what, count]) => ({ 'through the proxy': what, count })),
     [
       `No proxy can save a write that was not yet replicated, or that a replaced master accepts before the change is detectable.\nThe judge allows ${formatSecondsFromMs(limitsMs.check)} after the key changes, and ${formatSecondsFromMs(limitsMs.address)} after the last stale DNS response.`,

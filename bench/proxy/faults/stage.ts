@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { createSecureContext } from 'node:tls';
-import { proxyFiles } from '../../../cli/proxy/proxy-files.ts';
+import { generateProxyFiles } from '../../../cli/proxy/proxy-files.ts';
 import { redisKeys } from '../../../functions/contract/names.ts';
 import { formatEpoch } from '../../../functions/shared/epoch.ts';
 import { startDns } from '../../../sandbox/dns.ts';
@@ -40,7 +40,13 @@ export const withFaultStage = async <Result>(
     cleanup.add(dns.close);
     const { ca, caFile } = servers.certificate;
     const members = regions.map((region) => ({ region, host: hostOf(region), port: nodes[0].port }));
-    const files = proxyFiles({ datastore: 'sessions', members, tls: true, ca, nameserver: `${dns.host}:${dns.port}` });
+    const files = generateProxyFiles({
+      datastore: 'sessions',
+      members,
+      tls: true,
+      ca,
+      nameserver: `${dns.host}:${dns.port}`,
+    });
     const env = {
       ...proxyCredentials,
       PROXY_EPOCH_FILE: path.join(path.dirname(caFile), 'epoch'),

@@ -32,7 +32,7 @@ exec "$@"
 export const runIsolated = async (command: readonly string[]): Promise<string | undefined> => {
   const cwd = mkdtempSync(path.join(tmpdir(), 'gdf-'));
   const watchdog = startWatchdog(cwd);
-  const stopListening = onSignals(watchdog.strike);
+  const stopListening = onSignals(watchdog.killProcesses);
   const child = spawn('unshare', [...namespaces, 'sh', '-ec', setUp, 'sh', ...command], {
     cwd,
     // A regular user's PATH may not include nft and ip.

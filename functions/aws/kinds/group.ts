@@ -16,7 +16,7 @@ import type { ClusterView } from '../../backup-ports.ts';
 import type { ClusterSettings, Engine, LogDelivery } from '../../contract/manifest.ts';
 import type { CreateClusterRequest } from '../../contract/restore.ts';
 import type { MemberView } from '../../ports.ts';
-import { allItems } from '../paginate.ts';
+import { readAllItems } from '../paginate.ts';
 import { requireField } from '../responses.ts';
 import { buildClusterDescription, parseClusterDescription } from './description.ts';
 
@@ -26,7 +26,7 @@ export const readGroup = async (client: ElastiCacheClient, id: string): Promise<
   toClusterView(await describeGroup(client, id));
 
 export const readGroupMember = async (client: ElastiCacheClient, id: string): Promise<MemberView> =>
-  memberView(await describeGroup(client, id));
+  toMemberView(await describeGroup(client, id));
 
 /** A replication group's engine version is only reported on its nodes. */
 export const readGroupEngine = async (client: ElastiCacheClient, id: string): Promise<Engine> => {
@@ -53,7 +53,7 @@ export const describeGroup = async (
   client: ElastiCacheClient,
   ReplicationGroupId: string,
 ): Promise<ReplicationGroup> => {
-  const groups = await allItems('ReplicationGroups', (Marker) =>
+  const groups = await readAllItems('ReplicationGroups', (Marker) =>
     client.send(new DescribeReplicationGroupsCommand({ ReplicationGroupId, Marker })),
   );
   return requireField(
@@ -62,8 +62,8 @@ export const describeGroup = async (
   );
 };
 
-const memberView = (group: ReplicationGroup): MemberView => {
-  const { ConfigurationEndpoint, NodeGroups, GlobalReplicationGroupInfo: global } = group;
+const toMemberView = (group: ReplicationGroup): MemberView => {
+  const { ConfigurationEndpoint, NodeGroups, GlobalReplicationGroupInfo: globalInfo } = group;
   const allShards = requireField(NodeGroups, 'shards');
   // While a cluster is scaling, it lists shards that do not own slots yet, or no longer do. No keys map to those
   // shards.
@@ -73,8 +73,8 @@ const memberView = (group: ReplicationGroup): MemberView => {
 
   return {
     status: requireField(group.Status, 'a status'),
-    ...(global?.GlobalReplicationGroupMemberRole && { role: global.GlobalReplicationGroupMemberRole }),
-    ...(global?.GlobalReplicationGroupId && { globalReplicationGroupId: global.GlobalReplicationGroupId }),
+    ...(globalInfo?.GlobalReplicationGroupMemberRole && { role: globalInfo.GlobalReplicationGroupMemberRole }),
+    ...(globalInfo?.GlobalReplicationGroupId && { globalReplicationGroupId: globalInfo.GlobalReplicationGroupId }),
     cluster: group.ClusterEnabled ?? ConfigurationEndpoint !== undefined,
     ...(singleShard?.PrimaryEndpoint?.Address && { primary: singleShard.PrimaryEndpoint.Address }),
     ...(singleShard?.ReaderEndpoint?.Address && { reader: singleShard.ReaderEndpoint.Address }),
@@ -119,15 +119,15 @@ const toClusterView = (group: ReplicationGroup): ClusterView => {
   };
 };
 
-export const toLogSettings = (configured: readonly LogDeliveryConfiguration[] = []): ClusterSettings => {
-  const logs = configured.flatMap(toLogDelivery);
+export const toLogSettings = (configurations: readonly LogDeliveryConfiguration[] = []): ClusterSettings => {
+  const logs = configurations.flatMap(toLogDelivery);
   return logs.length > 0 ? { deliversLogs: true, logs } : {};
 };
 
 /** Omits a log delivery that is being disabled. */
 const toLogDelivery = (log: LogDeliveryConfiguration): LogDelivery[] => {
-  const { LogType: type, LogFormat: format = 'json', DestinationType: service, DestinationDetails: to } = log;
-  const destination = to?.CloudWatchLogsDetails?.LogGroup ?? to?.KinesisFirehoseDetails?.DeliveryStream;
+  const { LogType: type, LogFormat: format = 'json', DestinationType: service, DestinationDetails: details } = log;
+  const destination = details?.CloudWatchLogsDetails?.LogGroup ?? details?.KinesisFirehoseDetails?.DeliveryStream;
   return type && service && destination && log.Status !== 'disabling' ? [{ type, format, service, destination }] : [];
 };
 
@@ -144,8 +144,8 @@ const toLogRequest = ({ type, format, service, destination }: LogDelivery) =>
   }) as LogDeliveryConfigurationRequest;
 
 /** The SDK would send an empty list, which IAM may treat as a tagging request. */
-export const toRequestTags = ({ kept }: CreateClusterRequest): Tag[] | undefined => {
-  const tags = Object.entries({ ...kept?.tags }).map(([Key, Value]) => ({ Key, Value }));
+export const toRequestTags = ({ kept: retainedSettings }: CreateClusterRequest): Tag[] | undefined => {
+  const tags = Object.entries({ ...retainedSettings?.tags }).map(([Key, Value]) => ({ Key, Value }));
   return tags.length > 0 ? tags : undefined;
 };
 

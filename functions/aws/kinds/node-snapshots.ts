@@ -16,7 +16,7 @@ import { isStandaloneNode } from './node.ts';
  * Snapshots of replication groups and standalone nodes.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateSnapshot.html
  */
-export const nodeSnapshots = (client: ElastiCacheClient, mayBeStandalone: (id: string) => boolean): Snapshots => {
+export const createNodeSnapshots = (client: ElastiCacheClient, mayBeStandalone: (id: string) => boolean): Snapshots => {
   /**
    * In cluster mode, a snapshot covers the whole cluster. Otherwise it is taken from one node. A replica is under less
    * load, but only the primary is guaranteed to have the latest writes.
@@ -33,8 +33,8 @@ export const nodeSnapshots = (client: ElastiCacheClient, mayBeStandalone: (id: s
   return {
     read: async (SnapshotName) => {
       const command = new DescribeSnapshotsCommand({ SnapshotName, ShowNodeGroupConfig: true });
-      const [found] = (await ignoreError('SnapshotNotFoundFault', client.send(command)))?.Snapshots ?? [];
-      return found && toSnapshotView(found);
+      const [snapshot] = (await ignoreError('SnapshotNotFoundFault', client.send(command)))?.Snapshots ?? [];
+      return snapshot && toSnapshotView(snapshot);
     },
 
     take: async (SnapshotName, replicationGroupId, role = 'replica') => {

@@ -13,7 +13,7 @@ import { readGroup, readGroupEngine, readGroupMember, toEngine, toLogSettings } 
  */
 
 export const readNode = async (client: ElastiCacheClient, id: string): Promise<ClusterView> => {
-  const node = await describe(client, id);
+  const node = await describeNode(client, id);
   if (!node) return readGroup(client, id);
   const { CacheNodeType, SnapshotRetentionLimit, SnapshotWindow, NetworkType = 'ipv4' } = node;
   return {
@@ -35,7 +35,7 @@ export const readNode = async (client: ElastiCacheClient, id: string): Promise<C
  * previous cluster's endpoint.
  */
 export const readNodeMember = async (client: ElastiCacheClient, id: string): Promise<MemberView> => {
-  const node = await describe(client, id);
+  const node = await describeNode(client, id);
   if (!node) return readGroupMember(client, id);
   const { Address, Port } = { ...node.CacheNodes?.[0]?.Endpoint };
   const status = toGroupStatus(node);
@@ -51,26 +51,26 @@ export const readNodeMember = async (client: ElastiCacheClient, id: string): Pro
 };
 
 export const readNodeEngine = async (client: ElastiCacheClient, id: string): Promise<Engine> => {
-  const node = await describe(client, id);
+  const node = await describeNode(client, id);
   return node ? toEngine(node) : readGroupEngine(client, id);
 };
 
 export const isStandaloneNode = async (client: ElastiCacheClient, id: string): Promise<boolean> =>
-  (await describe(client, id)) !== undefined;
+  (await describeNode(client, id)) !== undefined;
 
 /**
  * Undefined if the ID refers to a replication group. A group created by a restore takes precedence, because Terraform
  * may recreate the deleted node with no data.
  */
-const describe = async (client: ElastiCacheClient, CacheClusterId: string): Promise<CacheCluster | undefined> => {
+const describeNode = async (client: ElastiCacheClient, CacheClusterId: string): Promise<CacheCluster | undefined> => {
   const command = new DescribeCacheClustersCommand({ CacheClusterId, ShowCacheNodeInfo: true });
   const node = client.send(command).then(({ CacheClusters }) => requireField(CacheClusters?.[0], 'the node'));
   if (CacheClusterId.length > maxIdLength) return node;
-  const [standalone, group] = await Promise.all([
+  const [standaloneNode, group] = await Promise.all([
     ignoreError('CacheClusterNotFoundFault', node),
     ignoreError('ReplicationGroupNotFoundFault', readGroup(client, CacheClusterId)),
   ]);
-  return group?.backup === undefined ? standalone : undefined;
+  return group?.backup === undefined ? standaloneNode : undefined;
 };
 
 /** Replication groups have no `deleted` status: they stay `deleting` until they are gone. */

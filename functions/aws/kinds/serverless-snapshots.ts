@@ -10,14 +10,14 @@ import type { Snapshots, SnapshotView } from '../../backup-ports.ts';
 import { ignoreError, requireField } from '../responses.ts';
 import { normalizeServerlessStatus } from './serverless.ts';
 
-const notFound = 'ServerlessCacheSnapshotNotFoundFault';
+const notFoundError = 'ServerlessCacheSnapshotNotFoundFault';
 
 /** https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateServerlessCacheSnapshot.html */
-export const serverlessSnapshots = (client: ElastiCacheClient): Snapshots => ({
+export const createServerlessSnapshots = (client: ElastiCacheClient): Snapshots => ({
   read: async (ServerlessCacheSnapshotName) => {
     const command = new DescribeServerlessCacheSnapshotsCommand({ ServerlessCacheSnapshotName });
-    const [found] = (await ignoreError(notFound, client.send(command)))?.ServerlessCacheSnapshots ?? [];
-    return found && toSnapshotView(found);
+    const [snapshot] = (await ignoreError(notFoundError, client.send(command)))?.ServerlessCacheSnapshots ?? [];
+    return snapshot && toSnapshotView(snapshot);
   },
 
   take: async (ServerlessCacheSnapshotName, ServerlessCacheName) => {
@@ -29,7 +29,10 @@ export const serverlessSnapshots = (client: ElastiCacheClient): Snapshots => ({
   },
 
   remove: async (ServerlessCacheSnapshotName) => {
-    await ignoreError(notFound, client.send(new DeleteServerlessCacheSnapshotCommand({ ServerlessCacheSnapshotName })));
+    await ignoreError(
+      notFoundError,
+      client.send(new DeleteServerlessCacheSnapshotCommand({ ServerlessCacheSnapshotName })),
+    );
   },
 });
 
@@ -44,5 +47,5 @@ const toSnapshotView = ({
   engineVersion: requireField(snapshot.ServerlessCacheConfiguration?.MajorEngineVersion, 'an engine version'),
   ...(/^\d{1,15}$/.test(BytesUsedForCache ?? '') && { storedBytes: Number(BytesUsedForCache) }),
   shards: [{ ...(CreateTime && { dataFrom: CreateTime.toISOString() }) }],
-  hidesShards: true,
+  hasHiddenShards: true,
 });

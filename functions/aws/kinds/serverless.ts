@@ -20,7 +20,7 @@ import { toEngine, toRequestTags, toSnapshotArns } from './group.ts';
  */
 
 export const readServerless = async (client: ElastiCacheClient, name: string): Promise<ClusterView> => {
-  const cache = await describe(client, name);
+  const cache = await describeCache(client, name);
   const { SnapshotRetentionLimit, DailySnapshotTime, UserGroupId, KmsKeyId = '', NetworkType = 'ipv4' } = cache;
   return {
     kind: 'serverless',
@@ -40,7 +40,7 @@ export const readServerless = async (client: ElastiCacheClient, name: string): P
 
 /** Clients see a single-shard cluster, regardless of how many shards ElastiCache runs behind it. */
 export const readServerlessMember = async (client: ElastiCacheClient, name: string): Promise<MemberView> => {
-  const { Status, Endpoint, ReaderEndpoint, UserGroupId, CreateTime } = await describe(client, name);
+  const { Status, Endpoint, ReaderEndpoint, UserGroupId, CreateTime } = await describeCache(client, name);
   const status = normalizeServerlessStatus(Status);
   return {
     status,
@@ -56,7 +56,7 @@ export const readServerlessMember = async (client: ElastiCacheClient, name: stri
 };
 
 export const readServerlessEngine = async (client: ElastiCacheClient, name: string): Promise<Engine> => {
-  const cache = await describe(client, name);
+  const cache = await describeCache(client, name);
   return toEngine({ Engine: cache.Engine, EngineVersion: cache.MajorEngineVersion });
 };
 
@@ -87,7 +87,7 @@ export const removeServerless = (client: ElastiCacheClient, ServerlessCacheName:
 export const normalizeServerlessStatus = (status: string | undefined): string =>
   requireField(status, 'a status').toLowerCase();
 
-const describe = async (client: ElastiCacheClient, ServerlessCacheName: string): Promise<ServerlessCache> => {
+const describeCache = async (client: ElastiCacheClient, ServerlessCacheName: string): Promise<ServerlessCache> => {
   const { ServerlessCaches } = await client.send(new DescribeServerlessCachesCommand({ ServerlessCacheName }));
   return requireField(ServerlessCaches?.[0], 'the cache');
 };

@@ -21,7 +21,7 @@ export const getClusterCondition = ({
 };
 
 /** Returns the status of a Region's cluster, based on a test write. */
-export const toInUse = (region: Region, availability: CacheAvailability): ClusterInUse => {
+export const toClusterInUse = (region: Region, availability: CacheAvailability): ClusterInUse => {
   const { detail, refusal } = availability;
   const condition = getClusterCondition(availability);
   return { region, condition, detail, ...(condition === 'refusing' && { refusal }) };
@@ -32,4 +32,4 @@ export const stillHasData = (condition: Condition | undefined): boolean =>
   condition === 'served' || condition === 'refusing';
 
 /** Whether a restore may move clients away from a cluster in this condition without confirmation. */
-export const isGone = (condition: Condition): boolean => condition === 'dead' || condition === 'unseen';
+export const isClusterDown = (condition: Condition): boolean => condition === 'dead' || condition === 'unseen';

@@ -1,11 +1,11 @@
-import type { Contents } from '../../contract/backup-run.ts';
-import { intervalMs } from '../../contract/backups.ts';
-import { type Bound, getRemainingKeysBound, isMostlyExpired } from '../contents.ts';
+import type { CacheContents } from '../../contract/backup-run.ts';
+import { parseIntervalMs } from '../../contract/backups.ts';
+import { getRemainingKeysBound, isMostlyExpired, type KeyCountBound } from '../contents.ts';
 
 /** The wording that pages, runs and gdf use for expiring keys in a backup. */
 
 /** The percentage is rounded up, so that it remains an upper bound. */
-export const boundText = ({ atMost, keys }: Bound): string =>
+export const formatKeyBound = ({ atMost, keys }: KeyCountBound): string =>
   atMost < keys
     ? `at most ${atMost} of ${keys} keys (${Math.ceil((100 * atMost) / keys)} %)`
     : `at most ${atMost} ${atMost === 1 ? 'key' : 'keys'}`;
@@ -20,11 +20,14 @@ interface Schedule {
  * Returns a warning and its remedy if most of a backup's keys expire before the next backup. Otherwise returns an empty
  * list.
  */
-export const expiryWarning = (contents: Contents | undefined, { every, isCopy }: Schedule): readonly string[] => {
-  const bound = contents && getRemainingKeysBound(contents, intervalMs(every));
+export const getExpiryWarning = (
+  contents: CacheContents | undefined,
+  { every, isCopy }: Schedule,
+): readonly string[] => {
+  const bound = contents && getRemainingKeysBound(contents, parseIntervalMs(every));
   if (!bound || !isMostlyExpired(bound)) return [];
   return [
-    `Most keys expire between backups (every: '${every}'). Just before the next backup, a restore recovers ${boundText(bound)}.`,
+    `Most keys expire between backups (every: '${every}'). Just before the next backup, a restore recovers ${formatKeyBound(bound)}.`,
     getRemedy(Number(contents.averageTtlMs), isCopy),
   ];
 };
@@ -37,8 +40,8 @@ const intervals: readonly string[] = ['7d', '1d', '12h', '6h', '4h', '2h'];
  * have all expired by then.
  */
 const getRemedy = (averageTtlMs: number, isCopy: boolean): string => {
-  const shorter = intervals.find((every) => intervalMs(every) <= averageTtlMs);
-  if (shorter) return `To restore more keys, set every to '${shorter}' or less.`;
-  const why = "Even the shortest interval, '2h', is longer than the average TTL.";
-  return isCopy ? why : `${why} Use a Global Datastore, or plan for a cold cache after a restore.`;
+  const shorterInterval = intervals.find((every) => parseIntervalMs(every) <= averageTtlMs);
+  if (shorterInterval) return `To restore more keys, set every to '${shorterInterval}' or less.`;
+  const explanation = "Even the shortest interval, '2h', is longer than the average TTL.";
+  return isCopy ? explanation : `${explanation} Use a Global Datastore, or plan for a cold cache after a restore.`;
 };

@@ -1,4 +1,4 @@
-import { freeMemory } from '../../advice/step-text.ts';
+import { freeMemoryAdvice } from '../../advice/step-text.ts';
 import type { RestoreExecution } from '../../backup-ports.ts';
 import { type Advice, advice, runbookSection } from '../../contract/advice.ts';
 import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
@@ -13,7 +13,7 @@ import type { CacheStep } from './next-step.ts';
 /** Messages that pages, runs and gdf share. */
 
 const remedies: Readonly<Record<string, string>> = {
-  OOM: freeMemory,
+  OOM: freeMemoryAdvice,
   MAXCLIENTS: 'Close idle or leaked connections to the cache.',
   LOADING: 'Wait until the cache has loaded its data.',
 };
@@ -23,18 +23,18 @@ const remediesWithoutNodes: typeof remedies = {
   OOM: 'Free memory in the cache: delete keys or raise its data storage limit.',
 };
 
-export const describeRefusalRemedy = (refusal: string | undefined, cache: Pick<BackedUpCache, 'kind'>): string => {
+export const describeWriteErrorRemedy = (refusal: string | undefined, cache: Pick<BackedUpCache, 'kind'>): string => {
   const remedy = (getKindTraits(cache).hasNodes ? remedies : remediesWithoutNodes)[String(refusal)];
   return `${remedy ?? `Find out why the cache returns ${refusal}.`} A restore will not help, because the cache still has its data.`;
 };
 
-export const runLine = ({ region, startedAt }: RestoreExecution): string =>
+export const formatRunningRestore = ({ region, startedAt }: RestoreExecution): string =>
   `A restore has been running in ${region} since ${formatTime(startedAt)}.`;
 
-export const partitionLine = (here: Region, there: Region): string =>
-  `${here} cannot distinguish a network partition from an outage of ${there}. The cache may still be serving clients.`;
+export const formatPartitionWarning = (here: Region, otherRegion: Region): string =>
+  `${here} cannot distinguish a network partition from an outage of ${otherRegion}. The cache may still be serving clients.`;
 
-export const adoptionLine = (id: string): Advice =>
+export const formatImportAdvice = (id: string): Advice =>
   advice`To keep ${id} in production, import it into Terraform or CloudFormation: ${runbookSection('Keep a restored cluster')}`;
 
 /** The facts needed to describe a step. */
@@ -47,7 +47,7 @@ export interface StepFacts {
   /** The Region in which someone stopped a restore. */
   readonly stoppedIn: Region | undefined;
   /** The clients' Region is not responding, so their cluster may still be working. */
-  readonly isUnseen: boolean;
+  readonly isClientRegionUnreachable: boolean;
 }
 
 /** Describes the next step in an outage. Pages and the terminal use the same text, and each adds its own commands. */
@@ -56,45 +56,48 @@ export const describeCacheStep = (step: CacheStep, facts: StepFacts): string => 
   const repair = `Repair the cluster in ${inUse.region}.`;
   const restore = `restore the cache in ${target.region}`;
   return {
-    EndRefusal: describeRefusalRemedy(refusal, cache),
+    EndRefusal: describeWriteErrorRemedy(refusal, cache),
     AwaitRun: 'Wait for the restore. You will be paged when it finishes.',
     AwaitCluster: `Wait: ElastiCache is recreating the cluster in ${inUse.region}.`,
-    ChooseBackup: afterDeletion(inUse),
+    ChooseBackup: formatDeletionAdvice(inUse),
     ReadRefuge: `${repair} ${target.region} could not be read, so it may be unable to take over.`,
-    ResumeRestore: `${outageCondition(facts)}, resume the restore in ${stoppedIn}.`,
-    CompareClusters: `${outageCondition(facts)}, first check what ${target.id} contains.`,
+    ResumeRestore: `${formatOutageCondition(facts)}, resume the restore in ${stoppedIn}.`,
+    CompareClusters: `${formatOutageCondition(facts)}, first check what ${target.id} contains.`,
     ConfigureRestore: `${repair} No restore is configured in ${target.region}.`,
-    ClearRefuge: `${outageCondition(facts)}, ${restore}.`,
-    CorrectFindings: `${outageCondition(facts)}, fix the problems that block a restore in ${target.region}, and then restore the cache.`,
-    Restore: `${outageCondition(facts)}, ${restore}.`,
+    ClearRefuge: `${formatOutageCondition(facts)}, ${restore}.`,
+    CorrectFindings: `${formatOutageCondition(facts)}, fix the problems that block a restore in ${target.region}, and then restore the cache.`,
+    Restore: `${formatOutageCondition(facts)}, ${restore}.`,
   }[step];
 };
 
 /** Returns the opening clause for steps that lose writes. */
-export const outageCondition = ({ inUse, isUnseen }: StepFacts): string =>
-  isUnseen
+export const formatOutageCondition = ({ inUse, isClientRegionUnreachable }: StepFacts): string =>
+  isClientRegionUnreachable
     ? `If your application is also failing and ${inUse.region} does not recover soon`
     : 'If the cluster does not recover soon';
 
-export const afterDeletion = ({ id, region }: Cluster): string =>
+export const formatDeletionAdvice = ({ id, region }: Cluster): string =>
   `Find out who deleted ${id} and why. Once the deletion has finished, restore a backup by name in ${region}.`;
 
 /** A new ID in Terraform or CloudFormation replaces the cluster, which looks like a deletion to the orchestrator. */
-export const replacedLine = ({ name, cache }: Omit<LocalCache, 'here'>, { id, region }: Cluster): string => {
+export const formatReplacedClusterHint = (
+  { name, cache }: Omit<LocalCache, 'here'>,
+  { id, region }: Cluster,
+): string => {
   const setting = getSpareId(cache, region) === id ? `restore.${region}.spare` : `replicationGroups.${region}`;
   return `If Terraform or CloudFormation has replaced ${id} with a cluster that has a different ID, your application may be working. In that case, set backups.${name}.${setting} to the new ID and deploy to both Regions.`;
 };
 
 /** A queue that has drained its backlog looks like a cache that has lost its keys. */
-export const drainedQueueLines = (name: string): readonly string[] => [
+export const formatDrainedQueueHints = (name: string): readonly string[] => [
   'If the cache is a queue that has drained, restoring the older backup will rerun completed jobs.',
   `If it is normal for this cache to shrink this much, set backups.${name}.flushedOnPurpose.`,
 ];
 
-export const blockingClusterLine = (id: string, status: string | undefined): string =>
+export const formatBlockingCluster = (id: string, status: string | undefined): string =>
   `${id} is ${status}. A restore cannot start while it exists.`;
 
-export const stayLine = ({ from, to }: Record<'from' | 'to', Region>): string =>
+export const formatUnreachableTargetAdvice = ({ from, to }: Record<'from' | 'to', Region>): string =>
   `If your application cannot reach ${to}, restore the cache in ${from}.`;
 
 /** Explains a `WatchCaches` problem and what to do about it. The problem's name may end with the affected Region. */

@@ -1,7 +1,7 @@
 import type { ClusterView, RestoreExecution } from '../../backup-ports.ts';
 import type { CallResult } from '../../ports.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
-import { isUsable } from '../catalog.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
+import { isUsableStatus } from '../catalog.ts';
 import type { Condition } from './condition.ts';
 
 /**
@@ -26,7 +26,7 @@ interface TargetState {
   readonly status: string | undefined;
   readonly isConfigured: boolean;
   /** A check has found that a restore in that Region would fail. */
-  readonly isHindered: boolean;
+  readonly hasRestoreBlockers: boolean;
 }
 
 export type CacheStep =
@@ -43,7 +43,7 @@ export type CacheStep =
   | 'Restore';
 
 /** Returns the single next step in an outage, for pages and gdf. A restore loses writes, so it is the last option. */
-export const nextCacheStep = ({
+export const getNextCacheStep = ({
   condition,
   isRestoring,
   isStopped,
@@ -56,15 +56,15 @@ export const nextCacheStep = ({
   if (isRestoring) return 'AwaitRun';
   if (isStopped) return 'ResumeRestore';
   // Clients will use the cluster once it is created, whether or not a restore runs.
-  if (valueIfAnswered(used)?.status === 'creating') return 'AwaitCluster';
+  if (valueOrUndefined(used)?.status === 'creating') return 'AwaitCluster';
   // A rollback begins by deleting the cluster.
   if (isDeleted(used) && isReplaceable && refuge?.status === undefined) return 'ChooseBackup';
   if (!refuge) return 'ReadRefuge';
   if (refuge.status === 'creating') return 'ResumeRestore';
-  if (isUsable(refuge.status)) return 'CompareClusters';
+  if (isUsableStatus(refuge.status)) return 'CompareClusters';
   if (!refuge.isConfigured) return 'ConfigureRestore';
   if (refuge.status !== undefined) return 'ClearRefuge';
-  return refuge.isHindered ? 'CorrectFindings' : 'Restore';
+  return refuge.hasRestoreBlockers ? 'CorrectFindings' : 'Restore';
 };
 
 /** Whether ElastiCache reports that the cluster is being deleted or does not exist. */
@@ -75,21 +75,24 @@ export const isDeleted = (cluster: CacheOutage['used']): boolean =>
  * A run cannot resume with a cluster that has failed or is being deleted. A cutover within the clients' Region also
  * needs a second cluster in that Region. Otherwise, it would point clients to the failed cluster.
  */
-export const isWorthResuming = (
-  stopped: RestoreExecution | undefined,
+export const shouldResumeRestore = (
+  stoppedRestore: RestoreExecution | undefined,
   {
     published,
     refuge,
   }: { readonly published: string; readonly refuge: { region: string; status: string | undefined } },
 ): boolean =>
-  stopped !== undefined &&
-  !(refuge.region === stopped.region && isFailedOrDeleting(refuge.status)) &&
-  (!stopped.asked.existing || stopped.region !== published || (refuge.region === published && isUsable(refuge.status)));
+  stoppedRestore !== undefined &&
+  !(refuge.region === stoppedRestore.region && isFailedOrDeleting(refuge.status)) &&
+  (!stoppedRestore.asked.existing ||
+    stoppedRestore.region !== published ||
+    (refuge.region === published && isUsableStatus(refuge.status)));
 
 /** A stopped restore is obsolete if clients have been moved since it began, by that run or a later one. */
-export const unlessSuperseded = (
-  stopped: RestoreExecution | undefined,
+export const discardIfSuperseded = (
+  stoppedRestore: RestoreExecution | undefined,
   movedAt: string | undefined,
-): RestoreExecution | undefined => (stopped && movedAt && movedAt > stopped.startedAt ? undefined : stopped);
+): RestoreExecution | undefined =>
+  stoppedRestore && movedAt && movedAt > stoppedRestore.startedAt ? undefined : stoppedRestore;
 
 const isFailedOrDeleting = (status = ''): boolean => status === 'deleting' || status.endsWith('failed');

@@ -1,8 +1,8 @@
 import type { ClusterView } from '../../backup-ports.ts';
-import { type Cluster, clusterIdsInRegion } from '../../contract/backup-clusters.ts';
+import { type Cluster, listClusterIdsInRegion } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { CallResult } from '../../ports.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { getSiblingCluster } from '../clusters.ts';
 import type { Condition } from './condition.ts';
@@ -20,7 +20,7 @@ export interface DescribedCluster extends Cluster {
 /** Lists the clusters in the Region that clients do not use. */
 export const listRecoveryClusters = (cache: BackedUpCache, inUse: Pick<Cluster, 'region'>): readonly Cluster[] => {
   const region = getRecoveryRegion(cache, inUse.region);
-  return clusterIdsInRegion(cache, region).map((id) => ({ region, id }));
+  return listClusterIdsInRegion(cache, region).map((id) => ({ region, id }));
 };
 
 /** Lists the restore targets. A cache with a spare stays in its clients' Region as long as that Region responds. */
@@ -32,12 +32,12 @@ export const listRestoreTargets = (
   return sibling ? [sibling] : listRecoveryClusters(cache, inUse);
 };
 
-export const isFree = ({ found }: DescribedCluster): boolean =>
+export const isClusterIdFree = ({ found }: DescribedCluster): boolean =>
   found.outcome === 'answered' && found.value === undefined;
 
 const rankTarget = (cluster: DescribedCluster): number =>
-  valueIfAnswered(cluster.found)?.status === 'creating' ? 2 : Number(isFree(cluster));
+  valueOrUndefined(cluster.found)?.status === 'creating' ? 2 : Number(isClusterIdFree(cluster));
 
 /** Prefers a restore that has already begun, and then a free ID. `targets` must not be empty. */
 export const chooseRestoreTarget = <Target extends DescribedCluster>(targets: readonly Target[]): Target =>
-  targets.reduce((best, each) => (rankTarget(each) > rankTarget(best) ? each : best));
+  targets.reduce((best, target) => (rankTarget(target) > rankTarget(best) ? target : best));

@@ -3,7 +3,7 @@ import type { BackedUpCache, Restore } from '../../contract/backups.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { Credentials } from '../../contract/touch.ts';
 import type { CallResult } from '../../ports.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { isPublicHost } from '../../shared/host.ts';
 import type { CountedCluster } from '../restore/compare-clusters.ts';
 import { toRequestVersion } from '../restore/create-cluster-request.ts';
@@ -12,7 +12,7 @@ import type { Finding } from './findings.ts';
 type ReadResult<Call extends keyof Prerequisites> = CallResult<Awaited<ReturnType<Prerequisites[Call]>>>;
 
 /** The resources read in the Region that restores. A member is undefined if the restore does not need it. */
-export interface Readings {
+export interface PrerequisiteReadings {
   readonly login: CallResult<Credentials | undefined>;
   readonly subnetGroup: ReadResult<'subnetGroup'> | undefined;
   /** One entry for each configured subnet. */
@@ -21,8 +21,8 @@ export interface Readings {
   readonly securityGroups: CallResult<readonly string[]> | undefined;
   readonly userGroup: ReadResult<'userGroup'> | undefined;
   readonly versions: ReadResult<'versions'> | undefined;
-  readonly parameterGroup: ReadResult<'familyOf'> | undefined;
-  readonly kmsKey: ReadResult<'keyState'> | undefined;
+  readonly parameterGroup: ReadResult<'getParameterGroupFamily'> | undefined;
+  readonly kmsKey: ReadResult<'getKeyState'> | undefined;
   readonly warmUp?: ReadResult<'hasFunction'> | undefined;
 }
 
@@ -37,11 +37,11 @@ export interface PrerequisiteContext {
   readonly host?: string | undefined;
 }
 
-type Fault = readonly [detail: string, todo: string] | undefined;
-type PrerequisiteCheck<Subject extends keyof Readings> = (
-  value: Extract<Readings[Subject], { outcome: 'answered' }>['value'],
-  facts: PrerequisiteContext & { readonly readings: Readings },
-) => Fault;
+type CheckFailure = readonly [detail: string, todo: string] | undefined;
+type PrerequisiteCheck<Resource extends keyof PrerequisiteReadings> = (
+  value: Extract<PrerequisiteReadings[Resource], { outcome: 'answered' }>['value'],
+  facts: PrerequisiteContext & { readonly readings: PrerequisiteReadings },
+) => CheckFailure;
 
 const runTestAdvice = 'Run a restore test to check whether it works.';
 
@@ -49,22 +49,25 @@ const runTestAdvice = 'Run a restore test to check whether it works.';
  * A missing or misconfigured resource would make the restore fail. A resource that could not be read is only
  * `NotChecked`. Pure.
  */
-export const checkPrerequisites = (readings: Readings, planned: PrerequisiteContext): readonly Finding[] => {
-  const facts = { ...planned, readings };
+export const checkPrerequisites = (
+  readings: PrerequisiteReadings,
+  context: PrerequisiteContext,
+): readonly Finding[] => {
+  const facts = { ...context, readings };
   const evaluate = <T>(
-    [subject, label]: readonly [keyof Readings, string],
-    read: CallResult<T> | undefined,
-    check: (value: T, known: typeof facts) => Fault,
+    [subject, label]: readonly [keyof PrerequisiteReadings, string],
+    result: CallResult<T> | undefined,
+    check: (value: T, checkContext: typeof facts) => CheckFailure,
   ): Finding[] => {
-    if (read && read.outcome !== 'answered') {
-      const detail = `${label} could not be read: ${read.detail}`;
+    if (result && result.outcome !== 'answered') {
+      const detail = `${label} could not be read: ${result.detail}`;
       return [{ reason: 'NotChecked', subject, detail, todo: runTestAdvice }];
     }
-    const fault = read && check(read.value, facts);
-    return fault ? [{ reason: 'RestoreWouldFail', subject, detail: fault[0], todo: fault[1] }] : [];
+    const failure = result && check(result.value, facts);
+    return failure ? [{ reason: 'RestoreWouldFail', subject, detail: failure[0], todo: failure[1] }] : [];
   };
   return [
-    ...(unusableSecret(facts) ?? evaluate(['login', 'The secret'], readings.login, login)),
+    ...(checkSecretUsable(facts) ?? evaluate(['login', 'The secret'], readings.login, login)),
     ...evaluate(['subnetGroup', 'The subnet group'], readings.subnetGroup, subnetGroup),
     ...evaluate(['subnets', 'The subnets'], readings.subnets, subnets),
     ...evaluate(['securityGroups', 'The security groups'], readings.securityGroups, securityGroups),
@@ -72,9 +75,9 @@ export const checkPrerequisites = (readings: Readings, planned: PrerequisiteCont
     ...evaluate(['versions', 'The engine versions'], readings.versions, versions),
     ...evaluate(['parameterGroup', 'The parameter group'], readings.parameterGroup, parameterGroup),
     ...evaluate(['kmsKey', 'The KMS key'], readings.kmsKey, kmsKey),
-    ...publicEndpoint(planned),
-    ...unusualToken(facts),
-    ...warmUpFindings(readings.warmUp, planned),
+    ...checkPublicEndpoint(context),
+    ...checkTokenCharacters(facts),
+    ...checkWarmUpFunction(readings.warmUp, context),
   ];
 };
 
@@ -82,13 +85,18 @@ export const checkPrerequisites = (readings: Readings, planned: PrerequisiteCont
  * The secret cannot be parsed, does not exist, is scheduled for deletion, or cannot be decrypted.
  * https://docs.aws.amazon.com/secretsmanager/latest/apireference/API_GetSecretValue.html
  */
-const secretFaults = ['SettingMissing', 'ResourceNotFoundException', 'InvalidRequestException', 'DecryptionFailure'];
+const secretErrorCodes = [
+  'SettingMissing',
+  'ResourceNotFoundException',
+  'InvalidRequestException',
+  'DecryptionFailure',
+];
 
-const unusableSecret = ({
+const checkSecretUsable = ({
   readings: { login },
   region,
 }: Parameters<PrerequisiteCheck<'login'>>[1]): Finding[] | undefined => {
-  if (login.outcome === 'answered' || !secretFaults.includes(String(login.code))) return undefined;
+  if (login.outcome === 'answered' || !secretErrorCodes.includes(String(login.code))) return undefined;
   const detail = `The secret in ${region} cannot be used: ${login.detail}`;
   const todo = `Store the credentials in that secret, or correct access.auth.secret.${region} and deploy.`;
   return [{ reason: 'RestoreWouldFail', subject: 'login', detail, todo }];
@@ -99,7 +107,7 @@ const unusableSecret = ({
  * cluster would be created with it and would reject clients. With a user group, the cluster would reject the health
  * check instead. Pure.
  */
-export const stalePassword = ({ id, count }: CountedCluster, region: string): readonly Finding[] => {
+export const checkStalePassword = ({ id, count }: CountedCluster, region: string): readonly Finding[] => {
   if (count.outcome === 'answered') return [];
   const subject = 'password';
   if (count.code !== 'WRONGPASS') {
@@ -107,10 +115,10 @@ export const stalePassword = ({ id, count }: CountedCluster, region: string): re
     return [{ reason: 'NotChecked', subject, detail, todo: 'The check will run again within five minutes.' }];
   }
   const detail = `${id} rejected the password in the secret in ${region} when it last responded (WRONGPASS). A restore in that Region would use this password`;
-  return [{ reason: 'RestoreWouldFail', subject, detail, todo: storePassword(region) }];
+  return [{ reason: 'RestoreWouldFail', subject, detail, todo: formatStorePasswordAdvice(region) }];
 };
 
-const publicEndpoint = ({ host }: PrerequisiteContext): readonly Finding[] => {
+const checkPublicEndpoint = ({ host }: PrerequisiteContext): readonly Finding[] => {
   if (!isPublicHost(host)) return [];
   const detail =
     'The cache has a public endpoint. A restore creates a cache in a VPC, which clients outside the VPC cannot reach';
@@ -118,7 +126,7 @@ const publicEndpoint = ({ host }: PrerequisiteContext): readonly Finding[] => {
   return [{ reason: 'RestoreWouldFail', subject: 'endpoint', detail, todo }];
 };
 
-const fixSetting = (region: string, setting: keyof Restore): string =>
+const formatSettingFix = (region: string, setting: keyof Restore): string =>
   `correct restore.${region}.${setting} and deploy.`;
 
 /**
@@ -137,11 +145,14 @@ const login: PrerequisiteCheck<'login'> = (credentials, { region, access, settin
   if (originalUserGroup)
     return [`The cache has the user group ${originalUserGroup}, but the restored cluster would have none`, todo];
   if (password === undefined) return undefined;
-  const store = `Store the AUTH token in the secret in ${region}.`;
+  const storeTokenAdvice = `Store the AUTH token in the secret in ${region}.`;
   if (password.length < 16 || password.length > 128)
-    return ['The password in the secret is not 16 to 128 characters long', store];
-  return forbiddenInToken.test(password)
-    ? [`The password in the secret contains a character that ElastiCache rejects (it allows ${tokenAlphabet})`, store]
+    return ['The password in the secret is not 16 to 128 characters long', storeTokenAdvice];
+  return forbiddenTokenCharacters.test(password)
+    ? [
+        `The password in the secret contains a character that ElastiCache rejects (it allows ${tokenAlphabet})`,
+        storeTokenAdvice,
+      ]
     : undefined;
 };
 
@@ -149,13 +160,17 @@ const login: PrerequisiteCheck<'login'> = (credentials, { region, access, settin
  * AWS has two rules for AUTH tokens: CreateReplicationGroup allows a few special characters, and ModifyReplicationGroup
  * forbids a few. A token that falls between the two rules may work, so it does not open an incident.
  */
-const forbiddenInToken = /[^ -~]|[/"@%]/;
-const usualToken = /^[A-Za-z0-9!&#$^<>-]*$/;
+const forbiddenTokenCharacters = /[^ -~]|[/"@%]/;
+const documentedTokenPattern = /^[A-Za-z0-9!&#$^<>-]*$/;
 const tokenAlphabet = 'letters, digits and !&#$^<>-';
 
-const unusualToken = ({ readings, settings }: Parameters<PrerequisiteCheck<'login'>>[1]): readonly Finding[] => {
-  const password = valueIfAnswered(readings.login)?.password ?? '';
-  if (settings.userGroups || usualToken.test(password) || forbiddenInToken.test(password)) return [];
+const checkTokenCharacters = ({
+  readings,
+  settings,
+}: Parameters<PrerequisiteCheck<'login'>>[1]): readonly Finding[] => {
+  const password = valueOrUndefined(readings.login)?.password ?? '';
+  if (settings.userGroups || documentedTokenPattern.test(password) || forbiddenTokenCharacters.test(password))
+    return [];
   const detail = `ElastiCache may reject a character in the password in the secret (AWS documents only ${tokenAlphabet})`;
   return [{ reason: 'NotChecked', subject: 'token', detail, todo: runTestAdvice }];
 };
@@ -164,7 +179,8 @@ const subnetGroup: PrerequisiteCheck<'subnetGroup'> = (
   group,
   { region, settings: { subnetGroup: name }, manifest },
 ) => {
-  if (!group) return [`${region} has no subnet group ${name}`, `Create it, or ${fixSetting(region, 'subnetGroup')}`];
+  if (!group)
+    return [`${region} has no subnet group ${name}`, `Create it, or ${formatSettingFix(region, 'subnetGroup')}`];
   return group.zones < 2 && manifest?.replicas
     ? [
         `The subnet group ${name} covers only one Availability Zone, but replicas need two`,
@@ -174,32 +190,34 @@ const subnetGroup: PrerequisiteCheck<'subnetGroup'> = (
 };
 
 /** A serverless cache requires two or three subnets, and its VPC endpoint allows only one per Availability Zone. */
-const subnets: PrerequisiteCheck<'subnets'> = (found, { region, settings }) => {
+const subnets: PrerequisiteCheck<'subnets'> = (subnetDetails, { region, settings }) => {
   const ids = [settings.subnets].flat();
-  const absent = ids.filter((_, index) => !found[index]);
-  const todo = `Choose two or three subnets in one VPC, each in a different Availability Zone. Then ${fixSetting(region, 'subnets')}`;
-  if (absent.length > 0) return [`${region} has no subnet ${absent.join(' or ')}`, todo];
-  if (new Set(found.map((each) => each?.vpc)).size > 1)
+  const missingIds = ids.filter((_, index) => !subnetDetails[index]);
+  const todo = `Choose two or three subnets in one VPC, each in a different Availability Zone. Then ${formatSettingFix(region, 'subnets')}`;
+  if (missingIds.length > 0) return [`${region} has no subnet ${missingIds.join(' or ')}`, todo];
+  if (new Set(subnetDetails.map((subnet) => subnet?.vpc)).size > 1)
     return [`The subnets ${ids.join(', ')} are in different VPCs`, todo];
   if (ids.length < 2 || ids.length > 3)
     return [`A serverless cache needs two or three subnets, but ${region} has ${ids.length} configured`, todo];
-  const zones = found.flatMap((each) => each?.zone ?? []);
-  const shared = zones.find((zone, index) => zones.indexOf(zone) < index);
-  return shared === undefined ? undefined : [`More than one of the subnets ${ids.join(', ')} is in ${shared}`, todo];
+  const zones = subnetDetails.flatMap((subnet) => subnet?.zone ?? []);
+  const duplicateZone = zones.find((zone, index) => zones.indexOf(zone) < index);
+  return duplicateZone === undefined
+    ? undefined
+    : [`More than one of the subnets ${ids.join(', ')} is in ${duplicateZone}`, todo];
 };
 
-const securityGroups: PrerequisiteCheck<'securityGroups'> = (foreignGroups, { region, settings }) =>
-  foreignGroups.length === 0
+const securityGroups: PrerequisiteCheck<'securityGroups'> = (groupsOutsideVpc, { region, settings }) =>
+  groupsOutsideVpc.length === 0
     ? undefined
     : [
-        `The VPC of the ${settings.subnets ? 'subnets' : `subnet group ${settings.subnetGroup}`} has no security group ${foreignGroups.join(' or ')}`,
-        `Choose security groups in that VPC. Then ${fixSetting(region, 'securityGroups')}`,
+        `The VPC of the ${settings.subnets ? 'subnets' : `subnet group ${settings.subnetGroup}`} has no security group ${groupsOutsideVpc.join(' or ')}`,
+        `Choose security groups in that VPC. Then ${formatSettingFix(region, 'securityGroups')}`,
       ];
 
 const userGroup: PrerequisiteCheck<'userGroup'> = (group, { region, settings: { userGroups: id }, readings }) => {
-  if (!group) return [`${region} has no user group ${id}`, `Create it, or ${fixSetting(region, 'userGroups')}`];
+  if (!group) return [`${region} has no user group ${id}`, `Create it, or ${formatSettingFix(region, 'userGroups')}`];
   if (group.status !== 'active') return [`The user group ${id} is ${group.status}`, 'Wait until it is active.'];
-  const credentials = valueIfAnswered(readings.login);
+  const credentials = valueOrUndefined(readings.login);
   const user = credentials && (credentials.username ?? 'default');
   return user === undefined || group.users.includes(user)
     ? undefined
@@ -209,7 +227,7 @@ const userGroup: PrerequisiteCheck<'userGroup'> = (group, { region, settings: { 
 /** Finds the available engine version that a restore would request. */
 const findOfferedVersion = ({ readings, manifest }: Parameters<PrerequisiteCheck<'versions'>>[1]) =>
   manifest &&
-  valueIfAnswered(readings.versions)?.find(
+  valueOrUndefined(readings.versions)?.find(
     ({ version }) => toRequestVersion(version) === toRequestVersion(manifest.engineVersion),
   );
 
@@ -223,40 +241,41 @@ const versions: PrerequisiteCheck<'versions'> = (_, facts) =>
 
 const parameterGroup: PrerequisiteCheck<'parameterGroup'> = (family, facts) => {
   const { region, settings } = facts;
-  const [name, needed] = [settings.parameterGroup, findOfferedVersion(facts)?.family];
+  const [name, requiredFamily] = [settings.parameterGroup, findOfferedVersion(facts)?.family];
   if (!family)
-    return [`${region} has no parameter group ${name}`, `Create it, or ${fixSetting(region, 'parameterGroup')}`];
-  return needed === undefined || needed === family
+    return [`${region} has no parameter group ${name}`, `Create it, or ${formatSettingFix(region, 'parameterGroup')}`];
+  return requiredFamily === undefined || requiredFamily === family
     ? undefined
     : [
-        `The parameter group ${name} is for ${family}, but the restored cluster needs ${needed}`,
-        `Create a group for ${needed}. Then ${fixSetting(region, 'parameterGroup')}`,
+        `The parameter group ${name} is for ${family}, but the restored cluster needs ${requiredFamily}`,
+        `Create a group for ${requiredFamily}. Then ${formatSettingFix(region, 'parameterGroup')}`,
       ];
 };
 
 const kmsKey: PrerequisiteCheck<'kmsKey'> = (state, { region, settings: { kmsKey: arn } }) => {
-  if (!state) return [`There is no KMS key ${arn}`, `Create a key. Then ${fixSetting(region, 'kmsKey')}`];
+  if (!state) return [`There is no KMS key ${arn}`, `Create a key. Then ${formatSettingFix(region, 'kmsKey')}`];
   return state === 'Enabled'
     ? undefined
-    : [`The KMS key ${arn} is in the ${state} state`, `Enable it, or ${fixSetting(region, 'kmsKey')}`];
+    : [`The KMS key ${arn} is in the ${state} state`, `Enable it, or ${formatSettingFix(region, 'kmsKey')}`];
 };
 
 /**
  * Checks that the `warmUp` function exists. A restore test does not invoke it, so a test proves no more than this
  * check. Pure.
  */
-export const warmUpFindings = (
-  exists: Readings['warmUp'],
+export const checkWarmUpFunction = (
+  exists: PrerequisiteReadings['warmUp'],
   { region, settings: { warmUp: arn } }: Pick<PrerequisiteContext, 'region' | 'settings'>,
 ): readonly Finding[] => {
   const subject = 'warmUp';
-  if (!exists || valueIfAnswered(exists)) return [];
+  if (!exists || valueOrUndefined(exists)) return [];
   if (exists.outcome !== 'answered') {
     const detail = `Could not check whether the warmUp function exists: ${exists.detail}`;
     return [{ reason: 'NotChecked', subject, detail, todo: `Check that ${arn} exists.` }];
   }
   const detail = `The warmUp function ${arn} does not exist in ${region}`;
-  return [{ reason: 'RestoreWouldFail', subject, detail, todo: `Create it, or ${fixSetting(region, subject)}` }];
+  return [{ reason: 'RestoreWouldFail', subject, detail, todo: `Create it, or ${formatSettingFix(region, subject)}` }];
 };
 
-export const storePassword = (region: string): string => `Store the current password in the secret in ${region}.`;
+export const formatStorePasswordAdvice = (region: string): string =>
+  `Store the current password in the secret in ${region}.`;

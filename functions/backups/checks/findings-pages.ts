@@ -1,19 +1,19 @@
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Page } from '../../paging/pages/page.ts';
-import { problemsResolvedPage } from '../../paging/pages/problems-resolved.ts';
+import { buildProblemsResolvedPage } from '../../paging/pages/problems-resolved.ts';
 import { getProblemDefinition, opensIncident } from '../../problems/problem.ts';
 import { withFullStop } from '../../shared/sentence.ts';
-import { storedAdvice } from '../../shared/stored-advice.ts';
+import { parseStoredAdvice } from '../../shared/stored-advice.ts';
 import { formatRestoreFinding, type PersistentFindings } from './findings.ts';
 
 type PageContext = { readonly datastore: string; readonly region: Region };
 
 /** The page for findings from the routine checks. */
-export const findingsPage = (context: PageContext, problem: PersistentFindings): Page => {
+export const buildFindingsPage = (context: PageContext, problem: PersistentFindings): Page => {
   const { datastore: cache, region } = context;
   const { reason, findings } = problem;
-  const isAboutRestore = reason === 'RestoreWouldFail';
+  const wouldRestoreFail = reason === 'RestoreWouldFail';
   // gdf does not start a restore in a Region that has no restore settings.
   const isConfigured = !findings.some(({ subject }) => subject === 'refuge');
   return {
@@ -21,16 +21,16 @@ export const findingsPage = (context: PageContext, problem: PersistentFindings):
     ...context,
     headline: reason,
     clients: { state: 'unaffected' },
-    summary: `Problem: ${isAboutRestore ? `a restore in ${region} would fail` : getProblemDefinition(problem).summary}.`,
-    todo: findings[0] ? storedAdvice(findings[0].todo) : getProblemDefinition(problem).todo,
+    summary: `Problem: ${wouldRestoreFail ? `a restore in ${region} would fail` : getProblemDefinition(problem).summary}.`,
+    todo: findings[0] ? parseStoredAdvice(findings[0].todo) : getProblemDefinition(problem).todo,
     facts: [
-      ...findings.map((each, index) =>
-        storedAdvice(index === 0 ? withFullStop(each.detail) : formatRestoreFinding(each)),
+      ...findings.map((finding, index) =>
+        parseStoredAdvice(index === 0 ? withFullStop(finding.detail) : formatRestoreFinding(finding)),
       ),
       'This page repeats daily.',
     ],
     requests:
-      isAboutRestore && isConfigured
+      wouldRestoreFail && isConfigured
         ? [{ why: 'To check again', region, machine: names.restore, input: { cache, dryRun: true } }]
         : [],
     about: [reason],
@@ -40,12 +40,12 @@ export const findingsPage = (context: PageContext, problem: PersistentFindings):
 };
 
 /** The page for resolved findings from the routine checks. */
-export const findingsResolvedPage = (
+export const buildFindingsResolvedPage = (
   context: PageContext,
   reasons: readonly string[],
   remaining: readonly string[],
 ): Page =>
-  problemsResolvedPage({ ...context, clients: { state: 'unaffected' }, about: ['Restore findings'] })(
+  buildProblemsResolvedPage({ ...context, clients: { state: 'unaffected' }, about: ['Restore findings'] })(
     reasons,
     remaining,
   );

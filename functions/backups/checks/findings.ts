@@ -8,7 +8,7 @@ import type { restoreFindings } from '../../problems/catalogue.ts';
 import { isBlocking, type Problem, toProblemName } from '../../problems/problem.ts';
 import { toSentence, withFullStop } from '../../shared/sentence.ts';
 import { dayMs, formatDateTime, formatDuration, hourMs, minuteMs } from '../../shared/time.ts';
-import { buildCreateRequest, lostSettings } from '../restore/create-cluster-request.ts';
+import { buildCreateRequest, listMissingSettings } from '../restore/create-cluster-request.ts';
 
 export type Finding = RestoreFinding & { readonly reason: keyof typeof restoreFindings };
 
@@ -18,7 +18,7 @@ export const formatRestoreFinding = ({ detail, todo }: RestoreFinding): string =
 /** A warning does not block a restore, but the operator should read it first. */
 export const isWarning = ({ reason }: RestoreFinding): boolean => reason === 'RestoreDiffers';
 
-const provenDays = 90;
+const testValidityDays = 90;
 
 interface TestContext {
   readonly deployment: Deployment;
@@ -30,7 +30,7 @@ interface TestContext {
 }
 
 /** Returns a finding unless a recent test has proven a restore with these settings. */
-export const testFindings = (
+export const listRestoreTestFindings = (
   { passed, failed }: LastTests,
   { deployment, name, cache, region, settings, now }: TestContext,
 ): readonly Finding[] => {
@@ -39,37 +39,37 @@ export const testFindings = (
     const detail = `The restore test on ${formatDateTime(failed.at)} failed. ${toSentence(failed.reason)}`;
     return [{ reason: 'RestoreTestFailed', subject: 'test', detail, todo: `Fix the cause, and then run: ${command}` }];
   }
-  const untested = (detail: string): Finding[] => [
+  const buildUntestedFindings = (detail: string): Finding[] => [
     { reason: 'RestoreUntested', subject: 'test', detail, todo: `Run: ${command}` },
   ];
-  if (!passed) return untested(`No restore test has passed in ${region} yet`);
+  if (!passed) return buildUntestedFindings(`No restore test has passed in ${region} yet`);
   if (settings !== undefined && passed.settings !== settings)
-    return untested('The settings have changed since the last restore test');
-  const isOld = now.getTime() - Date.parse(passed.at) > provenDays * dayMs;
-  return isOld ? untested(`No restore test has passed for over ${provenDays} days`) : [];
+    return buildUntestedFindings('The settings have changed since the last restore test');
+  const isTestExpired = now.getTime() - Date.parse(passed.at) > testValidityDays * dayMs;
+  return isTestExpired ? buildUntestedFindings(`No restore test has passed for over ${testValidityDays} days`) : [];
 };
 
 /**
  * Reports the settings that a cluster restored from this backup would lack. This is only a warning, because clients may
  * not need them.
  */
-export const settingsFindings = (
+export const listMissingSettingFindings = (
   manifest: Manifest | undefined,
-  place: { readonly cache: BackedUpCache; readonly region: string },
+  target: { readonly cache: BackedUpCache; readonly region: string },
 ): readonly RestoreFinding[] => {
   // No setting depends on the bucket.
-  const order = manifest && buildCreateRequest({ manifest, bucket: '' }, place);
-  const lost = order ? lostSettings(manifest, order) : [];
-  if (lost.length === 0) return [];
-  const detail = `A restored cluster would lack these features, which the cache had at its last backup: ${lost.join(', ')}`;
+  const request = manifest && buildCreateRequest({ manifest, bucket: '' }, target);
+  const missingSettings = request ? listMissingSettings(manifest, request) : [];
+  if (missingSettings.length === 0) return [];
+  const detail = `A restored cluster would lack these features, which the cache had at its last backup: ${missingSettings.join(', ')}`;
   const todo = 'Check whether you need them. The runbook explains how to add them.';
   return [{ reason: 'RestoreDiffers', subject: 'settings', detail, todo }];
 };
 
 /** Describes when the last test passed and how long it took. */
-export const describePass = (pass: NonNullable<LastTests['passed']>, now: Date): string => {
-  const [age, took] = [now.getTime() - Date.parse(pass.at), pass.rtoSeconds * 1000].map(formatDuration);
-  return `passed ${age} ago, in ${took}${pass.isDataProven ? '' : ' (data not proven: too few keys)'}`;
+export const describePassedTest = (pass: NonNullable<LastTests['passed']>, now: Date): string => {
+  const [age, duration] = [now.getTime() - Date.parse(pass.at), pass.rtoSeconds * 1000].map(formatDuration);
+  return `passed ${age} ago, in ${duration}${pass.isDataProven ? '' : ' (data not proven: too few keys)'}`;
 };
 
 /**
@@ -77,12 +77,12 @@ export const describePass = (pass: NonNullable<LastTests['passed']>, now: Date):
  * a busy cluster, and operators need time to copy data from a restored cluster. After an outage, they may be about to
  * fail back.
  */
-const pageAfterMs = ({ subject }: RestoreFinding): number =>
+const getPageDelayMs = ({ subject }: RestoreFinding): number =>
   ({ testCluster: 2 * hourMs, cluster: dayMs, refuge: hourMs })[subject] ?? 10 * minuteMs;
 
 /** Whether a stored finding has persisted for too long to be transient. */
 export const hasPersisted = (finding: RestoreFinding, now: Date): boolean =>
-  finding.since !== undefined && now.getTime() - Date.parse(finding.since) >= pageAfterMs(finding);
+  finding.since !== undefined && now.getTime() - Date.parse(finding.since) >= getPageDelayMs(finding);
 
 /** Maps each finding subject to the subject that must be read before it can be checked. */
 const dependsOn: Readonly<Record<string, string>> = {
@@ -95,30 +95,32 @@ const dependsOn: Readonly<Record<string, string>> = {
 
 /** Returns the findings to store, with their timestamps. A failed read does not resolve an earlier finding. */
 export const trackFindings = (
-  before: readonly RestoreFinding[],
+  previousFindings: readonly RestoreFinding[],
   { found, now }: { readonly found: readonly RestoreFinding[]; readonly now: Date },
 ): RestoreFinding[] => {
-  const unread = found.filter(({ reason }) => reason === 'NotChecked').map(({ subject }) => subject);
-  const kept = before.filter(
+  const uncheckedSubjects = found.filter(({ reason }) => reason === 'NotChecked').map(({ subject }) => subject);
+  const retainedFindings = previousFindings.filter(
     ({ reason, subject }) =>
-      reason !== 'NotChecked' && unread.some((each) => [subject, dependsOn[subject]].includes(each)),
+      reason !== 'NotChecked' && uncheckedSubjects.some((item) => [subject, dependsOn[subject]].includes(item)),
   );
-  const tracked = found
-    .filter(({ subject }) => !kept.some((each) => each.subject === subject))
+  const trackedFindings = found
+    .filter(({ subject }) => !retainedFindings.some((item) => item.subject === subject))
     .map((finding) => {
-      const old = before.find(({ subject, reason }) => subject === finding.subject && reason === finding.reason);
-      return { since: now.toISOString(), ...old, ...finding };
+      const storedFindings = previousFindings.find(
+        ({ subject, reason }) => subject === finding.subject && reason === finding.reason,
+      );
+      return { since: now.toISOString(), ...storedFindings, ...finding };
     });
-  return [...tracked, ...kept];
+  return [...trackedFindings, ...retainedFindings];
 };
 
 /**
  * The password cannot be tested during an outage, so the last check's finding is kept. It is only a warning, because
  * the secret may have been corrected since and no check can detect that.
  */
-export const untriedPassword = (earlier: readonly RestoreFinding[]): readonly Finding[] =>
-  earlier
-    .filter((each) => each.subject === 'password' && isBlocking(each))
+export const getPreviousPasswordFindings = (previousFindings: readonly RestoreFinding[]): readonly Finding[] =>
+  previousFindings
+    .filter((item) => item.subject === 'password' && isBlocking(item))
     .map(({ subject, detail, todo }) => ({
       reason: 'RestoreDiffers',
       subject,
@@ -127,9 +129,12 @@ export const untriedPassword = (earlier: readonly RestoreFinding[]): readonly Fi
     }));
 
 export const getPasswordFindings = (
-  tried: readonly Finding[],
-  earlier: readonly RestoreFinding[],
-): readonly Finding[] => (tried.some(({ reason }) => reason === 'NotChecked') ? untriedPassword(earlier) : tried);
+  passwordFindings: readonly Finding[],
+  previousFindings: readonly RestoreFinding[],
+): readonly Finding[] =>
+  passwordFindings.some(({ reason }) => reason === 'NotChecked')
+    ? getPreviousPasswordFindings(previousFindings)
+    : passwordFindings;
 
 /**
  * A password that cannot be tested now may have been corrected, so its finding is included only if it was already
@@ -137,9 +142,9 @@ export const getPasswordFindings = (
  */
 export const listPageableFindings = (
   findings: readonly RestoreFinding[],
-  tried: readonly RestoreFinding[],
+  passwordFindings: readonly RestoreFinding[],
 ): readonly RestoreFinding[] =>
-  tried.some(({ reason }) => reason === 'NotChecked')
+  passwordFindings.some(({ reason }) => reason === 'NotChecked')
     ? findings.filter(({ subject, pagedAt }) => subject !== 'password' || pagedAt !== undefined)
     : findings;
 
@@ -154,48 +159,54 @@ export const groupPersistentFindings = (
 ): readonly PersistentFindings[] =>
   [
     ...Map.groupBy(
-      findings.filter((each) => hasPersisted(each, now)),
+      findings.filter((item) => hasPersisted(item, now)),
       ({ reason }) => toProblemName(reason),
     ),
-  ].map(([reason, same]) => ({ reason, detail: same.map(formatRestoreFinding).join(' '), findings: same }));
+  ].map(([reason, group]) => ({ reason, detail: group.map(formatRestoreFinding).join(' '), findings: group }));
 
 /**
  * Rebuilds the notifier's state from the findings' timestamps. Every pass confirms or resolves each finding, so a
  * stored finding was last seen in the previous pass. A reason is paged again if it has a new finding.
  */
 export const toActiveAlerts = (
-  before: readonly RestoreFinding[],
+  previousFindings: readonly RestoreFinding[],
   { lasting, lastPassAt }: { readonly lasting: readonly PersistentFindings[]; readonly lastPassAt: string },
 ): readonly ActiveAlert[] =>
   [
     ...Map.groupBy(
-      before.filter(({ pagedAt }) => pagedAt),
+      previousFindings.filter(({ pagedAt }) => pagedAt),
       ({ reason }) => reason,
     ),
   ]
-    .filter(([reason]) => !lasting.some((each) => each.reason === reason && each.findings.some((one) => !one.pagedAt)))
+    .filter(
+      ([reason]) => !lasting.some((item) => item.reason === reason && item.findings.some((entry) => !entry.pagedAt)),
+    )
     .map(([reason, [first]]) => ({ reason, lastSeenAt: lastPassAt, pagedAt: first?.pagedAt }));
 
 /**
  * Returns the findings to store, with the time at which each was paged. Includes resolved findings whose resolution has
  * not been paged yet.
  */
-export const withPages = (
+export const withPageTimes = (
   findings: readonly RestoreFinding[],
-  { old, standing, now }: { old: readonly RestoreFinding[]; standing: readonly ActiveAlert[]; now: Date },
+  {
+    old: storedFindings,
+    standing,
+    now,
+  }: { old: readonly RestoreFinding[]; standing: readonly ActiveAlert[]; now: Date },
 ): RestoreFinding[] => {
-  const findAlert = ({ reason }: RestoreFinding) => standing.find((one) => one.reason === reason);
-  const pendingResolution = old.filter(
-    (each) => each.pagedAt && findAlert(each) && findAlert(each)?.detail === undefined,
+  const findAlert = ({ reason }: RestoreFinding) => standing.find((entry) => entry.reason === reason);
+  const pendingResolution = storedFindings.filter(
+    (item) => item.pagedAt && findAlert(item) && findAlert(item)?.detail === undefined,
   );
-  const paged = findings.map((each) => {
-    const pagedAt = hasPersisted(each, now) ? findAlert(each)?.pagedAt : undefined;
-    return pagedAt ? { ...each, pagedAt } : each;
+  const updatedFindings = findings.map((item) => {
+    const pagedAt = hasPersisted(item, now) ? findAlert(item)?.pagedAt : undefined;
+    return pagedAt ? { ...item, pagedAt } : item;
   });
-  return [...pendingResolution, ...paged];
+  return [...pendingResolution, ...updatedFindings];
 };
 
-export const noBackup = (
+export const buildNoBackupFinding = (
   deployment: Deployment,
   { name, region }: Readonly<Record<'name' | 'region', string>>,
 ): Finding => ({

@@ -7,11 +7,11 @@ import { maxIdLength } from '../../contract/kinds.ts';
 import type { Region } from '../../contract/region.ts';
 import type { RestoreCheck, RestoreFinding } from '../../contract/restore-checks.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
-import { isUsable } from '../catalog.ts';
-import { idIfNeeded, isSameCluster } from '../clusters.ts';
+import { isUsableStatus } from '../catalog.ts';
+import { getIdIfAmbiguous, isSameCluster } from '../clusters.ts';
 import { buildDeleteCommand, buildDeleteWithSnapshot } from '../deletion.ts';
 import type { Finding } from './findings.ts';
-import { proofAdvice, unprovenLine } from './proof.ts';
+import { formatRestoreTestAdvice, formatUntestedWarning } from './restore-test-status.ts';
 import { upgradeSubject } from './upgrade.ts';
 
 /** A cache's recovery Region is the Region that its clients do not use, so it changes with every cutover. */
@@ -59,16 +59,16 @@ export const listPersistentBlockers = (check: RestoreCheck | undefined): readonl
  * Lists the reasons that a Region could not host a restore. The clients' Region needs to be able to host one only if it
  * has a spare.
  */
-export const recoveryRegionFindings = (context: RegionContext): readonly Finding[] => {
+export const checkRecoveryRegionClusters = (context: RegionContext): readonly Finding[] => {
   const { cache, region, inUse, clusters, isCopy } = context;
   const isRecoveryRegion = region === getRecoveryRegion(cache, isCopy ? undefined : inUse?.region);
   // Without a parameter, clients may be using any cluster in the home Region.
   if (!isRecoveryRegion && (!inUse || getSpareId(cache, region) === undefined)) return [];
-  const others = clusters.filter(({ id }) => !isSameCluster(inUse, { region, id }));
-  const isFree = others.some(
+  const unusedSlots = clusters.filter(({ id }) => !isSameCluster(inUse, { region, id }));
+  const hasFreeSlot = unusedSlots.some(
     ({ cluster }) => !cluster || (cluster.status === 'creating' && cluster.backup !== undefined),
   );
-  const blocking = others.slice(0, isFree ? 0 : 1).map(
+  const blockers = unusedSlots.slice(0, hasFreeSlot ? 0 : 1).map(
     (slot): Finding => ({
       reason: 'RestoreWouldFail',
       subject: 'cluster',
@@ -77,9 +77,9 @@ export const recoveryRegionFindings = (context: RegionContext): readonly Finding
     }),
   );
   return [
-    ...(cache.restore[region] ? checkSpareReported(context) : [unconfiguredFinding(context)]),
-    ...blocking,
-    ...others.flatMap((each) => checkIdLength(region, each)),
+    ...(cache.restore[region] ? checkSpareReported(context) : [buildUnconfiguredFinding(context)]),
+    ...blockers,
+    ...unusedSlots.flatMap((entry) => checkIdLength(region, entry)),
   ];
 };
 
@@ -94,23 +94,23 @@ const checkIdLength = (region: Region, { id, cluster }: ClusterSlot): readonly F
 /** Explains how to unblock a test that an unused cluster prevents from running. A free spare does not help. */
 export const describeTestBlocker = (context: RegionContext): string | undefined => {
   const { region, inUse, clusters } = context;
-  const unused = inUse && clusters.find(({ id, cluster }) => cluster && !isSameCluster(inUse, { region, id }));
+  const unusedSlot = inUse && clusters.find(({ id, cluster }) => cluster && !isSameCluster(inUse, { region, id }));
   return (
-    unused &&
-    `A test cannot run while ${unused.id} exists and the parameter does not point to it. ${describeCleanup(context, unused)}`
+    unusedSlot &&
+    `A test cannot run while ${unusedSlot.id} exists and the parameter does not point to it. ${describeCleanup(context, unusedSlot)}`
   );
 };
 
-const unconfiguredFinding = ({ name, cache, region, inUse, clusters }: RegionContext): Finding => ({
+const buildUnconfiguredFinding = ({ name, cache, region, inUse, clusters }: RegionContext): Finding => ({
   reason: 'RestoreWouldFail',
   subject: 'refuge',
   detail: `Clients use ${inUse?.region}, and no restore is configured in ${region}. If ${inUse?.region} is lost, no Region can restore the cache`,
-  todo: `${clusters.some(({ cluster }) => cluster) ? 'Fail back to the home Region, or' : 'To fix this,'} ${settingsToAdd(name, cache)}`,
+  todo: `${clusters.some(({ cluster }) => cluster) ? 'Fail back to the home Region, or' : 'To fix this,'} ${describeSettingsToAdd(name, cache)}`,
 });
 
 const checkSpareReported = ({ cache, region, reported }: RegionContext): readonly Finding[] => {
   const [id, otherRegion] = [getSpareId(cache, region), getRecoveryRegion(cache, region)];
-  if (id === undefined || !reported || reported.some((each) => isSameCluster(each, { region, id }))) return [];
+  if (id === undefined || !reported || reported.some((entry) => isSameCluster(entry, { region, id }))) return [];
   const detail = `${otherRegion} has not confirmed that it recognises the spare ${id}, so restores will not use it`;
   const todo = `Deploy this release and the same configuration to ${otherRegion}. Then wait a minute.`;
   return [{ reason: 'RestoreWouldFail', subject: 'refuge', detail, todo }];
@@ -122,18 +122,21 @@ const describeCleanup = (
 ): string => {
   if (cluster?.status === 'deleting') return 'Wait until ElastiCache has deleted it.';
   const isSpare = id === getSpareId(cache, region);
-  const anotherId = `Choose a different ID in ${isSpare ? `restore.${region}.spare` : `replicationGroups.${region}`} and deploy.`;
-  if (cluster?.globalReplicationGroupId !== undefined) return `It is a member of a Global Datastore. ${anotherId}`;
+  const changeIdAdvice = `Choose a different ID in ${isSpare ? `restore.${region}.spare` : `replicationGroups.${region}`} and deploy.`;
+  if (cluster?.globalReplicationGroupId !== undefined) return `It is a member of a Global Datastore. ${changeIdAdvice}`;
   if (cluster?.backup === undefined && (isSpare || region !== cache.home))
-    return `It was not created by a restore. ${anotherId}`;
-  const clusterId = idIfNeeded(cache, { region, id });
-  const compare = advice`To check first what each cluster contains, run: ${gdfCommand('restore', name, { region, existing: true, clusterId, dryRun: true })}`;
+    return `It was not created by a restore. ${changeIdAdvice}`;
+  const clusterId = getIdIfAmbiguous(cache, { region, id });
+  const compareAdvice = advice`To check first what each cluster contains, run: ${gdfCommand('restore', name, { region, existing: true, clusterId, dryRun: true })}`;
   if (isUnproven && cluster?.backup === undefined)
-    return print(deployment, advice`Keep it for now, because ${unprovenLine(name)}. ${proofAdvice(name)}. ${compare}`);
+    return print(
+      deployment,
+      advice`Keep it for now, because ${formatUntestedWarning(name)}. ${formatRestoreTestAdvice(name)}. ${compareAdvice}`,
+    );
   // A cluster that clients have left may contain writes that are not in any backup.
-  const buildDeletion = isCopy || !isUsable(cluster?.status) ? buildDeleteCommand : buildDeleteWithSnapshot;
+  const buildDeletion = isCopy || !isUsableStatus(cluster?.status) ? buildDeleteCommand : buildDeleteWithSnapshot;
   const deletion = advice`When no restore is using it and nobody needs its keys, delete it (${buildDeletion({ region, id, kind: cluster?.kind }, now)}).`;
-  return print(deployment, isCopy ? deletion : advice`${deletion} ${compare}`);
+  return print(deployment, isCopy ? deletion : advice`${deletion} ${compareAdvice}`);
 };
 
 const examples = {
@@ -150,8 +153,10 @@ const examples = {
  * Describes the settings needed for a restore in the home Region: the Region-specific settings that the other Region
  * has.
  */
-export const settingsToAdd = (name: string, cache: BackedUpCache): string => {
-  const other = { ...cache.restore[getRecoveryRegion(cache)] };
-  const settings = Object.entries(examples).flatMap(([key, value]) => (key in other ? [`${key}: ${value}`] : []));
+export const describeSettingsToAdd = (name: string, cache: BackedUpCache): string => {
+  const otherSettings = { ...cache.restore[getRecoveryRegion(cache)] };
+  const settings = Object.entries(examples).flatMap(([key, value]) =>
+    key in otherSettings ? [`${key}: ${value}`] : [],
+  );
   return `add this to backups.${name}.restore with the values for ${cache.home}, and deploy: '${cache.home}': { ${settings.join(', ')} }`;
 };

@@ -1,6 +1,6 @@
 import type { Engine } from '../../contract/manifest.ts';
 import { isBlocking } from '../../problems/problem.ts';
-import { engineText } from '../restore/engine.ts';
+import { formatEngine } from '../restore/engine.ts';
 import type { Finding } from './findings.ts';
 
 /**
@@ -11,7 +11,7 @@ import type { Finding } from './findings.ts';
 
 export const upgradeSubject = 'upgrade';
 
-export const isAboutEngine = (finding: Finding): boolean =>
+export const isEngineBlocker = (finding: Finding): boolean =>
   isBlocking(finding) && ['versions', 'parameterGroup'].includes(finding.subject);
 
 interface Upgrade extends Readonly<Record<'from' | 'to', Engine>> {
@@ -23,13 +23,16 @@ interface Upgrade extends Readonly<Record<'from' | 'to', Engine>> {
  * If the restore can still fall back to the backup's engine, adds a note about that to each finding about the new
  * engine.
  */
-export const addFallbackNote = (found: readonly Finding[], { from, to, withoutUpgrade }: Upgrade): readonly Finding[] =>
-  found.map((finding) =>
-    isAboutEngine(finding) && !withoutUpgrade.some(isAboutEngine)
+export const addFallbackNote = (
+  findings: readonly Finding[],
+  { from, to, withoutUpgrade }: Upgrade,
+): readonly Finding[] =>
+  findings.map((finding) =>
+    isEngineBlocker(finding) && !withoutUpgrade.some(isEngineBlocker)
       ? {
           ...finding,
           subject: upgradeSubject,
-          detail: `The cache was upgraded to ${engineText(to)}. ${finding.detail}. A restore therefore falls back to ${engineText(from)}, and will fail after the next backup`,
+          detail: `The cache was upgraded to ${formatEngine(to)}. ${finding.detail}. A restore therefore falls back to ${formatEngine(from)}, and will fail after the next backup`,
         }
       : finding,
   );

@@ -1,8 +1,8 @@
-import type { ClientDeparture } from '../watch/cache-pages.ts';
+import type { CompletedCacheMove } from '../watch/cache-pages.ts';
 import type { ObservedCacheOutage } from '../watch/observed-outage.ts';
 
 /** With `fewerWakes: 'grouped'`, a pass collects the pages that may share an incident and sends them when it ends. */
-export interface Batch {
+export interface PageBatch {
   readonly outages: DeferredOutage[];
   readonly moves: DeferredMove[];
 }
@@ -11,7 +11,7 @@ export interface Batch {
  * Sends a cache's individual page and records it in the journal. The page remains due in every pass until it has been
  * sent.
  */
-export type Send = (how: { readonly isQuiet: boolean }) => Promise<unknown>;
+export type SendPage = (options: { readonly isQuiet: boolean }) => Promise<unknown>;
 
 /** A cache whose Region is not responding. */
 export interface DeferredOutage {
@@ -19,10 +19,10 @@ export interface DeferredOutage {
   readonly downSince: string;
   readonly read: () => Promise<ObservedCacheOutage>;
   /** Set if its page is due. */
-  readonly send: Send | undefined;
+  readonly send: SendPage | undefined;
 }
 
 /** A cache whose clients left this Region while it was unreachable. */
-export interface DeferredMove extends ClientDeparture {
-  readonly send: Send;
+export interface DeferredMove extends CompletedCacheMove {
+  readonly send: SendPage;
 }

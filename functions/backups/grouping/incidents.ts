@@ -17,10 +17,10 @@ export const findGroupedIncident = (
   caches: readonly UnreachableCache[],
   { open, now }: { readonly open: readonly GroupedIncident[]; readonly now: Date },
 ): GroupedIncident | undefined => {
-  const listing = caches
+  const matchingIncidents = caches
     .filter(({ isDue }) => isDue)
     .map(({ name, downSince }) => open.findLast(({ outages }) => outages[name] === downSince));
-  if (!listing.includes(undefined)) return listing[0];
+  if (!matchingIncidents.includes(undefined)) return matchingIncidents[0];
   if (caches.length < 2) return undefined;
   // Two overlapping passes must choose the same dedup key.
   const latest = new Date(Math.max(...caches.map(({ downSince }) => Date.parse(downSince))));

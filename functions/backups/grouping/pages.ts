@@ -1,5 +1,5 @@
-import { type Advice, advice, gdf, joined, machineName, withStatement } from '../../contract/advice.ts';
-import type { Contents } from '../../contract/backup-run.ts';
+import { type Advice, advice, gdf, joinAdvice, machineName, withStatement } from '../../contract/advice.ts';
+import type { CacheContents } from '../../contract/backup-run.ts';
 import type { GroupedIncident } from '../../contract/grouped-incidents.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { PageCommand } from '../../contract/message.ts';
@@ -8,13 +8,13 @@ import type { AlertKey, Page } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { CallResult } from '../../ports.ts';
-import { workflowsLink } from '../../shared/console-link.ts';
+import { buildWorkflowListLink } from '../../shared/console-link.ts';
 import { formatDuration } from '../../shared/time.ts';
-import { boundText } from '../advice/expiry.ts';
+import { formatKeyBound } from '../advice/expiry.ts';
 import type { CacheStep } from '../advice/next-step.ts';
 import { getRemainingKeysBound, isMostlyExpired } from '../contents.ts';
-import { holdsFarLess, keysLine } from '../restore/compare-clusters.ts';
-import type { ClientDeparture } from '../watch/cache-pages.ts';
+import { formatKeyCount, hasFarFewerKeys } from '../restore/compare-clusters.ts';
+import type { CompletedCacheMove } from '../watch/cache-pages.ts';
 
 /** The Region that sends the page, and the other Region of the affected caches. */
 export interface RegionPair {
@@ -28,7 +28,7 @@ export interface ListedCache {
   readonly name: string;
   readonly step: CacheStep;
   /** The backup that a restore would use. */
-  readonly backup: CallResult<Pick<Manifest, 'dataFrom' | keyof Contents> | undefined> | undefined;
+  readonly backup: CallResult<Pick<Manifest, 'dataFrom' | keyof CacheContents> | undefined> | undefined;
 }
 
 interface RegionOutage {
@@ -40,11 +40,11 @@ interface RegionOutage {
 const about = ['A lost Region'] as const;
 
 /** The page for an unresponsive Region that hosts several caches. */
-export const regionDownPage = (pair: RegionPair, { incident, caches, now }: RegionOutage): Page => {
+export const buildRegionDownPage = (pair: RegionPair, { incident, caches, now }: RegionOutage): Page => {
   const { here, there } = pair;
-  const restorable = caches.filter(isRestorable).map(({ name }) => name);
+  const restorableCaches = caches.filter(isRestorable).map(({ name }) => name);
   return {
-    ...incidentFields(pair, incident),
+    ...getIncidentFields(pair, incident),
     kind: 'began',
     caches: caches.map(({ name }) => name),
     headline: `${here} cannot reach ${there}`,
@@ -57,18 +57,18 @@ export const regionDownPage = (pair: RegionPair, { incident, caches, now }: Regi
       ),
       ...caches.map((cache) => formatCacheRow(cache, { here, now })),
     ],
-    ...(restorable.length > 0 && {
+    ...(restorableCaches.length > 0 && {
       todo: `If your applications are also failing and ${there} does not recover soon, restore the caches in ${here}.`,
       move: { stage: 'offered', from: there, to: here, origin: 'silent' },
-      commands: [restoreAll(restorable, here)],
+      commands: [buildRestoreAllCommand(restorableCaches, here)],
     }),
     opens: getDedupKey(pair, incident),
   };
 };
 
 /** The page that is sent when the outage has ended for all the listed caches. */
-export const regionResolvedPage = (pair: RegionPair, incident: GroupedIncident): Page => ({
-  ...incidentFields(pair, incident),
+export const buildRegionResolvedPage = (pair: RegionPair, incident: GroupedIncident): Page => ({
+  ...getIncidentFields(pair, incident),
   kind: 'over',
   caches: Object.keys(incident.outages),
   clients: { state: 'unchecked' },
@@ -79,10 +79,10 @@ export const regionResolvedPage = (pair: RegionPair, incident: GroupedIncident):
 });
 
 /** The page for a Region that has recovered and found that the clients of several caches were moved in the meantime. */
-export const regionBackPage = (pair: RegionPair, moves: readonly ClientDeparture[]): Page => {
+export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly CompletedCacheMove[]): Page => {
   const { here, there } = pair;
-  const returnable = moves.filter(({ cache }) => cache.restore[here]).map(({ name }) => name);
-  const dryRun = gdf(`restore ${returnable.join(' ')} --region ${here} --fresh --dry-run`);
+  const failbackCaches = moves.filter(({ cache }) => cache.restore[here]).map(({ name }) => name);
+  const dryRun = gdf(`restore ${failbackCaches.join(' ')} --region ${here} --fresh --dry-run`);
   return {
     kind: 'ledTo',
     datastore: undefined,
@@ -96,55 +96,58 @@ export const regionBackPage = (pair: RegionPair, moves: readonly ClientDeparture
     todo: `Check that your applications in ${here} can write. Then decide whether to move the caches back.`,
     facts: [
       ...moves.map(formatKeyCounts),
-      ...(returnable.length > 0 ? [advice`To see how to move them back with their data, run: ${dryRun}`] : []),
+      ...(failbackCaches.length > 0 ? [advice`To see how to move them back with their data, run: ${dryRun}`] : []),
       `Keys are not copied from the old clusters in ${here}. Before you delete one, check that the SetTypeCmds metric is zero on each of its primary nodes.`,
     ],
     wakes: true,
-    occasion: scopeKey(pair, moves[0]?.missedAt),
+    occasion: buildScopedKey(pair, moves[0]?.missedAt),
   };
 };
 
-const incidentFields = ({ here }: RegionPair, { since }: GroupedIncident) =>
+const getIncidentFields = ({ here }: RegionPair, { since }: GroupedIncident) =>
   ({ datastore: undefined, region: here, outage: since, about }) satisfies Partial<Page>;
 
-const getDedupKey = (pair: RegionPair, { since }: GroupedIncident): AlertKey => `ALARM/${scopeKey(pair, since)}`;
+const getDedupKey = (pair: RegionPair, { since }: GroupedIncident): AlertKey => `ALARM/${buildScopedKey(pair, since)}`;
 
-const scopeKey = ({ there, deployment }: RegionPair, time: string | undefined): string =>
+const buildScopedKey = ({ there, deployment }: RegionPair, time: string | undefined): string =>
   [there, time, deployment].filter(Boolean).join('/');
 
 /** If the backups could not be read, the restore will read them again. */
 const isRestorable = ({ step, backup }: ListedCache): boolean =>
   step === 'Restore' && (backup?.outcome !== 'answered' || backup.value !== undefined);
 
-const formatCacheRow = (cache: ListedCache, at: { readonly here: Region; readonly now: Date }): Advice => {
+const formatCacheRow = (cache: ListedCache, context: { readonly here: Region; readonly now: Date }): Advice => {
   const { name, step } = cache;
   if (step === 'AwaitRun') return `${name}: a restore is in progress.`;
-  const age = `${name}: ${backupAge(cache, at)}.`;
+  const age = `${name}: ${describeBackupAge(cache, context)}.`;
   return isRestorable(cache) ? age : advice`${age} Action is required before a restore: ${gdfCommand('status', name)}`;
 };
 
-const backupAge = ({ backup }: ListedCache, { here, now }: { readonly here: Region; readonly now: Date }): string => {
+const describeBackupAge = (
+  { backup }: ListedCache,
+  { here, now }: { readonly here: Region; readonly now: Date },
+): string => {
   if (backup?.outcome !== 'answered') return 'its backups could not be read';
   if (!backup.value) return `there is no good backup in ${here}`;
   const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
   const bound = getRemainingKeysBound(backup.value, ageMs);
-  const left = bound && isMostlyExpired(bound) ? `, and would recover ${boundText(bound)}` : '';
+  const left = bound && isMostlyExpired(bound) ? `, and would recover ${formatKeyBound(bound)}` : '';
   return `the backup is ${formatDuration(ageMs)} old${left}`;
 };
 
-const restoreAll = (caches: readonly string[], region: Region): PageCommand => ({
+const buildRestoreAllCommand = (caches: readonly string[], region: Region): PageCommand => ({
   why: 'To restore them, losing all writes since each backup (gdf shows the plan and asks for confirmation)',
   purpose: 'Restore',
   gdf: gdf(`restore --all --region ${region}`),
-  command: joined(
+  command: joinAdvice(
     [
       advice`Start one execution of the "${machineName(names.restore)}" state machine in ${region} for each line:`,
       ...caches.map((cache) => JSON.stringify({ cache })),
     ],
     '\n',
   ),
-  link: workflowsLink(region),
+  link: buildWorkflowListLink(region),
 });
 
-const formatKeyCounts = ({ name, left, used }: ClientDeparture): string =>
-  `${name}: ${keysLine(left)} ${keysLine(used)}${holdsFarLess(used, left) ? ` Do not delete ${left.id} yet.` : ''}`;
+const formatKeyCounts = ({ name, left, used }: CompletedCacheMove): string =>
+  `${name}: ${formatKeyCount(left)} ${formatKeyCount(used)}${hasFarFewerKeys(used, left) ? ` Do not delete ${left.id} yet.` : ''}`;

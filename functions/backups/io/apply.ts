@@ -3,15 +3,15 @@ import type { Cluster } from '../../contract/backup-clusters.ts';
 import { Superseded } from '../../contract/errors.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import { publishParameter } from '../../publication/io/parameter.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
-import { getPublishedCluster } from '../../state/named-cluster.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { canonicalJson, getTargetHost } from '../../state/published-parameter.ts';
-import { dnsRecordUpdatedPage, unreportedMovePage } from '../watch/cache-pages.ts';
+import { buildDnsRecordUpdatedPage, buildUnreportedCutoverPage } from '../watch/cache-pages.ts';
 import type { CacheObservation } from '../watch/observation.ts';
 import type { ParameterPlan } from '../watch/plan-parameter.ts';
 import type { DnsSyncResult, PassPlan } from '../watch/plan-pass.ts';
-import { pageMove, recordCutover } from './notify.ts';
+import { pageCutover, recordCutover } from './notify.ts';
 import { changeCacheDnsRecord, findSuccessorInDns } from './publish.ts';
 import { readLastPublished, saveLastPublished } from './records.ts';
 import { readRuns } from './runs.ts';
@@ -19,25 +19,26 @@ import { readRuns } from './runs.ts';
 /** Writes this Region's parameter and its journal record, as planned. */
 export const applyParameter = async (
   ports: WatchPorts,
-  seen: CacheObservation,
-  { write, note, arrivedFrom }: ParameterPlan,
+  observation: CacheObservation,
+  { write, note, previousCluster }: ParameterPlan,
 ): Promise<void> => {
-  const { here, name, cache, lost } = seen;
+  const { here, name, cache, lost } = observation;
   if (lost && write) ports.log.warn('the parameter has lost its value', { name, epoch: formatEpoch(lost.epoch) });
   if (write) {
-    const { parameter, isLeft } = write;
-    const isRecorded = isLeft && (await recordCutover(ports, seen));
+    const { parameter, isLeavingLocalCluster } = write;
+    const isRecorded = isLeavingLocalCluster && (await recordCutover(ports, observation));
     await publishParameter(ports, { here, datastore: cache, parameter });
-    if (isLeft && !isRecorded)
-      await pageMove(ports, seen, {
-        own: seen.own,
+    if (isLeavingLocalCluster && !isRecorded)
+      await pageCutover(ports, observation, {
+        own: observation.own,
         inUse: getPublishedCluster(cache, parameter),
         movedAt: parameter.promotedAt,
       });
   }
   try {
-    const mayRecord = note && (!arrivedFrom || (await pageUnreported(ports, seen, { note, left: arrivedFrom })));
-    if (mayRecord) await saveLastPublished(ports.journal, note);
+    const canRecord =
+      note && (!previousCluster || (await pageUnreportedCutover(ports, observation, { note, left: previousCluster })));
+    if (canRecord) await saveLastPublished(ports.journal, note);
   } catch (error) {
     // A failure here must not hide an outage, and the next pass will retry.
     ports.log.warn('could not record the parameter', { name, reason: String(error) });
@@ -48,22 +49,26 @@ export const applyParameter = async (
  * `CloseRestore` normally pages and records a cutover, but the run may crash first, or an operator may publish the
  * endpoint manually. Returns true if this function paged the cutover, in which case the caller can record it.
  */
-const pageUnreported = async (
+const pageUnreportedCutover = async (
   ports: WatchPorts,
-  seen: CacheObservation,
+  observation: CacheObservation,
   { note, left }: { readonly note: PublishedEndpoint; readonly left: Cluster },
 ): Promise<boolean> => {
-  const { here, name } = seen;
+  const { here, name } = observation;
   if ((await readRuns(ports.restores, { name, regions: [here] })).length > 0) return false;
   // The run may have ended since this pass began.
-  if (canonicalJson(await readLastPublished(ports.journal, name)) !== canonicalJson(valueIfAnswered(seen.noted)))
+  if (
+    canonicalJson(await readLastPublished(ports.journal, name)) !== canonicalJson(valueOrUndefined(observation.noted))
+  )
     return false;
-  await ports.pager.page(unreportedMovePage(seen, { left, used: seen.own, endpoint: getTargetHost(note) }));
+  await ports.pager.page(
+    buildUnreportedCutoverPage(observation, { left, used: observation.own, endpoint: getTargetHost(note) }),
+  );
   return true;
 };
 
 /** Writes the plain parameters for a confirmed value. */
-export const repairCopies = async (
+export const repairPlainParameters = async (
   ports: WatchPorts,
   { here, cache, copies: { addsAddresses } }: CacheObservation,
   parameter: PublishedEndpoint,
@@ -79,18 +84,20 @@ export const repairCopies = async (
 /** Points the DNS record to this Region's cluster. After a failure, the next pass retries. Never rejects. */
 export const syncDnsRecord = async (
   ports: WatchPorts,
-  watched: CacheObservation,
+  observation: CacheObservation,
   { name: record, parameter, from, isNews }: NonNullable<PassPlan['record']>,
 ): Promise<DnsSyncResult> => {
   try {
-    const successor = await findSuccessorInDns(ports, watched, parameter);
+    const successor = await findSuccessorInDns(ports, observation, parameter);
     if (successor) return { replaced: `the DNS record has the higher epoch ${formatEpoch(successor)}` };
-    const { outcome } = await changeCacheDnsRecord(ports, watched, parameter);
+    const { outcome } = await changeCacheDnsRecord(ports, observation, parameter);
     if (outcome !== 'changed' || !isNews) return {};
-    await ports.pager.page(dnsRecordUpdatedPage({ ...watched, record, from, endpoint: getTargetHost(parameter) }));
+    await ports.pager.page(
+      buildDnsRecordUpdatedPage({ ...observation, record, from, endpoint: getTargetHost(parameter) }),
+    );
     return { hasFollowed: true };
   } catch (failure) {
-    ports.log.warn('the DNS record could not be changed', { name: watched.name, reason: String(failure) });
+    ports.log.warn('the DNS record could not be changed', { name: observation.name, reason: String(failure) });
     return { failure };
   }
 };

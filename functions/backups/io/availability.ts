@@ -1,12 +1,12 @@
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import { evaluateAvailability } from '../../health/availability.ts';
 import type { Ports } from '../../ports.ts';
-import { dnsClientsFromLookups } from '../../publication/dns-clients.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { getDnsClientsFromLookups } from '../../publication/dns-clients.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { isAuthError } from '../../shared/redis-errors.ts';
-import { checkPublished } from '../../state/io/check-published.ts';
+import { verifyPublishedParameter } from '../../state/io/check-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
-import { getPublishedCluster } from '../../state/named-cluster.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
 import type { LocalCache } from '../catalog.ts';
 import type { CacheAvailability } from '../watch/observation.ts';
@@ -23,43 +23,49 @@ export interface PublishedCache extends LocalCache {
  * Sends a test write to the published endpoint, resolves the DNS record, and queries ElastiCache in the endpoint's
  * Region.
  */
-export const cacheAvailability = async (
+export const checkCacheAvailability = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'secrets' | 'topology'>,
   { here, name, cache, parameter, remember = false }: PublishedCache,
 ): Promise<CacheAvailability> => {
   const clusterRegion = parameter.primaryRegion;
   const resolve = cache.dns === 'none' ? undefined : [cache.dns.record];
   const publishedCluster = getPublishedCluster(cache, parameter);
-  const [cluster, login] = [
+  const [cluster, clusterPorts] = [
     ports.topology.readMember(clusterRegion, publishedCluster.id),
     withClusterCredentials(ports, publishedCluster),
   ];
-  const checked = await checkPublished(ports, { name, datastore: cache, parameter, member: cluster, remember });
-  const touchRequest = { here, name, datastore: cache, parameter: checked };
-  const [touched, member] = await Promise.all([
-    touchCaches(login, { ...touchRequest, ...(resolve && { resolve }) }),
+  const checkedParameter = await verifyPublishedParameter(ports, {
+    name,
+    datastore: cache,
+    parameter,
+    member: cluster,
+    remember,
+  });
+  const touchRequest = { here, name, datastore: cache, parameter: checkedParameter };
+  const [touchResult, member] = await Promise.all([
+    touchCaches(clusterPorts, { ...touchRequest, ...(resolve && { resolve }) }),
     cluster,
   ]);
-  const response = valueIfAnswered(touched);
+  const response = valueOrUndefined(touchResult);
   // From another Region, a broken network path looks like a failed cache or shard. Only the cache's own Region can
   // distinguish the two.
   const { wrote, refusal, delegatedTo } = { ...response?.remote };
   const shouldDelegate =
     clusterRegion !== here && wrote === false && refusal === undefined && delegatedTo === undefined;
-  const delegated = shouldDelegate
-    ? valueIfAnswered(await touchCaches(login, { ...touchRequest, delegate: true }))?.remote
+  const delegatedWrite = shouldDelegate
+    ? valueOrUndefined(await touchCaches(clusterPorts, { ...touchRequest, delegate: true }))?.remote
     : undefined;
-  const write = delegated && delegated.reach !== 'unknown' ? delegated : response?.remote;
-  const signs = getCacheSignals({ here, there: clusterRegion, write, member });
+  const write = delegatedWrite && delegatedWrite.reach !== 'unknown' ? delegatedWrite : response?.remote;
+  const signals = getCacheSignals({ here, there: clusterRegion, write, member });
   // Pages recommend pointing clients to this endpoint, so ElastiCache must have reported it.
-  const resolved = checked.doubt === undefined ? (response?.names ?? []) : [];
-  const dns = dnsClientsFromLookups(cache, { resolved, endpoint: getTargetHost(parameter) });
+  const lookups = checkedParameter.doubt === undefined ? (response?.names ?? []) : [];
+  const dns = getDnsClientsFromLookups(cache, { resolved: lookups, endpoint: getTargetHost(parameter) });
   return {
-    ...evaluateAvailability({ ...signs, dns }),
+    ...evaluateAvailability({ ...signals, dns }),
     isRegionUnresponsive: member.outcome === 'dark' && write?.reach !== 'alive',
     isAuthRejected: isAuthError(write?.refusal),
-    hasLivingShard:
-      write?.unwritable !== undefined && write.unwritable.length < (valueIfAnswered(member)?.shards.length ?? 0),
+    hasWritableShard:
+      write?.unwritable !== undefined && write.unwritable.length < (valueOrUndefined(member)?.shards.length ?? 0),
     name: response?.names?.[0],
   };
 };

@@ -1,5 +1,5 @@
 import type { BackupPorts } from '../../backup-ports.ts';
-import { type Cluster, clusterIdsInRegion, getSpareId, isTestedInRegion } from '../../contract/backup-clusters.ts';
+import { type Cluster, getSpareId, isTestedInRegion, listClusterIdsInRegion } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { metrics } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
@@ -7,32 +7,32 @@ import type { RestoreCheck, RestoreFinding } from '../../contract/restore-checks
 import type { Settings } from '../../contract/settings.ts';
 import { notifyProblems } from '../../paging/io/notify-problems.ts';
 import { isBlocking } from '../../problems/problem.ts';
-import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
+import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { hourMs, minuteMs } from '../../shared/time.ts';
-import { readPublishedIn } from '../../state/io/read-published.ts';
-import { getFirstCluster, getPublishedCluster } from '../../state/named-cluster.ts';
+import { readRegionParameter } from '../../state/io/read-published.ts';
 import type { PublishedResult } from '../../state/observation.ts';
+import { getFirstCluster, getPublishedCluster } from '../../state/published-cluster.ts';
+import { getBackedUpEntry } from '../cache-entry.ts';
 import {
+  buildNoBackupFinding,
   type Finding,
   groupPersistentFindings,
   listPageableFindings,
-  noBackup,
   toActiveAlerts,
   trackFindings,
-  withPages,
+  withPageTimes,
 } from '../checks/findings.ts';
-import { findingsPage, findingsResolvedPage } from '../checks/findings-pages.ts';
-import { recoveryRegionFindings, recoveryRegionSubjects } from '../checks/recovery-region.ts';
+import { buildFindingsPage, buildFindingsResolvedPage } from '../checks/findings-pages.ts';
+import { checkRecoveryRegionClusters, recoveryRegionSubjects } from '../checks/recovery-region.ts';
 import { findLatestGoodBackup, markAbandonedClusterBackups } from '../choose-backup.ts';
 import { getLastKnownState } from '../restore/last-known-state.ts';
-import { getBackedUpEntry } from '../subject.ts';
-import { shareRestore } from './lineage.ts';
-import { readIsUnproven } from './proof.ts';
+import { archiveRestoreRecords } from './lineage.ts';
 import { readBackups } from './read-backups.ts';
-import { findRestoreBlockers, tryPassword } from './read-prerequisites.ts';
+import { checkRestorePassword, findRestoreBlockers } from './read-prerequisites.ts';
 import { readCurrentCluster } from './read-warnings.ts';
-import { readLastCheck, saveLastCheck, settingsHash } from './records.ts';
+import { hashRestoreSettings, readLastCheck, saveLastCheck } from './records.ts';
 import { removeTestCluster } from './remove-test.ts';
+import { isCacheUntested } from './restore-test-record.ts';
 import { readReportedSpares } from './spares.ts';
 
 export type RestoreReadinessPorts = Pick<
@@ -58,9 +58,9 @@ interface CheckedCache {
   readonly isAsked: boolean;
 }
 
-const passMs = 5 * minuteMs;
+const passIntervalMs = 5 * minuteMs;
 /** Short enough that a check runs every hour and each `backup-age` period gets a data point. */
-const everyMs = 52 * minuteMs;
+const checkIntervalMs = 52 * minuteMs;
 
 /**
  * The age that is published when there is no backup. All data would be lost, so it is one year, which exceeds every
@@ -75,48 +75,59 @@ const noBackupHours = 8760;
 export const checkRestoreReadiness = async (
   ports: RestoreReadinessPorts,
   settings: Settings,
-  subject: CheckedCache,
+  cacheEntry: CheckedCache,
 ) => {
-  const { name, cache, isAsked } = subject;
+  const { name, cache, isAsked } = cacheEntry;
   const { region } = settings;
   const isCopy = getBackedUpEntry(settings, name).kind === 'copy';
-  const [left, published, read] = await Promise.all([
+  const [testClusterFindings, published, readResult] = await Promise.all([
     isTestedInRegion(cache, region) ? removeTestCluster(ports, settings, name) : [],
-    isCopy ? unpublished : readPublishedIn(ports, { region, name }),
+    isCopy ? noParameter : readRegionParameter(ports, { region, name }),
     attempt(() => readLastCheck(ports.journal, name)),
   ]);
-  const [before, now, hash] = [valueIfAnswered(read), ports.clock.now(), settingsHash(cache, region)];
-  const old = before?.findings ?? [];
-  const hourlyFindings = old.filter(({ subject }) => !everyPassSubjects.includes(subject));
-  const isFresh = before?.settings === hash && now.getTime() - Date.parse(before.checkedAt) < everyMs;
-  const last = !isAsked && isFresh && !hourlyFindings.some(isBlocking) ? before : undefined;
-  const parameter = valueIfAnswered(published);
+  const [before, now, hash] = [valueOrUndefined(readResult), ports.clock.now(), hashRestoreSettings(cache, region)];
+  const previousFindings = before?.findings ?? [];
+  const hourlyFindings = previousFindings.filter(({ subject: cacheEntry }) => !everyPassSubjects.includes(cacheEntry));
+  const isCheckRecent = before?.settings === hash && now.getTime() - Date.parse(before.checkedAt) < checkIntervalMs;
+  const reusableCheck = !isAsked && isCheckRecent && !hourlyFindings.some(isBlocking) ? before : undefined;
+  const parameter = valueOrUndefined(published);
   const inUse = parameter ? getPublishedCluster(cache, parameter) : getFirstCluster(cache, cache.home);
-  const [checked, regionFindings, password] = await Promise.all([
-    last ? undefined : check(ports, settings, { ...subject, parameter, inUse: isCopy ? undefined : inUse, before }),
-    checkRecoveryRegion(ports, settings, { ...subject, published, isCopy }),
+  const [checkResult, regionFindings, passwordFindings] = await Promise.all([
+    reusableCheck
+      ? undefined
+      : runHourlyCheck(ports, settings, { ...cacheEntry, parameter, inUse: isCopy ? undefined : inUse, before }),
+    checkRecoveryRegion(ports, settings, { ...cacheEntry, published, isCopy }),
     // Without a spare, a restore cannot run in the same Region as the active cluster.
     inUse.region === region && getSpareId(cache, region) === undefined
       ? []
-      : tryPassword(ports, { here: region, name, cache }, inUse),
+      : checkRestorePassword(ports, { here: region, name, cache }, inUse),
   ]);
   // Without the stored state, every pass would page again. The `caches-unwatched` alarm covers a failing journal.
-  if (read.outcome !== 'answered') throw new Error(`${name}: ${read.detail}`);
+  if (readResult.outcome !== 'answered') throw new Error(`${name}: ${readResult.detail}`);
 
-  const found = [...(checked?.findings ?? hourlyFindings), ...regionFindings, ...password, ...left];
-  const present = checked?.present ?? before?.present;
-  const after = { checkedAt: last?.checkedAt ?? now.toISOString(), settings: hash, ...(present && { present }) };
-  const findings = trackFindings(old, { found, now });
+  const currentFindings = [
+    ...(checkResult?.findings ?? hourlyFindings),
+    ...regionFindings,
+    ...passwordFindings,
+    ...testClusterFindings,
+  ];
+  const present = checkResult?.present ?? before?.present;
+  const after = {
+    checkedAt: reusableCheck?.checkedAt ?? now.toISOString(),
+    settings: hash,
+    ...(present && { present }),
+  };
+  const findings = trackFindings(previousFindings, { found: currentFindings, now });
   await pageFindings(
     ports,
     { datastore: name, region },
-    { before, after: { ...after, findings }, due: listPageableFindings(findings, password) },
+    { before, after: { ...after, findings }, due: listPageableFindings(findings, passwordFindings) },
   );
-  if (cache.restore[region]) await shareRestore(ports, settings, name);
-  return checked?.ageHours;
+  if (cache.restore[region]) await archiveRestoreRecords(ports, settings, name);
+  return checkResult?.ageHours;
 };
 
-const unpublished: PublishedResult = { outcome: 'answered', value: undefined };
+const noParameter: PublishedResult = { outcome: 'answered', value: undefined };
 
 const everyPassSubjects = ['testCluster', 'foreignCluster', 'password', ...recoveryRegionSubjects];
 
@@ -127,7 +138,7 @@ interface CheckInput extends CheckedCache {
   readonly before: RestoreCheck | undefined;
 }
 
-const check = async (
+const runHourlyCheck = async (
   ports: RestoreReadinessPorts,
   settings: Settings,
   { name, cache, parameter, inUse, before }: CheckInput,
@@ -136,16 +147,16 @@ const check = async (
   const restore = cache.restore[region];
   if (!restore) return { ageHours: undefined, findings: [] };
   const seenAt = ports.clock.now().toISOString();
-  const [found, read] = await Promise.all([
+  const [currentFindings, readResult] = await Promise.all([
     readBackups(ports, settings, name),
     inUse && readCurrentCluster(ports, inUse),
   ]);
-  const manifest = findLatestGoodBackup(markAbandonedClusterBackups(found, parameter))?.manifest;
+  const manifest = findLatestGoodBackup(markAbandonedClusterBackups(currentFindings, parameter))?.manifest;
   const ageHours = manifest ? (ports.clock.now().getTime() - Date.parse(manifest.dataFrom)) / hourMs : noBackupHours;
   const value = { name: metrics.backupAge, value: ageHours, highResolution: false };
   ports.meter.record([value], { [metrics.dimension]: name });
-  const runs = read && getLastKnownState(read, { check: before, found }).runs;
-  const planned = {
+  const runs = readResult && getLastKnownState(readResult, { check: before, found: currentFindings }).runs;
+  const restoreContext = {
     name,
     region,
     access: cache.access,
@@ -154,11 +165,11 @@ const check = async (
     runs,
     host: parameter?.configuration,
   };
-  const blockers = await findRestoreBlockers(ports, planned);
+  const blockers = await findRestoreBlockers(ports, restoreContext);
   return {
     ageHours,
-    present: read?.runs && { ...read, seenAt },
-    findings: [...(manifest ? [] : [noBackup(settings.config, { name, region })]), ...blockers],
+    present: readResult?.runs && { ...readResult, seenAt },
+    findings: [...(manifest ? [] : [buildNoBackupFinding(settings.config, { name, region })]), ...blockers],
   };
 };
 
@@ -171,35 +182,35 @@ interface RegionCheckInput extends CheckedCache {
 const checkRecoveryRegion = async (
   ports: RestoreReadinessPorts,
   settings: Settings,
-  { published, ...place }: RegionCheckInput,
+  { published, ...context }: RegionCheckInput,
 ): Promise<readonly Finding[]> => {
-  const { name, cache } = place;
+  const { name, cache } = context;
   const { config: deployment, region } = settings;
-  const ids = clusterIdsInRegion(cache, region);
-  const [read, reported, isUnproven] = await Promise.all([
+  const ids = listClusterIdsInRegion(cache, region);
+  const [readResult, reported, isUnproven] = await Promise.all([
     attempt(() => Promise.all(ids.map(async (id) => ({ id, cluster: await ports.clusters.read(id) })))),
     attempt(() => readReportedSpares(ports.journal, { name, cache })),
-    readIsUnproven(ports, settings, name).catch(() => true),
+    isCacheUntested(ports, settings, name).catch(() => true),
   ]);
-  const failure = [read, published, reported].find((each) => each.outcome !== 'answered');
+  const failure = [readResult, published, reported].find((result) => result.outcome !== 'answered');
   if (failure) {
     const detail = `Could not check whether ${ids.join(' or ')} would block a restore: ${failure.detail}`;
     return [{ reason: 'NotChecked', subject: 'cluster', detail, todo: 'Start a dry run to find out.' }];
   }
-  const parameter = valueIfAnswered(published);
-  return recoveryRegionFindings({
-    ...place,
+  const parameter = valueOrUndefined(published);
+  return checkRecoveryRegionClusters({
+    ...context,
     deployment,
     region,
     isUnproven,
     inUse: parameter && getPublishedCluster(cache, parameter),
-    clusters: valueIfAnswered(read) ?? [],
-    reported: valueIfAnswered(reported),
+    clusters: valueOrUndefined(readResult) ?? [],
+    reported: valueOrUndefined(reported),
     now: ports.clock.now(),
   });
 };
 
-interface Checks {
+interface CheckUpdate {
   readonly before: RestoreCheck | undefined;
   readonly after: RestoreCheck;
   /** The findings in `after` that may be paged. */
@@ -209,22 +220,29 @@ interface Checks {
 /** Sends the persistent findings to the notifier, and stores the check with the times of their pages. */
 const pageFindings = (
   ports: RestoreReadinessPorts,
-  place: { readonly datastore: string; readonly region: string },
-  { before, after, due }: Checks,
+  context: { readonly datastore: string; readonly region: string },
+  { before, after, due }: CheckUpdate,
 ): Promise<void> => {
   const now = ports.clock.now();
-  const found = groupPersistentFindings(due, now);
-  const old = before?.findings ?? [];
-  let last = JSON.stringify(before);
+  const currentFindings = groupPersistentFindings(due, now);
+  const previousFindings = before?.findings ?? [];
+  let reusableCheck = JSON.stringify(before);
   return notifyProblems(ports, {
-    found,
-    standing: toActiveAlerts(old, { lasting: found, lastPassAt: new Date(now.getTime() - passMs).toISOString() }),
-    remember: async (standing) => {
-      const check = { ...after, findings: withPages(after.findings, { old, standing, now }) };
-      if (JSON.stringify(check) !== last) await saveLastCheck(ports.journal, place.datastore, check);
-      last = JSON.stringify(check);
+    found: currentFindings,
+    standing: toActiveAlerts(previousFindings, {
+      lasting: currentFindings,
+      lastPassAt: new Date(now.getTime() - passIntervalMs).toISOString(),
+    }),
+    remember: async (alerts) => {
+      const runHourlyCheck = {
+        ...after,
+        findings: withPageTimes(after.findings, { old: previousFindings, standing: alerts, now }),
+      };
+      if (JSON.stringify(runHourlyCheck) !== reusableCheck)
+        await saveLastCheck(ports.journal, context.datastore, runHourlyCheck);
+      reusableCheck = JSON.stringify(runHourlyCheck);
     },
-    pageOf: (problem) => findingsPage(place, problem),
-    endOf: (reasons, remaining) => findingsResolvedPage(place, reasons, remaining),
+    buildPage: (problem) => buildFindingsPage(context, problem),
+    endOf: (reasons, remaining) => buildFindingsResolvedPage(context, reasons, remaining),
   });
 };

@@ -12,11 +12,11 @@ export const createClusterWithFallback = async (
   { attempts, authToken }: { readonly attempts: readonly CreateAttempt[]; readonly authToken: string | undefined },
 ): Promise<string | undefined> => {
   const rejections: ClusterRefused[] = [];
-  for (const { order, without } of attempts) {
+  for (const { order: request, without: omittedSettings } of attempts) {
     try {
-      await clusters.create(order, authToken);
-      if (without.length === 0) return undefined;
-      return `${order.replicationGroupId} is being created without ${without.join(' and ')}. Add the missing settings manually once the cluster is available. ElastiCache returned ${formatRejections(rejections)}`;
+      await clusters.create(request, authToken);
+      if (omittedSettings.length === 0) return undefined;
+      return `${request.replicationGroupId} is being created without ${omittedSettings.join(' and ')}. Add the missing settings manually once the cluster is available. ElastiCache returned ${formatRejections(rejections)}`;
     } catch (error) {
       if (!(error instanceof ClusterRefused) || !mayBeDueToOptionalSettings(error.message)) throw error;
       rejections.push(error);
@@ -24,9 +24,9 @@ export const createClusterWithFallback = async (
   }
   // The notification uses the first error code, so list the simplest request first: its error best identifies the
   // cause.
-  const last = rejections.at(-1);
-  if (rejections.every(({ message }) => message === last?.message)) throw last;
-  throw new ClusterRefused(formatRejections(rejections.toReversed()), { cause: last });
+  const lastRejection = rejections.at(-1);
+  if (rejections.every(({ message }) => message === lastRejection?.message)) throw lastRejection;
+  throw new ClusterRefused(formatRejections(rejections.toReversed()), { cause: lastRejection });
 };
 
 const formatRejections = (rejections: readonly Error[]): string =>

@@ -1,27 +1,27 @@
 import { getSpareId, isTestedInRegion } from '../../contract/backup-clusters.ts';
 import type { Manifest } from '../../contract/manifest.ts';
-import type { OpenedRestore } from '../../contract/restore.ts';
+import type { StartedRestore } from '../../contract/restore.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { isBlocking } from '../../problems/problem.ts';
-import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
+import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { withFullStop } from '../../shared/sentence.ts';
-import { getFirstCluster, getPublishedCluster } from '../../state/named-cluster.ts';
+import { getFirstCluster, getPublishedCluster } from '../../state/published-cluster.ts';
 import {
-  describePass,
+  describePassedTest,
   type Finding,
   formatRestoreFinding,
   getPasswordFindings,
   isWarning,
-  testFindings,
+  listRestoreTestFindings,
 } from '../checks/findings.ts';
 import { downgradeUpgradeFinding } from '../checks/upgrade.ts';
 import type { RestoreObservation, RestorePorts } from './observe-restore.ts';
-import { findRestoreBlockers, tryPassword } from './read-prerequisites.ts';
+import { checkRestorePassword, findRestoreBlockers } from './read-prerequisites.ts';
 import { checkDnsUpdatable, findNewerBackup } from './read-warnings.ts';
-import { readLastCheck, settingsHash } from './records.ts';
+import { hashRestoreSettings, readLastCheck } from './records.ts';
 
 interface DryRunInput extends RestoreObservation {
-  readonly restoration: OpenedRestore;
+  readonly restore: StartedRestore;
   /** The backup whose settings the cluster will get. */
   readonly manifest: Manifest | undefined;
 }
@@ -33,28 +33,28 @@ interface DryRunInput extends RestoreObservation {
 export const withFindings = async (
   ports: RestorePorts,
   settings: Settings,
-  planned: DryRunInput,
-): Promise<OpenedRestore> => {
-  const { restoration, subject } = planned;
-  const { existing, obstacles, notes, lastPass, findings = [] } = restoration;
-  if (!existing && !subject.cache.restore[subject.here]) return restoration;
+  input: DryRunInput,
+): Promise<StartedRestore> => {
+  const { restore, subject: cacheEntry } = input;
+  const { existing, obstacles, notes, lastPass, findings = [] } = restore;
+  if (!existing && !cacheEntry.cache.restore[cacheEntry.here]) return restore;
   const now = ports.clock.now();
-  const [warnings, checked] = await Promise.all([
-    findWarnings(ports, settings, planned),
-    existing ? [] : checkResources(ports, planned),
+  const [warnings, resourceFindings] = await Promise.all([
+    findWarnings(ports, settings, input),
+    existing ? [] : checkResources(ports, input),
   ]);
-  const found = [...warnings, ...checked];
-  const untested = existing ? [] : findUntested(settings, planned);
+  const newFindings = [...warnings, ...resourceFindings];
+  const untestedFindings = existing ? [] : listUntestedFindings(settings, input);
   return {
-    ...restoration,
-    findings: [...findings, ...found, ...untested],
-    obstacles: [...obstacles, ...found.filter(isBlocking).map(formatRestoreFinding)],
+    ...restore,
+    findings: [...findings, ...newFindings, ...untestedFindings],
+    obstacles: [...obstacles, ...newFindings.filter(isBlocking).map(formatRestoreFinding)],
     notes: [
-      ...found.filter(isWarning).map(formatRestoreFinding),
+      ...newFindings.filter(isWarning).map(formatRestoreFinding),
       ...notes,
-      ...found.filter(({ reason }) => reason === 'NotChecked').map(({ detail }) => `Unknown: ${detail}`),
-      ...untested.map(({ reason, detail }) => `${reason}: ${withFullStop(detail)}`),
-      ...(lastPass ? [`A restore test ${describePass(lastPass, now)}.`] : []),
+      ...newFindings.filter(({ reason }) => reason === 'NotChecked').map(({ detail }) => `Unknown: ${detail}`),
+      ...untestedFindings.map(({ reason, detail }) => `${reason}: ${withFullStop(detail)}`),
+      ...(lastPass ? [`A restore test ${describePassedTest(lastPass, now)}.`] : []),
     ],
   };
 };
@@ -62,25 +62,25 @@ export const withFindings = async (
 const findWarnings = async (
   ports: RestorePorts,
   settings: Settings,
-  { restoration, subject, clients, facts }: DryRunInput,
+  { restore, subject: cacheEntry, clients, facts }: DryRunInput,
 ): Promise<readonly Finding[]> => {
-  const { test, existing, backup, empty } = restoration;
+  const { test, existing, backup, empty } = restore;
   if (test) return [];
-  const planned = { ...subject, parameter: clients?.parameter };
-  const usesLatest = !existing && !empty && backup === undefined && clients?.inUse.condition !== 'unseen';
-  const found = await Promise.all([
-    usesLatest ? findNewerBackup(ports, settings, { ...planned, found: facts.found }) : [],
-    clients ? checkDnsUpdatable(ports, planned) : [],
+  const input = { ...cacheEntry, parameter: clients?.parameter };
+  const usesLatestBackup = !existing && !empty && backup === undefined && clients?.inUse.condition !== 'unseen';
+  const newFindings = await Promise.all([
+    usesLatestBackup ? findNewerBackup(ports, settings, { ...input, found: facts.found }) : [],
+    clients ? checkDnsUpdatable(ports, input) : [],
   ]);
-  return found.flat();
+  return newFindings.flat();
 };
 
-const checkResources = async (ports: RestorePorts, { manifest, subject, clients, facts }: DryRunInput) => {
-  const { here: region, name, cache } = subject;
+const checkResources = async (ports: RestorePorts, { manifest, subject: cacheEntry, clients, facts }: DryRunInput) => {
+  const { here: region, name, cache } = cacheEntry;
   const settings = cache.restore[region];
   const inUse = clients?.parameter ? getPublishedCluster(cache, clients.parameter) : getFirstCluster(cache, cache.home);
   const host = clients?.parameter?.configuration;
-  const [read, password, last] = await Promise.all([
+  const [blockers, password, lastCheck] = await Promise.all([
     settings
       ? findRestoreBlockers(ports, {
           name,
@@ -92,15 +92,25 @@ const checkResources = async (ports: RestorePorts, { manifest, subject, clients,
           runs: facts.present?.runs,
         })
       : [],
-    tryPassword(ports, subject, inUse),
-    attempt(() => readLastCheck(ports.journal, name)).then(valueIfAnswered),
+    checkRestorePassword(ports, cacheEntry, inUse),
+    attempt(() => readLastCheck(ports.journal, name)).then(valueOrUndefined),
   ]);
-  return [...read.map(downgradeUpgradeFinding), ...getPasswordFindings(password, last?.findings ?? [])];
+  return [...blockers.map(downgradeUpgradeFinding), ...getPasswordFindings(password, lastCheck?.findings ?? [])];
 };
 
-const findUntested = ({ config }: Settings, { subject, clients, tests, facts }: DryRunInput): readonly Finding[] => {
-  const { here: region, name, cache } = subject;
+const listUntestedFindings = (
+  { config }: Settings,
+  { subject: cacheEntry, clients, tests, facts }: DryRunInput,
+): readonly Finding[] => {
+  const { here: region, name, cache } = cacheEntry;
   const wouldRestore = clients?.parameter?.primaryRegion !== region || getSpareId(cache, region) !== undefined;
-  const tested = { deployment: config, name, cache, region, settings: settingsHash(cache, region), now: facts.now };
-  return tests && isTestedInRegion(cache, region) && wouldRestore ? testFindings(tests, tested) : [];
+  const testContext = {
+    deployment: config,
+    name,
+    cache,
+    region,
+    settings: hashRestoreSettings(cache, region),
+    now: facts.now,
+  };
+  return tests && isTestedInRegion(cache, region) && wouldRestore ? listRestoreTestFindings(tests, testContext) : [];
 };

@@ -1,17 +1,22 @@
 import type { BackupPorts, ObjectView } from '../../backup-ports.ts';
-import { clusterIdsInRegion, getSpareId } from '../../contract/backup-clusters.ts';
+import { getSpareId, listClusterIdsInRegion } from '../../contract/backup-clusters.ts';
 import { deploymentNames } from '../../contract/deployment.ts';
-import { type ClusterRecord, restoresKey, type UsedRestore, UsedRestores } from '../../contract/lineage.ts';
+import {
+  type ClusterRecord,
+  type CompletedCutover,
+  CompletedCutovers,
+  getRestoresKey,
+} from '../../contract/lineage.ts';
 import { parseJson } from '../../contract/parse-json.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import type { OpenedRestore, RestoreState } from '../../contract/restore.ts';
+import type { RestoreState, StartedRestore } from '../../contract/restore.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { updateClusterRecord } from '../../state/io/cluster-record.ts';
+import { getBackedUpEntry } from '../cache-entry.ts';
 import { getRunClusterId, type LocalCache } from '../catalog.ts';
 import { isSameCluster, toCluster } from '../clusters.ts';
-import { getBackedUpEntry } from '../subject.ts';
 import { applyCutover, applyReplacement, toRestoredRecord } from '../watch/cluster-record.ts';
-import { toClusterHolder } from './records.ts';
+import { toClusterRecordKey } from './records.ts';
 
 /**
  * A restored cluster is recorded in the journal when it is requested, and again when clients move to it. The record
@@ -24,54 +29,60 @@ type LineagePorts = Pick<BackupPorts, 'journal' | 'objects'>;
  * Clears the "in use" marker left by an earlier cluster with the same ID. This happens before the run creates its
  * cluster, because the run may crash before it records anything else. Never rejects.
  */
-export const forgetPredecessor = async (
+export const clearPreviousClusterRecord = async (
   ports: RecordPorts,
   settings: Settings,
-  restore: OpenedRestore,
+  restore: StartedRestore,
 ): Promise<void> => {
   const { cache } = getBackedUpEntry(settings, restore.cache);
-  const created = { region: settings.region, id: getRunClusterId(settings, restore) };
-  const isInUse = isSameCluster(restore.inUse && toCluster(cache, restore.inUse), created);
-  await updateRunCluster(ports, { settings, restore }, (held) => applyReplacement(held, { isInUse, isDeleting: true }));
+  const newCluster = { region: settings.region, id: getRunClusterId(settings, restore) };
+  const isInUse = isSameCluster(restore.inUse && toCluster(cache, restore.inUse), newCluster);
+  await updateRunCluster(ports, { settings, restore }, (record) =>
+    applyReplacement(record, { isInUse, isDeleting: true }),
+  );
 };
 
 /** Records that a run is creating its cluster. Never rejects. */
-export const recordClusterCreation = (ports: RecordPorts, settings: Settings, restore: OpenedRestore): Promise<void> =>
-  updateRunCluster(ports, { settings, restore }, (held) => ({ ...held, restored: toRestoredRecord(restore) }));
+export const recordClusterCreation = (ports: RecordPorts, settings: Settings, restore: StartedRestore): Promise<void> =>
+  updateRunCluster(ports, { settings, restore }, (record) => ({ ...record, restored: toRestoredRecord(restore) }));
 
 type RecordPorts = Pick<BackupPorts, 'journal' | 'log'>;
 
 /** A restore does not depend on the journal, so a failure is only logged. */
 const updateRunCluster = async (
   { journal, log }: RecordPorts,
-  { settings, restore }: { readonly settings: Settings; readonly restore: OpenedRestore },
-  change: (held: ClusterRecord) => ClusterRecord,
+  { settings, restore }: { readonly settings: Settings; readonly restore: StartedRestore },
+  update: (record: ClusterRecord) => ClusterRecord,
 ): Promise<void> => {
-  const subject = getBackedUpEntry(settings, restore.cache);
-  if (!toRestoredRecord(restore) || subject.kind === 'copy') return;
+  const cacheEntry = getBackedUpEntry(settings, restore.cache);
+  if (!toRestoredRecord(restore) || cacheEntry.kind === 'copy') return;
   try {
-    await updateClusterRecord(journal, toClusterHolder(subject, getRunClusterId(settings, restore)), change);
+    await updateClusterRecord(journal, toClusterRecordKey(cacheEntry, getRunClusterId(settings, restore)), update);
   } catch (error) {
-    log.warn('could not record the restored cluster', { name: subject.name, reason: String(error) });
+    log.warn('could not record the restored cluster', { name: cacheEntry.name, reason: String(error) });
   }
 };
 
 /** Records that a run has moved clients to its cluster. Works even if either the journal or S3 fails. Idempotent. */
-export const recordClientArrival = async (
+export const recordRestoreCutover = async (
   ports: LineagePorts & Pick<BackupPorts, 'clock'>,
   settings: Settings,
   { restore, published }: RestoreState,
 ): Promise<void> => {
-  const subject = getBackedUpEntry(settings, restore.cache);
-  const movedAt = getMovedAt(subject, published?.record);
-  const moved = (held: ClusterRecord) => applyCutover(held, { restore, movedAt, now: ports.clock.now() });
+  const cacheEntry = getBackedUpEntry(settings, restore.cache);
+  const movedAt = getMovedAt(cacheEntry, published?.record);
+  const withCutover = (record: ClusterRecord) => applyCutover(record, { restore, movedAt, now: ports.clock.now() });
   try {
-    await updateClusterRecord(ports.journal, toClusterHolder(subject, getRunClusterId(settings, restore)), moved);
+    await updateClusterRecord(
+      ports.journal,
+      toClusterRecordKey(cacheEntry, getRunClusterId(settings, restore)),
+      withCutover,
+    );
   } catch (error) {
-    await share(ports, settings, { cache: restore.cache, held: moved({ shards: [] }) });
+    await archiveToBucket(ports, settings, { cache: restore.cache, held: withCutover({ shards: [] }) });
     throw error;
   }
-  await shareRestore(ports, settings, restore.cache);
+  await archiveRestoreRecords(ports, settings, restore.cache);
 };
 
 /** Derives the cutover time from a parameter that points to a cluster in this Region. */
@@ -82,41 +93,44 @@ export const getMovedAt = ({ here, cache }: LocalCache, parameter: PublishedEndp
  * Moves a restored cluster's record to the bucket once clients are using the cluster. Clients can cut over even if the
  * run crashed.
  */
-export const shareRestore = async (ports: LineagePorts, settings: Settings, cache: string): Promise<void> => {
-  const subject = getBackedUpEntry(settings, cache);
+export const archiveRestoreRecords = async (ports: LineagePorts, settings: Settings, cache: string): Promise<void> => {
+  const cacheEntry = getBackedUpEntry(settings, cache);
   // Sequential, because each iteration rewrites the same file.
-  for (const id of clusterIdsInRegion(subject.cache, subject.here))
-    await updateClusterRecord(ports.journal, toClusterHolder(subject, id), (held) =>
-      share(ports, settings, { cache, held }),
+  for (const id of listClusterIdsInRegion(cacheEntry.cache, cacheEntry.here))
+    await updateClusterRecord(ports.journal, toClusterRecordKey(cacheEntry, id), (record) =>
+      archiveToBucket(ports, settings, { cache, held: record }),
     );
 };
 
 const maxRestores = 100;
 
 /** Returns the part of the record that stays in the journal. */
-const share = async (
+const archiveToBucket = async (
   { objects }: LineagePorts,
   { config, region }: Settings,
-  { cache, held }: { readonly cache: string; readonly held: ClusterRecord },
+  { cache, held: record }: { readonly cache: string; readonly held: ClusterRecord },
 ): Promise<ClusterRecord> => {
-  const { restored, ...rest } = held;
-  if (restored?.usedAt === undefined) return held;
-  const [bucket, key] = [deploymentNames(config).backupBucket(region), restoresKey(cache)];
-  const known = await readUsedRestores({ objects }, { bucket, cache, listed: await objects.list(bucket, key) });
-  if (!known.some(({ openedAt }) => openedAt === restored.openedAt))
-    await objects.write(bucket, key, JSON.stringify([...known, restored].slice(-maxRestores)));
+  const { restored, ...rest } = record;
+  if (restored?.usedAt === undefined) return record;
+  const [bucket, key] = [deploymentNames(config).backupBucket(region), getRestoresKey(cache)];
+  const archivedRestores = await readCompletedCutovers(
+    { objects },
+    { bucket, cache, listed: await objects.list(bucket, key) },
+  );
+  if (!archivedRestores.some(({ openedAt }) => openedAt === restored.openedAt))
+    await objects.write(bucket, key, JSON.stringify([...archivedRestores, restored].slice(-maxRestores)));
   return rest;
 };
 
 /** A file that cannot be parsed is treated as empty, because it must not block a restore. */
-export const readUsedRestores = async (
+export const readCompletedCutovers = async (
   { objects }: Pick<BackupPorts, 'objects'>,
   {
     bucket,
     cache,
-    listed,
+    listed: files,
   }: { readonly bucket: string; readonly cache: string; readonly listed: readonly ObjectView[] },
-): Promise<readonly UsedRestore[]> =>
-  listed.some(({ key }) => key === restoresKey(cache))
-    ? (UsedRestores.safeParse(parseJson(await objects.read(bucket, restoresKey(cache)))).data ?? [])
+): Promise<readonly CompletedCutover[]> =>
+  files.some(({ key }) => key === getRestoresKey(cache))
+    ? (CompletedCutovers.safeParse(parseJson(await objects.read(bucket, getRestoresKey(cache)))).data ?? [])
     : [];

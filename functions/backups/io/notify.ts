@@ -5,42 +5,47 @@ import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Outage } from '../../contract/journal.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { Region } from '../../contract/region.ts';
-import { openIncidents } from '../../paging/incidents.ts';
+import { listOpenIncidents } from '../../paging/incidents.ts';
 import { pageOnce } from '../../paging/io/notify.ts';
 import { recordOutagePage } from '../../paging/outage-log.ts';
-import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
+import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { minuteMs } from '../../shared/time.ts';
-import { getFirstCluster } from '../../state/named-cluster.ts';
 import type { PublishedResult } from '../../state/observation.ts';
+import { getFirstCluster } from '../../state/published-cluster.ts';
 import { getClusterCondition } from '../advice/condition.ts';
-import { unlessSuperseded } from '../advice/next-step.ts';
-import { chooseRestoreTarget, isFree, listRecoveryClusters, listRestoreTargets } from '../advice/restore-targets.ts';
-import { isUsable, type LocalCache } from '../catalog.ts';
+import { discardIfSuperseded } from '../advice/next-step.ts';
+import {
+  chooseRestoreTarget,
+  isClusterIdFree,
+  listRecoveryClusters,
+  listRestoreTargets,
+} from '../advice/restore-targets.ts';
+import { isUsableStatus, type LocalCache } from '../catalog.ts';
 import { getRecoveryRegion, listPersistentBlockers } from '../checks/recovery-region.ts';
 import { findLatestGoodBackup, markAbandonedClusterBackups } from '../choose-backup.ts';
 import { isSameCluster } from '../clusters.ts';
-import type { Batch, Send } from '../grouping/batch.ts';
-import { type ClientDeparture, cacheMovedPage } from '../watch/cache-pages.ts';
+import type { PageBatch, SendPage } from '../grouping/batch.ts';
+import { buildCacheMovedPage, type CompletedCacheMove } from '../watch/cache-pages.ts';
 import type { ObservedCacheOutage, RecoveryOptions } from '../watch/observed-outage.ts';
-import { cacheDownPage, cacheUpPage } from '../watch/outage-pages.ts';
+import { buildCacheDownPage, buildCacheRecoveredPage } from '../watch/outage-pages.ts';
 import { mayHaveBeenPaged, type OutagePlan, planOutage } from '../watch/plan-outage.ts';
-import { countBoth, countKeys } from './count-keys.ts';
+import { countKeys, countSourceAndTargetKeys } from './count-keys.ts';
 import { readBackups } from './read-backups.ts';
 import { readLastCheck } from './records.ts';
-import { readRunOrStopped } from './runs.ts';
+import { readRunningOrStoppedRestore } from './runs.ts';
 
 export interface WatchedCache extends LocalCache {
   readonly config: Config;
   /** When the pass began, as Unix time in milliseconds. */
   readonly beganAt: number;
   /** Without a batch, each page is sent immediately. */
-  readonly batch?: Batch | undefined;
+  readonly batch?: PageBatch | undefined;
 }
 
 type CheckResult = Pick<ObservedCacheOutage, 'availability' | 'inUse' | 'hasUnconfirmed'>;
 
 /** Clients have moved from this Region's cluster, `own`, to a cluster in the other Region. */
-interface Departure {
+interface CutoverContext {
   readonly own: Cluster;
   readonly inUse: Cluster;
   /** When the other Region published that cluster. */
@@ -48,7 +53,7 @@ interface Departure {
 }
 
 /** A healthy Region picks up a cutover in its next pass. */
-const followsWithinMs = 1.5 * minuteMs;
+const maxCutoverDelayMs = 1.5 * minuteMs;
 
 /**
  * Pages once when clients have moved to another Region's cluster. Pages every hour while they cannot write, and once
@@ -56,31 +61,31 @@ const followsWithinMs = 1.5 * minuteMs;
  */
 export const pageAvailability = async (
   ports: WatchPorts,
-  watched: WatchedCache,
-  { own, movedAt, ...checked }: CheckResult & Pick<Departure, 'own' | 'movedAt'>,
+  watchedCache: WatchedCache,
+  { own: localCluster, movedAt, ...checkResult }: CheckResult & Pick<CutoverContext, 'own' | 'movedAt'>,
 ): Promise<void> => {
-  const { here, name, cache, beganAt } = watched;
-  const { availability, inUse } = checked;
+  const { here, name, cache, beganAt } = watchedCache;
+  const { availability, inUse } = checkResult;
   const published = inUse.region;
   const { outage: from } = await ports.journal.readIncident(name);
   if (from?.replaced === here && published !== here)
-    return await pageMoveOnce(ports, watched, { own, inUse, movedAt, from });
+    return await pageCutoverOnce(ports, watchedCache, { own: localCluster, inUse, movedAt, from });
   const regions = availability.isRegionUnresponsive ? [here] : Object.keys(cache.replicationGroups);
-  const { run, stopped } = from?.downSince ? await readRunOrStopped(ports.restores, { name, regions }) : {};
-  const runs = { run, stopped: unlessSuperseded(stopped, movedAt) };
+  const { run, stopped } = from?.downSince ? await readRunningOrStoppedRestore(ports.restores, { name, regions }) : {};
+  const runs = { run, stopped: discardIfSuperseded(stopped, movedAt) };
   const now = ports.clock.now();
   const { to, page } = planOutage(from, { here, published, availability, ...runs, beganAt, now: now.getTime() });
-  const isRecorded = to === from || (await ports.journal.changeOutage(name, { from, to }));
-  if (isRecorded) await pageOutage(ports, { ...watched, ...checked, ...runs, now }, { to, page, movedAt });
+  const isRecorded = to === from || (await ports.journal.updateOutage(name, { from, to }));
+  if (isRecorded) await pageOutage(ports, { ...watchedCache, ...checkResult, ...runs, now }, { to, page, movedAt });
   if (isRecorded && !to?.downSince && from && mayHaveBeenPaged(from, now.getTime()))
-    await resolveUnrecorded(ports, watched);
+    await resolveUnrecordedIncident(ports, watchedCache);
   // This Region cannot check its own cache. The error triggers the `caches-unwatched` alarm, which pages the on-call
   // engineer.
   if (availability.state === 'unknown' && published === here) throw new Error(`${name}: ${availability.detail}`);
 };
 
 /** An incident left open would suppress the next outage's page. Never rejects. */
-const resolveUnrecorded = ({ pager }: WatchPorts, { here, name }: LocalCache): Promise<unknown> =>
+const resolveUnrecordedIncident = ({ pager }: WatchPorts, { here, name }: LocalCache): Promise<unknown> =>
   attempt(() =>
     pager.resolve({
       kind: 'over',
@@ -98,16 +103,16 @@ const resolveUnrecorded = ({ pager }: WatchPorts, { here, name }: LocalCache): P
 const pageOutage = async (
   ports: WatchPorts,
   facts: WatchedCache & Omit<ObservedCacheOutage, 'outage'>,
-  { to, page, movedAt }: OutagePlan & Pick<Departure, 'movedAt'>,
+  { to, page, movedAt }: OutagePlan & Pick<CutoverContext, 'movedAt'>,
 ): Promise<void> => {
   const { here, name, inUse, availability, batch } = facts;
   const readOptions = async (): Promise<RecoveryOptions> => {
-    const backup = page?.topic === 'over' ? undefined : readLastGood(ports, { ...facts, movedAt });
+    const backup = page?.topic === 'over' ? undefined : readLatestGoodBackup(ports, { ...facts, movedAt });
     return { ...(await readClusters(ports, facts)), backup: await backup };
   };
   const options = page && (await readOptions());
-  const buildPage = page?.topic === 'over' ? cacheUpPage : cacheDownPage;
-  const send: Send | undefined =
+  const buildPage = page?.topic === 'over' ? buildCacheRecoveredPage : buildCacheDownPage;
+  const send: SendPage | undefined =
     page &&
     (({ isQuiet }) =>
       pageOnce(ports, {
@@ -117,7 +122,7 @@ const pageOutage = async (
       }));
   if (batch && to?.downSince && inUse.region !== here && availability.isRegionUnresponsive) {
     // A stopped restore concerns only this cache, so its page is not deferred.
-    const isDeferred = !page?.opensNewIncident && openIncidents(to).length === 0;
+    const isDeferred = !page?.opensNewIncident && listOpenIncidents(to).length === 0;
     const read = async () => ({ ...facts, ...(options ?? (await readOptions())), outage: to.since });
     batch.outages.push({ name, downSince: to.downSince, read, send: isDeferred ? send : undefined });
     if (isDeferred) return;
@@ -131,16 +136,16 @@ const pageOutage = async (
  */
 export const pageWithoutParameter = async (
   ports: WatchPorts,
-  { published, ...watched }: WatchedCache & { readonly published: ReadonlyMap<Region, PublishedResult> },
+  { published, ...watchedCache }: WatchedCache & { readonly published: ReadonlyMap<Region, PublishedResult> },
 ): Promise<void> => {
-  const { here, cache } = watched;
+  const { here, cache } = watchedCache;
   const otherRegion = getRecoveryRegion(cache, here);
   if (published.get(otherRegion)?.outcome !== 'dark') return;
   const isRegionUnresponsive =
     (await ports.topology.readMember(otherRegion, getReplicationGroupId(cache, otherRegion))).outcome === 'dark';
   const detail = `${here} has no parameter and cannot reach ${otherRegion}`;
   const availability = { state: 'unknown', detail, isRegionUnresponsive, isAuthRejected: false } as const;
-  await pageAvailability(ports, watched, {
+  await pageAvailability(ports, watchedCache, {
     availability,
     inUse: getFirstCluster(cache, otherRegion),
     own: getFirstCluster(cache, here),
@@ -151,20 +156,20 @@ export const pageWithoutParameter = async (
 const maxReadMs = 5000;
 
 /** Reads the backup that a restore in this Region would use. Never rejects. */
-const readLastGood = (
+const readLatestGoodBackup = (
   ports: WatchPorts,
-  { config, here, name, inUse, movedAt }: WatchedCache & Pick<Departure, 'inUse' | 'movedAt'>,
+  { config, here, name, inUse, movedAt }: WatchedCache & Pick<CutoverContext, 'inUse' | 'movedAt'>,
 ): Promise<RecoveryOptions['backup']> => {
-  const newest = attempt(async () => {
+  const latestBackup = attempt(async () => {
     const found = await readBackups(ports, { config, region: here }, name);
     return findLatestGoodBackup(
       markAbandonedClusterBackups(found, { primaryRegion: inUse.region, promotedAt: movedAt }),
     )?.manifest;
   });
-  const late = ports.clock
+  const timeout = ports.clock
     .sleep(maxReadMs)
     .then(() => ({ outcome: 'unknown', detail: 'the request timed out' }) as const);
-  return Promise.race([newest, late]);
+  return Promise.race([latestBackup, timeout]);
 };
 
 /**
@@ -186,22 +191,25 @@ const readClusters = async (
     ),
     inUse.region === here ? read(inUse) : undefined,
   ]);
-  const { found, ...refuge } = chooseRestoreTarget(targets);
-  const unused = valueIfAnswered(found);
+  const { found, ...restoreTarget } = chooseRestoreTarget(targets);
+  const unused = valueOrUndefined(found);
   // A cluster with that ID may belong to someone else, in which case it must not get a test write.
-  const isOurs = unused?.backup !== undefined || isSameCluster(refuge, getFirstCluster(cache, cache.home));
-  const canary = isOurs && unused?.globalReplicationGroupId === undefined;
-  const held = isUsable(unused?.status) ? await countKeys(ports, { here, name, cache, canary }, refuge) : undefined;
+  const isManagedCluster =
+    unused?.backup !== undefined || isSameCluster(restoreTarget, getFirstCluster(cache, cache.home));
+  const canary = isManagedCluster && unused?.globalReplicationGroupId === undefined;
+  const keyCount = isUsableStatus(unused?.status)
+    ? await countKeys(ports, { here, name, cache, canary }, restoreTarget)
+    : undefined;
   // Only the target's own Region knows what would block a restore.
-  const check = refuge.region === here ? await attempt(() => readLastCheck(ports.journal, name)) : undefined;
+  const check = restoreTarget.region === here ? await attempt(() => readLastCheck(ports.journal, name)) : undefined;
   return {
     used: used?.found,
-    refuge,
+    refuge: restoreTarget,
     unused,
-    held,
-    obstacles: listPersistentBlockers(valueIfAnswered(check)),
+    held: keyCount,
+    obstacles: listPersistentBlockers(valueOrUndefined(check)),
     isTargetUnreachable: found.outcome === 'dark',
-    hasFreeIdInOtherRegion: recoveryClusters.some(isFree),
+    hasFreeIdInOtherRegion: recoveryClusters.some(isClusterIdFree),
   };
 };
 
@@ -217,48 +225,66 @@ export const recordCutover = async (
   try {
     const { outage: from } = await journal.readIncident(name);
     const since = clock.now().toISOString();
-    const to = { since, told: [], incidents: openIncidents(from), replaced: here, revision: (from?.revision ?? 0) + 1 };
-    return await journal.changeOutage(name, { from, to });
+    const to = {
+      since,
+      told: [],
+      incidents: listOpenIncidents(from),
+      replaced: here,
+      revision: (from?.revision ?? 0) + 1,
+    };
+    return await journal.updateOutage(name, { from, to });
   } catch (error) {
     log.warn('could not record the cutover', { name, reason: String(error) });
     return false;
   }
 };
 
-export const pageMove = async (ports: WatchPorts, watched: LocalCache, departure: Departure): Promise<void> => {
-  await ports.pager.page(cacheMovedPage(await readMove(ports, watched, departure)));
+export const pageCutover = async (
+  ports: WatchPorts,
+  watchedCache: LocalCache,
+  cutover: CutoverContext,
+): Promise<void> => {
+  await ports.pager.page(buildCacheMovedPage(await readCutover(ports, watchedCache, cutover)));
 };
 
-const readMove = async (
+const readCutover = async (
   ports: WatchPorts,
-  watched: LocalCache,
-  { own, inUse, movedAt, from }: Departure & { readonly from?: Outage },
-): Promise<ClientDeparture> => {
+  watchedCache: LocalCache,
+  { own: localCluster, inUse, movedAt, from }: CutoverContext & { readonly from?: Outage },
+): Promise<CompletedCacheMove> => {
   const [{ to: left, from: used }, view] = await Promise.all([
-    countBoth(ports, watched, { from: inUse, to: own }),
-    attempt(() => ports.clusters.read(inUse.id, inUse.region)).then(valueIfAnswered),
+    countSourceAndTargetKeys(ports, watchedCache, { from: inUse, to: localCluster }),
+    attempt(() => ports.clusters.read(inUse.id, inUse.region)).then(valueOrUndefined),
   ]);
   const isEmptied = view?.backup === emptyOrigin;
-  const isLate = movedAt !== undefined && ports.clock.now().getTime() - Date.parse(movedAt) > followsWithinMs;
-  return { ...watched, left, used, isEmptied, missedAt: isLate ? movedAt : undefined, open: openIncidents(from) };
+  const wasCutoverMissed =
+    movedAt !== undefined && ports.clock.now().getTime() - Date.parse(movedAt) > maxCutoverDelayMs;
+  return {
+    ...watchedCache,
+    left,
+    used,
+    isEmptied,
+    missedAt: wasCutoverMissed ? movedAt : undefined,
+    open: listOpenIncidents(from),
+  };
 };
 
 /**
  * Pages the recorded cutover and records that it was paged. A page that would open an incident is deferred to the
  * batch.
  */
-const pageMoveOnce = async (
+const pageCutoverOnce = async (
   ports: WatchPorts,
-  { batch, ...watched }: WatchedCache,
-  { from, ...departure }: Departure & { readonly from: Outage },
+  { batch, ...watchedCache }: WatchedCache,
+  { from, ...cutover }: CutoverContext & { readonly from: Outage },
 ): Promise<void> => {
-  const move = await readMove(ports, watched, { ...departure, from });
-  const page = cacheMovedPage(move);
-  const send: Send = async ({ isQuiet }) => {
+  const move = await readCutover(ports, watchedCache, { ...cutover, from });
+  const page = buildCacheMovedPage(move);
+  const send: SendPage = async ({ isQuiet }) => {
     await ports.pager.page(isQuiet ? { ...page, wakes: false } : page);
     const { replaced: _, ...outage } = from;
     const to = recordOutagePage(outage, { topic: 'follows', incidents: [], now: ports.clock.now().getTime() });
-    await ports.journal.changeOutage(watched.name, { from, to });
+    await ports.journal.updateOutage(watchedCache.name, { from, to });
   };
   if (batch && page.wakes) batch.moves.push({ ...move, send });
   else await send({ isQuiet: false });

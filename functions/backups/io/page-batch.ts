@@ -1,19 +1,19 @@
 import type { BackupPorts } from '../../backup-ports.ts';
 import { type GroupedIncident, GroupedIncidents } from '../../contract/grouped-incidents.ts';
-import { severalCaches } from '../../contract/page.ts';
+import { multiCacheKey } from '../../contract/page.ts';
 import { parseJson } from '../../contract/parse-json.ts';
 import type { Settings } from '../../contract/settings.ts';
-import { forEvery } from '../../state/io/for-every.ts';
+import { settleAll } from '../../state/io/settle-all.ts';
 import { listRegionCaches } from '../catalog.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
-import type { Batch, DeferredMove, DeferredOutage, Send } from '../grouping/batch.ts';
+import type { DeferredMove, DeferredOutage, PageBatch, SendPage } from '../grouping/batch.ts';
 import { findGroupedIncident, isIncidentResolved } from '../grouping/incidents.ts';
 import {
+  buildRegionDownPage,
+  buildRegionRecoveredPage,
+  buildRegionResolvedPage,
   type ListedCache,
   type RegionPair,
-  regionBackPage,
-  regionDownPage,
-  regionResolvedPage,
 } from '../grouping/pages.ts';
 import { getCacheOutageStep } from '../watch/outage-pages.ts';
 
@@ -27,74 +27,81 @@ type Scope = RegionPair & { readonly settings: Settings };
  * Invariant: a cache's individual page skips its incident only if the pager has just accepted a page that lists the
  * cache.
  */
-export const pageBatch = async (ports: BatchPorts, settings: Settings, batch: Batch): Promise<void> => {
+export const pageBatch = async (ports: BatchPorts, settings: Settings, batch: PageBatch): Promise<void> => {
   const { config, region: here } = settings;
   const byRegion = Map.groupBy(listRegionCaches(config, here), ([, cache]) => getRecoveryRegion(cache, here));
-  await forEvery([...byRegion], async (there, caches) => {
-    const scope = { here, there, deployment: config.name, settings };
-    const inOrder = <T extends { readonly name: string }>(all: readonly T[]): readonly T[] =>
-      caches.flatMap(([name]) => all.filter((each) => each.name === name));
-    const [outages, moves] = [inOrder(batch.outages), inOrder(batch.moves)];
-    await sendAfter(ports, outages, () => pageOutages(ports, scope, outages));
-    await sendAfter(ports, moves, () => pageMoves(ports, scope, moves));
-    await resolveEnded(ports, scope, outages);
+  await settleAll([...byRegion], async (otherRegion, caches) => {
+    const scope = { here, there: otherRegion, deployment: config.name, settings };
+    const sortByConfig = <T extends { readonly name: string }>(entries: readonly T[]): readonly T[] =>
+      caches.flatMap(([name]) => entries.filter((entry) => entry.name === name));
+    const [outages, moves] = [sortByConfig(batch.outages), sortByConfig(batch.moves)];
+    await sendGroupedThenIndividual(ports, outages, () => pageOutages(ports, scope, outages));
+    await sendGroupedThenIndividual(ports, moves, () => pageCutovers(ports, scope, moves));
+    await resolveEndedIncidents(ports, scope, outages);
   });
 };
 
-/** `pageAll` returns whether the pager accepted a page that covers all the caches. */
-const sendAfter = async (
+/** `sendGroupedPage` returns whether the pager accepted a page that covers all the caches. */
+const sendGroupedThenIndividual = async (
   { log }: BatchPorts,
-  caches: readonly { readonly name: string; readonly send: Send | undefined }[],
-  pageAll: () => Promise<boolean>,
+  caches: readonly { readonly name: string; readonly send: SendPage | undefined }[],
+  sendGroupedPage: () => Promise<boolean>,
 ): Promise<void> => {
-  const due = caches.flatMap(({ name, send }) => (send ? [[name, send] as const] : []));
-  if (due.length === 0) return;
-  const isQuiet = await pageAll().catch((error: unknown) => {
+  const duePages = caches.flatMap(({ name, send }) => (send ? [[name, send] as const] : []));
+  if (duePages.length === 0) return;
+  const isQuiet = await sendGroupedPage().catch((error: unknown) => {
     log.warn('the pages could not be grouped', { reason: String(error) });
     return false;
   });
-  await forEvery(due, (_, send) => send({ isQuiet }));
+  await settleAll(duePages, (_, send) => send({ isQuiet }));
 };
 
 const pageOutages = async (ports: BatchPorts, scope: Scope, outages: readonly DeferredOutage[]): Promise<boolean> => {
   const [open, now] = [await readIncidents(ports, scope), ports.clock.now()];
-  const unreachable = outages.map((each) => ({ ...each, isDue: each.send !== undefined }));
+  const unreachable = outages.map((entry) => ({ ...entry, isDue: entry.send !== undefined }));
   const incident = findGroupedIncident(unreachable, { open, now });
   if (!incident) return false;
-  const caches = await Promise.all(outages.map(readListed));
+  const caches = await Promise.all(outages.map(readListedCache));
   // Store the incident before paging, because an incident that is missing from the journal would never be resolved.
   if (!open.includes(incident)) await saveIncidents(ports, scope, [...open, incident]);
-  return (await ports.pager.page(regionDownPage(scope, { incident, caches, now }))) !== 'NotPaged';
+  return (await ports.pager.page(buildRegionDownPage(scope, { incident, caches, now }))) !== 'NotPaged';
 };
 
-const pageMoves = async ({ pager }: BatchPorts, scope: Scope, moves: readonly DeferredMove[]): Promise<boolean> =>
-  moves.length > 1 && (await pager.page(regionBackPage(scope, moves))) !== 'NotPaged';
+const pageCutovers = async ({ pager }: BatchPorts, scope: Scope, moves: readonly DeferredMove[]): Promise<boolean> =>
+  moves.length > 1 && (await pager.page(buildRegionRecoveredPage(scope, moves))) !== 'NotPaged';
 
-const resolveEnded = async (ports: BatchPorts, scope: Scope, outages: readonly DeferredOutage[]): Promise<void> => {
+const resolveEndedIncidents = async (
+  ports: BatchPorts,
+  scope: Scope,
+  outages: readonly DeferredOutage[],
+): Promise<void> => {
   const open = await readIncidents(ports, scope);
   // Ignore caches that were removed from the configuration, because no pass would end their outages.
-  const listed = listRegionCaches(scope.settings.config, scope.here).filter(([name]) =>
+  const listedCaches = listRegionCaches(scope.settings.config, scope.here).filter(([name]) =>
     open.some((incident) => Object.hasOwn(incident.outages, name)),
   );
-  const recorded = await forEvery(listed, async (name) => (await ports.journal.readIncident(name)).outage);
-  const current = { recorded: new Map(Object.entries(recorded)), unreachable: outages.map(({ name }) => name) };
-  const ended = open.filter((incident) => isIncidentResolved(incident, current));
-  if (ended.length === 0) return;
-  for (const incident of ended) await ports.pager.page(regionResolvedPage(scope, incident));
-  const remaining = open.filter((incident) => !ended.includes(incident));
+  const recordedOutages = await settleAll(
+    listedCaches,
+    async (name) => (await ports.journal.readIncident(name)).outage,
+  );
+  const current = { recorded: new Map(Object.entries(recordedOutages)), unreachable: outages.map(({ name }) => name) };
+  const endedIncidents = open.filter((incident) => isIncidentResolved(incident, current));
+  if (endedIncidents.length === 0) return;
+  for (const incident of endedIncidents) await ports.pager.page(buildRegionResolvedPage(scope, incident));
+  const remaining = open.filter((incident) => !endedIncidents.includes(incident));
   await saveIncidents(ports, scope, remaining);
 };
 
-const readListed = async ({ name, read }: DeferredOutage): Promise<ListedCache> => {
-  const seen = await read();
-  return { name, step: getCacheOutageStep(seen), backup: seen.backup };
+const readListedCache = async ({ name, read }: DeferredOutage): Promise<ListedCache> => {
+  const observation = await read();
+  return { name, step: getCacheOutageStep(observation), backup: observation.backup };
 };
 
-const recordKey = ({ there }: RegionPair): string => `incidents of ${there}`;
+const getRecordKey = ({ there: otherRegion }: RegionPair): string => `incidents of ${otherRegion}`;
 
 /** A record that cannot be parsed is treated as missing, so that the next outage opens an incident. */
 const readIncidents = async ({ journal }: BatchPorts, pair: RegionPair): Promise<readonly GroupedIncident[]> =>
-  GroupedIncidents.safeParse(parseJson(await journal.readNote(severalCaches, recordKey(pair)))).data ?? [];
+  GroupedIncidents.safeParse(parseJson(await journal.readNote(multiCacheKey, getRecordKey(pair)))).data ?? [];
 
 const saveIncidents = ({ journal }: BatchPorts, pair: RegionPair, open: readonly GroupedIncident[]): Promise<void> =>
-  journal.keep(severalCaches, recordKey(pair), JSON.stringify(open));
+  journal.keep(multiCacheKey, getRecordKey(pair), JSON.stringify(open));

@@ -1,4 +1,4 @@
-import { type Cluster, clusterIdsInRegion, type WithClusters } from '../../contract/backup-clusters.ts';
+import { type Cluster, listClusterIdsInRegion, type WithClusters } from '../../contract/backup-clusters.ts';
 import type { Epoch } from '../../contract/epoch.ts';
 import { PublicationFailed, RecordConflict } from '../../contract/errors.ts';
 import type { DnsUpdated } from '../../contract/execution.ts';
@@ -8,21 +8,21 @@ import type { Region } from '../../contract/region.ts';
 import type { MemberView, Ports } from '../../ports.ts';
 import { changeDnsRecord } from '../../publication/io/dns-record.ts';
 import { publishParameter } from '../../publication/io/parameter.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
-import { compareEpochs, highestEpoch, parseEpoch } from '../../shared/epoch.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
+import { compareEpochs, findHighestEpoch, parseEpoch } from '../../shared/epoch.ts';
 import { describeError } from '../../shared/errors.ts';
-import { earlierParameters } from '../../state/io/earlier-parameters.ts';
+import { readParameterHistory } from '../../state/io/parameter-history.ts';
 import { readPublished } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
-import { getFirstCluster, getPublishedCluster } from '../../state/named-cluster.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import { endpointHosts, isGarbled, samePublished } from '../../state/published-parameter.ts';
+import { getFirstCluster, getPublishedCluster } from '../../state/published-cluster.ts';
+import { isInvalidParameter, isSamePublishedValue, listEndpointHosts } from '../../state/published-parameter.ts';
 import { isCacheHost, type LocalCache } from '../catalog.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { isSameCluster } from '../clusters.ts';
 import type { LocalClusters } from '../parameter/local-cluster.ts';
-import { type EvaluatedParameter, evaluateCacheParameter, isForeign } from '../parameter/trust.ts';
-import type { ReadCluster, RecalledParameters } from '../watch/observation.ts';
+import { type EvaluatedParameter, evaluateCacheParameter, isForeignEndpoint } from '../parameter/trust.ts';
+import type { CachedParameters, ClusterReading } from '../watch/observation.ts';
 
 interface CacheToPublish extends LocalCache {
   /** The value that each Region currently publishes. */
@@ -38,9 +38,9 @@ export const readParameters = async (
   { here, name, cache }: LocalCache,
 ): Promise<CacheToPublish['published']> => {
   const published = await readPublished(ports, { here, name, datastore: cache });
-  const own = published.get(here);
-  if (!own || own.outcome === 'answered' || isGarbled(own)) return published;
-  throw new PublicationFailed(`${name}: cannot determine where clients write: ${own.detail}`);
+  const localValues = published.get(here);
+  if (!localValues || localValues.outcome === 'answered' || isInvalidParameter(localValues)) return published;
+  throw new PublicationFailed(`${name}: cannot determine where clients write: ${localValues.detail}`);
 };
 
 /**
@@ -49,42 +49,45 @@ export const readParameters = async (
  */
 export const evaluateCacheParameters = (
   ports: Pick<Ports, 'parameters' | 'topology'>,
-  { name, cache, published, noted }: Omit<CacheToPublish, 'here'> & Partial<Pick<RecalledParameters, 'noted'>>,
-  known: readonly ReadCluster[] = [],
+  { name, cache, published, noted }: Omit<CacheToPublish, 'here'> & Partial<Pick<CachedParameters, 'noted'>>,
+  known: readonly ClusterReading[] = [],
 ): Promise<readonly EvaluatedParameter[]> => {
-  const found = [...published].flatMap(([region, result]) => {
-    const parameter = valueIfAnswered(result);
+  const regionParameters = [...published].flatMap(([region, result]) => {
+    const parameter = valueOrUndefined(result);
     return parameter ? [{ region, parameter }] : [];
   });
-  const evaluateForCluster = async (cluster: Cluster, entries: typeof found): Promise<EvaluatedParameter[]> => {
-    const { region: there, id } = cluster;
-    const result = published.get(there);
-    const original = valueIfAnswered(result);
+  const evaluateForCluster = async (
+    cluster: Cluster,
+    entries: typeof regionParameters,
+  ): Promise<EvaluatedParameter[]> => {
+    const { region: targetRegion, id } = cluster;
+    const result = published.get(targetRegion);
+    const original = valueOrUndefined(result);
     const needsHistory =
       original !== undefined &&
-      entries.some(({ parameter }) => !samePublished(parameter, original) || isForeign(parameter));
+      entries.some(({ parameter }) => !isSamePublishedValue(parameter, original) || isForeignEndpoint(parameter));
     // Querying a Region that did not respond would cost a second timeout.
-    const shouldQuery = there in cache.replicationGroups && result?.outcome !== 'dark';
+    const shouldQuery = targetRegion in cache.replicationGroups && result?.outcome !== 'dark';
     const [member, earlier] = await Promise.all([
-      known.find((each) => isSameCluster(each, cluster))?.member ??
-        (shouldQuery ? ports.topology.readMember(there, id) : undefined),
-      needsHistory ? earlierParameters(ports, there, name) : [],
+      known.find((entry) => isSameCluster(entry, cluster))?.member ??
+        (shouldQuery ? ports.topology.readMember(targetRegion, id) : undefined),
+      needsHistory ? readParameterHistory(ports, targetRegion, name) : [],
     ]);
-    return entries.map((each) => ({
-      ...each,
-      ...evaluateCacheParameter(each.parameter, { cache, published, earlier, member, noted: valueIfAnswered(noted) }),
+    return entries.map((entry) => ({
+      ...entry,
+      ...evaluateCacheParameter(entry.parameter, { cache, published, earlier, member, noted: valueOrUndefined(noted) }),
     }));
   };
-  const named = found.map(({ parameter }) => getPublishedCluster(cache, parameter));
-  const judged = named
-    .filter((cluster, index) => named.findIndex((each) => isSameCluster(each, cluster)) === index)
+  const publishedClusters = regionParameters.map(({ parameter }) => getPublishedCluster(cache, parameter));
+  const evaluations = publishedClusters
+    .filter((cluster, index) => publishedClusters.findIndex((entry) => isSameCluster(entry, cluster)) === index)
     .map((cluster) =>
       evaluateForCluster(
         cluster,
-        found.filter((_, index) => isSameCluster(named[index], cluster)),
+        regionParameters.filter((_, index) => isSameCluster(publishedClusters[index], cluster)),
       ),
     );
-  return Promise.all(judged).then((each) => each.flat());
+  return Promise.all(evaluations).then((entry) => entry.flat());
 };
 
 /**
@@ -98,8 +101,8 @@ export const resolveRecord = async (
   if (cache.dns === 'none') return {};
   const resolve = [names.epochRecord(cache.dns.record), cache.dns.record];
   const [epochName, record] =
-    valueIfAnswered(await touchCaches(ports, { here, name, datastore: cache, resolve }))?.names ?? [];
-  return { epoch: highestEpoch(epochName?.txt.map(parseEpoch) ?? []), host: record?.cname };
+    valueOrUndefined(await touchCaches(ports, { here, name, datastore: cache, resolve }))?.names ?? [];
+  return { epoch: findHighestEpoch(epochName?.txt.map(parseEpoch) ?? []), host: record?.cname };
 };
 
 /**
@@ -108,13 +111,14 @@ export const resolveRecord = async (
  */
 export const findSuccessorInDns = async (
   ports: Pick<Ports, 'functions' | 'secrets'>,
-  subject: CacheToPublish,
+  cacheEntry: CacheToPublish,
   parameter: PublishedEndpoint | undefined,
 ): Promise<Epoch | undefined> => {
-  const there = getRecoveryRegion(subject.cache, subject.here);
-  if (parameter?.primaryRegion !== subject.here || subject.published.get(there)?.outcome !== 'dark') return undefined;
-  const { epoch } = await resolveRecord(ports, subject);
-  return epoch?.region === there && compareEpochs(epoch, parameter.epoch) > 0 ? epoch : undefined;
+  const targetRegion = getRecoveryRegion(cacheEntry.cache, cacheEntry.here);
+  if (parameter?.primaryRegion !== cacheEntry.here || cacheEntry.published.get(targetRegion)?.outcome !== 'dark')
+    return undefined;
+  const { epoch } = await resolveRecord(ports, cacheEntry);
+  return epoch?.region === targetRegion && compareEpochs(epoch, parameter.epoch) > 0 ? epoch : undefined;
 };
 
 /**
@@ -126,7 +130,7 @@ export const publishCache = async (
   { here, name, cache }: LocalCache,
   parameter: PublishedEndpoint,
 ): Promise<string[]> => {
-  await publishParameter(ports, { here, datastore: cache, parameter, leavesEdits: true });
+  await publishParameter(ports, { here, datastore: cache, parameter, preservesEdits: true });
   try {
     await changeCacheDnsRecord(ports, { here, name, cache }, parameter);
     return [];
@@ -146,13 +150,13 @@ export const changeCacheDnsRecord = async (
 ): Promise<DnsUpdated> => {
   // A DNS record that missed a cutover points to a host from an earlier parameter, regardless of what the other Region
   // publishes now.
-  const known = (await earlierParameters(ports, here, name)).flatMap(endpointHosts);
+  const known = (await readParameterHistory(ports, here, name)).flatMap(listEndpointHosts);
   return changeDnsRecord(ports, { datastore: cache, parameter, known }).catch(async (error: unknown) => {
     if (!(error instanceof RecordConflict) || cache.dns === 'none') throw error;
-    const sets = await ports.records.read(cache.dns.zone, cache.dns.record);
-    const own = sets.flatMap(({ values }) => values).filter((host) => isCacheHost(cache, host));
-    if (own.length === 0) throw error;
-    return changeDnsRecord(ports, { datastore: cache, parameter, known: own });
+    const recordSets = await ports.records.read(cache.dns.zone, cache.dns.record);
+    const localValues = recordSets.flatMap(({ values }) => values).filter((host) => isCacheHost(cache, host));
+    if (localValues.length === 0) throw error;
+    return changeDnsRecord(ports, { datastore: cache, parameter, known: localValues });
   });
 };
 
@@ -175,6 +179,6 @@ export const readRegionClusters = (
   const read = async (id: string) => ({ region, id, member: await topology.readMember(region, id) });
   return Promise.all([
     read(getFirstCluster(cache, region).id),
-    ...clusterIdsInRegion(cache, region).slice(1).map(read),
+    ...listClusterIdsInRegion(cache, region).slice(1).map(read),
   ]);
 };

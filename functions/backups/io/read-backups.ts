@@ -3,15 +3,15 @@ import { findBackedUpDatastore } from '../../contract/backup-clusters.ts';
 import type { Backup, Progress } from '../../contract/backup-run.ts';
 import { deploymentNames } from '../../contract/deployment.ts';
 import { BackupFailed } from '../../contract/errors.ts';
-import type { UsedRestore } from '../../contract/lineage.ts';
+import type { CompletedCutover } from '../../contract/lineage.ts';
 import { Manifest } from '../../contract/manifest.ts';
 import { parseJson } from '../../contract/parse-json.ts';
 import type { Settings } from '../../contract/settings.ts';
 import type { Clock } from '../../ports.ts';
 import { hourMs } from '../../shared/time.ts';
-import { getBackedUpCache, manifestKey, parseBackupName } from '../catalog.ts';
-import { type FoundBackup, markSkippedBackups } from '../choose-backup.ts';
-import { readUsedRestores } from './lineage.ts';
+import { getBackedUpCache, getManifestKey, parseBackupName } from '../catalog.ts';
+import { markSkippedBackups, type StoredBackup } from '../choose-backup.ts';
+import { readCompletedCutovers } from './lineage.ts';
 
 type StoragePorts = Pick<BackupPorts, 'objects'>;
 
@@ -23,17 +23,17 @@ export const readBackups = async (
   ports: StoragePorts,
   { config, region }: Pick<Settings, 'config' | 'region'>,
   cache: string,
-): Promise<readonly FoundBackup[]> => {
+): Promise<readonly StoredBackup[]> => {
   const sources: readonly Bucket[] = [
     { bucket: deploymentNames(config).backupBucket(region), isCopy: false },
     { bucket: deploymentNames(config).copyBucket(region), isCopy: true },
   ];
-  const read = await Promise.all(sources.map((source) => readBucket(ports, source, cache)));
-  const found = read.flatMap(({ backups }) => backups);
-  const restores = read.flatMap((each) => each.restores);
+  const bucketContents = await Promise.all(sources.map((source) => readBucket(ports, source, cache)));
+  const allBackups = bucketContents.flatMap(({ backups }) => backups);
+  const restores = bucketContents.flatMap((entry) => entry.restores);
   return findBackedUpDatastore(config, getBackedUpCache(config, cache)) === undefined
-    ? markSkippedBackups(found, restores)
-    : found.map((backup) => ({ ...backup, isOfDatastore: true }));
+    ? markSkippedBackups(allBackups, restores)
+    : allBackups.map((backup) => ({ ...backup, isDatastoreBackup: true }));
 };
 
 interface Bucket {
@@ -45,11 +45,11 @@ const readBucket = async (
   ports: StoragePorts,
   source: Bucket,
   cache: string,
-): Promise<{ readonly backups: readonly FoundBackup[]; readonly restores: readonly UsedRestore[] }> => {
-  const listed = await ports.objects.list(source.bucket, `${cache}-`);
-  const byBackup = Map.groupBy(listed, ({ key }) => parseBackupName(cache, key));
+): Promise<{ readonly backups: readonly StoredBackup[]; readonly restores: readonly CompletedCutover[] }> => {
+  const objects = await ports.objects.list(source.bucket, `${cache}-`);
+  const byBackup = Map.groupBy(objects, ({ key }) => parseBackupName(cache, key));
   const [restores, ...backups] = await Promise.all([
-    readUsedRestores(ports, { bucket: source.bucket, cache, listed }),
+    readCompletedCutovers(ports, { bucket: source.bucket, cache, listed: objects }),
     ...[...byBackup].flatMap(([name, files]) =>
       name === undefined ? [] : [readBackup(ports, { name, files }, source)],
     ),
@@ -66,18 +66,18 @@ const readBackup = async (
   { objects }: StoragePorts,
   { name, files }: { readonly name: string; readonly files: readonly ObjectView[] },
   { bucket, isCopy }: Bucket,
-): Promise<FoundBackup> => {
+): Promise<StoredBackup> => {
   const keys = files.map(({ key }) => key);
   const lastWrite = Math.max(...files.map(({ writtenAt }) => Date.parse(writtenAt)));
   const unfinished = { name, bucket, keys, at: lastWrite, manifest: undefined };
-  if (!keys.includes(manifestKey(name))) return { ...unfinished, missing: [] };
-  const { data: manifest } = Manifest.safeParse(parseJson(await objects.read(bucket, manifestKey(name))));
+  if (!keys.includes(getManifestKey(name))) return { ...unfinished, missing: [] };
+  const { data: manifest } = Manifest.safeParse(parseJson(await objects.read(bucket, getManifestKey(name))));
   if (!manifest || (manifest.version === 1 && !manifest.nodeType))
-    return { ...unfinished, missing: [manifestKey(name)] };
+    return { ...unfinished, missing: [getManifestKey(name)] };
   const missing = manifest.shards.flatMap(({ key, bytes, etag }) => {
-    const file = files.find((each) => each.key === key);
-    const isSame = file?.etag === etag || (isCopy && etag.includes('-'));
-    return file?.bytes === bytes && isSame ? [] : [key];
+    const file = files.find((entry) => entry.key === key);
+    const etagMatches = file?.etag === etag || (isCopy && etag.includes('-'));
+    return file?.bytes === bytes && etagMatches ? [] : [key];
   });
   return { name, bucket, keys, at: Date.parse(manifest.dataFrom), manifest, missing };
 };
@@ -91,7 +91,7 @@ export const hasManifest = async (
   { config, region }: Pick<Settings, 'config' | 'region'>,
   backup: string,
 ): Promise<boolean> =>
-  (await objects.list(deploymentNames(config).backupBucket(region), manifestKey(backup))).length > 0;
+  (await objects.list(deploymentNames(config).backupBucket(region), getManifestKey(backup))).length > 0;
 
 /** Less than the execution's timeout, because no page would be sent if Step Functions ended the run. */
 const maxHours = 20;

@@ -1,23 +1,23 @@
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { ClusterInUse } from '../../contract/restore.ts';
 import type { Ports } from '../../ports.ts';
-import { getPublishedCluster } from '../../state/named-cluster.ts';
-import { toInUse } from '../advice/condition.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
+import { toClusterInUse } from '../advice/condition.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
-import { idIfNeeded } from '../clusters.ts';
+import { getIdIfAmbiguous } from '../clusters.ts';
 import type { SuspectParameter } from '../parameter/trust.ts';
-import { findMisleadingParameter, findTrustedParameter } from '../parameter/trust.ts';
-import { clusterInUse } from '../restore/client-location.ts';
-import type { CacheAvailability, RecalledParameters } from '../watch/observation.ts';
-import { cacheAvailability } from './availability.ts';
+import { findStaleParameter, findTrustedParameter } from '../parameter/trust.ts';
+import { findClusterInUse } from '../restore/client-location.ts';
+import type { CacheAvailability, CachedParameters } from '../watch/observation.ts';
+import { checkCacheAvailability } from './availability.ts';
 import { evaluateCacheParameters, findSuccessorInDns } from './publish.ts';
-import { readAnyCluster } from './recall.ts';
+import { readAnyCluster } from './recover-parameter.ts';
 
 /** Where the parameters point clients, and whether clients can write there. */
-export interface Clients {
+export interface ClientStatus {
   /** The trusted parameter, and an incorrect parameter that some clients may still be using. */
   readonly parameter: PublishedEndpoint | undefined;
-  readonly misleading: SuspectParameter | undefined;
+  readonly staleParameter: SuspectParameter | undefined;
   readonly inUse: ClusterInUse;
   /** The parameter points to this Region, and the other Region is not responding. */
   readonly isAlone: boolean;
@@ -27,23 +27,31 @@ export interface Clients {
 /** Locates the clients for a restore. Changes nothing apart from a test write. */
 export const readClients = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'parameters' | 'secrets' | 'topology'>,
-  subject: RecalledParameters,
-): Promise<Clients> => {
-  const { here, cache, published } = subject;
-  const judged = await evaluateCacheParameters(ports, subject);
-  const [parameter, misleading] = [findTrustedParameter(judged)?.parameter, findMisleadingParameter(judged)];
+  parameters: CachedParameters,
+): Promise<ClientStatus> => {
+  const { here, cache, published } = parameters;
+  const evaluations = await evaluateCacheParameters(ports, parameters);
+  const [parameter, staleParameter] = [findTrustedParameter(evaluations)?.parameter, findStaleParameter(evaluations)];
   const otherRegion = getRecoveryRegion(cache, here);
   const isUnreachable = published.get(otherRegion)?.outcome === 'dark';
-  const availability = parameter && (await cacheAvailability(ports, { ...subject, parameter }));
-  const id = parameter && idIfNeeded(cache, getPublishedCluster(cache, parameter));
-  const written = parameter && availability && { ...toInUse(parameter.primaryRegion, availability), ...(id && { id }) };
-  const member = parameter ? undefined : await readAnyCluster(ports, subject, otherRegion);
-  const isReplaced = (await findSuccessorInDns(ports, subject, parameter)) !== undefined;
+  const availability = parameter && (await checkCacheAvailability(ports, { ...parameters, parameter }));
+  const id = parameter && getIdIfAmbiguous(cache, getPublishedCluster(cache, parameter));
+  const writeResult = parameter &&
+    availability && { ...toClusterInUse(parameter.primaryRegion, availability), ...(id && { id }) };
+  const member = parameter ? undefined : await readAnyCluster(ports, parameters, otherRegion);
+  const isReplaced = (await findSuccessorInDns(ports, parameters, parameter)) !== undefined;
   return {
     parameter,
-    misleading,
+    staleParameter,
     isAlone: isUnreachable && parameter?.primaryRegion === here,
     dns: isReplaced ? undefined : availability?.dns,
-    inUse: clusterInUse({ there: otherRegion, isUnreachable, written, misleading, isReplaced, member }),
+    inUse: findClusterInUse({
+      there: otherRegion,
+      isUnreachable,
+      written: writeResult,
+      staleParameter,
+      isReplaced,
+      member,
+    }),
   };
 };

@@ -5,10 +5,10 @@ import { isPasswordTested } from '../../contract/kinds.ts';
 import type { Engine } from '../../contract/manifest.ts';
 import { attempt } from '../../shared/call-result.ts';
 import type { LocalCache } from '../catalog.ts';
-import type { PrerequisiteContext, Readings } from '../checks/check-prerequisites.ts';
-import { checkPrerequisites, stalePassword } from '../checks/check-prerequisites.ts';
+import type { PrerequisiteContext, PrerequisiteReadings } from '../checks/check-prerequisites.ts';
+import { checkPrerequisites, checkStalePassword } from '../checks/check-prerequisites.ts';
 import type { Finding } from '../checks/findings.ts';
-import { addFallbackNote, isAboutEngine } from '../checks/upgrade.ts';
+import { addFallbackNote, isEngineBlocker } from '../checks/upgrade.ts';
 import { withUpgrade } from '../restore/engine.ts';
 import { countKeys } from './count-keys.ts';
 
@@ -20,32 +20,37 @@ type PrerequisitePorts = Pick<BackupPorts, 'prerequisites' | 'secrets'>;
  */
 export const findRestoreBlockers = async (
   ports: PrerequisitePorts,
-  { runs, ...planned }: PrerequisiteContext & { readonly name: string; readonly runs?: Engine | undefined },
+  { runs, ...context }: PrerequisiteContext & { readonly name: string; readonly runs?: Engine | undefined },
 ): Promise<readonly Finding[]> => {
-  const { manifest } = planned;
-  const upgraded = manifest && withUpgrade(manifest, runs);
-  const found = await readAndCheck(ports, { ...planned, manifest: upgraded });
-  if (!manifest || !upgraded || upgraded === manifest || !found.some(isAboutEngine)) return found;
-  return addFallbackNote(found, { from: manifest, to: upgraded, withoutUpgrade: await readAndCheck(ports, planned) });
+  const { manifest } = context;
+  const upgradedManifest = manifest && withUpgrade(manifest, runs);
+  const findings = await readAndCheck(ports, { ...context, manifest: upgradedManifest });
+  if (!manifest || !upgradedManifest || upgradedManifest === manifest || !findings.some(isEngineBlocker))
+    return findings;
+  return addFallbackNote(findings, {
+    from: manifest,
+    to: upgradedManifest,
+    withoutUpgrade: await readAndCheck(ports, context),
+  });
 };
 
 const readAndCheck = async (
   { prerequisites: read, secrets }: PrerequisitePorts,
-  { name, ...planned }: PrerequisiteContext & { readonly name: string },
+  { name, ...context }: PrerequisiteContext & { readonly name: string },
 ): Promise<readonly Finding[]> => {
-  const { settings, manifest, region } = planned;
-  const [login, network, userGroup, versions, parameterGroup, kmsKey, warmUp] = await Promise.all([
+  const { settings, manifest, region } = context;
+  const [credentials, network, userGroup, versions, parameterGroup, kmsKey, warmUp] = await Promise.all([
     attempt(() => secrets.credentials(name, region)),
     readNetwork(read, settings),
     readIfConfigured(settings.userGroups?.[0], read.userGroup),
     // ElastiCache lists versions only for node-based clusters, which are the ones that need a subnet group.
     readIfConfigured(settings.subnetGroup && manifest?.engine, read.versions),
-    readIfConfigured(settings.parameterGroup, read.familyOf),
-    readIfConfigured(settings.kmsKey, read.keyState),
+    readIfConfigured(settings.parameterGroup, read.getParameterGroupFamily),
+    readIfConfigured(settings.kmsKey, read.getKeyState),
     readIfConfigured(settings.warmUp, read.hasFunction),
   ]);
-  const readings = { login, ...network, userGroup, versions, parameterGroup, kmsKey, warmUp };
-  return checkPrerequisites(readings, planned);
+  const readings = { login: credentials, ...network, userGroup, versions, parameterGroup, kmsKey, warmUp };
+  return checkPrerequisites(readings, context);
 };
 
 const readIfConfigured = <Name, T>(name: Name | undefined, lookUp: (name: Name) => Promise<T>) =>
@@ -54,27 +59,27 @@ const readIfConfigured = <Name, T>(name: Name | undefined, lookUp: (name: Name) 
 const readNetwork = async (
   read: Prerequisites,
   settings: Restore,
-): Promise<Pick<Readings, 'subnetGroup' | 'subnets' | 'securityGroups'>> => {
+): Promise<Pick<PrerequisiteReadings, 'subnetGroup' | 'subnets' | 'securityGroups'>> => {
   const [subnetGroup, subnets] = await Promise.all([
     readIfConfigured(settings.subnetGroup, read.subnetGroup),
     readIfConfigured(settings.subnets, (ids) => Promise.all(ids.map(read.subnet))),
   ]);
-  const listForeignGroups = async (vpc: string): Promise<string[]> => {
+  const listGroupsOutsideVpc = async (vpc: string): Promise<string[]> => {
     const areInVpc = await Promise.all(settings.securityGroups.map((id) => read.isSecurityGroupIn(id, vpc)));
     return settings.securityGroups.filter((_, index) => !areInVpc[index]);
   };
   const network = subnetGroup ?? subnets;
   if (network && network.outcome !== 'answered') return { subnetGroup, subnets, securityGroups: network };
-  const [first] = [network?.value].flat();
-  return { subnetGroup, subnets, securityGroups: await readIfConfigured(first?.vpc, listForeignGroups) };
+  const [firstNetwork] = [network?.value].flat();
+  return { subnetGroup, subnets, securityGroups: await readIfConfigured(firstNetwork?.vpc, listGroupsOutsideVpc) };
 };
 
 /** Tests this Region's secret against the cluster that clients use, if a restore needs its password. Never rejects. */
-export const tryPassword = async (
+export const checkRestorePassword = async (
   ports: Parameters<typeof countKeys>[0],
-  subject: LocalCache,
+  cacheEntry: LocalCache,
   inUse: Cluster,
 ): Promise<readonly Finding[]> =>
-  isPasswordTested(subject.cache, subject.here)
-    ? stalePassword(await countKeys(ports, subject, inUse), subject.here)
+  isPasswordTested(cacheEntry.cache, cacheEntry.here)
+    ? checkStalePassword(await countKeys(ports, cacheEntry, inUse), cacheEntry.here)
     : [];

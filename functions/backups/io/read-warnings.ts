@@ -4,15 +4,15 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { CurrentCluster } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { findRecordChangeBlocker, readDnsRecord } from '../../publication/io/dns-record.ts';
-import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
-import { earlierParameters } from '../../state/io/earlier-parameters.ts';
-import { endpointHosts } from '../../state/published-parameter.ts';
+import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
+import { readParameterHistory } from '../../state/io/parameter-history.ts';
+import { listEndpointHosts } from '../../state/published-parameter.ts';
 import { isCacheHost, type LocalCache } from '../catalog.ts';
 import type { Finding } from '../checks/findings.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { findLatestGoodBackup, markAbandonedClusterBackups } from '../choose-backup.ts';
-import type { RestoreFacts } from '../restore/restore-facts.ts';
-import { dnsWarnings, newerBackupWarnings } from '../restore/warnings.ts';
+import type { RestoreContext } from '../restore/restore-context.ts';
+import { listDnsWarnings, listNewerBackupWarnings } from '../restore/warnings.ts';
 import { readBackups } from './read-backups.ts';
 
 /** Reads whatever ElastiCache reports about the cluster that clients use. Never rejects. */
@@ -21,9 +21,9 @@ export const readCurrentCluster = async (
   { region, id }: Cluster,
 ): Promise<CurrentCluster> => {
   const [view, runs, member] = await Promise.all([
-    attempt(() => clusters.read(id, region)).then(valueIfAnswered),
-    attempt(() => clusters.engine(id, region)).then(valueIfAnswered),
-    topology.readMember(region, id).then(valueIfAnswered),
+    attempt(() => clusters.read(id, region)).then(valueOrUndefined),
+    attempt(() => clusters.engine(id, region)).then(valueOrUndefined),
+    topology.readMember(region, id).then(valueOrUndefined),
   ]);
   const replicas = Math.max(0, ...(member?.shards ?? []).map(({ nodes = 1 }) => nodes - 1));
   return {
@@ -46,19 +46,19 @@ interface WarningContext extends LocalCache {
 export const findNewerBackup = async (
   { objects }: Pick<BackupPorts, 'objects'>,
   { config }: Settings,
-  { here, name, cache, parameter, found }: WarningContext & Pick<RestoreFacts, 'found'>,
+  { here, name, cache, parameter, found }: WarningContext & Pick<RestoreContext, 'found'>,
 ): Promise<readonly Finding[]> => {
-  const there = getRecoveryRegion(cache, here);
+  const otherRegion = getRecoveryRegion(cache, here);
   const remoteObjects: typeof objects = {
     ...objects,
-    list: (bucket, prefix) => objects.list(bucket, prefix, there),
-    read: (bucket, key) => objects.read(bucket, key, there),
+    list: (bucket, prefix) => objects.list(bucket, prefix, otherRegion),
+    read: (bucket, key) => objects.read(bucket, key, otherRegion),
   };
   const newest = await attempt(async () => {
-    const remoteBackups = await readBackups({ objects: remoteObjects }, { config, region: there }, name);
+    const remoteBackups = await readBackups({ objects: remoteObjects }, { config, region: otherRegion }, name);
     return findLatestGoodBackup(markAbandonedClusterBackups(remoteBackups, parameter))?.manifest;
   });
-  return newerBackupWarnings(found, { cache, there, newest });
+  return listNewerBackupWarnings(found, { cache, there: otherRegion, newest });
 };
 
 /**
@@ -72,14 +72,14 @@ export const checkDnsUpdatable = async (
   const { dns } = cache;
   if (dns === 'none') return [];
   const blocker = await attempt(async () => {
-    const [sets, earlier] = await Promise.all([
+    const [recordSets, parameterHistory] = await Promise.all([
       ports.records.read(dns.zone, dns.record),
-      earlierParameters(ports, here, name),
+      readParameterHistory(ports, here, name),
     ]);
-    const own = sets.flatMap(({ values }) => values).filter((host) => isCacheHost(cache, host));
-    const known = [...earlier.flatMap(endpointHosts), ...own];
-    const found = parameter && (await readDnsRecord(ports, { datastore: cache, parameter, known }));
+    const cacheHosts = recordSets.flatMap(({ values }) => values).filter((host) => isCacheHost(cache, host));
+    const knownHosts = [...parameterHistory.flatMap(listEndpointHosts), ...cacheHosts];
+    const found = parameter && (await readDnsRecord(ports, { datastore: cache, parameter, known: knownHosts }));
     return found && findRecordChangeBlocker(ports, { datastore: cache }, found);
   });
-  return dnsWarnings(dns.record, blocker);
+  return listDnsWarnings(dns.record, blocker);
 };

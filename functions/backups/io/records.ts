@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Config } from '../../contract/config.ts';
 import type { Execution } from '../../contract/execution.ts';
-import type { Loss } from '../../contract/lineage.ts';
+import type { KeyLoss } from '../../contract/lineage.ts';
 import { parseJson } from '../../contract/parse-json.ts';
 import { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { RestoreReport } from '../../contract/restore.ts';
@@ -29,10 +29,10 @@ export const recordRestoreTest = async (
   { execution, config }: { readonly execution: Execution; readonly config: Config },
 ): Promise<void> => {
   if (asked?.backup !== undefined || asked?.nodeType !== undefined) return;
-  const ended = { at: closedAt, execution: execution.name };
+  const testRun = { at: closedAt, execution: execution.name };
   const tests: LastTests = measured
-    ? { passed: { ...ended, ...measured, settings: settingsHash(getBackedUpCache(config, cache), region) } }
-    : { ...(await readLastTests(journal, cache)), failed: { ...ended, reason } };
+    ? { passed: { ...testRun, ...measured, settings: hashRestoreSettings(getBackedUpCache(config, cache), region) } }
+    : { ...(await readLastTests(journal, cache)), failed: { ...testRun, reason } };
   await journal.keep(cache, keys.tests, JSON.stringify(tests));
 };
 
@@ -54,7 +54,7 @@ export const readLastPublished = async (journal: Journal, cache: string): Promis
 export const saveLastPublished = (journal: Journal, parameter: PublishedEndpoint): Promise<void> =>
   journal.keep(parameter.datastore, keys.published, JSON.stringify(parameter));
 
-export const toClusterHolder = ({ here: region, name, cache }: LocalCache, id: string): ClusterRecordKey => ({
+export const toClusterRecordKey = ({ here: region, name, cache }: LocalCache, id: string): ClusterRecordKey => ({
   cache: name,
   spare: getIdIfSpare(cache, { region, id }),
 });
@@ -63,11 +63,11 @@ export const toClusterHolder = ({ here: region, name, cache }: LocalCache, id: s
  * Reads the key losses that were paged for a cluster. `findUnresolvedLoss` identifies the ones that still need a
  * decision.
  */
-export const readLosses = async (journal: Journal, holder: ClusterRecordKey): Promise<readonly Loss[]> =>
-  (await readClusterRecord(journal, holder)).losses ?? [];
+export const readLosses = async (journal: Journal, key: ClusterRecordKey): Promise<readonly KeyLoss[]> =>
+  (await readClusterRecord(journal, key)).losses ?? [];
 
 /** Hashes the settings that a test has verified. `warmUp`, `testSchedule` and `spare` do not affect a test. */
-export const settingsHash = ({ restore, access, network }: BackedUpCache, region: string): string => {
+export const hashRestoreSettings = ({ restore, access, network }: BackedUpCache, region: string): string => {
   const { warmUp: _, testSchedule: __, spare: ___, ...settings } = { ...restore[region] };
   const text = JSON.stringify([settings, access, network[region]]);
   return createHash('sha256').update(text).digest('hex').slice(0, 16);

@@ -26,12 +26,18 @@ export const recordReleases = async (
   { clock, functions, journal, log }: Pick<Ports, 'clock' | 'functions' | 'journal' | 'log'>,
   { here, name, published }: Pick<Observation, 'here' | 'name' | 'published'>,
 ): Promise<void> => {
-  const usesClockEpochsIn = async (region: Region): Promise<boolean> =>
+  const regionUsesClockEpochs = async (region: Region): Promise<boolean> =>
     (await functions.touch(name, { datastore: name, resolve: [] }, region)).datesMoves === true;
   try {
-    const known = await readReleases(journal, name);
-    const releases = await queryReleases(usesClockEpochsIn, { here, published, known, now: clock.now().getTime() });
-    if (canonicalJson(releases) !== canonicalJson(known)) await journal.keep(name, recordKey, canonicalJson(releases));
+    const storedReleases = await readReleases(journal, name);
+    const releases = await queryReleases(regionUsesClockEpochs, {
+      here,
+      published,
+      known: storedReleases,
+      now: clock.now().getTime(),
+    });
+    if (canonicalJson(releases) !== canonicalJson(storedReleases))
+      await journal.keep(name, recordKey, canonicalJson(releases));
   } catch (error) {
     log.warn('could not record the release in the other Region', { name, reason: String(error) });
   }

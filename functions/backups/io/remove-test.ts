@@ -1,6 +1,6 @@
 import type { BackupPorts, ClusterView } from '../../backup-ports.ts';
-import { awsText } from '../../contract/advice.ts';
-import { partitionOf } from '../../contract/aws-regions.ts';
+import { formatAwsCommand } from '../../contract/advice.ts';
+import { getRegionPartition } from '../../contract/aws-regions.ts';
 import { getTestClusterId } from '../../contract/backup-clusters.ts';
 import { deploymentNames } from '../../contract/deployment.ts';
 import { names } from '../../contract/names.ts';
@@ -22,12 +22,12 @@ export const removeTestCluster = async (
 ): Promise<readonly Finding[]> => {
   const { region, config } = settings;
   const id = getTestClusterId(config, cache);
-  const read = await attempt(() => ports.clusters.read(id));
-  if (read.outcome !== 'answered') {
-    const detail = `Could not check whether ${id} exists: ${read.detail}`;
+  const result = await attempt(() => ports.clusters.read(id));
+  if (result.outcome !== 'answered') {
+    const detail = `Could not check whether ${id} exists: ${result.detail}`;
     return [{ reason: 'NotChecked', subject: 'testCluster', detail, todo: 'See the MeasureBackups log.' }];
   }
-  const cluster = read.value;
+  const cluster = result.value;
   if (!cluster) return [];
   if (cluster.globalReplicationGroupId !== undefined) {
     const detail = `${id} in ${region} is a member of a Global Datastore. It will not be deleted, and tests cannot run`;
@@ -39,16 +39,18 @@ export const removeTestCluster = async (
     const todo = 'Find its owner. Move its data to a cluster with a different name, and then delete it.';
     return [{ reason: 'TestClusterLeft', subject: 'foreignCluster', detail, todo }];
   }
-  const left = await attempt(() => removeIfEnded(ports, { id, cluster, run: getTestExecutionArn(settings, cluster) }));
-  const why = left.outcome === 'answered' ? left.value : left.detail;
-  if (why === undefined) return [];
-  const detail = `${id} still exists after its test. It contains real data and incurs charges: ${why}`;
+  const removal = await attempt(() =>
+    removeIfTestEnded(ports, { id, cluster, run: getTestExecutionArn(settings, cluster) }),
+  );
+  const cause = removal.outcome === 'answered' ? removal.value : removal.detail;
+  if (cause === undefined) return [];
+  const detail = `${id} still exists after its test. It contains real data and incurs charges: ${cause}`;
   return [
     {
       reason: 'TestClusterLeft',
       subject: 'testCluster',
       detail,
-      todo: `Delete it: ${awsText(buildDeleteCommand({ region, id, kind: cluster.kind }))}`,
+      todo: `Delete it: ${formatAwsCommand(buildDeleteCommand({ region, id, kind: cluster.kind }))}`,
     },
   ];
 };
@@ -57,13 +59,13 @@ const isTestCluster = ({ testedBy, backup }: ClusterView, cache: string): boolea
   testedBy !== undefined && backup?.startsWith(`${cache}-`) === true;
 
 const getTestExecutionArn = ({ region, config }: Settings, { testedBy }: ClusterView): string =>
-  `arn:${partitionOf(region) ?? 'aws'}:states:${region}:${config.account}:execution:${deploymentNames(config).machine(names.restore)}:${testedBy}`;
+  `arn:${getRegionPartition(region) ?? 'aws'}:states:${region}:${config.account}:execution:${deploymentNames(config).machine(names.restore)}:${testedBy}`;
 
 /**
  * Returns the reason that the cluster still exists, or undefined while its test is running. Step Functions may not list
  * a very new execution yet, but its cluster stays in `creating` for minutes.
  */
-const removeIfEnded = async (
+const removeIfTestEnded = async (
   { clusters, executions }: CleanupPorts,
   { id, cluster, run }: { readonly id: string; readonly cluster: ClusterView; readonly run: string },
 ): Promise<string | undefined> => {

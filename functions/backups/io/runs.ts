@@ -1,7 +1,7 @@
 import type { RestoreExecution, Restores } from '../../backup-ports.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult } from '../../ports.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 
 interface RunQuery {
   readonly name: string;
@@ -15,7 +15,7 @@ export const readRuns = async (restores: Restores, { name, regions }: RunQuery):
   selectRuns(name, await Promise.all(regions.map((region) => restores.list(region, 'RUNNING'))));
 
 /** Returns the running restore or, if there is none, the last one that was stopped. Never rejects. */
-export const readRunOrStopped = async (
+export const readRunningOrStoppedRestore = async (
   restores: Restores,
   { name, regions }: RunQuery,
 ): Promise<{ readonly run?: RestoreExecution; readonly stopped?: RestoreExecution | undefined }> => {
@@ -33,7 +33,7 @@ export const readRunOrStopped = async (
 
 const selectRuns = (name: string, lists: readonly CallResult<Runs>[]): Runs =>
   lists
-    .flatMap((list) => valueIfAnswered(list) ?? [])
+    .flatMap((list) => valueOrUndefined(list) ?? [])
     .filter(({ cache }) => cache === name)
     .sort((a, b) => a.startedAt.localeCompare(b.startedAt));
 

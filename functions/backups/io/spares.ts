@@ -2,16 +2,16 @@ import * as z from 'zod';
 import { Cluster, listSpareClusters } from '../../contract/backup-clusters.ts';
 import { parseJson } from '../../contract/parse-json.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import { sparesRequest } from '../../contract/touch.ts';
+import { buildSparesRequest } from '../../contract/touch.ts';
 import type { Journal, Ports } from '../../ports.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import { clusterIdFromHost } from '../../shared/host.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
+import { parseClusterIdFromHost } from '../../shared/host.ts';
 import { hasClusterRecord } from '../../state/io/cluster-record.ts';
-import { getPublishedCluster } from '../../state/named-cluster.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { canonicalJson, getTargetHost } from '../../state/published-parameter.ts';
 import type { LocalCache } from '../catalog.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
-import type { RecalledParameters } from '../watch/observation.ts';
+import type { CachedParameters } from '../watch/observation.ts';
 
 /**
  * Each Region records the spare clusters configured in the other Region, because a restore cannot query a Region that
@@ -32,12 +32,12 @@ export const readReportedSpares = async (
 /** Queries the other Region. Undefined if it does not respond. Never rejects. */
 const fetchSpares = async (
   { functions }: Pick<Ports, 'functions'>,
-  { here, name, cache, stored }: Pick<RecalledParameters, keyof LocalCache | 'stored'>,
+  { here, name, cache, stored }: Pick<CachedParameters, keyof LocalCache | 'stored'>,
 ): Promise<readonly Cluster[] | undefined> => {
   const otherRegion = getRecoveryRegion(cache, here);
   if (listSpareClusters(cache).length === 0 || stored.get(otherRegion)?.outcome === 'dark') return undefined;
-  const response = valueIfAnswered(
-    await attemptOrUnknown(() => functions.touch(name, sparesRequest(name), otherRegion)),
+  const response = valueOrUndefined(
+    await attemptOrUnknown(() => functions.touch(name, buildSparesRequest(name), otherRegion)),
   );
   return response && (response.spares ?? []);
 };
@@ -47,25 +47,25 @@ const fetchSpares = async (
  */
 export const findReportedSpares = async (
   ports: Pick<Ports, 'functions' | 'journal'>,
-  subject: Parameters<typeof fetchSpares>[1],
+  cacheEntry: Parameters<typeof fetchSpares>[1],
 ): Promise<{ readonly reported: readonly Cluster[]; readonly isNew: boolean }> => {
-  const [fetched, recorded] = await Promise.all([
-    fetchSpares(ports, subject),
-    attemptOrUnknown(() => readReportedSpares(ports.journal, subject)).then(valueIfAnswered),
+  const [currentSpares, recordedValue] = await Promise.all([
+    fetchSpares(ports, cacheEntry),
+    attemptOrUnknown(() => readReportedSpares(ports.journal, cacheEntry)).then(valueOrUndefined),
   ]);
   return {
-    reported: fetched ?? recorded ?? [],
-    isNew: fetched !== undefined && canonicalJson(fetched) !== canonicalJson(recorded),
+    reported: currentSpares ?? recordedValue ?? [],
+    isNew: currentSpares !== undefined && canonicalJson(currentSpares) !== canonicalJson(recordedValue),
   };
 };
 
 /** Like `findReportedSpares`, but also updates the record. Never rejects, because a failure must not hide an outage. */
 export const recordSpares = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'log'>,
-  subject: Parameters<typeof fetchSpares>[1],
+  cacheEntry: Parameters<typeof fetchSpares>[1],
 ): Promise<readonly Cluster[]> => {
-  const { name } = subject;
-  const { reported, isNew } = await findReportedSpares(ports, subject);
+  const { name } = cacheEntry;
+  const { reported, isNew } = await findReportedSpares(ports, cacheEntry);
   try {
     if (isNew) await ports.journal.keep(name, recordKey, canonicalJson(reported));
   } catch (error) {
@@ -82,11 +82,12 @@ export const recordSpares = async (
 export const findRemovedSpare = async (
   journal: Journal,
   { here, name, cache }: LocalCache,
-  recorded: PublishedEndpoint | undefined,
+  recordedValue: PublishedEndpoint | undefined,
 ): Promise<string | undefined> => {
-  const spare = recorded?.primaryRegion === here ? clusterIdFromHost(getTargetHost(recorded)) : undefined;
-  if (!recorded || spare === undefined || spare === getPublishedCluster(cache, recorded).id) return undefined;
+  const spare =
+    recordedValue?.primaryRegion === here ? parseClusterIdFromHost(getTargetHost(recordedValue)) : undefined;
+  if (!recordedValue || spare === undefined || spare === getPublishedCluster(cache, recordedValue).id) return undefined;
   // A record that cannot be read may still exist.
-  const wasSpare = valueIfAnswered(await attemptOrUnknown(() => hasClusterRecord(journal, { cache: name, spare })));
+  const wasSpare = valueOrUndefined(await attemptOrUnknown(() => hasClusterRecord(journal, { cache: name, spare })));
   return wasSpare === false ? undefined : spare;
 };

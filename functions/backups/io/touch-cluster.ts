@@ -14,7 +14,11 @@ export const withClusterCredentials = (
   { region, id }: Cluster,
 ): Pick<Ports, 'functions' | 'secrets'> => ({
   functions,
-  secrets: { ...secrets, credentials: (name, of) => secrets.credentials(name, of, of === region ? id : undefined) },
+  secrets: {
+    ...secrets,
+    credentials: (name, secretRegion) =>
+      secrets.credentials(name, secretRegion, secretRegion === region ? id : undefined),
+  },
 });
 
 /**
@@ -25,9 +29,9 @@ export const touchCluster = async (
   ports: Pick<Ports, 'functions' | 'secrets'>,
   { id, ...request }: TouchOptions & { readonly id: string },
 ): Promise<CallResult<readonly (ShardReading & { readonly detail: string | undefined })[]>> => {
-  const touched = await touchCaches(withClusterCredentials(ports, { region: request.here, id }), request);
-  if (touched.outcome !== 'answered') return touched;
-  const { shards = [], refusal, detail } = { ...touched.value.local };
+  const touchResult = await touchCaches(withClusterCredentials(ports, { region: request.here, id }), request);
+  if (touchResult.outcome !== 'answered') return touchResult;
+  const { shards = [], refusal, detail } = { ...touchResult.value.local };
   if (shards.length > 0) return { outcome: 'answered', value: shards.map((shard) => ({ ...shard, detail })) };
   return { outcome: 'unknown', detail: describeCommandFailure({ refusal, detail }) };
 };

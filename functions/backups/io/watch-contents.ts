@@ -1,20 +1,20 @@
 import type { WatchPorts } from '../../backup-ports.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Availability } from '../../health/availability.ts';
-import { emptiedPage } from '../../paging/pages/outage.ts';
+import { buildDataLossPage } from '../../paging/pages/outage.ts';
 import type { Journal } from '../../ports.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { readClusterRecord, updateClusterRecord } from '../../state/io/cluster-record.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import type { LocalCache } from '../catalog.ts';
-import { isAbsent } from '../parameter/trust.ts';
+import { isClusterAbsent } from '../parameter/trust.ts';
 import { applyContentsCheck, applyReplacement, hasHadClients } from '../watch/cluster-record.ts';
 import type { CacheObservation } from '../watch/observation.ts';
 import { getMovedAt } from './lineage.ts';
-import { toClusterHolder } from './records.ts';
+import { toClusterRecordKey } from './records.ts';
 import { withClusterCredentials } from './touch-cluster.ts';
 
-interface OwnClusters extends Pick<CacheObservation, 'clusters' | 'own'> {
+interface LocalClusterState extends Pick<CacheObservation, 'clusters' | 'own'> {
   readonly availability: Availability;
   readonly parameter?: PublishedEndpoint | undefined;
   /** This Region's parameter points to the `own` cluster. */
@@ -24,42 +24,54 @@ interface OwnClusters extends Pick<CacheObservation, 'clusters' | 'own'> {
 }
 
 /** Tracks the contents of this Region's clusters. */
-export const watchContents = async (ports: WatchPorts, watched: LocalCache, seen: OwnClusters): Promise<void> => {
-  if (seen.isServing) await pageEmptied(ports, watched, seen);
-  for (const { id, member } of seen.clusters) {
-    const status = valueIfAnswered(member)?.status;
-    const replacing = { isInUse: seen.isInUse && id === seen.own.id, isDeleting: status === 'deleting' };
-    if (replacing.isDeleting || isAbsent(member) || status === 'creating')
-      await updateClusterRecord(ports.journal, toClusterHolder(watched, id), (held) =>
-        applyReplacement(held, replacing),
+export const watchContents = async (
+  ports: WatchPorts,
+  cacheEntry: LocalCache,
+  observation: LocalClusterState,
+): Promise<void> => {
+  if (observation.isServing) await pageKeyLoss(ports, cacheEntry, observation);
+  for (const { id, member } of observation.clusters) {
+    const status = valueOrUndefined(member)?.status;
+    const replacement = {
+      isInUse: observation.isInUse && id === observation.own.id,
+      isDeleting: status === 'deleting',
+    };
+    if (replacement.isDeleting || isClusterAbsent(member) || status === 'creating')
+      await updateClusterRecord(ports.journal, toClusterRecordKey(cacheEntry, id), (record) =>
+        applyReplacement(record, replacement),
       );
   }
 };
 
 /** Pages a key loss, which failed writes would not reveal. Runs in the Region whose cluster serves the clients. */
-const pageEmptied = async (ports: WatchPorts, watched: LocalCache, seen: OwnClusters): Promise<void> => {
-  const { here, name, cache } = watched;
-  const { availability, own, parameter } = seen;
-  const member = valueIfAnswered(own.member);
+const pageKeyLoss = async (
+  ports: WatchPorts,
+  cacheEntry: LocalCache,
+  observation: LocalClusterState,
+): Promise<void> => {
+  const { here, name, cache } = cacheEntry;
+  const { availability, own: localCluster, parameter } = observation;
+  const member = valueOrUndefined(localCluster.member);
   if (!member) return;
   const request = { here, name, datastore: cache, member, count: true };
-  const read = valueIfAnswered(await touchCaches(withClusterCredentials(ports, own), request))?.local?.shards ?? [];
+  const shardReadings =
+    valueOrUndefined(await touchCaches(withClusterCredentials(ports, localCluster), request))?.local?.shards ?? [];
   const now = ports.clock.now();
-  const facts = { datastore: name, region: here, availability, at: now.getTime(), of: read.length };
-  const backups = { name, cache, maker: here };
-  await updateClusterRecord(ports.journal, toClusterHolder(watched, own.id), async (recorded) => {
-    const { held, lost } = applyContentsCheck(recorded, {
-      read,
+  const facts = { datastore: name, region: here, availability, at: now.getTime(), of: shardReadings.length };
+  const backups = { name, cache, backupRegion: here };
+  await updateClusterRecord(ports.journal, toClusterRecordKey(cacheEntry, localCluster.id), async (storedRecord) => {
+    const { held: record, lost } = applyContentsCheck(storedRecord, {
+      read: shardReadings,
       cache,
       now,
       createdAt: member.createdAt,
-      movedAt: getMovedAt(watched, parameter),
+      movedAt: getMovedAt(cacheEntry, parameter),
     });
-    if (lost) await ports.pager.page(emptiedPage({ ...facts, ...lost, backups }));
-    return held;
+    if (lost) await ports.pager.page(buildDataLossPage({ ...facts, ...lost, backups }));
+    return record;
   });
 };
 
 /** Whether clients have used the cluster that currently has this ID. */
-export const wasUsed = async (journal: Journal, subject: LocalCache, id: string): Promise<boolean> =>
-  hasHadClients(await readClusterRecord(journal, toClusterHolder(subject, id)));
+export const wasClusterUsed = async (journal: Journal, cacheEntry: LocalCache, id: string): Promise<boolean> =>
+  hasHadClients(await readClusterRecord(journal, toClusterRecordKey(cacheEntry, id)));

@@ -1,28 +1,34 @@
-import { valueIfAnswered } from '../../shared/call-result.ts';
-import { getPublishedCluster } from '../../state/named-cluster.ts';
-import type { ReadCluster, RecalledParameters } from '../watch/observation.ts';
-import { type EvaluatedParameter, findTrustedParameter, isAbsent } from './trust.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
+import type { CachedParameters, ClusterReading } from '../watch/observation.ts';
+import { type EvaluatedParameter, findTrustedParameter, isClusterAbsent } from './trust.ts';
 
 /** A Region's first cluster, and its spare if it has one. */
-export type LocalClusters = readonly [ReadCluster, ...ReadCluster[]];
+export type LocalClusters = readonly [ClusterReading, ...ClusterReading[]];
 
-interface Sources extends Pick<RecalledParameters, 'here' | 'cache' | 'noted'> {
-  readonly judged: readonly EvaluatedParameter[];
+interface Sources extends Pick<CachedParameters, 'here' | 'cache' | 'noted'> {
+  readonly evaluations: readonly EvaluatedParameter[];
   readonly clusters: LocalClusters;
 }
 
 /**
- * Returns the cluster in this Region that clients use or last used. `isGuess` means that there is no way to tell which
+ * Returns the cluster in this Region that clients use or last used. `isUndetermined` means that there is no way to tell which
  * of the two it is, so the Region must not publish either. Pure.
  */
-export const findLocalCluster = (sources: Sources): ReadCluster & { readonly isGuess: boolean } => {
-  const { here, cache, judged, clusters } = sources;
-  const exists = (id: string | undefined) => clusters.some((each) => each.id === id && !isAbsent(each.member));
-  const [trusted, noted] = [findTrustedParameter(judged)?.parameter, valueIfAnswered(sources.noted)].map((parameter) =>
-    parameter?.primaryRegion === here ? getPublishedCluster(cache, parameter) : undefined,
-  );
+export const findLocalCluster = (sources: Sources): ClusterReading & { readonly isUndetermined: boolean } => {
+  const { here, cache, evaluations, clusters } = sources;
+  const exists = (id: string | undefined) =>
+    clusters.some((cluster) => cluster.id === id && !isClusterAbsent(cluster.member));
+  const [trustedCluster, recordedCluster] = [
+    findTrustedParameter(evaluations)?.parameter,
+    valueOrUndefined(sources.noted),
+  ].map((parameter) => (parameter?.primaryRegion === here ? getPublishedCluster(cache, parameter) : undefined));
   // An operator starts over by deleting the cluster and the parameters.
-  const known = trusted ?? (judged.length > 0 || exists(noted?.id) ? noted : undefined);
+  const activeCluster =
+    trustedCluster ?? (evaluations.length > 0 || exists(recordedCluster?.id) ? recordedCluster : undefined);
   const [first, spare] = clusters;
-  return { ...(spare && known?.id === spare.id ? spare : first), isGuess: !known && exists(spare?.id) };
+  return {
+    ...(spare && activeCluster?.id === spare.id ? spare : first),
+    isUndetermined: !activeCluster && exists(spare?.id),
+  };
 };

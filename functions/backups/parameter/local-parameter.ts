@@ -1,15 +1,15 @@
 import type { Epoch } from '../../contract/epoch.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { MemberView } from '../../ports.ts';
-import { cutoverEpoch, highestEpoch, nextEpoch, sameEpoch } from '../../shared/epoch.ts';
-import { getPublishedCluster } from '../../state/named-cluster.ts';
+import { findHighestEpoch, getCutoverEpoch, getNextEpoch, isSameEpoch } from '../../shared/epoch.ts';
 import type { Observation } from '../../state/observation.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
 import {
   buildPublishedEndpoint,
-  highestPublished,
+  getHighestEpochParameter,
+  listOtherMemberRegions,
+  listUnreadableParameterRegions,
   matchesEndpoints,
-  otherMemberRegions,
-  unreadParameters,
 } from '../../state/published-parameter.ts';
 import { allUseClockEpochs, type Releases } from '../../state/releases.ts';
 import type { LocalCache } from '../catalog.ts';
@@ -34,23 +34,32 @@ interface PublishContext {
  * Builds the value that points to a cluster in this Region. If the highest known value already does, its epoch is kept.
  */
 export const buildLocalParameter = (
-  subject: LocalCache & Pick<Observation, 'published'>,
+  cacheEntry: LocalCache & Pick<Observation, 'published'>,
   { id, member, now, floor, believed, move }: PublishContext,
 ): PublishedEndpoint => {
-  const { here: region, name: datastore } = subject;
-  const { tls } = subject.cache.access;
-  const [highest, unread] = [highestPublished(subject), unreadParameters(subject)];
-  const seen = highestEpoch([highest?.epoch, floor]);
-  const at = move && allUseClockEpochs(move, otherMemberRegions(subject)) ? now.getTime() : undefined;
-  const isCorrect =
-    highest?.primaryRegion === region && sameEpoch(highest.epoch, seen) && matchesEndpoints(highest, member, tls);
-  if (isCorrect && (at === undefined || unread.length === 0)) return highest;
-  const epoch = move ? cutoverEpoch(seen, { region, unread, at }) : nextEpoch(seen, region);
+  const { here: region, name: datastore } = cacheEntry;
+  const { tls } = cacheEntry.cache.access;
+  const [highestValue, unread] = [getHighestEpochParameter(cacheEntry), listUnreadableParameterRegions(cacheEntry)];
+  const highestKnownEpoch = findHighestEpoch([highestValue?.epoch, floor]);
+  const at = move && allUseClockEpochs(move, listOtherMemberRegions(cacheEntry)) ? now.getTime() : undefined;
+  const isUpToDate =
+    highestValue?.primaryRegion === region &&
+    isSameEpoch(highestValue.epoch, highestKnownEpoch) &&
+    matchesEndpoints(highestValue, member, tls);
+  if (isUpToDate && (at === undefined || unread.length === 0)) return highestValue;
+  const epoch = move
+    ? getCutoverEpoch(highestKnownEpoch, { region, unread, at })
+    : getNextEpoch(highestKnownEpoch, region);
   // New endpoints for the same cluster are not a cutover. Backups are evaluated against the time that clients started
   // using a cluster.
-  const last = believed ?? highest;
-  const isUsed = last !== undefined && isSameCluster(getPublishedCluster(subject.cache, last), { region, id });
-  const since = isUsed && highestEpoch([last.epoch, floor])?.region === region ? last.promotedAt : undefined;
-  const promotedAt = since !== undefined && Date.parse(since) < now.getTime() ? since : now.toISOString();
+  const lastValue = believed ?? highestValue;
+  const isSameActiveCluster =
+    lastValue !== undefined && isSameCluster(getPublishedCluster(cacheEntry.cache, lastValue), { region, id });
+  const activeSince =
+    isSameActiveCluster && findHighestEpoch([lastValue.epoch, floor])?.region === region
+      ? lastValue.promotedAt
+      : undefined;
+  const promotedAt =
+    activeSince !== undefined && Date.parse(activeSince) < now.getTime() ? activeSince : now.toISOString();
   return buildPublishedEndpoint(member, { datastore, region, epoch, tls, promotedAt });
 };

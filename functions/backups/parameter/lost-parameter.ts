@@ -2,15 +2,15 @@ import type { Epoch } from '../../contract/epoch.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, MemberView } from '../../ports.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { compareEpochs } from '../../shared/epoch.ts';
-import { getPublishedCluster } from '../../state/named-cluster.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import { isGarbled, matchesEndpoints, withHighestEpoch } from '../../state/published-parameter.ts';
-import { isUsable, type LocalCache } from '../catalog.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
+import { findHighestEpochValue, isInvalidParameter, matchesEndpoints } from '../../state/published-parameter.ts';
+import { isUsableStatus, type LocalCache } from '../catalog.ts';
 import { isSameCluster } from '../clusters.ts';
 import type { LocalClusters } from './local-cluster.ts';
-import { type EvaluatedParameter, isAbsent } from './trust.ts';
+import { type EvaluatedParameter, isClusterAbsent } from './trust.ts';
 
 /**
  * A parameter can be deleted, corrupted or overwritten with an older value. None of these moves clients, because each
@@ -20,21 +20,23 @@ import { type EvaluatedParameter, isAbsent } from './trust.ts';
 /**
  * Whether a Region's parameter no longer contains the recorded epoch. An unreadable parameter may contain a higher one.
  */
-export const isLost = (own: PublishedResult | undefined, noted: PublishedEndpoint): boolean =>
-  own?.outcome === 'answered' ? !own.value || compareEpochs(own.value.epoch, noted.epoch) < 0 : isGarbled(own);
+export const isParameterLost = (localResult: PublishedResult | undefined, lastPublished: PublishedEndpoint): boolean =>
+  localResult?.outcome === 'answered'
+    ? !localResult.value || compareEpochs(localResult.value.epoch, lastPublished.epoch) < 0
+    : isInvalidParameter(localResult);
 
 /**
  * Whether a recorded value's endpoints are known to be gone, so that only its epoch still matters. `member` is its
  * cluster, if that was read. A Region can publish new endpoints for its own cluster.
  */
 export const isObsolete = (
-  noted: PublishedEndpoint,
+  lastPublished: PublishedEndpoint,
   { here, cache, member }: Omit<LocalCache, 'name'> & { readonly member: CallResult<MemberView> | undefined },
 ): boolean => {
-  if (!member) return cache.replicationGroups[noted.primaryRegion] === undefined;
-  if (member.outcome !== 'answered') return isAbsent(member);
-  const isRenewed = noted.primaryRegion === here && isUsable(member.value.status);
-  return !isRenewed && !matchesEndpoints(noted, member.value, noted.tls);
+  if (!member) return cache.replicationGroups[lastPublished.primaryRegion] === undefined;
+  if (member.outcome !== 'answered') return isClusterAbsent(member);
+  const canRepublish = lastPublished.primaryRegion === here && isUsableStatus(member.value.status);
+  return !canRepublish && !matchesEndpoints(lastPublished, member.value, lastPublished.tls);
 };
 
 interface ParameterHistory extends Omit<LocalCache, 'name'> {
@@ -47,19 +49,26 @@ interface ParameterHistory extends Omit<LocalCache, 'name'> {
  * Returns the value that an invalid edit replaced, if it points to a cluster in this Region. The other Region may not
  * have copied that value yet, and its older value would send clients back to the previous cluster.
  */
-export const replacedByEdit = ({ here, cache, values, clusters }: ParameterHistory): EvaluatedParameter | undefined => {
-  const isReal = (value: PublishedEndpoint): boolean => {
-    const member = valueIfAnswered(
-      clusters.find((each) => isSameCluster(each, getPublishedCluster(cache, value)))?.member,
+export const findValueBeforeEdit = ({
+  here,
+  cache,
+  values,
+  clusters,
+}: ParameterHistory): EvaluatedParameter | undefined => {
+  const matchesCluster = (value: PublishedEndpoint): boolean => {
+    const member = valueOrUndefined(
+      clusters.find((cluster) => isSameCluster(cluster, getPublishedCluster(cache, value)))?.member,
     );
     return member !== undefined && matchesEndpoints(value, member, cache.access.tls);
   };
-  const parameter = withHighestEpoch(values.filter((value) => value.primaryRegion !== here || isReal(value)));
+  const parameter = findHighestEpochValue(
+    values.filter((value) => value.primaryRegion !== here || matchesCluster(value)),
+  );
   return parameter?.primaryRegion === here ? { region: here, parameter, verdict: 'confirmed' } : undefined;
 };
 
 /** The evidence, apart from the parameters, that a cutover to the other Region leaves behind. */
-export interface Traces {
+export interface CutoverSignals {
   readonly there: Region;
   /** A cluster in that Region, preferably one that exists. Undefined if ElastiCache was not queried. */
   readonly member: CallResult<MemberView> | undefined;
@@ -76,13 +85,19 @@ export interface Traces {
  * For a Region that cannot find a parameter anywhere, returns the evidence that clients may have left its cluster.
  * Undefined if there is none, as in a first deployment.
  */
-export const findCutoverEvidence = ({ there, member, noted, address, recordEpoch }: Traces): string | undefined => {
-  if (member && isAbsent(member)) return undefined;
-  const last = valueIfAnswered(noted);
-  if (recordEpoch?.region === there && (!last || compareEpochs(recordEpoch, last.epoch) > 0))
-    return `the DNS epoch record points to ${there}`;
-  const used = `the journal shows that clients have used ${there}`;
-  if (last) return last.primaryRegion === there ? used : undefined;
-  if (noted.outcome !== 'answered' || address.outcome !== 'answered') return 'the journal cannot be read';
-  return address.value === undefined ? undefined : used;
+export const findCutoverEvidence = ({
+  there: otherRegion,
+  member,
+  noted: lastPublished,
+  address,
+  recordEpoch,
+}: CutoverSignals): string | undefined => {
+  if (member && isClusterAbsent(member)) return undefined;
+  const lastValue = valueOrUndefined(lastPublished);
+  if (recordEpoch?.region === otherRegion && (!lastValue || compareEpochs(recordEpoch, lastValue.epoch) > 0))
+    return `the DNS epoch record points to ${otherRegion}`;
+  const journalEvidence = `the journal shows that clients have used ${otherRegion}`;
+  if (lastValue) return lastValue.primaryRegion === otherRegion ? journalEvidence : undefined;
+  if (lastPublished.outcome !== 'answered' || address.outcome !== 'answered') return 'the journal cannot be read';
+  return address.value === undefined ? undefined : journalEvidence;
 };

@@ -4,13 +4,18 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, MemberView } from '../../ports.ts';
 import { hasForeignHost } from '../../publication/edits.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../../shared/epoch.ts';
 import { isNoSuchCluster } from '../../shared/errors.ts';
-import { clusterIdFromHost } from '../../shared/host.ts';
-import { getPublishedCluster } from '../../state/named-cluster.ts';
+import { parseClusterIdFromHost } from '../../shared/host.ts';
 import type { PublishedResult } from '../../state/observation.ts';
-import { getTargetHost, matchesEndpoints, samePublished, withHighestEpoch } from '../../state/published-parameter.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
+import {
+  findHighestEpochValue,
+  getTargetHost,
+  isSamePublishedValue,
+  matchesEndpoints,
+} from '../../state/published-parameter.ts';
 import { isSameCluster } from '../clusters.ts';
 
 /** One Region's parameter value. Users can write to it, so it is trusted only as far as other sources confirm it. */
@@ -62,12 +67,14 @@ export const evaluateCacheParameter = (parameter: PublishedEndpoint, sources: So
   if (cache.replicationGroups[targetRegion] === undefined)
     return refuted(`the configuration has no cluster in ${targetRegion}`);
   const remote = published.get(targetRegion);
-  const original = valueIfAnswered(remote);
+  const original = valueOrUndefined(remote);
   const verdict = evaluateEndpoints(parameter, sources);
-  const isDisowned = original !== undefined && ![original, ...earlier].some((each) => samePublished(each, parameter));
-  if (isDisowned && verdict.verdict !== 'refuted')
+  const wasNeverPublished =
+    original !== undefined && ![original, ...earlier].some((entry) => isSamePublishedValue(entry, parameter));
+  if (wasNeverPublished && verdict.verdict !== 'refuted')
     return { verdict: 'disowned', why: `${targetRegion} did not publish that value` };
-  const replaced = isForeign(parameter) && withHighestEpoch(earlier.filter((each) => !isForeign(each)));
+  const replaced =
+    isForeignEndpoint(parameter) && findHighestEpochValue(earlier.filter((entry) => !isForeignEndpoint(entry)));
   if (verdict.verdict === 'refuted' && replaced) return { ...verdict, replaced };
   if (verdict.verdict !== 'confirmed' || !remote || remote.outcome === 'answered' || 'garbled' in remote)
     return verdict;
@@ -78,33 +85,33 @@ export const evaluateCacheParameter = (parameter: PublishedEndpoint, sources: So
  * Whether a restore could never have published this host. Any other host may belong to a deleted cluster or to another
  * configuration.
  */
-export const isForeign = (parameter: PublishedEndpoint): boolean =>
-  clusterIdFromHost(getTargetHost(parameter)) === undefined;
+export const isForeignEndpoint = (parameter: PublishedEndpoint): boolean =>
+  parseClusterIdFromHost(getTargetHost(parameter)) === undefined;
 
 const evaluateEndpoints = (
   parameter: PublishedEndpoint,
-  { cache, published, noted, member }: Sources,
+  { cache, published, noted: lastPublished, member }: Sources,
 ): ParameterVerdict => {
   const targetRegion = parameter.primaryRegion;
   const { id } = getPublishedCluster(cache, parameter);
-  const isMove = noted !== undefined && noted.primaryRegion !== targetRegion;
+  const isCutover = lastPublished !== undefined && lastPublished.primaryRegion !== targetRegion;
   // A Region may be unresponsive for hours, and a false cutover would disqualify the active cluster's backups for that
   // whole time.
-  if (isMove && member?.outcome !== 'answered' && hasForeignHost(parameter, getTargetHost(noted)))
+  if (isCutover && member?.outcome !== 'answered' && hasForeignHost(parameter, getTargetHost(lastPublished)))
     return refuted('a restore never publishes a host outside ElastiCache');
   if (!member) return unknown(`${targetRegion} is not responding`);
-  if (isAbsent(member)) {
+  if (isClusterAbsent(member)) {
     // If every Region agrees, clients were moved there before the cluster was deleted. An operator decides what to do
     // next.
-    const isShared = [...published.values()]
-      .map(valueIfAnswered)
-      .every((each) => !each || samePublished(each, parameter));
+    const allRegionsAgree = [...published.values()]
+      .map(valueOrUndefined)
+      .every((entry) => !entry || isSamePublishedValue(entry, parameter));
     // An unreadable Region does not count as agreeing. Without the journal, only the host can reveal an edit.
-    const isNew =
-      (noted
-        ? !isSameCluster(getPublishedCluster(cache, noted), { region: targetRegion, id })
-        : isForeign(parameter)) && [...published.values()].some(({ outcome }) => outcome !== 'answered');
-    return (isShared && !isNew ? unknown : refuted)(`there is no cluster ${id} in ${targetRegion}`);
+    const isNewCluster =
+      (lastPublished
+        ? !isSameCluster(getPublishedCluster(cache, lastPublished), { region: targetRegion, id })
+        : isForeignEndpoint(parameter)) && [...published.values()].some(({ outcome }) => outcome !== 'answered');
+    return (allRegionsAgree && !isNewCluster ? unknown : refuted)(`there is no cluster ${id} in ${targetRegion}`);
   }
   if (member.outcome !== 'answered') return unknown(`${id} in ${targetRegion} cannot be read: ${member.detail}`);
   if (cache.access.tls && !parameter.tls) return refuted('it disables TLS, which the configuration requires');
@@ -116,11 +123,11 @@ const evaluateEndpoints = (
 };
 
 /** Whether ElastiCache reported that the cluster does not exist. */
-export const isAbsent = (member: CallResult<MemberView>): boolean =>
+export const isClusterAbsent = (member: CallResult<MemberView>): boolean =>
   member.outcome === 'refused' && isNoSuchCluster(member.code);
 
-const refuted = (why: string): ParameterVerdict => ({ verdict: 'refuted', why });
-const unknown = (why: string): ParameterVerdict => ({ verdict: 'unknown', why });
+const refuted = (reason: string): ParameterVerdict => ({ verdict: 'refuted', why: reason });
+const unknown = (reason: string): ParameterVerdict => ({ verdict: 'unknown', why: reason });
 
 /** Whether a parameter is stored in the Region that it points to. Otherwise it is a copy. */
 export const isOriginal = ({ region, parameter }: RegionParameter): boolean => region === parameter.primaryRegion;
@@ -130,27 +137,29 @@ const highestFirst = (a: RegionParameter, b: RegionParameter): number =>
   compareEpochs(b.parameter.epoch, a.parameter.epoch) || Number(isOriginal(b)) - Number(isOriginal(a));
 
 /** Whether a source that responded contradicts a parameter. */
-export const isContradicted = (evaluated: EvaluatedParameter): evaluated is ContradictedParameter =>
-  evaluated.verdict === 'disowned' || evaluated.verdict === 'refuted';
+export const isContradicted = (evaluation: EvaluatedParameter): evaluation is ContradictedParameter =>
+  evaluation.verdict === 'disowned' || evaluation.verdict === 'refuted';
 
 /**
  * Returns the parameter that determines which cluster clients should use: the uncontradicted parameter with the highest
  * epoch.
  */
-export const findTrustedParameter = (evaluated: readonly EvaluatedParameter[]): EvaluatedParameter | undefined =>
-  evaluated.toSorted(highestFirst).find((each) => !isContradicted(each));
+export const findTrustedParameter = (evaluation: readonly EvaluatedParameter[]): EvaluatedParameter | undefined =>
+  evaluation.toSorted(highestFirst).find((entry) => !isContradicted(entry));
 
 /**
  * Returns a contradicted parameter that a higher epoch has not superseded. Clients that read it are still using its
  * endpoint.
  */
-export const findMisleadingParameter = (evaluated: readonly EvaluatedParameter[]): SuspectParameter | undefined => {
-  const trusted = findTrustedParameter(evaluated);
-  return evaluated
+export const findStaleParameter = (evaluation: readonly EvaluatedParameter[]): SuspectParameter | undefined => {
+  const trustedParameter = findTrustedParameter(evaluation);
+  return evaluation
     .filter(isContradicted)
-    .find(({ parameter }) => !trusted || compareEpochs(parameter.epoch, trusted.parameter.epoch) >= 0);
+    .find(
+      ({ parameter }) => !trustedParameter || compareEpochs(parameter.epoch, trustedParameter.parameter.epoch) >= 0,
+    );
 };
 
 /** Describes a suspect parameter in one sentence, without a leading capital or a full stop. */
-export const describeSuspectParameter = ({ region, parameter, why }: SuspectParameter): string =>
-  `the parameter in ${region} points to ${getTargetHost(parameter)} (epoch ${formatEpoch(parameter.epoch)}), but ${why}`;
+export const describeSuspectParameter = ({ region, parameter, why: reason }: SuspectParameter): string =>
+  `the parameter in ${region} points to ${getTargetHost(parameter)} (epoch ${formatEpoch(parameter.epoch)}), but ${reason}`;

@@ -1,13 +1,16 @@
 import type { Manifest } from '../../contract/manifest.ts';
 import { formatDateTime, formatDuration } from '../../shared/time.ts';
-import { boundText } from '../advice/expiry.ts';
-import { drainedQueueLines } from '../advice/messages.ts';
-import { checkKeyCountDrop, checkSizeDrop, type FoundBackup } from '../choose-backup.ts';
+import { formatKeyBound } from '../advice/expiry.ts';
+import { formatDrainedQueueHints } from '../advice/messages.ts';
+import { checkKeyCountDrop, checkSizeDrop, type StoredBackup } from '../choose-backup.ts';
 import { getRemainingKeysBound, isMostlyExpired } from '../contents.ts';
-import type { RestoreFacts } from './restore-facts.ts';
+import type { RestoreContext } from './restore-context.ts';
 
 /** Returns the notes to read before restoring a backup. */
-export const getBackupNotes = (manifest: Manifest, { now, test, request, found }: RestoreFacts): readonly string[] => {
+export const getBackupNotes = (
+  manifest: Manifest,
+  { now, test, request, found }: RestoreContext,
+): readonly string[] => {
   const { backup, dataFrom, doubt } = manifest;
   const ageMs = now.getTime() - Date.parse(dataFrom);
   return [
@@ -15,14 +18,16 @@ export const getBackupNotes = (manifest: Manifest, { now, test, request, found }
     ...(test
       ? []
       : ['All later writes are missing. Keys that were deleted later come back, so completed jobs run again.']),
-    keysNote(manifest, ageMs),
-    ...(!test && found.some((each) => hasShrunkSince(manifest, each)) ? drainedQueueLines(request.cache) : []),
+    describeBackupKeys(manifest, ageMs),
+    ...(!test && found.some((backup) => hasShrunkSince(manifest, backup))
+      ? formatDrainedQueueHints(request.cache)
+      : []),
     ...(doubt === undefined ? [] : [`The backup is suspect: ${doubt}.`]),
   ];
 };
 
 /** Returns the advice for a requested backup that does not exist. */
-export const getMissingBackupNotes = ({ request: { backup }, found }: RestoreFacts): readonly string[] =>
+export const getMissingBackupNotes = ({ request: { backup }, found }: RestoreContext): readonly string[] =>
   backup === undefined || found.some(({ name }) => name === backup)
     ? []
     : [
@@ -30,12 +35,13 @@ export const getMissingBackupNotes = ({ request: { backup }, found }: RestoreFac
       ];
 
 /** Whether a later backup is suspect and much smaller. */
-const hasShrunkSince = (chosen: Manifest, { manifest: later }: FoundBackup): boolean =>
-  later?.doubt !== undefined &&
-  later.dataFrom > chosen.dataFrom &&
-  (checkKeyCountDrop(later.keys, chosen) ?? checkSizeDrop(later, chosen)) !== undefined;
+const hasShrunkSince = (selectedManifest: Manifest, { manifest: laterManifest }: StoredBackup): boolean =>
+  laterManifest?.doubt !== undefined &&
+  laterManifest.dataFrom > selectedManifest.dataFrom &&
+  (checkKeyCountDrop(laterManifest.keys, selectedManifest) ?? checkSizeDrop(laterManifest, selectedManifest)) !==
+    undefined;
 
-const keysNote = (manifest: Manifest, ageMs: number): string => {
+const describeBackupKeys = (manifest: Manifest, ageMs: number): string => {
   const { keys, expiring } = manifest;
   const bound = getRemainingKeysBound(manifest, ageMs);
   if (keys === undefined) return 'The keys in the backup were not counted.';
@@ -44,6 +50,6 @@ const keysNote = (manifest: Manifest, ageMs: number): string => {
   if (bound.atMost === keys)
     return `${expiring} keys in the backup have a TTL, so some of its ${keys} keys may have expired.`;
   return isMostlyExpired(bound)
-    ? `Most keys in the backup have expired, so a restore recovers ${boundText(bound)}.`
-    : `${expiring} keys in the backup have a TTL, so a restore recovers ${boundText(bound)}.`;
+    ? `Most keys in the backup have expired, so a restore recovers ${formatKeyBound(bound)}.`
+    : `${expiring} keys in the backup have a TTL, so a restore recovers ${formatKeyBound(bound)}.`;
 };

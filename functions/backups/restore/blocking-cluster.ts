@@ -1,11 +1,11 @@
 import type { ClusterView } from '../../backup-ports.ts';
-import { advice, awsText, gdf, print } from '../../contract/advice.ts';
+import { advice, formatAwsCommand, gdf, print } from '../../contract/advice.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
-import { unprovenLine } from '../checks/proof.ts';
+import { formatUntestedWarning } from '../checks/restore-test-status.ts';
 import { buildDeleteCommand, buildDeleteWithSnapshot } from '../deletion.ts';
 import { describeOrigin } from './empty.ts';
 import { describeFailedCluster } from './evaluate-restored.ts';
-import { isServing, type RestoreFacts, type TestFacts } from './restore-facts.ts';
+import { isServing, type RestoreContext, type TestFacts } from './restore-context.ts';
 
 /**
  * A cluster cannot be renamed, so an existing cluster with the same ID blocks a restore. Only an operator deletes
@@ -25,7 +25,7 @@ export interface ClusterBlocker {
 export const findClusterBlocker = (
   cluster: ClusterView,
   backup: string,
-  facts: RestoreFacts,
+  facts: RestoreContext,
 ): ClusterBlocker | undefined => {
   const { status, kind, backup: origin } = cluster;
   const { replicationGroupId: id, region, isUsed, isPublished, memberOf } = facts;
@@ -39,8 +39,8 @@ export const findClusterBlocker = (
     return { obstacle: describeFailedCluster({ region, replicationGroupId: id, kind }, status) };
   // All empty clusters have the same origin, so only the journal can distinguish this run's cluster from one with old
   // keys.
-  const isUntouched = backup === emptyOrigin ? isUsed === false : !isUsed;
-  if (origin === backup && isUntouched && !isServing(facts)) return undefined;
+  const isUnused = backup === emptyOrigin ? isUsed === false : !isUsed;
+  if (origin === backup && isUnused && !isServing(facts)) return undefined;
   if (status === 'creating')
     return {
       obstacle: `${id} is being created ${describeOrigin(origin)}, possibly by a colleague. Wait for it to finish, and then check whether you still need ${backup === emptyOrigin ? 'an empty one' : backup}`,
@@ -48,52 +48,57 @@ export const findClusterBlocker = (
   if (facts.run?.region === region)
     return { obstacle: `another restore of ${id} is in progress. Wait for it to finish` };
   if (!isPublished) return { obstacle: describeUnusedCluster(cluster, backup, facts) };
-  const same = origin === backup && backup !== emptyOrigin ? ', which was restored from this backup' : '';
-  const obstacle = `clients already use ${id} in ${region}${same}`;
+  const originNote = origin === backup && backup !== emptyOrigin ? ', which was restored from this backup' : '';
+  const reason = `clients already use ${id} in ${region}${originNote}`;
   return facts.isUnproven
-    ? { obstacle: `${obstacle}. For now, ${keepUnprovenAdvice(facts)}` }
-    : { obstacle, isInPlace: true };
+    ? { obstacle: `${reason}. For now, ${adviseKeepingCluster(facts)}` }
+    : { obstacle: reason, isInPlace: true };
 };
 
-const keepUnprovenAdvice = ({ request: { cache } }: RestoreFacts): string =>
-  `keep it and restore in the other Region, because ${unprovenLine(cache)}`;
+const adviseKeepingCluster = ({ request: { cache } }: RestoreContext): string =>
+  `keep it and restore in the other Region, because ${formatUntestedWarning(cache)}`;
 
 /** Describes a cluster that the parameter does not point to. */
-const describeUnusedCluster = ({ backup: origin, kind }: ClusterView, backup: string, facts: RestoreFacts): string => {
-  const { replicationGroupId: id, region, isUsed, copyOf, misleading, mayHaveClients, now } = facts;
+const describeUnusedCluster = (
+  { backup: origin, kind }: ClusterView,
+  backup: string,
+  facts: RestoreContext,
+): string => {
+  const { replicationGroupId: id, region, isUsed, copyOf, staleParameter, mayHaveClients, now } = facts;
   const description =
     origin === backup && isUsed
       ? `${id} exists in ${region}, and clients have changed its data since it was restored`
       : `${id} exists in ${region} and ${origin === undefined ? 'was not created by a restore' : `was restored ${describeOrigin(origin)}`}`;
   // An incorrect parameter may point to either cluster in its Region.
-  if (mayHaveClients || misleading?.parameter.primaryRegion === region)
+  if (mayHaveClients || staleParameter?.parameter.primaryRegion === region)
     return print(
       facts.deployment,
       advice`${description}. Some clients may be using it, so check ${gdf('status')} first`,
     );
-  const deletion = awsText(
+  const deletion = formatAwsCommand(
     isUsed || origin === undefined
       ? buildDeleteWithSnapshot({ region, id, kind }, now)
       : buildDeleteCommand({ region, id, kind }),
   );
-  const move = facts.candidates
+  const cutoverOptions = facts.candidates
     ? `--existing --cluster-id ${id} ("existing": true, "clusterId": "${id}")`
     : '--existing ("existing": true)';
-  const otherwise =
-    facts.isUnproven && origin === undefined ? keepUnprovenAdvice(facts) : `delete it first: ${deletion}`;
+  const alternative =
+    facts.isUnproven && origin === undefined ? adviseKeepingCluster(facts) : `delete it first: ${deletion}`;
   return copyOf === undefined
-    ? `${description}. If it has the right data, move clients to it with ${move}. Otherwise, ${otherwise}`
+    ? `${description}. If it has the right data, move clients to it with ${cutoverOptions}. Otherwise, ${alternative}`
     : `${description}. If you do not need its data, delete it first: ${deletion}`;
 };
 
 /**
  * A test must never compete with a real restore, because both use the same node quota and the same subnet addresses.
  */
-export const findTestBlocker = (test: TestFacts, facts: RestoreFacts): string | undefined => {
-  const { cluster, replicationGroupId, isPublished: isNamed, region } = facts;
-  const { candidates = [{ id: replicationGroupId, cluster, isNamed }] } = facts;
-  const unused = candidates.find((each) => each.cluster && !each.isNamed);
-  if (unused) return `${unused.id} exists in ${region}. A test cannot run while an unused cluster exists`;
+export const findTestBlocker = (test: TestFacts, facts: RestoreContext): string | undefined => {
+  const { cluster, replicationGroupId, isPublished: isPublishedCluster, region } = facts;
+  const { candidates = [{ id: replicationGroupId, cluster, isPublishedCluster }] } = facts;
+  const unusedCandidate = candidates.find((candidate) => candidate.cluster && !candidate.isPublishedCluster);
+  if (unusedCandidate)
+    return `${unusedCandidate.id} exists in ${region}. A test cannot run while an unused cluster exists`;
   if (test.isOutage) return 'clients may be unable to write. A test cannot run while a real restore may be needed';
   if (!test.cluster) return undefined;
   return test.cluster.testedBy === undefined

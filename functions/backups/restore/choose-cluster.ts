@@ -9,7 +9,7 @@ export interface Candidate {
   /** Clients have written to that cluster. Undefined if the journal was not read. */
   readonly isUsed: boolean | undefined;
   /** A parameter points clients to that ID. */
-  readonly isNamed: boolean;
+  readonly isPublishedCluster: boolean;
   /** The ID is a spare that the other Region has not reported. */
   readonly isUnknown: boolean;
 }
@@ -37,8 +37,10 @@ export interface ChosenCluster extends Candidate {
  */
 export const chooseCluster = (choice: ClusterChoiceInput): ChosenCluster => {
   const { request, candidates } = choice;
-  const requested = candidates.find(({ id }) => id === request.clusterId);
-  return requested ?? (request.existing ? chooseExisting(candidates) : chooseForRestore(choice)) ?? candidates[0];
+  const requestedCandidate = candidates.find(({ id }) => id === request.clusterId);
+  return (
+    requestedCandidate ?? (request.existing ? chooseExisting(candidates) : chooseForRestore(choice)) ?? candidates[0]
+  );
 };
 
 /**
@@ -46,10 +48,12 @@ export const chooseCluster = (choice: ClusterChoiceInput): ChosenCluster => {
  * cutover is chosen.
  */
 const chooseExisting = (candidates: readonly Candidate[]): ChosenCluster | undefined => {
-  const [one, other] = candidates.filter(({ cluster }) => cluster);
-  if (!one || !other) return one;
-  const [waiting, second] = [one, other].filter((each) => each.isUsed === false && awaitsClients(each));
-  return waiting && !second ? waiting : { ...one, isAmbiguous: true };
+  const [first, second] = candidates.filter(({ cluster }) => cluster);
+  if (!first || !second) return first;
+  const [unusedCluster, otherUnusedCluster] = [first, second].filter(
+    (candidate) => candidate.isUsed === false && isAwaitingCutover(candidate),
+  );
+  return unusedCluster && !otherUnusedCluster ? unusedCluster : { ...first, isAmbiguous: true };
 };
 
 const chooseForRestore = ({
@@ -58,20 +62,30 @@ const chooseForRestore = ({
   isUnpublished,
   isBesideRun,
 }: ClusterChoiceInput): Candidate | undefined => {
-  const isStarted = (each: Candidate): boolean =>
-    each.cluster?.status === 'creating' || (awaitsClients(each) && (isBesideRun || each.cluster?.backup === backup));
+  const isRestoreStarted = (candidate: Candidate): boolean =>
+    candidate.cluster?.status === 'creating' ||
+    (isAwaitingCutover(candidate) && (isBesideRun || candidate.cluster?.backup === backup));
   // Clients may be using any existing cluster. A run on that ID stops and explains why.
-  const mayBeUsed = isUnpublished ? candidates.find((each) => each.cluster && !isStarted(each)) : undefined;
-  const usable = candidates.filter(({ isUnknown }) => !isUnknown);
+  const possiblyActiveCluster = isUnpublished
+    ? candidates.find((candidate) => candidate.cluster && !isRestoreStarted(candidate))
+    : undefined;
+  const usableCandidates = candidates.filter(({ isUnknown }) => !isUnknown);
   // Prefer recreating a deleted cluster under its old ID, so that clients with a hard-coded host recover too.
-  const free = usable.filter(({ cluster }) => !cluster).sort((a, b) => Number(b.isNamed) - Number(a.isNamed));
-  return mayBeUsed ?? usable.find(isStarted) ?? free[0] ?? usable.find(({ isNamed }) => !isNamed);
+  const freeCandidates = usableCandidates
+    .filter(({ cluster }) => !cluster)
+    .sort((a, b) => Number(b.isPublishedCluster) - Number(a.isPublishedCluster));
+  return (
+    possiblyActiveCluster ??
+    usableCandidates.find(isRestoreStarted) ??
+    freeCandidates[0] ??
+    usableCandidates.find(({ isPublishedCluster }) => !isPublishedCluster)
+  );
 };
 
 /** Whether a restore created the cluster and no client has used it yet. */
-const awaitsClients = ({ cluster, isUsed, isNamed }: Candidate): boolean =>
+const isAwaitingCutover = ({ cluster, isUsed, isPublishedCluster }: Candidate): boolean =>
   cluster?.backup !== undefined &&
   !isUsed &&
-  !isNamed &&
+  !isPublishedCluster &&
   cluster.status !== 'deleting' &&
   !cluster.status.endsWith('failed');

@@ -3,14 +3,14 @@ import { emptyOrigin } from '../../contract/lineage.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { CallResult } from '../../ports.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { compareEpochs } from '../../shared/epoch.ts';
-import { describeRefusal } from '../../shared/redis-errors.ts';
+import { describeWriteRejection } from '../../shared/redis-errors.ts';
 import { formatDateTime, hourMs, minuteMs } from '../../shared/time.ts';
-import { getPublishedCluster } from '../../state/named-cluster.ts';
-import type { FoundBackup } from '../choose-backup.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
+import type { StoredBackup } from '../choose-backup.ts';
 import { isSameCluster } from '../clusters.ts';
-import { ownKeysPerShard } from '../contents.ts';
+import { internalKeysPerShard } from '../contents.ts';
 
 /**
  * A cache's clusters do not share any data, so an operator needs to know what each one contains before moving clients.
@@ -24,24 +24,24 @@ export interface CountedCluster extends Cluster {
 }
 
 /** Describes a cluster's key count in one sentence. */
-export const keysLine = ({ region, id, count, refusal }: CountedCluster): string => {
+export const formatKeyCount = ({ region, id, count, refusal }: CountedCluster): string => {
   if (count.outcome !== 'answered')
     return `Cannot currently count the keys in ${id} in ${region}: ${count.detail.replace(/\.$/, '')}.`;
-  const refusalNote = refusal === undefined ? '' : `, but returns ${describeRefusal({ refusal })}`;
-  return `${id} in ${region} currently holds ${count.value.keys} ${count.value.keys === 1 ? 'key' : 'keys'}${refusalNote}.`;
+  const errorNote = refusal === undefined ? '' : `, but returns ${describeWriteRejection({ refusal })}`;
+  return `${id} in ${region} currently holds ${count.value.keys} ${count.value.keys === 1 ? 'key' : 'keys'}${errorNote}.`;
 };
 
 /** Whether a cluster is known to have fewer than half as many keys as another. */
-export const holdsFarLess = (cluster: CountedCluster, other: CountedCluster): boolean => {
-  const [ours, theirs] = [valueIfAnswered(cluster.count), valueIfAnswered(other.count)];
-  return ours !== undefined && theirs !== undefined && isFarLess(ours.keys, theirs);
+export const hasFarFewerKeys = (cluster: CountedCluster, other: CountedCluster): boolean => {
+  const [count, otherCount] = [valueOrUndefined(cluster.count), valueOrUndefined(other.count)];
+  return count !== undefined && otherCount !== undefined && isUnderHalf(count.keys, otherCount);
 };
 
 export const isEmpty = ({ count }: CountedCluster): boolean =>
-  count.outcome === 'answered' && count.value.keys <= ownKeysPerShard * count.value.shards;
+  count.outcome === 'answered' && count.value.keys <= internalKeysPerShard * count.value.shards;
 
-const isFarLess = (keys: number, other: { readonly keys: number; readonly shards: number }): boolean =>
-  keys * 2 < other.keys - ownKeysPerShard * other.shards;
+const isUnderHalf = (keys: number, other: { readonly keys: number; readonly shards: number }): boolean =>
+  keys * 2 < other.keys - internalKeysPerShard * other.shards;
 
 /** The known facts about a cluster that clients do not use. */
 interface UnusedCluster {
@@ -51,7 +51,7 @@ interface UnusedCluster {
   readonly isUsed: boolean | undefined;
   /** When clients moved to another cluster. */
   readonly promotedAt: string | undefined;
-  readonly found: readonly FoundBackup[];
+  readonly found: readonly StoredBackup[];
 }
 
 interface ParameterHistory {
@@ -70,18 +70,18 @@ export const findDepartureTime = (
   { cache, parameter, earlier }: ParameterHistory,
 ): string | undefined => {
   const versions = [parameter, ...earlier.filter(({ epoch }) => compareEpochs(epoch, parameter.epoch) < 0)];
-  const last = versions.findIndex((each) => isSameCluster(getPublishedCluster(cache, each), cluster));
-  return versions.at(last > 0 ? last - 1 : last)?.promotedAt;
+  const lastIndex = versions.findIndex((version) => isSameCluster(getPublishedCluster(cache, version), cluster));
+  return versions.at(lastIndex > 0 ? lastIndex - 1 : lastIndex)?.promotedAt;
 };
 
 /** Returns the time after which an unused cluster is missing client writes, or undefined if it cannot be determined. */
 export const getDataTime = ({ origin, isUsed, promotedAt, found }: UnusedCluster): string | undefined => {
   if (origin === undefined) return promotedAt;
   // The backup may have been deleted since, but its name contains the minute in which its run began.
-  const named = origin.replace(/^.*-(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)$/, '$1-$2-$3T$4:$5:00.000Z');
-  const restored = found.find(({ name }) => name === origin)?.manifest?.dataFrom ?? named;
-  if (restored === origin) return promotedAt;
-  return isUsed !== false && promotedAt !== undefined && promotedAt > restored ? promotedAt : restored;
+  const timeFromName = origin.replace(/^.*-(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)$/, '$1-$2-$3T$4:$5:00.000Z');
+  const backupTime = found.find(({ name }) => name === origin)?.manifest?.dataFrom ?? timeFromName;
+  if (backupTime === origin) return promotedAt;
+  return isUsed !== false && promotedAt !== undefined && promotedAt > backupTime ? promotedAt : backupTime;
 };
 
 /** A restore is recorded within this time after the parameter changes. */
@@ -91,9 +91,9 @@ const recordedWithinMs = 10 * minuteMs;
  * Returns the backup that clients were rolled back to when they left an unused cluster, if any. The cluster then
  * contains the data that the rollback discarded.
  */
-export const findRollbackBackup = (unused: UnusedCluster): string | undefined => {
-  const { promotedAt, found } = unused;
-  if (promotedAt === undefined || getDataTime(unused) !== promotedAt) return undefined;
+export const findRollbackBackup = (cluster: UnusedCluster): string | undefined => {
+  const { promotedAt, found } = cluster;
+  if (promotedAt === undefined || getDataTime(cluster) !== promotedAt) return undefined;
   return found
     .flatMap(({ rollback }) => rollback ?? [])
     .find(({ usedAt }) => usedAt >= promotedAt && Date.parse(usedAt) - Date.parse(promotedAt) < recordedWithinMs)
@@ -101,11 +101,11 @@ export const findRollbackBackup = (unused: UnusedCluster): string | undefined =>
 };
 
 /** Describes a cluster's missing writes in one sentence. */
-export const ageLine = (id: string, dataFrom: string): string =>
+export const formatMissingWrites = (id: string, dataFrom: string): string =>
   `${id} is missing all writes since ${formatDateTime(dataFrom)}, unless you have copied them.`;
 
 /** Mentions any backup that was created after clients left a cluster, however soon after. */
-export const newerBackupLines = (backup: Manifest | undefined, dataFrom: string): readonly string[] =>
+export const formatNewerBackupNotes = (backup: Manifest | undefined, dataFrom: string): readonly string[] =>
   backup && Date.parse(backup.dataFrom) > Date.parse(dataFrom)
     ? [
         `The backup ${backup.backup} is newer. It contains the data that clients had at ${formatDateTime(backup.dataFrom)}.`,
@@ -119,7 +119,7 @@ export const newerBackupLines = (backup: Manifest | undefined, dataFrom: string)
 export const isMuchNewer = (backup: Manifest, dataFrom: string): boolean =>
   Date.parse(backup.dataFrom) - Date.parse(dataFrom) > hourMs;
 
-export interface Move {
+export interface CutoverComparison {
   readonly from: CountedCluster;
   readonly to: CountedCluster;
   /** The latest backup, which substitutes for a cluster that cannot be counted. */
@@ -129,21 +129,28 @@ export interface Move {
   /** The time of the data in `to`. See `getDataTime`. */
   readonly dataFrom?: string | undefined;
   /** See `findRollbackBackup`. */
-  readonly leftFor?: string | undefined;
+  readonly rollbackBackup?: string | undefined;
 }
 
 /** The wording that `describeCutoverRisk` uses for `isUnderHalf`. */
-export const farLess = 'less than half';
+export const lessThanHalfText = 'less than half';
 
 /** Returns the risk that an operator must accept before clients are moved, or undefined if there is none. */
-export const describeCutoverRisk = ({ from, to, backup, origin, dataFrom, leftFor }: Move): string | undefined => {
-  const keys = valueIfAnswered(to.count)?.keys;
+export const describeCutoverRisk = ({
+  from,
+  to,
+  backup,
+  origin,
+  dataFrom,
+  rollbackBackup,
+}: CutoverComparison): string | undefined => {
+  const keys = valueOrUndefined(to.count)?.keys;
   if (keys === undefined) return `the contents of ${to.id} are unknown`;
-  if (leftFor === emptyOrigin) return `clients left ${to.id} for an empty cache and would get its old keys back`;
-  if (leftFor !== undefined)
-    return `clients left ${to.id} to roll back to ${leftFor}, so it may contain corrupted data`;
+  if (rollbackBackup === emptyOrigin) return `clients left ${to.id} for an empty cache and would get its old keys back`;
+  if (rollbackBackup !== undefined)
+    return `clients left ${to.id} to roll back to ${rollbackBackup}, so it may contain corrupted data`;
   if (from.count.outcome === 'answered')
-    return holdsFarLess(to, from) ? `${to.id} holds ${farLess} as many keys as ${from.id}` : undefined;
+    return hasFarFewerKeys(to, from) ? `${to.id} holds ${lessThanHalfText} as many keys as ${from.id}` : undefined;
   if (from.count.code === 'WRONGPASS')
     return `${to.id} has a different password from ${from.id}, so it may reject the clients`;
   if (backup && dataFrom !== undefined && isMuchNewer(backup, dataFrom))
@@ -151,7 +158,7 @@ export const describeCutoverRisk = ({ from, to, backup, origin, dataFrom, leftFo
   if (backup?.keys === undefined) return undefined;
   // A new restore of the same backup would also be missing the expired keys.
   const expected = backup.keys - (origin === backup.backup ? (backup.expiring ?? 0) : 0);
-  return isFarLess(keys, { keys: expected, shards: backup.shards.length })
-    ? `${to.id} holds ${farLess} of the ${backup.keys} keys in the backup ${backup.backup}`
+  return isUnderHalf(keys, { keys: expected, shards: backup.shards.length })
+    ? `${to.id} holds ${lessThanHalfText} of the ${backup.keys} keys in the backup ${backup.backup}`
     : undefined;
 };

@@ -1,9 +1,9 @@
-import { partitionOf } from '../../contract/aws-regions.ts';
+import { getRegionPartition } from '../../contract/aws-regions.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { Engine } from '../../contract/manifest.ts';
-import { KeptSettings, type Manifest } from '../../contract/manifest.ts';
+import { InheritedSettings, type Manifest } from '../../contract/manifest.ts';
 import type { CreateClusterRequest } from '../../contract/restore.ts';
 import type { CompleteBackup } from '../choose-backup.ts';
 import { withUpgrade } from './engine.ts';
@@ -28,21 +28,24 @@ interface CreateOptions {
  */
 export const buildCreateRequest = (
   backup: Pick<CompleteBackup, 'manifest' | 'bucket'>,
-  { cache, region, nodeType: asked, runs, empty, made }: CreateOptions,
+  { cache, region, nodeType: requestedNodeType, runs, empty, made: identity }: CreateOptions,
 ): CreateClusterRequest | undefined => {
   const [manifest, bucket] = [withUpgrade(backup.manifest, runs), backup.bucket];
   const { [region]: settings } = cache.restore;
   const { [region]: replicationGroupId } = cache.replicationGroups;
   if (!settings || replicationGroupId === undefined) return undefined;
-  const { warmUp: _, testSchedule: __, spare: ___, ...given } = settings;
+  const { warmUp: _, testSchedule: __, spare: ___, ...configuredSettings } = settings;
   // ElastiCache rejects optional TLS in combination with a password or a user group.
   // https://github.com/cloudposse/terraform-aws-elasticache-redis/issues/239
-  const isTlsOptional = manifest.settings?.isTlsOptional === true && cache.access.auth === 'none' && !given.userGroups;
+  const isTlsOptional =
+    manifest.settings?.isTlsOptional === true && cache.access.auth === 'none' && !configuredSettings.userGroups;
   const tls = cache.access.tls || isTlsOptional;
-  const nodeType = getKindTraits(cache).hasNodes ? (asked ?? settings.nodeType ?? manifest.nodeType) : undefined;
+  const nodeType = getKindTraits(cache).hasNodes
+    ? (requestedNodeType ?? settings.nodeType ?? manifest.nodeType)
+    : undefined;
   return {
     ...(manifest.cluster && nodeType !== undefined && { parameterGroup: getClusterModeParameterGroup(manifest) }),
-    ...given,
+    ...configuredSettings,
     replicationGroupId,
     cache: manifest.cache,
     backup: empty ? emptyOrigin : manifest.backup,
@@ -52,7 +55,9 @@ export const buildCreateRequest = (
     port: manifest.port,
     replicas: manifest.replicas,
     slots: manifest.cluster ? getSlotRanges(manifest.shards) : [],
-    files: (empty ? [] : manifest.shards).map(({ key }) => `arn:${partitionOf(region) ?? 'aws'}:s3:::${bucket}/${key}`),
+    files: (empty ? [] : manifest.shards).map(
+      ({ key }) => `arn:${getRegionPartition(region) ?? 'aws'}:s3:::${bucket}/${key}`,
+    ),
     tls,
     ...(manifest.settings && {
       kept: {
@@ -61,7 +66,7 @@ export const buildCreateRequest = (
         ...getLogSettings(region, manifest),
       },
     }),
-    ...made,
+    ...identity,
   };
 };
 
@@ -74,40 +79,45 @@ const durableFamilies = ['r8g', 'r7g', 'r6g', 'm8g', 'm7g', 'm6g', 'c8gn', 'c7gn
 const getKeptSettings = (
   manifest: Manifest,
   { nodeType, tls }: Pick<CreateClusterRequest, 'nodeType' | 'tls'>,
-): KeptSettings => {
-  const { durability, isTlsOptional: _, logs: __, ...others } = KeptSettings.parse(manifest.settings);
-  const [family, before] = [nodeType, manifest.nodeType].map((type) => type?.split('.')[1]);
-  const isPossible = tls && family !== undefined && [before, ...durableFamilies].includes(family);
-  return { ...others, ...(durability !== undefined && isPossible && { durability }) };
+): InheritedSettings => {
+  const { durability, isTlsOptional: _, logs: __, ...otherSettings } = InheritedSettings.parse(manifest.settings);
+  const [family, originalFamily] = [nodeType, manifest.nodeType].map((type) => type?.split('.')[1]);
+  const supportsDurability = tls && family !== undefined && [originalFamily, ...durableFamilies].includes(family);
+  return { ...otherSettings, ...(durability !== undefined && supportsDurability && { durability }) };
 };
 
 /**
  * Log destinations are Regional, so a cluster gets the ones that the cache last had in its Region. There is no need to
  * check the engine: log delivery requires a minimum version, and a restore never downgrades.
  */
-const getLogSettings = (region: string, { settings, region: origin }: Manifest): KeptSettings => {
+const getLogSettings = (region: string, { settings, region: origin }: Manifest): InheritedSettings => {
   const logs = region === origin ? settings?.logs : settings?.logsElsewhere;
   return logs ? { logs } : {};
 };
 
 /** Lists the settings that the backed-up cluster had and the restored one lacks, as sentence fragments. Pure. */
-export const lostSettings = ({ settings: original = {} }: Manifest, order: CreateClusterRequest): readonly string[] => {
-  const isDefault = order.parameterGroup?.startsWith('default.') ?? true;
+export const listMissingSettings = (
+  { settings: original = {} }: Manifest,
+  request: CreateClusterRequest,
+): readonly string[] => {
+  const usesDefaultParameterGroup = request.parameterGroup?.startsWith('default.') ?? true;
   return [
-    original.durability && !order.kept?.durability && `durability (${original.durability})`,
-    original.tls && !order.tls && 'TLS (set access.tls)',
+    original.durability && !request.kept?.durability && `durability (${original.durability})`,
+    original.tls && !request.tls && 'TLS (set access.tls)',
     original.isTlsOptional &&
-      order.tls &&
-      !order.kept?.isTlsOptional &&
+      request.tls &&
+      !request.kept?.isTlsOptional &&
       'connections without TLS (authentication requires TLS)',
-    original.parameterGroup && isDefault && `the parameter group ${original.parameterGroup} (set parameterGroup)`,
-    original.userGroup && !order.userGroups && `the user group ${original.userGroup} (set userGroups)`,
-    original.kmsKey && !order.kmsKey && 'your own KMS key (set kmsKey)',
+    original.parameterGroup &&
+      usesDefaultParameterGroup &&
+      `the parameter group ${original.parameterGroup} (set parameterGroup)`,
+    original.userGroup && !request.userGroups && `the user group ${original.userGroup} (set userGroups)`,
+    original.kmsKey && !request.kmsKey && 'your own KMS key (set kmsKey)',
     original.networkType && 'IPv6',
-    original.deliversLogs && !order.kept?.logs && 'log delivery',
+    original.deliversLogs && !request.kept?.logs && 'log delivery',
     original.areTagsUnknown && 'tags (they could not be read)',
     original.notificationTopic && 'SNS notifications',
-  ].filter((lost) => typeof lost === 'string');
+  ].filter((setting) => typeof setting === 'string');
 };
 
 const slotCount = 16_384;
@@ -118,9 +128,11 @@ const slotCount = 16_384;
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-seeding-redis.html
  */
 const getSlotRanges = (shards: CompleteBackup['manifest']['shards']): string[] => {
-  const start = (shard: number): number => Math.round((shard * slotCount) / shards.length);
-  const isSimple = shards.every(({ slots = '' }) => /^\d+-\d+$/.test(slots));
-  return shards.map(({ slots = '' }, shard) => (isSimple ? slots : `${start(shard)}-${start(shard + 1) - 1}`));
+  const getFirstSlot = (shard: number): number => Math.round((shard * slotCount) / shards.length);
+  const hasSingleRanges = shards.every(({ slots = '' }) => /^\d+-\d+$/.test(slots));
+  return shards.map(({ slots = '' }, shard) =>
+    hasSingleRanges ? slots : `${getFirstSlot(shard)}-${getFirstSlot(shard + 1) - 1}`,
+  );
 };
 
 /**
@@ -130,8 +142,8 @@ const getSlotRanges = (shards: CompleteBackup['manifest']['shards']): string[] =
  */
 const getClusterModeParameterGroup = ({ engine, engineVersion }: CompleteBackup['manifest']): string => {
   const [major, minor = '0'] = engineVersion.split('.');
-  const older = major === '6' ? '6.x' : `${major}.${minor}`;
-  return `default.${engine}${Number(major) >= 7 ? major : older}.cluster.on`;
+  const legacyFamily = major === '6' ? '6.x' : `${major}.${minor}`;
+  return `default.${engine}${Number(major) >= 7 ? major : legacyFamily}.cluster.on`;
 };
 
 /**

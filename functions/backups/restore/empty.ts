@@ -1,16 +1,16 @@
 import type { ClusterView } from '../../backup-ports.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
-import type { OpenedRestore, RestoreRequest } from '../../contract/restore.ts';
+import type { RestoreRequest, StartedRestore } from '../../contract/restore.ts';
 import { formatDateTime } from '../../shared/time.ts';
-import type { CompleteBackup, FoundBackup } from '../choose-backup.ts';
+import type { CompleteBackup, StoredBackup } from '../choose-backup.ts';
 
 /** A restore with `empty` creates a cluster with a backup's settings but none of its keys. Pure. */
 
 /**
  * Chooses the backup that provides the cluster's settings: the latest one, even if it is suspect or is missing a file.
  */
-export const chooseSettings = (found: readonly FoundBackup[]): CompleteBackup | { readonly none: string } =>
-  found
+export const chooseSettingsBackup = (backups: readonly StoredBackup[]): CompleteBackup | { readonly none: string } =>
+  backups
     .flatMap(({ manifest, ...backup }) => (manifest ? { ...backup, manifest } : []))
     .sort((a, b) => b.at - a.at)[0] ?? {
     none: 'there is no backup in this Region to provide the settings for an empty cluster',
@@ -21,21 +21,23 @@ export const chooseSettings = (found: readonly FoundBackup[]): CompleteBackup | 
  * state, so a request that does not specify a backup also creates an empty cluster. Undefined for any other request, or
  * if a good backup exists but is missing a file.
  */
-export const emptySince = (request: RestoreRequest, found: readonly FoundBackup[]): string | undefined =>
+export const getEmptyRestoreTime = (request: RestoreRequest, backups: readonly StoredBackup[]): string | undefined =>
   request.backup !== undefined ||
   request.empty ||
   request.existing ||
   request.test ||
-  found.some(({ manifest }) => manifest && !manifest.doubt)
+  backups.some(({ manifest }) => manifest && !manifest.doubt)
     ? undefined
-    : found.find(({ rollback }) => rollback?.backup === emptyOrigin)?.rollback?.usedAt;
+    : backups.find(({ rollback }) => rollback?.backup === emptyOrigin)?.rollback?.usedAt;
 
 /** Returns the origin that a run writes into its cluster's description. */
-export const getClusterOrigin = ({ empty, manifest }: Pick<OpenedRestore, 'empty' | 'manifest'>): string | undefined =>
-  empty ? emptyOrigin : manifest?.backup;
+export const getClusterOrigin = ({
+  empty,
+  manifest,
+}: Pick<StartedRestore, 'empty' | 'manifest'>): string | undefined => (empty ? emptyOrigin : manifest?.backup);
 
 /** Returns the options that a request needs to resume with a cluster that is being created. */
-export const getResumeOptions = (cluster: Pick<ClusterView, 'backup'> | undefined): Pick<OpenedRestore, 'empty'> =>
+export const getResumeOptions = (cluster: Pick<ClusterView, 'backup'> | undefined): Pick<StartedRestore, 'empty'> =>
   cluster?.backup === emptyOrigin ? { empty: true } : {};
 
 /** Describes a cluster's origin, for use after "restored" or "created". */
@@ -47,12 +49,12 @@ export const getEmptyClusterNotes = (settingsFrom: string, since: string | undef
   ...(since === undefined
     ? []
     : [`Clients were moved to an empty cache on ${formatDateTime(since)}, and this Region has no good backup of it.`]),
-  emptyLine,
+  emptyClusterNote,
   'At first, every read will be a cache miss, so your database will take the full load.',
   'Once the clients have moved, a restore will use an earlier backup only if you specify it.',
   `The cluster gets the settings of the backup ${settingsFrom}.`,
 ];
 
-export const emptyLine = "The cluster starts empty. None of the old cluster's keys are restored.";
+export const emptyClusterNote = "The cluster starts empty. None of the old cluster's keys are restored.";
 
 export const startEmptyHint = 'To start without data instead, add --empty ("empty": true).';

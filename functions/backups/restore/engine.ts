@@ -19,11 +19,11 @@ export const compareEngines = (a: Engine, b: Engine): number => {
 /**
  * Returns the manifest with the cache's current engine if that has since been upgraded, and the same object otherwise.
  */
-export const withUpgrade = (manifest: Manifest, present: Engine | undefined): Manifest =>
-  present && compareEngines(present, manifest) > 0
-    ? { ...manifest, engine: present.engine, engineVersion: present.engineVersion }
+export const withUpgrade = (manifest: Manifest, currentEngine: Engine | undefined): Manifest =>
+  currentEngine && compareEngines(currentEngine, manifest) > 0
+    ? { ...manifest, engine: currentEngine.engine, engineVersion: currentEngine.engineVersion }
     : manifest;
 
 /** For example, `Redis OSS 7.1`. */
-export const engineText = ({ engine, engineVersion }: Engine): string =>
+export const formatEngine = ({ engine, engineVersion }: Engine): string =>
   `${engine === 'valkey' ? 'Valkey' : 'Redis OSS'} ${engineVersion.split('.', 2).join('.')}`;

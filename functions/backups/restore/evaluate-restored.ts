@@ -1,16 +1,16 @@
 import type { ClusterView } from '../../backup-ports.ts';
-import { aws, awsText } from '../../contract/advice.ts';
+import { aws, formatAwsCommand } from '../../contract/advice.ts';
 import { BackupNotLoaded, RestoreFailed } from '../../contract/errors.ts';
 import type { Manifest } from '../../contract/manifest.ts';
-import type { ClusterCheck, OpenedRestore } from '../../contract/restore.ts';
+import type { ClusterCheck, StartedRestore } from '../../contract/restore.ts';
 import type { ShardReading } from '../../contract/touch.ts';
 import type { CallResult } from '../../ports.ts';
 import { describeCommandFailure } from '../../shared/redis-errors.ts';
-import { ownKeysPerShard } from '../contents.ts';
+import { internalKeysPerShard } from '../contents.ts';
 import { buildDeleteCommand } from '../deletion.ts';
 import { describeOrigin, getClusterOrigin } from './empty.ts';
 
-type Run = Pick<OpenedRestore, 'test' | 'region' | 'replicationGroupId' | 'kind' | 'execution' | 'manifest' | 'empty'>;
+type Run = Pick<StartedRestore, 'test' | 'region' | 'replicationGroupId' | 'kind' | 'execution' | 'manifest' | 'empty'>;
 
 interface Clusters {
   /** The cluster that the run creates. */
@@ -23,9 +23,9 @@ interface Clusters {
  * Checks whether a run may continue with its cluster. Returns undefined if it may, or the final result for a test that
  * yields to another run. Throws `RestoreFailed` if the cluster failed or is not the one that the run requested. Pure.
  */
-export const evaluateRestoredCluster = (run: Run, { found, real }: Clusters): ClusterCheck | undefined => {
+export const evaluateRestoredCluster = (run: Run, { found, real: realCluster }: Clusters): ClusterCheck | undefined => {
   const { test, replicationGroupId: id, execution } = run;
-  if (real) return { isOver: true, hasYielded: true, detail: 'a real restore has started' };
+  if (realCluster) return { isOver: true, hasYielded: true, detail: 'a real restore has started' };
   if (!found) throw new RestoreFailed(`${id} was deleted`);
   if (test && found.testedBy === undefined)
     throw new RestoreFailed(`${id} exists but was not created by a restore test`);
@@ -49,16 +49,16 @@ export const describeFailedCluster = (
 ): string => {
   const { test, region, replicationGroupId: id, kind } = run;
   return test
-    ? `${id} is ${status}. To see why, check its events: ${describeEventsCommand(region, id)}`
-    : `${id} is ${status}. To see why, run \`${describeEventsCommand(region, id)}\`. Delete it: ${awsText(buildDeleteCommand({ region, id, kind }))}`;
+    ? `${id} is ${status}. To see why, check its events: ${formatEventsCommand(region, id)}`
+    : `${id} is ${status}. To see why, run \`${formatEventsCommand(region, id)}\`. Delete it: ${formatAwsCommand(buildDeleteCommand({ region, id, kind }))}`;
 };
 
 /**
  * The command that lists a week of a cluster's events. The cause may be in the events of a node, whose ID begins with
  * the cluster's ID. https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DescribeEvents.html
  */
-const describeEventsCommand = (region: string, id: string): string =>
-  awsText(
+const formatEventsCommand = (region: string, id: string): string =>
+  formatAwsCommand(
     aws(
       `elasticache describe-events --region ${region} --duration 10080 --query "Events[?starts_with(SourceIdentifier,'${id}')]"`,
     ),
@@ -72,15 +72,15 @@ interface Contents {
    */
   readonly isUnused?: boolean;
   /** A test of this cache must prove that AWS loaded the whole backup. */
-  readonly needsProof?: boolean;
+  readonly requiresRestoreTest?: boolean;
   readonly now: Date;
 }
 
-const getMissingKeysAdvice = (run: Run, { isUnused = false, deleteIt = 'Delete it' }): string => {
+const getMissingKeysAdvice = (run: Run, { isUnused = false, deleteIt: deletePrefix = 'Delete it' }): string => {
   const { test, region, replicationGroupId: id, kind } = run;
-  if (test) return `Its events may show why: ${describeEventsCommand(region, id)}`;
+  if (test) return `Its events may show why: ${formatEventsCommand(region, id)}`;
   return isUnused
-    ? `${deleteIt}: ${awsText(buildDeleteCommand({ region, id, kind }))}`
+    ? `${deletePrefix}: ${formatAwsCommand(buildDeleteCommand({ region, id, kind }))}`
     : 'Clients may already be using it. Check its data, and restore another backup if the data is wrong';
 };
 
@@ -90,37 +90,37 @@ const getMissingKeysAdvice = (run: Run, { isUnused = false, deleteIt = 'Delete i
  */
 export const evaluateRestoredShards = (
   run: Run,
-  { shards: read, isUnused, needsProof, now }: Contents,
+  { shards: shardResult, isUnused, requiresRestoreTest, now }: Contents,
 ): ClusterCheck => {
   const { test, replicationGroupId: id, manifest, execution } = run;
-  const notYet = (why: string) => ({ isOver: false, detail: `${id} is available, but ${why}` });
-  if (read.outcome !== 'answered') return notYet(`cannot be read: ${read.detail}`);
-  const shards = read.value;
-  const failing = shards.find(({ keys, wrote }) => keys === undefined || (test && !wrote));
-  if (failing)
-    return notYet(
-      `${failing.keys === undefined ? 'cannot be read' : 'does not accept writes'}: ${describeCommandFailure(failing)}`,
+  const toPendingResult = (reason: string) => ({ isOver: false, detail: `${id} is available, but ${reason}` });
+  if (shardResult.outcome !== 'answered') return toPendingResult(`cannot be read: ${shardResult.detail}`);
+  const shards = shardResult.value;
+  const failingShard = shards.find(({ keys, wrote }) => keys === undefined || (test && !wrote));
+  if (failingShard)
+    return toPendingResult(
+      `${failingShard.keys === undefined ? 'cannot be read' : 'does not accept writes'}: ${describeCommandFailure(failingShard)}`,
     );
 
   const keys = shards.reduce((sum, shard) => sum + Number(shard.keys), 0);
-  if (manifest?.hasHeartbeat && keys <= ownKeysPerShard && !shards.some(({ heartbeat }) => heartbeat)) {
-    const next = getMissingKeysAdvice(run, { isUnused, deleteIt: 'Unless you move clients to it, delete it' });
-    throw new BackupNotLoaded(`${id} is empty, although its backup has a key that never expires. ${next}`);
+  if (manifest?.hasHeartbeat && keys <= internalKeysPerShard && !shards.some(({ heartbeat }) => heartbeat)) {
+    const nextStep = getMissingKeysAdvice(run, { isUnused, deleteIt: 'Unless you move clients to it, delete it' });
+    throw new BackupNotLoaded(`${id} is empty, although its backup has a key that never expires. ${nextStep}`);
   }
   // If the manifest does not say how many keys have a TTL, all of them may have expired.
-  const { keys: counted = 0, expiring = counted } = { ...manifest };
-  const persistent = counted - expiring;
-  if (keys * 2 < persistent)
+  const { keys: backupKeys = 0, expiring = backupKeys } = { ...manifest };
+  const persistentKeys = backupKeys - expiring;
+  if (keys * 2 < persistentKeys)
     throw new RestoreFailed(
-      `${id} has ${keys} keys, but its backup has ${persistent} that never expire. ${getMissingKeysAdvice(run, { isUnused })}`,
+      `${id} has ${keys} keys, but its backup has ${persistentKeys} that never expire. ${getMissingKeysAdvice(run, { isUnused })}`,
     );
-  const isShort = needsProof && manifest && keys < counted && !isFullyLoaded(keys, manifest);
-  const lacks = `${id} has ${keys} of the backup's ${counted} keys. The rest either expired or were not loaded by AWS.`;
-  const found = { isOver: true, keys, ...(isShort && { lacks }) };
+  const isShort = requiresRestoreTest && manifest && keys < backupKeys && !isFullyLoaded(keys, manifest);
+  const shortfall = `${id} has ${keys} of the backup's ${backupKeys} keys. The rest either expired or were not loaded by AWS.`;
+  const found = { isOver: true, keys, ...(isShort && { lacks: shortfall }) };
   if (!test || !manifest) return { ...found, detail: `${id} has ${keys} keys` };
 
   // A datastore's backup contains the orchestrator's own heartbeats, which do not count as data.
-  const isDataProven = needsProof
+  const isDataProven = requiresRestoreTest
     ? isFullyLoaded(keys, manifest)
     : keys > shards.filter(({ heartbeat }) => heartbeat).length;
   const startedAt = Date.parse(execution.startedAt);
@@ -135,5 +135,5 @@ export const evaluateRestoredShards = (
  * of an average file. Missing keys that may have a TTL are inconclusive. A test that runs right after a backup will
  * find more of them.
  */
-const isFullyLoaded = (keys: number, { keys: counted, shards: files }: Manifest): boolean =>
-  counted !== undefined && keys > ownKeysPerShard && keys > counted * (1 - 1 / (2 * files.length));
+const isFullyLoaded = (keys: number, { keys: backupKeys, shards: files }: Manifest): boolean =>
+  backupKeys !== undefined && keys > internalKeysPerShard && keys > backupKeys * (1 - 1 / (2 * files.length));

@@ -1,7 +1,7 @@
 import type { Tags } from '../../contract/manifest.ts';
 import type { CreateClusterRequest } from '../../contract/restore.ts';
 import { canonicalJson } from '../../state/published-parameter.ts';
-import { compareEngines, engineText } from './engine.ts';
+import { compareEngines, formatEngine } from './engine.ts';
 
 /** One way to create a cluster. `without` lists the settings that it omits, as sentence fragments. */
 export interface CreateAttempt {
@@ -18,20 +18,20 @@ export interface CreateAttempt {
  * logs, it would appear in production dashboards, and a tag-based protection policy could prevent its deletion. Pure.
  */
 export const listCreateAttempts = (
-  order: CreateClusterRequest,
+  request: CreateClusterRequest,
   deploymentTags: Tags = {},
 ): readonly CreateAttempt[] => {
-  const { kept = {}, testedBy } = order;
-  const { tags: wanted = {}, logs = [] } = testedBy === undefined ? kept : { tags: deploymentTags };
-  const choices = [wanted, deploymentTags, {}].filter(
-    (tags, index, all) => all.findIndex((other) => canonicalJson(other) === canonicalJson(tags)) === index,
+  const { kept = {}, testedBy } = request;
+  const { tags: desiredTags = {}, logs = [] } = testedBy === undefined ? kept : { tags: deploymentTags };
+  const tagOptions = [desiredTags, deploymentTags, {}].filter(
+    (tags, index, options) => options.findIndex((other) => canonicalJson(other) === canonicalJson(tags)) === index,
   );
-  return choices.flatMap((tags) =>
-    (logs.length > 0 ? [logs, []] : [logs]).map((delivered) => ({
-      order: { ...order, kept: { ...kept, tags, logs: delivered } },
+  return tagOptions.flatMap((tags) =>
+    (logs.length > 0 ? [logs, []] : [logs]).map((logDelivery) => ({
+      order: { ...request, kept: { ...kept, tags, logs: logDelivery } },
       without: [
-        ...(tags !== wanted && Object.keys(wanted).length > 0 ? ['its tags'] : []),
-        ...(delivered === logs ? [] : ['its log delivery']),
+        ...(tags !== desiredTags && Object.keys(desiredTags).length > 0 ? ['its tags'] : []),
+        ...(logDelivery === logs ? [] : ['its log delivery']),
       ],
     })),
   );
@@ -41,15 +41,15 @@ export const listCreateAttempts = (
  * An engine upgrade must not cause a restore to fail either. The Region may not offer the new engine, or the parameter
  * group may not match it. `ofBackup` is the same request with the backup's engine. Pure.
  */
-export const attemptsWithoutUpgrade = (
-  { order, ofBackup }: Readonly<Record<'order' | 'ofBackup', CreateClusterRequest>>,
+export const listAttemptsWithoutUpgrade = (
+  { order: request, ofBackup: backupEngineRequest }: Readonly<Record<'order' | 'ofBackup', CreateClusterRequest>>,
   deploymentTags: Tags | undefined,
 ): readonly CreateAttempt[] =>
-  compareEngines(order, ofBackup) === 0
+  compareEngines(request, backupEngineRequest) === 0
     ? []
-    : listCreateAttempts(ofBackup, deploymentTags).map((each) => ({
-        ...each,
-        without: [`the upgrade to ${engineText(order)}`, ...each.without],
+    : listCreateAttempts(backupEngineRequest, deploymentTags).map((attempt) => ({
+        ...attempt,
+        without: [`the upgrade to ${formatEngine(request)}`, ...attempt.without],
       }));
 
 /**
@@ -57,7 +57,7 @@ export const attemptsWithoutUpgrade = (
  * so only clearly unrelated codes can be ruled out. A capacity error is ruled out because capacity may return before
  * the next attempt, and the cluster would then lose its tags unnecessarily.
  */
-export const mayBeDueToOptionalSettings = (refusal: string): boolean =>
+export const mayBeDueToOptionalSettings = (errorMessage: string): boolean =>
   !/^(Insufficient|(Cluster|Node)\w*Quota|(Cache\w+|User)GroupNotFound|Invalid(UserGroup|VPCNetwork)State)/.test(
-    refusal,
+    errorMessage,
   );

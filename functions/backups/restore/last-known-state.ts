@@ -1,5 +1,5 @@
 import type { CurrentCluster, RestoreCheck } from '../../contract/restore-checks.ts';
-import type { FoundBackup } from '../choose-backup.ts';
+import type { StoredBackup } from '../choose-backup.ts';
 
 /** Returns the cache's state at the last check, unless a backup is more recent. Pure. */
 export const getStateSinceBackup = (
@@ -15,9 +15,9 @@ export const getStateSinceBackup = (
  * case, the state comes from the last check, and the engine may come from the latest backup. Pure.
  */
 export const getLastKnownState = (
-  read: CurrentCluster,
-  { check, found }: { readonly check: RestoreCheck | undefined; readonly found: readonly FoundBackup[] },
+  currentState: CurrentCluster,
+  { check, found: backups }: { readonly check: RestoreCheck | undefined; readonly found: readonly StoredBackup[] },
 ): CurrentCluster => {
-  const [latest] = found.toSorted((a, b) => b.at - a.at).flatMap(({ manifest }) => manifest ?? []);
-  return { ...(latest && { runs: latest }), ...getStateSinceBackup(latest?.dataFrom, check), ...read };
+  const [latest] = backups.toSorted((a, b) => b.at - a.at).flatMap(({ manifest }) => manifest ?? []);
+  return { ...(latest && { runs: latest }), ...getStateSinceBackup(latest?.dataFrom, check), ...currentState };
 };

@@ -3,9 +3,9 @@ import { emptyOrigin } from '../../contract/lineage.ts';
 import type { CreateClusterRequest } from '../../contract/restore.ts';
 import { toSentence } from '../../shared/sentence.ts';
 import { formatTime } from '../../shared/time.ts';
-import { isUsable } from '../catalog.ts';
+import { isUsableStatus } from '../catalog.ts';
 import { type Finding, formatRestoreFinding } from '../checks/findings.ts';
-import { unprovenLine } from '../checks/proof.ts';
+import { formatUntestedWarning } from '../checks/restore-test-status.ts';
 import type { CompleteBackup } from '../choose-backup.ts';
 import { chooseBackup, explainSkippedBackups, findLatestGoodBackup, isComplete } from '../choose-backup.ts';
 import { describeSuspectParameter } from '../parameter/trust.ts';
@@ -13,23 +13,23 @@ import { getBackupNotes, getMissingBackupNotes } from './backup-notes.ts';
 import { findClusterBlocker, findTestBlocker } from './blocking-cluster.ts';
 import type { Candidate } from './choose-cluster.ts';
 import {
-  ageLine,
   describeCutoverRisk,
   findRollbackBackup,
+  formatKeyCount,
+  formatMissingWrites,
+  formatNewerBackupNotes,
   getDataTime,
   isEmpty as holdsNothing,
-  keysLine,
-  newerBackupLines,
 } from './compare-clusters.ts';
-import { lostSettings } from './create-cluster-request.ts';
-import { chooseSettings, emptyLine, getEmptyClusterNotes, startEmptyHint } from './empty.ts';
-import { compareEngines, engineText } from './engine.ts';
-import { isServing, type RestoreFacts } from './restore-facts.ts';
+import { listMissingSettings } from './create-cluster-request.ts';
+import { chooseSettingsBackup, emptyClusterNote, getEmptyClusterNotes, startEmptyHint } from './empty.ts';
+import { compareEngines, formatEngine } from './engine.ts';
+import { isServing, type RestoreContext } from './restore-context.ts';
 import { describeTestCost } from './test-notes.ts';
-import { changeWarnings, limitsText } from './warnings.ts';
+import { formatLimits, listChangeWarnings } from './warnings.ts';
 
 /** What a restore would do, the blockers that stop it (`obstacles`), and the notes to read first. */
-export interface Plan {
+export interface RestorePlan {
   readonly obstacles: readonly string[];
   readonly notes: readonly string[];
   readonly needsAccept?: true;
@@ -42,12 +42,12 @@ export interface Plan {
 
 /** Plans a restore. `buildRequest` returns the create request for restoring a backup in this Region. Pure. */
 export const planRestore = (
-  facts: RestoreFacts,
+  facts: RestoreContext,
   buildRequest: (backup: CompleteBackup) => CreateClusterRequest | undefined,
-): Plan & { readonly order?: CreateClusterRequest } => {
+): RestorePlan & { readonly order?: CreateClusterRequest } => {
   const plan = buildPlan(facts, buildRequest);
-  const { misleading, run } = facts;
-  const unknown = facts.candidates?.find(({ isUnknown }) => isUnknown);
+  const { staleParameter, run } = facts;
+  const unreportedSpare = facts.candidates?.find(({ isUnknown }) => isUnknown);
   const notes = [
     ...(run
       ? [
@@ -55,41 +55,44 @@ export const planRestore = (
         ]
       : []),
     ...plan.notes,
-    ...(unknown && unknown.id !== facts.replicationGroupId && !facts.test
-      ? [toSentence(describeUnreportedSpare(unknown))]
+    ...(unreportedSpare && unreportedSpare.id !== facts.replicationGroupId && !facts.test
+      ? [toSentence(describeUnreportedSpare(unreportedSpare))]
       : []),
-    ...(misleading
-      ? [`When the run began, a parameter was not confirmed: ${describeSuspectParameter(misleading)}.`]
+    ...(staleParameter
+      ? [`When the run began, a parameter was not confirmed: ${describeSuspectParameter(staleParameter)}.`]
       : []),
   ];
   return { ...plan, notes };
 };
 
 const buildPlan: typeof planRestore = (facts, buildRequest) => {
-  const { request, cluster, replicationGroupId: id, region, found } = facts;
-  if (request.existing) return planMove(facts);
-  const why = findRequestBlocker(facts);
-  if (why !== undefined) return { obstacles: [why], notes: [] };
-  const backup = request.empty ? chooseSettings(found) : chooseBackup(found, request.backup);
+  const { request, cluster, replicationGroupId: id, region, found: backups } = facts;
+  if (request.existing) return planCutover(facts);
+  const blockingReason = findRequestBlocker(facts);
+  if (blockingReason !== undefined) return { obstacles: [blockingReason], notes: [] };
+  const backup = request.empty ? chooseSettingsBackup(backups) : chooseBackup(backups, request.backup);
   if ('none' in backup)
     return { obstacles: [backup.none], notes: [...getMissingBackupNotes(facts), ...suggestEmptyStart(facts)] };
-  const order = buildRequest(backup);
-  if (!order) return { obstacles: [`no restore is configured in ${region}`], notes: [], backup };
-  const blocked = cluster && !facts.test ? findClusterBlocker(cluster, order.backup, facts) : undefined;
-  const blocker = facts.test ? findTestBlocker(facts.test, facts) : (findSpareBlocker(facts) ?? blocked?.obstacle);
+  const createRequest = buildRequest(backup);
+  if (!createRequest) return { obstacles: [`no restore is configured in ${region}`], notes: [], backup };
+  const clusterBlocker = cluster && !facts.test ? findClusterBlocker(cluster, createRequest.backup, facts) : undefined;
+  const blocker = facts.test
+    ? findTestBlocker(facts.test, facts)
+    : (findSpareBlocker(facts) ?? clusterBlocker?.obstacle);
   // An operator who specifies a node type already knows its size.
-  const changes = changeWarnings(order, { present: { ...facts.present }, manifest: backup.manifest }).filter(
-    ({ subject }) => subject !== 'nodeType' || request.nodeType === undefined,
-  );
+  const changes = listChangeWarnings(createRequest, {
+    present: { ...facts.present },
+    manifest: backup.manifest,
+  }).filter(({ subject }) => subject !== 'nodeType' || request.nodeType === undefined);
   const isResumed = cluster && !blocker && !facts.test;
   return {
     obstacles: blocker === undefined ? [] : [blocker],
-    ...(blocked?.isInPlace && { isInPlace: true }),
+    ...(clusterBlocker?.isInPlace && { isInPlace: true }),
     notes: [
       ...changes.map(formatRestoreFinding),
       ...(request.empty ? getEmptyClusterNotes(backup.name, facts.emptySince) : getBackupNotes(backup.manifest, facts)),
       ...(request.dryRun && !request.empty ? suggestEmptyStart(facts) : []),
-      ...getClusterNotes(order, { ...facts, manifest: backup.manifest }),
+      ...getClusterNotes(createRequest, { ...facts, manifest: backup.manifest }),
       ...(request.empty ? [] : getChoiceNotes(backup, facts)),
       ...(isResumed
         ? [`${id} was already requested ${request.empty ? 'without data' : 'from this backup'}. The run will use it.`]
@@ -97,11 +100,11 @@ const buildPlan: typeof planRestore = (facts, buildRequest) => {
     ],
     ...(changes.length > 0 && { findings: changes }),
     backup,
-    order,
+    order: createRequest,
   };
 };
 
-const findRequestBlocker = ({ request, emptySince, region, run, test, copyOf }: RestoreFacts): string | undefined => {
+const findRequestBlocker = ({ request, emptySince, region, run, test, copyOf }: RestoreContext): string | undefined => {
   if (request.empty && copyOf !== undefined) return `a copy of the datastore ${copyOf} is of no use without data`;
   if (!run || test) return undefined;
   // Whichever of two restores finished first would get the clients, possibly with the very keys that the operator wants
@@ -113,29 +116,29 @@ const findRequestBlocker = ({ request, emptySince, region, run, test, copyOf }: 
     : `a restore ${request.empty ? 'from a backup' : 'without data'} is in progress. Wait for it to finish, or stop its execution`;
 };
 
-const suggestEmptyStart = ({ request, found, copyOf }: RestoreFacts): readonly string[] =>
-  !request.test && request.backup === undefined && copyOf === undefined && found.some(({ manifest }) => manifest)
+const suggestEmptyStart = ({ request, found: backups, copyOf }: RestoreContext): readonly string[] =>
+  !request.test && request.backup === undefined && copyOf === undefined && backups.some(({ manifest }) => manifest)
     ? [startEmptyHint]
     : [];
 
 const getClusterNotes = (
-  order: CreateClusterRequest,
-  facts: RestoreFacts & Pick<CompleteBackup, 'manifest'>,
+  createRequest: CreateClusterRequest,
+  facts: RestoreContext & Pick<CompleteBackup, 'manifest'>,
 ): readonly string[] => {
-  const { manifest, test, isIdOfNode, cluster } = facts;
-  const lost = lostSettings(manifest, order);
+  const { manifest, test, isStandaloneNodeId, cluster } = facts;
+  const missingSettings = listMissingSettings(manifest, createRequest);
   return [
-    ...(order.nodeType ? [`The node type of the restored cluster is ${order.nodeType}.`] : []),
-    ...(compareEngines(order, manifest) > 0
+    ...(createRequest.nodeType ? [`The node type of the restored cluster is ${createRequest.nodeType}.`] : []),
+    ...(compareEngines(createRequest, manifest) > 0
       ? [
-          `The cache was upgraded from ${engineText(manifest)} after the backup, so the run requests ${engineText(order)}.`,
+          `The cache was upgraded from ${formatEngine(manifest)} after the backup, so the run requests ${formatEngine(createRequest)}.`,
         ]
       : []),
-    ...(order.kept?.limits ? [`The restored cache has ${limitsText(order.kept.limits)}.`] : []),
-    ...(test ? [describeTestCost(order, manifest)] : []),
-    ...(isIdOfNode && !test && !(cluster?.backup && facts.isUsed) ? [newHostNote] : []),
-    ...(lost.length > 0
-      ? [`The restored cluster lacks these features of the original cache: ${lost.join(', ')}.`]
+    ...(createRequest.kept?.limits ? [`The restored cache has ${formatLimits(createRequest.kept.limits)}.`] : []),
+    ...(test ? [describeTestCost(createRequest, manifest)] : []),
+    ...(isStandaloneNodeId && !test && !(cluster?.backup && facts.isUsed) ? [newHostNote] : []),
+    ...(missingSettings.length > 0
+      ? [`The restored cluster lacks these features of the original cache: ${missingSettings.join(', ')}.`]
       : []),
   ];
 };
@@ -145,39 +148,41 @@ const newHostNote =
 
 const getChoiceNotes = (
   backup: CompleteBackup,
-  { request, found, isUnproven, test }: RestoreFacts,
+  { request, found: backups, isUnproven, test }: RestoreContext,
 ): readonly string[] => {
-  const others = found
-    .filter((each) => isComplete(each) && each.name !== backup.name)
+  const otherBackups = backups
+    .filter((entry) => isComplete(entry) && entry.name !== backup.name)
     .map(({ name, manifest }) => (manifest?.doubt ? `${name} (suspect)` : name));
-  const newer = request.backup === undefined ? explainSkippedBackups(found, backup) : undefined;
+  const skippedBackups = request.backup === undefined ? explainSkippedBackups(backups, backup) : undefined;
   return [
-    ...(isUnproven && !test ? [`${unprovenLine(request.cache)}.`] : []),
-    ...(request.dryRun && others.length > 0 ? [`Other backups in this Region: ${others.join(', ')}.`] : []),
+    ...(isUnproven && !test ? [`${formatUntestedWarning(request.cache)}.`] : []),
+    ...(request.dryRun && otherBackups.length > 0 ? [`Other backups in this Region: ${otherBackups.join(', ')}.`] : []),
     ...(request.test && (request.backup ?? request.nodeType) ? [testNotCountedNote] : []),
-    ...(newer === undefined ? [] : [`Newer backups were skipped: ${newer}.`]),
+    ...(skippedBackups === undefined ? [] : [`Newer backups were skipped: ${skippedBackups}.`]),
   ];
 };
 
 /** Plans a request with `existing`. */
-const planMove = (facts: RestoreFacts): Plan => {
-  const { request, replicationGroupId: id, cluster, found, sides, isUsed, promotedAt } = facts;
-  const why = findCutoverBlocker(facts);
-  if (why !== undefined) return { obstacles: [why], notes: [] };
+const planCutover = (facts: RestoreContext): RestorePlan => {
+  const { request, replicationGroupId: id, cluster, found: backups, sides, isUsed, promotedAt } = facts;
+  const blockingReason = findCutoverBlocker(facts);
+  if (blockingReason !== undefined) return { obstacles: [blockingReason], notes: [] };
   const origin = cluster?.backup;
-  const leftover = { origin, isUsed, promotedAt, found };
+  const unusedCluster = { origin, isUsed, promotedAt, found: backups };
   // Without the journal, only the key count shows whether clients have filled the cluster.
   const isEmpty = origin === emptyOrigin && !(isUsed ?? (sides && !holdsNothing(sides.to)));
-  const dataFrom = sides && !isEmpty ? getDataTime(leftover) : undefined;
-  const backup = findLatestGoodBackup(found)?.manifest;
+  const dataFrom = sides && !isEmpty ? getDataTime(unusedCluster) : undefined;
+  const backup = findLatestGoodBackup(backups)?.manifest;
   // A backup substitutes only for a cluster that cannot be counted.
-  const substitute = sides?.from.count.outcome === 'answered' ? undefined : backup;
+  const fallbackBackup = sides?.from.count.outcome === 'answered' ? undefined : backup;
   const notes = [
-    ...(sides ? [keysLine(sides.to), keysLine(sides.from)] : []),
-    ...(dataFrom === undefined ? [] : [ageLine(id, dataFrom), ...newerBackupLines(substitute, dataFrom)]),
-    isEmpty ? emptyLine : `Nothing is restored or copied. Clients get the data that is currently in ${id}.`,
+    ...(sides ? [formatKeyCount(sides.to), formatKeyCount(sides.from)] : []),
+    ...(dataFrom === undefined
+      ? []
+      : [formatMissingWrites(id, dataFrom), ...formatNewerBackupNotes(fallbackBackup, dataFrom)]),
+    isEmpty ? emptyClusterNote : `Nothing is restored or copied. Clients get the data that is currently in ${id}.`,
   ];
-  const move = { backup, origin, dataFrom, leftFor: findRollbackBackup(leftover) };
+  const move = { backup, origin, dataFrom, rollbackBackup: findRollbackBackup(unusedCluster) };
   const risk = sides && (isEmpty ? `${id} was created without data` : describeCutoverRisk({ ...sides, ...move }));
   const plan = { obstacles: [], notes, ...(isEmpty && ({ isFirstUseOfEmpty: true } as const)) };
   if (risk === undefined) return plan;
@@ -189,21 +194,23 @@ const planMove = (facts: RestoreFacts): Plan => {
 const describeUnreportedSpare = ({ id }: Pick<Candidate, 'id'>): string =>
   `the spare ${id} cannot be used yet, because the other Region has not reported it. Deploy the same configuration there`;
 
-const findSpareBlocker = ({ candidates, replicationGroupId: id }: RestoreFacts): string | undefined =>
-  candidates?.some((each) => each.id === id && each.isUnknown) ? describeUnreportedSpare({ id }) : undefined;
+const findSpareBlocker = ({ candidates, replicationGroupId: id }: RestoreContext): string | undefined =>
+  candidates?.some((entry) => entry.id === id && entry.isUnknown) ? describeUnreportedSpare({ id }) : undefined;
 
 const testNotCountedNote = 'This test specifies a backup or a node type, so it does not count as the last test.';
 
-const findCutoverBlocker = (facts: RestoreFacts): string | undefined => {
-  const { cluster, replicationGroupId: id, region, copyOf, misleading, candidates = [] } = facts;
+const findCutoverBlocker = (facts: RestoreContext): string | undefined => {
+  const { cluster, replicationGroupId: id, region, copyOf, staleParameter, candidates = [] } = facts;
   if (copyOf !== undefined) return `a copy of the datastore ${copyOf} cannot serve clients`;
   if (facts.isAmbiguous) {
-    const ids = candidates.map((each) => `${each.id}${each.isNamed ? ' (in use)' : ''}`);
+    const ids = candidates.map((entry) => `${entry.id}${entry.isPublishedCluster ? ' (in use)' : ''}`);
     return `${region} has two clusters, ${ids.join(' and ')}. Specify one with --cluster-id ("clusterId")`;
   }
   // A run may republish the active cluster to replace a wrong parameter.
-  if (isServing(facts) && !misleading) return `clients already use ${id} in ${region}`;
+  if (isServing(facts) && !staleParameter) return `clients already use ${id} in ${region}`;
   if (!cluster) return `there is no cluster ${id} in ${region}`;
   if (cluster.status.endsWith('failed')) return `${id} is ${cluster.status}`;
-  return isUsable(cluster.status) ? findSpareBlocker(facts) : `${id} is ${cluster.status}. Wait until it is available`;
+  return isUsableStatus(cluster.status)
+    ? findSpareBlocker(facts)
+    : `${id} is ${cluster.status}. Wait until it is available`;
 };

@@ -1,43 +1,43 @@
-import { type Advice, advice, gdf, joined, runbookSection, withStatement } from '../../contract/advice.ts';
+import { type Advice, advice, gdf, joinAdvice, runbookSection, withStatement } from '../../contract/advice.ts';
 import type { AvailabilityVerdict } from '../../contract/availability.ts';
 import { findBackedUpDatastore } from '../../contract/backup-clusters.ts';
 import type { Config } from '../../contract/config.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
 import type { PageMove } from '../../contract/page.ts';
-import type { CachePublished, OpenedRestore, RestoreReport } from '../../contract/restore.ts';
+import type { CachePublishResult, RestoreReport, StartedRestore } from '../../contract/restore.ts';
 import type { CaughtError } from '../../contract/run-state.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
-import { dnsTodo } from '../../publication/dns-lines.ts';
+import { getDnsAction } from '../../publication/dns-advice.ts';
 import { getRemedy } from '../../shared/errors.ts';
 import { findQuotedErrorCode } from '../../shared/redis-errors.ts';
 import { withFullStop } from '../../shared/sentence.ts';
-import { storedAdvice } from '../../shared/stored-advice.ts';
+import { parseStoredAdvice } from '../../shared/stored-advice.ts';
 import { formatDateTime, formatDuration } from '../../shared/time.ts';
-import { adoptionLine, describeRefusalRemedy, partitionLine } from '../advice/messages.ts';
+import { describeWriteErrorRemedy, formatImportAdvice, formatPartitionWarning } from '../advice/messages.ts';
 import { isWarning } from '../checks/findings.ts';
-import { shortLivedLine } from '../checks/proof.ts';
+import { shortTtlHint } from '../checks/restore-test-status.ts';
 import { formatClusterLocation } from '../clusters.ts';
-import { emptyLine } from './empty.ts';
-import type { RestoreResult } from './restore-offers.ts';
+import { emptyClusterNote } from './empty.ts';
+import type { RestoreResult } from './follow-up-requests.ts';
 import {
-  inspectOldClusterRequests,
+  isAwaitingRequestedCutover,
+  isBlockedOnlyByFindings,
   isInClientsRegion,
-  isKeptReady,
   listFollowUpCommands,
   listFollowUpRequests,
-  wouldJoin,
-  wouldMove,
-  wouldOnlyFail,
-} from './restore-offers.ts';
-import { rollbackAdvice } from './rollback-advice.ts';
+  listOldClusterDryRuns,
+  wouldCutOver,
+  wouldDuplicateRestore,
+} from './follow-up-requests.ts';
+import { buildRollbackAdvice } from './rollback-advice.ts';
 
 const about = ['Restore a cache'] as const;
 const rollbackSections = ['Go back to an earlier backup'] as const;
 
 /** Sent every hour while the restored cluster is still being created. */
-export const restoringPage = (
-  { cache, region, execution, openedAt, manifest, lastPass }: OpenedRestore,
+export const buildRestoreProgressPage = (
+  { cache, region, execution, openedAt, manifest, lastPass }: StartedRestore,
   { detail, now }: { readonly detail: string; readonly now: Date },
 ): Page => ({
   kind: 'restoring',
@@ -70,12 +70,15 @@ export interface RestoreRun {
   readonly execution: string;
   /** The error that ended the run. */
   readonly error: CaughtError | undefined;
-  readonly published?: CachePublished | undefined;
+  readonly published?: CachePublishResult | undefined;
   readonly config: Config;
 }
 
 /** The page for the result of a restore, its dry run or a test. */
-export const restorePage = (report: RestoreReport, { execution, error, published, config }: RestoreRun): Page => {
+export const buildRestoreResultPage = (
+  report: RestoreReport,
+  { execution, error, published, config }: RestoreRun,
+): Page => {
   const configured = config.backups?.[report.cache];
   const { cache, region, outcome, obstacles, asked, degraded } = report;
   const follows = configured && findBackedUpDatastore(config, configured);
@@ -91,7 +94,7 @@ export const restorePage = (report: RestoreReport, { execution, error, published
     isDown,
     refusal: published?.refusal,
   };
-  const rollback = report.isInPlace && configured && rollbackAdvice(report, configured);
+  const rollback = report.isInPlace && configured && buildRollbackAdvice(report, configured);
   const requests = listFollowUpRequests(result);
   const isTest = asked?.test === true && outcome !== 'planned';
   return {
@@ -101,12 +104,12 @@ export const restorePage = (report: RestoreReport, { execution, error, published
     execution,
     about: asked?.test ? ['Restore tests'] : follows ? rollbackSections : about,
     ...(isTest && { headline: `restore test ${outcome}` }),
-    ...(isKeptReady(result) && !isTest && { headline: 'the cluster is ready' }),
+    ...(isAwaitingRequestedCutover(result) && !isTest && { headline: 'the cluster is ready' }),
     ...(isTest
       ? describeTestResult(result)
       : { ...getVerdict(result), todo: getNextAction(result), facts: listFacts(result) }),
     move: getMove(result, rollback ? rollback.requests : requests),
-    refusal: isTest || hasMoved(result) ? undefined : getRefusal(result),
+    refusal: isTest || hasCutOver(result) ? undefined : getWriteErrorCode(result),
     requests,
     ...(isDown && { wakes: true }),
     ...(degraded.length > 0 && { opens: 'DIFFERENCE/RecordNotChanged' as const }),
@@ -116,23 +119,23 @@ export const restorePage = (report: RestoreReport, { execution, error, published
       about: rollbackSections,
       facts: listFacts(result, rollback.facts),
     }),
-    ...(hasMoved(result) && getRemainingTasks(result)),
+    ...(hasCutOver(result) && getRemainingTasks(result)),
   };
 };
 
-const hasMoved = ({ outcome }: RestoreResult): boolean => outcome === 'restored' || outcome === 'published';
+const hasCutOver = ({ outcome }: RestoreResult): boolean => outcome === 'restored' || outcome === 'published';
 
 /** A test or a datastore's backup copy never moves clients. */
 const getMove = (result: RestoreResult, requests: Page['requests']): PageMove | undefined => {
   const { region: to, outcome, error, asked, inUse, follows } = result;
   if (follows || asked?.test) return undefined;
   const move = { from: inUse?.region, to, origin: inUse?.condition === 'unseen' ? 'silent' : undefined } as const;
-  if (hasMoved(result)) return { ...move, stage: 'done' };
+  if (hasCutOver(result)) return { ...move, stage: 'done' };
   if (error?.Error === 'VerificationFailed') return { ...move, stage: 'past' };
   return outcome === 'planned' || requests?.length ? { ...move, stage: 'offered' } : undefined;
 };
 
-const getRefusal = ({ refusal, inUse, reason }: RestoreResult): string | undefined =>
+const getWriteErrorCode = ({ refusal, inUse, reason }: RestoreResult): string | undefined =>
   refusal ?? inUse?.refusal ?? findQuotedErrorCode(reason);
 
 /** The non-urgent tasks that remain after a cutover. */
@@ -142,17 +145,17 @@ const getRemainingTasks = (result: RestoreResult): Partial<Page> => {
   if (result.isShort) {
     const check = `Check the data in ${id}, because keys from the backup are missing. Do not delete either cache yet.`;
     return {
-      todo: joined([withStatement('AllLost', check), getNextAction(result) ?? []].flat(), ' '),
-      requests: inspectOldClusterRequests(result),
+      todo: joinAdvice([withStatement('AllLost', check), getNextAction(result) ?? []].flat(), ' '),
+      requests: listOldClusterDryRuns(result),
     };
   }
-  const left = {
+  const oldClusterCommand = {
     why: `If ${inUse?.id} still exists, it blocks the next restore in this Region. To see what to do, wait two minutes and run`,
     command: gdfCommand('ready', cache),
   };
   return {
-    details: outcome === 'restored' ? [adoptionLine(id)] : [],
-    commands: isInClientsRegion(result) ? [left] : [],
+    details: outcome === 'restored' ? [formatImportAdvice(id)] : [],
+    commands: isInClientsRegion(result) ? [oldClusterCommand] : [],
   };
 };
 
@@ -167,10 +170,10 @@ const kinds = {
 } as const;
 
 /** Whether a test passed without verifying the data, for a cache that requires that verification. */
-export const passedWithoutProof = (report: RestoreReport): boolean =>
-  getKindTraits(report).needsProof && report.measured?.isDataProven === false;
+export const passedWithoutVerifyingData = (report: RestoreReport): boolean =>
+  getKindTraits(report).requiresRestoreTest && report.measured?.isDataProven === false;
 
-export const notProvenLine = 'The restore test has not proven that AWS can load the backup.';
+export const dataNotVerifiedSummary = 'The restore test has not proven that AWS can load the backup.';
 
 const nodeBasedAdvice = advice`If AWS does not load the backup, restore it to a node-based cluster: ${runbookSection('ClusterRefused')}`;
 
@@ -181,7 +184,7 @@ const describeTestResult = (result: RestoreResult): Pick<Page, 'clients' | 'summ
   const { outcome, reason, notes, replicationGroupId: id, measured } = result;
   const clients = { state: 'unaffected' } as const;
   const removal = `${id} will be deleted automatically.`;
-  const sharing = getKindTraits(result).needsProof
+  const sharingNotes = getKindTraits(result).requiresRestoreTest
     ? [...(measured?.isDataProven ? [] : [nodeBasedAdvice]), shareOutputRequest]
     : [];
   if (outcome === 'held')
@@ -195,40 +198,45 @@ const describeTestResult = (result: RestoreResult): Pick<Page, 'clients' | 'summ
       clients,
       summary: 'The restore test failed, so a real restore would probably fail too.',
       todo: 'Fix the cause below and test again.',
-      facts: [storedAdvice(reason), `If the test created ${id}, it will be deleted automatically.`, ...sharing],
+      facts: [
+        parseStoredAdvice(reason),
+        `If the test created ${id}, it will be deleted automatically.`,
+        ...sharingNotes,
+      ],
     };
   if (!measured) return { clients, todo: 'Test again later.', facts: [`The test has no result: ${reason}.`] };
   return {
     clients,
-    summary: passedWithoutProof(result) ? notProvenLine : 'The restore test passed.',
+    summary: passedWithoutVerifyingData(result) ? dataNotVerifiedSummary : 'The restore test passed.',
     todo: measured.isDataProven ? undefined : 'Data not proven: create a new backup and test again.',
     facts: [
       `RTO: ${formatDuration(measured.rtoSeconds * 1000)} until the cluster accepted a write. A real restore also needs time for warm-up and DNS.`,
       `RPO: ${formatDuration(measured.rpoSeconds * 1000)}, the age of the backup.`,
-      ...notes.map(storedAdvice),
+      ...notes.map(parseStoredAdvice),
       `The restored cluster holds ${result.keys} keys.`,
-      ...(passedWithoutProof(result) ? [advice`${shortLivedLine} See ${runbookSection('RestoreUntested')}`] : []),
+      ...(passedWithoutVerifyingData(result) ? [advice`${shortTtlHint} See ${runbookSection('RestoreUntested')}`] : []),
       removal,
-      ...sharing,
+      ...sharingNotes,
     ],
   };
 };
 
 const getVerdict = (result: RestoreResult): Pick<Page, 'clients' | 'summary'> => {
   const { outcome, reason, obstacles, follows, replicationGroupId: id } = result;
-  const unchecked = (summary: string) => ({ clients: { state: 'unchecked' }, summary }) as const;
-  if (hasMoved(result)) return { clients: verdictAfterMove(result) };
-  if (isKeptReady(result)) return unchecked(`${id} is ready. Clients stay where they are for now, as requested.`);
+  const toUncheckedVerdict = (summary: string) => ({ clients: { state: 'unchecked' }, summary }) as const;
+  if (hasCutOver(result)) return { clients: getVerdictAfterCutover(result) };
+  if (isAwaitingRequestedCutover(result))
+    return toUncheckedVerdict(`${id} is ready. Clients stay where they are for now, as requested.`);
   if (outcome === 'held' && obstacles.length === 0)
     return result.isDown
       ? { clients: { state: 'unknown', detail: reason }, summary: 'Clients were not moved.' }
-      : unchecked(`Clients were not moved: ${reason}.`);
+      : toUncheckedVerdict(`Clients were not moved: ${reason}.`);
   if (follows !== undefined && result.error?.Error !== 'VerificationFailed')
-    return unchecked(`Clients use the datastore ${follows}. A restore does not move them.`);
-  return { clients: verdictWithoutMove(result) };
+    return toUncheckedVerdict(`Clients use the datastore ${follows}. A restore does not move them.`);
+  return { clients: getVerdictWithoutCutover(result) };
 };
 
-const verdictAfterMove = ({
+const getVerdictAfterCutover = ({
   region,
   replicationGroupId: id,
   degraded,
@@ -241,7 +249,14 @@ const verdictAfterMove = ({
   return { ...clients, groups: [{ kind: 'dns', name, state: 'unserved', why }] };
 };
 
-const verdictWithoutMove = ({ outcome, region, servedBy, error, dns, inUse }: RestoreResult): AvailabilityVerdict => {
+const getVerdictWithoutCutover = ({
+  outcome,
+  region,
+  servedBy,
+  error,
+  dns,
+  inUse,
+}: RestoreResult): AvailabilityVerdict => {
   if (error?.Error === 'VerificationFailed')
     return {
       state: 'unknown',
@@ -265,7 +280,7 @@ const getNextAction = (result: RestoreResult): Advice | undefined => {
   if (result.follows && result.asked?.existing)
     return 'Nothing was changed. To recover keys, copy them into the datastore.';
   if (obstacles.length > 0 && servedBy === region && result.asked?.backup === undefined && !isInClientsRegion(result))
-    return `Nothing was changed. ${dnsTodo(dns) ?? 'If clients have the right data, no action is needed.'}`;
+    return `Nothing was changed. ${getDnsAction(dns) ?? 'If clients have the right data, no action is needed.'}`;
   if (result.needsAccept) return 'Nothing was changed. Compare the clusters below before you move the clients.';
   if (outcome === 'failed') return getFailureAdvice(result);
   if (outcome === 'planned') return getDryRunAdvice(result);
@@ -273,7 +288,7 @@ const getNextAction = (result: RestoreResult): Advice | undefined => {
     return `Point DNS clients to ${String(endpoint)} if they cannot wait for DNS. Anything that they write to the old cluster will not be copied.`;
   if (outcome !== 'held') return undefined;
   if (obstacles.length > 0) return 'Nothing was changed. Fix the cause below and retry.';
-  if (result.refusal !== undefined) return describeRefusalRemedy(result.refusal, result);
+  if (result.refusal !== undefined) return describeWriteErrorRemedy(result.refusal, result);
   if (result.isDown) return 'Check whether clients can write. If they cannot, move them to the restored cluster.';
   if (result.follows)
     return 'Copy the data that you need from the restored cluster. To load a whole backup into the datastore, see the runbook.';
@@ -284,44 +299,48 @@ const getNextAction = (result: RestoreResult): Advice | undefined => {
 
 const getDryRunAdvice = (result: RestoreResult): Advice => {
   const { obstacles, asked, inUse, replicationGroupId: id } = result;
-  if (wouldOnlyFail(result))
+  if (isBlockedOnlyByFindings(result))
     return withStatement('WouldFail', 'The restore would probably fail. Fix the cause below first.');
   if (obstacles.length > 0) return 'The restore would not start. Fix the cause below first.';
-  if (wouldJoin(result)) return 'Wait for the running restore. You will be paged when it finishes.';
-  if (result.findings?.some(isWarning) && wouldMove(result) && !asked?.test)
+  if (wouldDuplicateRestore(result)) return 'Wait for the running restore. You will be paged when it finishes.';
+  if (result.findings?.some(isWarning) && wouldCutOver(result) && !asked?.test)
     return 'The run would start. Read the warnings below first.';
   if (asked?.existing) return `The run would move clients to ${id} immediately.`;
   if (asked?.test) return `The test would create ${id}, check it, and delete it.`;
-  const creates = `A restore would create ${id}${asked?.empty ? ' without data' : ''}`;
-  if (wouldMove(result)) return `${creates} and move clients to it.`;
-  const stays = `${creates} but would not move clients.`;
-  return inUse?.condition === 'refusing' ? `${describeRefusalRemedy(inUse.refusal, result)} ${stays}` : stays;
+  const createText = `A restore would create ${id}${asked?.empty ? ' without data' : ''}`;
+  if (wouldCutOver(result)) return `${createText} and move clients to it.`;
+  const noCutoverText = `${createText} but would not move clients.`;
+  return inUse?.condition === 'refusing'
+    ? `${describeWriteErrorRemedy(inUse.refusal, result)} ${noCutoverText}`
+    : noCutoverText;
 };
 
 /** `leadingFacts` comes before the run's notes. */
-const listFacts = (result: RestoreResult, first: readonly Advice[] = []): readonly Advice[] => {
+const listFacts = (result: RestoreResult, leadingFacts: readonly Advice[] = []): readonly Advice[] => {
   const { outcome, reason, obstacles, notes, degraded, keys, endpoint, asked, replicationGroupId: id } = result;
-  if (outcome === 'failed') return [storedAdvice(reason)];
-  const isClear =
+  if (outcome === 'failed') return [parseStoredAdvice(reason)];
+  const hasNoProblems =
     outcome === 'planned' &&
     obstacles.length === 0 &&
     !result.findings?.some(isWarning) &&
     !asked?.existing &&
     result.inUse?.condition !== 'refusing';
   return [
-    ...obstacles.map((blocker) => storedAdvice(`Cause: ${withFullStop(blocker)}`)),
+    ...obstacles.map((blocker) => parseStoredAdvice(`Cause: ${withFullStop(blocker)}`)),
     ...(outcome === 'planned' && result.inUse?.condition === 'unseen'
-      ? [withStatement('MayBeCutLink', partitionLine(result.region, result.inUse.region))]
+      ? [withStatement('MayBeCutLink', formatPartitionWarning(result.region, result.inUse.region))]
       : []),
-    ...(isClear ? ['The checks found no problems. Only a restore test can verify permissions and capacity.'] : []),
+    ...(hasNoProblems
+      ? ['The checks found no problems. Only a restore test can verify permissions and capacity.']
+      : []),
     ...(keys === undefined ? [] : [`${id} holds ${keys} keys.`]),
     ...(endpoint === undefined ? [] : [`The parameter points to ${endpoint}.`]),
     ...degraded.map(
-      (each) =>
-        `Not completed: ${withFullStop(each)} This is retried every minute, and you will be notified when it succeeds.`,
+      (failure) =>
+        `Not completed: ${withFullStop(failure)} This is retried every minute, and you will be notified when it succeeds.`,
     ),
-    ...first,
-    ...notes.map((note) => statedNote(result, note)),
+    ...leadingFacts,
+    ...notes.map((note) => tagNote(result, note)),
   ];
 };
 
@@ -329,10 +348,12 @@ const listFacts = (result: RestoreResult, first: readonly Advice[] = []): readon
  * A report's notes are plain text. This function uses the report's other fields to tag the notes that describe which
  * data clients will get.
  */
-const statedNote = ({ asked, dataFrom }: RestoreResult, note: string): Advice => {
-  if (asked?.existing || note === emptyLine) return withStatement('AllLost', storedAdvice(note));
+const tagNote = ({ asked, dataFrom }: RestoreResult, note: string): Advice => {
+  if (asked?.existing || note === emptyClusterNote) return withStatement('AllLost', parseStoredAdvice(note));
   const describesData = dataFrom !== undefined && note.includes(formatDateTime(dataFrom));
-  return describesData ? withStatement('DataFrom', storedAdvice(note), Date.parse(dataFrom)) : storedAdvice(note);
+  return describesData
+    ? withStatement('DataFrom', parseStoredAdvice(note), Date.parse(dataFrom))
+    : parseStoredAdvice(note);
 };
 
 /**
@@ -346,7 +367,11 @@ const getFailureAdvice = ({ error, kind, asked, replicationGroupId: id }: Restor
   if (name === 'PublicationFailed') return `Fix the cause below and retry. ${id} exists but has no clients.`;
   if (name === 'BackupNotLoaded')
     return advice`AWS did not load the backup into ${id}. To recover its data, restore it to a node-based cluster: ${runbookSection('BackupNotLoaded')}`;
-  if (getKindTraits({ kind }).needsProof && !asked?.empty && (name === 'ClusterRefused' || name === 'RestoreFailed'))
+  if (
+    getKindTraits({ kind }).requiresRestoreTest &&
+    !asked?.empty &&
+    (name === 'ClusterRefused' || name === 'RestoreFailed')
+  )
     return advice`Fix the cause below and retry. ${nodeBasedAdvice}`;
   return getRemedy(name) ?? 'Fix the cause below and retry.';
 };

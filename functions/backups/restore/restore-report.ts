@@ -1,12 +1,12 @@
-import type { OpenedRestore, RestoreReport, RestoreState } from '../../contract/restore.ts';
-import { describeCaught } from '../../shared/errors.ts';
+import type { RestoreReport, RestoreState, StartedRestore } from '../../contract/restore.ts';
+import { describeCaughtError } from '../../shared/errors.ts';
 import { formatDuration } from '../../shared/time.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
 import { isWarning } from '../checks/findings.ts';
 import { describeOrigin, getClusterOrigin } from './empty.ts';
 
 /** Builds the report for a finished restore. Pure. */
-export const restoreReport = (
+export const buildRestoreReport = (
   { restore, created, cluster, published, error }: RestoreState,
   closedAt: string,
 ): RestoreReport => {
@@ -53,12 +53,12 @@ export const restoreReport = (
     ...(cluster?.keys !== undefined && { keys: cluster.keys }),
     ...(restore.findings && { findings: restore.findings }),
   };
-  if (error) return { ...base, outcome: 'failed', reason: describeCaught(error) };
+  if (error) return { ...base, outcome: 'failed', reason: describeCaughtError(error) };
   if (restore.dryRun)
     return {
       ...base,
       outcome: 'planned',
-      reason: obstacles[0] ?? restore.findings?.find(isWarning)?.detail ?? noProblemsReason(restore),
+      reason: obstacles[0] ?? restore.findings?.find(isWarning)?.detail ?? describeCleanDryRun(restore),
     };
   if (obstacles.length > 0) return { ...base, outcome: 'held', reason: obstacles.join('; ') };
   if (cluster?.measured) {
@@ -83,5 +83,5 @@ export const restoreReport = (
       };
 };
 
-const noProblemsReason = ({ existing }: OpenedRestore): string =>
+const describeCleanDryRun = ({ existing }: StartedRestore): string =>
   `no problems were found${existing ? '' : '; only a restore test can verify permissions and capacity'}`;

@@ -5,9 +5,9 @@ import { names } from '../../contract/names.ts';
 import type { RestoreReport } from '../../contract/restore.ts';
 import { gdfCommand, toGdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
-import { dnsTodo } from '../../publication/dns-lines.ts';
+import { getDnsAction } from '../../publication/dns-advice.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
-import { awaitDeletion, buildDeleteWithSnapshot } from '../deletion.ts';
+import { buildDeleteWithSnapshot, buildDeletionWaitStep } from '../deletion.ts';
 
 type Guidance = Pick<Page, 'todo' | 'facts' | 'requests' | 'commands'>;
 
@@ -15,14 +15,14 @@ type Guidance = Pick<Page, 'todo' | 'facts' | 'requests' | 'commands'>;
  * Returns the advice for a restore that the active cluster blocks. This is the only advice that deletes an active
  * cluster, so it requires an explicitly specified backup and a dry run that found no other blockers.
  */
-export const rollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Guidance => {
+export const buildRollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Guidance => {
   const { cache: name, region, outcome, obstacles, asked, backup, servedBy, dns, replicationGroupId: id } = report;
   const localRequest = { region, machine: names.restore, input: { cache: name, ...asked, backup } };
   const { clusterId: _, ...remoteInput } = localRequest.input;
   const dryRunRequest = { ...localRequest, input: { ...localRequest.input, dryRun: true } };
   if (asked?.backup === undefined || outcome !== 'planned')
     return {
-      todo: `Nothing was changed. ${servedBy === region ? (dnsTodo(dns) ?? 'If clients have the right data, no action is needed.') : `Repair or replace ${id}. The dry run below shows the steps, starting with its deletion.`}`,
+      todo: `Nothing was changed. ${servedBy === region ? (getDnsAction(dns) ?? 'If clients have the right data, no action is needed.') : `Repair or replace ${id}. The dry run below shows the steps, starting with its deletion.`}`,
       facts: [advice`To list the backups, run: ${gdfCommand('backups', name)}`],
       requests: [
         {
@@ -31,14 +31,14 @@ export const rollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Gui
         },
       ],
     };
-  const other = getRecoveryRegion(cache, region);
-  const elsewhere: readonly PageRequest[] = cache.restore[other]
+  const recoveryRegion = getRecoveryRegion(cache, region);
+  const recoveryRegionRequests: readonly PageRequest[] = cache.restore[recoveryRegion]
     ? [
         {
           ...localRequest,
-          region: other,
+          region: recoveryRegion,
           input: remoteInput,
-          why: `To restore it in ${other} instead, which does not delete ${id}`,
+          why: `To restore it in ${recoveryRegion} instead, which does not delete ${id}`,
         },
       ]
     : [];
@@ -46,7 +46,7 @@ export const rollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Gui
     return {
       todo: `Do not delete ${id}: the restore would probably fail. Fix the causes below first.`,
       facts: [],
-      requests: elsewhere,
+      requests: recoveryRegionRequests,
     };
   return {
     todo: `To roll back to ${backup} in ${region}, delete ${id} and start the restore again.`,
@@ -55,12 +55,12 @@ export const rollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Gui
       `Not checked: permissions, AWS capacity, and whether ElastiCache can load the backup.`,
       ...(cache.restore[region]?.warmUp ? ['Clients may connect before your warmUp function finishes.'] : []),
     ],
-    requests: elsewhere,
-    commands: stepsInPlace(report, localRequest),
+    requests: recoveryRegionRequests,
+    commands: listInPlaceRollbackSteps(report, localRequest),
   };
 };
 
-const stepsInPlace = (
+const listInPlaceRollbackSteps = (
   { region, replicationGroupId: id, kind, closedAt }: RestoreReport,
   request: Omit<PageRequest, 'why'>,
 ): readonly PageCommand[] => [
@@ -69,8 +69,8 @@ const stepsInPlace = (
     command: buildDeleteWithSnapshot({ region, id, kind }, new Date(closedAt)),
   },
   {
-    why: `2. Wait until it is gone. ${awaitDeletion({ region, id, kind }).how}`,
-    command: awaitDeletion({ region, id, kind }).command,
+    why: `2. Wait until it is gone. ${buildDeletionWaitStep({ region, id, kind }).how}`,
+    command: buildDeletionWaitStep({ region, id, kind }).command,
   },
   {
     why: '3. Restore the backup',

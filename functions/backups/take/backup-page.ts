@@ -3,10 +3,10 @@ import type { BackupReport, WrittenManifest } from '../../contract/backup-run.ts
 import { names } from '../../contract/names.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
-import { drainedQueueLines } from '../advice/messages.ts';
+import { formatDrainedQueueHints } from '../advice/messages.ts';
 
 /** The page for a failed or suspect backup. */
-export const backupPage = (report: BackupReport, execution: string, written?: WrittenManifest): Page => {
+export const buildBackupPage = (report: BackupReport, execution: string, writtenManifest?: WrittenManifest): Page => {
   const { cache, region, outcome, reason, backup } = report;
   const isSuspect = outcome === 'doubtful';
   return {
@@ -18,7 +18,7 @@ export const backupPage = (report: BackupReport, execution: string, written?: Wr
     about: ['Backups'],
     // A backup that fails on every scheduled run is a single problem.
     occasion: outcome,
-    ...(isSuspect && written?.isQuiet && { wakes: false }),
+    ...(isSuspect && writtenManifest?.isQuiet && { wakes: false }),
     clients: { state: isSuspect ? 'unchecked' : 'unaffected' },
     todo: isSuspect
       ? 'Check whether the cache has lost its data.'
@@ -30,7 +30,7 @@ export const backupPage = (report: BackupReport, execution: string, written?: Wr
           `${backup} is complete but suspect: ${reason}.`,
           'Until you accept the current contents of the cache, a restore will use an older backup. The backup-age alarm will fire when that backup is too old.',
           // A non-urgent suspect backup follows a key loss or a cutover, so a drained queue does not explain it.
-          ...(written?.isQuiet ? [] : drainedQueueLines(cache)),
+          ...(writtenManifest?.isQuiet ? [] : formatDrainedQueueHints(cache)),
           advice`To list the backups, run: ${gdfCommand('backups', cache)}`,
         ]
       : [reason, backup === undefined ? 'No backup was created. Earlier backups are kept.' : `${backup} is complete.`],

@@ -9,25 +9,28 @@ import { minuteMs } from '../../shared/time.ts';
 import {
   describeSuspectParameter,
   type EvaluatedParameter,
-  findMisleadingParameter,
+  findStaleParameter,
   findTrustedParameter,
 } from '../parameter/trust.ts';
 
 /** Selects the cluster to back up. Backups follow a cache's clients, or a Global Datastore's primary. */
 
 /**
- * An edited parameter neither stops backups of the active cluster nor starts backups of another one. `inDns` is the
+ * An edited parameter neither stops backups of the active cluster nor starts backups of another one. `dnsEpoch` is the
  * epoch stored next to the DNS record.
  */
 export const getClientsRegion = (
-  judged: readonly EvaluatedParameter[],
-  { home, inDns }: { readonly home: Region; readonly inDns?: Epoch | undefined },
+  evaluations: readonly EvaluatedParameter[],
+  { home, dnsEpoch }: { readonly home: Region; readonly dnsEpoch?: Epoch | undefined },
 ): Region => {
-  const [trusted, misleading] = [findTrustedParameter(judged)?.parameter, findMisleadingParameter(judged)];
-  if (inDns && (!trusted || compareEpochs(inDns, trusted.epoch) > 0)) return inDns.region;
-  if (!trusted && misleading)
+  const [trustedParameter, misleading] = [
+    findTrustedParameter(evaluations)?.parameter,
+    findStaleParameter(evaluations),
+  ];
+  if (dnsEpoch && (!trustedParameter || compareEpochs(dnsEpoch, trustedParameter.epoch) > 0)) return dnsEpoch.region;
+  if (!trustedParameter && misleading)
     throw new BackupFailed(`cannot determine where clients write: ${describeSuspectParameter(misleading)}`);
-  return trusted?.primaryRegion ?? home;
+  return trustedParameter?.primaryRegion ?? home;
 };
 
 interface Members {
@@ -43,11 +46,18 @@ interface Members {
  * Returns the Region that creates the backup: the primary Region if it is one of the cache's two Regions, and otherwise
  * the first of them that has a member and responds. Undefined if there is none.
  */
-export const chooseBackupRegion = ({ cache, datastore, primary, silent }: Members): Region | undefined => {
-  const eligible = [cache.home, ...Object.keys(cache.replicationGroups)].filter(
-    (each) => datastore.replicationGroups[each],
+export const chooseBackupRegion = ({
+  cache,
+  datastore,
+  primary,
+  silent: unresponsiveRegions,
+}: Members): Region | undefined => {
+  const eligibleRegions = [cache.home, ...Object.keys(cache.replicationGroups)].filter(
+    (region) => datastore.replicationGroups[region],
   );
-  return eligible.includes(primary) ? primary : eligible.find((each) => !silent.includes(each));
+  return eligibleRegions.includes(primary)
+    ? primary
+    : eligibleRegions.find((region) => !unresponsiveRegions.includes(region));
 };
 
 interface Member {
@@ -59,15 +69,15 @@ interface Member {
 }
 
 /** The primary Region writes a heartbeat at least once a minute. */
-const heartbeatWithinMs = 5 * minuteMs;
+const maxHeartbeatAgeMs = 5 * minuteMs;
 
 /**
  * Whether a member has current data. ElastiCache timestamps a backup with its start time, so a stale member's backup
  * would look fresh and replace better ones.
  */
-export const isCurrent = ({ role, isPublished, shards, now }: Member): boolean => {
+export const hasCurrentData = ({ role, isPublished, shards, now }: Member): boolean => {
   if (role !== 'SECONDARY') return isPublished;
   const hasRecentHeartbeat = ({ heartbeat }: ShardReading) =>
-    heartbeat && now.getTime() - heartbeat.writtenAt < heartbeatWithinMs;
+    heartbeat && now.getTime() - heartbeat.writtenAt < maxHeartbeatAgeMs;
   return shards.length > 0 && shards.every(hasRecentHeartbeat);
 };

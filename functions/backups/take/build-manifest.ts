@@ -3,8 +3,8 @@ import type { Backup } from '../../contract/backup-run.ts';
 import { BackupFailed } from '../../contract/errors.ts';
 import type { ClusterSettings, Manifest, Tags } from '../../contract/manifest.ts';
 import type { Region } from '../../contract/region.ts';
-import type { FoundBackup } from '../choose-backup.ts';
-import { findExportFlaw } from './exported-files.ts';
+import type { StoredBackup } from '../choose-backup.ts';
+import { validateExportFiles } from './exported-files.ts';
 
 interface ExportResult {
   readonly region: Region;
@@ -16,7 +16,7 @@ interface ExportResult {
   readonly group: ClusterView | undefined;
   /** Undefined if the tags could not be read. */
   readonly tags?: Tags | undefined;
-  readonly earlier?: readonly FoundBackup[];
+  readonly earlier?: readonly StoredBackup[];
 }
 
 /**
@@ -25,20 +25,20 @@ interface ExportResult {
  */
 export const buildManifest = (
   { cache, name, openedAt }: Backup,
-  exported: ExportResult,
+  exportResult: ExportResult,
 ): { readonly manifest: Manifest; readonly takenAt: string } => {
-  const { region, source, snapshot, bucket, files, group } = exported;
+  const { region, source, snapshot, bucket, files, group } = exportResult;
   // More files may have arrived since `ExportSnapshot` checked them.
-  const flaw = snapshot.hidesShards && findExportFlaw(files);
-  if (flaw) throw new BackupFailed(`ElastiCache exported ${name} ${flaw}`);
-  const parts: SnapshotView['shards'] = snapshot.hidesShards ? files.map(() => ({})) : snapshot.shards;
+  const exportError = snapshot.hasHiddenShards && validateExportFiles(files);
+  if (exportError) throw new BackupFailed(`ElastiCache exported ${name} ${exportError}`);
+  const parts: SnapshotView['shards'] = snapshot.hasHiddenShards ? files.map(() => ({})) : snapshot.shards;
   const shards = parts.map(({ slots }, shard) => {
     const { [shard]: file } = files;
     if (!file) throw new BackupFailed(`file ${shard + 1} of ${name} is not in ${bucket}`);
     return { key: file.key, bytes: file.bytes, etag: file.etag, ...(slots !== undefined && { slots }) };
   });
   // Use the earliest time across all shards, because later writes may be missing from one of them.
-  const [dataFrom = openedAt, ...later] = snapshot.shards.flatMap((shard) => shard.dataFrom ?? []).sort();
+  const [dataFrom = openedAt, ...laterTimes] = snapshot.shards.flatMap((shard) => shard.dataFrom ?? []).sort();
   const { contents, cluster, port, replicas } = source;
   const { engine, engineVersion, nodeType, storedBytes } = snapshot;
   const manifest: Manifest = {
@@ -56,10 +56,10 @@ export const buildManifest = (
     replicas,
     shards,
     ...contents,
-    settings: { ...group?.settings, ...snapshot.settings, ...getInheritedSettings(exported) },
+    settings: { ...group?.settings, ...snapshot.settings, ...getInheritedSettings(exportResult) },
     ...(group?.replicas?.some((node) => node === snapshot.node) && { fromReplica: true }),
   };
-  return { manifest, takenAt: later.at(-1) ?? dataFrom };
+  return { manifest, takenAt: laterTimes.at(-1) ?? dataFrom };
 };
 
 /**
@@ -67,19 +67,19 @@ export const buildManifest = (
  * last known tags are used. The same applies to the usage limits, which cap the bill. Tags that begin with `aws:`, such
  * as CloudFormation's, are dropped because they cannot be set.
  */
-const getInheritedSettings = ({ region, tags: read, group, earlier = [] }: ExportResult): ClusterSettings => {
-  const before = earlier.toSorted((a, b) => b.at - a.at).flatMap(({ manifest }) => manifest ?? []);
-  const tags = read
-    ? Object.fromEntries(Object.entries(read).filter(([key]) => !/^aws:/i.test(key)))
-    : before.map(({ settings }) => settings?.tags).find((known) => known !== undefined);
-  const { region: origin, settings: last = {} } = before[0] ?? {};
-  const logsElsewhere = origin === region ? last.logsElsewhere : last.logs;
+const getInheritedSettings = ({ region, tags: currentTags, group, earlier = [] }: ExportResult): ClusterSettings => {
+  const previousManifests = earlier.toSorted((a, b) => b.at - a.at).flatMap(({ manifest }) => manifest ?? []);
+  const tags = currentTags
+    ? Object.fromEntries(Object.entries(currentTags).filter(([key]) => !/^aws:/i.test(key)))
+    : previousManifests.map(({ settings }) => settings?.tags).find((previousTags) => previousTags !== undefined);
+  const { region: origin, settings: lastSettings = {} } = previousManifests[0] ?? {};
+  const logsElsewhere = origin === region ? lastSettings.logsElsewhere : lastSettings.logs;
   return {
     ...(tags ? { tags } : { areTagsUnknown: true }),
     ...(logsElsewhere && { logsElsewhere }),
-    ...(!group && last.limits && { limits: last.limits }),
+    ...(!group && lastSettings.limits && { limits: lastSettings.limits }),
   };
 };
 
 /** Returns the manifest of a backup that an operator has accepted. */
-export const asAccepted = ({ doubt: _, ...manifest }: Manifest): Manifest => ({ ...manifest, accepted: true });
+export const markAccepted = ({ doubt: _, ...manifest }: Manifest): Manifest => ({ ...manifest, accepted: true });

@@ -2,7 +2,7 @@ import type { ObjectView, SnapshotView } from '../../backup-ports.ts';
 import type { Progress } from '../../contract/backup-run.ts';
 import { BackupFailed } from '../../contract/errors.ts';
 import { minuteMs } from '../../shared/time.ts';
-import { listBackupFiles, manifestKey } from '../catalog.ts';
+import { getManifestKey, listBackupFiles } from '../catalog.ts';
 
 interface Export {
   readonly backup: string;
@@ -26,26 +26,26 @@ export const evaluateExport = ({ backup, bucket, snapshot, listed, now }: Export
   if (snapshot.status.endsWith('failed')) throw new BackupFailed(`the snapshot ${backup} is ${snapshot.status}`);
   // A snapshot cannot be deleted while ElastiCache is exporting it.
   const isIdle = snapshot.status === 'available';
-  if (!snapshot.hidesShards) {
-    const wanted = snapshot.shards.length;
-    const detail = `${files.length} of ${wanted} files are in ${bucket}`;
-    return { isOver: isIdle && files.length === wanted, isDue: isIdle && files.length === 0, detail };
+  if (!snapshot.hasHiddenShards) {
+    const expectedFiles = snapshot.shards.length;
+    const detail = `${files.length} of ${expectedFiles} files are in ${bucket}`;
+    return { isOver: isIdle && files.length === expectedFiles, isDue: isIdle && files.length === 0, detail };
   }
-  const written = listed.filter(({ key }) => key !== manifestKey(backup));
+  const exportedFiles = listed.filter(({ key }) => key !== getManifestKey(backup));
   const detail = `${bucket} has ${files.length} of its files, and the snapshot is ${snapshot.status}`;
-  if (!isIdle || written.length === 0) return { isOver: false, isDue: isIdle, detail };
-  const quietMs = now.getTime() - Math.max(...written.map(({ writtenAt }) => Date.parse(writtenAt)));
-  const flaw = findExportFlaw(files);
-  if (flaw === undefined || quietMs < stuckAfterMs)
-    return { isOver: flaw === undefined && quietMs >= settledAfterMs, isDue: false, detail };
-  const keys = written.slice(0, 5).map(({ key }) => key);
+  if (!isIdle || exportedFiles.length === 0) return { isOver: false, isDue: isIdle, detail };
+  const idleMs = now.getTime() - Math.max(...exportedFiles.map(({ writtenAt }) => Date.parse(writtenAt)));
+  const exportError = validateExportFiles(files);
+  if (exportError === undefined || idleMs < stuckAfterMs)
+    return { isOver: exportError === undefined && idleMs >= settledAfterMs, isDue: false, detail };
+  const keys = exportedFiles.slice(0, 5).map(({ key }) => key);
   throw new BackupFailed(
-    `ElastiCache exported ${backup} ${flaw}: ${bucket} has ${keys.join(', ')}${written.length > keys.length ? ', …' : ''}. These files are kept. Please report their names to this project`,
+    `ElastiCache exported ${backup} ${exportError}: ${bucket} has ${keys.join(', ')}${exportedFiles.length > keys.length ? ', …' : ''}. These files are kept. Please report their names to this project`,
   );
 };
 
 /** ElastiCache numbers the files in an export. It is not known whether the numbering starts at 0 or 1. */
-export const findExportFlaw = (files: readonly ObjectView[]): string | undefined => {
+export const validateExportFiles = (files: readonly ObjectView[]): string | undefined => {
   if (files.length === 0) return 'without any .rdb file';
   const numbers = files.flatMap(({ key }) => /-(\d{4})\.rdb$/.exec(key)?.[1] ?? []).map(Number);
   return Math.max(...numbers) > files.length ? 'with a gap in its file numbering' : undefined;

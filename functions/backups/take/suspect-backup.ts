@@ -1,14 +1,14 @@
 import { type Cluster, getSpareId, type WithClusters } from '../../contract/backup-clusters.ts';
 import type { Backup, WrittenManifest } from '../../contract/backup-run.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
-import type { Loss } from '../../contract/lineage.ts';
+import type { KeyLoss } from '../../contract/lineage.ts';
 import type { Manifest } from '../../contract/manifest.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import { formatDateTime } from '../../shared/time.ts';
-import { getPublishedCluster } from '../../state/named-cluster.ts';
-import { checkKeyCountDrop, checkSizeDrop, type FoundBackup, findLatestGoodBackup } from '../choose-backup.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
+import { checkKeyCountDrop, checkSizeDrop, findLatestGoodBackup, type StoredBackup } from '../choose-backup.ts';
 import { getSiblingCluster, isSameCluster } from '../clusters.ts';
-import { mayHaveExpired, ownKeysPerShard } from '../contents.ts';
+import { internalKeysPerShard, mayHaveExpired } from '../contents.ts';
 
 /**
  * Decides whether a new backup is suspect. The purpose is to protect the last good backup, so the first backup is never
@@ -21,41 +21,56 @@ type Cache = Pick<BackedUpCache, 'flushedOnPurpose'>;
  * Returns the first key loss that still needs a decision. The latest good backup resolves any loss that happened before
  * it.
  */
-export const openLoss = (
-  losses: readonly Loss[],
-  { cache, good }: { readonly cache: Cache; readonly good: Manifest | undefined },
-): Loss | undefined =>
+export const findUnresolvedLoss = (
+  losses: readonly KeyLoss[],
+  { cache, good: lastGoodBackup }: { readonly cache: Cache; readonly good: Manifest | undefined },
+): KeyLoss | undefined =>
   losses
     .filter(({ isFlush }) => !(isFlush && cache.flushedOnPurpose))
     // An operator may accept a loss before a check has detected it.
-    .find(({ since, at }) => !good || Date.parse(good.dataFrom) < Date.parse(good.accepted ? since : at));
+    .find(
+      ({ since, at }) =>
+        !lastGoodBackup || Date.parse(lastGoodBackup.dataFrom) < Date.parse(lastGoodBackup.accepted ? since : at),
+    );
 
-export interface History extends Pick<Backup, 'afterMove'> {
+export interface BackupHistory extends Pick<Backup, 'afterMove'> {
   readonly cache: Cache;
-  readonly found: readonly FoundBackup[];
+  readonly found: readonly StoredBackup[];
   /** Undefined if the journal cannot be read. */
-  readonly losses: readonly Loss[] | undefined;
+  readonly losses: readonly KeyLoss[] | undefined;
   /** When the last shard's snapshot was taken. */
   readonly takenAt: string;
 }
 
 /** Returns the reason (`doubt`) that an unaccepted backup is suspect, or an empty object if it is good. */
-export const evaluateBackup = (created: Manifest, history: History): Pick<WrittenManifest, 'doubt' | 'isQuiet'> => {
+export const evaluateBackup = (
+  newManifest: Manifest,
+  history: BackupHistory,
+): Pick<WrittenManifest, 'doubt' | 'isQuiet'> => {
   const { cache, losses, takenAt, afterMove = false } = history;
-  const older = history.found.filter(({ at }) => at < Date.parse(created.dataFrom));
-  const good = findLatestGoodBackup(older);
-  if (!good) return {};
-  const counted = findLatestGoodBackup(older.filter(({ manifest }) => manifest?.keys !== undefined))?.manifest;
-  const shrunk = describeShrinkage(created, { ...history, good: good.manifest, counted });
-  const loss = openLoss(losses ?? [], { cache, good: good.manifest });
+  const olderBackups = history.found.filter(({ at }) => at < Date.parse(newManifest.dataFrom));
+  const lastGoodBackup = findLatestGoodBackup(olderBackups);
+  if (!lastGoodBackup) return {};
+  const lastCountedBackup = findLatestGoodBackup(
+    olderBackups.filter(({ manifest }) => manifest?.keys !== undefined),
+  )?.manifest;
+  const shrinkage = describeShrinkage(newManifest, {
+    ...history,
+    good: lastGoodBackup.manifest,
+    counted: lastCountedBackup,
+  });
+  const loss = findUnresolvedLoss(losses ?? [], { cache, good: lastGoodBackup.manifest });
   if (loss && Date.parse(takenAt) > Date.parse(loss.since)) {
-    const lost = `the check on ${formatDateTime(loss.at)} found that the cache had lost keys`;
+    const lossDescription = `the check on ${formatDateTime(loss.at)} found that the cache had lost keys`;
     // The page about the flush did not open an incident. That is acceptable only if the cache has filled up again.
-    return shrunk ? { doubt: `${shrunk}: ${lost}`, isQuiet: !loss.isFlush } : { doubt: lost, isQuiet: true };
+    return shrinkage
+      ? { doubt: `${shrinkage}: ${lossDescription}`, isQuiet: !loss.isFlush }
+      : { doubt: lossDescription, isQuiet: true };
   }
-  if (shrunk) return { doubt: shrunk, isQuiet: afterMove };
+  if (shrinkage) return { doubt: shrinkage, isQuiet: afterMove };
   // A good backup would permanently mark the loss as resolved.
-  const mayHideLoss = !losses && !afterMove && older.some(({ at, manifest }) => at > good.at && manifest?.doubt);
+  const mayHideLoss =
+    !losses && !afterMove && olderBackups.some(({ at, manifest }) => at > lastGoodBackup.at && manifest?.doubt);
   return mayHideLoss ? { doubt: 'it follows a suspect backup, and the journal could not be read', isQuiet: true } : {};
 };
 
@@ -84,23 +99,34 @@ export const checkAbandonedSource = (
 };
 
 const describeShrinkage = (
-  created: Manifest,
-  { good, counted, cache, afterMove }: History & { readonly good: Manifest; readonly counted: Manifest | undefined },
+  newManifest: Manifest,
+  {
+    good: lastGoodBackup,
+    counted: lastCountedBackup,
+    cache,
+    afterMove,
+  }: BackupHistory & { readonly good: Manifest; readonly counted: Manifest | undefined },
 ): string | undefined => {
-  if (created.keys === undefined) return checkSizeDrop(created, good);
+  if (newManifest.keys === undefined) return checkSizeDrop(newManifest, lastGoodBackup);
   // If it is unknown which keys have a TTL, half of them may simply have expired.
-  const isComparable = created.expiring !== undefined && counted?.expiring !== undefined;
-  const fewer = isComparable && !isExpiry(counted, created) ? checkKeyCountDrop(created.keys, counted) : undefined;
-  const why = fewer ?? (isExpiry(good, created) ? undefined : checkSizeDrop(created, good));
-  if (!afterMove) return cache.flushedOnPurpose ? undefined : why;
+  const isComparable = newManifest.expiring !== undefined && lastCountedBackup?.expiring !== undefined;
+  const keyCountDrop =
+    isComparable && !isExplainedByExpiry(lastCountedBackup, newManifest)
+      ? checkKeyCountDrop(newManifest.keys, lastCountedBackup)
+      : undefined;
+  const shrinkReason =
+    keyCountDrop ??
+    (isExplainedByExpiry(lastGoodBackup, newManifest) ? undefined : checkSizeDrop(newManifest, lastGoodBackup));
+  if (!afterMove) return cache.flushedOnPurpose ? undefined : shrinkReason;
   // Clients have had a few seconds to write to a cluster that was empty.
-  const isEmpty = (created.keys - ownKeysPerShard * created.shards.length) * 100 <= (counted?.keys ?? 0);
-  return why && isEmpty ? `clients were moved to an almost empty cluster: ${why}` : undefined;
+  const isEmpty =
+    (newManifest.keys - internalKeysPerShard * newManifest.shards.length) * 100 <= (lastCountedBackup?.keys ?? 0);
+  return shrinkReason && isEmpty ? `clients were moved to an almost empty cluster: ${shrinkReason}` : undefined;
 };
 
 /**
  * If there are as many expiring keys as before, the files are small for another reason, such as a loss after the count.
  */
-const isExpiry = (before: Manifest, created: Manifest): boolean =>
-  Number(created.expiring) < Number(before.expiring) &&
-  mayHaveExpired(before, created, Date.parse(created.dataFrom) - Date.parse(before.dataFrom));
+const isExplainedByExpiry = (previous: Manifest, newManifest: Manifest): boolean =>
+  Number(newManifest.expiring) < Number(previous.expiring) &&
+  mayHaveExpired(previous, newManifest, Date.parse(newManifest.dataFrom) - Date.parse(previous.dataFrom));

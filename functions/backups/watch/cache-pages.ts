@@ -6,19 +6,19 @@ import type { PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Availability } from '../../health/availability.ts';
 import type { AlertKey } from '../../paging/incidents.ts';
-import { declaresPath } from '../../paging/lead/reach.ts';
+import { hasDeclaredPath } from '../../paging/lead/reachability.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { withFullStop } from '../../shared/sentence.ts';
-import { existingRequest, mayStopCaveat } from '../advice/requests.ts';
+import { buildCutoverRequest, cutoverRiskCaveat } from '../advice/requests.ts';
 import { getConfiguredClusterId, type LocalCache } from '../catalog.ts';
-import { getRecoveryRegion, settingsToAdd } from '../checks/recovery-region.ts';
+import { describeSettingsToAdd, getRecoveryRegion } from '../checks/recovery-region.ts';
 import type { SuspectParameter } from '../parameter/trust.ts';
 import { describeSuspectParameter } from '../parameter/trust.ts';
-import { type CountedCluster, holdsFarLess, keysLine } from '../restore/compare-clusters.ts';
-import type { RecalledParameters } from './observation.ts';
+import { type CountedCluster, formatKeyCount, hasFarFewerKeys } from '../restore/compare-clusters.ts';
+import type { CachedParameters } from './observation.ts';
 
-export interface ClientDeparture extends LocalCache {
+export interface CompletedCacheMove extends LocalCache {
   /** This Region's cluster, and the one that clients use now. */
   readonly left: CountedCluster;
   readonly used: CountedCluster;
@@ -34,7 +34,7 @@ export interface ClientDeparture extends LocalCache {
 }
 
 /** The page for clients that have moved from this Region's cluster to another Region's. */
-export const cacheMovedPage = ({
+export const buildCacheMovedPage = ({
   name,
   cache,
   here,
@@ -44,7 +44,7 @@ export const cacheMovedPage = ({
   isEmptied,
   missedAt,
   open,
-}: ClientDeparture): Page => ({
+}: CompletedCacheMove): Page => ({
   kind: 'over',
   datastore: name,
   region: here,
@@ -53,26 +53,26 @@ export const cacheMovedPage = ({
   clients: { state: 'unchecked' },
   summary: `The parameter in ${here} now also points to ${published}. Existing connections still go to ${here}.`,
   move: { stage: 'done', from: here, to: published },
-  todo: holdsFarLess(used, left)
+  todo: hasFarFewerKeys(used, left)
     ? `${isEmptied ? `Delete ${left.id} only if its keys are no longer needed` : `Do not delete ${left.id} yet`}: it holds far more keys than the cluster that clients use.`
     : `Decide what to do with ${left.id} in ${here}.`,
   facts: [
-    keysLine(left),
-    keysLine(used),
+    formatKeyCount(left),
+    formatKeyCount(used),
     ...(isEmptied ? [`${used.id} was created without data.`] : []),
     `Keys are not copied from ${left.id} to ${used.id}. Before you delete ${left.id}, check that the SetTypeCmds metric is zero on each of its primary nodes.`,
-    ...nextRestoreLines({ name, cache, here, left, used }),
+    ...listNextRestoreWarnings({ name, cache, here, left, used }),
   ],
   // Do not suggest a cutover that a run would block.
   requests:
-    isEmptied || left.count.outcome !== 'answered' || holdsFarLess(left, used)
+    isEmptied || left.count.outcome !== 'answered' || hasFarFewerKeys(left, used)
       ? []
       : [
           {
-            ...existingRequest(
+            ...buildCutoverRequest(
               { name, cache },
               left,
-              `To move clients back to ${left.id} and lose their writes since the cutover, if its data is intact ${mayStopCaveat}`,
+              `To move clients back to ${left.id} and lose their writes since the cutover, if its data is intact ${cutoverRiskCaveat}`,
             ),
             condition: 'if',
           },
@@ -83,21 +83,27 @@ export const cacheMovedPage = ({
       ]
     : [],
   // Applications in this Region may now be unable to write, and no check would detect that.
-  ...(missedAt && !declaresPath(cache, { from: here, to: published }) && { wakes: true, occasion: missedAt }),
+  ...(missedAt && !hasDeclaredPath(cache, { from: here, to: published }) && { wakes: true, occasion: missedAt }),
   ends: [...new Set<AlertKey>(['ALARM', ...open])],
 });
 
-const nextRestoreLines = ({ name, cache, here, left, used }: Omit<ClientDeparture, 'open'>): readonly string[] => {
+const listNextRestoreWarnings = ({
+  name,
+  cache,
+  here,
+  left,
+  used,
+}: Omit<CompletedCacheMove, 'open'>): readonly string[] => {
   if (getSpareId(cache, here) !== undefined) return [];
   return cache.restore[here]
     ? [`If ${used.region} is lost, no backup can be restored in this Region while ${left.id} exists.`]
     : [
-        `If ${used.region} is lost, no Region can restore the cache. To fix this, ${settingsToAdd(name, cache)}. Then delete ${left.id}.`,
+        `If ${used.region} is lost, no Region can restore the cache. To fix this, ${describeSettingsToAdd(name, cache)}. Then delete ${left.id}.`,
       ];
 };
 
 /** The page for a parameter that points to a different cluster in this Region, although no run has reported it. */
-export const unreportedMovePage = (
+export const buildUnreportedCutoverPage = (
   { name, here }: LocalCache,
   { left, used, endpoint }: { readonly left: Cluster; readonly used: Cluster; readonly endpoint: string },
 ): Page => ({
@@ -134,7 +140,7 @@ interface DnsUpdate extends LocalCache {
  * The page for a DNS record that `WatchCaches` has corrected for a cache that accepts writes. Either a restore could
  * not update it, or it was edited.
  */
-export const dnsRecordUpdatedPage = ({ name, here, record, from, endpoint }: DnsUpdate): Page => ({
+export const buildDnsRecordUpdatedPage = ({ name, here, record, from, endpoint }: DnsUpdate): Page => ({
   kind: 'over',
   datastore: name,
   region: here,
@@ -167,18 +173,18 @@ export const dnsRecordUpdatedPage = ({ name, here, record, from, endpoint }: Dns
 });
 
 /** `published` shows which Regions are not responding. */
-type ObservedCache = LocalCache & { readonly published?: RecalledParameters['published'] | undefined };
+type ObservedCache = LocalCache & { readonly published?: CachedParameters['published'] | undefined };
 
 /** A parameter that `WatchCaches` can neither confirm nor repair. */
 export interface UnconfirmedParameter extends ObservedCache {
-  readonly doubted: SuspectParameter;
+  readonly suspectParameter: SuspectParameter;
   /** The cluster that clients should use, according to the trusted parameters. */
   readonly believed: Cluster | undefined;
   /** The result of a write through this Region's parameter, if it has one. */
   readonly availability: Pick<Availability, 'state'> | undefined;
 }
 
-const unconfirmedPageFields = (datastore: string, region: string): Omit<Page, 'clients' | 'todo' | 'facts'> => ({
+const getUnconfirmedPageFields = (datastore: string, region: string): Omit<Page, 'clients' | 'todo' | 'facts'> => ({
   kind: 'difference',
   datastore,
   region,
@@ -188,89 +194,91 @@ const unconfirmedPageFields = (datastore: string, region: string): Omit<Page, 'c
   opens: 'DIFFERENCE',
 });
 
-export const cacheUnconfirmedPage = ({
+export const buildCacheUnconfirmedPage = ({
   name,
   cache,
   here,
   published,
-  doubted,
+  suspectParameter,
   believed,
   availability,
 }: UnconfirmedParameter): Page => {
-  const isWrong = doubted.verdict === 'refuted';
-  const needsOperator = doubted.verdict !== 'unknown';
-  const clusters = isWrong && believed !== undefined ? [believed] : listCacheClusters(cache);
+  const isRefuted = suspectParameter.verdict === 'refuted';
+  const needsOperator = suspectParameter.verdict !== 'unknown';
+  const clusters = isRefuted && believed !== undefined ? [believed] : listCacheClusters(cache);
   const group: ClientGroup = {
     kind: 'parameter',
-    name: doubted.region,
+    name: suspectParameter.region,
     mayBeHighest: true,
-    state: isWrong ? 'unserved' : 'unknown',
-    why: `the parameter is ${isWrong ? 'wrong' : 'not confirmed'}`,
+    state: isRefuted ? 'unserved' : 'unknown',
+    why: `the parameter is ${isRefuted ? 'wrong' : 'not confirmed'}`,
   };
-  const isServedHere = availability?.state === 'served' && doubted.region !== here;
+  const isLocalWriteSuccessful = availability?.state === 'served' && suspectParameter.region !== here;
   return {
-    ...unconfirmedPageFields(name, here),
+    ...getUnconfirmedPageFields(name, here),
     clients: { state: 'unchecked', groups: [group] },
     move:
-      needsOperator && clusters.some(({ region }) => region !== cache.home) ? moveToRecoveryRegion(cache) : undefined,
+      needsOperator && clusters.some(({ region }) => region !== cache.home)
+        ? buildRecoveryRegionMove(cache)
+        : undefined,
     todo: needsOperator
       ? 'Move all clients to the cluster that has the current data.'
-      : `Find out why ${doubted.parameter.primaryRegion} does not confirm the parameter.`,
+      : `Find out why ${suspectParameter.parameter.primaryRegion} does not confirm the parameter.`,
     facts: [
-      `Not confirmed: ${describeSuspectParameter(doubted)}.`,
-      ...(isServedHere ? [`A test write through the parameter in ${here} succeeded.`] : []),
+      `Not confirmed: ${describeSuspectParameter(suspectParameter)}.`,
+      ...(isLocalWriteSuccessful ? [`A test write through the parameter in ${here} succeeded.`] : []),
       needsOperator
-        ? `Check CloudTrail (PutParameter) to see who wrote ${names.endpointParameter(name)} in ${doubted.region}. Alternatively, the Regions may have different configurations.`
+        ? `Check CloudTrail (PutParameter) to see who wrote ${names.endpointParameter(name)} in ${suspectParameter.region}. Alternatively, the Regions may have different configurations.`
         : `${here} will copy the parameter once it is confirmed.`,
       `Until then, ${here} will not change its parameter or the DNS record. This page repeats hourly.`,
     ],
     requests: (needsOperator ? clusters : []).map((cluster) =>
-      moveAllClientsRequest({ name, cache, published }, cluster),
+      buildMoveAllClientsRequest({ name, cache, published }, cluster),
     ),
   };
 };
 
-const moveToRecoveryRegion = (cache: BackedUpCache): Page['move'] => ({
+const buildRecoveryRegionMove = (cache: BackedUpCache): Page['move'] => ({
   stage: 'offered',
   to: getRecoveryRegion(cache),
 });
 
-const moveAllClientsRequest = (
-  { published, ...subject }: Omit<ObservedCache, 'here'>,
+const buildMoveAllClientsRequest = (
+  { published, ...cacheEntry }: Omit<ObservedCache, 'here'>,
   cluster: Cluster,
 ): PageRequest => {
   const isUnreachable = published?.get(cluster.region)?.outcome === 'dark';
-  const why = `To move all clients to ${cluster.id}, if it has the current data${isUnreachable ? ', once its Region responds' : ''} ${mayStopCaveat}`;
+  const reason = `To move all clients to ${cluster.id}, if it has the current data${isUnreachable ? ', once its Region responds' : ''} ${cutoverRiskCaveat}`;
   return {
-    ...existingRequest(subject, cluster, why),
+    ...buildCutoverRequest(cacheEntry, cluster, reason),
     purpose: 'PointClients',
     condition: isUnreachable ? 'once' : 'if',
   };
 };
 
 /** The page for a Region that has lost its parameter and cannot determine which cluster clients use. */
-export const cacheUnpublishedPage = ({ name, cache, here, published }: ObservedCache, why: string): Page => ({
-  ...unconfirmedPageFields(name, here),
+export const buildCacheUnpublishedPage = ({ name, cache, here, published }: ObservedCache, reason: string): Page => ({
+  ...getUnconfirmedPageFields(name, here),
   clients: {
     state: 'unchecked',
     groups: [{ kind: 'parameter', name: here, state: 'unserved', why: 'it does not contain an endpoint' }],
   },
-  move: moveToRecoveryRegion(cache),
+  move: buildRecoveryRegionMove(cache),
   todo: 'Move all clients to the cluster that has the current data.',
   facts: [
     `${names.endpointParameter(name)} is missing or invalid in ${here}, and cannot be read in ${getRecoveryRegion(cache, here)}.`,
-    `${here} will not publish ${getConfiguredClusterId(cache, here)}, because clients may have left it: ${why}.`,
+    `${here} will not publish ${getConfiguredClusterId(cache, here)}, because clients may have left it: ${reason}.`,
     'This page repeats hourly.',
   ],
-  requests: listCacheClusters(cache).map((cluster) => moveAllClientsRequest({ name, cache, published }, cluster)),
+  requests: listCacheClusters(cache).map((cluster) => buildMoveAllClientsRequest({ name, cache, published }, cluster)),
 });
 
 /**
  * The page for a deployment that removed the spare that clients use. Publishing the first cluster would send them back
  * to stale data.
  */
-export const spareRemovedPage = ({ name, here }: LocalCache, spare: string): Page => ({
-  ...unconfirmedPageFields(name, here),
+export const buildSpareRemovedPage = ({ name, here }: LocalCache, spare: string): Page => ({
+  ...getUnconfirmedPageFields(name, here),
   clients: { state: 'unchecked' },
   summary: `The parameter points to ${spare}, which is no longer in the configuration.`,
   todo: `Set backups.${name}.restore.${here}.spare back to '${spare}' and deploy to both Regions.`,
@@ -284,13 +292,13 @@ export const spareRemovedPage = ({ name, here }: LocalCache, spare: string): Pag
  * The page that is sent when the DNS record shows that the other Region has taken over the clients, but its parameter
  * cannot be read.
  */
-export const cacheReplacedPage = (
+export const buildCacheReplacedPage = (
   { name, cache, here, own }: LocalCache & { readonly own: Cluster },
-  why: string,
+  reason: string,
 ): Page => {
   const otherRegion = getRecoveryRegion(cache, here);
   return {
-    ...unconfirmedPageFields(name, here),
+    ...getUnconfirmedPageFields(name, here),
     clients: {
       state: 'unchecked',
       groups: [
@@ -305,7 +313,7 @@ export const cacheReplacedPage = (
     },
     todo: withStatement('StrayWrites', `Keep writers away from ${own.id}. Its keys are not copied to ${otherRegion}.`),
     facts: [
-      `The DNS record was left unchanged: ${withFullStop(why)}`,
+      `The DNS record was left unchanged: ${withFullStop(reason)}`,
       `${here} will copy the parameter from ${otherRegion} once it can read it. This page repeats hourly.`,
       advice`To see both Regions, run: ${gdfCommand('status', name)}`,
     ],

@@ -8,24 +8,24 @@ import {
   type ShardContents,
   withLoss,
 } from '../../contract/lineage.ts';
-import type { OpenedRestore, RestoreState } from '../../contract/restore.ts';
+import type { RestoreState, StartedRestore } from '../../contract/restore.ts';
 import type { ShardReading } from '../../contract/touch.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { mayHaveExpired, sumShardContents } from '../contents.ts';
-import { emptiedShards, wasFlushed } from './emptied.ts';
+import { findEmptiedShards, wasFlushed } from './key-loss.ts';
 
 /** Updates a Region's journal record for one of its clusters after each check and each restore. */
 
-const checkEveryMs = minuteMs;
+const checkIntervalMs = minuteMs;
 
 /** The moment when clients are first observed using a cluster. */
-export interface Arrival {
+export interface ObservedCutover {
   readonly now: Date;
   /** When the parameter started pointing to the cluster. Set only in a Region with a spare. */
   readonly movedAt?: string | undefined;
 }
 
-interface Check extends Arrival {
+interface ContentsCheck extends ObservedCutover {
   readonly read: readonly ShardReading[];
   readonly createdAt?: string | undefined;
   readonly cache: Pick<BackedUpCache, 'flushedOnPurpose' | 'kind'>;
@@ -36,7 +36,7 @@ interface DetectedLoss {
   /** No node restart was detected. */
   readonly isFlush: boolean;
   /** The cause is unknown, because the cache forbids INFO or does not report which keys expire. */
-  readonly isCauseOpen?: true;
+  readonly isCauseUnknown?: true;
 }
 
 /**
@@ -44,11 +44,11 @@ interface DetectedLoss {
  * loss.
  */
 export const applyContentsCheck = (
-  recorded: ClusterRecord,
-  check: Check,
+  storedRecord: ClusterRecord,
+  check: ContentsCheck,
 ): { readonly held: ClusterRecord; readonly lost?: DetectedLoss } => {
   const { read, now } = check;
-  const before = isUnused(recorded) ? withClients(recorded.restored, check) : recorded;
+  const before = isUnused(storedRecord) ? markInUse(storedRecord.restored, check) : storedRecord;
   // A serverless cache does not report a replication ID. Its data is reset only when it is recreated.
   const { hasNodes } = getKindTraits(check.cache);
   const shards = read.flatMap(({ shard, offset, keys, expiring, averageTtlMs }) =>
@@ -58,29 +58,33 @@ export const applyContentsCheck = (
   );
   if (shards.length === 0 || shards.length < read.length) return { held: before };
   const at = now.toISOString();
-  const held = { ...before, shards, at: shards.some(({ expiring }) => expiring) ? at : undefined };
-  const lost = detectLoss(before, { ...check, shards });
-  const since = new Date(now.getTime() - checkEveryMs).toISOString();
-  return lost ? { held: withLoss(held, { since, at, isFlush: lost.isFlush }), lost } : { held };
+  const record = { ...before, shards, at: shards.some(({ expiring }) => expiring) ? at : undefined };
+  const keyLoss = detectLoss(before, { ...check, shards });
+  const since = new Date(now.getTime() - checkIntervalMs).toISOString();
+  return keyLoss
+    ? { held: withLoss(record, { since, at, isFlush: keyLoss.isFlush }), lost: keyLoss }
+    : { held: record };
 };
 
 const detectLoss = (
   before: ClusterRecord,
-  { read, shards, cache, now }: Check & { readonly shards: readonly ShardContents[] },
+  { read, shards, cache, now }: ContentsCheck & { readonly shards: readonly ShardContents[] },
 ): DetectedLoss | undefined => {
   const hasShrunk = wasFlushed(before.shards, shards);
-  const emptied = hasShrunk ? shards.map(({ shard }) => shard) : emptiedShards(before.shards, shards);
+  const emptiedShardIds = hasShrunk ? shards.map(({ shard }) => shard) : findEmptiedShards(before.shards, shards);
   // If INFO is forbidden, a flush cannot be distinguished from a node restart.
   const isFlush = hasShrunk && (!getKindTraits(cache).hasNodes || read.every(({ offset }) => offset));
-  if (emptied.length === 0 || (isFlush && cache.flushedOnPurpose)) return undefined;
-  const sumEmptied = (all: readonly ShardContents[]) =>
-    sumShardContents(all.filter(({ shard }) => emptied.includes(shard)));
-  const isExpiry =
+  if (emptiedShardIds.length === 0 || (isFlush && cache.flushedOnPurpose)) return undefined;
+  const sumEmptiedShards = (shardContents: readonly ShardContents[]) =>
+    sumShardContents(shardContents.filter(({ shard }) => emptiedShardIds.includes(shard)));
+  const isExplainedByExpiry =
     before.at !== undefined &&
-    mayHaveExpired(sumEmptied(before.shards), sumEmptied(shards), now.getTime() - Date.parse(before.at));
-  const showsCause = isFlush && sumEmptied(before.shards).expiring !== undefined;
-  const isCauseOpen = hasShrunk && !showsCause;
-  return isExpiry ? undefined : { shards: emptied, isFlush, ...(isCauseOpen && { isCauseOpen }) };
+    mayHaveExpired(sumEmptiedShards(before.shards), sumEmptiedShards(shards), now.getTime() - Date.parse(before.at));
+  const isCauseKnown = isFlush && sumEmptiedShards(before.shards).expiring !== undefined;
+  const isCauseUnknown = hasShrunk && !isCauseKnown;
+  return isExplainedByExpiry
+    ? undefined
+    : { shards: emptiedShardIds, isFlush, ...(isCauseUnknown && { isCauseUnknown }) };
 };
 
 /**
@@ -89,27 +93,27 @@ const detectLoss = (
  * keys.
  */
 export const applyReplacement = (
-  held: ClusterRecord,
+  record: ClusterRecord,
   { isInUse, isDeleting }: { readonly isInUse: boolean; readonly isDeleting: boolean },
 ): ClusterRecord => ({
-  ...(isInUse ? held : { shards: [] }),
-  restored: isDeleting && isUnused(held) ? undefined : held.restored,
+  ...(isInUse ? record : { shards: [] }),
+  restored: isDeleting && isUnused(record) ? undefined : record.restored,
 });
 
 /** Whether the cluster that a run moves clients to was created empty and has never had clients. */
-export const startsEmpty = ({ empty, isFirstUseOfEmpty }: OpenedRestore): boolean =>
+export const startsEmpty = ({ empty, isFirstUseOfEmpty }: StartedRestore): boolean =>
   Boolean(empty || isFirstUseOfEmpty);
 
 /**
  * Describes the cluster that a run creates for clients. Undefined for a test, and for a cutover to a cluster that
  * already has data.
  */
-export const toRestoredRecord = (restore: OpenedRestore): RestoredCluster | undefined => {
-  const { manifest, region, openedAt, test, backup: named, servedBy, keepClients } = restore;
+export const toRestoredRecord = (restore: StartedRestore): RestoredCluster | undefined => {
+  const { manifest, region, openedAt, test, backup: requestedBackup, servedBy, keepClients } = restore;
   if (startsEmpty(restore)) return { region, backup: emptyOrigin, dataFrom: emptyDataFrom, openedAt };
   if (!manifest || test) return undefined;
   // A planned cutover also specifies its backup, but asks to keep the clients where they are.
-  const isRollback = named !== undefined && servedBy !== undefined && !keepClients;
+  const isRollback = requestedBackup !== undefined && servedBy !== undefined && !keepClients;
   return { region, backup: manifest.backup, dataFrom: manifest.dataFrom, openedAt, ...(isRollback && { isRollback }) };
 };
 
@@ -124,32 +128,32 @@ export const hasMovedClients = ({ restore, published }: RestoreState): boolean =
  * losses.
  */
 export const applyCutover = (
-  held: ClusterRecord,
-  { restore, ...arrival }: Arrival & { readonly restore: OpenedRestore },
+  record: ClusterRecord,
+  { restore, ...cutover }: ObservedCutover & { readonly restore: StartedRestore },
 ): ClusterRecord => {
-  if (isUnused(held) && restore.existing) return withClients(held.restored, arrival);
-  const created = toRestoredRecord(restore);
-  if (created) return withClients(created, arrival);
+  if (isUnused(record) && restore.existing) return markInUse(record.restored, cutover);
+  const restoredRecord = toRestoredRecord(restore);
+  if (restoredRecord) return markInUse(restoredRecord, cutover);
   // The operator has seen the cluster's contents, so anything that it lost while unused does not need to be reported.
-  if (restore.accept) return { shards: [], restored: held.restored };
-  return { ...held, losses: held.losses?.filter(({ at }) => at >= restore.openedAt) };
+  if (restore.accept) return { shards: [], restored: record.restored };
+  return { ...record, losses: record.losses?.filter(({ at }) => at >= restore.openedAt) };
 };
 
 /** Whether clients have used the cluster that currently has this ID. */
-export const hasHadClients = (held: ClusterRecord): boolean => held.shards.length > 0 && !isUnused(held);
+export const hasHadClients = (record: ClusterRecord): boolean => record.shards.length > 0 && !isUnused(record);
 
-const isUnused = (held: ClusterRecord): held is ClusterRecord & { readonly restored: RestoredCluster } =>
-  held.restored !== undefined && held.restored.usedAt === undefined;
+const isUnused = (record: ClusterRecord): record is ClusterRecord & { readonly restored: RestoredCluster } =>
+  record.restored !== undefined && record.restored.usedAt === undefined;
 
 /**
  * The Region's other cluster kept creating backups until the cutover. Every release evaluates those backups against
  * `openedAt`.
  */
-const withClients = (restored: RestoredCluster, { now, movedAt = '' }: Arrival): ClusterRecord => ({
+const markInUse = (restoredCluster: RestoredCluster, { now, movedAt = '' }: ObservedCutover): ClusterRecord => ({
   shards: [],
   restored: {
-    ...restored,
-    openedAt: movedAt > restored.openedAt ? movedAt : restored.openedAt,
+    ...restoredCluster,
+    openedAt: movedAt > restoredCluster.openedAt ? movedAt : restoredCluster.openedAt,
     usedAt: now.toISOString(),
   },
 });

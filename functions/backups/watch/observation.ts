@@ -5,26 +5,26 @@ import type { Region } from '../../contract/region.ts';
 import type { DnsLookup } from '../../contract/touch.ts';
 import type { Availability } from '../../health/availability.ts';
 import type { CallResult, MemberView } from '../../ports.ts';
-import type { Copies } from '../../publication/plain-copies.ts';
+import type { PlainParameterComparison } from '../../publication/plain-copies.ts';
 import type { PublishedResult } from '../../state/observation.ts';
 import type { LocalCache } from '../catalog.ts';
 import type { EvaluatedParameter } from '../parameter/trust.ts';
 
-type ByRegion = ReadonlyMap<Region, PublishedResult>;
+type ParametersByRegion = ReadonlyMap<Region, PublishedResult>;
 
 /** A cache's parameters, and this Region's recorded copy of its own parameter. */
-export interface RecalledParameters extends LocalCache {
+export interface CachedParameters extends LocalCache {
   /** The values in Parameter Store. */
-  readonly stored: ByRegion;
+  readonly stored: ParametersByRegion;
   /** Like `stored`, but with `lost` substituted for this Region's parameter. */
-  readonly published: ByRegion;
+  readonly published: ParametersByRegion;
   readonly noted: CallResult<PublishedEndpoint | undefined>;
   /** The recorded value, if this Region's parameter has lost it. */
   readonly lost?: PublishedEndpoint;
 }
 
 /** The evidence of a cutover, apart from the parameters. */
-export interface CutoverTraces {
+export interface CutoverHistory {
   /** The highest epoch that is known without the parameters. */
   readonly epoch: Epoch | undefined;
   /** The reason that clients may be using the other Region. */
@@ -32,22 +32,22 @@ export interface CutoverTraces {
 }
 
 /** A cluster and its description from ElastiCache. */
-export interface ReadCluster extends Cluster {
+export interface ClusterReading extends Cluster {
   readonly member: CallResult<MemberView>;
 }
 
 /** The state that a `WatchCaches` pass reads before it changes anything. */
-export interface CacheObservation extends RecalledParameters {
-  readonly judged: readonly EvaluatedParameter[];
+export interface CacheObservation extends CachedParameters {
+  readonly evaluations: readonly EvaluatedParameter[];
   /** This Region's clusters. */
-  readonly clusters: readonly ReadCluster[];
+  readonly clusters: readonly ClusterReading[];
   /** The local cluster that clients use or last used. */
-  readonly own: ReadCluster & { readonly isGuess: boolean };
+  readonly own: ClusterReading & { readonly isUndetermined: boolean };
   /** The ID of the spare that clients use, if it is no longer in the configuration. */
   readonly removedSpare?: string | undefined;
-  readonly copies: Copies;
+  readonly copies: PlainParameterComparison;
   /** Read only if this Region would publish its own cluster's endpoint. */
-  readonly traced?: CutoverTraces;
+  readonly cutoverHistory?: CutoverHistory;
   readonly now: Date;
 }
 
@@ -61,7 +61,7 @@ export interface CacheAvailability extends Availability {
   /** The cluster responds but rejects this Region's credentials. Clients may have different credentials. */
   readonly isAuthRejected: boolean;
   /** Some shards, but not all, do not accept writes. */
-  readonly hasLivingShard?: boolean;
+  readonly hasWritableShard?: boolean;
   /** What the cache's DNS name resolves to, if it has one. */
   readonly name?: DnsLookup | undefined;
 }

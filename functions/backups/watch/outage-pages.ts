@@ -2,17 +2,17 @@ import { type Advice, advice, withStatement } from '../../contract/advice.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
-import { dnsTodo } from '../../publication/dns-lines.ts';
+import { getDnsAction } from '../../publication/dns-advice.ts';
 import { formatDuration } from '../../shared/time.ts';
-import { getFirstCluster } from '../../state/named-cluster.ts';
+import { getFirstCluster } from '../../state/published-cluster.ts';
 import { getClusterCondition } from '../advice/condition.ts';
-import { boundText } from '../advice/expiry.ts';
-import { partitionLine, replacedLine, runLine } from '../advice/messages.ts';
+import { formatKeyBound } from '../advice/expiry.ts';
+import { formatPartitionWarning, formatReplacedClusterHint, formatRunningRestore } from '../advice/messages.ts';
 import type { CacheStep } from '../advice/next-step.ts';
-import { isDeleted, isWorthResuming, nextCacheStep } from '../advice/next-step.ts';
-import { isUsable } from '../catalog.ts';
+import { getNextCacheStep, isDeleted, shouldResumeRestore } from '../advice/next-step.ts';
+import { isUsableStatus } from '../catalog.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
-import { formatClusterLocation, idIfNeeded } from '../clusters.ts';
+import { formatClusterLocation, getIdIfAmbiguous } from '../clusters.ts';
 import { getRemainingKeysBound } from '../contents.ts';
 import type { CacheAvailability } from './observation.ts';
 import type { ObservedCacheOutage, RecoveryOptions } from './observed-outage.ts';
@@ -20,14 +20,20 @@ import { getStepGuidance } from './outage-advice.ts';
 import { markUnconfirmed } from './plan-problems.ts';
 
 /** The page for a cache without a standby that does not accept writes. */
-export const cacheDownPage = (seen: ObservedCacheOutage): Page => {
-  const { name, here, availability, outage } = seen;
-  const { region: published } = seen.inUse;
-  const { region: refuge, id } = getRestoreTarget(seen);
+export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
+  const { name, here, availability, outage } = outageState;
+  const { region: published } = outageState.inUse;
+  const { region: restoreTarget, id } = getRestoreTarget(outageState);
   const { detail } = availability;
   const isLocal = published === here;
-  const step = getCacheOutageStep(seen);
-  const guidance = getStepGuidance(step, { ...seen, obstacles: seen.obstacles ?? [], published, refuge, id });
+  const step = getCacheOutageStep(outageState);
+  const guidance = getStepGuidance(step, {
+    ...outageState,
+    obstacles: outageState.obstacles ?? [],
+    published,
+    refuge: restoreTarget,
+    id,
+  });
   return {
     kind: 'began',
     datastore: name,
@@ -39,87 +45,96 @@ export const cacheDownPage = (seen: ObservedCacheOutage): Page => {
     refusal: availability.refusal,
     ...guidance,
     facts: [
-      ...runLines(seen),
-      ...(isDeleted(seen.used) && !seen.run ? [replacedLine(seen, seen.inUse)] : []),
-      ...(withoutNewRestore.includes(step) ? [] : [backupLine(seen)]),
-      ...shardLines(availability),
-      ...(isLocal ? [] : [withStatement('MayBeCutLink', partitionLine(here, published))]),
+      ...describeRunningRestore(outageState),
+      ...(isDeleted(outageState.used) && !outageState.run
+        ? [formatReplacedClusterHint(outageState, outageState.inUse)]
+        : []),
+      ...(stepsWithoutNewRestore.includes(step) ? [] : [describeLatestBackup(outageState)]),
+      ...describeSurvivingShards(availability),
+      ...(isLocal ? [] : [withStatement('MayBeCutLink', formatPartitionWarning(here, published))]),
       ...guidance.facts,
     ],
-    execution: (seen.run ?? seen.stopped)?.arn,
+    execution: (outageState.run ?? outageState.stopped)?.arn,
   };
 };
 
 /** In these steps, a restore either would not help or already has its backup, which may not be the latest. */
-const withoutNewRestore: readonly CacheStep[] = ['EndRefusal', 'AwaitRun', 'AwaitCluster', 'ResumeRestore'];
+const stepsWithoutNewRestore: readonly CacheStep[] = ['EndRefusal', 'AwaitRun', 'AwaitCluster', 'ResumeRestore'];
 
-const backupLine = ({ name, here, backup, now }: ObservedCacheOutage): Advice => {
-  const list = gdfCommand('backups', name);
-  if (backup?.outcome !== 'answered') return advice`To see how old the last backup is, run: ${list}`;
-  if (!backup.value) return advice`There is no good backup in ${here}. To list all backups, run: ${list}`;
+const describeLatestBackup = ({ name, here, backup, now }: ObservedCacheOutage): Advice => {
+  const listCommand = gdfCommand('backups', name);
+  if (backup?.outcome !== 'answered') return advice`To see how old the last backup is, run: ${listCommand}`;
+  if (!backup.value) return advice`There is no good backup in ${here}. To list all backups, run: ${listCommand}`;
   const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
   const bound = getRemainingKeysBound(backup.value, ageMs);
-  const left = bound ? ` A restore would recover ${boundText(bound)}.` : '';
-  return `The last good backup is ${formatDuration(ageMs)} old.${left} To start without data instead, add --empty.`;
+  const recoveryNote = bound ? ` A restore would recover ${formatKeyBound(bound)}.` : '';
+  return `The last good backup is ${formatDuration(ageMs)} old.${recoveryNote} To start without data instead, add --empty.`;
 };
 
-const getRestoreTarget = ({ cache, inUse, refuge }: ObservedCacheOutage): Cluster =>
-  refuge ?? getFirstCluster(cache, getRecoveryRegion(cache, inUse.region));
+const getRestoreTarget = ({ cache, inUse, refuge: restoreTarget }: ObservedCacheOutage): Cluster =>
+  restoreTarget ?? getFirstCluster(cache, getRecoveryRegion(cache, inUse.region));
 
-const runLines = ({ run }: RecoveryOptions): readonly string[] => (run ? [runLine(run)] : []);
+const describeRunningRestore = ({ run }: RecoveryOptions): readonly string[] =>
+  run ? [formatRunningRestore(run)] : [];
 
-const shardLines = (availability: CacheAvailability): readonly string[] =>
-  availability.hasLivingShard && getClusterCondition(availability) === 'dead'
+const describeSurvivingShards = (availability: CacheAvailability): readonly string[] =>
+  availability.hasWritableShard && getClusterCondition(availability) === 'dead'
     ? [
         'Other shards are still responding. Moving clients to another cluster also loses the recent writes to those shards.',
       ]
     : [];
 
-export const getCacheOutageStep = (seen: ObservedCacheOutage): CacheStep => {
-  const { cache, inUse, availability, run, unused, isTargetUnreachable, obstacles = [] } = seen;
-  const refuge = getRestoreTarget(seen).region;
-  return nextCacheStep({
+export const getCacheOutageStep = (outageState: ObservedCacheOutage): CacheStep => {
+  const { cache, inUse, availability, run, unused, isTargetUnreachable, obstacles = [] } = outageState;
+  const restoreTarget = getRestoreTarget(outageState).region;
+  return getNextCacheStep({
     condition: getClusterCondition(availability),
     isRestoring: run !== undefined,
-    isStopped: isWorthResuming(seen.stopped, {
+    isStopped: shouldResumeRestore(outageState.stopped, {
       published: inUse.region,
-      refuge: { region: refuge, status: unused?.status },
+      refuge: { region: restoreTarget, status: unused?.status },
     }),
-    used: seen.used,
+    used: outageState.used,
     isReplaceable: cache.restore[inUse.region] !== undefined,
     refuge: isTargetUnreachable
       ? undefined
-      : { status: unused?.status, isConfigured: cache.restore[refuge] !== undefined, isHindered: obstacles.length > 0 },
+      : {
+          status: unused?.status,
+          isConfigured: cache.restore[restoreTarget] !== undefined,
+          hasRestoreBlockers: obstacles.length > 0,
+        },
   });
 };
 
-export const cacheUpPage = (seen: ObservedCacheOutage): Page => {
-  const { name, cache, here, inUse, outage, unused, run } = seen;
-  const refuge = getRestoreTarget(seen);
+export const buildCacheRecoveredPage = (outageState: ObservedCacheOutage): Page => {
+  const { name, cache, here, inUse, outage, unused, run } = outageState;
+  const restoreTarget = getRestoreTarget(outageState);
   const formatLocation = (cluster: Cluster): string =>
-    formatClusterLocation({ ...cluster, id: idIfNeeded(cache, cluster) });
+    formatClusterLocation({ ...cluster, id: getIdIfAmbiguous(cache, cluster) });
   return {
     kind: 'over',
     datastore: name,
     region: here,
     outage,
     about: ['Restore a cache'],
-    ...verdictAfterOutage(seen),
+    ...getVerdictAfterOutage(outageState),
     move: { stage: 'past', to: inUse.region },
     facts: [
       `The parameter points to ${formatLocation(inUse)}.`,
       'Any key loss is reported in a separate DATA LOST page.',
-      ...(unused ? [`${refuge.id} in ${refuge.region} is ${unused.status}, and clients do not use it.`] : []),
-      ...runLines(seen),
-      ...(unused && run?.region === refuge.region && !run.asked.existing
+      ...(unused
+        ? [`${restoreTarget.id} in ${restoreTarget.region} is ${unused.status}, and clients do not use it.`]
+        : []),
+      ...describeRunningRestore(outageState),
+      ...(unused && run?.region === restoreTarget.region && !run.asked.existing
         ? ['The restore will not move clients. You will be asked to decide when it finishes.']
         : []),
     ],
   };
 };
 
-const verdictAfterOutage = (seen: ObservedCacheOutage): Pick<Page, 'clients' | 'todo'> => {
-  const { name, cache, here, availability, hasUnconfirmed, unused, run } = seen;
+const getVerdictAfterOutage = (outageState: ObservedCacheOutage): Pick<Page, 'clients' | 'todo'> => {
+  const { name, cache, here, availability, hasUnconfirmed, unused, run } = outageState;
   const { detail, dns, isAuthRejected } = availability;
   if (isAuthRejected)
     return {
@@ -131,14 +146,14 @@ const verdictAfterOutage = (seen: ObservedCacheOutage): Pick<Page, 'clients' | '
       clients: markUnconfirmed(availability),
       todo: advice`Check where the parameters point: ${gdfCommand('status', name)}.`,
     };
-  const refuge = getRestoreTarget(seen).region;
-  const isBlocked = !run && (isUsable(unused?.status) || !cache.restore[refuge]);
+  const restoreTarget = getRestoreTarget(outageState).region;
+  const isBlocked = !run && (isUsableStatus(unused?.status) || !cache.restore[restoreTarget]);
   return {
     clients: { state: 'served', detail, writer: availability.writer, dns },
     todo:
-      dnsTodo(dns) ??
+      getDnsAction(dns) ??
       (isBlocked
-        ? advice`When convenient, run ${gdfCommand('ready', name)}: ${refuge} is not ready for the next restore.`
+        ? advice`When convenient, run ${gdfCommand('ready', name)}: ${restoreTarget} is not ready for the next restore.`
         : undefined),
   };
 };

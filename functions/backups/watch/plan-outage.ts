@@ -2,14 +2,14 @@ import type { RestoreExecution } from '../../backup-ports.ts';
 import type { Outage } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import type { ClusterInUse } from '../../contract/restore.ts';
-import { pagesSinceEnd, trackOutage, wasEndPaged } from '../../paging/outage-log.ts';
+import { listPagesSinceEnd, trackOutage, wasEndPaged } from '../../paging/outage-log.ts';
 import { isPageDue } from '../../paging/repeat.ts';
-import { minuteMs, timestampAgeMs } from '../../shared/time.ts';
-import { toInUse } from '../advice/condition.ts';
+import { getTimestampAgeMs, minuteMs } from '../../shared/time.ts';
+import { toClusterInUse } from '../advice/condition.ts';
 import type { CacheAvailability } from './observation.ts';
 
 /** A cluster that recovers automatically does so within this time, so no page is sent earlier. */
-const unavailableForMs = 3 * minuteMs;
+const minOutageMs = 3 * minuteMs;
 
 interface OutageCheck {
   readonly here: Region;
@@ -37,32 +37,39 @@ export const planOutage = (
   const { state, isAuthRejected, isRegionUnresponsive } = availability;
   // A cluster that rejects the orchestrator's credentials is responding again. Leaving the outage open would hide the
   // next one.
-  const isServed = state === 'served' || isAuthRejected;
+  const isAvailable = state === 'served' || isAuthRejected;
   // The clients' Region pages for its own outage. The other Region pages only if the clients' Region cannot.
   const isDown = published === here ? state === 'unserved' : isRegionUnresponsive;
-  if (!isServed && !isDown) return { to: from };
+  if (!isAvailable && !isDown) return { to: from };
   // A restore ended the outage during this pass, so the pass checked the cluster that clients have left.
-  if (isDown && from?.servedSince && timestampAgeMs(from.servedSince, now) < now - beganAt) return { to: from };
-  const to = trackOutage(isServed ? from : withoutMove(from, now), { isServed, since: now, now });
+  if (isDown && from?.servedSince && getTimestampAgeMs(from.servedSince, now) < now - beganAt) return { to: from };
+  const to = trackOutage(isAvailable ? from : withoutCutoverMarker(from, now), {
+    isServed: isAvailable,
+    since: now,
+    now,
+  });
   if (!to) return { to };
-  if (isServed) return wasEndPaged(to) ? { to } : { to, page: { topic: 'over' } };
-  return planDown(withCause(to, { refusal: toInUse(published, availability).refusal, now }), { stopped, now });
+  if (isAvailable) return wasEndPaged(to) ? { to } : { to, page: { topic: 'over' } };
+  return planOutagePage(withCause(to, { refusal: toClusterInUse(published, availability).refusal, now }), {
+    stopped,
+    now,
+  });
 };
 
 /** Whether a page was due but none is recorded. A pass may have crashed after sending it. */
 export const mayHaveBeenPaged = (outage: Outage, now: number): boolean =>
   outage.downSince !== undefined &&
-  timestampAgeMs(outage.downSince, now) >= unavailableForMs &&
-  pagesSinceEnd(outage).length === 0;
+  getTimestampAgeMs(outage.downSince, now) >= minOutageMs &&
+  listPagesSinceEnd(outage).length === 0;
 
 /**
  * A record that only marks a cutover is not an outage. A failure soon after it is therefore not a relapse, and gets its
  * own start time.
  */
-const withoutMove = (recorded: Outage | undefined, now: number): Outage | undefined =>
-  recorded?.told[0]?.topic === 'follows' && recorded.told.length === 1
-    ? { since: new Date(now).toISOString(), told: [], revision: recorded.revision }
-    : recorded;
+const withoutCutoverMarker = (outage: Outage | undefined, now: number): Outage | undefined =>
+  outage?.told[0]?.topic === 'follows' && outage.told.length === 1
+    ? { since: new Date(now).toISOString(), told: [], revision: outage.revision }
+    : outage;
 
 /** gdf does not send a test write, so it needs the error code from the journal. */
 const withCause = (
@@ -77,17 +84,19 @@ const withCause = (
         revision: outage.revision + 1,
       };
 
-const planDown = (to: Outage, { stopped, now }: Pick<OutageCheck, 'stopped' | 'now'>): OutagePlan => {
-  const { cause, told, downSince } = to;
+const planOutagePage = (to: Outage, { stopped, now }: Pick<OutageCheck, 'stopped' | 'now'>): OutagePlan => {
+  const { cause, told: pagesSent, downSince } = to;
   // `trackOutage` sets `downSince` for every failed check.
   const since = Date.parse(String(downSince));
   // Both changes need a new page, because the on-call engineer believes that the cache still has its data or that a
   // restore is running. A stopped execution does not send its own page.
   const changes = cause?.refusal === undefined ? [cause?.since, stopped?.stoppedAt] : [];
-  const unreported = changes.filter((time) => time !== undefined).filter((time) => told.every(({ at }) => at < time));
-  const opensNewIncident = unreported.some((time) => now - Date.parse(time) >= unavailableForMs);
+  const unreportedChanges = changes
+    .filter((time) => time !== undefined)
+    .filter((time) => pagesSent.every(({ at }) => at < time));
+  const opensNewIncident = unreportedChanges.some((time) => now - Date.parse(time) >= minOutageMs);
   // The hourly page would report the change before it has persisted, and without opening a new incident.
-  const awaitsUpdate = unreported.length > 0 && pagesSinceEnd(to).some(({ topic }) => topic === 'began');
-  const isDue = now - since >= unavailableForMs && (opensNewIncident || (!awaitsUpdate && isPageDue(to, 'began', now)));
+  const isUpdatePending = unreportedChanges.length > 0 && listPagesSinceEnd(to).some(({ topic }) => topic === 'began');
+  const isDue = now - since >= minOutageMs && (opensNewIncident || (!isUpdatePending && isPageDue(to, 'began', now)));
   return isDue ? { to, page: { topic: 'began', since, opensNewIncident } } : { to };
 };

@@ -1,15 +1,15 @@
 import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { compareEpochs } from '../../shared/epoch.ts';
-import { getPublishedCluster } from '../../state/named-cluster.ts';
-import { samePublished } from '../../state/published-parameter.ts';
-import { isUsable } from '../catalog.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
+import { isSamePublishedValue } from '../../state/published-parameter.ts';
+import { isUsableStatus } from '../catalog.ts';
 import { isSameCluster } from '../clusters.ts';
 import { buildLocalParameter } from '../parameter/local-parameter.ts';
 import type { EvaluatedParameter, SuspectParameter } from '../parameter/trust.ts';
-import { findTrustedParameter, isAbsent, isContradicted, isOriginal } from '../parameter/trust.ts';
+import { findTrustedParameter, isClusterAbsent, isContradicted, isOriginal } from '../parameter/trust.ts';
 import type { UnconfirmedParameter } from './cache-pages.ts';
 import type { CacheObservation } from './observation.ts';
 
@@ -20,101 +20,121 @@ export interface ParameterPlan {
   /** The same value, if the pass has confirmed it. */
   readonly confirmed?: PublishedEndpoint | undefined;
   /**
-   * Set if the parameter must be written. `isLeft` means that clients are leaving this Region's cluster, which is
+   * Set if the parameter must be written. `isLeavingLocalCluster` means that clients are leaving this Region's cluster, which is
    * paged.
    */
-  readonly write?: { readonly parameter: PublishedEndpoint; readonly isLeft: boolean };
+  readonly write?: { readonly parameter: PublishedEndpoint; readonly isLeavingLocalCluster: boolean };
   /** The confirmed value, if the journal does not have it. */
   readonly note?: PublishedEndpoint;
   /**
    * The cluster in the journal, if `note` points to a different cluster in this Region. No run has reported that
    * cutover.
    */
-  readonly arrivedFrom?: Cluster;
+  readonly previousCluster?: Cluster;
   /** A parameter that is neither confirmed nor repaired. */
-  readonly unconfirmed?: Pick<UnconfirmedParameter, 'doubted' | 'believed'>;
+  readonly unconfirmed?: Pick<UnconfirmedParameter, 'suspectParameter' | 'believed'>;
   /** The reason that this Region does not publish its own cluster's endpoint after losing its parameter. */
   readonly unpublished?: string;
 }
 
 /** Sets the parameter to the confirmed value with the highest epoch or, failing that, to the value that it lost. */
-export const planParameter = (seen: CacheObservation): ParameterPlan => {
-  const { here, cache, stored, lost, noted, judged, traced } = seen;
-  const { member: cluster, isGuess } = seen.own;
-  if (traced?.doubt !== undefined) return { unpublished: traced.doubt };
-  if (isGuess && judged.length === 0) return { unpublished: `they may be using ${getSpareId(cache, here)}` };
-  const own = valueIfAnswered(stored.get(here));
-  const confirmed = parameterToPublish(seen);
-  const parameter = confirmed ?? lost ?? own;
-  const doubted = findSuspectParameter(judged, { here, confirmed });
-  const believed = findTrustedParameter(judged)?.parameter;
+export const planParameter = (observation: CacheObservation): ParameterPlan => {
+  const { here, cache, stored, lost, noted: recordedValue, evaluations, cutoverHistory } = observation;
+  const { member: cluster, isUndetermined } = observation.own;
+  if (cutoverHistory?.doubt !== undefined) return { unpublished: cutoverHistory.doubt };
+  if (isUndetermined && evaluations.length === 0)
+    return { unpublished: `they may be using ${getSpareId(cache, here)}` };
+  const localParameter = valueOrUndefined(stored.get(here));
+  const confirmed = getParameterToPublish(observation);
+  const parameter = confirmed ?? lost ?? localParameter;
+  const suspectParameter = findSuspectParameter(evaluations, { here, confirmed });
+  const trustedParameter = findTrustedParameter(evaluations)?.parameter;
   // The cutover page ends the outage, so it requires a responsive Region.
-  const isLeft =
-    (own ?? lost)?.primaryRegion === here &&
+  const isLeavingLocalCluster =
+    (localParameter ?? lost)?.primaryRegion === here &&
     confirmed !== undefined &&
     confirmed.primaryRegion !== here &&
-    !isAbsent(cluster) &&
-    valueIfAnswered(cluster)?.status !== 'deleting';
+    !isClusterAbsent(cluster) &&
+    valueOrUndefined(cluster)?.status !== 'deleting';
   return {
     parameter,
     confirmed,
-    ...(parameter && differs(own, parameter) && { write: { parameter, isLeft } }),
+    ...(parameter && isDifferentValue(localParameter, parameter) && { write: { parameter, isLeavingLocalCluster } }),
     // A record that cannot be read may have the higher epoch, so it is left unchanged.
-    ...(confirmed && noted.outcome === 'answered' && differs(noted.value, confirmed) && { note: confirmed }),
-    ...(confirmed?.primaryRegion === here && detectArrival(confirmed, seen)),
-    ...(doubted && { unconfirmed: { doubted, believed: believed && getPublishedCluster(cache, believed) } }),
+    ...(confirmed &&
+      recordedValue.outcome === 'answered' &&
+      isDifferentValue(recordedValue.value, confirmed) && { note: confirmed }),
+    ...(confirmed?.primaryRegion === here && detectUnreportedCutover(confirmed, observation)),
+    ...(suspectParameter && {
+      unconfirmed: { suspectParameter, believed: trustedParameter && getPublishedCluster(cache, trustedParameter) },
+    }),
   };
 };
 
 /**
  * Whether this Region assumes that its own cluster is the active one. The plan then needs any evidence of a cutover.
  */
-export const claimsOwnCluster = (seen: CacheObservation): boolean =>
-  (parameterToPublish(seen) ?? seen.lost)?.primaryRegion === seen.here;
+export const assumesLocalClusterActive = (observation: CacheObservation): boolean =>
+  (getParameterToPublish(observation) ?? observation.lost)?.primaryRegion === observation.here;
 
-const detectArrival = (
+const detectUnreportedCutover = (
   confirmed: PublishedEndpoint,
-  { cache, noted }: CacheObservation,
-): Pick<ParameterPlan, 'arrivedFrom'> => {
-  const last = valueIfAnswered(noted);
-  const from = last && getPublishedCluster(cache, last);
-  return from && !isSameCluster(from, getPublishedCluster(cache, confirmed)) ? { arrivedFrom: from } : {};
+  { cache, noted: recordedValue }: CacheObservation,
+): Pick<ParameterPlan, 'previousCluster'> => {
+  const lastPublished = valueOrUndefined(recordedValue);
+  const from = lastPublished && getPublishedCluster(cache, lastPublished);
+  return from && !isSameCluster(from, getPublishedCluster(cache, confirmed)) ? { previousCluster: from } : {};
 };
 
-const differs = (old: PublishedEndpoint | undefined, value: PublishedEndpoint): boolean =>
-  !(old && samePublished(old, value));
+const isDifferentValue = (previous: PublishedEndpoint | undefined, value: PublishedEndpoint): boolean =>
+  !(previous && isSamePublishedValue(previous, value));
 
 /**
  * Returns the value that this Region should publish, or undefined if it must not publish anything. The value is the
  * trusted parameter, if that is confirmed. A value that points to this Region's cluster gets the cluster's current
  * endpoints and an epoch higher than any edited value. If no Region has a parameter, the home Region publishes first.
  */
-const parameterToPublish = (seen: CacheObservation): PublishedEndpoint | undefined => {
-  const { here, cache, judged, noted, traced, removedSpare, now } = seen;
-  const { id, member: cluster, isGuess } = seen.own;
-  const member = valueIfAnswered(cluster);
-  const believed = findTrustedParameter(judged);
-  const own = judged.find(({ region }) => region === here);
-  const current = believed ?? own;
+const getParameterToPublish = (observation: CacheObservation): PublishedEndpoint | undefined => {
+  const { here, cache, evaluations, noted: recordedValue, cutoverHistory, removedSpare, now } = observation;
+  const { id, member: cluster, isUndetermined } = observation.own;
+  const member = valueOrUndefined(cluster);
+  const trustedParameter = findTrustedParameter(evaluations);
+  const localParameter = evaluations.find(({ region }) => region === here);
+  const current = trustedParameter ?? localParameter;
   // The other Region may have restored the cache, so a refuted value is overruled only if it is a copy or did not
   // replace a cutover.
-  const isContested = judged
-    .filter((each) => each.parameter.primaryRegion !== here && isAbove(each, current?.parameter))
-    .some((each) => each.verdict !== 'refuted' || (isOriginal(each) && mayHideMove(each.replaced, current)));
+  const isContested = evaluations
+    .filter(
+      (evaluation) => evaluation.parameter.primaryRegion !== here && hasHigherEpoch(evaluation, current?.parameter),
+    )
+    .some(
+      (evaluation) =>
+        evaluation.verdict !== 'refuted' || (isOriginal(evaluation) && mayHideCutover(evaluation.replaced, current)),
+    );
   // Repairing a wrong value must not move clients.
-  const wasElsewhere = !believed && own !== undefined && (valueIfAnswered(noted)?.primaryRegion ?? here) !== here;
+  const wasOtherRegionActive =
+    !trustedParameter &&
+    localParameter !== undefined &&
+    (valueOrUndefined(recordedValue)?.primaryRegion ?? here) !== here;
   // A gap in the journal or the configuration must not move clients either.
-  const mayUseSpare = isGuess || removedSpare !== undefined;
+  const mayUseSpare = isUndetermined || removedSpare !== undefined;
   const isLocal =
     !isContested &&
-    !wasElsewhere &&
+    !wasOtherRegionActive &&
     !mayUseSpare &&
-    (current?.parameter.primaryRegion ?? (judged.length === 0 && cache.home)) === here;
+    (current?.parameter.primaryRegion ?? (evaluations.length === 0 && cache.home)) === here;
   // A Global Datastore member is published as part of its datastore. Only its backups are handled here.
-  if (isLocal && member && isUsable(member.status) && member.globalReplicationGroupId === undefined)
-    return buildLocalParameter(seen, { id, member, now, floor: traced?.epoch, believed: believed?.parameter });
-  return believed?.verdict === 'confirmed' && !(own && isAbove(own, believed.parameter))
-    ? believed.parameter
+  if (isLocal && member && isUsableStatus(member.status) && member.globalReplicationGroupId === undefined)
+    return buildLocalParameter(observation, {
+      id,
+      member,
+      now,
+      floor: cutoverHistory?.epoch,
+      believed: trustedParameter?.parameter,
+    });
+  return trustedParameter?.verdict === 'confirmed' &&
+    !(localParameter && hasHigherEpoch(localParameter, trustedParameter.parameter))
+    ? trustedParameter.parameter
     : undefined;
 };
 
@@ -123,17 +143,21 @@ const parameterToPublish = (seen: CacheObservation): PublishedEndpoint | undefin
  * copied.
  */
 const findSuspectParameter = (
-  judged: readonly EvaluatedParameter[],
+  evaluations: readonly EvaluatedParameter[],
   { here, confirmed }: { readonly here: Region; readonly confirmed: PublishedEndpoint | undefined },
 ): SuspectParameter | undefined => {
-  const own = judged.find(({ region }) => region === here);
-  return judged
-    .filter((each): each is SuspectParameter => each.verdict !== 'confirmed')
-    .find((each) => (each === own ? isContradicted(each) && !confirmed : isAbove(each, confirmed ?? own?.parameter)));
+  const localParameter = evaluations.find(({ region }) => region === here);
+  return evaluations
+    .filter((evaluation): evaluation is SuspectParameter => evaluation.verdict !== 'confirmed')
+    .find((evaluation) =>
+      evaluation === localParameter
+        ? isContradicted(evaluation) && !confirmed
+        : hasHigherEpoch(evaluation, confirmed ?? localParameter?.parameter),
+    );
 };
 
-const mayHideMove = (replaced: PublishedEndpoint | undefined, current: EvaluatedParameter | undefined): boolean =>
+const mayHideCutover = (replaced: PublishedEndpoint | undefined, current: EvaluatedParameter | undefined): boolean =>
   !replaced || !current || compareEpochs(replaced.epoch, current.parameter.epoch) > 0;
 
-const isAbove = ({ parameter }: EvaluatedParameter, other: PublishedEndpoint | undefined): boolean =>
+const hasHigherEpoch = ({ parameter }: EvaluatedParameter, other: PublishedEndpoint | undefined): boolean =>
   other === undefined || compareEpochs(parameter.epoch, other.epoch) > 0;

@@ -1,7 +1,7 @@
 import type { Cluster } from '../../contract/backup-clusters.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import { dnsClientsAfterPass } from '../../publication/dns-clients.ts';
-import { getPublishedCluster } from '../../state/named-cluster.ts';
+import { getDnsClientsAfterPass } from '../../publication/dns-clients.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
 import type { CacheAvailability, CacheObservation } from './observation.ts';
 import type { ParameterPlan } from './plan-parameter.ts';
@@ -34,28 +34,30 @@ export interface PassPlan {
 
 export const planPass = ({ here, cache, parameter, confirmed, unconfirmed, availability }: CachePass): PassPlan => {
   // A write through a wrong parameter says nothing about the cache, and is not a reason to restore it.
-  if (!parameter || !availability || unconfirmed?.doubted.region === here)
+  if (!parameter || !availability || unconfirmed?.suspectParameter.region === here)
     return { outcome: parameter ? 'unconfirmed' : 'nothing to publish', isInUse: false, isServing: false };
   const { state } = availability;
   const isInUse = parameter.primaryRegion === here;
-  const isLocal = isInUse && !unconfirmed;
+  const isConfirmedLocal = isInUse && !unconfirmed;
   return {
     outcome: state === 'unserved' ? 'not-served' : state,
     checked: getPublishedCluster(cache, parameter),
-    ...(isLocal && confirmed && planRecord(confirmed, availability)),
+    ...(isConfirmedLocal && confirmed && planDnsUpdate(confirmed, availability)),
     isInUse,
-    isServing: isLocal && state === 'served',
+    isServing: isConfirmedLocal && state === 'served',
   };
 };
 
-const planRecord = (
+const planDnsUpdate = (
   parameter: PublishedEndpoint,
-  { name: resolved, state }: CacheAvailability,
+  { name: lookup, state }: CacheAvailability,
 ): Pick<PassPlan, 'record'> => {
-  if (!resolved || resolved.outcome === 'unknown' || resolved.cname === getTargetHost(parameter)) return {};
+  if (!lookup || lookup.outcome === 'unknown' || lookup.cname === getTargetHost(parameter)) return {};
   // The first deployment creates the DNS record, which does not need a page.
-  const isFirst = resolved.cname === undefined && parameter.epoch.counter === 1;
-  return { record: { name: resolved.name, parameter, from: resolved.cname, isNews: !isFirst && state === 'served' } };
+  const isFirstDeployment = lookup.cname === undefined && parameter.epoch.counter === 1;
+  return {
+    record: { name: lookup.name, parameter, from: lookup.cname, isNews: !isFirstDeployment && state === 'served' },
+  };
 };
 
 /** The result of the DNS record update. `hasFollowed` means that it was paged. */
@@ -71,5 +73,5 @@ export const applyDnsSync = (availability: CacheAvailability, { hasFollowed }: D
   ...availability,
   dns:
     availability.dns &&
-    dnsClientsAfterPass(availability.dns, { isRecordChanged: hasFollowed === true, flag: undefined }),
+    getDnsClientsAfterPass(availability.dns, { isRecordChanged: hasFollowed === true, flag: undefined }),
 });

@@ -1,11 +1,11 @@
 import type { ReconcileMemory } from '../../contract/journal.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Availability } from '../../health/availability.ts';
+import { getLastPagedAt } from '../../problems/active-alerts.ts';
 import { transientMs } from '../../problems/catalogue.ts';
-import { lastPagedAt } from '../../problems/memory.ts';
 import type { Problem } from '../../problems/problem.ts';
-import { describeEndpointEdit, type Edits, hasForeignHost } from '../../publication/edits.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { describeEndpointEdit, hasForeignHost, type ParameterEdits } from '../../publication/edits.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
@@ -20,44 +20,57 @@ export interface CompletedCachePass extends CachePass, Pick<PassPlan, 'isInUse' 
 }
 
 /** Within this time, the other Region repairs what it can and a failed call is retried. */
-const repairMs = 3 * minuteMs;
+const repairWindowMs = 3 * minuteMs;
 
 /** Lists the problems that a pass has found, apart from an outage. */
 export const listCacheProblems = (pass: CompletedCachePass): readonly Problem[] => {
   const { here, cache, unconfirmed, unpublished, followed, published, availability, isInUse, isServing } = pass;
-  const found: Problem[] = [];
-  const removed = getRemovedSpare(pass);
-  const doubted = unconfirmed ? describeSuspectParameter(unconfirmed.doubted) : (unpublished ?? followed.replaced);
-  const doubt = removed === undefined ? doubted : `clients use ${removed}, which is no longer in the configuration`;
-  if (doubt) found.push({ reason: 'Unconfirmed', detail: doubt, afterMs: repairMs });
+  const problems: Problem[] = [];
+  const removedSpareId = getRemovedSpare(pass);
+  const suspectDetail = unconfirmed
+    ? describeSuspectParameter(unconfirmed.suspectParameter)
+    : (unpublished ?? followed.replaced);
+  const unconfirmedDetail =
+    removedSpareId === undefined
+      ? suspectDetail
+      : `clients use ${removedSpareId}, which is no longer in the configuration`;
+  if (unconfirmedDetail) problems.push({ reason: 'Unconfirmed', detail: unconfirmedDetail, afterMs: repairWindowMs });
   if (followed.failure !== undefined)
-    found.push({ reason: 'RecordNotChanged', detail: describeError(followed.failure), afterMs: transientMs });
+    problems.push({ reason: 'RecordNotChanged', detail: describeError(followed.failure), afterMs: transientMs });
   if (isInUse && availability?.isAuthRejected) {
     const todo =
       'Fix the secret or the command permissions of its user. Until then, an outage of this cache may go undetected.';
-    found.push({ reason: 'PrimaryOutOfReach', detail: availability.detail, todo, afterMs: transientMs });
+    problems.push({ reason: 'PrimaryOutOfReach', detail: availability.detail, todo, afterMs: transientMs });
   }
   // An unreachable recovery Region cannot report that it is down, so this Region reports it.
-  const of = getRecoveryRegion(cache, here);
-  if (isServing && cache.restore[of] && published.get(of)?.outcome === 'dark') {
-    const detail = `Parameter Store in ${of} is not responding to ${here}, and a restore in that Region depends on it`;
-    const todo = `Check the AWS Health Dashboard for ${of}. Until it recovers, no backup can be restored there.`;
-    found.push({ reason: 'StandbyAway', of, detail, todo });
+  const recoveryRegion = getRecoveryRegion(cache, here);
+  if (isServing && cache.restore[recoveryRegion] && published.get(recoveryRegion)?.outcome === 'dark') {
+    const detail = `Parameter Store in ${recoveryRegion} is not responding to ${here}, and a restore in that Region depends on it`;
+    const todo = `Check the AWS Health Dashboard for ${recoveryRegion}. Until it recovers, no backup can be restored there.`;
+    problems.push({ reason: 'StandbyAway', of: recoveryRegion, detail, todo });
   }
-  return found;
+  return problems;
 };
 
 /** Returns the edits that a pass found in this Region's parameters, whether or not it could repair them. */
-export const findParameterEdits = ({ here, name, stored, judged, noted, copies }: CompletedCachePass): Edits => {
-  const isRefuted = judged.some(({ region, verdict }) => region === here && verdict === 'refuted');
-  const last = valueIfAnswered(noted);
+export const findParameterEdits = ({
+  here,
+  name,
+  stored,
+  evaluations,
+  noted,
+  copies,
+}: CompletedCachePass): ParameterEdits => {
+  const isRefuted = evaluations.some(({ region, verdict }) => region === here && verdict === 'refuted');
+  const lastPublished = valueOrUndefined(noted);
   // The last confirmed value's endpoints were real, although they may have changed since or their cluster may have been
   // deleted.
-  const wasConfirmed = (own: PublishedEndpoint): boolean =>
-    last !== undefined && isReported(own, [{ ...last, region: last.primaryRegion }]);
-  const isWrong = (own: PublishedEndpoint): boolean =>
-    (isRefuted && !wasConfirmed(own)) || hasForeignHost(own, last && getTargetHost(last));
-  return { endpoint: describeEndpointEdit(name, stored.get(here), isWrong), plain: copies.edit };
+  const wasConfirmed = (localValue: PublishedEndpoint): boolean =>
+    lastPublished !== undefined && isReported(localValue, [{ ...lastPublished, region: lastPublished.primaryRegion }]);
+  const isInvalidValue = (localValue: PublishedEndpoint): boolean =>
+    (isRefuted && !wasConfirmed(localValue)) ||
+    hasForeignHost(localValue, lastPublished && getTargetHost(lastPublished));
+  return { endpoint: describeEndpointEdit(name, stored.get(here), isInvalidValue), plain: copies.edit };
 };
 
 /** Returns the spare that was removed from the configuration, until a parameter is confirmed again. */
@@ -70,13 +83,13 @@ export const getRemovedSpare = ({ removedSpare, confirmed }: CompletedCachePass)
  */
 export const hasUnconfirmedParameter = (
   { unconfirmed, followed, published, isServing }: CompletedCachePass,
-  memory?: ReconcileMemory,
+  state?: ReconcileMemory,
 ): boolean => {
-  const isUnread = isServing && [...published.values()].some(({ outcome }) => outcome !== 'answered');
+  const hasUnreadableParameter = isServing && [...published.values()].some(({ outcome }) => outcome !== 'answered');
   return (
     unconfirmed !== undefined ||
     followed.replaced !== undefined ||
-    (isUnread && lastPagedAt(memory, 'Unconfirmed') !== undefined)
+    (hasUnreadableParameter && getLastPagedAt(state, 'Unconfirmed') !== undefined)
   );
 };
 

@@ -3,31 +3,34 @@ import type { Ports } from '../../ports.ts';
 import { findDnsBlocker, type PlannedDns, type TakeoverRegionState } from '../../publication/dns-blockers.ts';
 import { checkTakeover } from '../../publication/io/canary.ts';
 import { findRecordChangeBlocker, readDnsRecord } from '../../publication/io/dns-record.ts';
-import { attempt, attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { attempt, attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import { normalizeHost } from '../../shared/host.ts';
-import { readWhileThrottled, whileThrottled } from '../../shared/while-throttled.ts';
-import { getEffectiveAutomation, observedAutomation } from '../../state/automation-switch.ts';
+import { retryReadWhileThrottled, retryWhileThrottled } from '../../shared/retry-throttled.ts';
+import { getEffectiveAutomation, getObservedAutomation } from '../../state/automation-switch.ts';
 import type { Observation } from '../../state/observation.ts';
-import { endpointHosts, publishedHosts } from '../../state/published-parameter.ts';
-import { plannedParameter } from '../dry-run.ts';
+import { listEndpointHosts, listPublishedHosts } from '../../state/published-parameter.ts';
+import { buildPlannedParameter } from '../dry-run.ts';
 
 /**
  * Reads what a run would find in Route 53. A real failover never does this, because the control plane may be in the
  * Region that is down.
  */
-export const plannedDns = (ports: Pick<Ports, 'records'>, observation: Observation): Promise<PlannedDns> =>
+export const readPlannedDns = (ports: Pick<Ports, 'records'>, observation: Observation): Promise<PlannedDns> =>
   attempt(async () => {
-    const { datastore, memory } = observation;
-    const localMember = valueIfAnswered(observation.member);
+    const { datastore, memory: state } = observation;
+    const localMember = valueOrUndefined(observation.member);
     if (datastore.dns === 'none' || !localMember) return { target: undefined, obstacle: undefined };
-    const known = [...publishedHosts(observation), ...(memory?.knownHosts ?? [])];
-    const found = await readDnsRecord(ports, {
+    const knownHosts = [...listPublishedHosts(observation), ...(state?.knownHosts ?? [])];
+    const dnsRecord = await readDnsRecord(ports, {
       datastore,
-      parameter: plannedParameter(observation, { member: localMember }),
-      known,
+      parameter: buildPlannedParameter(observation, { member: localMember }),
+      known: knownHosts,
     });
-    if (found?.change.kind === 'superseded') return { target: found.target, obstacle: found.change.detail };
-    return { target: found?.target, obstacle: found && (await findRecordChangeBlocker(ports, { datastore }, found)) };
+    if (dnsRecord?.change.kind === 'superseded') return { target: dnsRecord.target, obstacle: dnsRecord.change.detail };
+    return {
+      target: dnsRecord?.target,
+      obstacle: dnsRecord && (await findRecordChangeBlocker(ports, { datastore }, dnsRecord)),
+    };
   });
 
 type TakeoverRegionPorts = Pick<Ports, 'clock' | 'functions' | 'parameters'>;
@@ -35,18 +38,25 @@ type TakeoverRegionPorts = Pick<Ports, 'clock' | 'functions' | 'parameters'>;
 /** Returns the reason why DNS clients could not follow a cutover to this Region. Changes nothing and never rejects. */
 export const readDnsBlocker = async (
   ports: TakeoverRegionPorts,
-  { observation, planned }: { readonly observation: Observation; readonly planned: Promise<PlannedDns> },
+  { observation, planned: plannedRead }: { readonly observation: Observation; readonly planned: Promise<PlannedDns> },
 ): Promise<string | undefined> => {
   const { here, datastore, member, touch } = observation;
   const { dns } = datastore;
-  const endpoint = endpointHosts(valueIfAnswered(member) ?? {}).at(-1);
+  const endpoint = listEndpointHosts(valueOrUndefined(member) ?? {}).at(-1);
   if (dns === 'none' || endpoint === undefined) return undefined;
-  const [record, refuge] = await Promise.all([
-    planned,
+  const [record, takeoverRegion] = await Promise.all([
+    plannedRead,
     dns.takeover && readTakeoverRegion(ports, observation, dns.takeover.region),
   ]);
-  const resolved = valueIfAnswered(touch)?.names ?? [];
-  return findDnsBlocker({ here, dns, endpoint: normalizeHost(endpoint), resolved, record, refuge });
+  const lookups = valueOrUndefined(touch)?.names ?? [];
+  return findDnsBlocker({
+    here,
+    dns,
+    endpoint: normalizeHost(endpoint),
+    resolved: lookups,
+    record,
+    refuge: takeoverRegion,
+  });
 };
 
 /**
@@ -56,17 +66,20 @@ export const readDnsBlocker = async (
 const readTakeoverRegion = async (
   ports: TakeoverRegionPorts,
   observation: Observation,
-  refuge: Region,
+  takeoverRegion: Region,
 ): Promise<TakeoverRegionState> => {
   const { clock, functions, parameters } = ports;
   const { here, name, datastore } = observation;
-  if (refuge === here) {
+  if (takeoverRegion === here) {
     const value = await checkTakeover({ functions }, { observation });
-    return { inForce: observedAutomation(observation), findings: { outcome: 'answered', value } };
+    return { effectiveAutomation: getObservedAutomation(observation), findings: { outcome: 'answered', value } };
   }
-  const [read, findings] = await Promise.all([
-    readWhileThrottled({ clock }, () => parameters.readSwitch(refuge, name)),
-    attemptOrUnknown(() => whileThrottled({ clock }, () => functions.listFailoverBlockers(refuge, name))),
+  const [switchRead, findings] = await Promise.all([
+    retryReadWhileThrottled({ clock }, () => parameters.readSwitch(takeoverRegion, name)),
+    attemptOrUnknown(() => retryWhileThrottled({ clock }, () => functions.listFailoverBlockers(takeoverRegion, name))),
   ]);
-  return { inForce: getEffectiveAutomation(datastore.policy.automation, { read, now: clock.now() }), findings };
+  return {
+    effectiveAutomation: getEffectiveAutomation(datastore.policy.automation, { read: switchRead, now: clock.now() }),
+    findings,
+  };
 };

@@ -8,18 +8,18 @@ import type { Promotion } from '../../contract/execution.ts';
 import type { Fence } from '../../contract/fence.ts';
 import { fromStoredFence, type Intent, isPromotion, toStoredFence } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
-import { expectedLoss } from '../../decision/data-loss.ts';
+import { getExpectedLoss } from '../../decision/data-loss.ts';
 import { isSeparating } from '../../decision/promoted.ts';
-import { checkOvertaken, listCompetingRegions, nowIfFresh } from '../../decision/recheck.ts';
+import { checkCompetingRegion, listCompetingRegions, requireFreshEvidence } from '../../decision/recheck.ts';
 import type { Ports } from '../../ports.ts';
 import { attempt } from '../../shared/call-result.ts';
-import { isRejectedCall, provesSafeToRepeat } from '../../shared/errors.ts';
+import { isRejectedCall, isSafeToRetry } from '../../shared/errors.ts';
 import { formatTime } from '../../shared/time.ts';
-import { newClaim } from '../../state/claim.ts';
-import { readPublishedIn } from '../../state/io/read-published.ts';
+import { readRegionParameter } from '../../state/io/read-published.ts';
+import { createLock } from '../../state/lock.ts';
 import { chooseRunEpoch } from '../../state/next-epoch.ts';
 import type { Observation } from '../../state/observation.ts';
-import { publishedHosts } from '../../state/published-parameter.ts';
+import { listPublishedHosts } from '../../state/published-parameter.ts';
 
 type PromotionPorts = Pick<Ports, 'clock' | 'journal' | 'parameters' | 'topology'>;
 
@@ -43,10 +43,10 @@ export const promoteOnce = async (ports: PromotionPorts, decision: PromotionDeci
   const { kind, owner, observation, evidence, approval, fence } = decision;
   const { here, name } = observation;
   const from = evidence.roles.primary ?? here;
-  if (!(await claimExclusively(ports, decision))) throw new ClaimLost(`another run took over ${name}`);
+  if (!(await lockExclusively(ports, decision))) throw new ClaimLost(`another run took over ${name}`);
   if (kind !== 'adopt') {
-    stopWhileSeparating(decision, ports.clock.now());
-    await stopIfOvertaken(ports, { observation, from });
+    throwIfSeparating(decision, ports.clock.now());
+    await throwIfOtherRegionPromoted(ports, { observation, from });
   }
   const { lossBoundMs } = evidence.target;
   const epoch = chooseRunEpoch(observation, evidence.override);
@@ -56,10 +56,10 @@ export const promoteOnce = async (ports: PromotionPorts, decision: PromotionDeci
     owner,
     from,
     to: epoch.region,
-    replaces: publishedHosts(observation),
-    calledAt: nowIfFresh(evidence, ports.clock.now()).toISOString(),
+    replaces: listPublishedHosts(observation),
+    calledAt: requireFreshEvidence(evidence, ports.clock.now()).toISOString(),
     ...(kind === 'promote' && lossBoundMs !== undefined && { lossBoundMs }),
-    ...(kind === 'promote' && { loss: expectedLoss(evidence) }),
+    ...(kind === 'promote' && { loss: getExpectedLoss(evidence) }),
     ...(fence && toStoredFence(fence)),
     ...(kind === 'adopt' && observation.ahead),
   };
@@ -68,7 +68,7 @@ export const promoteOnce = async (ports: PromotionPorts, decision: PromotionDeci
   if (!isPromotion(intent)) return intent;
   // Recording the call may have taken so long that the evidence is now too old. `CheckPromotion` will then find that
   // the recorded call had no effect.
-  nowIfFresh(evidence, ports.clock.now());
+  requireFreshEvidence(evidence, ports.clock.now());
   await callOnce(ports, { observation, epoch });
   return intent;
 };
@@ -77,15 +77,16 @@ export const promoteOnce = async (ports: PromotionPorts, decision: PromotionDeci
  * Another run may have taken the lock while this run was waiting for approval. If that run is only waiting, the
  * approved run takes the lock back. `accept` checks that no newer request has replaced the approved one.
  */
-const claimExclusively = (
+const lockExclusively = (
   { journal, clock }: PromotionPorts,
   { observation, owner, approval }: PromotionDecision,
 ): Promise<boolean> => {
   const { name, incident } = observation;
-  const { claim: found } = incident;
-  if (!approval || !found?.yielding || found.owner === owner) return journal.setYielding(name, owner, false);
-  const claim = newClaim(owner, clock.now());
-  return journal.claim(name, { claim, from: found });
+  const { claim: currentLock } = incident;
+  if (!approval || !currentLock?.yielding || currentLock.owner === owner)
+    return journal.setPreemptible(name, owner, false);
+  const lock = createLock(owner, clock.now());
+  return journal.claim(name, { claim: lock, from: currentLock });
 };
 
 /**
@@ -94,7 +95,7 @@ const claimExclusively = (
  * decision is left to an operator. The member's status proves nothing, because ElastiCache may report `associated`
  * until the cluster has left.
  */
-const stopWhileSeparating = (
+const throwIfSeparating = (
   { observation: { here, incident }, evidence: { change } }: PromotionDecision,
   now: Date,
 ): void => {
@@ -122,7 +123,7 @@ const callOnce = async (
   } catch (error) {
     if (!(error instanceof Error) || !isRejectedCall({ Error: error.name })) throw error;
     const recordRejection = () => journal.recordProgress(name, epoch, { refusedAt: clock.now().toISOString() });
-    if (!provesSafeToRepeat(error.name)) {
+    if (!isSafeToRetry(error.name)) {
       // Operators must learn about the rejection even if the journal write also fails.
       await attempt(recordRejection);
       throw error;
@@ -152,19 +153,19 @@ export const toPromotionOutput = (intent: Intent, readAt: number): Promotion => 
  * `PlanChanged` if another Region was faster. An unreachable Region only costs one short timeout. With two members,
  * there is no other Region to check.
  */
-const stopIfOvertaken = async (
+const throwIfOtherRegionPromoted = async (
   ports: Pick<Ports, 'topology' | 'parameters'>,
   { observation, from }: { observation: Observation; from: Region },
 ): Promise<void> => {
   const { name, datastore } = observation;
   await Promise.all(
-    listCompetingRegions(observation, from).map(async (rival) => {
+    listCompetingRegions(observation, from).map(async (competingRegion) => {
       const [group, published] = await Promise.all([
-        ports.topology.readGroup(rival, datastore.globalReplicationGroupId),
-        readPublishedIn(ports, { region: rival, name }),
+        ports.topology.readGroup(competingRegion, datastore.globalReplicationGroupId),
+        readRegionParameter(ports, { region: competingRegion, name }),
       ]);
-      const overtaken = checkOvertaken(observation, { rival, from, group, published });
-      if (overtaken) throw new PlanChanged(withCode('NoLongerNeeded', `another Region was faster. ${overtaken}`));
+      const conflict = checkCompetingRegion(observation, { competingRegion, from, group, published });
+      if (conflict) throw new PlanChanged(withCode('NoLongerNeeded', `another Region was faster. ${conflict}`));
     }),
   );
 };

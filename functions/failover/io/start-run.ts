@@ -1,5 +1,5 @@
 import type { Ports } from '../../ports.ts';
-import { executionName } from '../../state/claim.ts';
+import { buildExecutionName } from '../../state/lock.ts';
 import { canonicalJson } from '../../state/published-parameter.ts';
 
 /**
@@ -13,7 +13,7 @@ export const startRun = async (
 ): Promise<void> => {
   const reason = `${detail} since ${since.toISOString()}`.slice(0, 500);
   await executions.start(
-    executionName(datastore, since, attempt),
+    buildExecutionName(datastore, since, attempt),
     canonicalJson({ datastore, reason, requestedBy: 'reconcile' }),
   );
 };

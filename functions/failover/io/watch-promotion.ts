@@ -1,7 +1,7 @@
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Intent } from '../../contract/journal.ts';
 import type { CallResult, MemberView, Ports } from '../../ports.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import { acceptsWrites } from '../../state/local-region.ts';
 import type { DatastoreContext } from '../../state/observation.ts';
@@ -9,10 +9,10 @@ import type { PromotionObservation } from '../promotion-status.ts';
 
 type WatchPromotionPorts = Pick<Ports, 'clock' | 'functions' | 'secrets' | 'topology'>;
 
-interface Watch {
+interface PromotionWatch {
   readonly subject: DatastoreContext;
   readonly intent: Intent;
-  readonly isOver: (found: PromotionObservation) => boolean;
+  readonly isOver: (observation: PromotionObservation) => boolean;
 }
 
 /**
@@ -29,47 +29,53 @@ const switchoverReadMs = 500;
  * clients are waiting. The ElastiCache API is read once, and again only when the cache accepts writes, because many
  * datastores share its rate limit.
  */
-export const watchPromotion = async (ports: WatchPromotionPorts, watch: Watch): Promise<PromotionObservation> => {
+export const watchPromotion = async (
+  ports: WatchPromotionPorts,
+  watch: PromotionWatch,
+): Promise<PromotionObservation> => {
   const { clock } = ports;
-  const { subject, intent, isOver } = watch;
-  const isPlanned = intent.kind === 'switchover';
-  const { stepMs, writeMs } = pollTimings[isPlanned ? 'switchover' : 'failover'];
-  const readMs = isPlanned ? switchoverReadMs : subject.datastore.policy.poll * 1000;
-  const end = clock.now().getTime() + stepMs;
+  const { subject: context, intent, isOver } = watch;
+  const isSwitchover = intent.kind === 'switchover';
+  const { stepMs, writeMs } = pollTimings[isSwitchover ? 'switchover' : 'failover'];
+  const readMs = isSwitchover ? switchoverReadMs : context.datastore.policy.poll * 1000;
+  const deadline = clock.now().getTime() + stepMs;
   /** Returns whether the step has time left afterwards. */
   const pause = async (ms: number): Promise<boolean> => {
-    const leftMs = end - clock.now().getTime();
-    if (leftMs > 0) await clock.sleep(Math.min(ms, leftMs));
-    return leftMs >= ms;
+    const remainingMs = deadline - clock.now().getTime();
+    if (remainingMs > 0) await clock.sleep(Math.min(ms, remainingMs));
+    return remainingMs >= ms;
   };
   for (;;) {
-    const found = await observe(ports, watch);
-    if (isOver(found)) return found;
-    const { member } = found;
-    if (acceptsWrites(found) || member.outcome !== 'answered') {
-      if (!(await pause(readMs))) return found;
+    const observation = await observe(ports, watch);
+    if (isOver(observation)) return observation;
+    const { member } = observation;
+    if (acceptsWrites(observation) || member.outcome !== 'answered') {
+      if (!(await pause(readMs))) return observation;
       continue;
     }
-    do if (!(await pause(writeMs))) return found;
-    while (!acceptsWrites({ member, touch: await testWrite(ports, subject, member) }));
+    do if (!(await pause(writeMs))) return observation;
+    while (!acceptsWrites({ member, touch: await sendTestWrite(ports, context, member) }));
   }
 };
 
 /** Reads the roles in this Region's view, and checks whether every local shard accepts a write. */
-const observe = async (ports: WatchPromotionPorts, { subject, intent }: Watch): Promise<PromotionObservation> => {
-  const { here, datastore } = subject;
-  const reading = ports.topology.readMember(here, getReplicationGroupId(datastore, here));
+const observe = async (
+  ports: WatchPromotionPorts,
+  { subject: context, intent }: PromotionWatch,
+): Promise<PromotionObservation> => {
+  const { here, datastore } = context;
+  const memberRead = ports.topology.readMember(here, getReplicationGroupId(datastore, here));
   const [group, member, touch] = await Promise.all([
     ports.topology.readGroup(here, datastore.globalReplicationGroupId),
-    reading,
-    reading.then((read) => testWrite(ports, subject, read)),
+    memberRead,
+    memberRead.then((read) => sendTestWrite(ports, context, read)),
   ]);
   return { intent, group, member, touch, readAt: ports.clock.now().getTime() };
 };
 
-const testWrite = (
+const sendTestWrite = (
   ports: WatchPromotionPorts,
-  subject: DatastoreContext,
+  context: DatastoreContext,
   member: CallResult<MemberView>,
 ): Promise<PromotionObservation['touch']> =>
-  touchCaches(ports, { ...subject, member: valueIfAnswered(member), canary: true });
+  touchCaches(ports, { ...context, member: valueOrUndefined(member), canary: true });

@@ -5,10 +5,10 @@ import { parseJson } from '../../contract/parse-json.ts';
 import type { Region } from '../../contract/region.ts';
 import { gameDayRequester } from '../../contract/request.ts';
 import type { Ports } from '../../ports.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { formatTime } from '../../shared/time.ts';
 import { getEffectiveAutomation } from '../../state/automation-switch.ts';
-import { readPublishedIn } from '../../state/io/read-published.ts';
+import { readRegionParameter } from '../../state/io/read-published.ts';
 import { getDatastore } from '../../state/observation.ts';
 import { canonicalJson } from '../../state/published-parameter.ts';
 import { evaluateMove } from '../move.ts';
@@ -30,18 +30,20 @@ interface MoveInput {
  */
 export const movePrimary = async (ports: MovePorts, moveInput: MoveInput): Promise<GameDayMove> => {
   const { clock, rehearsal } = ports;
-  const { day, from, to, before } = moveInput;
+  const { day, from, to, before: previousMove } = moveInput;
   if (clock.now().getTime() > Date.parse(day.endsAt))
     return {
-      ...(before ?? { execution: '', attempt: 0 }),
+      ...(previousMove ?? { execution: '', attempt: 0 }),
       isOver: true,
       detail: `the game day reached its time limit at ${formatTime(day.endsAt)}`,
     };
-  const end = before?.execution ? await rehearsal.endOf(before.execution) : undefined;
-  if (before?.execution && !end) return before;
-  const attempt = (before?.attempt ?? 0) + 1;
+  const runResult = previousMove?.execution ? await rehearsal.endOf(previousMove.execution) : undefined;
+  if (previousMove?.execution && !runResult) return previousMove;
+  const attempt = (previousMove?.attempt ?? 0) + 1;
   const move =
-    before && end && evaluateMove(parseOutcome(end.output), { before, ...(await readContext(ports, moveInput)) });
+    previousMove &&
+    runResult &&
+    evaluateMove(parseOutcome(runResult.output), { before: previousMove, ...(await readContext(ports, moveInput)) });
   if (move?.isOver) return move;
   const input = {
     datastore: day.datastore,
@@ -55,21 +57,30 @@ export const movePrimary = async (ports: MovePorts, moveInput: MoveInput): Promi
     `${day.execution.name}-${to}-${attempt}`.slice(-80),
     canonicalJson(input),
   );
-  const { unread, changing } = move ?? {};
-  return { isOver: false, execution, attempt, ...(unread && { unread }), ...(changing && { changing }) };
+  const { unread: readFailures, changing } = move ?? {};
+  return {
+    isOver: false,
+    execution,
+    attempt,
+    ...(readFailures && { unread: readFailures }),
+    ...(changing && { changing }),
+  };
 };
 
 const parseOutcome = (output: string | undefined): Partial<Outcome> | undefined =>
   Outcome.partial().loose().safeParse(parseJson(output)).data;
 
-const readContext = async (ports: MovePorts, { config, day: { datastore: name, away }, from, to }: MoveInput) => {
+const readContext = async (
+  ports: MovePorts,
+  { config, day: { datastore: name, away: targetRegion }, from, to }: MoveInput,
+) => {
   const [read, published] = await Promise.all([
     ports.parameters.readSwitch(to, name),
-    to === away ? undefined : readPublishedIn(ports, { region: away, name }),
+    to === targetRegion ? undefined : readRegionParameter(ports, { region: targetRegion, name }),
   ]);
   const { automation } = getEffectiveAutomation(getDatastore(config, name).policy.automation, {
     read,
     now: ports.clock.now(),
   });
-  return { automation, isUnmoved: valueIfAnswered(published)?.primaryRegion === from };
+  return { automation, isUnmoved: valueOrUndefined(published)?.primaryRegion === from };
 };

@@ -5,22 +5,22 @@ import type { ProbeMemory } from '../../contract/journal.ts';
 import { metrics } from '../../contract/names.ts';
 import type { TouchResponse } from '../../contract/touch.ts';
 import { assessTestWrite } from '../../decision/confirmations.ts';
-import { probeIntervalMs } from '../../decision/heartbeat.ts';
-import { hasReached, rememberCheck } from '../../decision/probe-history.ts';
-import { latestIntent, withActualRoles } from '../../decision/promoted.ts';
+import { getProbeIntervalMs } from '../../decision/heartbeat.ts';
+import { applyCheckResult, wasPrimaryReached } from '../../decision/probe-history.ts';
+import { getLatestIntent, withActualRoles } from '../../decision/promoted.ts';
 import { assessReplication, isLoadingAfterStop } from '../../decision/replication.ts';
 import type { CallResult, GroupView, MemberView, Ports } from '../../ports.ts';
-import { announceIfLost } from '../../publication/io/announce.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import { checkPublished, rememberAddress } from '../../state/io/check-published.ts';
-import { readPublishedIn } from '../../state/io/read-published.ts';
+import { repairAnnouncement } from '../../publication/io/announce.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
+import { recordAddress, verifyPublishedParameter } from '../../state/io/check-published.ts';
+import { readRegionParameter } from '../../state/io/read-published.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import type { DatastoreContext } from '../../state/observation.ts';
 import { findLocalMember, getReportedPrimary, isStandalone } from '../../state/roles.ts';
-import { findBlindnessReason, hasIncidentForBlindness } from '../blindness.ts';
-import { isDuplicateCheck, rememberTimer, type Timer } from '../check-times.ts';
+import { type CheckTrigger, isDuplicateCheck, updateQueueState } from '../check-times.ts';
 import { toFailedWrite } from '../failed-write.ts';
-import { rememberGaps } from '../gaps.ts';
+import { updateGaps } from '../gaps.ts';
+import { findProbeFailureReason, hasIncidentForProbeFailure } from '../probe-failure.ts';
 
 type CheckPorts = Pick<
   Ports,
@@ -28,7 +28,7 @@ type CheckPorts = Pick<
 >;
 
 /** A datastore that `Probe` checks. */
-export type ProbeSubject = DatastoreContext & Pick<Config, 'fewerWakes'>;
+export type ProbeTarget = DatastoreContext & Pick<Config, 'fewerWakes'>;
 
 /** The result of a check, for a caller that may need to start a run. */
 interface CheckResult {
@@ -44,85 +44,89 @@ interface CheckResult {
  * published as metrics. `ProbeRan` is counted last, and only if the check was complete, because an incomplete check
  * cannot detect an outage. With `fewerWakes`, an incomplete check also counts while an incident is open for its cause.
  */
-export const checkOnce = async (ports: CheckPorts, subject: ProbeSubject, timer: Timer): Promise<CheckResult> => {
+export const checkOnce = async (
+  ports: CheckPorts,
+  target: ProbeTarget,
+  trigger: CheckTrigger,
+): Promise<CheckResult> => {
   const { topology, journal, meter, clock } = ports;
-  const { here, name, datastore } = subject;
+  const { here, name, datastore } = target;
   // The heartbeat is written even if the journal fails. Without it, the other Regions would assume that writes are
   // being lost.
-  const memoryRead = attemptOrUnknown(() => journal.readProbe(name));
+  const stateRead = attemptOrUnknown(() => journal.readProbe(name));
   const [group, member] = await Promise.all([
-    readRoles(ports, subject),
+    readRoles(ports, target),
     topology.readMember(here, getReplicationGroupId(datastore, here)),
   ]);
-  const own = valueIfAnswered(member);
-  const role = toProbeRole(findLocalMember(valueIfAnswered(group), subject)?.role, own);
-  const mayBeUnreadPrimary = role === 'unknown' ? group.outcome !== 'answered' : role === 'PRIMARY' && !own;
-  const [{ touched, failedWrite }] = await Promise.all([
-    touch(ports, subject, { role, own }),
-    mayBeUnreadPrimary && beatIfPublished(ports, subject, member),
-    role === 'PRIMARY' && rememberAddress(ports, { name, region: here, member: own }),
+  const localMember = valueOrUndefined(member);
+  const role = toProbeRole(findLocalMember(valueOrUndefined(group), target)?.role, localMember);
+  const mayBePrimary = role === 'unknown' ? group.outcome !== 'answered' : role === 'PRIMARY' && !localMember;
+  const [{ touched: touchResult, failedWrite }] = await Promise.all([
+    checkCaches(ports, target, { role, own: localMember }),
+    mayBePrimary && writeHeartbeatIfPublished(ports, target, member),
+    role === 'PRIMARY' && recordAddress(ports, { name, region: here, member: localMember }),
   ]);
   const readAt = clock.now().getTime();
-  const memoryBefore = await memoryRead;
-  if (memoryBefore.outcome !== 'answered') throw new Error(`the journal cannot be read: ${memoryBefore.detail}`);
-  if (isDuplicateCheck(memoryBefore.value, timer)) return { badSince: undefined, isCutOff: false };
-  const intervalMs = probeIntervalMs(datastore);
-  const memory = rememberCheck(memoryBefore.value, {
+  const previousState = await stateRead;
+  if (previousState.outcome !== 'answered') throw new Error(`the journal cannot be read: ${previousState.detail}`);
+  if (isDuplicateCheck(previousState.value, trigger)) return { badSince: undefined, isCutOff: false };
+  const intervalMs = getProbeIntervalMs(datastore);
+  const state = applyCheckResult(previousState.value, {
     datastore: name,
     role,
-    answer: valueIfAnswered(touched),
+    answer: valueOrUndefined(touchResult),
     at: readAt,
     intervalMs,
   });
   const primary = role === 'PRIMARY' ? here : getReportedPrimary(group);
-  const gaps = rememberGaps(memoryBefore.value?.gaps, { memory, answer: valueIfAnswered(touched), primary });
+  const gaps = updateGaps(previousState.value?.gaps, { memory: state, answer: valueOrUndefined(touchResult), primary });
   await journal.writeProbe(
     {
-      ...memory,
+      ...state,
       ...gaps,
       ...(failedWrite && { failedWrite }),
-      ...rememberTimer(memoryBefore.value, { timer, at: readAt }),
+      ...updateQueueState(previousState.value, { timer: trigger, at: readAt }),
     },
-    memoryBefore.value,
+    previousState.value,
   );
 
-  const facts = { here, datastore, touch: touched, probe: memory, readAt, replicationLag: undefined };
+  const facts = { here, datastore, touch: touchResult, probe: state, readAt, replicationLag: undefined };
   const dimensions = { [metrics.dimension]: name };
   const { verdict, isDelegated } = assessTestWrite(facts);
   // A missing response does not confirm an outage. However, without a datapoint `primary-reachable` would stay OK, and
   // a Region that is down would page as `replication-broken`.
-  const reach = isDelegated && verdict === 'unknown' ? 'down' : verdict;
+  const reachability = isDelegated && verdict === 'unknown' ? 'down' : verdict;
   const highResolution = intervalMs < 60_000;
   if (role === 'SECONDARY') {
     const data = isLoadingAfterStop(facts) ? 'down' : verdicts[assessReplication(facts).verdict];
     // After an outage, `replication-broken` would page if the primary's alarm recovered before the data alarm. Data may
     // be observed one check later, and an alarm without datapoints recovers on its first good one.
-    const isRecovering = memoryBefore.value?.badSince !== undefined && reach === 'up';
+    const isRecovering = previousState.value?.badSince !== undefined && reachability === 'up';
     const values = [
       ...toDatapoints(metrics.dataArriving, data),
-      ...toDatapoints(metrics.primaryReachable, isRecovering ? 'unknown' : reach),
+      ...toDatapoints(metrics.primaryReachable, isRecovering ? 'unknown' : reachability),
     ].map((value) => ({ ...value, highResolution }));
     meter.record(values, dimensions);
   }
-  const blindReason = findBlindnessReason(role, touched);
-  if (blindReason !== undefined) ports.log.warn('check saw nothing', { datastore: name, reason: blindReason });
-  if (blindReason === undefined || (subject.fewerWakes && (await isBlindnessKnown(ports, name))))
+  const probeFailure = findProbeFailureReason(role, touchResult);
+  if (probeFailure !== undefined) ports.log.warn('check saw nothing', { datastore: name, reason: probeFailure });
+  if (probeFailure === undefined || (target.fewerWakes && (await isProbeFailureReported(ports, name))))
     meter.count(metrics.probeRan, dimensions);
   // Without a good datapoint after the bad ones, CloudWatch would raise `primary-down` minutes after the promotion.
-  if (role === 'PRIMARY' && memoryBefore.value?.role === 'SECONDARY' && blindReason === undefined)
+  if (role === 'PRIMARY' && previousState.value?.role === 'SECONDARY' && probeFailure === undefined)
     meter.record([{ name: metrics.dataArriving, value: 1, highResolution }], dimensions);
-  await announceIfLost(ports, subject, { member: own, touch: touched });
-  const wasReached = memoryBefore.value !== undefined && hasReached(memoryBefore.value);
-  return { badSince: memory.badSince, isCutOff: role === 'SECONDARY' && reach === 'down' && wasReached };
+  await repairAnnouncement(ports, target, { member: localMember, touch: touchResult });
+  const wasReached = previousState.value !== undefined && wasPrimaryReached(previousState.value);
+  return { badSince: state.badSince, isCutOff: role === 'SECONDARY' && reachability === 'down' && wasReached };
 };
 
 /** If the journal cannot be read, operators are assumed not to know. */
-const isBlindnessKnown = async ({ journal }: CheckPorts, name: string): Promise<boolean> => {
-  const [incident, memory] = await Promise.all([
+const isProbeFailureReported = async ({ journal }: CheckPorts, name: string): Promise<boolean> => {
+  const [incident, state] = await Promise.all([
     attemptOrUnknown(() => journal.readIncident(name)),
     attemptOrUnknown(() => journal.readReconcile(name)),
   ]);
-  return hasIncidentForBlindness(valueIfAnswered(incident)?.outage, valueIfAnswered(memory)?.standing);
+  return hasIncidentForProbeFailure(valueOrUndefined(incident)?.outage, valueOrUndefined(state)?.standing);
 };
 
 /**
@@ -134,18 +138,18 @@ const readRoles = async (
   { here, name, datastore }: DatastoreContext,
 ): Promise<CallResult<GroupView>> => {
   const group = await topology.readGroup(here, datastore.globalReplicationGroupId);
-  if (valueIfAnswered(group)?.status !== 'modifying' || getReportedPrimary(group) === here) return group;
-  const incident = valueIfAnswered(await attemptOrUnknown(() => journal.readIncident(name)));
-  const intent = incident && latestIntent(incident);
+  if (valueOrUndefined(group)?.status !== 'modifying' || getReportedPrimary(group) === here) return group;
+  const incident = valueOrUndefined(await attemptOrUnknown(() => journal.readIncident(name)));
+  const intent = incident && getLatestIntent(incident);
   return withActualRoles(group, { intent, acceptsWrites: false, now: clock.now().getTime() });
 };
 
 /**
  * A cluster that has left its Global Datastore accepts writes as a standalone cluster, so it is treated as a primary.
  */
-const toProbeRole = (role: string | undefined, own: MemberView | undefined): ProbeMemory['role'] => {
+const toProbeRole = (role: string | undefined, localMember: MemberView | undefined): ProbeMemory['role'] => {
   if (role === 'PRIMARY' || role === 'SECONDARY') return role;
-  return own && isStandalone(own) ? 'PRIMARY' : 'unknown';
+  return localMember && isStandalone(localMember) ? 'PRIMARY' : 'unknown';
 };
 
 const verdicts = { arriving: 'up', stopped: 'down', unknown: 'unknown' } as const;
@@ -154,23 +158,23 @@ const verdicts = { arriving: 'up', stopped: 'down', unknown: 'unknown' } as cons
 const toDatapoints = (name: string, verdict: OutageVerdict) =>
   verdict === 'unknown' ? [] : [{ name, value: verdict === 'up' ? 1 : 0 }];
 
-const touch = async (
+const checkCaches = async (
   ports: CheckPorts,
   { here, name, datastore }: DatastoreContext,
-  { role, own }: { role: ProbeMemory['role']; own: MemberView | undefined },
+  { role, own: localMember }: { role: ProbeMemory['role']; own: MemberView | undefined },
 ): Promise<{ touched: CallResult<TouchResponse> } & Pick<ProbeMemory, 'failedWrite'>> => {
   const parameter =
-    role === 'SECONDARY' ? valueIfAnswered(await readPublishedIn(ports, { region: here, name })) : undefined;
-  const touched = await touchCaches(ports, {
+    role === 'SECONDARY' ? valueOrUndefined(await readRegionParameter(ports, { region: here, name })) : undefined;
+  const touchResult = await touchCaches(ports, {
     here,
     name,
     datastore,
-    member: own,
+    member: localMember,
     beat: role === 'PRIMARY',
-    parameter: parameter && (await checkPublished(ports, { name, datastore, parameter, remember: true })),
+    parameter: parameter && (await verifyPublishedParameter(ports, { name, datastore, parameter, remember: true })),
   });
   const to = role === 'PRIMARY' ? here : parameter?.primaryRegion;
-  return { touched, failedWrite: toFailedWrite(valueIfAnswered(touched), { role, to }) };
+  return { touched: touchResult, failedWrite: toFailedWrite(valueOrUndefined(touchResult), { role, to }) };
 };
 
 /**
@@ -181,14 +185,18 @@ const touch = async (
  * The parameter may be stale, in which case a replica rejects the write. For the same reason, the response is not used
  * as evidence.
  */
-const beatIfPublished = async (
+const writeHeartbeatIfPublished = async (
   ports: CheckPorts,
-  subject: DatastoreContext,
+  target: DatastoreContext,
   member: CallResult<MemberView>,
 ): Promise<void> => {
-  const { here, name } = subject;
-  const parameter = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
+  const { here, name } = target;
+  const parameter = valueOrUndefined(await readRegionParameter(ports, { region: here, name }));
   if (parameter?.primaryRegion !== here) return;
-  const localParameter = await checkPublished(ports, { ...subject, parameter, member: Promise.resolve(member) });
-  await touchCaches(ports, { ...subject, localParameter, beat: true });
+  const localParameter = await verifyPublishedParameter(ports, {
+    ...target,
+    parameter,
+    member: Promise.resolve(member),
+  });
+  await touchCaches(ports, { ...target, localParameter, beat: true });
 };

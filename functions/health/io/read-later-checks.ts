@@ -1,5 +1,5 @@
 import type { Ports } from '../../ports.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import type { LaterChecks } from '../signals-at-close.ts';
 
 /**
@@ -11,5 +11,5 @@ export const readLaterChecks = async (journal: Ports['journal'], datastore: stri
     attemptOrUnknown(() => journal.readProbe(datastore)),
     attemptOrUnknown(() => journal.readIncident(datastore)),
   ]);
-  return { probe: valueIfAnswered(probe), outage: valueIfAnswered(incident)?.outage };
+  return { probe: valueOrUndefined(probe), outage: valueOrUndefined(incident)?.outage };
 };

@@ -1,26 +1,26 @@
 import type { ActiveAlert, ReconcileMemory } from '../../contract/journal.ts';
 import type { Ports } from '../../ports.ts';
-import { pagedProblems, reviewAlerts, withPaged } from '../../problems/memory.ts';
-import { getAlertName, getPagingDelay, isDaily, type Problem } from '../../problems/problem.ts';
+import { listPagedAlerts, markPaged, reviewAlerts } from '../../problems/active-alerts.ts';
+import { getAlertName, getPagingDelay, isPagedDaily, type Problem } from '../../problems/problem.ts';
 import { minuteMs } from '../../shared/time.ts';
 import { canonicalJson } from '../../state/published-parameter.ts';
 import type { Page } from '../pages/page.ts';
-import { getProblemSilenceReason, type Silence } from '../silence.ts';
+import { getProblemSuppressionReason, type SuppressionReason } from '../suppression.ts';
 
 /** The notifier's input from one pass of `Reconcile`, `WatchCaches`, `MeasureBackups` or `Restart`. */
 interface NotifierInput<T extends Problem> {
   readonly found: readonly T[];
   readonly standing: readonly ActiveAlert[] | undefined;
   /** Stores the active alerts. It may skip the write if nothing has changed. */
-  readonly remember: (standing: readonly ActiveAlert[]) => Promise<void>;
-  readonly pageOf: (problem: T) => Page;
+  readonly remember: (alerts: readonly ActiveAlert[]) => Promise<void>;
+  readonly buildPage: (problem: T) => Page;
   /**
    * Builds the page for resolved problems. Undefined while clients may be unable to write, because "OK" would be
    * misleading.
    */
-  readonly endOf: ((names: readonly string[], remaining: readonly string[]) => Page) | undefined;
+  readonly endOf: ((names: readonly string[], remainingNames: readonly string[]) => Page) | undefined;
   /** Called with the reason for each page that is not sent. */
-  readonly onSilence?: (about: string, reason: Silence) => void;
+  readonly onSuppressed?: (about: string, reason: SuppressionReason) => void;
   /** When the end of an outage was paged. That page also covers the problems that were resolved with the outage. */
   readonly endPagedAt?: string | undefined;
 }
@@ -34,37 +34,52 @@ interface NotifierInput<T extends Problem> {
  */
 export const notifyProblems = async <T extends Problem>(
   { clock, pager }: Pick<Ports, 'clock' | 'pager'>,
-  { found, standing: before = [], remember, pageOf, endOf, endPagedAt, onSilence }: NotifierInput<T>,
+  {
+    found: problems,
+    standing: previousAlerts = [],
+    remember: saveAlerts,
+    buildPage,
+    endOf: buildResolvedPage,
+    endPagedAt,
+    onSuppressed,
+  }: NotifierInput<T>,
 ): Promise<void> => {
   const now = clock.now();
-  const { due, over, standing: seen } = reviewAlerts(before, { found, now });
-  let standing = seen;
-  await remember(standing);
-  for (const problem of found.filter((each) => !due.includes(each)))
-    onSilence?.(getAlertName(problem), getProblemSilenceReason(problem, seen));
-  for (const problem of due) {
-    await pager.page(pageOf(problem));
-    standing = withPaged(standing, getAlertName(problem), now);
-    await remember(standing);
+  const {
+    due: dueProblems,
+    over: resolvedAlerts,
+    standing: reviewedAlerts,
+  } = reviewAlerts(previousAlerts, { found: problems, now });
+  let alerts = reviewedAlerts;
+  await saveAlerts(alerts);
+  for (const problem of problems.filter((candidate) => !dueProblems.includes(candidate)))
+    onSuppressed?.(getAlertName(problem), getProblemSuppressionReason(problem, reviewedAlerts));
+  for (const problem of dueProblems) {
+    await pager.page(buildPage(problem));
+    alerts = markPaged(alerts, getAlertName(problem), now);
+    await saveAlerts(alerts);
   }
-  const rest = standing.filter((one) => !over.includes(one));
-  const remaining = pagedProblems(rest).map(({ reason }) => reason);
+  const remainder = alerts.filter((alert) => !resolvedAlerts.includes(alert));
+  const remainingNames = listPagedAlerts(remainder).map(({ reason }) => reason);
   // The same fault may have reappeared under another name, and be about to be paged again.
-  const isPending = (one: T): boolean =>
-    !isDaily(one) && Number.isFinite(getPagingDelay(one)) && !remaining.includes(getAlertName(one));
-  if (over.length === 0) return;
-  if (!endOf || found.some(isPending)) return onSilence?.('over', endOf ? 'ProblemComesFirst' : 'NotAllServed');
-  const { news, covered } = Object.groupBy(over, (one) => (isCovered(one, endPagedAt) ? 'covered' : 'news'));
-  const listNames = (ended: readonly ActiveAlert[]): string[] => ended.map(({ reason }) => reason);
-  if (news) await pager.page(endOf(listNames(news), remaining));
+  const isPending = (alert: T): boolean =>
+    !isPagedDaily(alert) && Number.isFinite(getPagingDelay(alert)) && !remainingNames.includes(getAlertName(alert));
+  if (resolvedAlerts.length === 0) return;
+  if (!buildResolvedPage || problems.some(isPending))
+    return onSuppressed?.('over', buildResolvedPage ? 'ProblemComesFirst' : 'NotAllServed');
+  const { news: unreportedAlerts, covered: coveredAlerts } = Object.groupBy(resolvedAlerts, (alert) =>
+    isCovered(alert, endPagedAt) ? 'covered' : 'news',
+  );
+  const listNames = (endedAlerts: readonly ActiveAlert[]): string[] => endedAlerts.map(({ reason }) => reason);
+  if (unreportedAlerts) await pager.page(buildResolvedPage(listNames(unreportedAlerts), remainingNames));
   // An incident left open would suppress the problem's next page, so a rejected resolution is retried. The adapter logs
   // the rejection, because a failing pager topic must not fail every pass.
-  const unresolved = await (covered &&
-    pager.resolve(endOf(listNames(covered), remaining)).then(
+  const unresolved = await (coveredAlerts &&
+    pager.resolve(buildResolvedPage(listNames(coveredAlerts), remainingNames)).then(
       () => [],
-      () => covered,
+      () => coveredAlerts,
     ));
-  await remember([...(unresolved ?? []), ...rest]);
+  await saveAlerts([...(unresolved ?? []), ...remainder]);
 };
 
 /**
@@ -73,13 +88,13 @@ export const notifyProblems = async <T extends Problem>(
  */
 export const createAlertStore = (
   journal: Ports['journal'],
-  { stored, rest }: { readonly stored: ReconcileMemory | undefined; readonly rest: ReconcileMemory },
+  { stored, rest: remainder }: { readonly stored: ReconcileMemory | undefined; readonly rest: ReconcileMemory },
 ): NotifierInput<Problem>['remember'] => {
-  let last = canonicalJson(stored);
-  return async (standing) => {
-    const item = { ...rest, ...(standing.length > 0 && { standing }) };
-    if (canonicalJson(item) !== last) await journal.writeReconcile(item);
-    last = canonicalJson(item);
+  let lastWritten = canonicalJson(stored);
+  return async (alerts) => {
+    const item = { ...remainder, ...(alerts.length > 0 && { standing: alerts }) };
+    if (canonicalJson(item) !== lastWritten) await journal.writeReconcile(item);
+    lastWritten = canonicalJson(item);
   };
 };
 

@@ -9,14 +9,14 @@ import {
   beganAfterRecovery,
   excludeSwitchoverPause,
   hasEnded,
-  isEnd,
-  isFailure,
-  pagesSinceEnd,
+  isEndTopic,
+  isFailureTopic,
+  listPagesSinceEnd,
   recordOutagePage,
 } from '../outage-log.ts';
 import type { Page } from '../pages/page.ts';
 import { isPageDue } from '../repeat.ts';
-import { logSilence } from '../silence.ts';
+import { logSuppressedPage } from '../suppression.ts';
 
 export type PagingPorts = Pick<Ports, 'clock' | 'journal' | 'log' | 'pager'>;
 
@@ -32,7 +32,7 @@ interface PageUpdate {
   /** The Region that was replaced by a failover. */
   readonly replaced?: Region | undefined;
   /** When the reported switchover began, as Unix time in milliseconds. */
-  readonly movingSince?: number | undefined;
+  readonly switchoverStartedAt?: number | undefined;
   /** Builds the page from the outage's start and end times and any game day pause, where the journal has them. */
   readonly page: (outage: string | undefined, servedSince: string | undefined, pause?: GameDayPause) => Page;
 }
@@ -45,24 +45,29 @@ export const pageOnce = async (ports: PagingPorts, update: PageUpdate): Promise<
   const { datastore, topic, skipsDeduplication, opensNewIncident, since, page } = update;
   const now = ports.clock.now().getTime();
   const { outage, gameDayPause } = await readPageHistory(ports, datastore);
-  const before = await discardSwitchoverPause(ports, update, outage);
-  if (!skipsDeduplication && !opensNewIncident && !isPageDue(before, topic, now)) {
-    logSilence(ports, { datastore, about: topic, reason: 'AlreadyPaged' });
+  const previous = await discardSwitchoverPause(ports, update, outage);
+  if (!skipsDeduplication && !opensNewIncident && !isPageDue(previous, topic, now)) {
+    logSuppressedPage(ports, { datastore, about: topic, reason: 'AlreadyPaged' });
     return false;
   }
-  const isOpen = before !== undefined && !hasEnded(before, now);
+  const isOutageOpen = previous !== undefined && !hasEnded(previous, now);
   const outageStart =
-    since === undefined && !isOpen ? undefined : recordOutagePage(before, { topic, now, since }).since;
-  const draft = page(outageStart, before?.servedSince, gameDayPause);
+    since === undefined && !isOutageOpen ? undefined : recordOutagePage(previous, { topic, now, since }).since;
+  const draft = page(outageStart, previous?.servedSince, gameDayPause);
   // A manual dry run is not an outage update, and must not delay the page for a run that really is held.
-  const isRecorded = shouldRecord(update, before) && !(skipsDeduplication && draft.kind === 'dryRun');
+  const isRecorded = shouldRecord(update, previous) && !(skipsDeduplication && draft.kind === 'dryRun');
   // If the end of an earlier outage was never paged, its incidents are still open.
-  const isNew = opensNewIncident || (before !== undefined && pagesSinceEnd(before).length === 0);
-  const alerts = getPageAlerts(draft, { topic, before, isRecorded, newIncidentAt: isNew ? new Date(now) : undefined });
-  const sent = { ...(gameDayPause && { gameDay: { pause: gameDayPause, now } }), ...draft, ...alerts };
-  await ports.pager.page(sent);
+  const needsNewIncident = opensNewIncident || (previous !== undefined && listPagesSinceEnd(previous).length === 0);
+  const alerts = getPageAlerts(draft, {
+    topic,
+    before: previous,
+    isRecorded,
+    newIncidentAt: needsNewIncident ? new Date(now) : undefined,
+  });
+  const finalPage = { ...(gameDayPause && { gameDay: { pause: gameDayPause, now } }), ...draft, ...alerts };
+  await ports.pager.page(finalPage);
   if (isRecorded)
-    await recordPage(ports, { ...update, sent }, before).catch((error: unknown) => {
+    await recordPage(ports, { ...update, sent: finalPage }, previous).catch((error: unknown) => {
       ports.log.warn('could not record the page', { datastore, reason: String(error) });
     });
   return true;
@@ -74,11 +79,11 @@ export const pageOnce = async (ports: PagingPorts, update: PageUpdate): Promise<
  */
 const discardSwitchoverPause = async (
   { journal }: PagingPorts,
-  { datastore, movingSince }: PageUpdate,
+  { datastore, switchoverStartedAt }: PageUpdate,
   from: Outage | undefined,
 ): Promise<Outage | undefined> => {
-  const to = movingSince === undefined ? from : excludeSwitchoverPause(from, movingSince);
-  if (to !== from) await attempt(() => journal.changeOutage(datastore, { from, to }));
+  const to = switchoverStartedAt === undefined ? from : excludeSwitchoverPause(from, switchoverStartedAt);
+  if (to !== from) await attempt(() => journal.updateOutage(datastore, { from, to }));
   return to;
 };
 
@@ -86,10 +91,10 @@ const discardSwitchoverPause = async (
  * A failure is always recorded, because its resolution is paged. A response to an approval request after the outage has
  * ended is not recorded.
  */
-const shouldRecord = ({ topic, since, replaced }: PageUpdate, before: Outage | undefined): boolean => {
-  const belongsToOutage = before !== undefined || since !== undefined || replaced !== undefined;
-  const isOver = before?.servedSince !== undefined && !beganAfterRecovery(before, since);
-  return isFailure(topic) || (belongsToOutage && (isEnd(topic) || !isOver));
+const shouldRecord = ({ topic, since, replaced }: PageUpdate, previous: Outage | undefined): boolean => {
+  const belongsToOutage = previous !== undefined || since !== undefined || replaced !== undefined;
+  const hasOutageEnded = previous?.servedSince !== undefined && !beganAfterRecovery(previous, since);
+  return isFailureTopic(topic) || (belongsToOutage && (isEndTopic(topic) || !hasOutageEnded));
 };
 
 const readPageHistory = async ({ journal, log }: PagingPorts, datastore: DatastoreName): Promise<Partial<Incident>> => {
@@ -106,11 +111,11 @@ const maxAttempts = 3;
 
 const recordPage = async (
   { clock, journal }: PagingPorts,
-  { datastore, topic, since, replaced, sent }: PageUpdate & { readonly sent: Page },
-  found: Outage | undefined,
+  { datastore, topic, since, replaced, sent: finalPage }: PageUpdate & { readonly sent: Page },
+  storedOutage: Outage | undefined,
 ): Promise<void> => {
-  const isQuiet = getPageIncidents(sent).opens === undefined;
-  let from = found;
+  const isQuiet = getPageIncidents(finalPage).opens === undefined;
+  let from = storedOutage;
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
     const now = clock.now().getTime();
     const to = recordOutagePage(from, {
@@ -119,9 +124,9 @@ const recordPage = async (
       replaced,
       since,
       isQuiet,
-      incidents: listIncidentsAfterPage(sent, from),
+      incidents: listIncidentsAfterPage(finalPage, from),
     });
-    if (await journal.changeOutage(datastore, { from, to })) return;
+    if (await journal.updateOutage(datastore, { from, to })) return;
     from = (await journal.readIncident(datastore)).outage;
   }
 };
@@ -138,14 +143,14 @@ export const notifyAll = async (
   channels: Readonly<Record<string, () => Promise<unknown>>>,
 ): Promise<NotificationResult> => {
   const outcome: NotificationResult = { notified: [], failed: [] };
-  for (const [way, notify] of Object.entries(channels)) {
+  for (const [channel, notify] of Object.entries(channels)) {
     try {
       await notify();
-      outcome.notified.push(way);
+      outcome.notified.push(channel);
     } catch (error) {
       const reason = describeError(error);
-      log.warn('could not notify', { way, reason });
-      outcome.failed.push({ way, reason });
+      log.warn('could not notify', { way: channel, reason });
+      outcome.failed.push({ way: channel, reason });
     }
   }
   return outcome;
@@ -153,6 +158,6 @@ export const notifyAll = async (
 
 /** Throws if the page could not be sent to SNS. For steps that are retried until it is. */
 export const throwIfPageFailed = (failed: NotificationResult['failed']): void => {
-  const pageFailure = failed.find(({ way }) => way === 'people');
+  const pageFailure = failed.find(({ way: channel }) => channel === 'people');
   if (pageFailure) throw new Error(`the page could not be sent: ${pageFailure.reason}`);
 };

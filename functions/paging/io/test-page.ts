@@ -2,7 +2,7 @@ import type { Deployment } from '../../contract/deployment.ts';
 import type { PagingTest } from '../../contract/paging-test.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
-import { testPage } from '../pages/test-page.ts';
+import { buildTestPage } from '../pages/test-page.ts';
 
 /**
  * Sends a test page to every topic in this Region, by the same path as a real page. A failing topic does not cause a
@@ -16,8 +16,8 @@ export const sendTestPage = async (
     by,
   }: { readonly deployment: Deployment; readonly region: Region; readonly by: string | undefined },
 ): Promise<PagingTest> => {
-  const sent = await pager.test(testPage({ deployment, region, by, now: clock.now() }));
-  const topics = sent.map(async (topic) => ({
+  const results = await pager.test(buildTestPage({ deployment, region, by, now: clock.now() }));
+  const topics = results.map(async (topic) => ({
     ...topic,
     subscriptions: await subscribers.count(topic.channel).catch(() => undefined),
   }));

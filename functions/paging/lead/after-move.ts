@@ -1,35 +1,44 @@
 import { describeStep } from '../../advice/step-text.ts';
 import { type Advice, advice, withStatement } from '../../contract/advice.ts';
-import { hasServices, listEcsServices, regionsWithServices, serviceName } from '../../contract/ecs-services.ts';
+import {
+  formatServiceName,
+  hasServices,
+  listEcsServices,
+  listRegionsWithServices,
+} from '../../contract/ecs-services.ts';
 import type { PageMove } from '../../contract/page.ts';
 import { gdfCommand } from '../pages/gdf-command.ts';
 import type { Cache } from './groups.ts';
 
 /** Follow-up tasks that remain even after a successful cutover. Pure. */
 
-export const restartClients = (cache: Cache | undefined): Advice =>
+export const buildRestartClientsAdvice = (cache: Cache | undefined): Advice =>
   withStatement(
     'RestartClients',
     `Restart ${cache && hasServices(cache) ? 'any applications not listed in ecsServices' : 'your applications'}, unless they pick up the new endpoint automatically.`,
   );
 
 /** A paused Region does not copy the new parameter, so its clients keep using the old primary. */
-export const resumeAdvice = (name: string): Advice =>
+export const buildResumeAdvice = (name: string): Advice =>
   advice`Regions where automation is paused will not pick up the new endpoint. To resume automation: ${gdfCommand('resume', name)}`;
 
 /** The closing facts of a cutover page. They state what the ECS services need without promising a restart. */
-export const moveNotes = (
+export const listCutoverNotes = (
   move: PageMove,
   { name, cache }: { name: string; cache: Cache | undefined },
 ): readonly Advice[] => {
-  const list = cache && hasServices(cache) ? formatServiceList(cache) : undefined;
+  const serviceList = cache && hasServices(cache) ? formatServiceList(cache) : undefined;
   if (move.stage === 'offered')
-    return list ? [`These ECS services need a restart to pick up the new endpoint, which takes minutes: ${list}.`] : [];
+    return serviceList
+      ? [`These ECS services need a restart to pick up the new endpoint, which takes minutes: ${serviceList}.`]
+      : [];
   if (move.stage === 'past') return [];
   return [
-    ...(list ? [advice`Listed ECS services: ${list}. To check their status: ${gdfCommand('status', name)}`] : []),
+    ...(serviceList
+      ? [advice`Listed ECS services: ${serviceList}. To check their status: ${gdfCommand('status', name)}`]
+      : []),
     reviewPlanWarning,
-    ...cooldownLines(move),
+    ...listCooldownNotes(move),
   ];
 };
 
@@ -40,13 +49,13 @@ export const moveNotes = (
 export const reviewPlanWarning =
   'If Terraform or CloudFormation manages the cache, review the plan before the next apply, because it could undo this change.';
 
-const cooldownLines = ({ cooldown }: PageMove): readonly Advice[] => {
+const listCooldownNotes = ({ cooldown }: PageMove): readonly Advice[] => {
   if (!cooldown?.cooldownSeconds) return [];
   const until = Date.parse(cooldown.promotedAt) + cooldown.cooldownSeconds * 1000;
   return [describeStep({ code: 'EndCooldown', until })];
 };
 
 const formatServiceList = (cache: Cache): string =>
-  regionsWithServices(cache)
-    .map((region) => `${listEcsServices(cache, region).map(serviceName).join(', ')} in ${region}`)
+  listRegionsWithServices(cache)
+    .map((region) => `${listEcsServices(cache, region).map(formatServiceName).join(', ')} in ${region}`)
     .join('; ');

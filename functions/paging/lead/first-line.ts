@@ -1,7 +1,7 @@
 import type { AvailabilityVerdict, ClientGroup, ObservedAvailability } from '../../contract/availability.ts';
 import type { PageMove } from '../../contract/page.ts';
 import { type Cache, getOverallState } from './groups.ts';
-import { listRegionsWhereAll } from './reach.ts';
+import { listRegionsWhereAll } from './reachability.ts';
 
 /** Builds the first line of a page. Pure. */
 
@@ -17,10 +17,10 @@ interface FirstLineInput {
 }
 
 /** An observed verdict comes before the summary of the event. Without an observation, the summary comes first. */
-export const firstLine = (input: FirstLineInput): string => {
+export const buildFirstLine = (input: FirstLineInput): string => {
   const { verdict, groups, summary } = input;
   const exceptions = groups.flatMap((group) => describeGroup(group, input) ?? []);
-  const sentences = (): readonly (string | undefined)[] => {
+  const listSentences = (): readonly (string | undefined)[] => {
     switch (verdict.state) {
       case 'unaffected':
         return [summary, 'Clients are not currently affected.'];
@@ -33,7 +33,7 @@ export const firstLine = (input: FirstLineInput): string => {
         return [describeCache(verdict, input), input.serviceCaveat, ...exceptions, describeServices(input), summary];
     }
   };
-  return sentences().filter(Boolean).join(' ');
+  return listSentences().filter(Boolean).join(' ');
 };
 
 const notChecked = 'Write availability was not checked';
@@ -58,14 +58,14 @@ const describeCache = (verdict: ObservedAvailability, { groups, serviceCaveat }:
 
 /** A client group is mentioned only if there is something to report about it. */
 const describeGroup = (group: ClientGroup, { cache }: FirstLineInput): string | undefined => {
-  const { kind, state, why } = group;
+  const { kind, state, why: explanation } = group;
   // An existing DNS record keeps its own TTL, which is not available here.
   if (state === 'following')
     return `Clients that use ${group.name} will pick up the new endpoint in about a minute plus the DNS TTL.`;
-  if (why === undefined) return undefined;
-  if (kind === 'services') return `Some ECS services may not have picked up the new endpoint: ${why}.`;
+  if (explanation === undefined) return undefined;
+  if (kind === 'services') return `Some ECS services may not have picked up the new endpoint: ${explanation}.`;
   const target = cache && 'home' in cache ? 'the active cluster' : 'the primary';
-  return `Clients ${groupQualifiers[kind](group)} ${verbs[state]} ${target}: ${why}.`;
+  return `Clients ${groupQualifiers[kind](group)} ${verbs[state]} ${target}: ${explanation}.`;
 };
 
 const groupQualifiers = {
@@ -81,10 +81,11 @@ const verbs = { served: 'can reach', unserved: 'cannot reach', unknown: 'may be 
 /** A page never waits for ECS, so after a cutover or an outage it states that the services were not checked. */
 const describeServices = ({ verdict, groups, move, outage, serviceCaveat }: FirstLineInput): string | undefined => {
   if (verdict.state !== 'served' || serviceCaveat !== undefined) return undefined;
-  const unresponsive = listRegionsWhereAll(verdict.services, 'isSilent');
-  if (unresponsive.length > 0)
-    return `Cannot confirm that the ECS services in ${unresponsive.join(' and ')} have picked up the new endpoint.`;
-  if (!groups.some(({ kind, state, why }) => kind === 'services' && state === 'unknown' && !why)) return undefined;
+  const unresponsiveRegions = listRegionsWhereAll(verdict.services, 'isSilent');
+  if (unresponsiveRegions.length > 0)
+    return `Cannot confirm that the ECS services in ${unresponsiveRegions.join(' and ')} have picked up the new endpoint.`;
+  if (!groups.some(({ kind, state, why: explanation }) => kind === 'services' && state === 'unknown' && !explanation))
+    return undefined;
   const servicesNotChecked = 'The listed ECS services were not checked';
   if (move?.stage === 'done')
     return `${servicesNotChecked}. They need a restart to pick up a new endpoint, which takes several minutes.`;

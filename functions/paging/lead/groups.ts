@@ -19,12 +19,16 @@ export type Cache = Datastore | BackedUpCache;
  * Without a configuration, a single parameter group is assumed and reported as `unknown`.
  */
 export const listClientGroups = (verdict: AvailabilityVerdict, cache: Cache | undefined): readonly ClientGroup[] => {
-  const checked = [...(verdict.groups ?? []), ...listObservedGroups(verdict), ...listServiceGroups(verdict.services)];
-  const unchecked = (cache ? listConfiguredGroups(cache) : [{ kind: 'parameter' } as const]).map(
-    (each): ClientGroup => ({ ...each, state: 'unknown' }),
+  const checkedGroups = [
+    ...(verdict.groups ?? []),
+    ...listObservedGroups(verdict),
+    ...listServiceGroups(verdict.services),
+  ];
+  const uncheckedGroups = (cache ? listConfiguredGroups(cache) : [{ kind: 'parameter' } as const]).map(
+    (entry): ClientGroup => ({ ...entry, state: 'unknown' }),
   );
-  const all = [...checked, ...unchecked];
-  return all.filter((group, index) => all.findIndex((each) => isSame(each, group)) === index);
+  const allGroups = [...checkedGroups, ...uncheckedGroups];
+  return allGroups.filter((group, index) => allGroups.findIndex((entry) => isSameGroup(entry, group)) === index);
 };
 
 /** `served` only if the cache accepts writes, and every group is known to reach it. */
@@ -43,13 +47,13 @@ export const getOverallState = (
  */
 export const listLaggingServices = <Service extends ServiceObservation>(
   services: readonly Service[],
-): readonly Service[] => services.filter((each) => !usesCurrentEndpoint(each) && !each.isSilent);
+): readonly Service[] => services.filter((entry) => !usesCurrentEndpoint(entry) && !entry.isSilent);
 
 /** Whether a service already uses the current endpoint. */
 export const usesCurrentEndpoint = ({ state }: Pick<ServiceObservation, 'state'>): boolean =>
   state === 'follows' || state === 'unchanged';
 
-const isSame = (a: ClientGroup, b: ClientGroup): boolean => a.kind === b.kind && a.name === b.name;
+const isSameGroup = (a: ClientGroup, b: ClientGroup): boolean => a.kind === b.kind && a.name === b.name;
 
 const listConfiguredGroups = (cache: Cache): readonly Pick<ClientGroup, 'kind' | 'name'>[] => {
   const record = cache.dns === 'none' ? undefined : cache.dns.record;
@@ -72,7 +76,7 @@ const listObservedGroups = (verdict: AvailabilityVerdict): readonly ClientGroup[
   const { misled = [], isHighestMisleading: mayBeHighest, cutOff, dns } = verdict;
   return [
     ...misled.map(
-      (name): ClientGroup => ({ kind: 'parameter', name, mayBeHighest, state: 'unserved', why: pointsElsewhere }),
+      (name): ClientGroup => ({ kind: 'parameter', name, mayBeHighest, state: 'unserved', why: staleParameterReason }),
     ),
     ...(cutOff
       ? [{ kind: 'region', name: cutOff, state: 'unserved', why: 'that Region reports an outage' } as const]
@@ -81,11 +85,11 @@ const listObservedGroups = (verdict: AvailabilityVerdict): readonly ClientGroup[
   ];
 };
 
-const pointsElsewhere = 'the parameter points elsewhere';
+const staleParameterReason = 'the parameter points elsewhere';
 
 const listDnsGroups = (dns: DnsClients | undefined): readonly ClientGroup[] =>
-  [dns?.takeover, dns?.record].flatMap((each) =>
-    each ? { kind: 'dns', name: each.name, ...groupByDnsState[each.state] } : [],
+  [dns?.takeover, dns?.record].flatMap((entry) =>
+    entry ? { kind: 'dns', name: entry.name, ...groupByDnsState[entry.state] } : [],
   );
 
 const groupByDnsState: Readonly<Record<DnsName['state'], Pick<ClientGroup, 'state' | 'why'>>> = {
@@ -99,6 +103,8 @@ const groupByDnsState: Readonly<Record<DnsName['state'], Pick<ClientGroup, 'stat
 const listServiceGroups = (services: readonly ServiceObservation[] | undefined): readonly ClientGroup[] => {
   if (!services) return [];
   const counts = [...Map.groupBy(listLaggingServices(services), ({ state }) => state)];
-  const why = counts.map(([state, matching]) => `${matching.length} ${state}`).join(', ');
-  return [counts.length > 0 ? { kind: 'services', state: 'unknown', why } : { kind: 'services', state: 'served' }];
+  const summary = counts.map(([state, matching]) => `${matching.length} ${state}`).join(', ');
+  return [
+    counts.length > 0 ? { kind: 'services', state: 'unknown', why: summary } : { kind: 'services', state: 'served' },
+  ];
 };

@@ -2,7 +2,7 @@ import { type Advice, advice, aws } from '../../contract/advice.ts';
 import type { PageCommand } from '../../contract/message.ts';
 import type { Page } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
-import { lowerMinReplicas, minReplicas } from '../../shared/min-replicas.ts';
+import { buildLowerMinReplicasCommand, minReplicas } from '../../shared/min-replicas.ts';
 
 /**
  * Advice for a cache that returns NOREPLICAS. It is only shown to the operator and does not affect any decision. Pure.
@@ -11,12 +11,12 @@ import { lowerMinReplicas, minReplicas } from '../../shared/min-replicas.ts';
 const cause = `The cache has fewer replicas than ${minReplicas} requires`;
 
 /** A partitioned primary must not start accepting writes again while another Region takes over. */
-export const addMinReplicasAdvice = (todo: Advice, [topic]: Page['about']): Advice =>
+export const addMinReplicasAdvice = (action: Advice, [topic]: Page['about']): Advice =>
   topic.endsWith('TakesNoWrites')
-    ? advice`${cause}. Lower that setting with the commands below. If that does not help: ${todo}`
-    : advice`${todo} ${cause}. Unless another Region takes over, lower that setting with the commands below.`;
+    ? advice`${cause}. Lower that setting with the commands below. If that does not help: ${action}`
+    : advice`${action} ${cause}. Unless another Region takes over, lower that setting with the commands below.`;
 
-export const minReplicasCommands = (region: Region): readonly PageCommand[] => [
+export const listMinReplicasCommands = (region: Region): readonly PageCommand[] => [
   {
     why: 'To find the parameter group (change the Region if the cache has no cluster there)',
     command: aws(
@@ -25,6 +25,6 @@ export const minReplicasCommands = (region: Region): readonly PageCommand[] => [
   },
   {
     why: 'To let the cache accept writes again',
-    command: lowerMinReplicas({ region, group: "'THAT GROUP'", to: 0 }),
+    command: buildLowerMinReplicasCommand({ region, group: "'THAT GROUP'", to: 0 }),
   },
 ];

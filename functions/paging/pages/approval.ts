@@ -1,26 +1,33 @@
-import { factsFromEvidence } from '../../advice/facts-from-evidence.ts';
-import { findFailoverAlternative, nextStep } from '../../advice/next-step.ts';
+import { buildFactsFromEvidence } from '../../advice/facts-from-evidence.ts';
+import { findFailoverAlternative, getNextStep } from '../../advice/next-step.ts';
 import { describeStepIfAny } from '../../advice/step-text.ts';
 import { type Advice, advice, aws, machineName, quoted } from '../../contract/advice.ts';
 import type { ApprovalRequest, ApprovalTerms } from '../../contract/approval.ts';
 import type { Assessment, Run } from '../../contract/execution.ts';
 import { names } from '../../contract/names.ts';
-import { filledIn, namePlaceholder, reasonPlaceholder } from '../../contract/placeholders.ts';
-import { listGuardsToApprove, needsSecondPerson } from '../../decision/approval.ts';
+import { discardPlaceholder, namePlaceholder, reasonPlaceholder } from '../../contract/placeholders.ts';
+import { listGuardsToApprove, needsSecondApprover } from '../../decision/approval.ts';
 import { describeConfirmingSources } from '../../decision/guards.ts';
-import { buildOverrideInput, overrideLosesData } from '../../failover/override.ts';
+import { buildOverrideInput, mayOverrideLoseData } from '../../failover/override.ts';
 import { evaluateAvailability } from '../../health/availability.ts';
-import { signalsFromEvidence } from '../../health/signals.ts';
-import { workflowLink } from '../../shared/console-link.ts';
+import { getSignalsFromEvidence } from '../../health/signals.ts';
+import { buildWorkflowLink } from '../../shared/console-link.ts';
 import { rebuildSection } from '../../shared/runbook-link.ts';
 import { toSentence, withFullStop } from '../../shared/sentence.ts';
 import { formatTime } from '../../shared/time.ts';
-import { statedSeconds } from './figures.ts';
+import { listConsoleApprovalCommands } from './console-approval.ts';
+import { formatTaggedDuration } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { consoleApprovalCommands } from './in-console.ts';
-import { evidenceLines, findWriteRefusal, getPromotionMove, guardLine, lossLines, riskLines } from './lines.ts';
+import {
+  findWriteErrorCode,
+  formatEvidence,
+  formatExpectedLoss,
+  formatGuardViolation,
+  formatRisks,
+  getPromotionMove,
+} from './lines.ts';
 import type { Page, PageCommand } from './page.ts';
-import { isStandIn } from './stand-in.ts';
+import { isUnconfiguredConfirmation } from './unconfigured-confirmation.ts';
 
 interface ApprovalPageInput {
   readonly run: Run;
@@ -43,44 +50,46 @@ interface ApprovalPageInput {
  * Requests approval for a change. The page contains the evidence, the expected loss, and the commands to approve and to
  * decline.
  */
-export const approvalRequestPage = (facts: ApprovalPageInput): Page => {
+export const buildApprovalRequestPage = (facts: ApprovalPageInput): Page => {
   const { run, assessment, request, region, outage, approveInConsole, deadline = request.expiresAt } = facts;
-  const { asked } = request;
-  const isAutomaticPromotion = run.trigger === 'automatic' && asked.action === 'promote';
-  const adviceFacts = factsFromEvidence({ ...assessment.evidence, trigger: run.trigger });
+  const { asked: approvalScope } = request;
+  const isAutomaticPromotion = run.trigger === 'automatic' && approvalScope.action === 'promote';
+  const adviceFacts = buildFactsFromEvidence({ ...assessment.evidence, trigger: run.trigger });
   const alternative = findFailoverAlternative(adviceFacts);
-  const step = alternative ?? nextStep(adviceFacts);
+  const step = alternative ?? getNextStep(adviceFacts);
   const warning =
-    asked.action === 'promote' && (alternative || step.code === 'DeferTo') ? describeStepIfAny(step) : undefined;
-  const first = isAutomaticPromotion
-    ? (getOverdueAdvice(assessment.evidence) ?? warning ?? compareStandbys(facts))
+    approvalScope.action === 'promote' && (alternative || step.code === 'DeferTo')
+      ? describeStepIfAny(step)
+      : undefined;
+  const leadingAdvice = isAutomaticPromotion
+    ? (getOverdueAdvice(assessment.evidence) ?? warning ?? adviseComparingStandbys(facts))
     : warning;
   return {
     kind: 'question',
     datastore: run.datastore,
     region,
     outage,
-    headline: titles[asked.action](region),
-    clients: evaluateAvailability(signalsFromEvidence(assessment.evidence)),
+    headline: titles[approvalScope.action](region),
+    clients: evaluateAvailability(getSignalsFromEvidence(assessment.evidence)),
     todo:
-      first === undefined
+      leadingAdvice === undefined
         ? describeApprovalDecision({ ...request, expiresAt: deadline })
-        : advice`${first} This request is open until ${formatTime(deadline)}.`,
-    ...(asked.action === 'promote' ? buildPromotionFacts(facts) : buildSeparationFacts(facts)),
+        : advice`${leadingAdvice} This request is open until ${formatTime(deadline)}.`,
+    ...(approvalScope.action === 'promote' ? buildPromotionFacts(facts) : buildSeparationFacts(facts)),
     move: getPromotionMove('offered', assessment.evidence),
-    refusal: findWriteRefusal(assessment.evidence),
+    refusal: findWriteErrorCode(assessment.evidence),
     commands: [
-      ...(approveInConsole ? consoleApprovalCommands(request) : []),
-      ...shellCommands(facts),
-      ...(isAutomaticPromotion && !approveInConsole && !alternative ? manualFailoverCommands(facts) : []),
+      ...(approveInConsole ? listConsoleApprovalCommands(request) : []),
+      ...listShellCommands(facts),
+      ...(isAutomaticPromotion && !approveInConsole && !alternative ? listManualFailoverCommands(facts) : []),
     ],
     execution: run.execution.id,
     about: listRunbookSections(facts),
-    opens: asked.action === 'separate' ? 'SEPARATE' : 'APPROVE',
+    opens: approvalScope.action === 'separate' ? 'SEPARATE' : 'APPROVE',
   };
 };
 
-const shellCommands = ({ run, request, region, token }: ApprovalPageInput): readonly PageCommand[] => [
+const listShellCommands = ({ run, request, region, token }: ApprovalPageInput): readonly PageCommand[] => [
   {
     why: 'To approve',
     gdf: gdfCommand('approve', run.datastore, { region }),
@@ -102,20 +111,20 @@ const shellCommands = ({ run, request, region, token }: ApprovalPageInput): read
  * Without `approveInConsole`, an operator can start the same failover manually, unless that run would also need
  * approval.
  */
-const manualFailoverCommands = ({ run, assessment, region }: ApprovalPageInput): readonly PageCommand[] => {
+const listManualFailoverCommands = ({ run, assessment, region }: ApprovalPageInput): readonly PageCommand[] => {
   const input = buildOverrideInput({ datastore: run.datastore, ...assessment });
-  if (overrideLosesData(input)) return [];
+  if (mayOverrideLoseData(input)) return [];
   return [
     {
       why: advice`If you have no shell, you can fail over from the console with operator permissions. Start an execution of "${machineName(names.stateMachine)}" in ${region} with`,
       command: JSON.stringify(input),
-      link: workflowLink(names.stateMachine, run.execution.id),
+      link: buildWorkflowLink(names.stateMachine, run.execution.id),
     },
   ];
 };
 
 /** A Region can only assess its own copy of the data, and replication to it may have broken long before the outage. */
-const compareStandbys = ({ run, assessment, hasOtherStandby }: ApprovalPageInput): Advice | undefined =>
+const adviseComparingStandbys = ({ run, assessment, hasOtherStandby }: ApprovalPageInput): Advice | undefined =>
   hasOtherStandby && listGuardsToApprove(assessment.decision).some(({ guard }) => guard === 'LossAboveLimit')
     ? advice`First check whether another standby has more recent data and would lose less: ${gdfCommand('status', run.datastore)}.`
     : undefined;
@@ -139,22 +148,24 @@ export const describeApprovalDecision = ({ asked: { action, target }, expiresAt 
 
 const buildPromotionFacts = (facts: ApprovalPageInput): Pick<Page, 'facts' | 'details'> => {
   const { decision, evidence } = facts.assessment;
-  const asked = listGuardsToApprove(decision);
-  const before = decision.waived.filter((each) => !asked.includes(each)).map(({ guard }) => guard);
+  const approvalScope = listGuardsToApprove(decision);
+  const alreadyWaived = decision.waived
+    .filter((violation) => !approvalScope.includes(violation))
+    .map(({ guard }) => guard);
   return {
     facts: [
-      ...lossLines(evidence),
-      allowedLoss(facts),
-      ...secondPersonLines(facts),
-      ...riskLines(evidence),
-      ...asked.map((each) =>
-        isStandIn(each.guard, evidence)
+      ...formatExpectedLoss(evidence),
+      describeAllowedLoss(facts),
+      ...describeSecondApproverRule(facts),
+      ...formatRisks(evidence),
+      ...approvalScope.map((violation) =>
+        isUnconfiguredConfirmation(violation.guard, evidence)
           ? `The outage is confirmed only by ${describeConfirmingSources(evidence).join(' and ')}.`
-          : advice`Your approval overrides ${guardLine(each)}`,
+          : advice`Your approval overrides ${formatGuardViolation(violation)}`,
       ),
-      ...(before.length > 0 ? [`The request already overrides ${before.join(', ')}.`] : []),
+      ...(alreadyWaived.length > 0 ? [`The request already overrides ${alreadyWaived.join(', ')}.`] : []),
     ],
-    details: evidenceLines(evidence),
+    details: formatEvidence(evidence),
   };
 };
 
@@ -164,9 +175,9 @@ const buildSeparationFacts = (facts: ApprovalPageInput): Pick<Page, 'facts' | 'd
   const { primary = 'the old primary' } = assessment.evidence.roles;
   return {
     facts: [
-      ...lossLines(assessment.evidence),
-      allowedLoss(facts),
-      ...secondPersonLines(facts),
+      ...formatExpectedLoss(assessment.evidence),
+      describeAllowedLoss(facts),
+      ...describeSecondApproverRule(facts),
       `The promotion of ${region} has not restored writes. Decline if it might still succeed.`,
       `If you approve, ${region} should accept writes within minutes, but it can never rejoin this Global Datastore.`,
       `If ${primary} is still running, it will keep accepting writes that never reach ${region}.`,
@@ -174,13 +185,13 @@ const buildSeparationFacts = (facts: ApprovalPageInput): Pick<Page, 'facts' | 'd
     details: [
       `The promotion was requested. ${toSentence(detail)}`,
       'The check before the promotion found:',
-      ...evidenceLines(assessment.evidence),
+      ...formatEvidence(assessment.evidence),
     ],
   };
 };
 
-const secondPersonLines = ({ run, request }: ApprovalPageInput): Advice[] =>
-  needsSecondPerson(run, request.asked.action)
+const describeSecondApproverRule = ({ run, request }: ApprovalPageInput): Advice[] =>
+  needsSecondApprover(run, request.asked.action)
     ? [
         quoted(
           `${run.requestedBy ?? 'An operator'} started this run, so a different person must approve it.${formatReason(run)}`,
@@ -188,7 +199,8 @@ const secondPersonLines = ({ run, request }: ApprovalPageInput): Advice[] =>
       ]
     : [];
 
-const formatReason = ({ reason }: Run): string => (filledIn(reason) ? withFullStop(` Reason given: ${reason}`) : '');
+const formatReason = ({ reason }: Run): string =>
+  discardPlaceholder(reason) ? withFullStop(` Reason given: ${reason}`) : '';
 
 /**
  * During this Region's own promotion, an automatic run requests approval only if the promotion is overdue. A separation
@@ -200,5 +212,5 @@ const getOverdueAdvice = ({ change }: ApprovalPageInput['assessment']['evidence'
     : `The promotion requested at ${formatTime(change.calledAt)} is overdue. Contact AWS Support or approve a second attempt. If that fails, you will be asked to approve a separation.`;
 
 /** An approval allows the expected loss plus the loss that the policy accepts without approval. */
-const allowedLoss = ({ request: { asked } }: ApprovalPageInput): Advice =>
-  advice`Your approval allows a loss of ${asked.lossBoundMs === 'unknown' ? 'any size' : advice`at most ${statedSeconds('AllowedLossMs', asked.lossBoundMs)}`}.`;
+const describeAllowedLoss = ({ request: { asked: approvalScope } }: ApprovalPageInput): Advice =>
+  advice`Your approval allows a loss of ${approvalScope.lossBoundMs === 'unknown' ? 'any size' : advice`at most ${formatTaggedDuration('AllowedLossMs', approvalScope.lossBoundMs)}`}.`;

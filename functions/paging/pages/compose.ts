@@ -1,12 +1,12 @@
-import { type Advice, advice, adviceParts } from '../../contract/advice.ts';
+import { type Advice, advice, getAdviceParts } from '../../contract/advice.ts';
 import { isObserved } from '../../contract/availability.ts';
 import type { Config } from '../../contract/config.ts';
 import type { PageCommand } from '../../contract/message.ts';
 import type { Page } from '../../contract/page.ts';
-import { protectedCaches } from '../../contract/protected-caches.ts';
-import { denialLines } from '../../shared/denial.ts';
-import { buildLead, isStillPaused } from '../lead/lead.ts';
-import { addMinReplicasAdvice, minReplicasCommands } from '../lead/too-few-replicas.ts';
+import { listConfiguredCaches } from '../../contract/protected-caches.ts';
+import { formatDenialLines } from '../../shared/denial.ts';
+import { buildHeadline, isStillPaused } from '../lead/headline.ts';
+import { addMinReplicasAdvice, listMinReplicasCommands } from '../lead/too-few-replicas.ts';
 
 export type Caches = Pick<Config, 'datastores' | 'backups'>;
 
@@ -23,9 +23,9 @@ export interface ComposedPage extends Page {
 /** Adds the opening lines and caveats to a page, for both the pager and the terminal. Pure. */
 export const composePage = (page: Page, config: Caches): ComposedPage => {
   const { kind, datastore, region, about, details = [], commands = [] } = page;
-  const [, cache] = protectedCaches(config).find(([name]) => name === datastore) ?? [];
-  const lead = buildLead({ ...page, todos: page.todo === undefined ? [] : [page.todo] }, cache);
-  const { clients, line, todo } = lead;
+  const [, cache] = listConfiguredCaches(config).find(([name]) => name === datastore) ?? [];
+  const headline = buildHeadline({ ...page, actions: page.todo === undefined ? [] : [page.todo] }, cache);
+  const { clients, line, todo: action } = headline;
   const { refusal = isObserved(clients) ? clients.refusal : undefined } = page;
   const lacksReplicas = kind !== 'over' && refusal === 'NOREPLICAS';
   return {
@@ -33,10 +33,16 @@ export const composePage = (page: Page, config: Caches): ComposedPage => {
     ...(isStillPaused(page) && { headline: page.headline ?? 'game day still pausing writes' }),
     clients,
     line,
-    denial: denialLines([...page.facts, ...details]),
-    todo: lacksReplicas ? addMinReplicasAdvice(todo, about) : todo,
-    facts: [...lead.moreTodos, ...lead.warnings, ...listCacheWarnings(page, config), ...page.facts, ...lead.notes],
-    commands: [...(lacksReplicas ? minReplicasCommands(region) : []), ...commands],
+    denial: formatDenialLines([...page.facts, ...details]),
+    todo: lacksReplicas ? addMinReplicasAdvice(action, about) : action,
+    facts: [
+      ...headline.moreActions,
+      ...headline.warnings,
+      ...listCacheWarnings(page, config),
+      ...page.facts,
+      ...headline.notes,
+    ],
+    commands: [...(lacksReplicas ? listMinReplicasCommands(region) : []), ...commands],
   };
 };
 
@@ -44,12 +50,14 @@ export const composePage = (page: Page, config: Caches): ComposedPage => {
  * Returns each warning about the page's caches once, prefixed with the cache names unless it applies to all of them.
  */
 const listCacheWarnings = (page: Page, config: Caches): readonly Advice[] => {
-  const listed = protectedCaches(config).filter(([name]) => page.caches?.includes(name));
-  const found = listed.flatMap(([name, cache]) =>
-    buildLead(page, cache).warnings.map((warning) => ({ name, warning })),
+  const listedCaches = listConfiguredCaches(config).filter(([name]) => page.caches?.includes(name));
+  const cacheWarnings = listedCaches.flatMap(([name, cache]) =>
+    buildHeadline(page, cache).warnings.map((warning) => ({ name, warning })),
   );
-  return [...Map.groupBy(found, ({ warning }) => JSON.stringify(adviceParts(warning))).values()].flatMap((same) => {
-    const prefix = same.length < listed.length ? `${same.map(({ name }) => name).join(', ')}: ` : '';
-    return same.slice(0, 1).map(({ warning }) => advice`${prefix}${warning}`);
-  });
+  return [...Map.groupBy(cacheWarnings, ({ warning }) => JSON.stringify(getAdviceParts(warning))).values()].flatMap(
+    (group) => {
+      const prefix = group.length < listedCaches.length ? `${group.map(({ name }) => name).join(', ')}: ` : '';
+      return group.slice(0, 1).map(({ warning }) => advice`${prefix}${warning}`);
+    },
+  );
 };

@@ -3,9 +3,9 @@ import type { Statement } from '../../contract/statement.ts';
 import { formatTime, formatUpperBound } from '../../shared/time.ts';
 
 /** Formats a duration for a sentence and keeps its numeric value for programs. */
-export const statedSeconds = (code: Statement['code'], ms: number): Advice =>
+export const formatTaggedDuration = (code: Statement['code'], ms: number): Advice =>
   withStatement(code, formatUpperBound(ms), ms);
 
 /** Formats a time of day for a sentence and keeps its numeric value for programs. */
-export const statedTime = (code: Statement['code'], at: number | string): Advice =>
+export const formatTaggedTime = (code: Statement['code'], at: number | string): Advice =>
   withStatement(code, formatTime(at), new Date(at).getTime());

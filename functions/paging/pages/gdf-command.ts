@@ -1,13 +1,13 @@
 import { type Advice, gdf } from '../../contract/advice.ts';
 import type { PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
-import { shellWord } from '../../shared/shell-word.ts';
+import { shellQuote } from '../../shared/shell-quote.ts';
 
 type Input = Readonly<Record<string, unknown>>;
 
 /** Builds a gdf command line: `gdfCommand('approve', 'sessions', { region, decline: true })`. */
 export const gdfCommand = (command: string, name: string, options: Input = {}): Advice =>
-  gdf([command, shellWord(name), ...toGdfArguments(options)].join(' '));
+  gdf([command, shellQuote(name), ...toGdfArguments(options)].join(' '));
 
 /** Converts options to gdf command-line arguments. */
 export const toGdfArguments = (options: Input): readonly string[] => Object.entries(options).flatMap(formatOption);
@@ -22,9 +22,9 @@ export const toGdfCommand = ({ region, machine, input }: Omit<PageRequest, 'why'
 
 const formatOption = ([name, value]: [string, unknown]): readonly string[] => {
   const flag = `--${name.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
-  const words = [value].flat().filter((each) => each !== undefined && each !== false);
+  const words = [value].flat().filter((item) => item !== undefined && item !== false);
   if (words.length === 0) return [];
-  return value === true ? [flag] : [flag, shellWord(words.map(formatValue).join())];
+  return value === true ? [flag] : [flag, shellQuote(words.map(formatValue).join())];
 };
 
 /** A rejected request can contain a value of any type. */

@@ -1,23 +1,23 @@
 import type { StepCode } from '../../advice/step.ts';
-import { type Advice, advice, aws, joined, machineName, quoted, withStatement } from '../../contract/advice.ts';
+import { type Advice, advice, aws, joinAdvice, machineName, quoted, withStatement } from '../../contract/advice.ts';
 import type { Datastore } from '../../contract/config.ts';
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { DnsClients } from '../../contract/dns-clients.ts';
 import type { Confirmation, Evidence, GuardViolation } from '../../contract/evidence.ts';
-import type { PageRequest, Terms } from '../../contract/message.ts';
+import type { PageRequest, RequestMetadata } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { PageMove } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
-import { getSourceVerdict, isShardLost } from '../../decision/confirmations.ts';
-import { findKeyLossFault, isOverestimate, reportedLoss } from '../../decision/data-loss.ts';
-import { overrideLosesData } from '../../failover/override.ts';
+import { getSourceVerdict, isShardDown } from '../../decision/confirmations.ts';
+import { findKeyLossFault, getReportedLossMs, isOverestimate } from '../../decision/data-loss.ts';
+import { mayOverrideLoseData } from '../../failover/override.ts';
 import type { Availability } from '../../health/availability.ts';
 import { toSentence, withFullStop } from '../../shared/sentence.ts';
 import { formatUpperBound } from '../../shared/time.ts';
-import { statedTime } from './figures.ts';
+import { formatTaggedTime } from './figures.ts';
 
 /** The availability of a Region whose endpoint was just published, after a test write passed on every shard. */
-export const servedBy = (region: Region, dns?: DnsClients): Availability => ({
+export const buildWritableStatus = (region: Region, dns?: DnsClients): Availability => ({
   state: 'served',
   detail: `${region} is the primary, and a test write succeeded`,
   writer: region,
@@ -25,7 +25,7 @@ export const servedBy = (region: Region, dns?: DnsClients): Availability => ({
 });
 
 /** Formats a guard and its reason as one line. */
-export const guardLine = ({ guard, reason }: GuardViolation): Advice => {
+export const formatGuardViolation = ({ guard, reason }: GuardViolation): Advice => {
   const line = withFullStop(`${guard}: ${reason}`);
   return guard === 'AutomationOff' ? quoted(line) : line;
 };
@@ -34,26 +34,26 @@ export const guardLine = ({ guard, reason }: GuardViolation): Advice => {
  * Formats the evidence with one line per source. For a Region that is already the primary, only the roles are shown,
  * because the other lines concern its promotion.
  */
-export const evidenceLines = (evidence: Evidence): string[] => {
+export const formatEvidence = (evidence: Evidence): string[] => {
   const { here, roles, dataArriving: data, confirmations, target } = evidence;
-  if (roles.here === 'PRIMARY') return roleLines(evidence);
+  if (roles.here === 'PRIMARY') return formatRoles(evidence);
   const { primary = 'the primary Region' } = roles;
   return [
-    ...(roles.primary === undefined || roles.disagree.length > 0 ? roleLines(evidence) : []),
+    ...(roles.primary === undefined || roles.disagree.length > 0 ? formatRoles(evidence) : []),
     ...(target.faults.length > 0 ? [`The cluster in ${here} is not ready: ${target.faults.join('; ')}`] : []),
     `Replication from ${primary}: ${data.verdict === 'unknown' ? `unknown (${data.detail})` : data.detail}`,
-    ...confirmations.map((each) => confirmationLine(each, primary)),
+    ...confirmations.map((confirmation) => formatConfirmation(confirmation, primary)),
   ].map(withFullStop);
 };
 
-export const roleLines = ({ here, roles }: Evidence): string[] => [
+export const formatRoles = ({ here, roles }: Evidence): string[] => [
   roles.primary === undefined
     ? `${here} cannot determine which Region is the primary.`
     : `${here} reports ${roles.primary === here ? 'itself' : roles.primary} as the primary.`,
   ...roles.disagree.map((text) => withFullStop(`However, ${text}`)),
 ];
 
-const confirmationLine = ({ by, verdict, code, detail }: Confirmation, primary: string): string => {
+const formatConfirmation = ({ by, verdict, code, detail }: Confirmation, primary: string): string => {
   if (by === 'primaryApi') return `ElastiCache API in ${primary}: ${detail}`;
   if (by === 'clientView') return `Client alarm: ${detail}`;
   if (code === 'FailsThere') return `${toSentence(detail)} This does not count as a confirmation`;
@@ -61,28 +61,31 @@ const confirmationLine = ({ by, verdict, code, detail }: Confirmation, primary: 
 };
 
 /** Describes the data that a promotion would lose now. */
-export const lossLines = (evidence: Evidence): Advice[] => {
+export const formatExpectedLoss = (evidence: Evidence): Advice[] => {
   const { here, target } = evidence;
-  const gone = findKeyLossFault(target);
-  if (gone !== undefined)
+  const keyLoss = findKeyLossFault(target);
+  if (keyLoss !== undefined)
     return [
-      withStatement('AllLost', `Expected loss: everything that is missing in ${here}, including older data: ${gone}.`),
+      withStatement(
+        'AllLost',
+        `Expected loss: everything that is missing in ${here}, including older data: ${keyLoss}.`,
+      ),
     ];
   return [
-    joined(
+    joinAdvice(
       [
         withStatement('LossOpen', `Expected loss: ${describeLoss(evidence)}.`),
-        ...recoveryPointLines(here, target.recoveryPoint),
+        ...formatRecoveryPoint(here, target.recoveryPoint),
       ],
       ' ',
     ),
-    ...overestimateLines(isOverestimate(evidence)),
+    ...formatOverestimateCaveat(isOverestimate(evidence)),
   ];
 };
 
 const describeLoss = (evidence: Evidence): string => {
-  const reported = reportedLoss(evidence);
-  if (reported !== undefined) return `about ${formatUpperBound(reported)} of writes`;
+  const reportedLossMs = getReportedLossMs(evidence);
+  if (reportedLossMs !== undefined) return `about ${formatUpperBound(reportedLossMs)} of writes`;
   const { here, target } = evidence;
   if (target.recoveryPoint === undefined)
     return `unknown, because ${here} cannot determine which writes have replicated`;
@@ -98,13 +101,13 @@ const failsInPrimaryRegion = ({ confirmations }: Evidence): boolean =>
  * States what the recovery point proves. Those writes are not necessarily safe, because a secondary also replicates an
  * emptied primary.
  */
-export const recoveryPointLines = (region: Region, recoveryPoint: number | string | undefined): Advice[] =>
+export const formatRecoveryPoint = (region: Region, recoveryPoint: number | string | undefined): Advice[] =>
   recoveryPoint === undefined
     ? []
-    : [advice`All writes before ${statedTime('ArrivedBefore', recoveryPoint)} have reached ${region}.`];
+    : [advice`All writes before ${formatTaggedTime('ArrivedBefore', recoveryPoint)} have reached ${region}.`];
 
 /** Adds a caveat if much of the reported loss is only assumed. */
-export const overestimateLines = (isAssumed: boolean | undefined): Advice[] =>
+export const formatOverestimateCaveat = (isAssumed: boolean | undefined): Advice[] =>
   isAssumed
     ? [
         withStatement(
@@ -118,17 +121,17 @@ export const overestimateLines = (isAssumed: boolean | undefined): Advice[] =>
  * The subject suffix for a held run while ElastiCache is making a change. Without it, "nothing changed" could be read
  * as "nothing is happening".
  */
-export const changeHeadline = ({ change }: Evidence): string | undefined => {
+export const getChangeHeadline = ({ change }: Evidence): string | undefined => {
   if (change?.calledAt !== undefined) return 'promotion in progress';
   return change?.status === 'modifying' ? 'change in progress' : undefined;
 };
 
 export const repopulateAdvice = 'The cache restarted with no data. Repopulate it.';
 
-export const ignoreApprovalRequest = 'Ignore any open approval request.';
+export const ignoreApprovalAdvice = 'Ignore any open approval request.';
 
 /** Replacement nodes start empty, and a secondary replicates its primary even if the primary is empty. */
-export const emptyNodesWarning = (region: Region, secondaries = 'the other Regions'): string =>
+export const formatEmptyNodesWarning = (region: Region, secondaries = 'the other Regions'): string =>
   `Warning: new nodes in ${region} start empty, and ${secondaries} will replicate the empty cache.`;
 
 /**
@@ -145,10 +148,10 @@ export const mayBePartition = (evidence: Evidence): boolean =>
  * Describes the risks when replication has stopped or a shard is down but the primary Region may still respond. In a
  * network partition, failing over loses writes. If the primary's nodes have failed, waiting may lose all the data.
  */
-export const riskLines = (evidence: Evidence): string[] => {
+export const formatRisks = (evidence: Evidence): string[] => {
   const { here, roles, dataArriving, target } = evidence;
   const { primary = 'the primary Region' } = roles;
-  if (isShardLost(evidence) && target.faults.length === 0)
+  if (isShardDown(evidence) && target.faults.length === 0)
     return [
       `Risk of waiting: if all nodes of a shard in ${primary} are replaced, they will start empty and ${here} will replicate the empty shard.`,
     ];
@@ -176,17 +179,17 @@ export const getPromotionMove = (stage: PageMove['stage'], evidence: Evidence | 
 };
 
 /** Returns the error code with which the primary rejected a test write. */
-export const findWriteRefusal = (evidence: Evidence | undefined): string | undefined =>
+export const findWriteErrorCode = (evidence: Evidence | undefined): string | undefined =>
   evidence?.confirmations.find(({ refusal }) => refusal)?.refusal;
 
 /** The data loss statement for a promotion that no run measured, such as one made in the console. */
-export const unknownLoss: Advice = withStatement(
+export const unknownLossStatement: Advice = withStatement(
   'LossOpen',
   'Acknowledged writes that had not replicated from the old primary may be lost. The number is unknown.',
 );
 
 /** The steps to rebuild the Global Datastore after a separation. */
-export const rebuildLines = ({ datastore, region }: { datastore: string; region: string }): Advice[] => [
+export const formatRebuildSteps = ({ datastore, region }: { datastore: string; region: string }): Advice[] => [
   'To rebuild the Global Datastore:',
   '1. Keep clients away from the old primary. Save any data that exists only there.',
   `2. Create a new Global Datastore with the cluster in ${region} as its primary, and add a new secondary.`,
@@ -195,7 +198,10 @@ export const rebuildLines = ({ datastore, region }: { datastore: string; region:
 ];
 
 /** The AWS CLI command that separates a Region's member without the orchestrator. */
-export const separationCommand = ({ globalReplicationGroupId, replicationGroups }: Datastore, region: Region): Advice =>
+export const buildSeparationCommand = (
+  { globalReplicationGroupId, replicationGroups }: Datastore,
+  region: Region,
+): Advice =>
   aws(
     `elasticache disassociate-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --replication-group-region ${region} --replication-group-id ${getReplicationGroupId({ replicationGroups }, region)}`,
   );
@@ -204,7 +210,7 @@ export const separationCommand = ({ globalReplicationGroupId, replicationGroups 
  * Builds the request that overrides the blocking guards, and mentions whether a second person must approve it. During
  * an outage, this request is the failover itself.
  */
-export const overrideRequest = (
+export const buildOverrideRequest = (
   region: Region,
   input: PageRequest['input'],
   { isOutage = false, step, evidence }: OverrideContext = {},
@@ -221,8 +227,8 @@ export const overrideRequest = (
     };
   const condition = (step && conditions[step]) ?? '';
   const purpose = isOutage ? `To fail over to ${region}${condition}` : 'To override the guards';
-  const warning = overrideLosesData(input) ? ' (this may lose data, so a second person must approve it)' : '';
-  const terms: Terms = isOutage ? { purpose: 'EndOutage', ...(condition && { condition: 'if' }) } : {};
+  const warning = mayOverrideLoseData(input) ? ' (this may lose data, so a second person must approve it)' : '';
+  const terms: RequestMetadata = isOutage ? { purpose: 'EndOutage', ...(condition && { condition: 'if' }) } : {};
   return { why: `${purpose}${warning}`, ...terms, region, input };
 };
 
@@ -239,7 +245,7 @@ interface OverrideContext {
   readonly evidence?: Evidence | undefined;
 }
 
-export const notifyDataOwners = withStatement(
+export const notifyDataOwnersAdvice = withStatement(
   'MayLose',
   'Notify the data owners that writes may have been lost. See the details below.',
 );

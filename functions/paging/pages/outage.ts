@@ -1,5 +1,5 @@
 import { describeStep } from '../../advice/step-text.ts';
-import { type Advice, advice, gdf, joined, machineName, withStatement } from '../../contract/advice.ts';
+import { type Advice, advice, gdf, joinAdvice, machineName, withStatement } from '../../contract/advice.ts';
 import type { ApprovalRequest } from '../../contract/approval.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Config } from '../../contract/config.ts';
@@ -7,20 +7,20 @@ import type { Evidence } from '../../contract/evidence.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import { type Availability, evaluateAvailability } from '../../health/availability.ts';
-import { signalsFromEvidence } from '../../health/signals.ts';
+import { getSignalsFromEvidence } from '../../health/signals.ts';
 import { rebuildAdvice } from '../../problems/catalogue.ts';
-import { dnsTodo } from '../../publication/dns-lines.ts';
+import { getDnsAction } from '../../publication/dns-advice.ts';
 import { rebuildSection } from '../../shared/runbook-link.ts';
 import { formatDuration, formatTime } from '../../shared/time.ts';
 import { describeApprovalDecision } from './approval.ts';
+import { listConsoleApprovalCommands } from './console-approval.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { consoleApprovalCommands } from './in-console.ts';
 import {
-  evidenceLines,
-  findWriteRefusal,
-  ignoreApprovalRequest,
-  lossLines,
-  rebuildLines,
+  findWriteErrorCode,
+  formatEvidence,
+  formatExpectedLoss,
+  formatRebuildSteps,
+  ignoreApprovalAdvice,
   repopulateAdvice,
 } from './lines.ts';
 import type { Page } from './page.ts';
@@ -33,7 +33,7 @@ export interface OutageFacts {
 }
 
 /** The page for an outage that is being handled: ElastiCache was asked to promote this Region. */
-export const outageBeganPage = (
+export const buildOutageStartedPage = (
   facts: OutageFacts & { readonly evidence: Evidence; readonly calledAt: string; readonly promotionSeconds: number },
 ): Page => {
   const { datastore, region, outage, evidence, calledAt, promotionSeconds } = facts;
@@ -44,17 +44,17 @@ export const outageBeganPage = (
     region,
     outage,
     headline: `${region} taking over`,
-    clients: evaluateAvailability(signalsFromEvidence(evidence)),
-    refusal: findWriteRefusal(evidence),
+    clients: evaluateAvailability(getSignalsFromEvidence(evidence)),
+    refusal: findWriteErrorCode(evidence),
     todo: advice`Stand by: ${region} is taking over. If you do not receive another page within ${minutes} min, run ${gdf('status')}.`,
-    facts: [...lossLines(evidence), `The promotion of ${region} was requested at ${formatTime(calledAt)}.`],
-    details: evidenceLines(evidence),
+    facts: [...formatExpectedLoss(evidence), `The promotion of ${region} was requested at ${formatTime(calledAt)}.`],
+    details: formatEvidence(evidence),
     about: ['primary-down'],
   };
 };
 
 /** The page for a primary whose writes are paused by a game day in another Region. The cluster does not need repair. */
-export const pausedPage = ({
+export const buildGameDayPausePage = ({
   availability,
   ...outage
 }: OutageFacts & Pick<Page, 'gameDay'> & { readonly availability: Availability }): Page => ({
@@ -68,11 +68,11 @@ export const pausedPage = ({
 });
 
 /** The reminder for an approval request that is still open. */
-export const reminderPage = (
+export const buildApprovalReminderPage = (
   facts: OutageFacts &
     Pick<Config, 'approveInConsole'> & { readonly availability: Availability; readonly question: ApprovalRequest },
 ): Page => {
-  const { datastore, region, outage, availability, question, approveInConsole } = facts;
+  const { datastore, region, outage, availability, question: approvalRequest, approveInConsole } = facts;
   return {
     kind: 'question',
     datastore,
@@ -80,17 +80,17 @@ export const reminderPage = (
     outage,
     headline: 'still open',
     clients: availability,
-    todo: describeApprovalDecision(question),
+    todo: describeApprovalDecision(approvalRequest),
     move: { stage: 'offered', to: region },
     facts: [
-      `See the page sent at ${formatTime(question.askedAt)} for the evidence and for commands that work without gdf.`,
+      `See the page sent at ${formatTime(approvalRequest.askedAt)} for the evidence and for commands that work without gdf.`,
     ],
     commands: [
-      ...(approveInConsole ? consoleApprovalCommands(question) : []),
+      ...(approveInConsole ? listConsoleApprovalCommands(approvalRequest) : []),
       { why: 'To review the request and respond', command: gdfCommand('approve', datastore, { region }) },
     ],
     about: ['A request for approval'],
-    opens: question.asked.action === 'separate' ? 'SEPARATE' : 'APPROVE',
+    opens: approvalRequest.asked.action === 'separate' ? 'SEPARATE' : 'APPROVE',
   };
 };
 
@@ -98,7 +98,7 @@ export const reminderPage = (
  * The page for an outage that ended without a run reporting why. `moved` is the Region whose endpoint was published
  * during the outage.
  */
-export const outageEndedPage = (
+export const buildOutageEndedPage = (
   facts: OutageFacts & {
     readonly availability: Availability;
     readonly until: string;
@@ -109,48 +109,57 @@ export const outageEndedPage = (
     readonly emptied?: 'the cache' | 'a part of the cache' | undefined;
   },
 ): Page => {
-  const { datastore, region, outage, availability, until, remaining = [], moved, emptied } = facts;
+  const {
+    datastore,
+    region,
+    outage,
+    availability,
+    until,
+    remaining = [],
+    moved: cutover,
+    emptied: emptiedScope,
+  } = facts;
   // Another difference may hide the separation reminder, so this page includes the rebuild steps.
   const isSeparated = remaining.includes('Separated');
-  const [todo, ...more] = [
-    emptied && repopulateAdvice,
+  const [action, ...moreActions] = [
+    emptiedScope && repopulateAdvice,
     isSeparated && rebuildAdvice,
-    dnsTodo(availability.dns),
-  ].flatMap((each) => each || []);
+    getDnsAction(availability.dns),
+  ].flatMap((item) => item || []);
   return {
     kind: 'over',
     datastore,
     region,
     outage,
-    headline: emptied && `but ${emptied} is empty`,
+    headline: emptiedScope && `but ${emptiedScope} is empty`,
     clients: availability,
-    todo,
+    todo: action,
     open: remaining.filter((name) => name !== 'Separated'),
-    move: moved && { stage: 'done', to: moved.to },
+    move: cutover && { stage: 'done', to: cutover.to },
     facts: [
-      ...more,
+      ...moreActions,
       `Health checks in ${region} have been passing since ${formatTime(until)}, ${formatDuration(Date.parse(until) - Date.parse(outage))} after the outage was first detected.`,
-      ...(moved
+      ...(cutover
         ? [
-            `The most recently published endpoint is in ${moved.to}.`,
-            joined(
+            `The most recently published endpoint is in ${cutover.to}.`,
+            joinAdvice(
               [
-                withStatement('Moved', `The last failover or manual promotion was at ${formatTime(moved.at)}.`),
+                withStatement('Moved', `The last failover or manual promotion was at ${formatTime(cutover.at)}.`),
                 withStatement('MayLose', 'Writes that had not replicated by then may be lost.'),
               ],
               ' ',
             ),
           ]
         : []),
-      ignoreApprovalRequest,
+      ignoreApprovalAdvice,
     ],
-    details: isSeparated ? rebuildLines({ datastore, region: 'the separated Region' }) : [],
+    details: isSeparated ? formatRebuildSteps({ datastore, region: 'the separated Region' }) : [],
     about: ['After it is over', ...(isSeparated ? [rebuildSection] : [])],
   };
 };
 
 /** The page for a cache that accepts writes but has lost its keys. */
-export const emptiedPage = (
+export const buildDataLossPage = (
   facts: Omit<OutageFacts, 'outage'> & {
     readonly availability: Availability;
     /** When a check detected the loss. */
@@ -163,23 +172,23 @@ export const emptiedPage = (
      * No node restarted. Many applications flush their cache on every deployment, so this does not open an incident.
      */
     readonly isFlush?: boolean;
-    readonly isCauseOpen?: boolean;
+    readonly isCauseUnknown?: boolean;
     readonly backups?: AffectedBackups | undefined;
   },
 ): Page => {
-  const { datastore, region, availability, at, shards, of, isFlush, isCauseOpen, backups } = facts;
-  const [what, where] =
-    shards.length < of
-      ? [`${shards.length} of ${of} shards`, `shard ${shards.join(', ')}`]
+  const { datastore, region, availability, at, shards, of: totalShards, isFlush, isCauseUnknown, backups } = facts;
+  const [scope, location] =
+    shards.length < totalShards
+      ? [`${shards.length} of ${totalShards} shards`, `shard ${shards.join(', ')}`]
       : ['the cache', 'the cache'];
-  const gone = `The check at ${formatTime(at)} found that all keys were gone from ${where}.`;
-  const how = isCauseOpen ? 'lost keys' : isFlush ? 'lost keys without a restart' : 'restarted with no data';
+  const lossText = `The check at ${formatTime(at)} found that all keys were gone from ${location}.`;
+  const lossKind = isCauseUnknown ? 'lost keys' : isFlush ? 'lost keys without a restart' : 'restarted with no data';
   const rollback = backups && buildRollbackAdvice(backups, facts);
   return {
     kind: 'emptied',
     datastore,
     region,
-    headline: `${what} ${how}`,
+    headline: `${scope} ${lossKind}`,
     clients: availability,
     todo: rollback
       ? rollback.todo
@@ -187,11 +196,11 @@ export const emptiedPage = (
         ? 'Find out what deleted the keys, unless your application flushes the cache intentionally.'
         : 'Repopulate the cache, unless it was emptied intentionally.',
     facts: [
-      isFlush || isCauseOpen
-        ? withCause(`The check at ${formatTime(at)} found that ${where} had lost keys.`, isCauseOpen)
-        : shards.length < of
-          ? gone
-          : withStatement('AllLost', gone),
+      isFlush || isCauseUnknown
+        ? withCause(`The check at ${formatTime(at)} found that ${location} had lost keys.`, isCauseUnknown)
+        : shards.length < totalShards
+          ? lossText
+          : withStatement('AllLost', lossText),
       ...(backups?.name === datastore
         ? []
         : ['The loss replicates to the other Regions, so a failover will not recover the keys.']),
@@ -204,8 +213,8 @@ export const emptiedPage = (
   };
 };
 
-const withCause = (found: string, isCauseOpen: boolean | undefined): Advice =>
-  isCauseOpen ? withStatement('CauseOpen', `${found} The cause is unknown.`) : `${found} No node has restarted.`;
+const withCause = (text: string, isCauseUnknown: boolean | undefined): Advice =>
+  isCauseUnknown ? withStatement('CauseOpen', `${text} The cause is unknown.`) : `${text} No node has restarted.`;
 
 /**
  * The backups that a key loss makes suspect. A datastore's backups are configured under a different name from the
@@ -215,11 +224,11 @@ export interface AffectedBackups {
   readonly name: string;
   readonly cache: BackedUpCache;
   /** The Region that currently creates the backups. */
-  readonly maker: Region;
+  readonly backupRegion: Region;
 }
 
 const buildRollbackAdvice = (
-  { name, cache, maker }: AffectedBackups,
+  { name, cache, backupRegion }: AffectedBackups,
   { datastore, isFlush }: { readonly datastore: string; readonly isFlush?: boolean },
 ): Pick<Page, 'todo' | 'facts' | 'requests'> => {
   const isCopy = name !== datastore;
@@ -242,7 +251,7 @@ const buildRollbackAdvice = (
       {
         why: 'To accept the loss, if the cache contents are correct',
         condition: 'if',
-        region: maker,
+        region: backupRegion,
         machine: names.backup,
         input: { cache: name, accept: true },
       },
@@ -254,7 +263,7 @@ const buildRollbackAdvice = (
  * The page for an old primary Region that has rejoined as a secondary. Only that Region can tell whether replication
  * works.
  */
-export const regionRejoinedPage = (
+export const buildRegionRejoinedPage = (
   facts: Omit<OutageFacts, 'outage'> & {
     /** Undefined if that Region was replaced in an outage before the recorded one. */
     readonly outage: string | undefined;
@@ -262,22 +271,22 @@ export const regionRejoinedPage = (
     readonly old: Region;
   },
 ): Page => {
-  const { datastore, region, outage, availability, old } = facts;
+  const { datastore, region, outage, availability, old: oldPrimary } = facts;
   return {
     kind: 'failedOver',
     datastore,
     region,
     outage,
-    headline: `${old} rejoined`,
+    headline: `${oldPrimary} rejoined`,
     clients: availability,
     todo:
-      dnsTodo(availability.dns) ??
-      withStatement('RestartClients', `Restart any application that still uses the cache in ${old}.`),
-    move: { stage: 'done', from: old, to: region },
+      getDnsAction(availability.dns) ??
+      withStatement('RestartClients', `Restart any application that still uses the cache in ${oldPrimary}.`),
+    move: { stage: 'done', from: oldPrimary, to: region },
     facts: [
-      `Writes that existed only in ${old} are lost, including any that it accepted after the failover.`,
-      `${old} is now a secondary: its nodes no longer accept writes, and its parameter points to ${region}.`,
-      `If all of ${old} was down, its probe-ran alarm may fire once more and will clear automatically.`,
+      `Writes that existed only in ${oldPrimary} are lost, including any that it accepted after the failover.`,
+      `${oldPrimary} is now a secondary: its nodes no longer accept writes, and its parameter points to ${region}.`,
+      `If all of ${oldPrimary} was down, its probe-ran alarm may fire once more and will clear automatically.`,
     ],
     about: ['After it is over'],
   };

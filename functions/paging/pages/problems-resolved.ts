@@ -1,28 +1,28 @@
 import type { Advice } from '../../contract/advice.ts';
 import type { AlertKey, Page } from '../../contract/page.ts';
 import { getProblemDefinition, toProblemName } from '../../problems/problem.ts';
-import { dnsTodo } from '../../publication/dns-lines.ts';
+import { getDnsAction } from '../../publication/dns-advice.ts';
 
 /** Where the problems were found, and the client availability that the sender observed. */
 type Sender = Pick<Page, 'datastore' | 'region' | 'clients' | 'move' | 'about'>;
 
 /** The page for resolved problems that `Reconcile`, `WatchCaches`, `MeasureBackups` or `Restart` paged earlier. */
-export const problemsResolvedPage =
+export const buildProblemsResolvedPage =
   (sender: Sender, toDedupKey = (name: string): AlertKey => `DIFFERENCE/${name}`) =>
   (names: readonly string[], remaining: readonly string[]): Page => {
     const { clients, about } = sender;
     // For problems other than differences, an unknown name comes from a newer release and is not a `Reconcile` error.
     const errors = names.filter((name) => about[0] === 'Differences' && toProblemName(name) === 'ReconcileFailed');
-    const dnsAdvice = clients.state === 'served' && remaining.length === 0 ? dnsTodo(clients.dns) : undefined;
-    const [todo, ...later] = [dnsAdvice, ...names.map(getFollowUpTask)].filter((each) => each !== undefined);
+    const dnsAdvice = clients.state === 'served' && remaining.length === 0 ? getDnsAction(clients.dns) : undefined;
+    const [action, ...laterActions] = [dnsAdvice, ...names.map(getFollowUpTask)].filter((task) => task !== undefined);
     return {
       kind: 'over',
       ...sender,
       headline: `${names.join(', ')} resolved`,
       summary: `Resolved: ${names.join(', ')}.`,
-      todo,
+      todo: action,
       open: remaining,
-      facts: [...later, ...errors.map((error) => `Reconcile has recovered after failing with ${error}.`)],
+      facts: [...laterActions, ...errors.map((error) => `Reconcile has recovered after failing with ${error}.`)],
       // After one of its own errors, `Reconcile` may also have paged `HELP`.
       ends: [...names.map(toDedupKey), ...(errors.length > 0 ? (['HELP'] as const) : [])],
     };
@@ -32,4 +32,4 @@ export const problemsResolvedPage =
 const getFollowUpTask = (reason: string): Advice | undefined =>
   reason === 'PrimaryNotAnnounced (false epoch)'
     ? 'If you have not already done so, restart the clients that follow the key, and restart each proxy without its epoch file.'
-    : (getProblemDefinition({ reason }).afterLoss ?? getProblemDefinition({ reason }).afterEnd);
+    : (getProblemDefinition({ reason }).dataLossFollowUp ?? getProblemDefinition({ reason }).followUp);

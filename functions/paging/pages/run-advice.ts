@@ -1,14 +1,14 @@
 import type { Facts, StoppedRun } from '../../advice/facts.ts';
-import { factsFromAvailability } from '../../advice/facts-from-availability.ts';
-import { factsFromEvidence } from '../../advice/facts-from-evidence.ts';
-import { failoverTarget, findFailoverAlternative, nextStep } from '../../advice/next-step.ts';
+import { buildFactsFromAvailability } from '../../advice/facts-from-availability.ts';
+import { buildFactsFromEvidence } from '../../advice/facts-from-evidence.ts';
+import { findFailoverAlternative, getFailoverTarget, getNextStep } from '../../advice/next-step.ts';
 import type { Step } from '../../advice/step.ts';
 import type { ErrorCode } from '../../contract/error-code.ts';
 import type { Evidence } from '../../contract/evidence.ts';
 import type { Outcome, Run } from '../../contract/execution.ts';
 import type { Guard } from '../../contract/request.ts';
 import type { Availability } from '../../health/availability.ts';
-import { overrideRequest } from './lines.ts';
+import { buildOverrideRequest } from './lines.ts';
 import type { PageRequest } from './page.ts';
 
 /** A run's outcome, with the code of the error that stopped the run before it changed anything. */
@@ -27,22 +27,22 @@ interface StopAdvice {
   readonly requests: readonly PageRequest[];
 }
 
-export const toMoveAnyway = 'To move anyway (DNS clients will be unable to write until DNS is updated)';
+export const moveAnywayLabel = 'To move anyway (DNS clients will be unable to write until DNS is updated)';
 
 /** Returns the advice for a run that changed nothing. */
-export const adviceAfterStop = (
+export const getAdviceAfterStop = (
   outcome: StoppedOutcome,
   run: RunRequest,
   { availability, evidence }: Observations,
 ): StopAdvice => {
-  const stopped = { region: outcome.region, request: getRequestKind(run), by: getStopCause(outcome) };
+  const stoppedRun = { region: outcome.region, request: getRequestKind(run), by: getStopCause(outcome) };
   // The run's evidence is obsolete if the journal has since recorded the end of the outage.
   const isCurrent = evidence !== undefined && !availability.isDnsUnknown;
   const baseFacts = isCurrent
-    ? factsFromEvidence({ ...evidence, trigger: run.trigger }, { availability, beside: undefined })
-    : factsFromAvailability(availability, undefined);
-  const facts = { ...baseFacts, stopped };
-  const step = nextStep(facts);
+    ? buildFactsFromEvidence({ ...evidence, trigger: run.trigger }, { availability, beside: undefined })
+    : buildFactsFromAvailability(availability, undefined);
+  const facts = { ...baseFacts, stopped: stoppedRun };
+  const step = getNextStep(facts);
   return { step, requests: listSuggestedRuns(outcome, { step, facts, evidence }) };
 };
 
@@ -52,37 +52,37 @@ const getRequestKind = ({ mode, trigger }: RunRequest): StoppedRun['request'] =>
 };
 
 const getStopCause = ({ heldBy, stoppedBy, objections }: StoppedOutcome): StoppedRun['by'] => {
-  const has = (name: Guard): boolean => objections.some(({ guard }) => guard === name);
+  const hasGuard = (name: Guard): boolean => objections.some(({ guard }) => guard === name);
   if (heldBy === 'ClaimRefused') return 'otherRun';
   if (heldBy === 'ClaimLost' || stoppedBy === 'NoLongerNeeded') return 'overtaken';
   if (stoppedBy === 'EvidenceTooOld') return 'slow';
   if (heldBy === 'Unanswered' || heldBy === 'ApprovalDeclined') return 'people';
-  if (has('AlreadyPrimary')) return 'alreadyPrimary';
-  if (stoppedBy === 'ChangeInProgress' || has('ChangeInProgress')) return 'change';
-  return has('DataStillArriving') ? 'arrivingData' : 'guard';
+  if (hasGuard('AlreadyPrimary')) return 'alreadyPrimary';
+  if (stoppedBy === 'ChangeInProgress' || hasGuard('ChangeInProgress')) return 'change';
+  return hasGuard('DataStillArriving') ? 'arrivingData' : 'guard';
 };
 
 const listSuggestedRuns = (
   { datastore, region, overrideWith, heldBy }: StoppedOutcome,
   { step, facts, evidence }: { step: Step; facts: Facts & { stopped: StoppedRun }; evidence: Evidence | undefined },
 ): readonly PageRequest[] => {
-  const { request, by } = facts.stopped;
-  const isOutage = failoverTarget(facts) !== undefined;
+  const { request, by: cause } = facts.stopped;
+  const isOutage = getFailoverTarget(facts) !== undefined;
   if (step.code === 'Publish')
     return [{ why: `To point clients to ${region}`, purpose: 'PointClients', region, input: { datastore } }];
-  if (by === 'overtaken' || facts.leaving || (facts.standby && findFailoverAlternative(facts))) return [];
+  if (cause === 'overtaken' || facts.leaving || (facts.standby && findFailoverAlternative(facts))) return [];
   // Without evidence of an outage, the override is offered only to an operator who has just started this run.
-  if (!isOutage && (request === 'automatic' || by === 'people')) return [];
+  if (!isOutage && (request === 'automatic' || cause === 'people')) return [];
   // The assessment's guards are out of date, so a run that overrides them would still be held.
   if (request === 'automatic' && heldBy === 'PlanChanged')
     return [{ why: 'To see what a failover would require now', region, input: { datastore, mode: 'dry-run' } }];
   if (request === 'switchover' && step.code === 'FailOver')
     return [{ why: `To fail over to ${region}`, purpose: 'EndOutage', region, input: { datastore } }];
   if (!overrideWith) return [];
-  if (request === 'switchover') return [{ why: toMoveAnyway, region, input: overrideWith }];
+  if (request === 'switchover') return [{ why: moveAnywayLabel, region, input: overrideWith }];
   const switchover = { why: `To move the primary to ${region}`, region, input: { datastore, mode: 'switchover' } };
   return [
     ...(step.code === 'SwitchOverInstead' ? [switchover] : []),
-    overrideRequest(region, overrideWith, { isOutage, step: step.code, evidence }),
+    buildOverrideRequest(region, overrideWith, { isOutage, step: step.code, evidence }),
   ];
 };

@@ -6,20 +6,20 @@ import { type Intent, isPromotion } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CaughtError, RunState } from '../../contract/run-state.ts';
 import { type Availability, evaluateAvailability } from '../../health/availability.ts';
-import { signalsFromEvidence } from '../../health/signals.ts';
-import { type LaterChecks, signalsAtClose } from '../../health/signals-at-close.ts';
+import { getSignalsFromEvidence } from '../../health/signals.ts';
+import { getSignalsAtClose, type LaterChecks } from '../../health/signals-at-close.ts';
 import { isDenial, isThrottled } from '../../shared/call-result.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
-import { describeCaught, provesSafeToRepeat } from '../../shared/errors.ts';
+import { describeCaughtError, isSafeToRetry } from '../../shared/errors.ts';
 import { findQuotedErrorCode } from '../../shared/redis-errors.ts';
 import { otherErrorSection } from '../../shared/runbook-link.ts';
 import { toSentence, withFullStop } from '../../shared/sentence.ts';
 import { formatTime } from '../../shared/time.ts';
 import { gdfCommand } from './gdf-command.ts';
-import { emptyNodesWarning } from './lines.ts';
+import { formatEmptyNodesWarning } from './lines.ts';
 import type { Page, PageCommand } from './page.ts';
 
-interface HelpPageInput {
+interface RunFailurePageInput {
   readonly region: string;
   readonly execution: string;
   readonly datastore: string | undefined;
@@ -42,37 +42,37 @@ interface HelpPageInput {
 }
 
 /** The page for a failed run: what was done, what was not done, and what to do next. */
-export const helpPage = (facts: HelpPageInput): Page => {
+export const buildRunFailurePage = (facts: RunFailurePageInput): Page => {
   const { region, execution, datastore, error, remedy, outage, state } = facts;
-  const isOver = recoveredWithoutRun(facts);
+  const hasRecovered = hasRecoveredWithoutRun(facts);
   // A switchover moves a healthy primary, so outage advice would do harm.
-  const isPlanned = state.run?.trigger === 'planned';
-  const availability = availabilityAfter(facts);
+  const isSwitchover = state.run?.trigger === 'planned';
+  const availability = getAvailabilityAfterFailure(facts);
   const mustWait = wasDenied(facts) || isInProgress(facts);
   return {
-    kind: isOver ? 'over' : 'failed',
+    kind: hasRecovered ? 'over' : 'failed',
     datastore,
     region,
     outage,
-    headline: isOver ? `a run ended with ${error.Error}` : error.Error,
+    headline: hasRecovered ? `a run ended with ${error.Error}` : error.Error,
     clients: availability,
-    refusal: findQuotedErrorCode(describeCaught(error)),
-    todo: isOver ? undefined : getNextAction(facts, isPlanned),
+    refusal: findQuotedErrorCode(describeCaughtError(error)),
+    todo: hasRecovered ? undefined : getNextAction(facts, isSwitchover),
     move: getMove(facts),
     facts: [
       withFullStop(
-        `The ${isPlanned ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed. ${wasDenied(facts) ? `${error.Error}: IAM denied the call` : toSentence(describeCaught(error))}`,
+        `The ${isSwitchover ? 'switchover' : isAdoption(facts.intent) ? 'run' : 'failover'} failed. ${wasDenied(facts) ? `${error.Error}: IAM denied the call` : toSentence(describeCaughtError(error))}`,
       ),
-      ...emptyNodeWarnings(facts),
+      ...listEmptyNodeWarnings(facts),
       ...describeProgress(facts),
     ],
     // A denial message contains three ARNs, so it goes in the details.
-    details: wasDenied(facts) ? [describeCaught(error)] : [],
+    details: wasDenied(facts) ? [describeCaughtError(error)] : [],
     requests:
-      datastore === undefined || isOver
+      datastore === undefined || hasRecovered
         ? []
         : [
-            isPlanned && !hasMoved(error) && !isVerified(facts.intent)
+            isSwitchover && !failedAfterPromotion(error) && !isVerified(facts.intent)
               ? {
                   why: 'To try again, if the primary did not move',
                   condition: 'if',
@@ -87,7 +87,7 @@ export const helpPage = (facts: HelpPageInput): Page => {
                   input: { datastore },
                 },
           ],
-    commands: listCommands(facts, { isNeeded: !isOver && !isPlanned }),
+    commands: listCommands(facts, { isNeeded: !hasRecovered && !isSwitchover }),
     execution,
     about: [remedy === undefined ? otherErrorSection : error.Error],
   };
@@ -97,42 +97,48 @@ export const helpPage = (facts: HelpPageInput): Page => {
  * After a successful promotion, clients move as soon as this Region's endpoint is published, unless another Region has
  * replaced it.
  */
-const getMove = ({ region: to, error, intent }: HelpPageInput): Page['move'] => {
-  if (error.Error === 'AnotherRegionPromoted' || !(hasMoved(error) || isVerified(intent))) return undefined;
+const getMove = ({ region: to, error, intent }: RunFailurePageInput): Page['move'] => {
+  if (error.Error === 'AnotherRegionPromoted' || !(failedAfterPromotion(error) || isVerified(intent))) return undefined;
   return { stage: typeof intent === 'object' && intent.publishedAt ? 'done' : 'offered', to };
 };
 
 /** `isNeeded` means that this Region may still have to take over. */
-const listCommands = (facts: HelpPageInput, { isNeeded }: { readonly isNeeded: boolean }): Page['commands'] => {
-  const { region, error, state, intent, byHand, lastResort } = facts;
-  const read = aws(`elasticache describe-global-replication-groups --show-member-info --region ${region}`);
+const listCommands = (facts: RunFailurePageInput, { isNeeded }: { readonly isNeeded: boolean }): Page['commands'] => {
+  const { region, error, state, intent, byHand: manualPromotionCommand, lastResort } = facts;
+  const describeCommand = aws(`elasticache describe-global-replication-groups --show-member-info --region ${region}`);
   const status = facts.datastore && gdfCommand('status', facts.datastore);
-  const commands: PageCommand[] = [{ why: 'To check the current state', gdf: status, command: read }];
+  const commands: PageCommand[] = [{ why: 'To check the current state', gdf: status, command: describeCommand }];
   if (!isNeeded) return commands;
-  if (byHand && !isInProgress(facts) && !wasRecordLost(facts) && !hasMoved(error) && !isVerified(intent)) {
-    const why = wasDenied(facts)
+  if (
+    manualPromotionCommand &&
+    !isInProgress(facts) &&
+    !wasRecordLost(facts) &&
+    !failedAfterPromotion(error) &&
+    !isVerified(intent)
+  ) {
+    const label = wasDenied(facts)
       ? `To promote ${region} with your own credentials`
       : `Only if ${region} must take over and every run fails`;
-    commands.push({ why: advice`${why} (${runbookSection('Break glass')})`, command: byHand });
+    commands.push({ why: advice`${label} (${runbookSection('Break glass')})`, command: manualPromotionCommand });
   }
   if (lastResort && !wasDenied(facts) && mayNeedSeparation(error, state)) {
-    const why = advice`As a last resort, if ${region} must accept writes but still rejects a test write (${runbookSection('Last resort: separate')}). This breaks up the Global Datastore and cannot be undone. If the old primary is still running, it will keep accepting writes`;
-    commands.push({ why, command: lastResort });
+    const label = advice`As a last resort, if ${region} must accept writes but still rejects a test write (${runbookSection('Last resort: separate')}). This breaks up the Global Datastore and cannot be undone. If the old primary is still running, it will keep accepting writes`;
+    commands.push({ why: label, command: lastResort });
   }
   return commands;
 };
 
-const getNextAction = (facts: HelpPageInput, isPlanned: boolean): Advice => {
+const getNextAction = (facts: RunFailurePageInput, isSwitchover: boolean): Advice => {
   const { region, datastore, error, intent, remedy } = facts;
   // `gdf status` shows the roles only for a single datastore.
   const status = gdf(['status', datastore].join(' ').trim());
   if (wasDenied(facts))
-    return isPlanned
+    return isSwitchover
       ? 'Fix the IAM denial shown below, which would also block a failover. Then retry the switchover.'
       : `Promote ${region} manually with the last command below, because IAM denied the automatic call. Reconcile will then move the clients.`;
-  if (isPlanned && !hasMoved(error) && !isVerified(intent))
+  if (isSwitchover && !failedAfterPromotion(error) && !isVerified(intent))
     return advice`Run \`${status}\` to see where the primary is. Reconcile will publish it within minutes. If it did not move, you can retry the switchover.`;
-  if (isPlanned && error.Error === 'PrimaryCameBackEmpty')
+  if (isSwitchover && error.Error === 'PrimaryCameBackEmpty')
     return `Repopulate the cache: ${region} has lost its data, and the loss replicates to the old primary. Reconcile is moving the clients to ${region}.`;
   if (wasRecordLost(facts) && error.Error === 'PromotionNotCalled')
     return advice`Wait until \`${status}\` shows ${region} as the primary. Then run the first command below, unless a page has reported the end of the outage.`;
@@ -145,7 +151,7 @@ const isOnlyApiLagging = (error: CaughtError): boolean =>
   error.Error === 'PromotionTimedOut' && parseCause(error).code === 'TakesWrites';
 
 /** Whether IAM denied the promotion call. */
-const wasDenied = ({ error, state }: HelpPageInput): boolean =>
+const wasDenied = ({ error, state }: RunFailurePageInput): boolean =>
   error.Error === 'PromotionRefused' && isDenial(state.promotionError?.Error);
 
 /** Whether ElastiCache rejected or throttled the promotion call. */
@@ -153,88 +159,96 @@ const wasRejected = ({ Error: name }: CaughtError): boolean =>
   name === 'PromotionRefused' || name === 'PromotionThrottled';
 
 /** Whether ElastiCache has accepted the promotion call but not finished it. Another call would not help. */
-const isInProgress = ({ error, state }: HelpPageInput): boolean =>
+const isInProgress = ({ error, state }: RunFailurePageInput): boolean =>
   error.Error === 'PromotionTimedOut' && state.promotion?.outcome === 'requested';
 
 /** Whether the promotion succeeded and the new primary failed afterwards. */
-const hasMoved = ({ Error: name }: CaughtError): boolean =>
+const failedAfterPromotion = ({ Error: name }: CaughtError): boolean =>
   name === 'PrimaryTakesNoWrites' || name === 'PrimaryCameBackEmpty';
 
 /** Whether this Region was already the primary, so the run only had to publish its endpoint. */
-const isAdoption = (intent: HelpPageInput['intent']): boolean => intent !== 'unreadable' && intent?.kind === 'adopt';
+const isAdoption = (intent: RunFailurePageInput['intent']): boolean =>
+  intent !== 'unreadable' && intent?.kind === 'adopt';
 
 /**
  * Whether the run made the promotion call but the journal has no record of it, because the record was lost, restored or
  * replaced.
  */
-const wasRecordLost = ({ intent, state }: HelpPageInput): boolean =>
+const wasRecordLost = ({ intent, state }: RunFailurePageInput): boolean =>
   intent === undefined && state.promotion?.outcome === 'requested';
 
-const isVerified = (intent: HelpPageInput['intent']): boolean =>
+const isVerified = (intent: RunFailurePageInput['intent']): boolean =>
   intent !== undefined && intent !== 'unreadable' && intent.verifiedAt !== undefined;
 
 /** Whether clients recovered without this run, which did not promote any Region that accepts writes. */
-export const recoveredWithoutRun = ({ servedSince, intent }: Pick<HelpPageInput, 'servedSince' | 'intent'>): boolean =>
+export const hasRecoveredWithoutRun = ({
+  servedSince,
+  intent,
+}: Pick<RunFailurePageInput, 'servedSince' | 'intent'>): boolean =>
   servedSince !== undefined && (intent === undefined || (intent !== 'unreadable' && !intent.verifiedAt));
 
 /**
  * Determines whether clients can write after the failed run. The run's last assessment is valid only until the
  * promotion call.
  */
-const availabilityAfter = (facts: HelpPageInput): Availability => {
+const getAvailabilityAfterFailure = (facts: RunFailurePageInput): Availability => {
   const { region, intent, state, error, servedSince, now } = facts;
-  const recoveredAt = recoveredWithoutRun(facts) ? servedSince : undefined;
-  const recorded = recoveredAt !== undefined || intent === 'unreadable' ? undefined : intent;
-  if (recorded?.verifiedAt && error.Error === 'AnotherRegionPromoted')
+  const recoveredAt = hasRecoveredWithoutRun(facts) ? servedSince : undefined;
+  const recordedIntent = recoveredAt !== undefined || intent === 'unreadable' ? undefined : intent;
+  if (recordedIntent?.verifiedAt && error.Error === 'AnotherRegionPromoted')
     return { state: 'unknown', detail: `${region} accepted writes, but another Region is now the primary` };
-  if (recorded?.verifiedAt)
+  if (recordedIntent?.verifiedAt)
     return {
       state: 'unknown',
-      detail: recorded.publishedAt
+      detail: recordedIntent.publishedAt
         ? `${region} is the primary and is published, but the last check failed`
         : `${region} accepts writes but may not be published yet`,
     };
-  if (recorded === undefined || !hasMoved(error)) {
-    const found = evaluateAvailability(
-      signalsAtClose(state.assessment, { ...facts.later, servedSince: recoveredAt, now }),
+  if (recordedIntent === undefined || !failedAfterPromotion(error)) {
+    const lastKnown = evaluateAvailability(
+      getSignalsAtClose(state.assessment, { ...facts.later, servedSince: recoveredAt, now }),
     );
-    return recoveredAt === undefined ? discountAfterPromotionCall(found, facts) : found;
+    return recoveredAt === undefined ? discountAfterPromotionCall(lastKnown, facts) : lastKnown;
   }
   const detail = `${region} is the primary but ${error.Error === 'PrimaryTakesNoWrites' ? 'does not accept writes' : 'was not published, because it has lost its keys'}`;
   // If this run did not promote the primary, the orchestrator's functions may simply be unable to reach it.
-  if (isAdoption(recorded))
+  if (isAdoption(recordedIntent))
     return { state: 'unknown', detail: `${region} is the primary, but no test write has succeeded` };
   // An old primary that was still available keeps accepting writes until it is demoted.
-  return state.assessment && evaluateAvailability(signalsFromEvidence(state.assessment.evidence)).state === 'unserved'
+  return state.assessment &&
+    evaluateAvailability(getSignalsFromEvidence(state.assessment.evidence)).state === 'unserved'
     ? { state: 'unserved', detail }
-    : { state: 'unknown', detail: `${detail}; ${recorded.from} may still be accepting writes` };
+    : { state: 'unknown', detail: `${detail}; ${recordedIntent.from} may still be accepting writes` };
 };
 
 /** Clients cannot write while the primary moves, so evidence from before the promotion call is out of date. */
-const discountAfterPromotionCall = (found: Availability, facts: HelpPageInput): Availability => {
+const discountAfterPromotionCall = (lastKnown: Availability, facts: RunFailurePageInput): Availability => {
   const { intent } = facts;
-  const mayMove =
+  const mayBePromoting =
     intent === 'unreadable' ||
     wasRecordLost(facts) ||
     (intent !== undefined && isPromotion(intent) && !wasRejected(facts.error));
-  return found.state === 'served' && mayMove
+  return lastKnown.state === 'served' && mayBePromoting
     ? {
         state: 'unknown',
-        detail: `the last check found that ${found.detail}, but a promotion may have been requested since`,
+        detail: `the last check found that ${lastKnown.detail}, but a promotion may have been requested since`,
       }
-    : found;
+    : lastKnown;
 };
 
 /** Replacement nodes start empty, and a secondary replicates its primary even if the primary is empty. */
-const emptyNodeWarnings = ({ error, intent, region, state }: HelpPageInput): string[] => {
+const listEmptyNodeWarnings = ({ error, intent, region, state }: RunFailurePageInput): string[] => {
   // After a switchover, the old primary is healthy and has already replicated the empty cache.
-  const isCopied = state.run?.trigger === 'planned' && error.Error === 'PrimaryCameBackEmpty';
-  if (!hasMoved(error) || isCopied) return [];
+  const isLossReplicated = state.run?.trigger === 'planned' && error.Error === 'PrimaryCameBackEmpty';
+  if (!failedAfterPromotion(error) || isLossReplicated) return [];
   if (isAdoption(intent))
-    return [emptyNodesWarning(region), 'If another Region has the data, fail over to it before you replace nodes.'];
+    return [
+      formatEmptyNodesWarning(region),
+      'If another Region has the data, fail over to it before you replace nodes.',
+    ];
   const from = intent !== undefined && intent !== 'unreadable' ? intent.from : 'the old primary';
   return [
-    emptyNodesWarning(region, from),
+    formatEmptyNodesWarning(region, from),
     `If only ${from} has the data, save it from there before you replace nodes.`,
   ];
 };
@@ -245,12 +259,12 @@ const emptyNodeWarnings = ({ error, intent, region, state }: HelpPageInput): str
  */
 const mayNeedSeparation = (
   error: CaughtError,
-  { promotionError, separationError }: HelpPageInput['state'],
+  { promotionError, separationError }: RunFailurePageInput['state'],
 ): boolean => {
   const { code } = parseCause(error);
   if (code === 'OwnApiUnread' || code === 'TakesWrites' || code === 'SecondSeparation') return false;
   if (error.Error === 'PromotionTimedOut') return true;
-  if (error.Error === 'PromotionRefused') return !provesSafeToRepeat(promotionError?.Error);
+  if (error.Error === 'PromotionRefused') return !isSafeToRetry(promotionError?.Error);
   if (error.Error !== 'SeparationNotCalled' && error.Error !== 'SeparationRefused') return false;
   return separationError?.Error !== 'PlanChanged' && !isThrottled({ name: separationError?.Error });
 };
@@ -259,20 +273,23 @@ const mayNeedSeparation = (
  * The AWS CLI command that promotes a Region's member without the orchestrator. `Reconcile` publishes the endpoint
  * afterwards.
  */
-export const promotionCommand = ({ globalReplicationGroupId, replicationGroups }: Datastore, region: Region): Advice =>
+export const buildPromotionCommand = (
+  { globalReplicationGroupId, replicationGroups }: Datastore,
+  region: Region,
+): Advice =>
   aws(
     `elasticache failover-global-replication-group --region ${region} --global-replication-group-id ${globalReplicationGroupId} --primary-region ${region} --primary-replication-group-id ${getReplicationGroupId({ replicationGroups }, region)}`,
   );
 
-const describeCallResult = ({ error, intent, state }: HelpPageInput): Advice => {
-  if (hasMoved(error) || isVerified(intent)) return withStatement('Moved', 'succeeded');
+const describeCallResult = ({ error, intent, state }: RunFailurePageInput): Advice => {
+  if (failedAfterPromotion(error) || isVerified(intent)) return withStatement('Moved', 'succeeded');
   if (wasRejected(error)) return 'had no effect';
   return state.promotion ? 'was accepted' : 'may or may not have been sent';
 };
 
 const dnsOutcomes = { changed: 'changed', 'already-so': 'already correct', 'not-configured': 'not configured' };
 
-const describeProgress = (facts: HelpPageInput): Advice[] => {
+const describeProgress = (facts: RunFailurePageInput): Advice[] => {
   const { region, intent, state } = facts;
   if (intent === 'unreadable') return ['The journal cannot be read, so a promotion may have been requested.'];
   if (state.promotion && wasRecordLost(facts))
@@ -283,9 +300,9 @@ const describeProgress = (facts: HelpPageInput): Advice[] => {
   if (!intent) return ['This run did not promote a cluster or publish an endpoint.'];
   const { to, calledAt, separateCalledAt, verifiedAt, publishedAt } = intent;
   const [parameters, dns] = state.publication ?? [];
-  const unpublished = parameters && 'failed' in parameters ? `failed (${parameters.failed.Error})` : 'not changed';
+  const parameterStatus = parameters && 'failed' in parameters ? `failed (${parameters.failed.Error})` : 'not changed';
   const epoch = `epoch ${formatEpoch(intent.epoch)}`;
-  const unverified = isOnlyApiLagging(facts.error) ? 'passed' : 'none has passed yet';
+  const testWriteStatus = isOnlyApiLagging(facts.error) ? 'passed' : 'none has passed yet';
   return [
     intent.kind === 'adopt'
       ? `${to} was already the primary. This run used ${epoch}.`
@@ -293,8 +310,8 @@ const describeProgress = (facts: HelpPageInput): Advice[] => {
     ...(separateCalledAt
       ? [`Separation of ${to}: the call at ${formatTime(separateCalledAt)} may or may not have been sent.`]
       : []),
-    `Test write in ${to}: ${verifiedAt ? `passed at ${formatTime(verifiedAt)}` : unverified}.`,
-    `Parameter: ${publishedAt ? `published at ${formatTime(publishedAt)}` : unpublished}.`,
+    `Test write in ${to}: ${verifiedAt ? `passed at ${formatTime(verifiedAt)}` : testWriteStatus}.`,
+    `Parameter: ${publishedAt ? `published at ${formatTime(publishedAt)}` : parameterStatus}.`,
     `DNS record: ${!dns ? 'not changed' : 'failed' in dns ? `failed (${dns.failed.Error})` : dnsOutcomes[dns.outcome]}.`,
   ];
 };

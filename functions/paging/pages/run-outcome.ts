@@ -1,5 +1,5 @@
-import { factsFromAvailability } from '../../advice/facts-from-availability.ts';
-import { nextStep } from '../../advice/next-step.ts';
+import { buildFactsFromAvailability } from '../../advice/facts-from-availability.ts';
+import { getNextStep } from '../../advice/next-step.ts';
 import { describeStepIfAny } from '../../advice/step-text.ts';
 import { type Advice, acknowledgedName, advice, aws, gdf, quoted, withStatement } from '../../contract/advice.ts';
 import type { Epoch } from '../../contract/epoch.ts';
@@ -11,40 +11,40 @@ import type { PageMove } from '../../contract/page.ts';
 import { anonymousApprover } from '../../contract/placeholders.ts';
 import type { Region } from '../../contract/region.ts';
 import { getLastPromotionCheck, type RunState } from '../../contract/run-state.ts';
-import { hasEvidenceOfLoss, lossAtCall } from '../../failover/outcome.ts';
+import { getLossAtPromotion, hasEvidenceOfLoss } from '../../failover/outcome.ts';
 import { buildSwitchoverOverride } from '../../failover/override.ts';
 import { type Availability, evaluateAvailability } from '../../health/availability.ts';
-import { getPublishedPrimary, signalsFromEvidence } from '../../health/signals.ts';
+import { getPublishedPrimary, getSignalsFromEvidence } from '../../health/signals.ts';
 import { isAssessmentOutdated } from '../../health/signals-at-close.ts';
-import { situationFromEvidence, situationLines } from '../../health/situation.ts';
+import { formatSituation, getSituationFromEvidence } from '../../health/situation.ts';
 import { describeFinding } from '../../problems/problem.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
 import { rebuildSection } from '../../shared/runbook-link.ts';
 import { toSentence, withFullStop } from '../../shared/sentence.ts';
-import { formatTime, formatUpperBound, hourMs, timestampAgeMs } from '../../shared/time.ts';
+import { formatTime, formatUpperBound, getTimestampAgeMs, hourMs } from '../../shared/time.ts';
 import { mayAct } from '../../state/automation-switch.ts';
 import { namePlaceholder } from '../../state/principal.ts';
-import { statedSeconds, statedTime } from './figures.ts';
+import { formatTaggedDuration, formatTaggedTime } from './figures.ts';
 import { gdfCommand } from './gdf-command.ts';
 import {
-  changeHeadline,
-  evidenceLines,
-  findWriteRefusal,
+  buildWritableStatus,
+  findWriteErrorCode,
+  formatEvidence,
+  formatExpectedLoss,
+  formatGuardViolation,
+  formatOverestimateCaveat,
+  formatRebuildSteps,
+  formatRecoveryPoint,
+  formatRisks,
+  getChangeHeadline,
   getPromotionMove,
-  guardLine,
-  lossLines,
   mayBePartition,
-  notifyDataOwners,
-  overestimateLines,
-  rebuildLines,
-  recoveryPointLines,
-  riskLines,
-  servedBy,
-  unknownLoss,
+  notifyDataOwnersAdvice,
+  unknownLossStatement,
 } from './lines.ts';
 import type { Page, PageKind } from './page.ts';
-import { adviceAfterStop } from './run-advice.ts';
-import { isStandIn, standInLine } from './stand-in.ts';
+import { getAdviceAfterStop } from './run-advice.ts';
+import { describeUnconfiguredConfirmation, isUnconfiguredConfirmation } from './unconfigured-confirmation.ts';
 
 export interface OutcomePageInput {
   readonly outcome: Outcome;
@@ -66,26 +66,26 @@ export interface OutcomePageInput {
  * The page for a finished run: what happened, what is left to do, and the commands to override the guards or end the
  * cooldown.
  */
-export const outcomePage = (facts: OutcomePageInput): Page => {
-  const { outcome, state, others = [], outage } = facts;
+export const buildRunOutcomePage = (facts: OutcomePageInput): Page => {
+  const { outcome, state, others: otherRegions = [], outage } = facts;
   const { run, assessment } = state;
   const evidence = assessment?.evidence;
   const { datastore, region } = outcome;
-  const isDone = outcome.outcome !== 'held' && outcome.outcome !== 'planned';
+  const hasChanged = outcome.outcome !== 'held' && outcome.outcome !== 'planned';
   return {
     kind: getPageKind(outcome, run),
     datastore,
     region,
     outage,
-    headline: outcome.outcome === 'held' ? getHeldHeadline(outcome, evidence) : undefined,
-    ...(isDone
-      ? { ...buildChangedLead(facts), ...describeChange(outcome, state) }
-      : { ...buildStoppedLead(facts), ...describeStop(facts) }),
-    commands: isSuperseded(state) ? [] : acknowledgement(outcome, { others, mode: run.mode }),
+    headline: outcome.outcome === 'held' ? getBlockedHeadline(outcome, evidence) : undefined,
+    ...(hasChanged
+      ? { ...buildChangedOpening(facts), ...describeChange(outcome, state) }
+      : { ...buildStoppedOpening(facts), ...describeStop(facts) }),
+    commands: isSuperseded(state) ? [] : listAcknowledgeCommands(outcome, { others: otherRegions, mode: run.mode }),
     execution: run.execution.id,
     about: listRunbookSections(outcome),
     ...(hasEvidenceOfLoss(state) && { wakes: true }),
-    ...(outcome.heldBy === 'ApprovalDeclined' && afterDecline(facts)),
+    ...(outcome.heldBy === 'ApprovalDeclined' && getDeclineOverrides(facts)),
   };
 };
 
@@ -97,7 +97,7 @@ export const outcomePage = (facts: OutcomePageInput): Page => {
  * A game day stops after a decline. Replication then resumes, so the failover that this page would suggest would be
  * held.
  */
-const afterDecline = ({ fewerWakes, isGameDay }: OutcomePageInput): Partial<Page> => ({
+const getDeclineOverrides = ({ fewerWakes, isGameDay }: OutcomePageInput): Partial<Page> => ({
   ...(fewerWakes ? { wakes: false } : { ends: ['APPROVE'] }),
   ...(isGameDay && {
     todo: 'Wait: the game day will stop and let writes resume.',
@@ -107,17 +107,20 @@ const afterDecline = ({ fewerWakes, isGameDay }: OutcomePageInput): Partial<Page
   }),
 });
 
-type Lead = Pick<Page, 'clients' | 'refusal' | 'todo' | 'move' | 'requests' | 'wakes'>;
+type PageOpening = Pick<Page, 'clients' | 'refusal' | 'todo' | 'move' | 'requests' | 'wakes'>;
 
-const buildStoppedLead = ({ outcome, state, availability }: OutcomePageInput): Lead => {
+const buildStoppedOpening = ({ outcome, state, availability }: OutcomePageInput): PageOpening => {
   // A dry run's outcome does not include an override, but its page explains how a switchover can proceed.
   const overrideWith = outcome.overrideWith ?? buildSwitchoverOverride(state);
   const result = { ...outcome, overrideWith, stoppedBy: parseCause(state.stopped).code };
-  const { step, requests } = adviceAfterStop(result, state.run, { availability, evidence: state.assessment?.evidence });
+  const { step, requests } = getAdviceAfterStop(result, state.run, {
+    availability,
+    evidence: state.assessment?.evidence,
+  });
   const isDryRun = outcome.outcome === 'planned';
   return {
     clients: availability,
-    refusal: findWriteRefusal(state.assessment?.evidence),
+    refusal: findWriteErrorCode(state.assessment?.evidence),
     todo: isDryRun && availability.state !== 'unserved' ? dryRunLine : describeStepIfAny(step),
     move: isDryRun || requests.length > 0 ? getPromotionMove('offered', state.assessment?.evidence) : undefined,
     requests,
@@ -127,12 +130,14 @@ const buildStoppedLead = ({ outcome, state, availability }: OutcomePageInput): L
 
 const dryRunLine = 'Nothing was changed. This dry run shows what a real run would do.';
 
-const buildChangedLead = (facts: OutcomePageInput): Lead => {
+const buildChangedOpening = (facts: OutcomePageInput): PageOpening => {
   const { outcome, state, dns } = facts;
-  const clients = servedBy(outcome.region, dns);
-  const step = nextStep(factsFromAvailability(clients, outcome.outcome === 'separated' ? outcome.region : undefined));
-  const todo = describeStepIfAny(step) ?? getDataLossAdvice(state) ?? getRemainingTask(outcome, state);
-  return { clients, todo, move: getCompletedMove(facts), requests: [] };
+  const clients = buildWritableStatus(outcome.region, dns);
+  const step = getNextStep(
+    buildFactsFromAvailability(clients, outcome.outcome === 'separated' ? outcome.region : undefined),
+  );
+  const action = describeStepIfAny(step) ?? getDataLossAdvice(state) ?? getRemainingTask(outcome, state);
+  return { clients, todo: action, move: getCompletedMove(facts), requests: [] };
 };
 
 /**
@@ -143,10 +148,10 @@ const getCompletedMove = ({ outcome, state, cooldownSeconds = 0 }: OutcomePageIn
   const { region: to, promotedAt, switchNote } = outcome;
   const evidence = state.assessment?.evidence;
   const published = evidence && getPublishedPrimary(evidence.roles);
-  const isOld = outcome.outcome === 'adopted' && !isNewPrimary(outcome, state);
-  if (isOld && (published ?? to) === to) return undefined;
+  const isStale = outcome.outcome === 'adopted' && !isNewPrimary(outcome, state);
+  if (isStale && (published ?? to) === to) return undefined;
   const hasCooldown =
-    promotedAt !== undefined && !isOld && state.run.mode !== 'switchover' && outcome.outcome !== 'separated';
+    promotedAt !== undefined && !isStale && state.run.mode !== 'switchover' && outcome.outcome !== 'separated';
   return {
     ...(getPromotionMove('done', evidence) ?? { stage: 'done', from: published, to }),
     cooldown: hasCooldown ? { promotedAt, cooldownSeconds } : undefined,
@@ -174,56 +179,60 @@ const getDataLossAdvice = (state: RunState): Advice | undefined => {
   return fence && fence.demotedAt === undefined
     ? withStatement(
         'StrayWrites',
-        advice`Restart the applications that are still connected to the cache in ${fence.region}. ${notifyDataOwners}`,
+        advice`Restart the applications that are still connected to the cache in ${fence.region}. ${notifyDataOwnersAdvice}`,
       )
-    : notifyDataOwners;
+    : notifyDataOwnersAdvice;
 };
 
 /** "Nothing changed" applies only to this run, so the subject mentions any other change in progress. */
-const getHeldHeadline = ({ heldBy }: Outcome, evidence: Evidence | undefined): string | undefined =>
-  heldBy === 'ClaimRefused' || heldBy === 'ClaimLost' ? 'another run is active' : evidence && changeHeadline(evidence);
+const getBlockedHeadline = ({ heldBy }: Outcome, evidence: Evidence | undefined): string | undefined =>
+  heldBy === 'ClaimRefused' || heldBy === 'ClaimLost'
+    ? 'another run is active'
+    : evidence && getChangeHeadline(evidence);
 
 /** The facts for a run that changed something: first the impact, then the remaining work. */
 const describeChange = (outcome: Outcome, state: RunState): Pick<Page, 'facts' | 'details'> => ({
   facts: [
     ...(getPageKind(outcome, state.run) === 'switchedOver'
-      ? switchoverImpactLines(outcome, state.run)
-      : impactLines(outcome, state)),
-    ...rolesLines(getLastPromotionCheck(state)),
-    ...(outcome.rpoBoundMs !== undefined ? overestimateLines(lossAtCall(state).isOverestimate) : []),
+      ? formatSwitchoverImpact(outcome, state.run)
+      : formatImpact(outcome, state)),
+    ...describeRoleDelay(getLastPromotionCheck(state)),
+    ...(outcome.rpoBoundMs !== undefined ? formatOverestimateCaveat(getLossAtPromotion(state).isOverestimate) : []),
     ...outcome.degraded.map(
       (text, index) => `${toSentence(text)} ${getFollowUp(state.verification?.differenceCodes?.[index], state)}`,
     ),
-    ...operatorActionLines(outcome),
+    ...formatOperatorActions(outcome),
     toSentence(outcome.reason),
-    ...outcome.objections.map((each) =>
-      outcome.approvedBy === undefined ? guardLine(each) : approvedLine(each, state),
+    ...outcome.objections.map((entry) =>
+      outcome.approvedBy === undefined ? formatGuardViolation(entry) : formatApprovedGuard(entry, state),
     ),
   ],
   details: [
     ...(outcome.epoch ? [`The endpoint was published with epoch ${formatEpoch(outcome.epoch)}.`] : []),
-    ...(outcome.outcome === 'separated' ? rebuildLines(outcome) : []),
+    ...(outcome.outcome === 'separated' ? formatRebuildSteps(outcome) : []),
   ],
 });
 
 /**
  * An approval covers a guard regardless of its reason, so the check just before the call may have found a real concern.
  */
-const approvedLine = (objection: GuardViolation, { assessment, promotion }: RunState): Advice => {
-  if (!assessment || !isStandIn(objection.guard, assessment.evidence))
-    return advice`${overridden}${guardLine(objection)}`;
+const formatApprovedGuard = (violation: GuardViolation, { assessment, promotion }: RunState): Advice => {
+  if (!assessment || !isUnconfiguredConfirmation(violation.guard, assessment.evidence))
+    return advice`${overriddenPrefix}${formatGuardViolation(violation)}`;
   const { decision, evidence } = promotion?.lastCheck ?? assessment;
-  const concern = decision.objections.find(({ guard }) => guard === objection.guard && !isStandIn(guard, evidence));
-  return concern
-    ? advice`${overridden}${guardLine(concern)}`
-    : standInLine(assessment.evidence, 'the approval was used instead');
+  const realViolation = decision.objections.find(
+    ({ guard }) => guard === violation.guard && !isUnconfiguredConfirmation(guard, evidence),
+  );
+  return realViolation
+    ? advice`${overriddenPrefix}${formatGuardViolation(realViolation)}`
+    : describeUnconfiguredConfirmation(assessment.evidence, 'the approval was used instead');
 };
 
 /**
  * A run may publish before ElastiCache reports the new roles. The other Region does not copy the parameter until it
  * does.
  */
-const rolesLines = (check: PromotionCheck | undefined): string[] => {
+const describeRoleDelay = (check: PromotionCheck | undefined): string[] => {
   if (!check?.isAhead) return [];
   return [
     check.rolesShownAt === undefined
@@ -236,28 +245,34 @@ const rolesLines = (check: PromotionCheck | undefined): string[] => {
 const describeStop = ({ outcome, state, availability }: OutcomePageInput): Pick<Page, 'facts' | 'details'> => {
   const { decision, evidence } = state.assessment ?? {};
   // An operator may have to decide on a failover, and needs to know how much data it would lose.
-  const isOpen = evidence && isHeldByEvidence(outcome) && state.run.mode !== 'switchover' && mayFailOver(evidence);
-  const objections = currentObjections(outcome);
-  const isUnconfirmed = objections.some(({ guard }) => guard === 'TooFewConfirmations');
+  const needsFailoverDecision =
+    evidence && isBlockedByEvidence(outcome) && state.run.mode !== 'switchover' && mayFailOver(evidence);
+  const blockers = listCurrentBlockers(outcome);
+  const isUnconfirmed = blockers.some(({ guard }) => guard === 'TooFewConfirmations');
   // The ages in this evidence would contradict the first line, and the approval request has already shown it.
-  const isOld =
+  const isStale =
     outcome.heldBy === 'ApprovalDeclined' && isAssessmentOutdated(state.assessment, new Date(outcome.closedAt));
   const isEndedByRun = (reason: string): boolean => reason === 'PromotionUntried' && state.run.mode === 'switchover';
-  const loss = isOpen ? lossLines(evidence) : [];
-  const why = [...reasonLines(outcome, decision), ...askedAgainLines(outcome, state.run, availability)];
-  const evidenceAge = evidenceAgeLine({ outcome, state, availability });
-  const found = [
-    ...objections.map(guardLine),
-    ...(isOpen ? riskLines(evidence) : []),
-    ...operatorActionLines(outcome),
-    ...(evidence && outcome.outcome === 'planned' ? situationLines(situationFromEvidence(evidence, availability)) : []),
+  const loss = needsFailoverDecision ? formatExpectedLoss(evidence) : [];
+  const reasons = [...formatReasons(outcome, decision), ...describeNextRequest(outcome, state.run, availability)];
+  const evidenceAge = describeEvidenceAge({ outcome, state, availability });
+  const findings = [
+    ...blockers.map(formatGuardViolation),
+    ...(needsFailoverDecision ? formatRisks(evidence) : []),
+    ...formatOperatorActions(outcome),
+    ...(evidence && outcome.outcome === 'planned'
+      ? formatSituation(getSituationFromEvidence(evidence, availability))
+      : []),
     ...(outcome.readiness ?? []).filter((finding) => !isEndedByRun(finding.reason)).map(describeFinding),
   ];
-  const assessed = [...loss, ...found];
+  const assessmentFacts = [...loss, ...findings];
   return {
-    facts: evidenceAge && assessed.length > 0 ? [...why, evidenceAge, ...assessed] : [...loss, ...why, ...found],
+    facts:
+      evidenceAge && assessmentFacts.length > 0
+        ? [...reasons, evidenceAge, ...assessmentFacts]
+        : [...loss, ...reasons, ...findings],
     details: [
-      ...(evidence && (isOpen || isUnconfirmed) && !isOld ? evidenceLines(evidence) : []),
+      ...(evidence && (needsFailoverDecision || isUnconfirmed) && !isStale ? formatEvidence(evidence) : []),
       ...(outcome.plan ?? []).map(({ call, before, after }) => `Would call ${call}: ${before} -> ${after}`),
     ],
   };
@@ -267,15 +282,23 @@ const describeStop = ({ outcome, state, availability }: OutcomePageInput): Pick<
  * Adds a timestamp to the run's evidence if the first line is not based on it. The evidence's ages and tense date from
  * the assessment.
  */
-const evidenceAgeLine = ({ outcome, state: { assessment }, availability }: OutcomePageInput): string | undefined => {
+const describeEvidenceAge = ({
+  outcome,
+  state: { assessment },
+  availability,
+}: OutcomePageInput): string | undefined => {
   if (!assessment) return undefined;
-  const hasRecovered = availability.state === 'served' && !wasServed(assessment.evidence);
+  const hasRecovered = availability.state === 'served' && !wasWritable(assessment.evidence);
   return hasRecovered || outcome.heldBy === 'ClaimLost' || isAssessmentOutdated(assessment, new Date(outcome.closedAt))
     ? `The following is from this run's last check at ${formatTime(assessment.assessedAt)} and may be out of date:`
     : undefined;
 };
 
-const askedAgainLines = ({ heldBy, closedAt }: Outcome, { trigger, waits }: Run, { state }: Availability): string[] =>
+const describeNextRequest = (
+  { heldBy, closedAt }: Outcome,
+  { trigger, waits }: Run,
+  { state }: Availability,
+): string[] =>
   heldBy === 'ApprovalDeclined' && trigger === 'automatic' && state !== 'served'
     ? [
         `If the outage continues, you will be asked again after ${formatTime(Date.parse(closedAt) + waits.approval * 1000)}.`,
@@ -291,32 +314,35 @@ const getFollowUp = (code: 'RecordNotChanged' | undefined, { assessment }: RunSt
 };
 
 /** After `PlanChanged`, the assessment's evidence is out of date. */
-const isHeldByEvidence = ({ outcome, heldBy }: Outcome): boolean => outcome === 'held' && heldBy !== 'PlanChanged';
+const isBlockedByEvidence = ({ outcome, heldBy }: Outcome): boolean => outcome === 'held' && heldBy !== 'PlanChanged';
 
-const currentObjections = ({
+const listCurrentBlockers = ({
   heldBy,
-  objections,
-}: Pick<Outcome, 'heldBy' | 'objections'>): readonly GuardViolation[] => (heldBy === 'PlanChanged' ? [] : objections);
+  objections: blockers,
+}: Pick<Outcome, 'heldBy' | 'objections'>): readonly GuardViolation[] => (heldBy === 'PlanChanged' ? [] : blockers);
 
-const mayFailOver = (evidence: Evidence): boolean => evidence.roles.here === 'SECONDARY' && !wasServed(evidence);
+const mayFailOver = (evidence: Evidence): boolean => evidence.roles.here === 'SECONDARY' && !wasWritable(evidence);
 
 /** Whether clients could write at the run's last assessment, before it changed anything. */
-export const wasServed = (evidence: Evidence | undefined): boolean =>
-  evidence !== undefined && evaluateAvailability(signalsFromEvidence(evidence)).state === 'served';
+export const wasWritable = (evidence: Evidence | undefined): boolean =>
+  evidence !== undefined && evaluateAvailability(getSignalsFromEvidence(evidence)).state === 'served';
 
 /**
  * Explains why a run was held, or what it would do. If a guard made the decision, that guard's line gives the reason.
  */
-const reasonLines = ({ outcome, reason, objections, heldBy }: Outcome, decision: Decision | undefined): Advice[] => {
-  const byGuard =
-    heldBy === undefined && objections.some(({ guard }) => guard === decision?.code) ? decision : undefined;
-  const verb = byGuard?.action === 'hold' ? 'stop' : byGuard?.action;
+const formatReasons = (
+  { outcome, reason, objections: blockers, heldBy }: Outcome,
+  decision: Decision | undefined,
+): Advice[] => {
+  const guardDecision =
+    heldBy === undefined && blockers.some(({ guard }) => guard === decision?.code) ? decision : undefined;
+  const verb = guardDecision?.action === 'hold' ? 'stop' : guardDecision?.action;
   if (outcome === 'planned') return [withFullStop(`A real run ${verb ? `would ${verb}` : reason}`)];
   if (heldBy === 'ApprovalDeclined') return [quoted(toSentence(reason))];
-  return byGuard ? [] : [toSentence(reason)];
+  return guardDecision ? [] : [toSentence(reason)];
 };
 
-const overridden = 'Overridden: ';
+const overriddenPrefix = 'Overridden: ';
 
 const getPageKind = ({ outcome, degraded }: Outcome, { mode }: Pick<Run, 'mode'>): PageKind => {
   if (outcome !== 'lossless' && outcome !== 'lossy') return outcome === 'planned' ? 'dryRun' : outcome;
@@ -325,16 +351,16 @@ const getPageKind = ({ outcome, degraded }: Outcome, { mode }: Pick<Run, 'mode'>
 };
 
 /** The page's runbook sections: one for each reason that the run was held, or the section on what to do next. */
-const listRunbookSections = ({ outcome, degraded, objections, heldBy }: Outcome): Page['about'] => {
+const listRunbookSections = ({ outcome, degraded, objections: blockers, heldBy }: Outcome): Page['about'] => {
   if (outcome === 'separated') return [rebuildSection];
   if (outcome === 'lossless' || outcome === 'lossy' || outcome === 'adopted')
     return degraded.length > 0 ? ['What is left to do', afterOutageSection] : [afterOutageSection];
-  const guards = currentObjections({ heldBy, objections }).map(({ guard }) => guard);
-  const [first = outcome === 'planned' ? afterOutageSection : 'Holds', ...others] = [
+  const guards = listCurrentBlockers({ heldBy, objections: blockers }).map(({ guard }) => guard);
+  const [first = outcome === 'planned' ? afterOutageSection : 'Holds', ...otherRegions] = [
     ...(heldBy ? [heldBy] : []),
     ...guards,
   ];
-  return [first, ...others];
+  return [first, ...otherRegions];
 };
 
 const afterOutageSection = 'After it is over';
@@ -343,24 +369,24 @@ const afterOutageSection = 'After it is over';
  * The run measures downtime at its own Region's parameter. The other parameters, DNS and the takeover flag may be
  * updated later.
  */
-const downtimeLine = ({ region, rtoMs }: Outcome, bound: 'at most' | 'about'): Advice => {
-  const what =
+const formatDowntime = ({ region, rtoMs }: Outcome, bound: 'at most' | 'about'): Advice => {
+  const prefix =
     bound === 'about'
       ? `As observed from ${region}, writes were unavailable`
       : `For clients that read the parameter in ${region}, writes were interrupted`;
-  if (rtoMs === undefined) return `${what} for an unknown time.`;
-  return advice`${what} for ${bound} ${bound === 'about' ? statedSeconds('WaitedMs', rtoMs) : formatUpperBound(rtoMs)}.`;
+  if (rtoMs === undefined) return `${prefix} for an unknown time.`;
+  return advice`${prefix} for ${bound} ${bound === 'about' ? formatTaggedDuration('WaitedMs', rtoMs) : formatUpperBound(rtoMs)}.`;
 };
 
-const switchoverImpactLines = (result: Outcome, { requestedBy, reason }: Run): Advice[] => [
-  downtimeLine(result, 'at most'),
+const formatSwitchoverImpact = (result: Outcome, { requestedBy, reason }: Run): Advice[] => [
+  formatDowntime(result, 'at most'),
   result.outcome === 'lossless'
     ? 'No acknowledged writes were lost.'
     : withStatement('MayLose', 'Acknowledged writes may be lost. See the reason below.'),
   ...(result.recoveryPoint === undefined
     ? []
     : [
-        advice`Writes that the old primary accepted after ${statedTime('LostSince', result.recoveryPoint)} are at risk.`,
+        advice`Writes that the old primary accepted after ${formatTaggedTime('LostSince', result.recoveryPoint)} are at risk.`,
       ]),
   quoted(
     withFullStop(
@@ -374,10 +400,10 @@ const switchoverImpactLines = (result: Outcome, { requestedBy, reason }: Run): A
  * promotion time itself.
  */
 const isNewPrimary = ({ promotedAt }: Outcome, state: RunState): boolean =>
-  promotedAt !== undefined && promotedAt === state.promotion?.calledAt && !isOnlyRestored(state);
+  promotedAt !== undefined && promotedAt === state.promotion?.calledAt && !wasOnlyRepublished(state);
 
 /** A missing parameter is also republished with a new `promotedAt`, even though the primary has not changed. */
-const isOnlyRestored = ({ assessment }: RunState): boolean => {
+const wasOnlyRepublished = ({ assessment }: RunState): boolean => {
   if (!assessment) return false;
   const { here, roles, highestEpoch } = assessment.evidence;
   return getPublishedPrimary(roles) === undefined && (highestEpoch?.region ?? here) === here;
@@ -387,26 +413,30 @@ const isOnlyRestored = ({ assessment }: RunState): boolean => {
  * Describes the data that the promotion before an adoption may have lost. This run's record replaces the one that
  * `Reconcile` uses to report a cutover for an hour, so this page may be the only notice.
  */
-const lossBeforeAdoption = (result: Outcome, state: RunState): Advice[] => {
+const describeLossBeforeAdoption = (result: Outcome, state: RunState): Advice[] => {
   const { promotedAt, closedAt } = result;
-  if (isNewPrimary(result, state)) return [unknownLoss];
-  if (promotedAt === undefined || isOnlyRestored(state) || timestampAgeMs(promotedAt, Date.parse(closedAt)) > hourMs)
+  if (isNewPrimary(result, state)) return [unknownLossStatement];
+  if (
+    promotedAt === undefined ||
+    wasOnlyRepublished(state) ||
+    getTimestampAgeMs(promotedAt, Date.parse(closedAt)) > hourMs
+  )
     return [];
-  const when = `The last failover or manual promotion was at ${formatTime(promotedAt)}.`;
-  return [withStatement('LossOpen', `${when} Writes that had not replicated by then may be lost.`)];
+  const promotionNote = `The last failover or manual promotion was at ${formatTime(promotedAt)}.`;
+  return [withStatement('LossOpen', `${promotionNote} Writes that had not replicated by then may be lost.`)];
 };
 
-const impactLines = (result: Outcome, state: RunState): Advice[] => {
+const formatImpact = (result: Outcome, state: RunState): Advice[] => {
   const { outcome, rpoBoundMs, recoveryPoint, region } = result;
-  if (outcome === 'adopted') return lossBeforeAdoption(result, state);
+  if (outcome === 'adopted') return describeLossBeforeAdoption(result, state);
   return [
     // An old primary that was still available keeps accepting writes until it is demoted, so the measured time is an
     // upper bound.
-    downtimeLine(result, wasServed(state.assessment?.evidence) ? 'at most' : 'about'),
+    formatDowntime(result, wasWritable(state.assessment?.evidence) ? 'at most' : 'about'),
     rpoBoundMs === undefined
       ? withStatement('LossOpen', 'An unknown number of acknowledged writes may be lost.')
-      : advice`About ${statedSeconds('LostLastMs', rpoBoundMs)} of acknowledged writes may be lost.`,
-    ...recoveryPointLines(region, recoveryPoint),
+      : advice`About ${formatTaggedDuration('LostLastMs', rpoBoundMs)} of acknowledged writes may be lost.`,
+    ...formatRecoveryPoint(region, recoveryPoint),
     // The old primary is unaware of a separation and keeps acting as a primary.
     ...(outcome === 'separated'
       ? [
@@ -418,15 +448,15 @@ const impactLines = (result: Outcome, state: RunState): Advice[] => {
 };
 
 /** Formats the approval, the overridden guards and the automation switch as page lines. */
-const operatorActionLines = ({ waived = [], approvedBy, switchNote, objections }: Outcome): Advice[] => [
-  ...(approvedBy === undefined ? [] : [quoted(approvalLine(approvedBy))]),
-  ...waived.map((each) => advice`${overridden}${guardLine(each)}`),
-  ...(switchNote === undefined || objections.some(({ guard }) => guard === 'AutomationOff')
+const formatOperatorActions = ({ waived = [], approvedBy, switchNote, objections: blockers }: Outcome): Advice[] => [
+  ...(approvedBy === undefined ? [] : [quoted(formatApproval(approvedBy))]),
+  ...waived.map((entry) => advice`${overriddenPrefix}${formatGuardViolation(entry)}`),
+  ...(switchNote === undefined || blockers.some(({ guard }) => guard === 'AutomationOff')
     ? []
     : [quoted(`Automation switch: ${switchNote}.`)]),
 ];
 
-const approvalLine = (name: string): string =>
+const formatApproval = (name: string): string =>
   name === namePlaceholder || name === anonymousApprover
     ? 'Approved anonymously.'
     : `Approved by ${name} (name not verified).`;
@@ -435,15 +465,15 @@ const approvalLine = (name: string): string =>
 const isSuperseded = ({ publication }: RunState): boolean =>
   publication?.some((part) => 'failed' in part && part.failed.Error === 'Superseded') ?? false;
 
-const acknowledgement = (
+const listAcknowledgeCommands = (
   { outcome, datastore, region, epoch, promotedAt }: Outcome,
-  { others, mode }: { others: readonly Region[]; mode: Run['mode'] },
+  { others: otherRegions, mode }: { others: readonly Region[]; mode: Run['mode'] },
 ): NonNullable<Page['commands']> => {
   // A separation is followed by a rebuild rather than a cooldown, and a switchover does not start a cooldown.
   if (outcome === 'separated' || !epoch || promotedAt === undefined || mode === 'switchover') return [];
-  if (others.length === 0) return [];
-  const why = `During the cooldown, automation will not fail over to ${others.join(' or ')}. If this failover was justified, you can end the cooldown`;
-  return [{ why, condition: 'if', ...acknowledgeCommand({ datastore, region, epoch, promotedAt }) }];
+  if (otherRegions.length === 0) return [];
+  const reasons = `During the cooldown, automation will not fail over to ${otherRegions.join(' or ')}. If this failover was justified, you can end the cooldown`;
+  return [{ why: reasons, condition: 'if', ...buildAcknowledgeCommand({ datastore, region, epoch, promotedAt }) }];
 };
 
 interface PromotionRef {
@@ -457,7 +487,7 @@ interface PromotionRef {
  * The commands that acknowledge a failover to `region`. That is the only Region known to respond, so the others read
  * the acknowledgement from it.
  */
-export const acknowledgeCommand = ({
+export const buildAcknowledgeCommand = ({
   datastore,
   region,
   epoch,

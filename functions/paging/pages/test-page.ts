@@ -13,7 +13,7 @@ interface TestPageInput {
 }
 
 /** The page that `gdf ready --page` sends. */
-export const testPage = ({ deployment, region, by, now }: TestPageInput): Page => ({
+export const buildTestPage = ({ deployment, region, by, now }: TestPageInput): Page => ({
   kind: 'test',
   datastore: 'paging',
   region,

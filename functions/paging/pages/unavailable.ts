@@ -1,6 +1,6 @@
 import type { ExtraObservations } from '../../advice/extra-observations.ts';
-import { factsFromEvidence } from '../../advice/facts-from-evidence.ts';
-import { failoverTarget, nextStep } from '../../advice/next-step.ts';
+import { buildFactsFromEvidence } from '../../advice/facts-from-evidence.ts';
+import { getFailoverTarget, getNextStep } from '../../advice/next-step.ts';
 import type { Step, StepCode } from '../../advice/step.ts';
 import { describeStepIfAny } from '../../advice/step-text.ts';
 import { type Advice, advice, gdf } from '../../contract/advice.ts';
@@ -8,26 +8,26 @@ import type { Datastore } from '../../contract/config.ts';
 import type { Decision, Evidence } from '../../contract/evidence.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Guard } from '../../contract/request.ts';
-import { isShardLost } from '../../decision/confirmations.ts';
+import { isShardDown } from '../../decision/confirmations.ts';
 import { buildOverrideInput } from '../../failover/override.ts';
 import type { PassAssessment } from '../../health/assess-observation.ts';
 import type { Availability } from '../../health/availability.ts';
 import { withFullStop } from '../../shared/sentence.ts';
 import { formatTime } from '../../shared/time.ts';
 import {
-  changeHeadline,
-  emptyNodesWarning,
-  evidenceLines,
+  buildOverrideRequest,
+  formatEmptyNodesWarning,
+  formatEvidence,
+  formatExpectedLoss,
+  formatGuardViolation,
+  formatRisks,
+  formatRoles,
+  getChangeHeadline,
   getPromotionMove,
-  guardLine,
-  lossLines,
-  overrideRequest,
-  riskLines,
-  roleLines,
 } from './lines.ts';
 import type { OutageFacts } from './outage.ts';
 import type { Page } from './page.ts';
-import { promotionCommand } from './run-failed.ts';
+import { buildPromotionCommand } from './run-failed.ts';
 
 interface UnavailableFacts extends OutageFacts {
   readonly availability: Availability;
@@ -42,42 +42,42 @@ interface UnavailableFacts extends OutageFacts {
  * The page for an outage that needs an operator: there is no evidence that clients can write, and no Region will be
  * promoted automatically.
  */
-export const unavailablePage = (facts: UnavailableFacts): Page => {
-  const { datastore, region, outage, availability, decision, evidence, declinedAt, beside } = facts;
-  const { unread } = beside;
+export const buildUnavailablePage = (facts: UnavailableFacts): Page => {
+  const { datastore, region, outage, availability, decision, evidence, declinedAt, beside: extraObservations } = facts;
+  const { unread: readFailure } = extraObservations;
   const isPrimary = evidence.roles.here === 'PRIMARY';
-  const adviceFacts = factsFromEvidence(evidence, { availability, beside });
-  const step = nextStep(adviceFacts);
-  const objections = decision.objections.filter(({ guard }) => isAssessed(guard, evidence));
+  const adviceFacts = buildFactsFromEvidence(evidence, { availability, beside: extraObservations });
+  const step = getNextStep(adviceFacts);
+  const blockers = decision.objections.filter(({ guard }) => isAssessed(guard, evidence));
   // A run may request approval even though confirmations are missing. In that case, this guard is not the reason for
   // the hold.
-  const isHeld =
-    isPrimary || objections.some(({ guard }) => guard !== 'TooFewConfirmations' || decision.action === 'hold');
-  const [first = 'Holds', ...others] = objections.map(({ guard }) => guard);
+  const isBlocked =
+    isPrimary || blockers.some(({ guard }) => guard !== 'TooFewConfirmations' || decision.action === 'hold');
+  const [firstSection = 'Holds', ...otherSections] = blockers.map(({ guard }) => guard);
   const override = buildOverrideInput({ datastore, decision, evidence });
-  const lead = {
-    headline: changeHeadline(evidence),
+  const opening = {
+    headline: getChangeHeadline(evidence),
     clients: availability,
     refusal: adviceFacts.availability.refusal,
     todo: describeStepIfAny(step),
   };
-  const page = { kind: 'held', datastore, region, outage, ...lead } as const;
+  const page = { kind: 'held', datastore, region, outage, ...opening } as const;
   const section = sectionByCause[step.code];
-  if (section) return { ...page, facts: roleLines(evidence), about: [section] };
+  if (section) return { ...page, facts: formatRoles(evidence), about: [section] };
   return {
     ...page,
     facts: [
-      ...(unread === undefined ? [] : [withFullStop(`The cache in ${region} could not be read: ${unread}`)]),
-      ...(isPrimary ? repairWarnings(step, region) : failoverImpactLines(evidence)),
-      ...(isHeld ? [] : [explainInaction(outage, declinedAt)]),
-      ...objections.map(guardLine),
+      ...(readFailure === undefined ? [] : [withFullStop(`The cache in ${region} could not be read: ${readFailure}`)]),
+      ...(isPrimary ? listRepairWarnings(step, region) : formatFailoverImpact(evidence)),
+      ...(isBlocked ? [] : [explainInaction(outage, declinedAt)]),
+      ...blockers.map(formatGuardViolation),
     ],
-    details: reconcileEvidenceLines(evidence),
-    move: failoverTarget(adviceFacts) ? getPromotionMove('offered', evidence) : undefined,
-    requests: failoverTarget(adviceFacts)
-      ? [overrideRequest(region, override, { isOutage: true, step: step.code, evidence })]
+    details: formatReconcileEvidence(evidence),
+    move: getFailoverTarget(adviceFacts) ? getPromotionMove('offered', evidence) : undefined,
+    requests: getFailoverTarget(adviceFacts)
+      ? [buildOverrideRequest(region, override, { isOutage: true, step: step.code, evidence })]
       : [],
-    about: [first, ...others],
+    about: [firstSection, ...otherSections],
   };
 };
 
@@ -97,28 +97,31 @@ const hasExternalEvidence = ({ roles, dataArriving, badSince }: Evidence): boole
   roles.here === 'SECONDARY' && (badSince !== undefined || dataArriving.verdict === 'stopped');
 
 /** Formats the evidence that `Reconcile` has collected. */
-export const reconcileEvidenceLines = (evidence: Evidence): string[] => {
-  if (isRoleUnknown(evidence)) return roleLines(evidence);
+export const formatReconcileEvidence = (evidence: Evidence): string[] => {
+  if (isRoleUnknown(evidence)) return formatRoles(evidence);
   return hasExternalEvidence(evidence)
-    ? evidenceLines(evidence)
-    : evidenceLines({ ...evidence, confirmations: evidence.confirmations.filter(({ by }) => by === 'ownReach') });
+    ? formatEvidence(evidence)
+    : formatEvidence({ ...evidence, confirmations: evidence.confirmations.filter(({ by }) => by === 'ownReach') });
 };
 
 /** Describes the risks and the expected loss of a failover, based on the evidence that `Reconcile` has. */
-export const failoverImpactLines = (evidence: Evidence): Advice[] =>
+export const formatFailoverImpact = (evidence: Evidence): Advice[] =>
   isRoleUnknown(evidence) || evidence.roles.here === 'PRIMARY'
     ? []
-    : [...lossLines(evidence), ...(hasExternalEvidence(evidence) || isShardLost(evidence) ? riskLines(evidence) : [])];
+    : [
+        ...formatExpectedLoss(evidence),
+        ...(hasExternalEvidence(evidence) || isShardDown(evidence) ? formatRisks(evidence) : []),
+      ];
 
 const isRoleUnknown = ({ roles, separated }: Evidence): boolean => roles.here === 'unknown' && separated === undefined;
 
 /** Another Region may have the last copy of the data, and would lose it when the primary's nodes are replaced. */
-const repairWarnings = ({ code }: Step, region: Region): string[] => {
+const listRepairWarnings = ({ code }: Step, region: Region): string[] => {
   if (code === 'CheckSeparated' || code === 'AskClients') return [];
   return code === 'RepairOnlyCluster'
     ? ['Warning: new nodes start empty.']
     : [
-        emptyNodesWarning(region),
+        formatEmptyNodesWarning(region),
         'If only the other Regions have the data, save it from there before you replace nodes.',
       ];
 };
@@ -141,10 +144,10 @@ interface ReconcileFailure extends PassAssessment {
  * The page for a Region that cannot promote or publish because `Reconcile` keeps failing, while there is no evidence
  * that clients can write.
  */
-export const reconcileFailingPage = (facts: ReconcileFailure): Page => {
+export const buildReconcileFailingPage = (facts: ReconcileFailure): Page => {
   const { datastore, region, situation, evidence, failure, settings } = facts;
   const { availability } = situation;
-  const adviceFacts = factsFromEvidence(evidence, { availability, beside: facts.beside });
+  const adviceFacts = buildFactsFromEvidence(evidence, { availability, beside: facts.beside });
   return {
     kind: 'failed',
     datastore,
@@ -152,21 +155,21 @@ export const reconcileFailingPage = (facts: ReconcileFailure): Page => {
     headline: 'this Region cannot fail over',
     clients: availability,
     refusal: adviceFacts.availability.refusal,
-    todo: describeStepIfAny(nextStep(adviceFacts)),
-    move: failoverTarget(adviceFacts) ? getPromotionMove('offered', evidence) : undefined,
+    todo: describeStepIfAny(getNextStep(adviceFacts)),
+    move: getFailoverTarget(adviceFacts) ? getPromotionMove('offered', evidence) : undefined,
     facts: [
       `Reconcile has been failing since ${formatTime(failure.since)}. Until it recovers, ${region} cannot promote its cluster or update its endpoint.`,
       withFullStop(`${failure.reason}: ${failure.detail}`),
-      ...(evidence.roles.here === 'PRIMARY' ? [] : lossLines({ ...evidence, confirmations: [] })),
+      ...(evidence.roles.here === 'PRIMARY' ? [] : formatExpectedLoss({ ...evidence, confirmations: [] })),
     ],
     // The witness and the client alarms were not queried, and the state that `Probe` stores cannot be read.
-    details: evidenceLines({ ...evidence, confirmations: [] }),
-    commands: failoverTarget(adviceFacts)
+    details: formatEvidence({ ...evidence, confirmations: [] }),
+    commands: getFailoverTarget(adviceFacts)
       ? [
           {
             why: `To promote ${region} manually, once you have confirmed that the primary is lost`,
             condition: 'once',
-            command: promotionCommand(settings, region),
+            command: buildPromotionCommand(settings, region),
           },
         ]
       : [],

@@ -3,15 +3,15 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Announcement } from '../../contract/touch.ts';
 import type { MemberView, Ports } from '../../ports.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import { formatEpoch } from '../../shared/epoch.ts';
-import { readPublishedIn } from '../../state/io/read-published.ts';
+import { readRegionParameter } from '../../state/io/read-published.ts';
 import { type TouchOptions, touchCaches } from '../../state/io/touch-caches.ts';
-import { getAnnouncement, localShards } from '../../state/local-region.ts';
+import { getAnnouncement, listLocalShards } from '../../state/local-region.ts';
 import type { DatastoreContext, Observation } from '../../state/observation.ts';
 import { matchesEndpoints } from '../../state/published-parameter.ts';
-import { asReported } from '../../state/targets.ts';
-import { nextAnnouncement } from '../announcement.ts';
+import { markVerified } from '../../state/targets.ts';
+import { getNextAnnouncement } from '../announcement.ts';
 
 type AnnouncePorts = Pick<Ports, 'functions' | 'log' | 'secrets'>;
 
@@ -26,7 +26,7 @@ interface AnnounceRequest {
 /** The key's value afterwards, and the Regions that prevented the key from being created. */
 interface AnnounceResult {
   readonly announcement: Announcement;
-  readonly awaited: readonly Region[];
+  readonly blockingRegions: readonly Region[];
 }
 
 /**
@@ -38,25 +38,25 @@ interface AnnounceResult {
  */
 export const announce = async (
   ports: AnnouncePorts,
-  subject: DatastoreContext,
+  context: DatastoreContext,
   request: AnnounceRequest,
 ): Promise<AnnounceResult> => {
-  const { here, name, datastore } = subject;
-  const epoch = nextAnnouncement(request.found, request);
-  const awaited = epoch && !request.found.epoch ? await regionsNotAnnouncing(ports, subject) : [];
-  if (epoch === undefined || awaited.length > 0) return { announcement: request.found, awaited };
-  const touched = await touchCaches(ports, { here, name, datastore, ...request.cache, announce: epoch });
-  const announcement = getAnnouncement(touched) ?? request.found;
+  const { here, name, datastore } = context;
+  const epoch = getNextAnnouncement(request.found, request);
+  const blockingRegions = epoch && !request.found.epoch ? await listRegionsNotAnnouncing(ports, context) : [];
+  if (epoch === undefined || blockingRegions.length > 0) return { announcement: request.found, blockingRegions };
+  const touchResult = await touchCaches(ports, { here, name, datastore, ...request.cache, announce: epoch });
+  const announcement = getAnnouncement(touchResult) ?? request.found;
   ports.log.info('announced', { datastore: name, wanted: formatEpoch(epoch), found: request.found, now: announcement });
-  return { announcement, awaited };
+  return { announcement, blockingRegions };
 };
 
-const regionsNotAnnouncing = async ({ functions }: AnnouncePorts, { here, name, datastore }: DatastoreContext) => {
-  const others = Object.keys(datastore.replicationGroups).filter((region) => region !== here);
+const listRegionsNotAnnouncing = async ({ functions }: AnnouncePorts, { here, name, datastore }: DatastoreContext) => {
+  const otherRegions = Object.keys(datastore.replicationGroups).filter((region) => region !== here);
   const responses = await Promise.all(
-    others.map((each) => attemptOrUnknown(() => functions.announcesPrimaryIn(each, name))),
+    otherRegions.map((region) => attemptOrUnknown(() => functions.isAnnouncingPrimary(region, name))),
   );
-  return others.filter((_, index) => responses[index] && valueIfAnswered(responses[index]) === false);
+  return otherRegions.filter((_, index) => responses[index] && valueOrUndefined(responses[index]) === false);
 };
 
 /**
@@ -68,27 +68,27 @@ export const announcePublication = async (
   parameter: PublishedEndpoint,
 ): Promise<void> => {
   if (!datastore.announcePrimary) return;
-  const subject = { here, name, datastore };
-  const cache = { localParameter: asReported(parameter) };
-  const found = getAnnouncement(await touchCaches(ports, { ...subject, ...cache }));
-  if (found) await announce(ports, subject, { cache, found, published: parameter.epoch, isCertain: true });
+  const context = { here, name, datastore };
+  const cache = { localParameter: markVerified(parameter) };
+  const current = getAnnouncement(await touchCaches(ports, { ...context, ...cache }));
+  if (current) await announce(ports, context, { cache, found: current, published: parameter.epoch, isCertain: true });
 };
 
 /**
  * Repairs the key after a heartbeat if the parameter points to this Region but the key does not. While the key points
  * to this Region, a health check sends no extra calls. Never rejects.
  */
-export const announceIfLost = async (
+export const repairAnnouncement = async (
   ports: AnnouncePorts & Pick<Ports, 'parameters'>,
-  subject: DatastoreContext,
+  context: DatastoreContext,
   { member, touch }: { readonly member: MemberView | undefined; readonly touch: Observation['touch'] },
 ): Promise<void> => {
-  const { here, name } = subject;
-  const found = getAnnouncement(touch);
-  if (!found || found.epoch?.region === here || !localShards(touch).some(({ beat }) => beat)) return;
-  const parameter = valueIfAnswered(await readPublishedIn(ports, { region: here, name }));
+  const { here, name } = context;
+  const current = getAnnouncement(touch);
+  if (!current || current.epoch?.region === here || !listLocalShards(touch).some(({ beat }) => beat)) return;
+  const parameter = valueOrUndefined(await readRegionParameter(ports, { region: here, name }));
   // An edited parameter must not move the clients that follow the key to a cluster that has merely left its Global
   // Datastore.
   if (parameter?.epoch.region === here && member && matchesEndpoints(parameter, member, parameter.tls))
-    await announce(ports, subject, { cache: { member }, found, published: parameter.epoch, isCertain: false });
+    await announce(ports, context, { cache: { member }, found: current, published: parameter.epoch, isCertain: false });
 };

@@ -2,7 +2,7 @@ import { names } from '../../contract/names.ts';
 import { getTakeoverForRegion } from '../../contract/takeover.ts';
 import type { Ports } from '../../ports.ts';
 import type { Finding } from '../../problems/problem.ts';
-import { attempt, attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { attempt, attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import type { Observation } from '../../state/observation.ts';
 import { checkTakeoverEndpoint } from '../flag.ts';
 
@@ -25,27 +25,28 @@ export const checkTakeover = async (
   if (endpointProblem !== undefined) return [{ reason: 'TakeoverEndpointWrong', detail: endpointProblem }];
 
   const canary = names.canaryRecord(takeover.name);
-  const touched = await attemptOrUnknown(() => ports.functions.touch(name, { datastore: name, resolve: [canary] }));
-  const { outcome = 'unknown', cname } = valueIfAnswered(touched)?.names?.[0] ?? {};
-  const unseenFinding = (found: string): readonly Finding[] => [
-    { reason: 'FlagUnseen', detail: `${canary} should point to ${takeover.endpoint}, but ${found}` },
+  const touchResult = await attemptOrUnknown(() => ports.functions.touch(name, { datastore: name, resolve: [canary] }));
+  const { outcome = 'unknown', cname } = valueOrUndefined(touchResult)?.names?.[0] ?? {};
+  const toUnseenFinding = (actual: string): readonly Finding[] => [
+    { reason: 'FlagUnseen', detail: `${canary} should point to ${takeover.endpoint}, but ${actual}` },
   ];
   // The stack creates this name last. Until then the stack may roll back, and a rollback cannot delete a bucket that
   // contains a flag.
-  if (outcome !== 'unknown' && cname === undefined) return unseenFinding(`does not exist in ${here}`);
-  const unwritable = await writeCanary(cname === undefined ? undefined : ports.flags, observation);
-  if (unwritable !== undefined) return [{ reason: 'FlagUnwritable', detail: unwritable }];
-  return cname === undefined || cname.toLowerCase() === takeover.endpoint ? [] : unseenFinding(`points to ${cname}`);
+  if (outcome !== 'unknown' && cname === undefined) return toUnseenFinding(`does not exist in ${here}`);
+  const writeFailure = await writeCanary(cname === undefined ? undefined : ports.flags, observation);
+  if (writeFailure !== undefined) return [{ reason: 'FlagUnwritable', detail: writeFailure }];
+  return cname === undefined || cname.toLowerCase() === takeover.endpoint ? [] : toUnseenFinding(`points to ${cname}`);
 };
 
 /**
  * Writes the canary flag and returns the reason if that fails. Without `flags`, returns the last finding from
  * `Reconcile`.
  */
-const writeCanary = async (flags: CanaryPorts['flags'], { memory }: Observation): Promise<string | undefined> => {
-  if (!flags) return memory?.obstacles?.find(({ reason }) => reason === 'FlagUnwritable')?.detail;
-  const written = await attempt(() => flags.raise(names.canaryFlag));
-  return written.outcome === 'answered'
-    ? undefined
-    : `the flag ${names.canaryFlag} cannot be written: ${written.detail}`;
+const writeCanary = async (
+  flags: CanaryPorts['flags'],
+  { memory: state }: Observation,
+): Promise<string | undefined> => {
+  if (!flags) return state?.obstacles?.find(({ reason }) => reason === 'FlagUnwritable')?.detail;
+  const result = await attempt(() => flags.raise(names.canaryFlag));
+  return result.outcome === 'answered' ? undefined : `the flag ${names.canaryFlag} cannot be written: ${result.detail}`;
 };

@@ -7,7 +7,7 @@ import { formatDateTime } from '../../shared/time.ts';
 import { getTargetHost, matchesEndpoints } from '../../state/published-parameter.ts';
 
 /** The maximum clock skew between two Regions. */
-const skewBetweenRegionsMs = 300_000;
+const maxClockSkewMs = 300_000;
 
 /**
  * Rejects another Region's parameter unless it contains the endpoints that ElastiCache in that Region reports for that
@@ -20,7 +20,7 @@ export const confirmEndpoints = async (
 ): Promise<void> => {
   const { primaryRegion, promotedAt } = parameter;
   // A future time would keep automation in cooldown in every Region until then.
-  if (promotedAt !== undefined && Date.parse(promotedAt) > clock.now().getTime() + skewBetweenRegionsMs)
+  if (promotedAt !== undefined && Date.parse(promotedAt) > clock.now().getTime() + maxClockSkewMs)
     throw new PublicationFailed(
       `the parameter in ${primaryRegion} has a promotion time of ${formatDateTime(promotedAt)}, which is in the future`,
     );

@@ -4,12 +4,12 @@ import type { DnsUpdated } from '../../contract/execution.ts';
 import { names } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Ports } from '../../ports.ts';
-import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
+import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import type { Observation } from '../../state/observation.ts';
-import { endpointHosts, getTargetHost } from '../../state/published-parameter.ts';
+import { getTargetHost, listEndpointHosts } from '../../state/published-parameter.ts';
 import type { DnsChange } from '../dns-change.ts';
-import { dnsChange, isTooLong } from '../dns-change.ts';
+import { isTtlAboveLimit, planDnsRecordChange } from '../dns-change.ts';
 
 interface DesiredRecord {
   readonly datastore: Pick<Datastore, 'dns'>;
@@ -20,7 +20,7 @@ interface DesiredRecord {
    */
   readonly known: readonly string[];
   /** Reads more member endpoints. Only called after a conflict, because it queries other Regions. */
-  readonly readMore?: () => Promise<readonly string[]>;
+  readonly readMoreHosts?: () => Promise<readonly string[]>;
 }
 
 /**
@@ -35,20 +35,20 @@ export const changeDnsRecord = async (ports: Pick<Ports, 'records'>, desired: De
     if (!(error instanceof RecordConflict)) throw error;
     return readAndChange(ports, desired).catch((retryError: unknown) => {
       if (!(retryError instanceof RecordConflict)) throw retryError;
-      throw new RecordConflict(`${expectedTarget(desired)}: ${retryError.message}`, { cause: retryError });
+      throw new RecordConflict(`${describeExpectedTarget(desired)}: ${retryError.message}`, { cause: retryError });
     });
   }
 };
 
 /** Describes the correct target, for operators who fix the DNS record manually. */
-const expectedTarget = ({ datastore: { dns }, parameter }: Omit<DesiredRecord, 'known'>): string =>
+const describeExpectedTarget = ({ datastore: { dns }, parameter }: Omit<DesiredRecord, 'known'>): string =>
   `${dns === 'none' ? 'the record' : dns.record} should point to ${getTargetHost(parameter)}`;
 
 const readAndChange = async ({ records }: Pick<Ports, 'records'>, desired: DesiredRecord): Promise<DnsUpdated> => {
   const { dns } = desired.datastore;
-  const found = await readDnsRecord({ records }, desired);
-  if (!found || dns === 'none') return { outcome: 'not-configured' };
-  const { change } = found;
+  const result = await readDnsRecord({ records }, desired);
+  if (!result || dns === 'none') return { outcome: 'not-configured' };
+  const { change } = result;
   switch (change.kind) {
     case 'none':
       return { outcome: 'already-so' };
@@ -73,7 +73,7 @@ interface DnsRecordState {
 /** Reads the DNS record and its epoch record from Route 53. Undefined if no DNS record is configured. */
 export const readDnsRecord = async (
   { records }: Pick<Ports, 'records'>,
-  { datastore: { dns }, parameter, known, readMore }: DesiredRecord,
+  { datastore: { dns }, parameter, known: knownHosts, readMoreHosts }: DesiredRecord,
 ): Promise<DnsRecordState | undefined> => {
   if (dns === 'none') return undefined;
   const [sets, epochSets] = await Promise.all([
@@ -81,13 +81,16 @@ export const readDnsRecord = async (
     records.read(dns.zone, names.epochRecord(dns.record)),
   ]);
   const existing = { record: dns.record, ttl: dns.ttl, sets, epochSets };
-  const changeWith = (more: readonly string[]): DnsChange =>
-    dnsChange(parameter, { ...existing, endpoints: [...endpointHosts(parameter), ...known, ...more] });
-  const change = changeWith([]);
+  const planChange = (extraHosts: readonly string[]): DnsChange =>
+    planDnsRecordChange(parameter, {
+      ...existing,
+      endpoints: [...listEndpointHosts(parameter), ...knownHosts, ...extraHosts],
+    });
+  const change = planChange([]);
   return {
     target: sets.flatMap(({ values }) => values).join(', ') || undefined,
-    isTtlTooLong: sets.some((set) => !set.routed && isTooLong(set)),
-    change: change.kind === 'conflict' && readMore ? changeWith(await readMore()) : change,
+    isTtlTooLong: sets.some((set) => !set.routed && isTtlAboveLimit(set)),
+    change: change.kind === 'conflict' && readMoreHosts ? planChange(await readMoreHosts()) : change,
   };
 };
 
@@ -99,9 +102,9 @@ export const readMemberHosts = async (
   { topology }: Pick<Ports, 'topology'>,
   { here, member, datastore }: Observation,
 ): Promise<readonly string[]> => {
-  const others = Object.entries(datastore.replicationGroups).filter(([region]) => region !== here);
-  const members = await Promise.all(others.map(([region, id]) => topology.readMember(region, id)));
-  return [member, ...members].flatMap((result) => endpointHosts(valueIfAnswered(result)));
+  const otherMembers = Object.entries(datastore.replicationGroups).filter(([region]) => region !== here);
+  const members = await Promise.all(otherMembers.map(([region, id]) => topology.readMember(region, id)));
+  return [member, ...members].flatMap((result) => listEndpointHosts(valueOrUndefined(result)));
 };
 
 /** Returns the reason why a failover could not change the DNS record: it is not ours to change, or it is protected. */
@@ -112,11 +115,11 @@ export const findRecordChangeBlocker = async (
 ): Promise<string | undefined> => {
   if (change.kind === 'conflict') return change.detail;
   if (dns === 'none') return undefined;
-  const ours = [dns.record, names.epochRecord(dns.record)];
+  const managedNames = [dns.record, names.epochRecord(dns.record)];
   // Not every partition may support protections, so protections that cannot be read are not a blocker.
-  const locked = valueIfAnswered(await attempt(() => records.protected(dns.zone, dns.record))) ?? [];
-  const found = ours.filter((name) => locked.includes(name));
-  return found.length === 0 ? undefined : `${found.join(' and ')}: protected from changes in Route 53`;
+  const protectedNames = valueOrUndefined(await attempt(() => records.protected(dns.zone, dns.record))) ?? [];
+  const result = managedNames.filter((name) => protectedNames.includes(name));
+  return result.length === 0 ? undefined : `${result.join(' and ')}: protected from changes in Route 53`;
 };
 
 /** The endpoint was published, but the DNS record was not updated. Only clients that read Parameter Store will move. */
@@ -124,6 +127,6 @@ export class RecordNotChanged extends Error {
   override readonly name = 'RecordNotChanged';
 
   constructor({ cause, ...desired }: Omit<DesiredRecord, 'known'> & { cause: unknown }) {
-    super(`${expectedTarget(desired)}: ${describeError(cause)}`, { cause });
+    super(`${describeExpectedTarget(desired)}: ${describeError(cause)}`, { cause });
   }
 }

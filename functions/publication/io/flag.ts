@@ -3,10 +3,10 @@ import { Superseded } from '../../contract/errors.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import { getTakeoverForRegion } from '../../contract/takeover.ts';
 import type { Ports } from '../../ports.ts';
-import { attempt, valueIfAnswered } from '../../shared/call-result.ts';
-import { plainMessage } from '../../shared/errors.ts';
+import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
+import { simplifyErrorMessage } from '../../shared/errors.ts';
 import { mayAct } from '../../state/automation-switch.ts';
-import { stopWhileOff } from '../../state/io/preconditions.ts';
+import { requireAutomationOn } from '../../state/io/preconditions.ts';
 import type { DatastoreContext } from '../../state/observation.ts';
 import { checkTakeoverEndpoint, type FlagInput, type FlagOutcome, isFlagObsolete, needsFlag } from '../flag.ts';
 
@@ -15,7 +15,7 @@ interface FailedChange extends DatastoreContext {
   /** The parameter that the run publishes, with the endpoints that ElastiCache has just reported. */
   readonly parameter: PublishedEndpoint;
   /** Throws if the run is no longer allowed to make changes. */
-  readonly mayChange: () => Promise<void>;
+  readonly throwIfSwitchedOff: () => Promise<void>;
 }
 
 /**
@@ -23,20 +23,20 @@ interface FailedChange extends DatastoreContext {
  * Returns the error for the workflow, which keeps its name (retries depend on it) and also reports the result for the
  * flag. Never rejects.
  */
-export const raiseFlagInstead = async (
+export const raiseFlagAsFallback = async (
   { flags }: Pick<Ports, 'flags'>,
-  { here, name, datastore, error, parameter, mayChange }: FailedChange,
+  { here, name, datastore, error, parameter, throwIfSwitchedOff }: FailedChange,
 ): Promise<unknown> => {
   const takeover = getTakeoverForRegion(datastore, here);
   if (!takeover || !(error instanceof Error) || error instanceof Superseded) return error;
-  const why =
+  const flagError =
     checkTakeoverEndpoint(takeover, parameter) ??
-    (await captureFailure(() => mayChange().then(() => flags.raise(name))));
-  const failure = plainMessage(error.message).replace(/\.$/, '');
+    (await captureFailure(() => throwIfSwitchedOff().then(() => flags.raise(name))));
+  const failure = simplifyErrorMessage(error.message).replace(/\.$/, '');
   const message =
-    why === undefined
+    flagError === undefined
       ? withCode('FlagRaised', `${failure}. The takeover flag for ${takeover.name} was raised`)
-      : `${failure}. The takeover flag for ${takeover.name} was not raised: ${why}`;
+      : `${failure}. The takeover flag for ${takeover.name} was not raised: ${flagError}`;
   return Object.assign(new Error(message, { cause: error }), { name: error.name });
 };
 
@@ -55,19 +55,19 @@ export const reconcileFlag = async (
   const { here, name, datastore, automation } = observation;
   const takeover = getTakeoverForRegion(datastore, here);
   if (!takeover || !mayAct(automation)) return { kind: 'untouched' };
-  const change = (call: (flag: string) => Promise<void>) =>
-    captureFailure(() => stopWhileOff(ports, observation).then(() => call(name)));
-  const writtenAt = valueIfAnswered(await attempt(() => flags.read(name)));
+  const changeFlag = (call: (flag: string) => Promise<void>) =>
+    captureFailure(() => requireAutomationOn(ports, observation).then(() => call(name)));
+  const writtenAt = valueOrUndefined(await attempt(() => flags.read(name)));
   if (needsFlag(input)) {
-    if (checkTakeoverEndpoint(takeover, valueIfAnswered(observation.member) ?? {})) return { kind: 'untouched' };
+    if (checkTakeoverEndpoint(takeover, valueOrUndefined(observation.member) ?? {})) return { kind: 'untouched' };
     // A raised flag is rewritten, because the time until it is deleted is measured from its last write.
-    const why = await change(flags.raise);
+    const flagError = await changeFlag(flags.raise);
     if (writtenAt !== undefined) return { kind: 'renewed' };
-    return why === undefined ? { kind: 'raised' } : { kind: 'not-raised', why };
+    return flagError === undefined ? { kind: 'raised' } : { kind: 'not-raised', why: flagError };
   }
   if (writtenAt === undefined || !isFlagObsolete(input, writtenAt)) return { kind: 'untouched' };
-  const why = await change(flags.remove);
-  return why === undefined ? { kind: 'removed' } : { kind: 'not-removed', why };
+  const flagError = await changeFlag(flags.remove);
+  return flagError === undefined ? { kind: 'removed' } : { kind: 'not-removed', why: flagError };
 };
 
 const captureFailure = async (call: () => Promise<void>): Promise<string | undefined> => {

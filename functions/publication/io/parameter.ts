@@ -4,29 +4,35 @@ import { names } from '../../contract/names.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, Parameter, Ports } from '../../ports.ts';
-import { attemptOrUnknown, isThrottled, valueIfAnswered } from '../../shared/call-result.ts';
+import { attemptOrUnknown, isThrottled, valueOrUndefined } from '../../shared/call-result.ts';
 import { compareEpochs, formatEpoch } from '../../shared/epoch.ts';
 import { describeError } from '../../shared/errors.ts';
-import { getPublishedCluster } from '../../state/named-cluster.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
 import {
   canonicalJson,
+  findHighestEpochValue,
   getTargetHost,
+  isSamePublishedValue,
   matchesEndpoints,
   parsePublished,
-  samePublished,
-  withHighestEpoch,
 } from '../../state/published-parameter.ts';
 import { isReported } from '../../state/reported-endpoints.ts';
 import { type DifferingCopy, describePlainEdits } from '../edits.ts';
-import { type Copies, type Copy, type CopySource, listAddressCopies, listPlainCopies } from '../plain-copies.ts';
+import {
+  type CopySource,
+  listAddressCopies,
+  listPlainCopies,
+  type PlainParameter,
+  type PlainParameterComparison,
+} from '../plain-copies.ts';
 
-interface Publication extends CopySource, Pick<Copies, 'addsAddresses'> {
+interface Publication extends CopySource, Pick<PlainParameterComparison, 'addsAddresses'> {
   readonly here: Region;
   /**
    * If the value is already published, a plain parameter that has been edited since is left for the check that pages
    * it.
    */
-  readonly leavesEdits?: true;
+  readonly preservesEdits?: true;
 }
 
 type PublishPorts = Pick<Ports, 'journal' | 'parameters' | 'topology'>;
@@ -38,7 +44,7 @@ const maxAttempts = 3;
  * Our write may have replaced versions that it had not read. At most this many of them are checked, starting with the
  * latest.
  */
-const maxUnseen = 10;
+const maxUnreadVersions = 10;
 
 /**
  * Writes this Region's parameter and returns its version. Idempotent.
@@ -51,7 +57,7 @@ export const publishParameter = async (ports: PublishPorts, publication: Publica
   try {
     return await readAndWrite(ports, publication);
   } catch (error) {
-    const Failure = [PublicationFailed, ParameterEncrypted].find((each) => error instanceof each);
+    const Failure = [PublicationFailed, ParameterEncrypted].find((item) => error instanceof item);
     if (!Failure || !(error instanceof Error)) throw error;
     // This message appears in the page, and operators need the endpoint to point clients to it manually.
     throw new Failure(`${error.message}; the endpoint is ${getTargetHost(publication.parameter)}`, { cause: error });
@@ -64,67 +70,67 @@ const readAndWrite = async (ports: PublishPorts, publication: Publication): Prom
   const name = names.endpointParameter(parameter.datastore);
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
     const read = await parameters.read(here, name);
-    const current = currentVersion(read, parameter);
-    if (current && samePublished(current.parameter, parameter)) {
-      const editedAfter = publication.leavesEdits && valueIfAnswered(read)?.changedAt;
+    const current = getCurrentVersion(read, parameter);
+    if (current && isSamePublishedValue(current.parameter, parameter)) {
+      const editedAfter = publication.preservesEdits && valueOrUndefined(read)?.changedAt;
       await writePlainCopies(parameters, { ...publication, editedAfter });
       return current.version;
     }
     const version = await writeParameter(parameters, name, canonicalJson(parameter));
-    const before = read.outcome === 'answered' ? (read.value?.version ?? 0) : 0;
-    if (version === before + 1) {
+    const previousVersion = read.outcome === 'answered' ? (read.value?.version ?? 0) : 0;
+    if (version === previousVersion + 1) {
       await writePlainCopies(parameters, { here, datastore, parameter });
       return version;
     }
-    await restoreHigher(ports, { ...publication, unseen: { from: before + 1, to: version - 1 } });
+    await restoreHigherEpoch(ports, { ...publication, unseen: { from: previousVersion + 1, to: version - 1 } });
   }
   throw new PublicationFailed(`${name} was changed by another writer ${maxAttempts} times in a row`);
 };
 
 /** If our write replaced an unread version with a higher epoch, writes that version again unless it is forged. */
-const restoreHigher = async (
+const restoreHigherEpoch = async (
   ports: PublishPorts,
-  { unseen, ...publication }: Publication & { unseen: { from: number; to: number } },
+  { unseen: unreadVersions, ...publication }: Publication & { unseen: { from: number; to: number } },
 ): Promise<void> => {
   const { parameters } = ports;
   const { here, parameter } = publication;
   const name = names.endpointParameter(parameter.datastore);
-  const first = Math.max(unseen.from, unseen.to - maxUnseen + 1);
-  const versions = Array.from({ length: Math.max(0, unseen.to - first + 1) }, (_, index) => first + index);
-  const replaced = await Promise.all(versions.map((version) => parameters.read(here, `${name}:${version}`)));
-  const higher = replaced
-    .flatMap((result) => valueIfAnswered(parsePublished(result, parameter.datastore)) ?? [])
+  const first = Math.max(unreadVersions.from, unreadVersions.to - maxUnreadVersions + 1);
+  const versions = Array.from({ length: Math.max(0, unreadVersions.to - first + 1) }, (_, index) => first + index);
+  const overwrittenVersions = await Promise.all(versions.map((version) => parameters.read(here, `${name}:${version}`)));
+  const higherValues = overwrittenVersions
+    .flatMap((result) => valueOrUndefined(parsePublished(result, parameter.datastore)) ?? [])
     .filter(({ epoch }) => compareEpochs(epoch, parameter.epoch) > 0);
-  const areReal = await Promise.all(higher.map((value) => hasRealEndpoints(ports, value, publication)));
-  const highest = withHighestEpoch(higher.filter((_, index) => areReal[index]));
+  const validity = await Promise.all(higherValues.map((value) => hasConfirmedEndpoints(ports, value, publication)));
+  const highest = findHighestEpochValue(higherValues.filter((_, index) => validity[index]));
   if (!highest) return;
   await writeParameter(parameters, name, canonicalJson(highest));
-  throw superseded(highest, parameter);
+  throw buildSupersededError(highest, parameter);
 };
 
 /** Whether ElastiCache has reported the endpoints in a value. The API is queried last, because it may be down. */
-const hasRealEndpoints = async (
+const hasConfirmedEndpoints = async (
   { journal, topology }: PublishPorts,
   value: PublishedEndpoint,
   { datastore, parameter }: Publication,
 ): Promise<boolean> => {
   const { reported = [] } = {
-    ...valueIfAnswered(await attemptOrUnknown(() => journal.readReconcile(value.datastore))),
+    ...valueOrUndefined(await attemptOrUnknown(() => journal.readReconcile(value.datastore))),
   };
   if (isReported(value, [...reported, { ...parameter, region: parameter.primaryRegion }])) return true;
   if (!(value.primaryRegion in datastore.replicationGroups)) return false;
   const { region, id } = getPublishedCluster(datastore, value);
-  const member = valueIfAnswered(await topology.readMember(region, id));
+  const member = valueOrUndefined(await topology.readMember(region, id));
   return member !== undefined && matchesEndpoints(value, member, value.tls);
 };
 
-const superseded = (published: PublishedEndpoint, parameter: PublishedEndpoint): Superseded =>
+const buildSupersededError = (published: PublishedEndpoint, parameter: PublishedEndpoint): Superseded =>
   new Superseded(
     `epoch ${formatEpoch(published.epoch)} is published, which is newer than ${formatEpoch(parameter.epoch)}`,
   );
 
 /** Returns the published value, if any. Throws if it cannot be read or has a higher epoch. */
-const currentVersion = (
+const getCurrentVersion = (
   read: CallResult<Parameter | undefined>,
   parameter: PublishedEndpoint,
 ): { parameter: PublishedEndpoint; version: number } | undefined => {
@@ -132,7 +138,7 @@ const currentVersion = (
   if (read.outcome !== 'answered') throw new PublicationFailed(`the parameter could not be read: ${read.detail}`);
   // Unparsable text, such as a manual edit, has no epoch and is replaced.
   if (parsed.outcome !== 'answered' || !parsed.value || !read.value) return undefined;
-  if (compareEpochs(parsed.value.epoch, parameter.epoch) > 0) throw superseded(parsed.value, parameter);
+  if (compareEpochs(parsed.value.epoch, parameter.epoch) > 0) throw buildSupersededError(parsed.value, parameter);
   return { parameter: parsed.value, version: read.value.version };
 };
 
@@ -167,13 +173,13 @@ export const writePlainCopies = async (
 ): Promise<void> => {
   const addresses = listAddressCopies(publication);
   const copies = addsAddresses ? addresses : [...addresses, ...listPlainCopies(publication)];
-  const found =
+  const currentValues =
     addsAddresses || hasServices(publication.datastore)
       ? await Promise.all(copies.map(({ name }) => parameters.read(publication.here, name)))
       : [];
   for (const [index, copy] of copies.entries()) {
-    const read = found[index];
-    const { value: currentValue, changedAt } = { ...(read && valueIfAnswered(read)) };
+    const read = currentValues[index];
+    const { value: currentValue, changedAt } = { ...(read && valueOrUndefined(read)) };
     if (currentValue === copy.value || (editedAfter && changedAt && changedAt > editedAfter)) continue;
     try {
       await writeParameter(parameters, copy.name, copy.value);
@@ -197,23 +203,23 @@ export const compareCopies = async (
     datastore,
     parameter,
   }: Omit<Publication, 'parameter'> & { readonly parameter: PublishedEndpoint | undefined },
-): Promise<Copies> => {
+): Promise<PlainParameterComparison> => {
   if (!parameter) return { differ: false };
   const read: ReadParameter = (name) => parameters.read(here, name);
-  const compared = await Promise.all([
+  const comparisons = await Promise.all([
     ...listAddressCopies({ datastore, parameter }).map((copy) => compareAddress(read, copy)),
     ...listPlainCopies({ datastore, parameter }).map((copy) => compareCopy(read, copy)),
   ]);
-  const differing = compared.filter((each) => each !== undefined);
-  if (differing.length === 0) return { differ: false };
+  const drift = comparisons.filter((item) => item !== undefined);
+  if (drift.length === 0) return { differ: false };
   // The plain parameters may belong to a publication that has replaced `parameter` since it was read.
   const endpoint = await read(names.endpointParameter(parameter.datastore));
-  const current = valueIfAnswered(parsePublished(endpoint, parameter.datastore));
-  if (!current || !samePublished(current, parameter)) return { differ: false };
-  const changed = differing.filter(({ isNew }) => !isNew);
-  if (changed.length === 0) return { differ: true, addsAddresses: true };
-  const publishedAt = valueIfAnswered(endpoint)?.changedAt;
-  return { differ: true, edit: describePlainEdits(changed, { datastore: parameter.datastore, publishedAt }) };
+  const current = valueOrUndefined(parsePublished(endpoint, parameter.datastore));
+  if (!current || !isSamePublishedValue(current, parameter)) return { differ: false };
+  const changedCopies = drift.filter(({ isNew }) => !isNew);
+  if (changedCopies.length === 0) return { differ: true, addsAddresses: true };
+  const publishedAt = valueOrUndefined(endpoint)?.changedAt;
+  return { differ: true, edit: describePlainEdits(changedCopies, { datastore: parameter.datastore, publishedAt }) };
 };
 
 type ReadParameter = (name: string) => Promise<CallResult<Parameter | undefined>>;
@@ -221,7 +227,7 @@ type ReadParameter = (name: string) => Promise<CallResult<Parameter | undefined>
 /** `isNew`: the parameter has never had the expected value. */
 type CopyComparison = (DifferingCopy & { readonly isNew?: boolean }) | undefined;
 
-const compareCopy = async (read: ReadParameter, { name, value }: Copy): Promise<CopyComparison> => {
+const compareCopy = async (read: ReadParameter, { name, value }: PlainParameter): Promise<CopyComparison> => {
   const result = await read(name);
   return result.outcome === 'answered' && result.value?.value !== value ? { name, found: result.value } : undefined;
 };
@@ -233,13 +239,13 @@ const maxEarlierVersions = 10;
  * The user may have had a parameter with this name before the upgrade, so a different value only counts as an edit if
  * an earlier version had our value. A SecureString is left alone.
  */
-const compareAddress = async (read: ReadParameter, copy: Copy): Promise<CopyComparison> => {
-  const differing = await compareCopy(read, copy);
-  if (!differing || differing.found?.isEncrypted) return undefined;
-  const last = (differing.found?.version ?? 1) - 1;
-  const versions = Array.from({ length: Math.min(maxEarlierVersions, last) }, (_, index) => last - index);
-  const earlier = await Promise.all(versions.map((version) => read(`${copy.name}:${version}`)));
-  if (earlier.some((each) => valueIfAnswered(each)?.value === copy.value)) return differing;
+const compareAddress = async (read: ReadParameter, copy: PlainParameter): Promise<CopyComparison> => {
+  const drift = await compareCopy(read, copy);
+  if (!drift || drift.found?.isEncrypted) return undefined;
+  const lastVersion = (drift.found?.version ?? 1) - 1;
+  const versions = Array.from({ length: Math.min(maxEarlierVersions, lastVersion) }, (_, index) => lastVersion - index);
+  const earlierVersions = await Promise.all(versions.map((version) => read(`${copy.name}:${version}`)));
+  if (earlierVersions.some((item) => valueOrUndefined(item)?.value === copy.value)) return drift;
   // A repair could hide an edit that only the unread versions would reveal.
-  return earlier.every(({ outcome }) => outcome === 'answered') ? { ...differing, isNew: true } : undefined;
+  return earlierVersions.every(({ outcome }) => outcome === 'answered') ? { ...drift, isNew: true } : undefined;
 };

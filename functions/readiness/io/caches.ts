@@ -1,80 +1,84 @@
 import { assessCandidate } from '../../decision/candidate.ts';
-import { listUnreachableStandbys, noStandby } from '../../health/standby.ts';
+import { findNoStandbyReason, listUnreachableStandbys } from '../../health/standby.ts';
 import type { Finding } from '../../problems/problem.ts';
 import { findRecordChangeBlocker, readDnsRecord, readMemberHosts } from '../../publication/io/dns-record.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { hourMs, minuteMs } from '../../shared/time.ts';
-import { highestPublished, publishedHosts } from '../../state/published-parameter.ts';
+import { getHighestEpochParameter, listPublishedHosts } from '../../state/published-parameter.ts';
 import { getReportedPrimary } from '../../state/roles.ts';
 import { getWriteAddress } from '../../state/targets.ts';
-import { credentialFindings } from '../credentials.ts';
+import { listCredentialFindings } from '../credentials.ts';
 import { getEffectiveMemory, lacksMemory, wasTooSlow } from '../function-memory.ts';
 import { formatSince } from '../replication.ts';
 import type { ReadinessCheck, ReadinessInput, ReadinessPorts } from './check.ts';
-import { finding, isStandby, publishedForMs } from './check.ts';
+import { isStandby, readPublishedAgeMs, toFindings } from './check.ts';
 
 /** Checks whether this Region's cache could serve all clients, using only data that was already read. */
 export const checkCaches: ReadinessCheck = async (_, input) => [
-  ...sizeFindings(input),
-  ...redundancyFindings(input),
-  ...eligibilityFindings(input),
-  ...standbyFindings(input),
-  ...roleFindings(input),
+  ...checkSize(input),
+  ...checkRedundancy(input),
+  ...checkEligibility(input),
+  ...checkStandbyReachability(input),
+  ...checkRole(input),
 ];
 
-export const checkCredentials: ReadinessCheck = async (_, { observation, memory }) =>
-  credentialFindings(observation, memory?.obstacles ?? []);
+export const checkCredentials: ReadinessCheck = async (_, { observation, memory: reconcileState }) =>
+  listCredentialFindings(observation, reconcileState?.obstacles ?? []);
 
 /** Longer than a normal change takes. Scaling out a large cache can take hours. */
 const longChangeMs = 6 * hourMs;
 
 /** While ElastiCache reports a change in progress, an automatic run requests approval instead of promoting. */
 export const checkChange: ReadinessCheck = async (_, input) => {
-  const { here, groups, automation, readAt } = input.observation;
-  const { status = 'available' } = valueIfAnswered(groups.get(here)) ?? {};
+  const { here: localRegion, groups, automation, readAt } = input.observation;
+  const { status = 'available' } = valueOrUndefined(groups.get(localRegion)) ?? {};
   const changingSince = input.memory?.changingSince ?? readAt;
   if (status === 'available' || readAt - changingSince < longChangeMs) return [];
   if (automation !== 'auto' || !isStandby(input)) return [];
-  const detail = `the datastore has been ${status} ${formatSince(changingSince)}. Until that ends, ${here} will request approval before it takes over`;
-  return finding('ChangeInProgress', detail);
+  const detail = `the datastore has been ${status} ${formatSince(changingSince)}. Until that ends, ${localRegion} will request approval before it takes over`;
+  return toFindings('ChangeInProgress', detail);
 };
 
 /** `TouchCache` opens one connection per shard, and a function's CPU depends on its memory. */
-const sizeFindings = ({ observation: { here, datastore, member, touch } }: ReadinessInput): readonly Finding[] => {
-  const shards = valueIfAnswered(member)?.shards.length ?? valueIfAnswered(touch)?.local?.shards.length ?? 0;
-  const functions = `the functions in ${here} have ${getEffectiveMemory(datastore)} MB`;
+const checkSize = ({
+  observation: { here: localRegion, datastore, member, touch },
+}: ReadinessInput): readonly Finding[] => {
+  const shards = valueOrUndefined(member)?.shards.length ?? valueOrUndefined(touch)?.local?.shards.length ?? 0;
+  const memoryDescription = `the functions in ${localRegion} have ${getEffectiveMemory(datastore)} MB`;
   if (wasTooSlow({ touch }))
-    return finding('CacheTooLarge', `${functions} and could not check ${shards} shards in time`);
-  return lacksMemory(datastore, shards) ? finding('ManyShards', `${functions} for ${shards} shards`) : [];
+    return toFindings('CacheTooLarge', `${memoryDescription} and could not check ${shards} shards in time`);
+  return lacksMemory(datastore, shards) ? toFindings('ManyShards', `${memoryDescription} for ${shards} shards`) : [];
 };
 
-const redundancyFindings = ({ observation: { member, here } }: ReadinessInput): readonly Finding[] => {
-  const local = valueIfAnswered(member);
-  const withoutReplica = local?.shards.filter(({ nodes }) => nodes === 1) ?? [];
+const checkRedundancy = ({ observation: { member, here: localRegion } }: ReadinessInput): readonly Finding[] => {
+  const localMember = valueOrUndefined(member);
+  const shardsWithoutReplica = localMember?.shards.filter(({ nodes }) => nodes === 1) ?? [];
   const weaknesses = [
-    ...(withoutReplica.length > 0 ? [`shard ${withoutReplica.map(({ id }) => id).join(', ')} has no replica`] : []),
-    ...(local?.isMultiAz === false ? ['Multi-AZ is off'] : []),
+    ...(shardsWithoutReplica.length > 0
+      ? [`shard ${shardsWithoutReplica.map(({ id }) => id).join(', ')} has no replica`]
+      : []),
+    ...(localMember?.isMultiAz === false ? ['Multi-AZ is off'] : []),
   ];
   return weaknesses.length === 0
     ? []
-    : finding(
+    : toFindings(
         'NotRedundant',
-        `in ${here}, ${weaknesses.join(', and ')}. After a failover, losing one node would cause another outage`,
+        `in ${localRegion}, ${weaknesses.join(', and ')}. After a failover, losing one node would cause another outage`,
       );
 };
 
-const roleFindings = (input: ReadinessInput): readonly Finding[] => {
-  const { here, probe } = input.observation;
+const checkRole = (input: ReadinessInput): readonly Finding[] => {
+  const { here: localRegion, probe } = input.observation;
   const reportsMaster = isStandby(input) && probe?.shards.some(({ copiedAsMaster }) => copiedAsMaster !== undefined);
-  const detail = `the cache in ${here} reports role:master although it replicates from the primary`;
-  return reportsMaster ? finding('SecondarySaysMaster', detail) : [];
+  const detail = `the cache in ${localRegion} reports role:master although it replicates from the primary`;
+  return reportsMaster ? toFindings('SecondarySaysMaster', detail) : [];
 };
 
-const standbyFindings = ({ observation }: ReadinessInput): readonly Finding[] => {
-  const detail = noStandby(observation);
-  if (detail !== undefined) return finding('NoStandby', detail);
+const checkStandbyReachability = ({ observation }: ReadinessInput): readonly Finding[] => {
+  const detail = findNoStandbyReason(observation);
+  if (detail !== undefined) return toFindings('NoStandby', detail);
   return listUnreachableStandbys(observation).flatMap((region) =>
-    finding('StandbyAway', `${observation.here} cannot reach ElastiCache in ${region}`),
+    toFindings('StandbyAway', `${observation.here} cannot reach ElastiCache in ${region}`),
   );
 };
 
@@ -82,14 +86,16 @@ const standbyFindings = ({ observation }: ReadinessInput): readonly Finding[] =>
  * Finds faults that would block a run. An unresponsive cache is reported as `StandbyDown`, and an empty one may simply
  * be new.
  */
-const eligibilityFindings = (input: ReadinessInput): readonly Finding[] => {
+const checkEligibility = (input: ReadinessInput): readonly Finding[] => {
   const { observation } = input;
   if (!isStandby(input) || getReportedPrimary(observation.groups.get(observation.here)) === observation.here) return [];
   const { faults, faultCodes = [] } = assessCandidate(observation);
-  const persistent = faults.filter((_, index) => ['Membership', 'ShardNotReady'].includes(faultCodes[index] ?? ''));
-  return persistent.length === 0
+  const persistentFaults = faults.filter((_, index) =>
+    ['Membership', 'ShardNotReady'].includes(faultCodes[index] ?? ''),
+  );
+  return persistentFaults.length === 0
     ? []
-    : finding('StandbyUnfit', `the cluster in ${observation.here}: ${persistent.join('; ')}`);
+    : toFindings('StandbyUnfit', `the cluster in ${observation.here}: ${persistentFaults.join('; ')}`);
 };
 
 /** `Probe` stores an address in its first check after the parameter points to it. */
@@ -97,12 +103,15 @@ const firstCheckMs = 3 * minuteMs;
 
 /** While the primary Region is unreachable, only the journal can confirm the address for a test write. */
 export const checkAddress: ReadinessCheck = async (ports, input) => {
-  const { here, name, localParameter } = input.observation;
-  if (!localParameter || localParameter.doubt !== undefined || localParameter.primaryRegion === here) return [];
+  const { here: localRegion, name, localParameter } = input.observation;
+  if (!localParameter || localParameter.doubt !== undefined || localParameter.primaryRegion === localRegion) return [];
   const { primaryRegion: primary } = localParameter;
   if ((await ports.journal.readAddress(name, primary)) === getWriteAddress(localParameter)) return [];
-  if ((await publishedForMs(ports, input)) < firstCheckMs) return [];
-  return finding('AddressNotStored', `the journal in ${here} does not have the address of the cluster in ${primary}`);
+  if ((await readPublishedAgeMs(ports, input)) < firstCheckMs) return [];
+  return toFindings(
+    'AddressNotStored',
+    `the journal in ${localRegion} does not have the address of the cluster in ${primary}`,
+  );
 };
 
 export interface RecordReadiness {
@@ -114,21 +123,21 @@ export interface RecordReadiness {
 /** Only the primary Region, according to the published endpoint, checks the DNS record. */
 export const checkDnsRecord = async (
   ports: ReadinessPorts,
-  { observation, memory }: ReadinessInput,
+  { observation, memory: reconcileState }: ReadinessInput,
 ): Promise<RecordReadiness> => {
-  const { here, datastore } = observation;
-  const parameter = highestPublished(observation);
-  if (parameter?.primaryRegion !== here) return { isTtlTooLong: false, findings: [] };
-  const known = [...(memory?.knownHosts ?? []), ...publishedHosts(observation)];
-  const found = await readDnsRecord(ports, {
+  const { here: localRegion, datastore } = observation;
+  const parameter = getHighestEpochParameter(observation);
+  if (parameter?.primaryRegion !== localRegion) return { isTtlTooLong: false, findings: [] };
+  const knownHosts = [...(reconcileState?.knownHosts ?? []), ...listPublishedHosts(observation)];
+  const dnsRecord = await readDnsRecord(ports, {
     datastore,
     parameter,
-    known,
-    readMore: () => readMemberHosts(ports, observation),
+    known: knownHosts,
+    readMoreHosts: () => readMemberHosts(ports, observation),
   });
-  const blocker = found && (await findRecordChangeBlocker(ports, { datastore }, found));
+  const blocker = dnsRecord && (await findRecordChangeBlocker(ports, { datastore }, dnsRecord));
   return {
-    isTtlTooLong: found?.isTtlTooLong ?? false,
-    findings: blocker ? finding('RecordConflict', `${blocker}. It would not follow a failover`) : [],
+    isTtlTooLong: dnsRecord?.isTtlTooLong ?? false,
+    findings: blocker ? toFindings('RecordConflict', `${blocker}. It would not follow a failover`) : [],
   };
 };

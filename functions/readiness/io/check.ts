@@ -3,9 +3,9 @@ import { names } from '../../contract/names.ts';
 import type { Settings } from '../../contract/settings.ts';
 import type { Ports } from '../../ports.ts';
 import type { Finding } from '../../problems/problem.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import type { Observation } from '../../state/observation.ts';
-import { highestPublished, publishedHere } from '../../state/published-parameter.ts';
+import { getHighestEpochParameter, getLocalParameter } from '../../state/published-parameter.ts';
 
 export type ReadinessPorts = Pick<
   Ports,
@@ -31,21 +31,21 @@ export type ReadinessCheck = (ports: ReadinessPorts, input: ReadinessInput) => P
 
 /** Whether this Region may have to take over, and therefore needs evidence of an outage. */
 export const isStandby = ({ observation }: ReadinessInput): boolean =>
-  highestPublished(observation)?.primaryRegion !== observation.here;
+  getHighestEpochParameter(observation)?.primaryRegion !== observation.here;
 
 /** Builds a check result with a single finding. */
-export const finding = (reason: Finding['reason'], detail: string): readonly Finding[] => [{ reason, detail }];
+export const toFindings = (reason: Finding['reason'], detail: string): readonly Finding[] => [{ reason, detail }];
 
 /**
  * Returns how long this Region's parameter has pointed to the primary, or 0 if it points to another Region or cannot be
  * read.
  */
-export const publishedForMs = async (
+export const readPublishedAgeMs = async (
   { parameters }: ReadinessPorts,
   { observation }: ReadinessInput,
 ): Promise<number> => {
-  const { here, name, readAt } = observation;
-  if (publishedHere(observation)?.primaryRegion !== highestPublished(observation)?.primaryRegion) return 0;
-  const changedAt = valueIfAnswered(await parameters.read(here, names.endpointParameter(name)))?.changedAt;
+  const { here: localRegion, name, readAt } = observation;
+  if (getLocalParameter(observation)?.primaryRegion !== getHighestEpochParameter(observation)?.primaryRegion) return 0;
+  const changedAt = valueOrUndefined(await parameters.read(localRegion, names.endpointParameter(name)))?.changedAt;
   return changedAt ? readAt - changedAt.getTime() : 0;
 };

@@ -1,10 +1,10 @@
 import { getGameDayTarget, rehearsalKeys } from '../../contract/game-day-setup.ts';
 import { isPromotion } from '../../contract/journal.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import { dayMs, formatDateTime, formatDuration } from '../../shared/time.ts';
 import { describeSwitch, getEffectiveAutomation, mayAct, parseSwitch } from '../../state/automation-switch.ts';
 import type { ReadinessCheck } from './check.ts';
-import { finding, isStandby } from './check.ts';
+import { isStandby, toFindings } from './check.ts';
 
 /**
  * All member Regions must run the same configuration and version. An unresponsive Region is ignored. A Region without a
@@ -12,19 +12,21 @@ import { finding, isStandby } from './check.ts';
  */
 export const checkDeployments: ReadinessCheck = async ({ functions }, input) => {
   const { settings, observation } = input;
-  const local = settings.deployment;
-  if (local === undefined) return [];
-  const others = Object.keys(observation.datastore.replicationGroups).filter((region) => region !== observation.here);
-  const findings = others.map(async (region) => {
-    const remote = await attemptOrUnknown(() => functions.getDeploymentId(region));
-    if (remote.outcome !== 'answered') {
+  const localDeployment = settings.deployment;
+  if (localDeployment === undefined) return [];
+  const otherRegions = Object.keys(observation.datastore.replicationGroups).filter(
+    (region) => region !== observation.here,
+  );
+  const findings = otherRegions.map(async (region) => {
+    const remoteResult = await attemptOrUnknown(() => functions.getDeploymentId(region));
+    if (remoteResult.outcome !== 'answered') {
       const detail = `nothing is deployed in ${region}, so it cannot take over and its clients will not follow a failover`;
-      return remote.code === 'ResourceNotFoundException' ? finding('DeploymentsDiffer', detail) : [];
+      return remoteResult.code === 'ResourceNotFoundException' ? toFindings('DeploymentsDiffer', detail) : [];
     }
-    if (remote.value === local || !isStandby(input)) return [];
-    return finding(
+    if (remoteResult.value === localDeployment || !isStandby(input)) return [];
+    return toFindings(
       'DeploymentsDiffer',
-      `${region} runs ${describeDeploymentDifference(remote.value, local)} from ${observation.here}`,
+      `${region} runs ${describeDeploymentDifference(remoteResult.value, localDeployment)} from ${observation.here}`,
     );
   });
   return (await Promise.all(findings)).flat();
@@ -34,28 +36,30 @@ export const checkDeployments: ReadinessCheck = async ({ functions }, input) => 
  * A standby cannot report that its functions are not running or that its pages are not delivered, so the primary does.
  */
 export const checkStandbys: ReadinessCheck = async ({ functions }, input) => {
-  const { here, name, groups } = input.observation;
+  const { here: localRegion, name, groups } = input.observation;
   if (isStandby(input)) return [];
-  const others = [...groups].flatMap(([region, { outcome }]) => (region !== here && outcome !== 'dark' ? region : []));
-  const findings = others.map(async (region) => {
-    const remote = await attemptOrUnknown(() => functions.listFailoverBlockers(region, name));
-    if (remote.outcome === 'answered')
-      return remote.value.flatMap(({ reason, detail }) =>
-        reason === 'NobodyIsPaged' || reason === 'StandbySilent' ? finding('StandbySilent', detail) : [],
+  const otherRegions = [...groups].flatMap(([region, { outcome }]) =>
+    region !== localRegion && outcome !== 'dark' ? region : [],
+  );
+  const findings = otherRegions.map(async (region) => {
+    const remoteResult = await attemptOrUnknown(() => functions.listFailoverBlockers(region, name));
+    if (remoteResult.outcome === 'answered')
+      return remoteResult.value.flatMap(({ reason, detail }) =>
+        reason === 'NobodyIsPaged' || reason === 'StandbySilent' ? toFindings('StandbySilent', detail) : [],
       );
     // This case is reported as `DeploymentsDiffer`.
-    if (remote.code === 'ResourceNotFoundException') return [];
-    return finding('StandbySilent', `Reconcile in ${region} is not responding: ${remote.detail}`);
+    if (remoteResult.code === 'ResourceNotFoundException') return [];
+    return toFindings('StandbySilent', `Reconcile in ${region} is not responding: ${remoteResult.detail}`);
   });
   return (await Promise.all(findings)).flat();
 };
 
-/** The format is `<configuration>/<code>`. See `deploymentFingerprint` in `infra/`. */
-const describeDeploymentDifference = (remote: string | undefined, local: string): string => {
-  const [configuration, code] = (remote ?? '').split('/');
-  const [ownConfiguration, ownCode] = local.split('/');
-  if (configuration === ownConfiguration) return 'a different version';
-  return code === ownCode ? 'a different configuration' : 'a different version or configuration';
+/** The format is `<configuration>/<code>`. See `getDeploymentFingerprint` in `infra/`. */
+const describeDeploymentDifference = (remoteResult: string | undefined, localDeployment: string): string => {
+  const [configuration, code] = (remoteResult ?? '').split('/');
+  const [localConfiguration, localCode] = localDeployment.split('/');
+  if (configuration === localConfiguration) return 'a different version';
+  return code === localCode ? 'a different configuration' : 'a different version or configuration';
 };
 
 /**
@@ -68,13 +72,13 @@ const minConcurrency = 100;
  * All functions in the account share this quota. During an outage, application functions could leave no concurrency for
  * a failover.
  */
-export const checkConcurrency: ReadinessCheck = async ({ functions }, { observation: { here } }) => {
+export const checkConcurrency: ReadinessCheck = async ({ functions }, { observation: { here: localRegion } }) => {
   // A quota that cannot be read must not hide the other findings.
-  const count = valueIfAnswered(await attemptOrUnknown(() => functions.concurrency()));
+  const count = valueOrUndefined(await attemptOrUnknown(() => functions.concurrency()));
   if (count === undefined || count >= minConcurrency) return [];
-  return finding(
+  return toFindings(
     'LittleConcurrency',
-    `this account can run only ${count} concurrent Lambda executions in ${here}, including the ones that a failover needs`,
+    `this account can run only ${count} concurrent Lambda executions in ${localRegion}, including the ones that a failover needs`,
   );
 };
 
@@ -83,22 +87,22 @@ export const checkConcurrency: ReadinessCheck = async ({ functions }, { observat
  * intentional.
  */
 export const checkSwitch: ReadinessCheck = async ({ parameters }, { observation }) => {
-  const { here, name, datastore, readAt } = observation;
-  const configured = datastore.policy.automation;
-  const read = await parameters.readSwitch(here, name);
-  const inForce = getEffectiveAutomation(configured, { read, now: new Date(readAt) });
-  const parameter = valueIfAnswered(read);
+  const { here: localRegion, name, datastore, readAt } = observation;
+  const configuredMode = datastore.policy.automation;
+  const read = await parameters.readSwitch(localRegion, name);
+  const effectiveAutomation = getEffectiveAutomation(configuredMode, { read, now: new Date(readAt) });
+  const parameter = valueOrUndefined(read);
   const changedAt = parameter?.changedAt?.getTime() ?? readAt;
-  const isForgotten =
-    mayAct(configured) &&
-    !mayAct(inForce.automation) &&
-    inForce.automation !== 'unreadable' &&
+  const isLeftOff =
+    mayAct(configuredMode) &&
+    !mayAct(effectiveAutomation.automation) &&
+    effectiveAutomation.automation !== 'unreadable' &&
     readAt - changedAt > dayMs;
   const setting = parseSwitch(parameter?.value.trim() ?? '');
-  if (!isForgotten || typeof setting === 'string' || setting.until !== undefined) return [];
-  return finding(
+  if (!isLeftOff || typeof setting === 'string' || setting.until !== undefined) return [];
+  return toFindings(
     'SwitchForgotten',
-    `unchanged since ${formatDateTime(changedAt)}, the automation switch is ${describeSwitch(inForce)}`,
+    `unchanged since ${formatDateTime(changedAt)}, the automation switch is ${describeSwitch(effectiveAutomation)}`,
   );
 };
 
@@ -106,12 +110,12 @@ export const checkSwitch: ReadinessCheck = async ({ parameters }, { observation 
  * Reports a primary that has been outside its home Region for more than a day. The delay allows time for a failback.
  */
 export const checkHome: ReadinessCheck = async (_, input) => {
-  const { here, readAt, datastore, incident } = input.observation;
+  const { here: localRegion, readAt, datastore, incident } = input.observation;
   const home = datastore.gameDays?.home;
-  if (home === undefined || home === here || isStandby(input)) return [];
+  if (home === undefined || home === localRegion || isStandby(input)) return [];
   const { publishedAt } = incident.intent ?? {};
   if (publishedAt === undefined || readAt - Date.parse(publishedAt) < dayMs) return [];
-  return finding('AwayFromHome', `the primary is ${here}, but its home Region is ${home}`);
+  return toFindings('AwayFromHome', `the primary is ${localRegion}, but its home Region is ${home}`);
 };
 
 /**
@@ -120,13 +124,13 @@ export const checkHome: ReadinessCheck = async (_, input) => {
  * same permission and does not lose data.
  */
 export const checkPromotionTried: ReadinessCheck = async ({ journal }, input) => {
-  const { here, name, incident } = input.observation;
+  const { here: localRegion, name, incident } = input.observation;
   const { intent } = incident;
   if (!isStandby(input) || (intent && isPromotion(intent) && intent.verifiedAt)) return [];
   if ((await journal.readNote(name, rehearsalKeys.promotion)) !== undefined) return [];
-  return finding(
+  return toFindings(
     'PromotionUntried',
-    `the journal in ${here} has no record of a promotion, so the permission to promote is untested`,
+    `the journal in ${localRegion} has no record of a promotion, so the permission to promote is untested`,
   );
 };
 
@@ -137,15 +141,18 @@ const overdueMs = 90 * dayMs;
 
 /** Only the Region that runs game days has their results. */
 export const checkRehearsals: ReadinessCheck = async ({ journal }, { observation }) => {
-  const { here, name, datastore, readAt } = observation;
-  if (getGameDayTarget(datastore) !== here) return [];
+  const { here: localRegion, name, datastore, readAt } = observation;
+  if (getGameDayTarget(datastore) !== localRegion) return [];
   const [gameDay, alarm] = await Promise.all([
     journal.readNote(name, rehearsalKeys.gameDay),
     journal.readNote(name, rehearsalKeys.alarm),
   ]);
-  const isOld = (at: string | undefined): boolean => at === undefined || readAt - Date.parse(at) > overdueMs;
-  const missing = [...(isOld(gameDay) ? ['no game day passed'] : []), ...(isOld(alarm) ? ['no alarm was tested'] : [])];
-  return missing.length === 0
+  const isOverdue = (at: string | undefined): boolean => at === undefined || readAt - Date.parse(at) > overdueMs;
+  const overdueItems = [
+    ...(isOverdue(gameDay) ? ['no game day passed'] : []),
+    ...(isOverdue(alarm) ? ['no alarm was tested'] : []),
+  ];
+  return overdueItems.length === 0
     ? []
-    : finding('RehearsalOverdue', `in the last ${formatDuration(overdueMs)}, ${missing.join(' and ')}`);
+    : toFindings('RehearsalOverdue', `in the last ${formatDuration(overdueMs)}, ${overdueItems.join(' and ')}`);
 };

@@ -1,11 +1,11 @@
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import type { Region } from '../../contract/region.ts';
 import type { MemberView } from '../../ports.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { getReportedPrimary } from '../../state/roles.ts';
-import { differencesBetween, type Member, tooFewReplicas } from '../members.ts';
+import { describeReplicaShortage, listMemberDifferences, type Member } from '../members.ts';
 import type { ReadinessCheck, ReadinessInput, ReadinessPorts } from './check.ts';
-import { finding, isStandby } from './check.ts';
+import { isStandby, toFindings } from './check.ts';
 
 /**
  * Checks whether clients could write to this Region's cluster after a successful promotion. It uses only the
@@ -13,23 +13,23 @@ import { finding, isStandby } from './check.ts';
  * is kept.
  */
 export const checkMembers: ReadinessCheck = async (ports, input) => {
-  const { here, groups, member } = input.observation;
-  const [local, primary] = [valueIfAnswered(member), getReportedPrimary(groups.get(here))];
-  const previous = (input.memory?.obstacles ?? []).flatMap(({ reason, detail }) =>
-    reason === 'StandbyDiffers' ? finding(reason, detail) : [],
+  const { here: localRegion, groups, member } = input.observation;
+  const [localMember, primary] = [valueOrUndefined(member), getReportedPrimary(groups.get(localRegion))];
+  const previousFindings = (input.memory?.obstacles ?? []).flatMap(({ reason, detail }) =>
+    reason === 'StandbyDiffers' ? toFindings(reason, detail) : [],
   );
-  if (!local || primary === undefined) return isStandby(input) ? previous : [];
-  if (primary === here) {
-    const shortage = await findReplicaShortage(ports, input, local);
-    return shortage === undefined ? [] : finding('NotRedundant', shortage);
+  if (!localMember || primary === undefined) return isStandby(input) ? previousFindings : [];
+  if (primary === localRegion) {
+    const shortage = await findReplicaShortage(ports, input, localMember);
+    return shortage === undefined ? [] : toFindings('NotRedundant', shortage);
   }
   const [shortage, differences] = await Promise.all([
-    findReplicaShortage(ports, input, local),
-    compare(ports, input, { own: local, primary }),
+    findReplicaShortage(ports, input, localMember),
+    compareWithPrimary(ports, input, { own: localMember, primary }),
   ]);
-  if (differences === undefined && previous.length > 0) return previous;
-  const all = [...(differences ?? []), ...(shortage === undefined ? [] : [shortage])];
-  return all.length === 0 ? [] : finding('StandbyDiffers', all.join('; '));
+  if (differences === undefined && previousFindings.length > 0) return previousFindings;
+  const problems = [...(differences ?? []), ...(shortage === undefined ? [] : [shortage])];
+  return problems.length === 0 ? [] : toFindings('StandbyDiffers', problems.join('; '));
 };
 
 /**
@@ -38,27 +38,33 @@ export const checkMembers: ReadinessCheck = async (ports, input) => {
  */
 const findReplicaShortage = async (
   { clusterSettings }: ReadinessPorts,
-  { observation: { here, datastore } }: ReadinessInput,
+  { observation: { here: localRegion, datastore } }: ReadinessInput,
   { shards, nodes: [node] }: MemberView,
 ): Promise<string | undefined> => {
   if (node === undefined) return undefined;
   const members = Object.keys(datastore.replicationGroups).length;
-  return tooFewReplicas({ region: here, shards }, { group: await clusterSettings.parametersOf(node), members });
+  return describeReplicaShortage(
+    { region: localRegion, shards },
+    { group: await clusterSettings.parametersOf(node), members },
+  );
 };
 
 /** Undefined if the primary Region does not respond. */
-const compare = async (
+const compareWithPrimary = async (
   { clusterSettings }: ReadinessPorts,
-  { observation: { here, groups, datastore } }: ReadinessInput,
-  { own: local, primary }: { readonly own: MemberView; readonly primary: Region },
+  { observation: { here: localRegion, groups, datastore } }: ReadinessInput,
+  { own: localMember, primary }: { readonly own: MemberView; readonly primary: Region },
 ): Promise<readonly string[] | undefined> => {
   if (groups.get(primary)?.outcome !== 'answered') return undefined;
-  const remote = await clusterSettings.memberOf(primary, getReplicationGroupId(datastore, primary));
-  if (!remote) return undefined;
+  const remoteMember = await clusterSettings.memberOf(primary, getReplicationGroupId(datastore, primary));
+  if (!remoteMember) return undefined;
   const withUsers = async (region: Region, view: MemberView): Promise<Member> => {
-    const users = await Promise.all((view.userGroups ?? []).map((id) => clusterSettings.usersOf(region, id)));
+    const users = await Promise.all((view.userGroups ?? []).map((id) => clusterSettings.listUsers(region, id)));
     return { ...view, region, users: users.flat() };
   };
-  const [primaryMember, standby] = await Promise.all([withUsers(primary, remote), withUsers(here, local)]);
-  return differencesBetween({ primary: primaryMember, standby }, datastore);
+  const [primaryMember, standby] = await Promise.all([
+    withUsers(primary, remoteMember),
+    withUsers(localRegion, localMember),
+  ]);
+  return listMemberDifferences({ primary: primaryMember, standby }, datastore);
 };

@@ -1,15 +1,15 @@
 import type { FailoverBlocker } from '../../contract/journal.ts';
-import { listFailoverBlockers } from '../../problems/memory.ts';
+import { listFailoverBlockers } from '../../problems/active-alerts.ts';
 import type { Finding } from '../../problems/problem.ts';
 import { checkTakeover } from '../../publication/io/canary.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import { wasTooSlow } from '../function-memory.ts';
 import { isReplicationProblem } from '../replication.ts';
 import type { RecordReadiness } from './caches.ts';
 import { checkAddress, checkCaches, checkChange, checkCredentials, checkDnsRecord } from './caches.ts';
 import type { ReadinessCheck, ReadinessInput, ReadinessPorts } from './check.ts';
-import { finding } from './check.ts';
+import { toFindings } from './check.ts';
 import {
   checkConcurrency,
   checkDeployments,
@@ -48,7 +48,7 @@ const checks: readonly ReadinessCheck[] = [
 ];
 
 /** Maps each check that can reject to its finding and to the resource that it reads. The other checks never reject. */
-const fallible = new Map<unknown, readonly [Finding['reason'], reads: string]>([
+const fallibleChecks = new Map<unknown, readonly [Finding['reason'], reads: string]>([
   [checkDnsRecord, ['RecordConflict', 'the DNS record from Route 53']],
   [checkPaging, ['NobodyIsPaged', 'the topic subscriptions from SNS']],
   [checkMembers, ['StandbyDiffers', 'the cluster settings from ElastiCache']],
@@ -66,21 +66,24 @@ export const checkReadiness = async (
   ports: ReadinessPorts,
   { skipsDns, ...input }: ReadinessInput & { readonly skipsDns?: boolean },
 ): Promise<ReadinessResult> => {
-  const failed = (check: unknown, error: unknown): readonly FailoverBlocker[] => {
-    const [own, reads = 'what it needs'] = fallible.get(check) ?? [];
-    const known = (input.memory?.obstacles ?? []).filter(({ reason }) => reason === own);
-    return [...known, ...finding('CheckFailed', `a check could not read ${reads}: ${describeError(error)}`)];
+  const toFailureFindings = (check: unknown, error: unknown): readonly FailoverBlocker[] => {
+    const [checkReason, resource = 'what it needs'] = fallibleChecks.get(check) ?? [];
+    const previousFindings = (input.memory?.obstacles ?? []).filter(({ reason }) => reason === checkReason);
+    return [
+      ...previousFindings,
+      ...toFindings('CheckFailed', `a check could not read ${resource}: ${describeError(error)}`),
+    ];
   };
-  const [record, ...others] = await Promise.all([
+  const [record, ...otherFindings] = await Promise.all([
     skipsDns
       ? { isTtlTooLong: false, findings: [] }
       : checkDnsRecord(ports, input).catch((error) => ({
           isTtlTooLong: false,
-          findings: failed(checkDnsRecord, error),
+          findings: toFailureFindings(checkDnsRecord, error),
         })),
-    ...checks.map((check) => check(ports, input).catch((error) => failed(check, error))),
+    ...checks.map((check) => check(ports, input).catch((error) => toFailureFindings(check, error))),
   ]);
-  return { ...record, findings: [...record.findings, ...others.flat()] };
+  return { ...record, findings: [...record.findings, ...otherFindings.flat()] };
 };
 
 type ReadinessResult = Pick<RecordReadiness, 'isTtlTooLong'> & { readonly findings: readonly FailoverBlocker[] };
@@ -110,14 +113,20 @@ export const runCheapChecks = async (
   ports: ReadinessPorts,
   input: ReadinessInput,
 ): Promise<readonly FailoverBlocker[]> => {
-  const others = (input.memory?.obstacles ?? []).filter(
-    (one) => !isReplicationProblem(one) && one.reason !== 'LoginsDiffer',
+  const otherFindings = (input.memory?.obstacles ?? []).filter(
+    (blocker) => !isReplicationProblem(blocker) && blocker.reason !== 'LoginsDiffer',
   );
-  const kept = [...Map.groupBy(others, ({ reason }) => reason)].map(async ([reason, known]) => {
-    const found = valueIfAnswered(await attemptOrUnknown(async () => cheapChecks.get(reason)?.(ports, input)));
-    return found?.filter((one) => one.reason === reason) ?? known;
-  });
-  return (await Promise.all([checkReplication(ports, input), checkCredentials(ports, input), ...kept])).flat();
+  const recheckedFindings = [...Map.groupBy(otherFindings, ({ reason }) => reason)].map(
+    async ([reason, previousFindings]) => {
+      const currentFindings = valueOrUndefined(
+        await attemptOrUnknown(async () => cheapChecks.get(reason)?.(ports, input)),
+      );
+      return currentFindings?.filter((blocker) => blocker.reason === reason) ?? previousFindings;
+    },
+  );
+  return (
+    await Promise.all([checkReplication(ports, input), checkCredentials(ports, input), ...recheckedFindings])
+  ).flat();
 };
 
 /**
@@ -126,9 +135,9 @@ export const runCheapChecks = async (
  */
 export const getCurrentReadiness = async (
   ports: ReadinessPorts,
-  { isServed, ...input }: ReadinessInput & { readonly isServed: boolean },
+  { isServed: isWritable, ...input }: ReadinessInput & { readonly isServed: boolean },
 ): Promise<readonly FailoverBlocker[]> => {
-  const { memory } = input.observation;
-  if (!isServed && !wasTooSlow(input.observation)) return listFailoverBlockers(memory);
-  return listFailoverBlockers(memory, (await checkReadiness(ports, input)).findings);
+  const { memory: reconcileState } = input.observation;
+  if (!isWritable && !wasTooSlow(input.observation)) return listFailoverBlockers(reconcileState);
+  return listFailoverBlockers(reconcileState, (await checkReadiness(ports, input)).findings);
 };

@@ -4,34 +4,34 @@ import { findings } from '../../problems/catalogue.ts';
 import type { Problem } from '../../problems/problem.ts';
 import { detectFalseEpoch, findAnnouncementProblem, isAheadOfClock } from '../../publication/announcement.ts';
 import { announce } from '../../publication/io/announce.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import { acceptsWrites, getAnnouncement } from '../../state/local-region.ts';
-import { isOwnPublication } from '../../state/successor.ts';
+import { isPublishedByOrigin } from '../../state/successor.ts';
 import type { PlannedPass, ReconcilePorts } from '../pass.ts';
 import { getFencingEpoch } from '../replaced.ts';
-import { findKeyToSeparatedCluster, mayOverruleKey } from '../wrong-key.ts';
+import { findKeyToSeparatedCluster, mayOverwriteKey } from '../wrong-key.ts';
 
 /**
  * Writes the successor's epoch to the key in a replaced primary that still accepts writes, so that clients that can
  * reach only this cache stop writing to it. Returns the key's resulting epoch, if it was read. Never rejects.
  */
-export const announceSuccessor = async (ports: ReconcilePorts, planned: PlannedPass): Promise<Epoch | undefined> => {
-  const { observation } = planned;
+export const announceSuccessor = async (ports: ReconcilePorts, pass: PlannedPass): Promise<Epoch | undefined> => {
+  const { observation } = pass;
   const { here, name, datastore, localParameter, probe } = observation;
-  const published = getFencingEpoch(planned);
+  const published = getFencingEpoch(pass);
   if (!published) return getAnnouncement(observation.touch)?.epoch;
-  const member = valueIfAnswered(observation.member);
+  const member = valueOrUndefined(observation.member);
   // A Region's cache may recover before its ElastiCache API. In that case, only the parameter has the cache's address.
-  const isUnread = !member && localParameter?.primaryRegion === here;
-  const cache = isUnread ? { localParameter } : { member };
-  const touch = isUnread ? await touchCaches(ports, { here, name, datastore, ...cache }) : observation.touch;
-  const found = getAnnouncement(touch);
-  if (!found || !hasWritableNode({ touch, probe })) return found?.epoch;
+  const isMemberUnreadable = !member && localParameter?.primaryRegion === here;
+  const cache = isMemberUnreadable ? { localParameter } : { member };
+  const touch = isMemberUnreadable ? await touchCaches(ports, { here, name, datastore, ...cache }) : observation.touch;
+  const current = getAnnouncement(touch);
+  if (!current || !hasWritableNode({ touch, probe })) return current?.epoch;
   // When an operator sends clients back to this Region, the new epoch is derived from the clock. It could never outrank
   // a false epoch, which would keep clients here forever.
-  const isCertain = found.epoch?.region === here && isAheadOfClock(found.epoch, observation.readAt);
-  const { announcement } = await announce(ports, observation, { cache, found, published, isCertain });
+  const isCertain = current.epoch?.region === here && isAheadOfClock(current.epoch, observation.readAt);
+  const { announcement } = await announce(ports, observation, { cache, found: current, published, isCertain });
   return announcement.epoch;
 };
 
@@ -39,30 +39,30 @@ export const announceSuccessor = async (ports: ReconcilePorts, planned: PlannedP
  * Keeps the key in this Region's cache in sync with the parameter, and returns any remaining problem. A cache that
  * still accepts writes after a separation also gets the key, which keeps new clients away from it. Never rejects.
  */
-export const keepAnnounced = async (ports: ReconcilePorts, planned: PlannedPass): Promise<Problem | undefined> => {
-  const { action, observation } = planned;
-  const found = getAnnouncement(observation.touch);
-  if (!found || !acceptsWrites(observation)) return undefined;
-  if (action.kind === 'hold' && action.reason === 'NotAMember') return findKeyToSeparatedCluster(observation, found);
+export const syncAnnouncement = async (ports: ReconcilePorts, pass: PlannedPass): Promise<Problem | undefined> => {
+  const { action, observation } = pass;
+  const current = getAnnouncement(observation.touch);
+  if (!current || !acceptsWrites(observation)) return undefined;
+  if (action.kind === 'hold' && action.reason === 'NotAMember') return findKeyToSeparatedCluster(observation, current);
   if (action.kind !== 'settled' || !action.parameter) return undefined;
   const published = action.parameter.epoch;
-  if (published.region !== observation.here && !isOwnPublication(observation, published)) return undefined;
-  const { announcement, awaited } = await announce(ports, observation, {
-    cache: { member: valueIfAnswered(observation.member) },
-    found,
+  if (published.region !== observation.here && !isPublishedByOrigin(observation, published)) return undefined;
+  const { announcement, blockingRegions } = await announce(ports, observation, {
+    cache: { member: valueOrUndefined(observation.member) },
+    found: current,
     published,
-    isCertain: mayOverruleKey(planned),
+    isCertain: mayOverwriteKey(pass),
   });
   const detail = findAnnouncementProblem(announcement, published);
   if (detail === undefined)
     return published.region === observation.here
       ? detectFalseEpoch(announcement, { published, now: observation.readAt })
       : undefined;
-  if (awaited.length === 0)
+  if (blockingRegions.length === 0)
     return findKeyToSeparatedCluster(observation, announcement) ?? { reason: 'PrimaryNotAnnounced', detail };
   return {
     reason: 'PrimaryNotAnnounced',
-    detail: `${detail}, because the deployment in ${awaited.join(' and ')} does not have announcePrimary enabled`,
+    detail: `${detail}, because the deployment in ${blockingRegions.join(' and ')} does not have announcePrimary enabled`,
     todo: findings.DeploymentsDiffer.todo,
     afterMs: findings.DeploymentsDiffer.afterMs,
   };

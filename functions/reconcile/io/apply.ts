@@ -2,32 +2,32 @@ import { ClaimLost, RecordBusy, RecordConflict, RecordUnresolved, Superseded } f
 import type { DnsUpdated } from '../../contract/execution.ts';
 import type { Intent } from '../../contract/journal.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import { dnsDiffers } from '../../publication/dns-change.ts';
+import { isDnsOutOfSync } from '../../publication/dns-change.ts';
 import { announcePublication } from '../../publication/io/announce.ts';
 import { confirmEndpoints } from '../../publication/io/confirm-endpoints.ts';
 import { changeDnsRecord, RecordNotChanged, readMemberHosts } from '../../publication/io/dns-record.ts';
-import { nudge } from '../../publication/io/nudge.ts';
-import { buildOwnParameter } from '../../publication/io/own-parameter.ts';
+import { buildPrimaryParameter } from '../../publication/io/local-parameter.ts';
 import { publishParameter, writePlainCopies } from '../../publication/io/parameter.ts';
-import { sameEpoch } from '../../shared/epoch.ts';
+import { triggerReconcile } from '../../publication/io/trigger-reconcile.ts';
+import { isSameEpoch } from '../../shared/epoch.ts';
 import { mayAct } from '../../state/automation-switch.ts';
-import { newClaim, reconcileOwner } from '../../state/claim.ts';
-import { stopWhileOff } from '../../state/io/preconditions.ts';
+import { requireAutomationOn } from '../../state/io/preconditions.ts';
+import { createLock, getReconcileOwner } from '../../state/lock.ts';
 import { choosePassEpoch } from '../../state/next-epoch.ts';
 import type { Observation } from '../../state/observation.ts';
 import {
-  highestPublished,
-  otherMemberRegions,
-  publishedHere,
-  publishedHosts,
-  rememberHosts,
+  getHighestEpochParameter,
+  getLocalParameter,
+  listOtherMemberRegions,
+  listPublishedHosts,
+  updateKnownHosts,
 } from '../../state/published-parameter.ts';
 import { isReported } from '../../state/reported-endpoints.ts';
 import type { Hold, ReconcileAction } from '../action.ts';
 import type { Pass, PlannedPass, ReconcilePorts } from '../pass.ts';
-import { stopIfConfigurationDiffers } from './deployment-guard.ts';
+import { throwIfConfigurationDiffers } from './deployment-guard.ts';
 
-interface Work extends PlannedPass {
+interface ActionContext extends PlannedPass {
   readonly action: Exclude<ReconcileAction, Hold>;
   readonly pass: Pass;
 }
@@ -38,74 +38,80 @@ interface Work extends PlannedPass {
  * is re-read before each change, because half a minute may have passed, and `SwitchedOff` is thrown if it was turned
  * off in the meantime.
  */
-export const applyAction = async (ports: ReconcilePorts, work: Work): Promise<string | undefined> => {
-  const { action, observation, pass } = work;
+export const applyAction = async (ports: ReconcilePorts, context: ActionContext): Promise<string | undefined> => {
+  const { action, observation, pass } = context;
   // An upgrade must not page an operator who has turned automation off, so the new parameters wait until it is on
   // again.
-  const isDue = work.copies.differ && (!work.copies.addsAddresses || mayAct(observation.automation));
-  const ahead = action.kind === 'settled' && isDue ? ifReported(work, publishedHere(observation)) : undefined;
-  if (action.kind === 'settled' && !ahead && !needsDnsChange(work, action.parameter)) return undefined;
-  if (!mayAct(observation.automation)) return describeAction(work, ahead);
+  const isDue = context.copies.differ && (!context.copies.addsAddresses || mayAct(observation.automation));
+  const copySource =
+    action.kind === 'settled' && isDue ? keepIfReported(context, getLocalParameter(observation)) : undefined;
+  if (action.kind === 'settled' && !copySource && !needsDnsChange(context, action.parameter)) return undefined;
+  if (!mayAct(observation.automation)) return describeAction(context, copySource);
 
-  const claim = newClaim(reconcileOwner(pass.requestId), ports.clock.now());
-  const found = observation.incident.claim;
-  if (!(await ports.journal.claim(pass.name, { claim, from: found })))
+  const lock = createLock(getReconcileOwner(pass.requestId), ports.clock.now());
+  const existingLock = observation.incident.claim;
+  if (!(await ports.journal.claim(pass.name, { claim: lock, from: existingLock })))
     throw new ClaimLost('another run acquired the lock first');
   try {
-    if (action.kind === 'settled') await repair(ports, work, { parameter: action.parameter, ahead });
-    else if (action.kind === 'copy') await copy(ports, observation, action.parameter);
+    if (action.kind === 'settled')
+      await repairPublication(ports, context, { parameter: action.parameter, ahead: copySource });
+    else if (action.kind === 'copy') await copyParameter(ports, observation, action.parameter);
     else
-      await publish(
+      await publishLocalEndpoint(
         ports,
-        work,
-        action.kind === 'finish' ? observation.incident.intent : await acceptIntent(ports, work, action.kind),
+        context,
+        action.kind === 'finish' ? observation.incident.intent : await acceptIntent(ports, context, action.kind),
       );
   } finally {
     // Without its lock, a run that is waiting for approval would be replaced by another run, which would request
     // approval again.
-    if (found?.yielding && keepsEpoch(work)) await ports.journal.claim(pass.name, { claim: found, from: claim });
-    else await ports.journal.release(pass.name, claim.owner);
+    if (existingLock?.yielding && keepsEpoch(context))
+      await ports.journal.claim(pass.name, { claim: existingLock, from: lock });
+    else await ports.journal.release(pass.name, lock.owner);
   }
   return undefined;
 };
 
-const keepsEpoch = ({ action, observation }: Work): boolean =>
+const keepsEpoch = ({ action, observation }: ActionContext): boolean =>
   action.kind === 'settled' ||
-  (action.kind === 'copy' && sameEpoch(publishedHere(observation)?.epoch, action.parameter.epoch));
+  (action.kind === 'copy' && isSameEpoch(getLocalParameter(observation)?.epoch, action.parameter.epoch));
 
 /** A repair propagates the parameter's value, which anyone with write permission could have set (N23). */
-const ifReported = ({ observation }: Work, parameter: PublishedEndpoint | undefined): PublishedEndpoint | undefined =>
-  parameter && isReported(parameter, observation.reported) ? parameter : undefined;
+const keepIfReported = (
+  { observation }: ActionContext,
+  parameter: PublishedEndpoint | undefined,
+): PublishedEndpoint | undefined => (parameter && isReported(parameter, observation.reported) ? parameter : undefined);
 
-const needsDnsChange = (work: Work, parameter: PublishedEndpoint | undefined): boolean =>
-  ifReported(work, parameter) !== undefined && (work.readiness.isTtlTooLong || dnsDiffers(work.observation, parameter));
+const needsDnsChange = (context: ActionContext, parameter: PublishedEndpoint | undefined): boolean =>
+  keepIfReported(context, parameter) !== undefined &&
+  (context.readiness.isTtlTooLong || isDnsOutOfSync(context.observation, parameter));
 
-const describeAction = ({ action, observation }: Work, ahead: PublishedEndpoint | undefined): string => {
+const describeAction = ({ action, observation }: ActionContext, copySource: PublishedEndpoint | undefined): string => {
   if (action.kind === 'copy') return `${action.parameter.primaryRegion} needs to be published in this Region`;
   if (action.kind !== 'settled') return `${observation.here} needs to be published`;
-  return ahead ? 'the plain parameters need to be written' : 'the DNS record needs to be updated';
+  return copySource ? 'the plain parameters need to be written' : 'the DNS record needs to be updated';
 };
 
 /** Updates the plain parameters and the DNS record, each to match the value that is given for it. */
-const repair = async (
+const repairPublication = async (
   ports: ReconcilePorts,
-  work: Work,
-  { parameter, ahead }: Record<'parameter' | 'ahead', PublishedEndpoint | undefined>,
+  context: ActionContext,
+  { parameter, ahead: copySource }: Record<'parameter' | 'ahead', PublishedEndpoint | undefined>,
 ): Promise<void> => {
-  const { observation, readiness, copies } = work;
+  const { observation, readiness, copies } = context;
   const { here, datastore } = observation;
-  if (ahead) {
-    await stopWhileOff(ports, observation);
+  if (copySource) {
+    await requireAutomationOn(ports, observation);
     await writePlainCopies(ports.parameters, {
       here,
       datastore,
-      parameter: ahead,
+      parameter: copySource,
       addsAddresses: copies.addsAddresses,
     });
   }
-  if (!parameter || !needsDnsChange(work, parameter)) return;
-  await stopWhileOff(ports, observation);
-  const { outcome } = await repairDnsRecord(ports, work, parameter);
+  if (!parameter || !needsDnsChange(context, parameter)) return;
+  await requireAutomationOn(ports, observation);
+  const { outcome } = await repairDnsRecord(ports, context, parameter);
   const { dns } = datastore;
   if (outcome === 'already-so' && !readiness.isTtlTooLong && dns !== 'none')
     throw new RecordUnresolved(
@@ -116,12 +122,12 @@ const repair = async (
 /** An error about the DNS record itself keeps its name. Any other failed call becomes `RecordNotChanged`. */
 const repairDnsRecord = async (
   ports: ReconcilePorts,
-  work: Work,
+  context: ActionContext,
   parameter: PublishedEndpoint,
 ): Promise<DnsUpdated> => {
-  const { datastore } = work.observation;
+  const { datastore } = context.observation;
   try {
-    return await pointDnsRecord(ports, work, parameter);
+    return await updateDnsRecord(ports, context, parameter);
   } catch (cause) {
     const keepsName = cause instanceof RecordConflict || cause instanceof RecordBusy || cause instanceof Superseded;
     throw keepsName ? cause : new RecordNotChanged({ datastore, parameter, cause });
@@ -129,37 +135,41 @@ const repairDnsRecord = async (
 };
 
 /** Copies another Region's parameter. Throws if ElastiCache does not confirm its endpoints. */
-const copy = async (ports: ReconcilePorts, observation: Observation, parameter: PublishedEndpoint): Promise<void> => {
+const copyParameter = async (
+  ports: ReconcilePorts,
+  observation: Observation,
+  parameter: PublishedEndpoint,
+): Promise<void> => {
   const { here, name, datastore } = observation;
   try {
     await confirmEndpoints(ports, { datastore, parameter });
   } catch (error) {
-    const local = publishedHere(observation);
-    if (!local || !sameEpoch(local.epoch, parameter.epoch)) throw error;
+    const local = getLocalParameter(observation);
+    if (!local || !isSameEpoch(local.epoch, parameter.epoch)) throw error;
     // If the local copy is correct, the original was edited, and only the original's Region needs to correct it.
     return confirmEndpoints(ports, { datastore, parameter: local });
   }
-  await stopWhileOff(ports, observation);
+  await requireAutomationOn(ports, observation);
   await publishParameter(ports, { here, datastore, parameter });
-  await ports.journal.rememberEpoch(name, parameter.epoch);
+  await ports.journal.storeEpoch(name, parameter.epoch);
 };
 
 /** Allocates a new epoch for this Region and records it in the journal. */
 const acceptIntent = async (
   ports: ReconcilePorts,
-  { pass, observation, memory }: Work,
+  { pass, observation, memory: state }: ActionContext,
   kind: Intent['kind'],
 ): Promise<Intent> => {
-  await stopIfConfigurationDiffers(ports, pass, observation);
+  await throwIfConfigurationDiffers(ports, pass, observation);
   const { here } = observation;
   const intent = {
-    epoch: choosePassEpoch({ ...observation, memory }),
-    owner: reconcileOwner(pass.requestId),
+    epoch: choosePassEpoch({ ...observation, memory: state }),
+    owner: getReconcileOwner(pass.requestId),
     from: here,
     to: here,
     calledAt: ports.clock.now().toISOString(),
     kind,
-    replaces: publishedHosts(observation),
+    replaces: listPublishedHosts(observation),
     ...observation.ahead,
   };
   if (!(await ports.journal.accept(pass.name, intent))) throw new ClaimLost('the epoch was taken by another run');
@@ -170,39 +180,43 @@ const acceptIntent = async (
  * Publishes this Region's endpoint with an intent's epoch: first the parameter, then the key in the cache, then the DNS
  * record.
  */
-const publish = async (ports: ReconcilePorts, work: Work, intent: Intent | undefined): Promise<void> => {
+const publishLocalEndpoint = async (
+  ports: ReconcilePorts,
+  context: ActionContext,
+  intent: Intent | undefined,
+): Promise<void> => {
   if (!intent) return;
-  const { action, observation } = work;
+  const { action, observation } = context;
   const { here, name, datastore, published } = observation;
-  const parameter = await buildOwnParameter(ports, {
+  const parameter = await buildPrimaryParameter(ports, {
     here,
     name,
     datastore,
     intent: { ...intent, ...observation.ahead },
-    previous: (action.kind === 'adopt' && action.previous) || highestPublished(observation),
+    previous: (action.kind === 'adopt' && action.previous) || getHighestEpochParameter(observation),
   });
-  await stopWhileOff(ports, observation);
+  await requireAutomationOn(ports, observation);
   await publishParameter(ports, { here, datastore, parameter });
   await ports.journal.recordProgress(name, intent.epoch, { publishedAt: ports.clock.now().toISOString() });
   await announcePublication(ports, observation, parameter);
   // Do not wait again for a Region that was unreachable a moment ago.
-  const regions = otherMemberRegions(observation).filter((region) => published.get(region)?.outcome === 'answered');
-  await nudge(ports, { regions, datastore: name });
+  const regions = listOtherMemberRegions(observation).filter((region) => published.get(region)?.outcome === 'answered');
+  await triggerReconcile(ports, { regions, datastore: name });
   if (datastore.dns === 'none') return;
-  await stopWhileOff(ports, observation);
-  await pointDnsRecord(ports, work, parameter).catch((cause: unknown) => {
+  await requireAutomationOn(ports, observation);
+  await updateDnsRecord(ports, context, parameter).catch((cause: unknown) => {
     throw new RecordNotChanged({ datastore, parameter, cause });
   });
 };
 
-const pointDnsRecord = (
+const updateDnsRecord = (
   ports: ReconcilePorts,
-  { observation, memory }: Work,
+  { observation, memory: state }: ActionContext,
   parameter: PublishedEndpoint,
 ): Promise<DnsUpdated> =>
   changeDnsRecord(ports, {
     datastore: observation.datastore,
     parameter,
-    known: [...rememberHosts(memory?.knownHosts, observation), ...(observation.incident.intent?.replaces ?? [])],
-    readMore: () => readMemberHosts(ports, observation),
+    known: [...updateKnownHosts(state?.knownHosts, observation), ...(observation.incident.intent?.replaces ?? [])],
+    readMoreHosts: () => readMemberHosts(ports, observation),
   });

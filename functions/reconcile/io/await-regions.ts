@@ -1,24 +1,24 @@
 import { isPromotion } from '../../contract/journal.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
-import { latestIntent, mayLag } from '../../decision/promoted.ts';
+import { getLatestIntent, mayViewBeLagging } from '../../decision/promoted.ts';
 import { hadNoEffect } from '../../failover/promotion-status.ts';
 import { getDnsEpoch } from '../../health/io/gather.ts';
 import type { Ports } from '../../ports.ts';
-import { nudge } from '../../publication/io/nudge.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { triggerReconcile } from '../../publication/io/trigger-reconcile.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import { dayMs, minuteMs } from '../../shared/time.ts';
-import { isRunOver } from '../../state/claim.ts';
-import { readPublishedIn } from '../../state/io/read-published.ts';
-import { highestReadEpoch } from '../../state/journal-behind.ts';
+import { readRegionParameter } from '../../state/io/read-published.ts';
+import { getHighestReadEpoch } from '../../state/journal-behind.ts';
+import { isRunOver } from '../../state/lock.ts';
 import type { Observation } from '../../state/observation.ts';
 import { getReportedPrimary } from '../../state/roles.ts';
 import type { ObservedPass, ReconcilePorts } from '../pass.ts';
 import { mayBeReplacedUndetected } from '../replaced.ts';
 
 /** The polling interval and deadline within a pass. Lambda ends the pass after 60 s, and the next pass continues. */
-const pollEveryMs = 5000;
-const pollUntilMs = 45_000;
+const pollIntervalMs = 5000;
+const pollDeadlineMs = 45_000;
 /** How long passes keep polling for a promotion and for a replaced Region. After that, each pass checks only once. */
 const maxPromotionWaitMs = 10 * minuteMs;
 const maxReturnWaitMs = dayMs;
@@ -30,12 +30,13 @@ const maxReturnWaitMs = dayMs;
  */
 export const awaitPromotion = async (ports: ReconcilePorts, observed: ObservedPass): Promise<void> => {
   const { here, name, groups, readFrom, datastore } = observed.observation;
-  const waiting = regionsAwaitingRoles(observed);
-  if (waiting.length === 0 && (getReportedPrimary(groups.get(here)) === here || !isPromotionOrphaned(observed))) return;
-  while (ports.clock.now().getTime() - readFrom < pollUntilMs) {
-    await ports.clock.sleep(pollEveryMs);
+  const waitingRegions = listRegionsAwaitingRoles(observed);
+  if (waitingRegions.length === 0 && (getReportedPrimary(groups.get(here)) === here || !isPromotionOrphaned(observed)))
+    return;
+  while (ports.clock.now().getTime() - readFrom < pollDeadlineMs) {
+    await ports.clock.sleep(pollIntervalMs);
     if (getReportedPrimary(await ports.topology.readGroup(here, datastore.globalReplicationGroupId)) !== here) continue;
-    await nudge(ports, { regions: [here, ...waiting], follow: true, datastore: name });
+    await triggerReconcile(ports, { regions: [here, ...waitingRegions], follow: true, datastore: name });
     return;
   }
 };
@@ -44,13 +45,13 @@ export const awaitPromotion = async (ports: ReconcilePorts, observed: ObservedPa
  * Returns the responsive Region that will not copy a parameter published ahead of the API until the API reports the new
  * roles. A failover run has ended by then, whereas a switchover run waits for the roles itself.
  */
-const regionsAwaitingRoles = ({ observation, isClaimed }: ObservedPass): Region[] => {
+const listRegionsAwaitingRoles = ({ observation, isLocked }: ObservedPass): Region[] => {
   const { here, groups, incident, ahead, readAt } = observation;
-  const intent = latestIntent(incident);
-  if (!intent || (intent.kind === 'switchover' && isClaimed)) return [];
-  const isDue = ahead !== undefined || mayLag(valueIfAnswered(groups.get(here)), intent, readAt);
+  const intent = getLatestIntent(incident);
+  if (!intent || (intent.kind === 'switchover' && isLocked)) return [];
+  const isApiLagging = ahead !== undefined || mayViewBeLagging(valueOrUndefined(groups.get(here)), intent, readAt);
   const isRecent = readAt - Date.parse(intent.calledAt) < maxPromotionWaitMs;
-  return isDue && isRecent && groups.get(intent.from)?.outcome === 'answered' ? [intent.from] : [];
+  return isApiLagging && isRecent && groups.get(intent.from)?.outcome === 'answered' ? [intent.from] : [];
 };
 
 /**
@@ -59,8 +60,8 @@ const regionsAwaitingRoles = ({ observation, isClaimed }: ObservedPass): Region[
  */
 const isPromotionOrphaned = ({ observation, owner, intentOwner }: ObservedPass): boolean => {
   const { incident, here, readAt, datastore, groups } = observation;
-  const { claim, intent } = incident;
-  if (owner === 'ended' && intent?.owner !== claim?.owner) return true;
+  const { claim: lock, intent } = incident;
+  if (owner === 'ended' && intent?.owner !== lock?.owner) return true;
   if (!intent || !isPromotion(intent) || intent.to !== here || intent.publishedAt || intent.refusedAt) return false;
   const group = groups.get(here);
   if (group && hadNoEffect(group, intent, readAt)) return false;
@@ -78,12 +79,13 @@ export const awaitReplacedRegion = async (
 ): Promise<void> => {
   const region = outage?.replaced;
   if (region === undefined || readFrom - Date.parse(outage?.since ?? '') > maxReturnWaitMs) return;
-  while (ports.clock.now().getTime() - readFrom < pollUntilMs) {
-    const remote = await readPublishedIn(ports, { region, name });
-    if (valueIfAnswered(remote)?.primaryRegion === here) return;
-    const [reached] = remote.outcome === 'answered' ? await nudge(ports, { regions: [region], follow: true }) : [];
-    if (reached !== undefined) return;
-    await ports.clock.sleep(pollEveryMs);
+  while (ports.clock.now().getTime() - readFrom < pollDeadlineMs) {
+    const remote = await readRegionParameter(ports, { region, name });
+    if (valueOrUndefined(remote)?.primaryRegion === here) return;
+    const [triggeredRegion] =
+      remote.outcome === 'answered' ? await triggerReconcile(ports, { regions: [region], follow: true }) : [];
+    if (triggeredRegion !== undefined) return;
+    await ports.clock.sleep(pollIntervalMs);
   }
 };
 
@@ -96,11 +98,11 @@ export const awaitSuccessor = async (ports: ReconcilePorts, observation: Observa
   const { here, name, datastore, readFrom } = observation;
   if (datastore.dns === 'none' || !mayBeReplacedUndetected(observation)) return;
   const request = { datastore: name, resolve: [names.epochRecord(datastore.dns.record)] };
-  while (ports.clock.now().getTime() - readFrom < pollUntilMs) {
-    await ports.clock.sleep(pollEveryMs);
-    const inDns = getDnsEpoch(await attemptOrUnknown(() => ports.functions.touch(name, request)), datastore);
-    if (highestReadEpoch({ ...observation, recordEpoch: inDns })?.region === here) continue;
-    await nudge(ports, { regions: [here], follow: true, datastore: name });
+  while (ports.clock.now().getTime() - readFrom < pollDeadlineMs) {
+    await ports.clock.sleep(pollIntervalMs);
+    const dnsEpoch = getDnsEpoch(await attemptOrUnknown(() => ports.functions.touch(name, request)), datastore);
+    if (getHighestReadEpoch({ ...observation, recordEpoch: dnsEpoch })?.region === here) continue;
+    await triggerReconcile(ports, { regions: [here], follow: true, datastore: name });
     return;
   }
 };

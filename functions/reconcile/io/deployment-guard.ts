@@ -1,7 +1,12 @@
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import type { Observation } from '../../state/observation.ts';
-import { getTargetHost, matchesEndpoints, refutedValue, withHighestEpoch } from '../../state/published-parameter.ts';
+import {
+  findHighestEpochValue,
+  getRefutedValue,
+  getTargetHost,
+  matchesEndpoints,
+} from '../../state/published-parameter.ts';
 import type { Pass, ReconcilePorts } from '../pass.ts';
 
 /** Another Region publishes a cluster that is not in this Region's configuration. */
@@ -15,21 +20,23 @@ class DeploymentsDiffer extends Error {
  * Datastore. They would keep moving all clients back and forth between the two clusters, so this Region waits until
  * both have the same configuration.
  */
-export const stopIfConfigurationDiffers = async (
+export const throwIfConfigurationDiffers = async (
   { functions, topology }: Pick<ReconcilePorts, 'functions' | 'topology'>,
   { settings: { deployment }, datastore }: Pass,
   observation: Observation,
 ): Promise<void> => {
   // Include refuted values, because this Region refutes any cluster that is not in its configuration.
-  const parameter = withHighestEpoch(
-    [...observation.published.values()].map((each) => valueIfAnswered(each) ?? refutedValue(each)),
+  const parameter = findHighestEpochValue(
+    [...observation.published.values()].map((result) => valueOrUndefined(result) ?? getRefutedValue(result)),
   );
   if (deployment === undefined || parameter === undefined || parameter.primaryRegion === observation.here) return;
   const { primaryRegion: region } = parameter;
   // Do not wait for an unresponsive Region, which cannot move clients back anyway.
   if (observation.groups.get(region)?.outcome !== 'answered') return;
-  const configured = valueIfAnswered(await topology.readMember(region, getReplicationGroupId(datastore, region)));
-  if (configured === undefined || matchesEndpoints(parameter, configured, parameter.tls)) return;
+  const configuredMember = valueOrUndefined(
+    await topology.readMember(region, getReplicationGroupId(datastore, region)),
+  );
+  if (configuredMember === undefined || matchesEndpoints(parameter, configuredMember, parameter.tls)) return;
   const remoteDeployment = await attemptOrUnknown(() => functions.getDeploymentId(region));
   if (
     remoteDeployment.outcome !== 'answered' ||
@@ -41,5 +48,5 @@ export const stopIfConfigurationDiffers = async (
   );
 };
 
-/** The format is `<configuration>/<code>`. See `deploymentFingerprint` in `infra/`. */
+/** The format is `<configuration>/<code>`. See `getDeploymentFingerprint` in `infra/`. */
 const getConfigurationId = (deployment: string | undefined): string | undefined => deployment?.split('/')[0];

@@ -1,7 +1,7 @@
 import type { FailoverBlocker, GameDayPause } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import { regionsNotFollowing } from '../not-following.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
+import { listOutOfSyncRegions } from '../out-of-sync.ts';
 import type { Causes, PlannedPass, ReconcilePorts } from '../pass.ts';
 
 type FunctionPorts = Pick<ReconcilePorts, 'functions'>;
@@ -10,12 +10,9 @@ type FunctionPorts = Pick<ReconcilePorts, 'functions'>;
  * Queries other Regions for the cause of the problems that this primary detects. Makes no calls while everything is
  * healthy. Never rejects, because a page without the cause is better than no page.
  */
-export const fetchCauses = async (ports: FunctionPorts, planned: PlannedPass): Promise<Causes> => {
-  const [gameDayPause, obstacles] = await Promise.all([
-    fetchGameDayPause(ports, planned),
-    fetchBlockers(ports, planned),
-  ]);
-  return { gameDayPause, obstacles };
+export const fetchCauses = async (ports: FunctionPorts, pass: PlannedPass): Promise<Causes> => {
+  const [gameDayPause, blockers] = await Promise.all([fetchGameDayPause(ports, pass), fetchBlockers(ports, pass)]);
+  return { gameDayPause, obstacles: blockers };
 };
 
 /** Only the Region that runs a game day has the pause in its journal. */
@@ -26,9 +23,13 @@ const fetchGameDayPause = async (
   const { home, outageLimit } = datastore.gameDays ?? {};
   if (home !== here || outageLimit === undefined || assessed.situation.availability.state === 'served')
     return undefined;
-  const others = [...groups].flatMap(([region, { outcome }]) => (region !== here && outcome !== 'dark' ? region : []));
-  const responses = await Promise.all(others.map((region) => attemptOrUnknown(() => functions.pauseIn(region, name))));
-  return responses.map(valueIfAnswered).find((pause) => pause !== undefined);
+  const otherRegions = [...groups].flatMap(([region, { outcome }]) =>
+    region !== here && outcome !== 'dark' ? region : [],
+  );
+  const responses = await Promise.all(
+    otherRegions.map((region) => attemptOrUnknown(() => functions.getGameDayPause(region, name))),
+  );
+  return responses.map(valueOrUndefined).find((pause) => pause !== undefined);
 };
 
 const fetchBlockers = async (
@@ -37,7 +38,7 @@ const fetchBlockers = async (
 ): Promise<Causes['obstacles']> => {
   const fetchFromRegion = async (region: Region): Promise<[Region, readonly FailoverBlocker[]]> => {
     const response = await attemptOrUnknown(() => functions.listFailoverBlockers(region, observation.name));
-    return [region, valueIfAnswered(response) ?? []];
+    return [region, valueOrUndefined(response) ?? []];
   };
-  return new Map(await Promise.all([...regionsNotFollowing(observation).keys()].map(fetchFromRegion)));
+  return new Map(await Promise.all([...listOutOfSyncRegions(observation).keys()].map(fetchFromRegion)));
 };

@@ -3,20 +3,20 @@ import { assessObservation } from '../../health/assess-observation.ts';
 import { observeDatastore } from '../../health/io/gather.ts';
 import { confirmEndpoints } from '../../publication/io/confirm-endpoints.ts';
 import { compareCopies } from '../../publication/io/parameter.ts';
-import { checksDue } from '../../readiness/due.ts';
+import { getDueChecks } from '../../readiness/due.ts';
 import { wasTooSlow } from '../../readiness/function-memory.ts';
 import type { ReadinessInput } from '../../readiness/io/check.ts';
 import { checkReadiness, runCheapChecks } from '../../readiness/io/run-checks.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
-import { ownerStateOrUnknown } from '../../state/io/claim-owner.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
+import { readOwnerStateOrUnknown } from '../../state/io/lock-owner.ts';
 import { touchCaches } from '../../state/io/touch-caches.ts';
 import { validateParameters } from '../../state/io/validate-parameters.ts';
 import type { Observation } from '../../state/observation.ts';
-import { highestPublished, publishedHere } from '../../state/published-parameter.ts';
-import { asReported } from '../../state/targets.ts';
-import { getLocalInability, preferredInability } from '../inability.ts';
-import { withFailure } from '../memory.ts';
+import { getHighestEpochParameter, getLocalParameter } from '../../state/published-parameter.ts';
+import { markVerified } from '../../state/targets.ts';
+import { getLocalIneligibility, getPreferredIneligibility } from '../ineligibility.ts';
 import type { ObservedPass, Pass, Readiness, ReconcilePorts } from '../pass.ts';
+import { withFailure } from '../pass-state.ts';
 
 /** Reads and assesses everything that a pass needs for its decision. */
 export const observe = async (
@@ -24,29 +24,51 @@ export const observe = async (
   { settings, name, datastore, failing }: Pass,
 ): Promise<ObservedPass> => {
   const witnessRegion = settings.config.witness;
-  const subject = { here: settings.region, name, datastore, witnessRegion, purpose: 'publication' } as const;
-  const read = await withWriteToHighest(ports, await observeDatastore(ports, subject));
-  const { claim, intent } = read.incident;
+  const scope = { here: settings.region, name, datastore, witnessRegion, purpose: 'publication' } as const;
+  const rawObservation = await withWriteToHighest(ports, await observeDatastore(ports, scope));
+  const { claim: lock, intent } = rawObservation.incident;
   // The owner of an intent matters only until the intent is published.
   const call = intent && !intent.publishedAt ? { owner: intent.owner, since: intent.calledAt } : undefined;
-  const [stored, owner, intentOwner, copies] = await Promise.all([
+  const [storedState, owner, intentOwner, copies] = await Promise.all([
     ports.journal.readReconcile(name),
-    ownerStateOrUnknown(ports, claim),
-    ownerStateOrUnknown(ports, call, 'call'),
-    compareCopies(ports.parameters, { here: read.here, datastore, parameter: publishedHere(read) }),
+    readOwnerStateOrUnknown(ports, lock),
+    readOwnerStateOrUnknown(ports, call, 'call'),
+    compareCopies(ports.parameters, {
+      here: rawObservation.here,
+      datastore,
+      parameter: getLocalParameter(rawObservation),
+    }),
   ]);
-  const observation = await validateParameters(ports, read, { remembered: stored?.reported, remembers: true });
-  const memory = withFailure(stored, failing);
-  const seen = assessObservation(observation, memory);
-  const preferred = await queryPreferredRegion(ports, { observation, assessed: seen, memory });
-  const own = getLocalInability(seen.evidence, { memory, policy: datastore.policy });
-  const inabilities = [own, preferred].filter((each) => each !== undefined);
-  const isOutdated = memory !== undefined && (preferred !== undefined || memory.inabilities !== undefined);
-  const assessed = isOutdated ? assessObservation(observation, { ...memory, inabilities }) : seen;
-  const isServed = assessed.situation.availability.state === 'served';
-  const readiness = await refreshReadiness(ports, { settings, observation, memory, isServed });
-  const isClaimed = claim !== undefined && owner !== 'dead';
-  return { observation, assessed, owner, intentOwner, stored, memory, isClaimed, readiness, copies, inabilities };
+  const observation = await validateParameters(ports, rawObservation, {
+    storedEndpoints: storedState?.reported,
+    storesEndpoints: true,
+  });
+  const state = withFailure(storedState, failing);
+  const initialAssessment = assessObservation(observation, state);
+  const preferredIneligibility = await queryPreferredRegion(ports, {
+    observation,
+    assessed: initialAssessment,
+    memory: state,
+  });
+  const localResult = getLocalIneligibility(initialAssessment.evidence, { memory: state, policy: datastore.policy });
+  const inabilities = [localResult, preferredIneligibility].filter((entry) => entry !== undefined);
+  const isOutdated = state !== undefined && (preferredIneligibility !== undefined || state.inabilities !== undefined);
+  const assessed = isOutdated ? assessObservation(observation, { ...state, inabilities }) : initialAssessment;
+  const isAvailable = assessed.situation.availability.state === 'served';
+  const readiness = await refreshReadiness(ports, { settings, observation, memory: state, isServed: isAvailable });
+  const isLocked = lock !== undefined && owner !== 'dead';
+  return {
+    observation,
+    assessed,
+    owner,
+    intentOwner,
+    stored: storedState,
+    memory: state,
+    isLocked,
+    readiness,
+    copies,
+    inabilities,
+  };
 };
 
 /**
@@ -55,7 +77,7 @@ export const observe = async (
  */
 const queryPreferredRegion = async (
   { functions }: ReconcilePorts,
-  { observation, assessed, memory }: Pick<ObservedPass, 'observation' | 'assessed' | 'memory'>,
+  { observation, assessed, memory: state }: Pick<ObservedPass, 'observation' | 'assessed' | 'memory'>,
 ): Promise<Ineligibility | undefined> => {
   const { here, name, groups, readAt: now } = observation;
   const { preferred: region = here } = assessed.evidence;
@@ -65,7 +87,7 @@ const queryPreferredRegion = async (
   const response = isUnreachable
     ? undefined
     : await attemptOrUnknown(() => functions.getIneligibilityReason(region, name));
-  return preferredInability(response, { memory, region, now });
+  return getPreferredIneligibility(response, { memory: state, region, now });
 };
 
 /**
@@ -74,39 +96,39 @@ const queryPreferredRegion = async (
  */
 const withWriteToHighest = async (ports: ReconcilePorts, observation: Observation): Promise<Observation> => {
   const { here, name, datastore, published } = observation;
-  const parameter = highestPublished(observation);
-  const own = published.get(here);
+  const parameter = getHighestEpochParameter(observation);
+  const localResult = published.get(here);
   // If this Region has not published anything yet, this pass copies the parameter.
-  const isNew = own?.outcome === 'answered' && own.value === undefined;
+  const isNew = localResult?.outcome === 'answered' && localResult.value === undefined;
   const pointsToHighest =
-    parameter?.primaryRegion === here || parameter?.primaryRegion === valueIfAnswered(own)?.primaryRegion;
+    parameter?.primaryRegion === here || parameter?.primaryRegion === valueOrUndefined(localResult)?.primaryRegion;
   if (parameter === undefined || isNew || pointsToHighest) return observation;
   // The password will be sent to the published endpoint, so confirm the endpoint first.
-  const confirmed = await attemptOrUnknown(() => confirmEndpoints(ports, { datastore, parameter }));
-  if (confirmed.outcome !== 'answered') return observation;
-  const touched = valueIfAnswered(
-    await touchCaches(ports, { here, name, datastore, parameter: asReported(parameter) }),
+  const confirmation = await attemptOrUnknown(() => confirmEndpoints(ports, { datastore, parameter }));
+  if (confirmation.outcome !== 'answered') return observation;
+  const touchResult = valueOrUndefined(
+    await touchCaches(ports, { here, name, datastore, parameter: markVerified(parameter) }),
   );
-  return touched?.remote ? { ...observation, writeToHighest: touched.remote } : observation;
+  return touchResult?.remote ? { ...observation, writeToHighest: touchResult.remote } : observation;
 };
 
-interface Input extends ReadinessInput {
+interface RefreshInput extends ReadinessInput {
   readonly isServed: boolean;
   readonly memory: ReconcileMemory | undefined;
 }
 
 /** Periodically checks whether the next failover would work, so that problems are reported in advance. */
-const refreshReadiness = async (ports: ReconcilePorts, input: Input): Promise<Readiness> => {
-  const { observation, memory, isServed } = input;
+const refreshReadiness = async (ports: ReconcilePorts, input: RefreshInput): Promise<Readiness> => {
+  const { observation, memory: state, isServed: isAvailable } = input;
   const now = ports.clock.now();
-  const previous = { isTtlTooLong: false, obstacles: memory?.obstacles ?? [], checkedAt: memory?.checkedAheadAt };
+  const previous = { isTtlTooLong: false, obstacles: state?.obstacles ?? [], checkedAt: state?.checkedAheadAt };
   // There is no time for this check during an outage. If nothing is published yet, this pass must publish first.
-  const isStable = isServed || wasTooSlow(observation);
-  if (!isStable || !publishedHere(observation)) return previous;
-  const due = checksDue(observation, memory);
-  if (due === 'cheap') return { ...previous, obstacles: await runCheapChecks(ports, input) };
+  const isStable = isAvailable || wasTooSlow(observation);
+  if (!isStable || !getLocalParameter(observation)) return previous;
+  const dueChecks = getDueChecks(observation, state);
+  if (dueChecks === 'cheap') return { ...previous, obstacles: await runCheapChecks(ports, input) };
   const [{ isTtlTooLong, findings }] = await Promise.all([
-    checkReadiness(ports, { ...input, skipsDns: due === 'allButDns' }),
+    checkReadiness(ports, { ...input, skipsDns: dueChecks === 'allButDns' }),
     keepFenceWarm(ports, observation.name),
   ]);
   // Findings that are not paged are also kept, because `gdf ready` shows them.

@@ -1,30 +1,30 @@
 import { startRun } from '../../failover/io/start-run.ts';
-import { recoveredPage } from '../../paging/pages/difference.ts';
-import { lastPagedAt } from '../../problems/memory.ts';
-import { getProblemDefinition, isDaily, type Problem } from '../../problems/problem.ts';
-import { dnsDiffers } from '../../publication/dns-change.ts';
-import { dnsClientsAfterPass } from '../../publication/dns-clients.ts';
-import { type FlagInput, flagDifference } from '../../publication/flag.ts';
+import { buildJournalRecoveredPage } from '../../paging/pages/problem-pages.ts';
+import { getLastPagedAt } from '../../problems/active-alerts.ts';
+import { getProblemDefinition, isPagedDaily, type Problem } from '../../problems/problem.ts';
+import { isDnsOutOfSync } from '../../publication/dns-change.ts';
+import { getDnsClientsAfterPass } from '../../publication/dns-clients.ts';
+import { detectFlagProblem, type FlagInput } from '../../publication/flag.ts';
 import { reconcileFlag } from '../../publication/io/flag.ts';
-import { nudge } from '../../publication/io/nudge.ts';
-import { newClaim, reconcileOwner } from '../../state/claim.ts';
+import { triggerReconcile } from '../../publication/io/trigger-reconcile.ts';
 import { queryReleases } from '../../state/io/query-releases.ts';
+import { createLock, getReconcileOwner } from '../../state/lock.ts';
 import { findObsoleteRequestOwner } from '../approval-request.ts';
-import { listPassProblems } from '../differences.ts';
-import { editedParameters, movedRecord } from '../external-changes.ts';
-import { flappingPrimary } from '../flapping.ts';
-import { getIntentProgress } from '../memory.ts';
+import { detectExternalDnsChange, listEditedParameters } from '../external-changes.ts';
+import { detectFlappingPrimary } from '../flapping.ts';
 import type { AppliedPass, ObservedPass, Pass, PlannedPass, ReconcilePorts, Retrigger } from '../pass.ts';
+import { getIntentProgress } from '../pass-state.ts';
 import { planReconcile } from '../plan.ts';
+import { listPassProblems } from '../problems.ts';
 import { withSuccessor } from '../replaced.ts';
 import { planRetrigger } from '../retrigger.ts';
-import { failedDifference, forbiddenDifference, heldDifference, noticeDifference } from '../unsettled.ts';
-import { announceSuccessor, keepAnnounced } from './announce.ts';
+import { toAutomationOffProblem, toFailureProblem, toHoldProblem, toNoticeProblem } from '../unresolved.ts';
+import { announceSuccessor, syncAnnouncement } from './announce.ts';
 import { applyAction } from './apply.ts';
 import { awaitPromotion, awaitReplacedRegion, awaitSuccessor } from './await-regions.ts';
 import { fetchCauses } from './fetch-causes.ts';
-import { logPageFailure, pageFinished, pageOutage } from './page-outage.ts';
-import { pageAdopted, pageEmptied, pageProblems } from './page-problems.ts';
+import { logPageFailure, pageCompletedPromotion, pageOutage } from './page-outage.ts';
+import { pageAdoption, pageKeyLoss, pageProblems } from './page-problems.ts';
 
 /**
  * Runs one pass over one observed datastore. It takes at most one action, and returns the action's kind or the reason
@@ -36,48 +36,48 @@ export const reconcileDatastore = async (
   observed: ObservedPass,
 ): Promise<string> => {
   const action = planReconcile(observed);
-  const applied = await apply(ports, pass, { ...observed, action });
-  await page(ports, pass, applied);
+  const appliedPass = await applyPlan(ports, pass, { ...observed, action });
+  await sendPages(ports, pass, appliedPass);
   // No run pages an external promotion. The next pass does, once it has confirmed that clients can write.
-  if (action.kind === 'adopt' && applied.hasPublished && !pass.follows)
-    await nudge(ports, { regions: [pass.settings.region], follow: true, datastore: pass.name });
+  if (action.kind === 'adopt' && appliedPass.hasPublished && !pass.follows)
+    await triggerReconcile(ports, { regions: [pass.settings.region], follow: true, datastore: pass.name });
   await awaitRegions(ports, pass, observed);
   const hasActed = action.kind !== 'settled' && action.kind !== 'hold';
-  const first = applied.problems.find(
-    (problem) => !(hasActed && isDaily(problem) && problem.reason !== 'AutomationOff'),
+  const firstProblem = appliedPass.problems.find(
+    (problem) => !(hasActed && isPagedDaily(problem) && problem.reason !== 'AutomationOff'),
   );
-  return first ? (first.error ?? first.reason) : action.kind;
+  return firstProblem ? (firstProblem.error ?? firstProblem.reason) : action.kind;
 };
 
-const apply = async (ports: ReconcilePorts, pass: Pass, planned: PlannedPass): Promise<AppliedPass> => {
-  const { observation, memory } = planned;
-  const { kind } = planned.action;
-  await recordFindings(ports, planned);
-  const [{ left, repaired = [] }, announced] = await Promise.all([
-    settle(ports, pass, planned),
-    announceSuccessor(ports, planned),
+const applyPlan = async (ports: ReconcilePorts, pass: Pass, plannedPass: PlannedPass): Promise<AppliedPass> => {
+  const { observation, memory: state } = plannedPass;
+  const { kind } = plannedPass.action;
+  await recordFindings(ports, plannedPass);
+  const [{ left: remainingProblem, repaired = [] }, announcedEpoch] = await Promise.all([
+    runAction(ports, pass, plannedPass),
+    announceSuccessor(ports, plannedPass),
   ]);
-  const retrigger = await startIfDown(ports, planned);
-  const [{ unsettled, ...followed }, unannounced, releases, causes] = await Promise.all([
-    reconcileDns(ports, pass, { ...planned, unsettled: left }),
-    keepAnnounced(ports, planned),
-    queryReleases(ports.functions.usesClockEpochsIn, { ...observation, known: memory, now: observation.readAt }),
-    fetchCauses(ports, planned),
+  const retrigger = await startRunIfDown(ports, plannedPass);
+  const [{ unresolved, ...updatedPass }, primaryKeyProblem, releases, causes] = await Promise.all([
+    reconcileDns(ports, pass, { ...plannedPass, unresolved: remainingProblem }),
+    syncAnnouncement(ports, plannedPass),
+    queryReleases(ports.functions.usesClockEpochs, { ...observation, known: state, now: observation.readAt }),
+    fetchCauses(ports, plannedPass),
   ]);
-  const problems = listPassProblems(planned, {
-    unsettled,
-    unannounced,
+  const problems = listPassProblems(plannedPass, {
+    unresolved,
+    primaryKeyProblem,
     obstacles: causes.obstacles,
     now: ports.clock.now(),
   });
   return {
-    ...followed,
-    hasPublished: unsettled === undefined && (kind === 'finish' || kind === 'adopt'),
+    ...updatedPass,
+    hasPublished: unresolved === undefined && (kind === 'finish' || kind === 'adopt'),
     problems: [
-      ...withSuccessor(planned, { problems, announced }),
-      ...flappingPrimary(planned),
+      ...withSuccessor(plannedPass, { problems, announced: announcedEpoch }),
+      ...detectFlappingPrimary(plannedPass),
       ...repaired,
-      ...editedParameters(planned),
+      ...listEditedParameters(plannedPass),
     ],
     retrigger,
     releases,
@@ -86,16 +86,16 @@ const apply = async (ports: ReconcilePorts, pass: Pass, planned: PlannedPass): P
 };
 
 /** Records this pass's findings on the lock and the intent, for later decisions. */
-const recordFindings = async ({ journal, clock }: ReconcilePorts, planned: PlannedPass): Promise<void> => {
-  const { name, incident } = planned.observation;
+const recordFindings = async ({ journal, clock }: ReconcilePorts, plannedPass: PlannedPass): Promise<void> => {
+  const { name, incident } = plannedPass.observation;
   const now = clock.now();
-  const obsoleteRequestOwner = findObsoleteRequestOwner(planned, now.getTime());
+  const obsoleteRequestOwner = findObsoleteRequestOwner(plannedPass, now.getTime());
   if (obsoleteRequestOwner !== undefined)
     await journal.recordObsoleteRequest(name, obsoleteRequestOwner, now.toISOString());
-  if (incident.intent) await journal.recordProgress(name, incident.intent.epoch, getIntentProgress(planned));
+  if (incident.intent) await journal.recordProgress(name, incident.intent.epoch, getIntentProgress(plannedPass));
 };
 
-interface Settlement {
+interface ActionResult {
   /** The remaining difference: the reason that the action was not applied, or a reminder. */
   readonly left: Problem | undefined;
   /** The problems that the action repaired but that must still be reported. */
@@ -103,54 +103,58 @@ interface Settlement {
 }
 
 /** Applies the planned action. */
-const settle = async (ports: ReconcilePorts, pass: Pass, planned: PlannedPass): Promise<Settlement> => {
-  const { action, observation, memory } = planned;
-  if (action.kind === 'hold') return { left: heldDifference(observation, action) };
+const runAction = async (ports: ReconcilePorts, pass: Pass, plannedPass: PlannedPass): Promise<ActionResult> => {
+  const { action, observation, memory: state } = plannedPass;
+  if (action.kind === 'hold') return { left: toHoldProblem(observation, action) };
   try {
-    const undone = await applyAction(ports, { ...planned, action, pass });
-    if (undone !== undefined) return { left: forbiddenDifference(observation, { kind: action.kind, undone }) };
+    const skippedAction = await applyAction(ports, { ...plannedPass, action, pass });
+    if (skippedAction !== undefined)
+      return { left: toAutomationOffProblem(observation, { kind: action.kind, skippedAction }) };
     // If `JournalBehind` was paged, its resolution is paged like any other difference's.
-    if (action.kind === 'adopt' && action.recovered !== undefined && !lastPagedAt(memory, 'JournalBehind'))
-      await ports.pager.page(recoveredPage(observation, action.recovered)).catch(logPageFailure(ports));
+    if (action.kind === 'adopt' && action.recovered !== undefined && !getLastPagedAt(state, 'JournalBehind'))
+      await ports.pager.page(buildJournalRecoveredPage(observation, action.recovered)).catch(logPageFailure(ports));
     // If the intent was published before, it was paged at the time, and only the parameter has been lost since.
-    if (action.kind === 'finish' && !observation.incident.intent?.publishedAt) await pageFinished(ports, observation);
+    if (action.kind === 'finish' && !observation.incident.intent?.publishedAt)
+      await pageCompletedPromotion(ports, observation);
     const notice = action.kind === 'settled' ? action.notice : undefined;
-    return { left: notice && noticeDifference(observation, notice), repaired: movedRecord(planned) };
+    return { left: notice && toNoticeProblem(observation, notice), repaired: detectExternalDnsChange(plannedPass) };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
-    const left = failedDifference(observation, error);
-    if (!left) ports.log.info('deferred to the next pass', { datastore: pass.name, reason: String(error) });
-    return { left };
+    const remainingProblem = toFailureProblem(observation, error);
+    if (!remainingProblem) ports.log.info('deferred to the next pass', { datastore: pass.name, reason: String(error) });
+    return { left: remainingProblem };
   }
 };
 
 interface SettledPass extends PlannedPass {
   /** The problem that the pass could not resolve. */
-  readonly unsettled: Problem | undefined;
+  readonly unresolved: Problem | undefined;
 }
 
 /**
  * Keeps the `dns.takeover` flag correct, and records which DNS clients are about to pick up the pass's changes. Call it
  * after writing the parameter and starting any due run, so that S3 cannot delay either. Never rejects.
  */
-const reconcileDns = async (ports: ReconcilePorts, pass: Pass, settled: SettledPass): Promise<SettledPass> => {
-  const { observation, assessed, action, unsettled } = settled;
-  if (action.kind === 'hold' && action.reason === 'RunAtWork') return settled;
-  const hasChangeFailed = unsettled !== undefined && getProblemDefinition(unsettled).explains === 'record';
-  const input = { observation, accepted: getAcceptedEndpoint(settled), hasChangeFailed };
+const reconcileDns = async (ports: ReconcilePorts, pass: Pass, settledPass: SettledPass): Promise<SettledPass> => {
+  const { observation, assessed, action, unresolved } = settledPass;
+  if (action.kind === 'hold' && action.reason === 'RunAtWork') return settledPass;
+  const hasChangeFailed = unresolved !== undefined && getProblemDefinition(unresolved).explains === 'record';
+  const input = { observation, accepted: getAcceptedEndpoint(settledPass), hasChangeFailed };
   const flag = await reconcileFlag(ports, input);
   if (flag.kind !== 'untouched') ports.log.info('flag', { datastore: pass.name, ...flag });
 
   const { situation, evidence } = assessed;
   const isRecordChanged =
-    action.kind === 'settled' && (!unsettled || isDaily(unsettled)) && dnsDiffers(observation, action.parameter);
-  const changed = flag.kind === 'raised' || flag.kind === 'removed' ? flag.kind : undefined;
-  const dns = evidence.dns && dnsClientsAfterPass(evidence.dns, { isRecordChanged, flag: changed });
+    action.kind === 'settled' &&
+    (!unresolved || isPagedDaily(unresolved)) &&
+    isDnsOutOfSync(observation, action.parameter);
+  const flagChange = flag.kind === 'raised' || flag.kind === 'removed' ? flag.kind : undefined;
+  const dns = evidence.dns && getDnsClientsAfterPass(evidence.dns, { isRecordChanged, flag: flagChange });
   const availability = { ...situation.availability, ...(situation.availability.dns && { dns }) };
   return {
-    ...settled,
+    ...settledPass,
     assessed: { evidence, situation: { ...situation, availability } },
-    unsettled: flagDifference(input, { deployment: pass.settings.config, dns, flag }) ?? unsettled,
+    unresolved: detectFlagProblem(input, { deployment: pass.settings.config, dns, flag }) ?? unresolved,
   };
 };
 
@@ -159,12 +163,12 @@ const getAcceptedEndpoint = ({ action }: SettledPass): FlagInput['accepted'] => 
   return action.kind === 'hold' ? undefined : 'published';
 };
 
-const page = async (ports: ReconcilePorts, pass: Pass, applied: AppliedPass): Promise<void> => {
-  const outage = await pageOutage(ports, pass, applied);
-  const emptiedNotedAt = await pageEmptied(ports, { ...applied, settings: pass.settings }, outage);
-  const adoptionNotedAt = await pageAdopted(ports, applied);
-  await pageProblems(ports, { ...applied, settings: pass.settings, emptiedNotedAt, adoptionNotedAt }, outage);
-  await closeDeadRun(ports, pass, applied);
+const sendPages = async (ports: ReconcilePorts, pass: Pass, appliedPass: AppliedPass): Promise<void> => {
+  const outage = await pageOutage(ports, pass, appliedPass);
+  const emptiedNotedAt = await pageKeyLoss(ports, { ...appliedPass, settings: pass.settings }, outage);
+  const adoptionNotedAt = await pageAdoption(ports, appliedPass);
+  await pageProblems(ports, { ...appliedPass, settings: pass.settings, emptiedNotedAt, adoptionNotedAt }, outage);
+  await cleanUpDeadRun(ports, pass, appliedPass);
 };
 
 /**
@@ -179,29 +183,29 @@ const awaitRegions = async (ports: ReconcilePorts, { follows }: Pass, observed: 
 };
 
 /** Starts a failover run if one is due, and returns the retry state to store. */
-const startIfDown = async (ports: ReconcilePorts, observed: ObservedPass): Promise<Retrigger> => {
-  const { start, memory } = planRetrigger(observed, ports.clock.now());
-  if (start && memory.downSince)
+const startRunIfDown = async (ports: ReconcilePorts, observed: ObservedPass): Promise<Retrigger> => {
+  const { start, memory: state } = planRetrigger(observed, ports.clock.now());
+  if (start && state.downSince)
     await startRun(ports, {
       datastore: observed.observation.name,
-      since: new Date(memory.downSince),
-      attempt: memory.attempts,
+      since: new Date(state.downSince),
+      attempt: state.attempts,
       detail: `${observed.assessed.situation.detail}; failed checks`,
     });
-  return memory;
+  return state;
 };
 
 /** Releases a dead run's lock if it has not changed. If the run died after publishing, also sends its page. */
-const closeDeadRun = async (
+const cleanUpDeadRun = async (
   ports: ReconcilePorts,
   pass: Pass,
   { observation, assessed, owner }: ObservedPass,
 ): Promise<void> => {
-  const { claim: dead, intent } = observation.incident;
-  if (!dead || owner !== 'dead') return;
-  const claim = newClaim(reconcileOwner(pass.requestId), ports.clock.now());
-  if (!(await ports.journal.claim(pass.name, { claim, from: dead }))) return;
-  await ports.journal.release(pass.name, claim.owner);
-  if (intent?.owner === dead.owner && intent.publishedAt && assessed.evidence.roles.here === 'PRIMARY')
-    await pageFinished(ports, observation, assessed.situation.availability.dns);
+  const { claim: staleLock, intent } = observation.incident;
+  if (!staleLock || owner !== 'dead') return;
+  const lock = createLock(getReconcileOwner(pass.requestId), ports.clock.now());
+  if (!(await ports.journal.claim(pass.name, { claim: lock, from: staleLock }))) return;
+  await ports.journal.release(pass.name, lock.owner);
+  if (intent?.owner === staleLock.owner && intent.publishedAt && assessed.evidence.roles.here === 'PRIMARY')
+    await pageCompletedPromotion(ports, observation, assessed.situation.availability.dns);
 };

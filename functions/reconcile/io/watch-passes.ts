@@ -2,10 +2,10 @@ import { advice, gdf, print } from '../../contract/advice.ts';
 import type { Deployment } from '../../contract/deployment.ts';
 import type { ActiveAlert } from '../../contract/journal.ts';
 import { notifyProblems } from '../../paging/io/notify-problems.ts';
-import { differencePage } from '../../paging/pages/difference.ts';
+import { buildProblemPage } from '../../paging/pages/problem-pages.ts';
 import type { Ports } from '../../ports.ts';
 import { getErrorMessage } from '../../shared/errors.ts';
-import { formatDateTime, minuteMs, timestampAgeMs } from '../../shared/time.ts';
+import { formatDateTime, getTimestampAgeMs, minuteMs } from '../../shared/time.ts';
 import type { DatastoreContext } from '../../state/observation.ts';
 
 /*
@@ -20,7 +20,7 @@ type WatchedDatastore = DatastoreContext & { readonly deployment: Deployment };
 
 const recordKeys = { ran: 'reconcile ran', missed: 'reconcile missed' } as const;
 /** Each record is a billed write, so only every third pass writes one. */
-const recordEveryMs = 2.5 * minuteMs;
+const recordIntervalMs = 2.5 * minuteMs;
 const overdueMs = 5 * minuteMs;
 /** `Probe` counts its own invocations, because the record is also old after the whole Region has been down. */
 const maxMisses = 3;
@@ -28,8 +28,8 @@ const maxMisses = 3;
 /** Called by `Reconcile` in every pass. Never rejects. */
 export const recordReconcilePass = async ({ clock, journal, log }: WatchPorts, datastore: string): Promise<void> => {
   try {
-    const [now, last] = [clock.now(), await journal.readNote(datastore, recordKeys.ran)];
-    if (last === undefined || timestampAgeMs(last, now.getTime()) >= recordEveryMs)
+    const [now, lastRecordedAt] = [clock.now(), await journal.readNote(datastore, recordKeys.ran)];
+    if (lastRecordedAt === undefined || getTimestampAgeMs(lastRecordedAt, now.getTime()) >= recordIntervalMs)
       await journal.note(datastore, recordKeys.ran, now.toISOString());
   } catch (error) {
     log.warn('pass not noted', { datastore, reason: getErrorMessage(error) });
@@ -37,15 +37,19 @@ export const recordReconcilePass = async ({ clock, journal, log }: WatchPorts, d
 };
 
 /** Called by `Probe` once a minute. Never rejects. */
-export const watchPasses = async (ports: WatchPorts, subject: WatchedDatastore): Promise<void> => {
+export const watchPasses = async (ports: WatchPorts, context: WatchedDatastore): Promise<void> => {
   const { clock, journal, log } = ports;
-  const { here, name } = subject;
+  const { here, name } = context;
   try {
     const ranAt = await journal.readNote(name, recordKeys.ran);
-    if (ranAt !== undefined && timestampAgeMs(ranAt, clock.now().getTime()) < overdueMs) return;
+    if (ranAt !== undefined && getTimestampAgeMs(ranAt, clock.now().getTime()) < overdueMs) return;
     if ((await countMiss(ports, { name, ranAt })) <= maxMisses) return;
-    const when = ranAt === undefined ? 'yet' : `since ${formatDateTime(ranAt)}`;
-    await pageReconcileStopped(ports, subject, `Reconcile in ${here} has not recorded a pass in the journal ${when}`);
+    const sinceText = ranAt === undefined ? 'yet' : `since ${formatDateTime(ranAt)}`;
+    await pageReconcileStopped(
+      ports,
+      context,
+      `Reconcile in ${here} has not recorded a pass in the journal ${sinceText}`,
+    );
   } catch (error) {
     log.warn('could not check whether Reconcile is running', { datastore: name, reason: getErrorMessage(error) });
   }
@@ -56,8 +60,8 @@ const countMiss = async (
   { journal }: WatchPorts,
   { name, ranAt = 'never' }: { readonly name: string; readonly ranAt: string | undefined },
 ): Promise<number> => {
-  const [of, before] = (await journal.readNote(name, recordKeys.missed))?.split(' ') ?? [];
-  const count = of === ranAt ? Number(before) + 1 : 1;
+  const [recordedRanAt, previousCount] = (await journal.readNote(name, recordKeys.missed))?.split(' ') ?? [];
+  const count = recordedRanAt === ranAt ? Number(previousCount) + 1 : 1;
   await journal.note(name, recordKeys.missed, `${ranAt} ${count}`);
   return count;
 };
@@ -75,18 +79,21 @@ const pageReconcileStopped = async (
   const stored = await journal.readReconcile(datastore);
   // A first deployment may create `Probe` many minutes before `Reconcile`.
   if (!stored) return;
-  const isOwn = ({ reason }: ActiveAlert): boolean => reason === 'ReconcileStopped';
+  const isStoppedAlert = ({ reason }: ActiveAlert): boolean => reason === 'ReconcileStopped';
   const statusHint = print(deployment, advice`run ${gdf(`status ${datastore}`)} to check`);
   const availability = { state: 'unknown', detail: statusHint } as const;
   await notifyProblems(ports, {
     found: [{ reason: 'ReconcileStopped', detail } as const],
-    standing: stored.standing?.filter(isOwn),
-    remember: async (own) => {
+    standing: stored.standing?.filter(isStoppedAlert),
+    remember: async (stoppedAlerts) => {
       // `Reconcile` may have resumed while the page was being sent.
-      const { standing = [], ...rest } = (await journal.readReconcile(datastore)) ?? stored;
-      await journal.writeReconcile({ ...rest, standing: [...standing.filter((one) => !isOwn(one)), ...own] });
+      const { standing: alerts = [], ...rest } = (await journal.readReconcile(datastore)) ?? stored;
+      await journal.writeReconcile({
+        ...rest,
+        standing: [...alerts.filter((alert) => !isStoppedAlert(alert)), ...stoppedAlerts],
+      });
     },
-    pageOf: (problem) => differencePage({ datastore, region, availability }, problem),
+    buildPage: (problem) => buildProblemPage({ datastore, region, availability }, problem),
     endOf: undefined,
   });
 };

@@ -1,21 +1,21 @@
 import type { ActiveAlert } from '../../contract/journal.ts';
-import { protectedCaches } from '../../contract/protected-caches.ts';
+import { listConfiguredCaches } from '../../contract/protected-caches.ts';
 import type { RestartRecord } from '../../contract/restarts.ts';
 import { notifyProblems } from '../../paging/io/notify-problems.ts';
-import { declaresPath } from '../../paging/lead/reach.ts';
-import { pagedProblems } from '../../problems/memory.ts';
+import { hasDeclaredPath } from '../../paging/lead/reachability.ts';
+import { listPagedAlerts } from '../../problems/active-alerts.ts';
 import { toProblemName } from '../../problems/problem.ts';
-import { forEvery } from '../../state/io/for-every.ts';
 import { readPublished } from '../../state/io/read-published.ts';
-import { highestPublished } from '../../state/published-parameter.ts';
+import { settleAll } from '../../state/io/settle-all.ts';
+import { getHighestEpochParameter } from '../../state/published-parameter.ts';
 import { getRecordedHost, getTaskAddress, listServiceCaches } from '../changes.ts';
 import {
+  buildServiceProblemPage,
+  buildServiceProblemsResolvedPage,
+  buildServicesUpdatedPage,
   isSettled,
   listServiceProblems,
-  problemPage,
   type ServicePageContext,
-  serviceProblemsResolvedPage,
-  servicesUpdatedPage,
 } from '../pages.ts';
 import type { RestartPass, RestartPorts } from './pass.ts';
 
@@ -25,33 +25,35 @@ type PagingPorts = Pick<RestartPorts, 'clock' | 'pager' | 'parameters'>;
  * Sends a page for services that are stuck or would fail to restart, and reports when a cache's services have picked up
  * the new endpoint.
  */
-export const pageServices = async (ports: PagingPorts, pass: RestartPass, note: RestartRecord): Promise<void> => {
-  const stored = new Map(Object.entries(note.standing));
+export const pageServices = async (ports: PagingPorts, pass: RestartPass, record: RestartRecord): Promise<void> => {
+  const storedAlerts = new Map(Object.entries(record.standing));
   // A cache that is no longer listed may still have an open incident.
-  const caches = new Set([...listServiceCaches(pass.services), ...stored.keys()]);
-  const all = [...caches].map((cache) => [cache, stored.get(cache) ?? []] as const);
-  await forEvery(all, async (cache, before) => {
+  const caches = new Set([...listServiceCaches(pass.services), ...storedAlerts.keys()]);
+  const entries = [...caches].map((cache) => [cache, storedAlerts.get(cache) ?? []] as const);
+  await settleAll(entries, async (cache, previousAlerts) => {
     const services = pass.services.filter((service) => service.caches.includes(cache));
-    const subject = {
+    const context = {
       cache,
       region: pass.here,
       services,
-      note,
-      noPathTo: findUnreachableRegion(pass, { cache, note }),
+      note: record,
+      unreachableRegion: findUnreachableRegion(pass, { cache, note: record }),
     };
-    const isPending = note.untold.includes(cache);
-    const isDone = isPending && isSettled(subject) && (await isCurrent(ports, { pass, subject }));
-    const standing = isDone ? await pageServicesUpdated(ports, { pass, subject, standing: before }) : before;
-    const found = listServiceProblems(subject);
-    if (found.length + standing.length === 0) return;
+    const isPending = record.untold.includes(cache);
+    const isDone = isPending && isSettled(context) && (await isCurrent(ports, { pass, subject: context }));
+    const activeAlerts = isDone
+      ? await pageServicesUpdated(ports, { pass, subject: context, standing: previousAlerts })
+      : previousAlerts;
+    const problems = listServiceProblems(context);
+    if (problems.length + activeAlerts.length === 0) return;
     await notifyProblems(ports, {
-      found,
-      standing,
-      remember: async (now) => void (await pass.updateRecord((each) => withActiveAlerts(each, cache, now))),
-      pageOf: (problem) => problemPage(subject, problem),
+      found: problems,
+      standing: activeAlerts,
+      remember: async (alerts) => void (await pass.updateRecord((item) => withActiveAlerts(item, cache, alerts))),
+      buildPage: (problem) => buildServiceProblemPage(context, problem),
       endOf:
-        isSettled(subject) && (isDone || !isPending)
-          ? (names, remaining) => serviceProblemsResolvedPage(subject, names, remaining)
+        isSettled(context) && (isDone || !isPending)
+          ? (names, remainingAlerts) => buildServiceProblemsResolvedPage(context, names, remainingAlerts)
           : undefined,
     });
   });
@@ -59,11 +61,11 @@ export const pageServices = async (ports: PagingPorts, pass: RestartPass, note: 
 
 const findUnreachableRegion = (
   { config, here }: RestartPass,
-  { cache, note }: Pick<ServicePageContext, 'cache' | 'note'>,
+  { cache, note: record }: Pick<ServicePageContext, 'cache' | 'note'>,
 ): string | undefined => {
-  const to = getRecordedHost(note, cache)?.region ?? here;
-  const isCutOff = protectedCaches(config).some(
-    ([name, each]) => name === cache && !declaresPath(each, { from: here, to }),
+  const to = getRecordedHost(record, cache)?.region ?? here;
+  const isCutOff = listConfiguredCaches(config).some(
+    ([name, item]) => name === cache && !hasDeclaredPath(item, { from: here, to }),
   );
   return isCutOff ? to : undefined;
 };
@@ -75,22 +77,22 @@ const findUnreachableRegion = (
  */
 const isCurrent = async (
   ports: PagingPorts,
-  { pass, subject }: { pass: RestartPass; subject: ServicePageContext },
+  { pass, subject: context }: { pass: RestartPass; subject: ServicePageContext },
 ): Promise<boolean> => {
-  const { cache } = subject;
-  const reads = protectedCaches(pass.config)
+  const { cache } = context;
+  const reads = listConfiguredCaches(pass.config)
     .filter(([name]) => name === cache)
     .map(([name, datastore]) => readPublished(ports, { here: pass.here, name, datastore }));
   const [published] = await Promise.all(reads);
-  const highest = published && highestPublished({ published });
-  const host = getRecordedHost(subject.note, cache);
-  if (!highest || !host) return false;
-  if (getTaskAddress(highest) === host.address)
+  const latestEndpoint = published && getHighestEpochParameter({ published });
+  const host = getRecordedHost(context.note, cache);
+  if (!latestEndpoint || !host) return false;
+  if (getTaskAddress(latestEndpoint) === host.address)
     return !host.isReplaced || [...published.values()].every(({ outcome }) => outcome === 'answered');
-  await pass.updateRecord((note) =>
-    getRecordedHost(note, cache)?.publishedAt === host.publishedAt
-      ? { ...note, hosts: { ...note.hosts, [cache]: { ...host, isReplaced: true } } }
-      : note,
+  await pass.updateRecord((record) =>
+    getRecordedHost(record, cache)?.publishedAt === host.publishedAt
+      ? { ...record, hosts: { ...record.hosts, [cache]: { ...host, isReplaced: true } } }
+      : record,
   );
   return false;
 };
@@ -98,30 +100,40 @@ const isCurrent = async (
 /** Sends the page that the services have picked up the new endpoint. Returns the remaining problems. */
 const pageServicesUpdated = async (
   { pager }: PagingPorts,
-  { pass, subject, standing }: { pass: RestartPass; subject: ServicePageContext; standing: readonly ActiveAlert[] },
+  {
+    pass,
+    subject: context,
+    standing: activeAlerts,
+  }: { pass: RestartPass; subject: ServicePageContext; standing: readonly ActiveAlert[] },
 ): Promise<readonly ActiveAlert[]> => {
-  const { cache } = subject;
-  const remaining = standing.filter(({ reason }) => toProblemName(reason) !== 'RestartStuck');
-  const stuck = standing.filter((one) => one.pagedAt && !remaining.includes(one)).map(({ reason }) => reason);
+  const { cache } = context;
+  const remainingAlerts = activeAlerts.filter(({ reason }) => toProblemName(reason) !== 'RestartStuck');
+  const stuckAlerts = activeAlerts
+    .filter((alert) => alert.pagedAt && !remainingAlerts.includes(alert))
+    .map(({ reason }) => reason);
   await pager.page(
-    servicesUpdatedPage(
-      subject,
-      stuck,
-      pagedProblems(remaining).map(({ reason }) => reason),
+    buildServicesUpdatedPage(
+      context,
+      stuckAlerts,
+      listPagedAlerts(remainingAlerts).map(({ reason }) => reason),
     ),
   );
-  await pass.updateRecord((note) => {
+  await pass.updateRecord((record) => {
     // Another pass may have detected the next change in the meantime.
-    const isSame = getRecordedHost(note, cache)?.changedAt === getRecordedHost(subject.note, cache)?.changedAt;
+    const isSameChange = getRecordedHost(record, cache)?.changedAt === getRecordedHost(context.note, cache)?.changedAt;
     return {
-      ...withActiveAlerts(note, cache, remaining),
-      untold: note.untold.filter((each) => each !== cache || !isSame),
+      ...withActiveAlerts(record, cache, remainingAlerts),
+      untold: record.untold.filter((item) => item !== cache || !isSameChange),
     };
   });
-  return remaining;
+  return remainingAlerts;
 };
 
-const withActiveAlerts = (note: RestartRecord, cache: string, standing: readonly ActiveAlert[]): RestartRecord => {
-  const all = Object.entries({ ...note.standing, [cache]: [...standing] });
-  return { ...note, standing: Object.fromEntries(all.filter(([, each]) => each.length > 0)) };
+const withActiveAlerts = (
+  record: RestartRecord,
+  cache: string,
+  activeAlerts: readonly ActiveAlert[],
+): RestartRecord => {
+  const entries = Object.entries({ ...record.standing, [cache]: [...activeAlerts] });
+  return { ...record, standing: Object.fromEntries(entries.filter(([, item]) => item.length > 0)) };
 };

@@ -1,11 +1,11 @@
 import { addressMembers, hostMembers, names } from '../../contract/names.ts';
-import { protectedCaches } from '../../contract/protected-caches.ts';
+import { listConfiguredCaches } from '../../contract/protected-caches.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
-import type { Host, RestartRecord } from '../../contract/restarts.ts';
+import type { PublishedHost, RestartRecord } from '../../contract/restarts.ts';
 import type { Parameter } from '../../ports.ts';
 import { hasForeignHost } from '../../publication/edits.ts';
 import { type CopySource, listPlainCopies } from '../../publication/plain-copies.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { getErrorMessage } from '../../shared/errors.ts';
 import { getTargetHost, parsePublished } from '../../state/published-parameter.ts';
 import { getRecordedHost, getTaskAddress, isRecordedHost, type ObservedHost } from '../changes.ts';
@@ -26,23 +26,23 @@ type Read = (name: string) => Promise<DatedParameter | undefined>;
 /** Reads the hosts that this Region publishes. A cache whose parameters cannot be read does not block the others. */
 export const readHosts = async (
   { parameters, clock }: Pick<RestartPorts, 'clock' | 'parameters'>,
-  { pass, caches, note }: { pass: RestartPass; caches: readonly string[]; note: RestartRecord },
+  { pass, caches, note: record }: { pass: RestartPass; caches: readonly string[]; note: RestartRecord },
 ): Promise<Hosts> => {
   const read: Read = async (name) => {
     const result = await parameters.read(pass.here, name);
     if (result.outcome !== 'answered') throw new Error(`${name}: ${result.detail}`);
     return result.value && { ...result.value, at: (result.value.changedAt ?? clock.now()).toISOString() };
   };
-  const reads = protectedCaches(pass.config)
+  const reads = listConfiguredCaches(pass.config)
     .filter(([name]) => caches.includes(name))
     .map(async ([name, datastore]) => {
-      const host = await readHost(read, { name, datastore, known: getRecordedHost(note, name) });
+      const host = await readHost(read, { name, datastore, known: getRecordedHost(record, name) });
       return host ? [[name, host] as const] : [];
     });
   const results = await Promise.allSettled(reads);
   return {
-    hosts: Object.fromEntries(results.flatMap((each) => (each.status === 'fulfilled' ? each.value : []))),
-    failures: results.flatMap((each) => (each.status === 'rejected' ? getErrorMessage(each.reason) : [])),
+    hosts: Object.fromEntries(results.flatMap((item) => (item.status === 'fulfilled' ? item.value : []))),
+    failures: results.flatMap((item) => (item.status === 'rejected' ? getErrorMessage(item.reason) : [])),
   };
 };
 
@@ -52,14 +52,18 @@ export const readHosts = async (
  */
 const readHost = async (
   read: Read,
-  { name, datastore, known }: Pick<CopySource, 'datastore'> & { name: string; known: Host | undefined },
+  {
+    name,
+    datastore,
+    known: recordedHost,
+  }: Pick<CopySource, 'datastore'> & { name: string; known: PublishedHost | undefined },
 ): Promise<ObservedHost | undefined> => {
   const endpoint = await read(names.endpointParameter(name));
   const parameter = parseEndpoint(endpoint, name);
   if (!endpoint || !parameter) return undefined;
   const host = { address: getTaskAddress(parameter), region: parameter.primaryRegion, publishedAt: endpoint.at };
   // The first observation does not wait for the plain parameters, which may not exist until the first cutover.
-  if (!known) {
+  if (!recordedHost) {
     // Ignore a manually edited parameter. If it were recorded, its repair would count as a change.
     const isEdited = hasForeignHost(parameter, (await read(getHostParameterName(parameter)))?.value);
     return isEdited
@@ -67,18 +71,22 @@ const readHost = async (
       : { ...host, members: await listPublishedMembers(read, parameter), changedAt: endpoint.at };
   }
   // After a first deployment or an upgrade, `url` and `address` appear without a new publication.
-  if (isRecordedHost(host, known) && !addressMembers.every((member) => known.members?.includes(member)))
-    return { ...known, ...host, members: await listPublishedMembers(read, parameter) };
-  if (endpoint.at <= known.publishedAt) return undefined;
+  if (isRecordedHost(host, recordedHost) && !addressMembers.every((member) => recordedHost.members?.includes(member)))
+    return { ...recordedHost, ...host, members: await listPublishedMembers(read, parameter) };
+  if (endpoint.at <= recordedHost.publishedAt) return undefined;
   // The plain parameters may have been edited too, and a restart would give that host to every task.
-  if (hasForeignHost(parameter, known.address.replace(/:\d+$/, ''))) return undefined;
+  if (hasForeignHost(parameter, recordedHost.address.replace(/:\d+$/, ''))) return undefined;
 
   const copies = listPlainCopies({ datastore, parameter });
-  const found = await Promise.all(copies.map((copy) => read(copy.name)));
-  if (!copies.every(({ value }, index) => found[index]?.value === value)) return undefined;
-  const changedAt = found.reduce((last, each) => (each && each.at > last ? each.at : last), endpoint.at);
-  const wasAway = host.address === known.address && (await hadOtherHost(read, { parameter, since: known.publishedAt }));
-  const awayUntil = wasAway ? found.findLast((each) => each?.value === getTargetHost(parameter))?.at : undefined;
+  const values = await Promise.all(copies.map((copy) => read(copy.name)));
+  if (!copies.every(({ value }, index) => values[index]?.value === value)) return undefined;
+  const changedAt = values.reduce(
+    (latestTime, item) => (item && item.at > latestTime ? item.at : latestTime),
+    endpoint.at,
+  );
+  const wasReverted =
+    host.address === recordedHost.address && (await hadOtherHost(read, { parameter, since: recordedHost.publishedAt }));
+  const awayUntil = wasReverted ? values.findLast((item) => item?.value === getTargetHost(parameter))?.at : undefined;
   return { ...host, members: await listPublishedMembers(read, parameter), changedAt, awayUntil };
 };
 
@@ -86,10 +94,10 @@ const readHost = async (
  * Lists the plain parameters that contain a host from this publication. A SecureString named `url` belongs to the user.
  */
 const listPublishedMembers = async (read: Read, parameter: PublishedEndpoint): Promise<string[]> => {
-  const found = await Promise.all(addressMembers.map((each) => read(names.plainParameter(parameter.datastore, each))));
+  const values = await Promise.all(addressMembers.map((item) => read(names.plainParameter(parameter.datastore, item))));
   return [
     ...hostMembers.filter((member) => parameter[member] !== undefined),
-    ...addressMembers.filter((_, index) => found[index] && !found[index].isEncrypted),
+    ...addressMembers.filter((_, index) => values[index] && !values[index].isEncrypted),
   ];
 };
 
@@ -103,16 +111,16 @@ const hadOtherHost = async (
 ): Promise<boolean> => {
   const { datastore: name } = parameter;
   const [endpoints, copies] = await Promise.all([
-    earlierVersions(read, names.endpointParameter(name)),
-    earlierVersions(read, getHostParameterName(parameter)),
+    readEarlierVersions(read, names.endpointParameter(name)),
+    readEarlierVersions(read, getHostParameterName(parameter)),
   ]);
   return endpoints.some((version) => {
-    const other = version.at > since ? parseEndpoint(version, name) : undefined;
-    if (!other || getTargetHost(other) === getTargetHost(parameter)) return false;
+    const otherEndpoint = version.at > since ? parseEndpoint(version, name) : undefined;
+    if (!otherEndpoint || getTargetHost(otherEndpoint) === getTargetHost(parameter)) return false;
     // Two edits that set the same host at different times are not a publication.
-    const isEdit = hasForeignHost(other, getTargetHost(parameter));
+    const isEdit = hasForeignHost(otherEndpoint, getTargetHost(parameter));
     return copies
-      .filter(({ value, at }) => value === getTargetHost(other) && at > since)
+      .filter(({ value, at }) => value === getTargetHost(otherEndpoint) && at > since)
       .some(({ at, until }) => !isEdit || (at <= version.until && version.at <= until));
   });
 };
@@ -124,17 +132,20 @@ const getHostParameterName = ({ datastore, configuration }: PublishedEndpoint): 
 const maxVersions = 5;
 
 /** Reads the earlier versions, latest first, each with the time at which it was replaced. */
-const earlierVersions = async (
+const readEarlierVersions = async (
   read: Read,
   name: string,
 ): Promise<readonly (DatedParameter & { readonly until: string })[]> => {
-  const { version: newest = 1, at: changedAt = '' } = { ...(await read(name)) };
-  const versions = Array.from({ length: Math.min(maxVersions, newest - 1) }, (_, index) => newest - 1 - index);
-  const found = (await Promise.all(versions.map((version) => read(`${name}:${version}`)))).flatMap(
-    (each) => each ?? [],
+  const { version: latestVersion = 1, at: changedAt = '' } = { ...(await read(name)) };
+  const versions = Array.from(
+    { length: Math.min(maxVersions, latestVersion - 1) },
+    (_, index) => latestVersion - 1 - index,
   );
-  return found.map((each, index) => ({ ...each, until: found[index - 1]?.at ?? changedAt }));
+  const values = (await Promise.all(versions.map((version) => read(`${name}:${version}`)))).flatMap(
+    (item) => item ?? [],
+  );
+  return values.map((item, index) => ({ ...item, until: values[index - 1]?.at ?? changedAt }));
 };
 
 const parseEndpoint = (value: Parameter | undefined, name: string): PublishedEndpoint | undefined =>
-  valueIfAnswered(parsePublished({ outcome: 'answered', value }, name));
+  valueOrUndefined(parsePublished({ outcome: 'answered', value }, name));

@@ -1,4 +1,4 @@
-import { listEcsServices, regionsWithServices, type WithServices } from '../../contract/ecs-services.ts';
+import { listEcsServices, listRegionsWithServices, type WithServices } from '../../contract/ecs-services.ts';
 import type { Restarts } from '../../restart-ports.ts';
 import type { RegionServices } from '../service-state.ts';
 
@@ -8,7 +8,7 @@ export const readRegionServices = (
   datastore: WithServices,
 ): Promise<readonly RegionServices[]> =>
   Promise.all(
-    regionsWithServices(datastore).map(async (region) => ({
+    listRegionsWithServices(datastore).map(async (region) => ({
       region,
       services: listEcsServices(datastore, region),
       note: await restarts.readRestartRecord(region),

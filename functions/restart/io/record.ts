@@ -7,7 +7,7 @@ import { withDeployments } from '../deployments.ts';
 import { fitToItemLimit } from '../fit-record.ts';
 
 /** Changes the restart record and returns the result. `change` runs again if another pass wrote in the meantime. */
-export type UpdateRestartRecord = (change: (note: RestartRecord) => RestartRecord) => Promise<RestartRecord>;
+export type UpdateRestartRecord = (change: (record: RestartRecord) => RestartRecord) => Promise<RestartRecord>;
 
 /** An evacuation starts one pass per cache, and only one of their writes succeeds in each round. */
 const maxAttempts = 20;
@@ -16,14 +16,14 @@ const maxPauseMs = 200;
 export const createRecordUpdater =
   (
     { restartJournal, clock }: { restartJournal: RestartJournal } & Pick<Ports, 'clock'>,
-    listing: RestartSettings,
+    settings: RestartSettings,
   ): UpdateRestartRecord =>
   async (change) => {
     for (let attempt = 0; attempt < maxAttempts; attempt++) {
-      const stored = await restartJournal.read();
-      const note = fitToItemLimit(change(pruneRestartRecord(stored?.note, listing)));
-      if (canonicalJson(note) === canonicalJson(stored?.note)) return note;
-      if (await restartJournal.replace(note, stored?.revision)) return note;
+      const storedItem = await restartJournal.read();
+      const record = fitToItemLimit(change(pruneRestartRecord(storedItem?.note, settings)));
+      if (canonicalJson(record) === canonicalJson(storedItem?.note)) return record;
+      if (await restartJournal.replace(record, storedItem?.revision)) return record;
       await clock.sleep(Math.random() * maxPauseMs);
     }
     throw new Error(`other passes changed the restart record ${maxAttempts} times in a row`);
@@ -46,17 +46,17 @@ export const storeTransitions = async <T extends RestartTransition>(
   updateRecord: UpdateRestartRecord,
   transitions: readonly T[],
 ): Promise<readonly T[]> => {
-  let applied: readonly T[] = [];
-  if (transitions.length === 0) return applied;
-  await updateRecord((note) => {
-    applied = transitions.filter(
-      ({ name, from }) => canonicalJson(note.services[name]?.restart) === canonicalJson(from),
+  let appliedTransitions: readonly T[] = [];
+  if (transitions.length === 0) return appliedTransitions;
+  await updateRecord((record) => {
+    appliedTransitions = transitions.filter(
+      ({ name, from }) => canonicalJson(record.services[name]?.restart) === canonicalJson(from),
     );
-    const services = applied.map(({ name, to, view }) => [
+    const services = appliedTransitions.map(({ name, to, view }) => [
       name,
-      { ...withDeployments(note.services[name], view), restart: to },
+      { ...withDeployments(record.services[name], view), restart: to },
     ]);
-    return { ...note, services: { ...note.services, ...Object.fromEntries(services) } };
+    return { ...record, services: { ...record.services, ...Object.fromEntries(services) } };
   });
-  return applied;
+  return appliedTransitions;
 };

@@ -1,17 +1,17 @@
-import { serviceName } from '../../contract/ecs-services.ts';
+import { formatServiceName } from '../../contract/ecs-services.ts';
 import type { ListedService } from '../../contract/protected-caches.ts';
 import type { Restart, RestartRecord, ServiceRecord } from '../../contract/restarts.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
-import { applyCallResult, beginRestart, isUnsettled, settleCall } from '../call.ts';
-import { isGathering, withHosts } from '../changes.ts';
-import { withFirstDates } from '../deployments.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
+import { applyCallResult, beginRestart, isDueForConfirmation, resolveUnknownCall } from '../call.ts';
+import { isCoalescing, withHosts } from '../changes.ts';
+import { withOriginalDates } from '../deployments.ts';
 import type { RestartPass, RestartPorts } from './pass.ts';
 import { readHosts } from './read-hosts.ts';
 import { type RestartTransition, storeTransitions } from './record.ts';
 
 interface Outcome {
   /** The services for which this pass has started collecting changes, and the time at which the last of them is due. */
-  readonly gathering: { readonly services: readonly ListedService[]; readonly until: number };
+  readonly coalescing: { readonly services: readonly ListedService[]; readonly until: number };
   /** The reason for each parameter that could not be read. */
   readonly failures: readonly string[];
 }
@@ -23,27 +23,30 @@ export const restartServices = async (
   caches: readonly string[],
 ): Promise<Outcome> => {
   const { services, updateRecord } = pass;
-  let before = await updateRecord((note) => note);
-  const { hosts, failures } = await readHosts(ports, { pass, caches, note: before });
+  let previousRecord = await updateRecord((record) => record);
+  const { hosts, failures } = await readHosts(ports, { pass, caches, note: previousRecord });
   const now = ports.clock.now();
-  const note =
+  const record =
     Object.keys(hosts).length === 0
-      ? before
-      : await updateRecord((stored) => {
-          before = stored;
-          return withHosts(stored, { services, hosts, now });
+      ? previousRecord
+      : await updateRecord((storedRecord) => {
+          previousRecord = storedRecord;
+          return withHosts(storedRecord, { services, hosts, now });
         });
 
-  const restarts = listRestarts(note, services);
-  const due = restarts.filter(({ from }) => from.state === 'due' && !isGathering(from, now));
-  const unsettled = restarts.filter(({ from }) => isUnsettled(from, now));
-  await Promise.all([callEcs(ports, { pass, due }), settle(ports, { pass, unsettled })]);
+  const restarts = listRestarts(record, services);
+  const dueRestarts = restarts.filter(({ from }) => from.state === 'due' && !isCoalescing(from, now));
+  const unconfirmedCalls = restarts.filter(({ from }) => isDueForConfirmation(from, now));
+  await Promise.all([
+    callEcs(ports, { pass, due: dueRestarts }),
+    confirmCalls(ports, { pass, unresolved: unconfirmedCalls }),
+  ]);
 
-  const fresh = restarts.filter(
-    ({ name, from }) => isGathering(from, now) && !isGathering(before.services[name]?.restart, now),
+  const newlyPending = restarts.filter(
+    ({ name, from }) => isCoalescing(from, now) && !isCoalescing(previousRecord.services[name]?.restart, now),
   );
-  const until = Math.max(0, ...fresh.map(({ from }) => Date.parse(from.at)));
-  return { gathering: { services: fresh.map(({ service }) => service), until }, failures };
+  const until = Math.max(0, ...newlyPending.map(({ from }) => Date.parse(from.at)));
+  return { coalescing: { services: newlyPending.map(({ service }) => service), until }, failures };
 };
 
 /** A service and its restart, as this pass read it. */
@@ -52,17 +55,19 @@ interface ServiceRestart extends Pick<RestartTransition, 'name' | 'from'> {
   readonly noted: ServiceRecord;
 }
 
-const listRestarts = (note: RestartRecord, services: readonly ListedService[]): readonly ServiceRestart[] =>
+const listRestarts = (record: RestartRecord, services: readonly ListedService[]): readonly ServiceRestart[] =>
   services.flatMap((service) => {
-    const noted = note.services[serviceName(service)];
-    return noted?.restart ? { name: serviceName(service), service, noted, from: noted.restart } : [];
+    const serviceRecord = record.services[formatServiceName(service)];
+    return serviceRecord?.restart
+      ? { name: formatServiceName(service), service, noted: serviceRecord, from: serviceRecord.restart }
+      : [];
   });
 
 const planTransitions = (
-  all: readonly ServiceRestart[],
-  next: (found: ServiceRestart) => Promise<Restart>,
+  restarts: readonly ServiceRestart[],
+  getNextState: (entry: ServiceRestart) => Promise<Restart>,
 ): Promise<(ServiceRestart & RestartTransition)[]> =>
-  Promise.all(all.map(async (found) => ({ ...found, to: await next(found) })));
+  Promise.all(restarts.map(async (entry) => ({ ...entry, to: await getNextState(entry) })));
 
 /**
  * The call is recorded before it is made. A service that cannot be read is restarted anyway, because its host has
@@ -70,13 +75,13 @@ const planTransitions = (
  */
 const callEcs = async (
   { ecs, clock, log }: RestartPorts,
-  { pass, due }: { pass: RestartPass; due: readonly ServiceRestart[] },
+  { pass, due: dueRestarts }: { pass: RestartPass; due: readonly ServiceRestart[] },
 ): Promise<void> => {
   const transitions = await Promise.all(
-    due.map(async (found) => {
-      const view = valueIfAnswered(await ecs.read(found.service));
-      const to = beginRestart(found.from, { view: view && withFirstDates(view, found.noted), now: clock.now() });
-      return { ...found, view, to };
+    dueRestarts.map(async (entry) => {
+      const view = valueOrUndefined(await ecs.read(entry.service));
+      const to = beginRestart(entry.from, { view: view && withOriginalDates(view, entry.noted), now: clock.now() });
+      return { ...entry, view, to };
     }),
   );
   const calls = selectByNewState('called', await storeTransitions(pass.updateRecord, transitions));
@@ -89,12 +94,12 @@ const callEcs = async (
 };
 
 /** Checks the outcome of calls that got no response, and retries the ones that had no effect. */
-const settle = async (
+const confirmCalls = async (
   ports: RestartPorts,
-  { pass, unsettled }: { pass: RestartPass; unsettled: readonly ServiceRestart[] },
+  { pass, unresolved: unconfirmedCalls }: { pass: RestartPass; unresolved: readonly ServiceRestart[] },
 ): Promise<void> => {
-  const transitions = await planTransitions(unsettled, async ({ service, from }) =>
-    settleCall(from, {
+  const transitions = await planTransitions(unconfirmedCalls, async ({ service, from }) =>
+    resolveUnknownCall(from, {
       found: await ports.ecs.wasDeployedSince(service, new Date(from.changedAt)),
       now: ports.clock.now(),
     }),
@@ -108,4 +113,4 @@ const selectByNewState = (
 ): readonly ServiceRestart[] =>
   transitions
     .filter(({ to }) => to.state === state)
-    .map(({ name, service, noted, to }) => ({ name, service, noted, from: to }));
+    .map(({ name, service, noted: serviceRecord, to }) => ({ name, service, noted: serviceRecord, from: to }));

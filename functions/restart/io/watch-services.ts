@@ -1,9 +1,9 @@
 import { listCacheClusters } from '../../contract/backup-clusters.ts';
-import { serviceName } from '../../contract/ecs-services.ts';
-import { type ListedService, protectedCaches } from '../../contract/protected-caches.ts';
+import { formatServiceName } from '../../contract/ecs-services.ts';
+import { type ListedService, listConfiguredCaches } from '../../contract/protected-caches.ts';
 import type { RestartRecord } from '../../contract/restarts.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
-import { timestampAgeMs } from '../../shared/time.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
+import { getTimestampAgeMs } from '../../shared/time.ts';
 import { canonicalJson } from '../../state/published-parameter.ts';
 import { getRecordedHost } from '../changes.ts';
 import type { Inspection } from '../findings.ts';
@@ -22,30 +22,32 @@ type WatchPorts = Pick<RestartPorts, 'clock' | 'ecs'>;
  */
 export const watchServices = async (ports: WatchPorts, pass: RestartPass): Promise<RestartRecord> => {
   // The record is read first, so that a restart is never evaluated against ECS data from before its call.
-  const before = await pass.updateRecord((note) => note);
-  const all = listPublications(pass, before);
-  const inspections = await Promise.all(pass.services.map((service) => inspect(ports, { pass, service, all })));
+  const initialRecord = await pass.updateRecord((record) => record);
+  const publications = listPublications(pass, initialRecord);
+  const inspections = await Promise.all(
+    pass.services.map((service) => inspect(ports, { pass, service, all: publications })),
+  );
   const now = ports.clock.now();
 
-  const transitions = inspections.flatMap((each) => {
-    const name = serviceName(each.service);
-    const { restart, ...noted } = { ...before.services[name] };
+  const transitions = inspections.flatMap((inspection) => {
+    const name = formatServiceName(inspection.service);
+    const { restart, ...serviceRecord } = { ...initialRecord.services[name] };
     if (!restart) return [];
-    const to = updateLastRestart({ ...noted, restart }, { ...each, now });
+    const to = updateLastRestart({ ...serviceRecord, restart }, { ...inspection, now });
     return to === restart ? [] : { name, from: restart, to };
   });
   await storeTransitions(pass.updateRecord, transitions);
 
-  return pass.updateRecord((note) => {
-    const checked = inspections.map((each) => {
-      const name = serviceName(each.service);
-      return [name, applyInspection(note.services[name], each)];
+  return pass.updateRecord((record) => {
+    const updatedServices = inspections.map((inspection) => {
+      const name = formatServiceName(inspection.service);
+      return [name, applyInspection(record.services[name], inspection)];
     });
-    const { services } = fitToItemLimit({ ...note, services: Object.fromEntries(checked) });
+    const { services } = fitToItemLimit({ ...record, services: Object.fromEntries(updatedServices) });
     // When nothing changes, most passes do not write anything.
-    const isRecent = note.checkedAt !== undefined && timestampAgeMs(note.checkedAt, now.getTime()) < renewMs;
-    const isSame = canonicalJson(services) === canonicalJson(note.services);
-    return isRecent && isSame ? note : { ...note, services, checkedAt: now.toISOString() };
+    const isRecent = record.checkedAt !== undefined && getTimestampAgeMs(record.checkedAt, now.getTime()) < renewMs;
+    const isUnchanged = canonicalJson(services) === canonicalJson(record.services);
+    return isRecent && isUnchanged ? record : { ...record, services, checkedAt: now.toISOString() };
   });
 };
 
@@ -54,23 +56,29 @@ const inspect = async (
   {
     pass: { config, here: region },
     service,
-    all,
+    all: publications,
   }: { pass: RestartPass; service: ListedService; all: readonly Publication[] },
 ): Promise<Inspection> => {
   const read = await ecs.read(service);
-  const arn = valueIfAnswered(read)?.taskDefinition;
+  const arn = valueOrUndefined(read)?.taskDefinition;
   const containers = arn === undefined ? undefined : await ecs.readContainers(arn);
   const definition =
     containers?.outcome === 'answered'
       ? { ...containers, value: { containers: containers.value, account: config.account, region } }
       : containers;
-  return { service, region, read, definition, publications: all.filter(({ cache }) => service.caches.includes(cache)) };
+  return {
+    service,
+    region,
+    read,
+    definition,
+    publications: publications.filter(({ cache }) => service.caches.includes(cache)),
+  };
 };
 
-const listPublications = ({ config }: RestartPass, note: RestartRecord): readonly Publication[] =>
-  protectedCaches(config).map(([cache, configured]) => ({
+const listPublications = ({ config }: RestartPass, record: RestartRecord): readonly Publication[] =>
+  listConfiguredCaches(config).map(([cache, cacheConfig]) => ({
     cache,
-    host: getRecordedHost(note, cache),
-    ids: listCacheClusters(configured).map(({ id }) => id),
-    usesIamAuth: configured.access.auth !== 'none' && 'iam' in configured.access.auth,
+    host: getRecordedHost(record, cache),
+    ids: listCacheClusters(cacheConfig).map(({ id }) => id),
+    usesIamAuth: cacheConfig.access.auth !== 'none' && 'iam' in cacheConfig.access.auth,
   }));

@@ -1,7 +1,7 @@
 import type { Region } from '../../contract/region.ts';
 
 /** Reads from all of these Regions concurrently. */
-export const byRegion = async <T>(
+export const readByRegion = async <T>(
   regions: readonly Region[],
   read: (region: Region) => Promise<T>,
 ): Promise<Map<Region, T>> =>

@@ -2,7 +2,7 @@ import type { Datastore } from '../../contract/config.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CallResult, MemberView, Ports } from '../../ports.ts';
-import { attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import type { CheckedParameter } from '../targets.ts';
 import { getWriteAddress, verifyParameter } from '../targets.ts';
 
@@ -21,7 +21,7 @@ interface ParameterToCheck {
  * parameter, and its host would receive the cache's password (N28). ElastiCache is only queried if the journal has a
  * different address or none. Never throws.
  */
-export const checkPublished = async (
+export const verifyPublishedParameter = async (
   ports: Pick<Ports, 'journal' | 'topology'>,
   { name, datastore, parameter, member, remember }: ParameterToCheck,
 ): Promise<CheckedParameter> => {
@@ -30,10 +30,10 @@ export const checkPublished = async (
   // A Region name from a parameter becomes part of the host name that the SDK sends a signed request to.
   if (id === undefined)
     return { ...parameter, doubt: `the parameter points to ${region}, which has no cluster for ${name}` };
-  const stored = await attemptOrUnknown(() => ports.journal.readAddress(name, region));
-  if (valueIfAnswered(stored) === getWriteAddress(parameter)) return { ...parameter, doubt: undefined };
+  const storedAddress = await attemptOrUnknown(() => ports.journal.readAddress(name, region));
+  if (valueOrUndefined(storedAddress) === getWriteAddress(parameter)) return { ...parameter, doubt: undefined };
   const result = await (member ?? ports.topology.readMember(region, id));
-  if (remember) await storeAddress(ports, { name, region, member: valueIfAnswered(result), stored });
+  if (remember) await storeAddress(ports, { name, region, member: valueOrUndefined(result), stored: storedAddress });
   return verifyParameter(parameter, result);
 };
 
@@ -44,16 +44,18 @@ interface ReportedMember {
 }
 
 /** Stores a cluster's address if it is new. After a failure, the next check retries. */
-export const rememberAddress = async (ports: Pick<Ports, 'journal'>, reported: ReportedMember): Promise<void> => {
-  const stored = await attemptOrUnknown(() => ports.journal.readAddress(reported.name, reported.region));
-  await storeAddress(ports, { ...reported, stored });
+export const recordAddress = async (ports: Pick<Ports, 'journal'>, reportedMember: ReportedMember): Promise<void> => {
+  const storedAddress = await attemptOrUnknown(() =>
+    ports.journal.readAddress(reportedMember.name, reportedMember.region),
+  );
+  await storeAddress(ports, { ...reportedMember, stored: storedAddress });
 };
 
 const storeAddress = async (
   { journal }: Pick<Ports, 'journal'>,
-  { name, region, member, stored }: ReportedMember & { readonly stored: CallResult<string | undefined> },
+  { name, region, member, stored: storedAddress }: ReportedMember & { readonly stored: CallResult<string | undefined> },
 ): Promise<void> => {
   const address = member && getWriteAddress(member);
-  if (address === undefined || stored.outcome !== 'answered' || stored.value === address) return;
+  if (address === undefined || storedAddress.outcome !== 'answered' || storedAddress.value === address) return;
   await attemptOrUnknown(() => journal.writeAddress(name, region, address));
 };

@@ -9,23 +9,25 @@ export interface ClusterRecordKey {
   readonly spare?: string | undefined;
 }
 
-const journalKey = ({ spare }: ClusterRecordKey): string =>
+const getJournalKey = ({ spare }: ClusterRecordKey): string =>
   spare === undefined ? 'shards held' : `shards held by ${spare}`;
 
 export const hasClusterRecord = async (journal: Journal, cluster: ClusterRecordKey): Promise<boolean> =>
-  (await journal.readNote(cluster.cache, journalKey(cluster))) !== undefined;
+  (await journal.readNote(cluster.cache, getJournalKey(cluster))) !== undefined;
 
 /** Reads this Region's record of a cluster. */
 export const readClusterRecord = async (journal: Journal, cluster: ClusterRecordKey): Promise<ClusterRecord> =>
-  ClusterRecord.safeParse(parseJson(await journal.readNote(cluster.cache, journalKey(cluster)))).data ?? { shards: [] };
+  ClusterRecord.safeParse(parseJson(await journal.readNote(cluster.cache, getJournalKey(cluster)))).data ?? {
+    shards: [],
+  };
 
 /** Updates the record of a cluster. Writes nothing if the record is unchanged or `update` rejects. */
 export const updateClusterRecord = async (
   journal: Journal,
   cluster: ClusterRecordKey,
-  change: (record: ClusterRecord) => ClusterRecord | Promise<ClusterRecord>,
+  update: (record: ClusterRecord) => ClusterRecord | Promise<ClusterRecord>,
 ): Promise<void> => {
   const before = await readClusterRecord(journal, cluster);
-  const after = canonicalJson(await change(before));
-  if (after !== canonicalJson(before)) await journal.keep(cluster.cache, journalKey(cluster), after);
+  const after = canonicalJson(await update(before));
+  if (after !== canonicalJson(before)) await journal.keep(cluster.cache, getJournalKey(cluster), after);
 };

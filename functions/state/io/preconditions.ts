@@ -12,42 +12,42 @@ import type { DatastoreContext } from '../observation.ts';
  * operator started continues. If Parameter Store does not respond, this throws `PublicationFailed` so that the step is
  * retried, because the problem may be brief.
  */
-export const stopIfSwitchedOff = async (
+export const throwIfRunSwitchedOff = async (
   ports: Pick<Ports, 'parameters' | 'clock'>,
   { here, run, datastore }: { here: Region; run: Run; datastore: Datastore },
 ): Promise<void> => {
   if (run.trigger !== 'automatic') return;
-  const read = await ports.parameters.readSwitch(here, run.datastore);
-  if (read.outcome !== 'answered')
-    throw new PublicationFailed(`the automation switch for ${run.datastore} could not be read: ${read.detail}`);
-  throwIfOff(read, { name: run.datastore, datastore, now: ports.clock.now() });
+  const switchRead = await ports.parameters.readSwitch(here, run.datastore);
+  if (switchRead.outcome !== 'answered')
+    throw new PublicationFailed(`the automation switch for ${run.datastore} could not be read: ${switchRead.detail}`);
+  throwIfOff(switchRead, { name: run.datastore, datastore, now: ports.clock.now() });
 };
 
 /** Reads the automation switch, and throws `SwitchedOff` if automatic changes are not allowed. */
-export const stopWhileOff = async (
+export const requireAutomationOn = async (
   { parameters, clock }: Pick<Ports, 'parameters' | 'clock'>,
   { here, name, datastore }: DatastoreContext,
 ): Promise<void> => {
-  const read = await parameters.readSwitch(here, name);
-  throwIfOff(read, { name, datastore, now: clock.now() });
+  const switchRead = await parameters.readSwitch(here, name);
+  throwIfOff(switchRead, { name, datastore, now: clock.now() });
 };
 
 const throwIfOff = (
-  read: CallResult<Parameter | undefined>,
+  switchRead: CallResult<Parameter | undefined>,
   { name, datastore, now }: { name: string; datastore: Datastore; now: Date },
 ): void => {
-  const effective = getEffectiveAutomation(datastore.policy.automation, { read, now });
-  if (!mayAct(effective.automation))
-    throw new SwitchedOff(`the automation switch for ${name} is ${describeSwitch(effective)}`);
+  const effectiveMode = getEffectiveAutomation(datastore.policy.automation, { read: switchRead, now });
+  if (!mayAct(effectiveMode.automation))
+    throw new SwitchedOff(`the automation switch for ${name} is ${describeSwitch(effectiveMode)}`);
 };
 
 /**
  * Returns this run's intent. Throws `ClaimLost` if the run no longer holds the lock, so that a stale run stops before
  * its next change.
  */
-export const requireOwnIntent = ({ datastore, intent, claim }: Incident, { execution }: Run): Intent => {
-  if (intent?.owner === execution.id && claim?.owner === execution.id) return intent;
-  throw new ClaimLost(`${claim?.owner ?? 'no run'} now holds the lock on ${datastore}`);
+export const requireOwnIntent = ({ datastore, intent, claim: lock }: Incident, { execution }: Run): Intent => {
+  if (intent?.owner === execution.id && lock?.owner === execution.id) return intent;
+  throw new ClaimLost(`${lock?.owner ?? 'no run'} now holds the lock on ${datastore}`);
 };
 
 /** Like `requireOwnIntent`, but reads the current journal first. */

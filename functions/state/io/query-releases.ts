@@ -1,8 +1,8 @@
 import type { Region } from '../../contract/region.ts';
 import { attemptOrUnknown } from '../../shared/call-result.ts';
 import type { Observation } from '../observation.ts';
-import { otherMemberRegions } from '../published-parameter.ts';
-import { isReleaseDue, type Releases } from '../releases.ts';
+import { listOtherMemberRegions } from '../published-parameter.ts';
+import { isReleaseCheckDue, type Releases } from '../releases.ts';
 
 interface ReleaseQuery extends Pick<Observation, 'here' | 'published'> {
   readonly known: Releases | undefined;
@@ -16,18 +16,21 @@ interface ReleaseQuery extends Pick<Observation, 'here' | 'published'> {
  */
 export const queryReleases = async (
   usesClockEpochsIn: (region: Region) => Promise<boolean>,
-  { here, published, known, now }: ReleaseQuery,
+  { here, published, known: storedReleases, now }: ReleaseQuery,
 ): Promise<Releases> => {
-  const lastConfirmedAt = async (region: Region): Promise<number | undefined> => {
-    const before = known?.datingSeenAt?.[region];
-    if (published.get(region)?.outcome === 'dark' || !isReleaseDue(before, now)) return before;
+  const getLastConfirmedAt = async (region: Region): Promise<number | undefined> => {
+    const previous = storedReleases?.datingSeenAt?.[region];
+    if (published.get(region)?.outcome === 'dark' || !isReleaseCheckDue(previous, now)) return previous;
     const result = await attemptOrUnknown(() => usesClockEpochsIn(region));
-    if (result.outcome !== 'answered') return before;
+    if (result.outcome !== 'answered') return previous;
     return result.value ? now : undefined;
   };
-  const all = await Promise.all(
-    otherMemberRegions({ here, published }).map(async (region) => ({ region, at: await lastConfirmedAt(region) })),
+  const results = await Promise.all(
+    listOtherMemberRegions({ here, published }).map(async (region) => ({
+      region,
+      at: await getLastConfirmedAt(region),
+    })),
   );
-  const confirmed = all.flatMap(({ region, at }) => (at === undefined ? [] : [[region, at] as const]));
-  return confirmed.length === 0 ? {} : { datingSeenAt: Object.fromEntries(confirmed) };
+  const confirmedRegions = results.flatMap(({ region, at }) => (at === undefined ? [] : [[region, at] as const]));
+  return confirmedRegions.length === 0 ? {} : { datingSeenAt: Object.fromEntries(confirmedRegions) };
 };

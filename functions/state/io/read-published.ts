@@ -3,13 +3,13 @@ import { getReplicationGroupId } from '../../contract/config-regions.ts';
 import { names } from '../../contract/names.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import type { Observation, PublishedResult } from '../observation.ts';
 import { parsePublished } from '../published-parameter.ts';
-import { byRegion } from './by-region.ts';
+import { readByRegion } from './by-region.ts';
 
 /** Reads the endpoint that one Region publishes. */
-export const readPublishedIn = async (
+export const readRegionParameter = async (
   { parameters }: Pick<Ports, 'parameters'>,
   { region, name }: { region: Region; name: string },
 ): Promise<PublishedResult> => parsePublished(await parameters.read(region, names.endpointParameter(name)), name);
@@ -20,27 +20,27 @@ export const readPublishedIn = async (
  */
 export const readPublished = async (
   ports: Pick<Ports, 'parameters'>,
-  subject: { here: Region; name: string; datastore: Pick<Datastore, 'replicationGroups'> },
-  own: Promise<PublishedResult> = readPublishedIn(ports, { region: subject.here, name: subject.name }),
+  context: { here: Region; name: string; datastore: Pick<Datastore, 'replicationGroups'> },
+  localRead: Promise<PublishedResult> = readRegionParameter(ports, { region: context.here, name: context.name }),
 ): Promise<Map<Region, PublishedResult>> => {
-  const { here, name, datastore } = subject;
+  const { here, name, datastore } = context;
   const regions = Object.keys(datastore.replicationGroups);
-  const read = (region: Region) => (region === here ? own : readPublishedIn(ports, { region, name }));
-  return byRegion(regions, read);
+  const read = (region: Region) => (region === here ? localRead : readRegionParameter(ports, { region, name }));
+  return readByRegion(regions, read);
 };
 
 /**
  * Reads the clusters in other Regions that any parameter marks as separated. Each is read in its own Region, because
  * only that Region can confirm that the cluster is standalone. If no parameter marks a separation, nothing is read.
  */
-export const readSeparated = async (
+export const readSeparatedMembers = async (
   { topology }: Pick<Ports, 'topology'>,
   { here, datastore: { replicationGroups }, published }: Pick<Observation, 'here' | 'datastore' | 'published'>,
 ): Promise<Observation['separatedMembers']> => {
-  const separations = [...published.values()].map(valueIfAnswered).filter((parameter) => parameter?.separated);
+  const separations = [...published.values()].map(valueOrUndefined).filter((parameter) => parameter?.separated);
   const regions = Object.keys(replicationGroups).filter(
     (region) => region !== here && separations.some((parameter) => parameter?.primaryRegion === region),
   );
   const read = (region: Region) => topology.readMember(region, getReplicationGroupId({ replicationGroups }, region));
-  return byRegion(regions, read);
+  return readByRegion(regions, read);
 };

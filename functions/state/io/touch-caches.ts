@@ -4,9 +4,9 @@ import type { Epoch } from '../../contract/epoch.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Credentials, Target, TestWrite, TouchResponse } from '../../contract/touch.ts';
 import type { CallResult, MemberView, Ports } from '../../ports.ts';
-import { attempt, attemptOrUnknown, valueIfAnswered } from '../../shared/call-result.ts';
+import { attempt, attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
 import type { CheckedParameter } from '../targets.ts';
-import { localTarget, publishedTarget } from '../targets.ts';
+import { buildLocalTarget, buildPublishedTarget } from '../targets.ts';
 
 type TouchPorts = Pick<Ports, 'functions' | 'secrets'>;
 
@@ -45,12 +45,12 @@ export interface TouchOptions {
 export const touchCaches = (ports: TouchPorts, options: TouchOptions): Promise<CallResult<TouchResponse>> =>
   attemptOrUnknown(async () => {
     const cachedCredentials = ports.secrets.kept?.(options.name);
-    const first = cachedCredentials && (await touchWith(ports, options, cachedCredentials));
-    if (first && isFullySuccessful(first)) return first;
+    const firstResponse = cachedCredentials && (await invokeTouchCache(ports, options, cachedCredentials));
+    if (firstResponse && isFullySuccessful(firstResponse)) return firstResponse;
     const currentCredentials = await ports.secrets.credentials(options.name, options.here);
-    return first && isDeepStrictEqual(currentCredentials, cachedCredentials)
-      ? first
-      : touchWith(ports, options, currentCredentials);
+    return firstResponse && isDeepStrictEqual(currentCredentials, cachedCredentials)
+      ? firstResponse
+      : invokeTouchCache(ports, options, currentCredentials);
   });
 
 /** Whether every cache in the request responded without rejecting anything. */
@@ -58,41 +58,43 @@ const isFullySuccessful = ({ local, remote }: TouchResponse): boolean =>
   (local === undefined || (local.reach === 'alive' && [local, ...local.shards].every(({ refusal }) => !refusal))) &&
   (remote === undefined || remote.wrote);
 
-const touchWith = async (
+const invokeTouchCache = async (
   { functions, secrets }: TouchPorts,
-  { here, name, datastore, member, localParameter, parameter, delegate, ...requested }: TouchOptions,
+  { here, name, datastore, member, localParameter, parameter, delegate, ...parts }: TouchOptions,
   credentials: Credentials | undefined,
 ): Promise<TouchResponse> => {
   const { access } = datastore;
   const localAuth = { access, credentials };
-  const local = member ? localTarget(member, localAuth) : localParameter && publishedTarget(localParameter, localAuth);
+  const local = member
+    ? buildLocalTarget(member, localAuth)
+    : localParameter && buildPublishedTarget(localParameter, localAuth);
   // An IAM token is only valid for one cache. Other credentials are the same for all caches, and are only read once.
-  const isSigned = access.auth !== 'none' && 'iam' in access.auth;
+  const usesIamAuth = access.auth !== 'none' && 'iam' in access.auth;
   const remote =
     parameter &&
     parameter.doubt === undefined &&
-    publishedTarget(
+    buildPublishedTarget(
       parameter,
-      isSigned ? { access, credentials: await secrets.credentials(name, parameter.primaryRegion) } : localAuth,
+      usesIamAuth ? { access, credentials: await secrets.credentials(name, parameter.primaryRegion) } : localAuth,
     );
   const control = datastore.network[here]?.control;
-  const there =
+  const delegateRegion =
     parameter &&
-    (delegate || !hasPath(datastore, { from: here, to: parameter.primaryRegion })) &&
+    (delegate || !hasNetworkPath(datastore, { from: here, to: parameter.primaryRegion })) &&
     parameter.primaryRegion;
-  const { beat = false, canary = false, count, resolve } = requested;
-  const announce = requested.announce ?? (datastore.announcePrimary && 'read');
-  const [response, delegated] = await Promise.all([
+  const { beat = false, canary = false, count, resolve } = parts;
+  const announce = parts.announce ?? (datastore.announcePrimary && 'read');
+  const [response, delegatedWrite] = await Promise.all([
     functions.touch(name, {
       datastore: name,
       ...(local && { local: { target: local, beat, canary, ...(count && { count }), ...(announce && { announce }) } }),
-      ...(remote && !there && { remote: { target: remote } }),
+      ...(remote && !delegateRegion && { remote: { target: remote } }),
       ...(control && { control }),
       ...(resolve && { resolve: [...resolve] }),
     }),
-    remote && there && delegateWrite(functions, { name, there, target: remote }),
+    remote && delegateRegion && delegateWrite(functions, { name, there: delegateRegion, target: remote }),
   ]);
-  if (delegated) return { ...response, remote: delegated };
+  if (delegatedWrite) return { ...response, remote: delegatedWrite };
   if (parameter?.doubt === undefined) return response;
   return {
     ...response,
@@ -101,8 +103,10 @@ const touchWith = async (
 };
 
 /** Whether the functions in one Region can connect to the cache in another. */
-export const hasPath = ({ network }: TouchOptions['datastore'], { from, to }: { from: Region; to: Region }): boolean =>
-  from === to || network[from]?.reachesOthers === true;
+export const hasNetworkPath = (
+  { network }: TouchOptions['datastore'],
+  { from, to }: { from: Region; to: Region },
+): boolean => from === to || network[from]?.reachesOthers === true;
 
 /**
  * Delegates a test write to another Region. A missing response says nothing about its cache. That Region may run an
@@ -110,11 +114,11 @@ export const hasPath = ({ network }: TouchOptions['datastore'], { from, to }: { 
  */
 const delegateWrite = async (
   functions: Ports['functions'],
-  { name, there, target }: { name: string; there: Region; target: Target },
+  { name, there: delegateRegion, target }: { name: string; there: Region; target: Target },
 ): Promise<TestWrite> => {
-  const result = await attempt(() => functions.touch(name, { datastore: name, remote: { target } }, there));
-  const why = result.outcome === 'answered' ? 'its response contains no write result' : result.detail;
-  const detail = `TouchCache in ${there} ${result.outcome === 'dark' ? 'is not responding' : `did not return a result: ${why}`}`;
+  const result = await attempt(() => functions.touch(name, { datastore: name, remote: { target } }, delegateRegion));
+  const failure = result.outcome === 'answered' ? 'its response contains no write result' : result.detail;
+  const detail = `TouchCache in ${delegateRegion} ${result.outcome === 'dark' ? 'is not responding' : `did not return a result: ${failure}`}`;
   const noResponse = { reach: 'unknown', wrote: false, detail } as const;
-  return { ...(valueIfAnswered(result)?.remote ?? noResponse), delegatedTo: there };
+  return { ...(valueOrUndefined(result)?.remote ?? noResponse), delegatedTo: delegateRegion };
 };

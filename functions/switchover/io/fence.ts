@@ -7,20 +7,20 @@ import type { Region } from '../../contract/region.ts';
 import type { Target } from '../../contract/touch.ts';
 import { maxLagMs } from '../../decision/guards.ts';
 import type { CallResult, Ports } from '../../ports.ts';
-import { valueIfAnswered } from '../../shared/call-result.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import type { DatastoreContext, Observation } from '../../state/observation.ts';
-import { asReported, localTarget, publishedTarget } from '../../state/targets.ts';
+import { buildLocalTarget, buildPublishedTarget, markVerified } from '../../state/targets.ts';
 import { applyRenewal, findFenceBlocker } from '../fence.ts';
 
 export type FencePorts = Pick<Ports, 'clock' | 'functions' | 'secrets'>;
 
 /** If slow function starts leave less time than this, the fence might expire before the run's next check. */
-const untilNextCheckMs = 10_000;
+const minLeaseRemainingMs = 10_000;
 
 /**
  * Returns the time at which a fence expires, regardless of what happens to the run. Each of the run's checks renews it.
  */
-export const leaseEnd = ({ clock }: FencePorts): number => clock.now().getTime() + maxLeaseMs;
+export const getLeaseEnd = ({ clock }: FencePorts): number => clock.now().getTime() + maxLeaseMs;
 
 type FenceCall = Omit<FenceRequest, 'datastore' | 'target'> & { readonly region: Region; readonly at: CacheAddress };
 
@@ -60,37 +60,37 @@ interface MarkerQuery {
 }
 
 /** Whether the marker is on every shard of the given cache in this Region. Unknown unless every shard responded. */
-const findMark = async (
+const findMarker = async (
   ports: FencePorts,
-  subject: DatastoreContext,
+  context: DatastoreContext,
   { at, shards, mark }: MarkerQuery,
 ): Promise<CallResult<boolean>> => {
-  const { here } = subject;
-  const result = await invokeFence(ports, subject, { region: here, at, act: 'find', mark, until: 0 });
+  const { here } = context;
+  const result = await invokeFence(ports, context, { region: here, at, act: 'find', mark, until: 0 });
   if (result.outcome !== 'answered') return result;
-  const { shards: found, detail = `${found.length} of ${shards} shards responded` } = result.value;
-  return found.length < Math.max(1, shards)
+  const { shards: readings, detail = `${readings.length} of ${shards} shards responded` } = result.value;
+  return readings.length < Math.max(1, shards)
     ? { outcome: 'unknown', detail: `FenceCache cannot read the cache in ${here}: ${detail}` }
-    : { outcome: 'answered', value: found.every(({ marked }) => marked) };
+    : { outcome: 'answered', value: readings.every(({ marked }) => marked) };
 };
 
-type Trial = Pick<SwitchoverEvidence, 'lag' | 'obstacle'>;
+type FenceTrial = Pick<SwitchoverEvidence, 'lag' | 'obstacle'>;
 
 /**
  * Measures how long a marker takes to reach every local shard, in milliseconds. It is only `late` if it was confirmed
  * missing after the time that a switchover may wait. A cache that cannot be read is a blocker.
  */
-const measureLag = async (ports: FencePorts, subject: DatastoreContext, query: MarkerQuery): Promise<Trial> => {
+const measureLag = async (ports: FencePorts, context: DatastoreContext, query: MarkerQuery): Promise<FenceTrial> => {
   const { clock } = ports;
   const since = clock.now().getTime();
   for (;;) {
-    const found = await findMark(ports, subject, query);
+    const readings = await findMarker(ports, context, query);
     const lag = clock.now().getTime() - since;
-    if (valueIfAnswered(found)) return { lag };
+    if (valueOrUndefined(readings)) return { lag };
     if (lag > maxLagMs)
-      return found.outcome === 'answered'
+      return readings.outcome === 'answered'
         ? { lag: 'late' }
-        : { obstacle: { guard: 'FenceUnavailable', reason: found.detail } };
+        : { obstacle: { guard: 'FenceUnavailable', reason: readings.detail } };
     await clock.sleep(200);
   }
 };
@@ -100,14 +100,14 @@ export type FenceSubject = DatastoreContext & Pick<Observation, 'member' | 'loca
 
 /** Returns the address that clients use for the primary, and the local cluster. Undefined if either is unknown. */
 export const getFenceEndpoints = ({ member, localParameter: parameter, datastore }: FenceSubject) => {
-  const login = { access: datastore.access, credentials: undefined };
-  const own = valueIfAnswered(member);
-  const target = parameter && publishedTarget(parameter, login);
-  const local = own && localTarget(own, login);
-  if (!parameter || !target || !own || !local) return undefined;
+  const auth = { access: datastore.access, credentials: undefined };
+  const localMember = valueOrUndefined(member);
+  const target = parameter && buildPublishedTarget(parameter, auth);
+  const local = localMember && buildLocalTarget(localMember, auth);
+  if (!parameter || !target || !localMember || !local) return undefined;
   return {
     primary: { region: parameter.primaryRegion, at: toCacheAddress(target) },
-    copy: { at: toCacheAddress(local), shards: own.shards.length },
+    copy: { at: toCacheAddress(local), shards: localMember.shards.length },
   };
 };
 
@@ -118,15 +118,15 @@ export const getFenceEndpoints = ({ member, localParameter: parameter, datastore
 export const tryFence = async (
   ports: FencePorts,
   { observation, execution }: { observation: FenceSubject; execution: string },
-): Promise<Trial> => {
-  const doubt = observation.localParameter?.doubt;
-  if (doubt !== undefined) return { obstacle: { guard: 'FenceUnavailable', reason: doubt } };
+): Promise<FenceTrial> => {
+  const validationError = observation.localParameter?.doubt;
+  if (validationError !== undefined) return { obstacle: { guard: 'FenceUnavailable', reason: validationError } };
   const endpoints = getFenceEndpoints(observation);
   if (!endpoints) return {};
   const { primary, copy } = endpoints;
   const mark = `${execution}/trial`;
-  const obstacle = findFenceBlocker(await invokeFence(ports, observation, { ...primary, act: 'try', mark, until: 0 }));
-  return obstacle ? { obstacle } : measureLag(ports, observation, { ...copy, mark });
+  const blocker = findFenceBlocker(await invokeFence(ports, observation, { ...primary, act: 'try', mark, until: 0 }));
+  return blocker ? { obstacle: blocker } : measureLag(ports, observation, { ...copy, mark });
 };
 
 /**
@@ -141,24 +141,25 @@ export const raiseFence = async (
   if (!endpoints) throw new PlanChanged('the address of the primary is no longer known');
   const { primary, copy } = endpoints;
   const raisedAt = ports.clock.now().toISOString();
-  const until = leaseEnd(ports);
+  const until = getLeaseEnd(ports);
   const result = await invokeFence(ports, observation, { ...primary, act: 'raise', mark, until, count: true });
-  const found = valueIfAnswered(result)?.shards ?? [];
-  const fence: Fence = { ...primary, mark, raisedAt, until, ...recordBaseline(found) };
-  const raiseBlocker = findFenceBlocker(result) ?? (fence.shards.length < found.length ? unidentifiedNode : undefined);
-  const { lag, obstacle } = raiseBlocker
+  const readings = valueOrUndefined(result)?.shards ?? [];
+  const fence: Fence = { ...primary, mark, raisedAt, until, ...recordBaseline(readings) };
+  const raiseBlocker =
+    findFenceBlocker(result) ?? (fence.shards.length < readings.length ? unidentifiedNode : undefined);
+  const { lag, obstacle: blocker } = raiseBlocker
     ? { obstacle: raiseBlocker }
     : await measureLag(ports, observation, { ...copy, mark });
   const isReplicated = typeof lag === 'number';
-  const isShort = fence.until - ports.clock.now().getTime() < untilNextCheckMs;
-  const renewed = isReplicated && isShort ? await renewFence(ports, observation, fence) : fence;
-  if (isReplicated && renewed.broken === undefined) return renewed;
+  const isLeaseExpiring = fence.until - ports.clock.now().getTime() < minLeaseRemainingMs;
+  const renewedFence = isReplicated && isLeaseExpiring ? await renewFence(ports, observation, fence) : fence;
+  if (isReplicated && renewedFence.broken === undefined) return renewedFence;
   await lowerFence(ports, observation, fence);
-  if (renewed.broken !== undefined)
-    throw new PlanChanged(`the switchover stopped before its call. FenceUnavailable: ${renewed.broken}`);
+  if (renewedFence.broken !== undefined)
+    throw new PlanChanged(`the switchover stopped before its call. FenceUnavailable: ${renewedFence.broken}`);
   throw new PlanChanged(
-    obstacle
-      ? `the switchover stopped before its call. ${obstacle.guard}: ${obstacle.reason}`
+    blocker
+      ? `the switchover stopped before its call. ${blocker.guard}: ${blocker.reason}`
       : `LagTooHigh: the last write from ${primary.region} did not arrive within ${maxLagMs / 1000} s`,
   );
 };
@@ -169,10 +170,10 @@ const unidentifiedNode = {
 } as const;
 
 /** Records the state of the nodes when a fence is raised. Each renewal is compared with this baseline. */
-const recordBaseline = (found: readonly FencedShard[]): Pick<Fence, 'shards' | 'changes'> => {
-  const counts = found.flatMap(({ shard, changes }) => (changes ? [[shard, changes] as const] : []));
+const recordBaseline = (readings: readonly FencedShard[]): Pick<Fence, 'shards' | 'changes'> => {
+  const counts = readings.flatMap(({ shard, changes }) => (changes ? [[shard, changes] as const] : []));
   return {
-    shards: found.flatMap(({ shard, process, position }) =>
+    shards: readings.flatMap(({ shard, process, position }) =>
       process === undefined || position === undefined ? [] : [{ shard, process, position }],
     ),
     ...(counts.length > 0 && { changes: Object.fromEntries(counts) }),
@@ -180,10 +181,10 @@ const recordBaseline = (found: readonly FencedShard[]): Pick<Fence, 'shards' | '
 };
 
 /** Extends the write pause. If the old primary has become a replica, its waiting clients are released instead. */
-export const renewFence = async (ports: FencePorts, subject: DatastoreContext, fence: Fence): Promise<Fence> => {
+export const renewFence = async (ports: FencePorts, context: DatastoreContext, fence: Fence): Promise<Fence> => {
   const { region, at, mark, changes } = fence;
-  const until = leaseEnd(ports);
-  const result = await invokeFence(ports, subject, {
+  const until = getLeaseEnd(ports);
+  const result = await invokeFence(ports, context, {
     region,
     at,
     mark,
@@ -195,34 +196,37 @@ export const renewFence = async (ports: FencePorts, subject: DatastoreContext, f
 };
 
 /** Resumes writes. If no node responds, the fence expires on its own. */
-export const lowerFence = async (ports: FencePorts, subject: DatastoreContext, fence: Fence): Promise<void> => {
+export const lowerFence = async (ports: FencePorts, context: DatastoreContext, fence: Fence): Promise<void> => {
   const { region, at, mark } = fence;
-  await invokeFence(ports, subject, { region, at, mark, act: 'lower', until: 0 });
+  await invokeFence(ports, context, { region, at, mark, act: 'lower', until: 0 });
 };
 
 /**
  * Checks at the end of a switchover that the marker is on every shard of the new primary. Retries until `deadline` while any
  * shard is not responding.
  */
-export const proveFence = async (
+export const verifyFence = async (
   ports: FencePorts,
-  subject: DatastoreContext,
-  { fence, parameter, end }: { fence: Fence; parameter: PublishedEndpoint; end: number },
+  context: DatastoreContext,
+  { fence, parameter, end: deadline }: { fence: Fence; parameter: PublishedEndpoint; end: number },
 ): Promise<Fence> => {
   if (fence.broken !== undefined) return fence;
-  const target = publishedTarget(asReported(parameter), { access: subject.datastore.access, credentials: undefined });
+  const target = buildPublishedTarget(markVerified(parameter), {
+    access: context.datastore.access,
+    credentials: undefined,
+  });
   if (!target) return { ...fence, broken: 'the address of the new primary is unknown' };
   const query = { at: toCacheAddress(target), shards: fence.shards.length, mark: fence.mark };
-  let isReplicated = valueIfAnswered(await findMark(ports, subject, query));
-  while (isReplicated === undefined && ports.clock.now().getTime() < end) {
+  let isReplicated = valueOrUndefined(await findMarker(ports, context, query));
+  while (isReplicated === undefined && ports.clock.now().getTime() < deadline) {
     await ports.clock.sleep(500);
-    isReplicated = valueIfAnswered(await findMark(ports, subject, query));
+    isReplicated = valueOrUndefined(await findMarker(ports, context, query));
   }
   if (isReplicated) return fence;
-  const broken = isReplicated === undefined ? 'could not be checked' : 'was not found';
+  const failure = isReplicated === undefined ? 'could not be checked' : 'was not found';
   return {
     ...fence,
-    broken: `the old primary's last write ${broken} on the new primary`,
+    broken: `the old primary's last write ${failure} on the new primary`,
     ...(isReplicated === false && { isMarkLost: true }),
   };
 };

@@ -5,7 +5,7 @@ import type { TouchResponse } from '../../contract/touch.ts';
 import type { PromotionObservation } from '../../failover/promotion-status.ts';
 import type { CallResult, Ports } from '../../ports.ts';
 import { callHadNoEffect } from '../../shared/errors.ts';
-import { localShards } from '../../state/local-region.ts';
+import { listLocalShards } from '../../state/local-region.ts';
 import type { DatastoreContext } from '../../state/observation.ts';
 import type { FencePorts } from './fence.ts';
 import { lowerFence, renewFence } from './fence.ts';
@@ -24,41 +24,41 @@ interface FencedCall {
 }
 
 /** The interval between fence renewals while waiting for ElastiCache to respond. */
-const renewEveryMs = 5000;
+const renewalIntervalMs = 5000;
 
 /**
  * Sends the call while renewing the fence. If the call had no effect, writes are resumed immediately and the error is
  * rethrown. If the response was lost, the primary may be moving, so writes stay paused and `CheckPromotion` reads the
  * result.
  */
-export const callBehindFence = async (
+export const callWhileFenced = async (
   ports: HoldFencePorts,
-  { subject, raised, call }: FencedCall,
+  { subject: context, raised: initialFence, call }: FencedCall,
 ): Promise<FencedCallResult> => {
-  let fence = raised;
-  let isOver = false;
+  let fence = initialFence;
+  let isFinished = false;
   const keepRenewing = async (): Promise<void> => {
-    await ports.clock.sleep(renewEveryMs);
-    if (isOver) return;
-    fence = await renewFence(ports, subject, fence);
+    await ports.clock.sleep(renewalIntervalMs);
+    if (isFinished) return;
+    fence = await renewFence(ports, context, fence);
     return keepRenewing();
   };
   void keepRenewing();
   try {
     return { intent: await call(), fence };
   } catch (error) {
-    const intent = callHadNoEffect(error) ? undefined : await findRecordedCall(ports, subject, fence);
+    const intent = callHadNoEffect(error) ? undefined : await findRecordedCall(ports, context, fence);
     if (intent) {
       ports.log.warn('the result of the ElastiCache call is unknown', {
-        datastore: subject.name,
+        datastore: context.name,
         error: String(error),
       });
       return { intent, fence };
     }
-    await lowerFence(ports, subject, fence);
+    await lowerFence(ports, context, fence);
     throw error;
   } finally {
-    isOver = true;
+    isFinished = true;
   }
 };
 
@@ -92,18 +92,18 @@ interface SwitchoverProgress {
  */
 export const maintainFence = async (
   ports: FencePorts,
-  { state, observed, stage, subject }: SwitchoverProgress,
+  { state, observed, stage, subject: context }: SwitchoverProgress,
 ): Promise<Fence | undefined> => {
-  const known = state.check?.fence ?? state.promotion?.fence ?? fromStoredFence(observed.intent);
-  if (!known || known.loweredAt !== undefined) return known;
-  const fence: Fence = { ...known, ...(isReplica(observed.touch) && { areRolesTrue: true }) };
+  const storedFence = state.check?.fence ?? state.promotion?.fence ?? fromStoredFence(observed.intent);
+  if (!storedFence || storedFence.loweredAt !== undefined) return storedFence;
+  const fence: Fence = { ...storedFence, ...(areAllShardsReplicas(observed.touch) && { areRolesTrue: true }) };
   const now = ports.clock.now().getTime();
   // Clients are about to be pointed to this Region, and should not also have to wait for a renewal.
   if (stage === 'moved' && (fence.demotedAt !== undefined || fence.until - now > publishingMs)) return fence;
   const heldMs = now - Date.parse(fence.raisedAt);
-  const isOver = stage === 'failed' || heldMs > subject.datastore.policy.freeze * 1000;
-  if (!isOver || !isReplica(observed.touch)) return renewFence(ports, subject, fence);
-  await lowerFence(ports, subject, fence);
+  const isFinished = stage === 'failed' || heldMs > context.datastore.policy.freeze * 1000;
+  if (!isFinished || !areAllShardsReplicas(observed.touch)) return renewFence(ports, context, fence);
+  await lowerFence(ports, context, fence);
   const loweredAt = ports.clock.now().toISOString();
   return {
     ...fence,
@@ -114,7 +114,7 @@ export const maintainFence = async (
 };
 
 /** Whether every local shard is a replica. */
-const isReplica = (touch: CallResult<TouchResponse>): boolean => {
-  const shards = localShards(touch);
+const areAllShardsReplicas = (touch: CallResult<TouchResponse>): boolean => {
+  const shards = listLocalShards(touch);
   return shards.length > 0 && shards.every(({ role }) => role === 'slave');
 };

@@ -3,11 +3,11 @@ import { Alarm, Stats, TreatMissingData } from 'aws-cdk-lib/aws-cloudwatch';
 import type { IFunction } from 'aws-cdk-lib/aws-lambda';
 import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import type { Construct } from 'constructs';
-import { type BackedUpCache, intervalMs } from '../../../functions/contract/backups.ts';
+import { type BackedUpCache, parseIntervalMs } from '../../../functions/contract/backups.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { metrics, names } from '../../../functions/contract/names.ts';
-import { backupAgeAlarmAdvice, operationalAlarmAdvice } from './descriptions.ts';
-import { buildAlarmDescription, createSubjectMetric, type Paging, perMinute } from './parts.ts';
+import { buildAlarmDescription, createCacheMetric, type Paging, perMinute } from './common.ts';
+import { getBackupAgeAlarmAdvice, operationalAlarmAdvice } from './descriptions.ts';
 
 interface BackupAlarmProps extends Paging {
   readonly caches: readonly (readonly [string, BackedUpCache])[];
@@ -31,10 +31,10 @@ export const addBackupAgeAlarms = (scope: Construct, props: BackupAlarmProps): v
       alarmName: names.backupAgeAlarm(name),
       alarmDescription: buildAlarmDescription(config, {
         section: 'backup-age',
-        advice: backupAgeAlarmAdvice(name, every),
+        advice: getBackupAgeAlarmAdvice(name, every),
       }),
-      metric: createSubjectMetric(metrics.backupAge, { name, period: Duration.hours(1), statistic: Stats.MAXIMUM }),
-      threshold: Duration.millis(2 * intervalMs(every)).toHours({ integral: false }),
+      metric: createCacheMetric(metrics.backupAge, { name, period: Duration.hours(1), statistic: Stats.MAXIMUM }),
+      threshold: Duration.millis(2 * parseIntervalMs(every)).toHours({ integral: false }),
       evaluationPeriods: 3,
       datapointsToAlarm: 3,
       treatMissingData: TreatMissingData.MISSING,
@@ -45,12 +45,12 @@ export const addBackupAgeAlarms = (scope: Construct, props: BackupAlarmProps): v
 };
 
 /** A failed measurement is retried every five minutes, and each of those invocations fails. */
-const addUnmeasuredAlarm = (scope: Construct, { measure, page, config }: BackupAlarmProps): void => {
+const addUnmeasuredAlarm = (scope: Construct, { measure: measureFunction, page, config }: BackupAlarmProps): void => {
   const alarmKey = 'backups-unmeasured';
   const alarm = new Alarm(scope, 'Unmeasured', {
     alarmName: deploymentNames(config).operationAlarm(alarmKey),
     alarmDescription: buildAlarmDescription(config, { section: alarmKey, advice: operationalAlarmAdvice[alarmKey] }),
-    metric: measure.metricErrors({ period: Duration.minutes(5), statistic: Stats.SUM }),
+    metric: measureFunction.metricErrors({ period: Duration.minutes(5), statistic: Stats.SUM }),
     threshold: 1,
     evaluationPeriods: 36,
     datapointsToAlarm: 24,

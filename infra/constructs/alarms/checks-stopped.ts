@@ -5,8 +5,8 @@ import type { ITopic } from 'aws-cdk-lib/aws-sns';
 import type { Construct } from 'constructs';
 import type { Config } from '../../../functions/contract/config.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
+import { buildAlarmDescription, type DelayPaging } from './common.ts';
 import { operationalAlarmAdvice } from './descriptions.ts';
-import { buildAlarmDescription, type Delay } from './parts.ts';
 
 /**
  * A recovering Region's first checks take two minutes to reach CloudWatch. A dead `Probe` must open an incident within
@@ -15,9 +15,9 @@ import { buildAlarmDescription, type Delay } from './parts.ts';
 const suppressorWaitPeriod = Duration.seconds(270);
 
 interface ChecksStoppedAlarm {
-  readonly delay: Delay;
+  readonly delay: DelayPaging;
   /** Call this after every dead man's switch has been passed to `delay`. */
-  readonly addAlarm: (beside: AlarmDependencies) => void;
+  readonly addAlarm: (dependencies: AlarmDependencies) => void;
 }
 
 interface AlarmDependencies {

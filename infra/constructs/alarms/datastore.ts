@@ -14,8 +14,8 @@ import { Construct } from 'constructs';
 import type { Datastore } from '../../../functions/contract/config.ts';
 import { metrics, names } from '../../../functions/contract/names.ts';
 import { probeIntervalSeconds } from '../../../functions/contract/policy.ts';
-import { datastoreAlarmAdvice } from './descriptions.ts';
-import { buildAlarmDescription, createSubjectMetric, type Paging, perMinute } from './parts.ts';
+import { buildAlarmDescription, createCacheMetric, type Paging, perMinute } from './common.ts';
+import { getDatastoreAlarmAdvice } from './descriptions.ts';
 
 export interface DatastoreAlarmsProps extends Paging {
   readonly name: string;
@@ -47,14 +47,14 @@ export class DatastoreAlarms extends Construct {
      */
     const twoOfThree = { evaluationPeriods: 3, datapointsToAlarm: 2, treatMissingData: TreatMissingData.MISSING };
 
-    const evidence = [
+    const childAlarms = [
       new Alarm(this, 'DataArriving', {
         alarmName: names.dataArrivingAlarm(name),
         alarmDescription: buildAlarmDescription(config, {
           section: 'data-arriving',
-          advice: datastoreAlarmAdvice(name)['data-arriving'],
+          advice: getDatastoreAlarmAdvice(name)['data-arriving'],
         }),
-        metric: createSubjectMetric(metrics.dataArriving, { name, period, statistic: Stats.MAXIMUM }),
+        metric: createCacheMetric(metrics.dataArriving, { name, period, statistic: Stats.MAXIMUM }),
         ...belowOne,
         ...twoOfThree,
       }),
@@ -62,9 +62,9 @@ export class DatastoreAlarms extends Construct {
         alarmName: names.primaryReachableAlarm(name),
         alarmDescription: buildAlarmDescription(config, {
           section: 'primary-reachable',
-          advice: datastoreAlarmAdvice(name)['primary-reachable'],
+          advice: getDatastoreAlarmAdvice(name)['primary-reachable'],
         }),
-        metric: createSubjectMetric(metrics.primaryReachable, { name, period, statistic: Stats.MAXIMUM }),
+        metric: createCacheMetric(metrics.primaryReachable, { name, period, statistic: Stats.MAXIMUM }),
         ...belowOne,
         ...twoOfThree,
       }),
@@ -74,18 +74,18 @@ export class DatastoreAlarms extends Construct {
       alarmName: names.probeRanAlarm(name),
       alarmDescription: buildAlarmDescription(config, {
         section: 'probe-ran',
-        advice: datastoreAlarmAdvice(name)['probe-ran'],
+        advice: getDatastoreAlarmAdvice(name)['probe-ran'],
       }),
-      metric: createSubjectMetric(metrics.probeRan, { name, ...perMinute }),
+      metric: createCacheMetric(metrics.probeRan, { name, ...perMinute }),
       ...belowOne,
       evaluationPeriods: 3,
       datapointsToAlarm: 3,
       treatMissingData: TreatMissingData.BREACHING,
     });
     page(probeRan, { stoppedIn: AlarmState.ALARM });
-    if (config.fewerWakes) waitForFirstData(probeRan);
+    if (config.fewerWakes) addWarmUpPeriod(probeRan);
 
-    for (const composite of compositeAlarms(this, props)) composite.node.addDependency(...evidence);
+    for (const composite of createCompositeAlarms(this, props)) composite.node.addDependency(...childAlarms);
   }
 }
 
@@ -94,7 +94,7 @@ export class DatastoreAlarms extends Construct {
  * arrives. It is set with an override, because older CDK releases do not have the property.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarm-warm-up.html
  */
-const waitForFirstData = ({ node }: Alarm): void => {
+const addWarmUpPeriod = ({ node }: Alarm): void => {
   const alarm = node.defaultChild as CfnAlarm;
   alarm.addPropertyOverride('WarmUpConfiguration', { WarmUpPeriodDurationInMinutes: 10 });
   // cfn-lint 1.51 does not recognise the property either and would fail a user's pipeline.
@@ -103,12 +103,12 @@ const waitForFirstData = ({ node }: Alarm): void => {
 
 const belowOne = { threshold: 1, comparisonOperator: ComparisonOperator.LESS_THAN_THRESHOLD };
 
-const compositeAlarms = (
+const createCompositeAlarms = (
   scope: Construct,
-  { name, datastore, config, page, receive }: DatastoreAlarmsProps,
+  { name, datastore, config, page, receive: startWorkflowAction }: DatastoreAlarmsProps,
 ): readonly CompositeAlarm[] => {
-  const noData = `ALARM("${names.dataArrivingAlarm(name)}")`;
-  const reachable = `OK("${names.primaryReachableAlarm(name)}")`;
+  const noDataRule = `ALARM("${names.dataArrivingAlarm(name)}")`;
+  const reachableRule = `OK("${names.primaryReachableAlarm(name)}")`;
 
   // Uses NOT OK instead of ALARM, because the workflow must still start and assess the outage if this network cannot
   // determine whether the primary is reachable.
@@ -116,11 +116,11 @@ const compositeAlarms = (
     compositeAlarmName: names.primaryDownAlarm(name),
     alarmDescription: buildAlarmDescription(config, {
       section: 'primary-down',
-      advice: datastoreAlarmAdvice(name)['primary-down'],
+      advice: getDatastoreAlarmAdvice(name)['primary-down'],
     }),
-    alarmRule: AlarmRule.fromString(`${noData} AND NOT ${reachable}`),
+    alarmRule: AlarmRule.fromString(`${noDataRule} AND NOT ${reachableRule}`),
   });
-  primaryDown.addAlarmAction(receive);
+  primaryDown.addAlarmAction(startWorkflowAction);
   // For a pager that accepts only CloudWatch messages, this is the only page about a failed primary. A game day forces
   // this alarm while nothing is wrong, and that must not open an incident.
   if (datastore.gameDays === undefined) page(primaryDown);
@@ -129,9 +129,9 @@ const compositeAlarms = (
     compositeAlarmName: names.replicationBrokenAlarm(name),
     alarmDescription: buildAlarmDescription(config, {
       section: 'replication-broken',
-      advice: datastoreAlarmAdvice(name)['replication-broken'],
+      advice: getDatastoreAlarmAdvice(name)['replication-broken'],
     }),
-    alarmRule: AlarmRule.fromString(`${noData} AND ${reachable}`),
+    alarmRule: AlarmRule.fromString(`${noDataRule} AND ${reachableRule}`),
   });
   page(replicationBroken);
 

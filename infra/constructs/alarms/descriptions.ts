@@ -7,7 +7,7 @@ import type { OperationalAlarm } from '../../../functions/contract/names.ts';
  */
 
 /** The descriptions of one datastore's alarms. */
-export const datastoreAlarmAdvice = (name: string) => ({
+export const getDatastoreAlarmAdvice = (name: string) => ({
   'data-arriving': `This Region is not receiving data from the primary of ${name}. This alarm does not page. See primary-down or replication-broken.`,
   'primary-reachable': `Test writes from this Region to the primary of ${name} are failing. This alarm does not page. If clients can write, fix the network path.`,
   'probe-ran': advice`Cannot confirm that clients of ${name} can write. Run: ${gdf(`status ${name}`)}. No health check of ${name} has completed in this Region for 3 minutes. Checks are not running, a shard is down, or authentication is failing. After a deployment or an outage in this Region, this alarm clears within 10 minutes.`,
@@ -16,7 +16,7 @@ export const datastoreAlarmAdvice = (name: string) => ({
 });
 
 /** The description of one cache's `backup-age` alarm. */
-export const backupAgeAlarmAdvice = (name: string, every: string): Advice =>
+export const getBackupAgeAlarmAdvice = (name: string, every: string): Advice =>
   `Clients of ${name} are not affected, but a restore would lose more than planned. Find out why its backups are failing or suspect. The last good backup in this Region is older than 2 x ${every} or missing, or its age is not being measured.`;
 
 /**

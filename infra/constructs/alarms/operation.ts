@@ -4,8 +4,8 @@ import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import type { OperationalAlarm } from '../../../functions/contract/names.ts';
+import { buildAlarmDescription, type Paging, perMinute, threeOfFive } from './common.ts';
 import { operationalAlarmAdvice } from './descriptions.ts';
-import { buildAlarmDescription, type Paging, perMinute, threeOfFive } from './parts.ts';
 
 export interface OperationalAlarmsProps extends Paging {
   readonly stateMachine: StateMachine;

@@ -34,7 +34,7 @@ export interface GrantProps {
 }
 
 /** The grants for reading a datastore's state. The only write is to a canary key. */
-const readSituation = (allow: Grants) => [
+const getStateReadGrants = (allow: Grants) => [
   allow.readRoles,
   allow.readMembers,
   allow.touchCaches,
@@ -49,7 +49,11 @@ const readSituation = (allow: Grants) => [
  * The grants for assessing an outage. `AssessHealth` assesses it first. `PromoteRegion`, `SwitchOver` and
  * `SeparateRegion` repeat the assessment just before they call ElastiCache.
  */
-export const assessOutage = (allow: Grants) => [...readSituation(allow), allow.askWitness, allow.readAlarms];
+export const getOutageAssessmentGrants = (allow: Grants) => [
+  ...getStateReadGrants(allow),
+  allow.invokeWitness,
+  allow.readAlarms,
+];
 
 /** The grants for deciding what to publish. The client alarms are read hourly and whenever replication has stopped. */
-export const assessPublication = (allow: Grants) => [...readSituation(allow), allow.readAlarms];
+export const getPublicationGrants = (allow: Grants) => [...getStateReadGrants(allow), allow.readAlarms];

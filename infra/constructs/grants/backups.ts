@@ -1,37 +1,37 @@
 import {
   type Cluster,
-  clusterIdsInRegion,
   findBackedUpDatastore,
   isTestedInRegion,
   listBackupSources,
   listCacheClusters,
+  listClusterIdsInRegion,
 } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { hasServices } from '../../../functions/contract/ecs-services.ts';
-import { getKindTraits, proofKey } from '../../../functions/contract/kinds.ts';
-import { restoresKey } from '../../../functions/contract/lineage.ts';
+import { getKindTraits, getRestoreTestKey } from '../../../functions/contract/kinds.ts';
+import { getRestoresKey } from '../../../functions/contract/lineage.ts';
 import { names } from '../../../functions/contract/names.ts';
-import { copiedMembers } from '../../../functions/contract/plain-parameters.ts';
+import { listPlainParameterMembers } from '../../../functions/contract/plain-parameters.ts';
 import { variables } from '../../../functions/contract/settings.ts';
 import type { RegionContext } from '../region-context.ts';
-import { arns, cachesInRegion, regionsLocalFirst } from '../region-context.ts';
+import { createArnBuilder, listLocalCaches, listRegionsLocalFirst } from '../region-context.ts';
 import { touchCaches, useCredentials } from './caches.ts';
 import { combineGrants, type Grant, grant, type Statement } from './grant.ts';
 import { describePermissions, getClusterArn, listRegionClusters } from './kinds.ts';
-import { hasManyCaches, isLarge } from './own-names.ts';
 import { recordGrants } from './records.ts';
+import { hasManyCaches, isLarge } from './resource-scope.ts';
 import {
-  checkAhead,
   checkRestored,
+  getTestIdOrPattern,
   listTestClusters,
   onePatternReason,
   readClustersInUse,
   readNodes,
   readPrerequisites,
   removeTests,
+  restoreReadinessGrant,
   testCredentials,
-  testOrPattern,
 } from './restore-tests.ts';
 import { restoreClusters } from './restores.ts';
 import { backupNameReason, snapshotGrants } from './snapshots.ts';
@@ -40,65 +40,75 @@ import { backupNameReason, snapshotGrants } from './snapshots.ts';
  * Restricts access to this account's buckets, because anyone can claim a bucket name that is unused or has been
  * deleted.
  */
-export const inOwnAccount = ({ config }: RegionContext) => ({ StringEquals: { 's3:ResourceAccount': config.account } });
+export const getSameAccountCondition = ({ config }: RegionContext) => ({
+  StringEquals: { 's3:ResourceAccount': config.account },
+});
 
 const usesIam = ({ access: { auth } }: BackedUpCache): boolean => auth !== 'none' && 'iam' in auth;
 
 /** All permissions for caches without a standby, keyed by name. */
 export const backupGrants = (context: RegionContext) => {
   const { config, region } = context;
-  const arn = arns(context);
-  const caches = cachesInRegion(context);
+  const arn = createArnBuilder(context);
+  const caches = listLocalCaches(context);
   // A datastore member is backed up under the name of a cache that has a different ID in this Region.
   const members = caches.flatMap(([, cache]) =>
     listBackupSources(config, cache, region).flatMap((id) =>
-      clusterIdsInRegion(cache, region).includes(id) ? [] : [{ id, cache }],
+      listClusterIdsInRegion(cache, region).includes(id) ? [] : [{ id, cache }],
     ),
   );
   const primaries = caches
     .flatMap(([, cache]) => findBackedUpDatastore(config, cache) ?? [])
-    .flatMap((name) => Object.keys(config.datastores[name]?.replicationGroups ?? {}).map((each) => ({ name, each })));
+    .flatMap((name) =>
+      Object.keys(config.datastores[name]?.replicationGroups ?? {}).map((item) => ({ name, each: item })),
+    );
   const tests = listTestClusters(context).ids.map((id) => ({ region, id }));
-  const isProving = caches.some(([, cache]) => getKindTraits(cache).needsProof && isTestedInRegion(cache, region));
-  const regions = [...new Set(caches.flatMap(([, cache]) => regionsLocalFirst(cache, context)))];
+  const recordsTestResults = caches.some(
+    ([, cache]) => getKindTraits(cache).requiresRestoreTest && isTestedInRegion(cache, region),
+  );
+  const regions = [...new Set(caches.flatMap(([, cache]) => listRegionsLocalFirst(cache, context)))];
   const localBucket = arn.bucket(deploymentNames(config).backupBucket(region));
-  const copies = arn.bucket(deploymentNames(config).copyBucket(region));
-  const others = regions
-    .filter((each) => each !== region)
-    .flatMap((each) =>
-      [deploymentNames(config).backupBucket(each), deploymentNames(config).copyBucket(each)].map(arn.bucket),
+  const copyResources = arn.bucket(deploymentNames(config).copyBucket(region));
+  const otherBuckets = regions
+    .filter((item) => item !== region)
+    .flatMap((item) =>
+      [deploymentNames(config).backupBucket(item), deploymentNames(config).copyBucket(item)].map(arn.bucket),
     );
   const zones = [...new Set(caches.flatMap(([, { dns }]) => (dns === 'none' ? [] : dns.zone)))];
-  const because = backupNameReason;
-  const conditions = inOwnAccount(context);
-  const endpoints = (inRegions: readonly string[]) =>
-    caches.flatMap(([name]) => inRegions.map((each) => arn.parameter(names.endpointParameter(name), each)));
-  const anyEndpoint = (inRegions: readonly string[]) =>
-    [...new Set(inRegions)].map((each) => arn.parameter(names.endpointParameter('*'), each));
+  const wildcardReason = backupNameReason;
+  const conditions = getSameAccountCondition(context);
+  const getEndpointArns = (inRegions: readonly string[]) =>
+    caches.flatMap(([name]) => inRegions.map((item) => arn.parameter(names.endpointParameter(name), item)));
+  const getEndpointPatterns = (inRegions: readonly string[]) =>
+    [...new Set(inRegions)].map((item) => arn.parameter(names.endpointParameter('*'), item));
   /** Creates a read-only grant. With many caches, it uses `patterns` instead of a list of ARNs. */
   const readGrant = (statement: Statement, patterns: string[]): Grant =>
     grant(hasManyCaches(context) ? { ...statement, resources: patterns, because: onePatternReason } : statement);
-  const describe = (sid: string, clusters: readonly Cluster[]): Grant =>
+  const describeGrant = (sid: string, clusters: readonly Cluster[]): Grant =>
     readGrant(
       { sid, ...describePermissions(context, clusters) },
       describePermissions(context, clusters, { isPattern: true }).resources,
     );
-  const longList = 'Listing the plain parameters could exceed the policy size limit. None of them contains a secret.';
+  const longListReason =
+    'Listing the plain parameters could exceed the policy size limit. None of them contains a secret.';
   const readParameters = { sid: 'ReadCacheEndpoints', actions: ['ssm:GetParameters'] };
-  const readEndpoints = readGrant({ ...readParameters, resources: endpoints(regions) }, anyEndpoint(regions));
+  const readEndpoints = readGrant(
+    { ...readParameters, resources: getEndpointArns(regions) },
+    getEndpointPatterns(regions),
+  );
 
   return {
-    readClusters: describe('ReadClusters', [
+    readClusters: describeGrant('ReadClusters', [
       ...listRegionClusters(context),
       ...members.map(({ id }) => ({ region, id })),
     ]),
     /** With many caches, `readClusters` already covers this. */
-    readTests: describe('ReadTestClusters', hasManyCaches(context) ? [] : tests),
+    readTests: describeGrant('ReadTestClusters', hasManyCaches(context) ? [] : tests),
     connectToTests: grant({
       sid: 'ConnectToTestClusters',
       actions: ['elasticache:Connect'],
       resources: caches.some(([, cache]) => usesIam(cache))
-        ? [...new Set(tests.map((test) => getClusterArn(context, test, testOrPattern(context, test.id))))]
+        ? [...new Set(tests.map((test) => getClusterArn(context, test, getTestIdOrPattern(context, test.id))))]
         : [],
       ...(hasManyCaches(context) && { because: onePatternReason }),
     }),
@@ -111,13 +121,13 @@ export const backupGrants = (context: RegionContext) => {
       {
         sid: 'ReadEndpointsOfDatastores',
         actions: ['ssm:GetParameters'],
-        resources: primaries.map(({ name, each }) => arn.parameter(names.endpointParameter(name), each)),
+        resources: primaries.map(({ name, each: item }) => arn.parameter(names.endpointParameter(name), item)),
       },
-      anyEndpoint(primaries.map(({ each }) => each)),
+      getEndpointPatterns(primaries.map(({ each: item }) => item)),
     ),
-    readOtherClusters: describe(
+    readOtherClusters: describeGrant(
       'ReadOtherClusters',
-      caches.flatMap(([, cache]) => listCacheClusters(cache)).filter((each) => each.region !== region),
+      caches.flatMap(([, cache]) => listCacheClusters(cache)).filter((item) => item.region !== region),
     ),
     /** A cluster's own Region confirms that the cluster is down and counts its keys. */
     touchCaches: touchCaches('TouchBackedUpCaches', { caches, context, everywhere: true }),
@@ -130,11 +140,14 @@ export const backupGrants = (context: RegionContext) => {
       context,
     ),
     readEndpoints,
-    readEndpointsAndCopies: caches.some(([, cache]) => copiedMembers(cache).length > 0)
+    readEndpointsAndCopies: caches.some(([, cache]) => listPlainParameterMembers(cache).length > 0)
       ? grant({
           ...readParameters,
-          resources: [...anyEndpoint(regions.filter((each) => each !== region)), arn.parameter(names.anyParameter)],
-          because: longList,
+          resources: [
+            ...getEndpointPatterns(regions.filter((item) => item !== region)),
+            arn.parameter(names.anyParameter),
+          ],
+          because: longListReason,
         })
       : readEndpoints,
     /** With `ecsServices`, publishing writes only the plain parameters that have changed. */
@@ -142,13 +155,13 @@ export const backupGrants = (context: RegionContext) => {
       sid: 'ReadCacheCopiesToWrite',
       actions: ['ssm:GetParameters'],
       resources: caches.some(([, cache]) => hasServices(cache)) ? [arn.parameter(names.anyParameter)] : [],
-      because: longList,
+      because: longListReason,
     }),
     publishEndpoint: grant({
       sid: 'PublishCacheEndpoint',
       actions: ['ssm:PutParameter'],
-      resources: caches.flatMap((each) => listPublishedParameters(context, each)).map((name) => arn.parameter(name)),
-      ...(isLarge(context) && { because: longList }),
+      resources: caches.flatMap((item) => listPublishedParameters(context, item)).map((name) => arn.parameter(name)),
+      ...(isLarge(context) && { because: longListReason }),
     }),
     ...recordGrants(
       context,
@@ -158,13 +171,13 @@ export const backupGrants = (context: RegionContext) => {
     ...snapshotGrants(context),
     /** A listing includes each file's size and ETag, so the functions do not need to read the data. */
     readBackups: combineGrants(
-      grant({ sid: 'ListBackups', actions: ['s3:ListBucket'], resources: [localBucket, copies], conditions }),
+      grant({ sid: 'ListBackups', actions: ['s3:ListBucket'], resources: [localBucket, copyResources], conditions }),
       grant({
         sid: 'ReadManifests',
         actions: ['s3:GetObject'],
         conditions,
-        because,
-        resources: [`${localBucket}/*.json`, `${copies}/*.json`],
+        because: wildcardReason,
+        resources: [`${localBucket}/*.json`, `${copyResources}/*.json`],
       }),
     ),
     /**
@@ -174,8 +187,8 @@ export const backupGrants = (context: RegionContext) => {
       sid: 'ReadOtherBackups',
       actions: ['s3:ListBucket', 's3:GetObject'],
       conditions,
-      because,
-      resources: others.flatMap((bucket) => [bucket, `${bucket}/*.json`]),
+      because: wildcardReason,
+      resources: otherBuckets.flatMap((bucket) => [bucket, `${bucket}/*.json`]),
     }),
     /** A dry run reports whether the DNS record could be updated. */
     checkRecords: readGrant(
@@ -190,29 +203,29 @@ export const backupGrants = (context: RegionContext) => {
     loadBackups: grant({
       sid: 'LoadBackups',
       actions: ['s3:GetObject'],
-      because,
-      resources: caches.some(([, { restore }]) => restore[region]) ? [`${localBucket}/*`, `${copies}/*`] : [],
+      because: wildcardReason,
+      resources: caches.some(([, { restore }]) => restore[region]) ? [`${localBucket}/*`, `${copyResources}/*`] : [],
     }),
     writeManifests: grant({
       sid: 'WriteManifests',
       actions: ['s3:PutObject'],
       conditions,
-      because,
+      because: wildcardReason,
       resources: [`${localBucket}/*.json`],
     }),
-    noteRestores: grant({
+    recordRestores: grant({
       sid: 'NoteRestores',
       actions: ['s3:PutObject'],
       conditions,
       because: 'One pattern matches the same file for every cache.',
-      resources: [`${localBucket}/${restoresKey('*')}`],
+      resources: [`${localBucket}/${getRestoresKey('*')}`],
     }),
-    noteProofs: grant({
+    recordTestResults: grant({
       sid: 'NoteProofs',
       actions: ['s3:PutObject'],
       conditions,
       because: 'One pattern matches the same file for every cache.',
-      resources: isProving ? [`${localBucket}/${proofKey('*')}`] : [],
+      resources: recordsTestResults ? [`${localBucket}/${getRestoreTestKey('*')}`] : [],
     }),
     startBackups: grant(
       { sid: 'StartBackups', actions: ['states:StartExecution'], resources: [arn.workflow(names.backup)] },
@@ -222,14 +235,17 @@ export const backupGrants = (context: RegionContext) => {
       sid: 'RemoveBackups',
       actions: ['s3:DeleteObject'],
       conditions,
-      because,
-      resources: [`${localBucket}/*`, `${copies}/*`],
+      because: wildcardReason,
+      resources: [`${localBucket}/*`, `${copyResources}/*`],
     }),
     /** Check whether a restore is in progress in any of the caches' Regions. */
     readRestores: grant({
       sid: 'ReadRestores',
       actions: ['states:ListExecutions', 'states:DescribeExecution'],
-      resources: regions.flatMap((each) => [arn.workflow(names.restore, each), arn.executionsOf(names.restore, each)]),
+      resources: regions.flatMap((item) => [
+        arn.workflow(names.restore, item),
+        arn.executionPattern(names.restore, item),
+      ]),
       because: 'Execution names are not known in advance. The pattern matches only this state machine.',
     }),
     restoreClusters: restoreClusters(context),
@@ -237,8 +253,8 @@ export const backupGrants = (context: RegionContext) => {
     readNodes: readNodes(context),
     readClustersInUse: readClustersInUse(context),
     removeTests: removeTests(context),
-    tryLogins: testCredentials(context),
-    checkAhead: checkAhead(context),
+    testCredentials: testCredentials(context),
+    checkRestoreReadiness: restoreReadinessGrant(context),
     checkRestored: checkRestored(context),
     warmUp: grant({
       sid: 'WarmUp',
@@ -253,8 +269,8 @@ export type BackupGrants = ReturnType<typeof backupGrants>;
  * The parameters that a cache's clients read. A cache has no switch or acknowledgement parameter under the same path.
  */
 const listPublishedParameters = (context: RegionContext, [name, cache]: readonly [string, BackedUpCache]): string[] => {
-  const copies = copiedMembers(cache).map((member) => names.plainParameter(name, member));
-  return copies.length > 0 && isLarge(context)
+  const copyResources = listPlainParameterMembers(cache).map((member) => names.plainParameter(name, member));
+  return copyResources.length > 0 && isLarge(context)
     ? [names.parametersOf(name)]
-    : [names.endpointParameter(name), ...copies];
+    : [names.endpointParameter(name), ...copyResources];
 };

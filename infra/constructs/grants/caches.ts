@@ -1,17 +1,17 @@
-import { clusterIdsInRegion, type WithClusters } from '../../../functions/contract/backup-clusters.ts';
+import { listClusterIdsInRegion, type WithClusters } from '../../../functions/contract/backup-clusters.ts';
 import type { Datastore } from '../../../functions/contract/config.ts';
 import { getReplicationGroupId } from '../../../functions/contract/config-regions.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { RegionContext } from '../region-context.ts';
-import { arns, datastoresInRegion, otherRegions, regionsLocalFirst } from '../region-context.ts';
+import { createArnBuilder, listLocalDatastores, listPeerRegions, listRegionsLocalFirst } from '../region-context.ts';
 import { combineGrants, type Grant, grant } from './grant.ts';
 import { getClusterArn } from './kinds.ts';
-import { listsOwnNames, nameOrPattern } from './own-names.ts';
+import { getNameOrPattern, usesExplicitNames } from './resource-scope.ts';
 
 /** Permissions for the ElastiCache API and for the caches themselves. */
 export const cacheGrants = (context: RegionContext) => {
-  const arn = arns(context);
-  const localDatastores = datastoresInRegion(context);
+  const arn = createArnBuilder(context);
+  const localDatastores = listLocalDatastores(context);
   const describeGroups = (sid: string, regions: readonly string[]) => ({
     sid,
     actions: ['elasticache:DescribeGlobalReplicationGroups'],
@@ -19,7 +19,7 @@ export const cacheGrants = (context: RegionContext) => {
     conditions: { StringEquals: { 'aws:RequestedRegion': regions } },
     because: 'The documentation lists both the group and * for this action. Only * is certain to work.',
   });
-  const { statements: describeOwnMember } = grant({
+  const { statements: localMemberStatements } = grant({
     sid: 'ReadOwnMember',
     actions: ['elasticache:DescribeReplicationGroups'],
     resources: localDatastores.map(([, { replicationGroups }]) =>
@@ -29,9 +29,9 @@ export const cacheGrants = (context: RegionContext) => {
 
   return {
     /** Read only the roles, through the API in every member Region. */
-    readRoles: { statements: [describeGroups('ReadRoles', [context.region, ...otherRegions(context)])] },
+    readRoles: { statements: [describeGroups('ReadRoles', [context.region, ...listPeerRegions(context)])] },
     /** Read the roles and the local cluster, through this Region's API only. */
-    readTopologyHere: { statements: [describeGroups('ReadRolesHere', [context.region]), ...describeOwnMember] },
+    readLocalTopology: { statements: [describeGroups('ReadRolesHere', [context.region]), ...localMemberStatements] },
     /** The only call that changes the primary Region. Allowed only at this Region's endpoint. */
     promoteThisRegion: grant({
       sid: 'PromoteThisRegion',
@@ -57,7 +57,7 @@ export const cacheGrants = (context: RegionContext) => {
     readMembers: grant({
       sid: 'ReadMembers',
       actions: ['elasticache:DescribeReplicationGroups'],
-      resources: [context.region, ...otherRegions(context)].map((region) => arn.replicationGroup('*', region)),
+      resources: [context.region, ...listPeerRegions(context)].map((region) => arn.replicationGroup('*', region)),
       because: 'One ARN per cluster and Region does not fit in the policies of a stack with many datastores.',
     }),
     /** Read parameter groups and user names to compare the members. The responses do not contain passwords. */
@@ -67,7 +67,7 @@ export const cacheGrants = (context: RegionContext) => {
         (resourceType) => `elasticache:Describe${resourceType}`,
       ),
       resources: ['*'],
-      conditions: { StringEquals: { 'aws:RequestedRegion': [context.region, ...otherRegions(context)] } },
+      conditions: { StringEquals: { 'aws:RequestedRegion': [context.region, ...listPeerRegions(context)] } },
       because: 'ElastiCache generates the node and parameter group names, and listing users requires *.',
     }),
     /**
@@ -82,7 +82,7 @@ export const cacheGrants = (context: RegionContext) => {
       sid: 'FenceCaches',
       actions: ['lambda:InvokeFunction'],
       resources: localDatastores.flatMap(([name, datastore]) =>
-        regionsLocalFirst(datastore, context).map((region) => arn.function(names.fenceCache(name), region)),
+        listRegionsLocalFirst(datastore, context).map((region) => arn.function(names.fenceCache(name), region)),
       ),
     }),
     /** Keep this Region's `FenceCache` warm. */
@@ -90,7 +90,7 @@ export const cacheGrants = (context: RegionContext) => {
       sid: 'WarmFences',
       actions: ['lambda:InvokeFunction'],
       resources: [
-        ...new Set(localDatastores.map(([name]) => arn.function(names.fenceCache(nameOrPattern(context, name))))),
+        ...new Set(localDatastores.map(([name]) => arn.function(names.fenceCache(getNameOrPattern(context, name))))),
       ],
       because: 'One pattern matches the FenceCache function of every datastore.',
     }),
@@ -120,15 +120,15 @@ export const touchCaches = (
     everywhere?: boolean;
   },
 ): Grant => {
-  const arn = arns(context);
+  const arn = createArnBuilder(context);
   const targets = caches.flatMap(([name, cache]) => {
     const regions =
       cache.network[context.region]?.reachesOthers && !everywhere
         ? [context.region]
-        : regionsLocalFirst(cache, context);
+        : listRegionsLocalFirst(cache, context);
     return regions.map((region) => ({ name, region }));
   });
-  const usesPattern = !listsOwnNames(context) && targets.length > Math.max(caches.length, maxListedArns);
+  const usesPattern = !usesExplicitNames(context) && targets.length > Math.max(caches.length, maxListedArns);
   const resources = targets.map(({ name, region }) => arn.function(names.touchCache(usesPattern ? '*' : name), region));
   return grant({
     sid,
@@ -143,15 +143,15 @@ export const useCredentials = (
   datastores: readonly (Pick<Datastore, 'access'> & WithClusters)[],
   context: RegionContext,
 ): Grant => {
-  const arn = arns(context);
+  const arn = createArnBuilder(context);
   const secrets = datastores.flatMap(({ access: { auth } }) =>
     auth !== 'none' && 'secret' in auth ? [auth.secret[context.region] ?? ''] : [],
   );
   const connections = datastores.flatMap((datastore) => {
     const { auth } = datastore.access;
     if (auth === 'none' || !('iam' in auth)) return [];
-    return regionsLocalFirst(datastore, context).flatMap((region) => [
-      ...clusterIdsInRegion(datastore, region).map((id) => getClusterArn(context, { region, id })),
+    return listRegionsLocalFirst(datastore, context).flatMap((region) => [
+      ...listClusterIdsInRegion(datastore, region).map((id) => getClusterArn(context, { region, id })),
       arn.cacheUser(auth.iam.user, region),
     ]);
   });

@@ -44,13 +44,13 @@ export const splitForStatements = <T>(
 };
 
 /** The Sid for one part of a split statement. `index` is zero-based. */
-export const partSid = (sid: string, index: number): string => (index === 0 ? sid : `${sid}Part${index + 1}`);
+export const getPartSid = (sid: string, index: number): string => (index === 0 ? sid : `${sid}Part${index + 1}`);
 
 /** Creates a grant for these actions on these resources. If there are no resources, it has no statements. */
 export const grant = (statement: Statement, environment?: Readonly<Record<string, string>>): Grant => ({
   statements: splitForStatements(statement.resources, (arn) => arn.length + 3).map((resources, index) => ({
     ...statement,
-    sid: partSid(statement.sid, index),
+    sid: getPartSid(statement.sid, index),
     resources: [...resources],
   })),
   ...(environment ? { environment } : {}),
@@ -58,5 +58,5 @@ export const grant = (statement: Statement, environment?: Readonly<Record<string
 
 /** Combines several grants into one, dropping their environment variables. */
 export const combineGrants = (...grants: readonly Grant[]): Grant => ({
-  statements: grants.flatMap((each) => each.statements),
+  statements: grants.flatMap((item) => item.statements),
 });

@@ -1,10 +1,10 @@
 import type { ITable } from 'aws-cdk-lib/aws-dynamodb';
-import { severalCaches } from '../../../functions/contract/page.ts';
+import { multiCacheKey } from '../../../functions/contract/page.ts';
 import { restartKey } from '../../../functions/contract/restarts.ts';
 import { variables } from '../../../functions/contract/settings.ts';
-import { cachesInRegion, type RegionContext } from '../region-context.ts';
+import { listLocalCaches, type RegionContext } from '../region-context.ts';
 import { type Grant, grant } from './grant.ts';
-import { isLarge } from './own-names.ts';
+import { isLarge } from './resource-scope.ts';
 
 /** Permissions for the journal: one grant for each of its three calls, and one for the `Restart` record. */
 export const journalGrants = (journal: ITable) => {
@@ -15,28 +15,31 @@ export const journalGrants = (journal: ITable) => {
   return {
     readJournal: tableGrant('ReadJournal', 'dynamodb:GetItem'),
     /** Compare-and-set updates of locks, intents and epochs. */
-    changeJournal: tableGrant('ChangeJournal', 'dynamodb:UpdateItem'),
+    updateJournal: tableGrant('ChangeJournal', 'dynamodb:UpdateItem'),
     /** Put whole items. Used for items that only one function writes. */
-    noteInJournal: tableGrant('NoteInJournal', 'dynamodb:PutItem'),
-    noteRestarts: restrictToPartitions(
+    putJournalItems: tableGrant('NoteInJournal', 'dynamodb:PutItem'),
+    recordRestarts: restrictToPartitions(
       tableGrant('NoteRestarts', 'dynamodb:GetItem', 'dynamodb:UpdateItem'),
       restartKey.datastore,
     ),
   };
 };
 
-type Writes = Pick<ReturnType<typeof journalGrants>, 'changeJournal' | 'noteInJournal'>;
+type JournalWriteGrants = Pick<ReturnType<typeof journalGrants>, 'updateJournal' | 'putJournalItems'>;
 
 /**
  * Restricts the write grants for the `backups` functions so that they exclude the datastores' items. A large stack
  * without `compact` may not have room for the longer policies.
  */
-export const cacheJournalGrants = (context: RegionContext, { changeJournal, noteInJournal }: Writes): Writes => {
-  if (isLarge(context) && !context.config.compact) return { changeJournal, noteInJournal };
-  const partitions = [...cachesInRegion(context).map(([name]) => name), severalCaches];
+export const cacheJournalGrants = (
+  context: RegionContext,
+  { updateJournal, putJournalItems }: JournalWriteGrants,
+): JournalWriteGrants => {
+  if (isLarge(context) && !context.config.compact) return { updateJournal, putJournalItems };
+  const partitions = [...listLocalCaches(context).map(([name]) => name), multiCacheKey];
   return {
-    changeJournal: restrictToPartitions(changeJournal, partitions),
-    noteInJournal: restrictToPartitions(noteInJournal, partitions),
+    updateJournal: restrictToPartitions(updateJournal, partitions),
+    putJournalItems: restrictToPartitions(putJournalItems, partitions),
   };
 };
 
@@ -44,9 +47,9 @@ export const cacheJournalGrants = (context: RegionContext, { changeJournal, note
  * Restricts a journal grant to these partitions, because anyone who can write a datastore's items can trigger a
  * promotion. https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/specifying-conditions.html
  */
-const restrictToPartitions = (original: Grant, partitions: string | readonly string[]): Grant => ({
-  ...original,
-  statements: original.statements.map((statement) => ({
+const restrictToPartitions = (baseGrant: Grant, partitions: string | readonly string[]): Grant => ({
+  ...baseGrant,
+  statements: baseGrant.statements.map((statement) => ({
     ...statement,
     conditions: { 'ForAllValues:StringEquals': { 'dynamodb:LeadingKeys': partitions } },
   })),

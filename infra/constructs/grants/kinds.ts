@@ -1,7 +1,7 @@
-import { type Cluster, clusterIdsInRegion } from '../../../functions/contract/backup-clusters.ts';
+import { type Cluster, listClusterIdsInRegion } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { getClusterKind } from '../../../functions/contract/kinds.ts';
-import { arns, cachesInRegion, type RegionContext } from '../region-context.ts';
+import { createArnBuilder, listLocalCaches, type RegionContext } from '../region-context.ts';
 import type { Statement } from './grant.ts';
 
 /**
@@ -13,8 +13,8 @@ export const isServerless = ({ kind }: BackedUpCache): boolean => kind === 'serv
 
 /** Lists the cluster IDs that the caches can have in this Region. */
 export const listRegionClusters = (context: RegionContext): readonly Cluster[] =>
-  cachesInRegion(context).flatMap(([, cache]) =>
-    clusterIdsInRegion(cache, context.region).map((id) => ({ region: context.region, id })),
+  listLocalCaches(context).flatMap(([, cache]) =>
+    listClusterIdsInRegion(cache, context.region).map((id) => ({ region: context.region, id })),
   );
 
 /**
@@ -22,7 +22,7 @@ export const listRegionClusters = (context: RegionContext): readonly Cluster[] =
  * a pattern.
  */
 export const getClusterArn = (context: RegionContext, cluster: Cluster, idPattern = cluster.id): string => {
-  const { serverlessCache, replicationGroup } = arns(context);
+  const { serverlessCache, replicationGroup } = createArnBuilder(context);
   return (getClusterKind(context.config, cluster) === 'serverless' ? serverlessCache : replicationGroup)(
     idPattern,
     cluster.region,
@@ -43,7 +43,10 @@ export const describePermissions = (
     const idPattern = isPattern ? '*' : cluster.id;
     const action = kind === 'serverless' ? 'DescribeServerlessCaches' : 'DescribeReplicationGroups';
     // After a standalone node is deleted, a restore can create a replication group with the same ID.
-    const node = { action: 'DescribeCacheClusters', resource: arns(context).cluster(idPattern, cluster.region) };
+    const node = {
+      action: 'DescribeCacheClusters',
+      resource: createArnBuilder(context).cluster(idPattern, cluster.region),
+    };
     return [{ action, resource: getClusterArn(context, cluster, idPattern) }, ...(kind === 'node' ? [node] : [])];
   });
   return {

@@ -1,18 +1,18 @@
 import type { Config } from '../../../functions/contract/config.ts';
-import { configurationHash } from '../../../functions/contract/deployed-settings.ts';
+import { hashConfiguration } from '../../../functions/contract/deployed-settings.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { getGameDayTarget } from '../../../functions/contract/game-day-setup.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { variables } from '../../../functions/contract/settings.ts';
 import { codeVersion } from '../files.ts';
 import type { RegionContext } from '../region-context.ts';
-import { arns, datastoresInRegion, otherRegions } from '../region-context.ts';
+import { createArnBuilder, listLocalDatastores, listPeerRegions } from '../region-context.ts';
 import { grant } from './grant.ts';
 
 /** Permissions for CloudWatch and for invoking the witness and `Reconcile`. */
 export const observationGrants = (context: RegionContext) => {
-  const arn = arns(context);
-  const clientRegions = datastoresInRegion(context).flatMap(([, { clientAlarms }]) =>
+  const arn = createArnBuilder(context);
+  const clientRegions = listLocalDatastores(context).flatMap(([, { clientAlarms }]) =>
     clientAlarms.map(({ region }) => region),
   );
   const readAlarms = (sid: string, regions: readonly string[]) =>
@@ -26,7 +26,7 @@ export const observationGrants = (context: RegionContext) => {
     });
 
   return {
-    readAlarmsHere: readAlarms('ReadAlarmsHere', [context.region]),
+    readLocalAlarms: readAlarms('ReadAlarmsHere', [context.region]),
     /** Read this Region's alarms, and the application's `clientAlarms` in their Regions. */
     readAlarms: readAlarms('ReadAlarms', [context.region, ...clientRegions]),
     /** Read the replication lag if a cache's offset is unknown. Game days also use this to count ignored alarms. */
@@ -41,11 +41,11 @@ export const observationGrants = (context: RegionContext) => {
     forceAlarms: grant({
       sid: 'ForceAlarms',
       actions: ['cloudwatch:SetAlarmState'],
-      resources: datastoresInRegion(context)
+      resources: listLocalDatastores(context)
         .filter(([, datastore]) => getGameDayTarget(datastore) === context.region)
         .flatMap(([name]) => [names.dataArrivingAlarm(name), names.primaryReachableAlarm(name)].map(arn.alarm)),
     }),
-    askWitness: grant({
+    invokeWitness: grant({
       sid: 'AskWitness',
       actions: ['lambda:InvokeFunction'],
       resources:
@@ -60,22 +60,22 @@ export const observationGrants = (context: RegionContext) => {
       because: 'GetAccountSettings has no resource-level permissions.',
     }),
     /** Invoke this Region's `Reconcile` immediately. */
-    nudgeHere: grant({
+    triggerLocalReconcile: grant({
       sid: 'NudgeHere',
       actions: ['lambda:InvokeFunction'],
       resources: [arn.function(deploymentNames(context.config).reconcile)],
     }),
     /** Invoke `Reconcile` in the other Regions immediately, or query which deployment they are running. */
-    nudgeOthers: grant(
+    triggerRemoteReconcile: grant(
       {
         sid: 'NudgeOthers',
         actions: ['lambda:InvokeFunction'],
-        resources: otherRegions(context).map((region) =>
+        resources: listPeerRegions(context).map((region) =>
           arn.function(deploymentNames(context.config).reconcile, region),
         ),
       },
       // The function compares the other Regions' deployments with this value.
-      { [variables.deployment]: deploymentFingerprint(context.config) },
+      { [variables.deployment]: getDeploymentFingerprint(context.config) },
     ),
   };
 };
@@ -84,4 +84,4 @@ export const observationGrants = (context: RegionContext) => {
  * Identifies the deployed configuration and code by their hashes, as `<configuration>/<code>`. Regions with the same
  * deployment have the same value.
  */
-const deploymentFingerprint = (config: Config): string => `${configurationHash(config)}/${codeVersion()}`;
+const getDeploymentFingerprint = (config: Config): string => `${hashConfiguration(config)}/${codeVersion()}`;

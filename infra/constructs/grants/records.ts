@@ -1,19 +1,19 @@
 import type { Dns } from '../../../functions/contract/config.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { RegionContext } from '../region-context.ts';
-import { arns, datastoresInRegion } from '../region-context.ts';
-import { grant, partSid, type Statement, splitForStatements } from './grant.ts';
+import { createArnBuilder, listLocalDatastores } from '../region-context.ts';
+import { getPartSid, grant, type Statement, splitForStatements } from './grant.ts';
 
 /** Route 53 permissions for these caches' DNS records. */
 export const recordGrants = (
   context: RegionContext,
-  caches: readonly { readonly dns: Dns }[] = datastoresInRegion(context).map(([, datastore]) => datastore),
+  caches: readonly { readonly dns: Dns }[] = listLocalDatastores(context).map(([, datastore]) => datastore),
 ) => {
-  const arn = arns(context);
-  const configured = caches.flatMap(({ dns }) => (dns === 'none' ? [] : [dns]));
-  const zones = [...new Set(configured.map(({ zone }) => zone))];
-  const byZone = zones.map(
-    (zone) => [zone, configured.filter((dns) => dns.zone === zone).map(({ record }) => record)] as const,
+  const arn = createArnBuilder(context);
+  const dnsSettings = caches.flatMap(({ dns }) => (dns === 'none' ? [] : [dns]));
+  const zones = [...new Set(dnsSettings.map(({ zone }) => zone))];
+  const recordsByZone = zones.map(
+    (zone) => [zone, dnsSettings.filter((dns) => dns.zone === zone).map(({ record }) => record)] as const,
   );
 
   return {
@@ -33,15 +33,17 @@ export const recordGrants = (
      * https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/specifying-rrset-conditions.html
      */
     changeRecords: {
-      statements: byZone.flatMap(([zone, records], index) => changeStatements(arn.zone(zone), records, index)),
+      statements: recordsByZone.flatMap(([zone, records], index) =>
+        buildChangeStatements(arn.zone(zone), records, index),
+      ),
     },
   };
 };
 
-const changeStatements = (zone: string, records: readonly string[], index: number): readonly Statement[] =>
+const buildChangeStatements = (zone: string, records: readonly string[], index: number): readonly Statement[] =>
   splitForStatements(records, (record) => 2 * record.length + names.epochRecord('').length + 6).map(
     (part, partIndex) => ({
-      sid: partSid(`ChangeRecordsInZone${index}`, partIndex),
+      sid: getPartSid(`ChangeRecordsInZone${index}`, partIndex),
       actions: ['route53:ChangeResourceRecordSets'],
       resources: [zone],
       conditions: {

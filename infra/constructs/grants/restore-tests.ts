@@ -10,10 +10,10 @@ import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { getClusterKind, isPasswordTested } from '../../../functions/contract/kinds.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { RegionContext } from '../region-context.ts';
-import { arns, cachesInRegion, regionsLocalFirst } from '../region-context.ts';
+import { createArnBuilder, listLocalCaches, listRegionsLocalFirst } from '../region-context.ts';
 import { combineGrants, type Grant, grant, type Statement } from './grant.ts';
 import { describePermissions, isServerless, listRegionClusters } from './kinds.ts';
-import { hasManyCaches, listsOwnNames, nameOrPattern } from './own-names.ts';
+import { getNameOrPattern, hasManyCaches, usesExplicitNames } from './resource-scope.ts';
 
 /** The permissions for restore tests and for readiness checks during normal operation. */
 
@@ -37,16 +37,16 @@ export const connectNodes = grant({
 export const onePatternReason = 'One pattern matches every cache, because a list would not fit in the policies.';
 
 /** The ID or pattern that identifies a test cluster in every grant except the delete grant. */
-export const testOrPattern = (context: RegionContext, id: string): string =>
-  hasManyCaches(context) && !listsOwnNames(context) ? `${testPrefix}*` : id;
+export const getTestIdOrPattern = (context: RegionContext, id: string): string =>
+  hasManyCaches(context) && !usesExplicitNames(context) ? `${testPrefix}*` : id;
 
 /** Lists the IDs of these caches' test clusters in this Region, and the names or patterns that match them. */
-export const listTestClusters = (context: RegionContext, isWanted: (cache: BackedUpCache) => boolean = () => true) => {
+export const listTestClusters = (context: RegionContext, predicate: (cache: BackedUpCache) => boolean = () => true) => {
   const { config, region } = context;
-  const ids = cachesInRegion(context).flatMap(([name, cache]) =>
-    isWanted(cache) && isTestedInRegion(cache, region) ? [getTestClusterId(config, name)] : [],
+  const ids = listLocalCaches(context).flatMap(([name, cache]) =>
+    predicate(cache) && isTestedInRegion(cache, region) ? [getTestClusterId(config, name)] : [],
   );
-  return { ids, named: [...new Set(ids.map((id) => testOrPattern(context, id)))] };
+  return { ids, named: [...new Set(ids.map((id) => getTestIdOrPattern(context, id)))] };
 };
 
 /**
@@ -54,9 +54,9 @@ export const listTestClusters = (context: RegionContext, isWanted: (cache: Backe
  * data.
  */
 export const removeTests = (context: RegionContext): Grant => {
-  const arn = arns(context);
+  const arn = createArnBuilder(context);
   const groups = listTestClusters(context, (cache) => !isServerless(cache)).ids;
-  const serverless = listTestClusters(context, isServerless).ids;
+  const serverlessIds = listTestClusters(context, isServerless).ids;
   return combineGrants(
     grant({
       sid: 'RemoveTestClusters',
@@ -66,19 +66,19 @@ export const removeTests = (context: RegionContext): Grant => {
     grant({
       sid: 'RemoveServerlessTests',
       actions: ['elasticache:DeleteServerlessCache'],
-      resources: serverless.map((id) => arn.serverlessCache(id, context.region)),
+      resources: serverlessIds.map((id) => arn.serverlessCache(id, context.region)),
     }),
     grant({
       sid: 'LookAtTests',
       actions: ['states:DescribeExecution'],
-      resources: groups.length + serverless.length > 0 ? [arn.executionsOf(names.restore)] : [],
+      resources: groups.length + serverlessIds.length > 0 ? [arn.executionPattern(names.restore)] : [],
       because: 'Execution names are not known in advance. The pattern matches only this state machine.',
     }),
     ...(groups.length > 0 ? [connectNodes] : []),
     grant({
       sid: 'FindEndpointsOfTests',
       actions: ['ec2:DescribeTags'],
-      resources: serverless.length > 0 ? ['*'] : [],
+      resources: serverlessIds.length > 0 ? ['*'] : [],
       because: 'DeleteServerlessCache depends on this action, which has no resource-level permissions.',
     }),
   );
@@ -86,8 +86,8 @@ export const removeTests = (context: RegionContext): Grant => {
 
 /** Describe the resources that a restored cluster needs. The responses do not contain passwords or cache data. */
 export const readPrerequisites = (context: RegionContext): Grant => {
-  const caches = cachesInRegion(context).flatMap(([, cache]) => (cache.restore[context.region] ? [cache] : []));
-  const restored = caches.flatMap(({ restore }) => restore[context.region] ?? []);
+  const caches = listLocalCaches(context).flatMap(([, cache]) => (cache.restore[context.region] ? [cache] : []));
+  const restoreSettings = caches.flatMap(({ restore }) => restore[context.region] ?? []);
   const nodeResourceTypes = caches.every(isServerless)
     ? []
     : ['CacheSubnetGroups', 'CacheParameterGroups', 'CacheEngineVersions'];
@@ -99,14 +99,14 @@ export const readPrerequisites = (context: RegionContext): Grant => {
         'ec2:DescribeSecurityGroups',
         ...(caches.some(isServerless) ? ['ec2:DescribeSubnets'] : []),
       ],
-      resources: restored.length > 0 ? ['*'] : [],
+      resources: restoreSettings.length > 0 ? ['*'] : [],
       conditions: { StringEquals: { 'aws:RequestedRegion': context.region } },
       because: 'Listing versions, users and security groups requires *.',
     }),
     grant({
       sid: 'ReadKeys',
       actions: ['kms:DescribeKey'],
-      resources: [...new Set(restored.flatMap(({ kmsKey }) => kmsKey ?? []))],
+      resources: [...new Set(restoreSettings.flatMap(({ kmsKey }) => kmsKey ?? []))],
     }),
     findWarmUps(context),
   );
@@ -114,30 +114,30 @@ export const readPrerequisites = (context: RegionContext): Grant => {
 
 /** Check whether the `warmUp` functions exist, without access to their code or environment variables. */
 const findWarmUps = (context: RegionContext): Grant => {
-  const configured = cachesInRegion(context).flatMap(([, { restore }]) => restore[context.region]?.warmUp ?? []);
+  const warmUpArns = listLocalCaches(context).flatMap(([, { restore }]) => restore[context.region]?.warmUp ?? []);
   // IAM authorises a call for an alias against the function's ARN.
-  const named = [...new Set(configured.flatMap((arn) => [arn, arn.split(':', 7).join(':')]))];
-  const isPattern = hasManyCaches(context) && named.length > 0;
+  const resourceNames = [...new Set(warmUpArns.flatMap((arn) => [arn, arn.split(':', 7).join(':')]))];
+  const isPattern = hasManyCaches(context) && resourceNames.length > 0;
   return grant({
     sid: 'FindWarmUps',
     actions: ['lambda:GetFunctionConcurrency', 'lambda:GetAlias', 'lambda:GetRuntimeManagementConfig'],
-    resources: isPattern ? [arns(context).function('*', context.region)] : named,
+    resources: isPattern ? [createArnBuilder(context).function('*', context.region)] : resourceNames,
     ...(isPattern && { because: onePatternReason }),
   });
 };
 
 /** Test this Region's secret against the active cluster. With a spare, that cluster can also be in this Region. */
 export const testCredentials = (context: RegionContext): Grant => {
-  const arn = arns(context);
-  const others = cachesInRegion(context)
+  const arn = createArnBuilder(context);
+  const targets = listLocalCaches(context)
     .filter(([, cache]) => isPasswordTested(cache, context.region))
     .flatMap(([name, cache]) =>
-      regionsLocalFirst(cache, context)
+      listRegionsLocalFirst(cache, context)
         .slice(getSpareId(cache, context.region) === undefined ? 1 : 0)
         .map((region) => ({ name, region })),
     );
-  const functionArns = others.map(({ name, region }) =>
-    arn.function(names.touchCache(nameOrPattern(context, name)), region),
+  const functionArns = targets.map(({ name, region }) =>
+    arn.function(names.touchCache(getNameOrPattern(context, name)), region),
   );
   return grant({
     sid: 'TryLogins',
@@ -148,13 +148,15 @@ export const testCredentials = (context: RegionContext): Grant => {
 };
 
 /** Lists the clusters, in either Region, of every cache that this Region can restore. */
-const clustersToRestore = (context: RegionContext): readonly Cluster[] =>
-  cachesInRegion(context).flatMap(([, cache]) => (cache.restore[context.region] ? listCacheClusters(cache) : []));
+const listRestorableClusters = (context: RegionContext): readonly Cluster[] =>
+  listLocalCaches(context).flatMap(([, cache]) => (cache.restore[context.region] ? listCacheClusters(cache) : []));
 
 /** A replication group's engine version is available only from its nodes. */
 const describeNodePermissions = (context: RegionContext): Pick<Statement, 'actions' | 'resources'> => {
-  const withNodes = clustersToRestore(context).filter((each) => getClusterKind(context.config, each) !== 'serverless');
-  const resources = [...new Set(withNodes.map(({ region }) => arns(context).cluster('*', region)))];
+  const nodeBasedClusters = listRestorableClusters(context).filter(
+    (cluster) => getClusterKind(context.config, cluster) !== 'serverless',
+  );
+  const resources = [...new Set(nodeBasedClusters.map(({ region }) => createArnBuilder(context).cluster('*', region)))];
   return { actions: resources.length > 0 ? ['elasticache:DescribeCacheClusters'] : [], resources };
 };
 
@@ -164,7 +166,7 @@ export const readNodes = (context: RegionContext): Grant =>
 /** Read how the active cluster has changed since its backup. */
 export const readClustersInUse = (context: RegionContext): Grant => {
   const parts = [
-    describePermissions(context, clustersToRestore(context), { isPattern: true }),
+    describePermissions(context, listRestorableClusters(context), { isPattern: true }),
     describeNodePermissions(context),
   ];
   return grant({
@@ -176,14 +178,14 @@ export const readClustersInUse = (context: RegionContext): Grant => {
 };
 
 /** Read whether a cluster would block a restore and whether clients are using it. */
-export const checkAhead = (context: RegionContext): Grant =>
+export const restoreReadinessGrant = (context: RegionContext): Grant =>
   combineGrants(
     grant({
       sid: 'ReadClusters',
       ...describePermissions(context, listRegionClusters(context), { isPattern: true }),
       because: onePatternReason,
     }),
-    readOwnEndpoints(context),
+    readLocalEndpoints(context),
   );
 
 /**
@@ -191,12 +193,12 @@ export const checkAhead = (context: RegionContext): Grant =>
  * function.
  */
 export const checkRestored = (context: RegionContext): Grant =>
-  combineGrants(readOwnEndpoints(context), findWarmUps(context));
+  combineGrants(readLocalEndpoints(context), findWarmUps(context));
 
-const readOwnEndpoints = (context: RegionContext): Grant =>
+const readLocalEndpoints = (context: RegionContext): Grant =>
   grant({
     sid: 'ReadCacheEndpoints',
     actions: ['ssm:GetParameters'],
-    resources: [arns(context).parameter(names.endpointParameter('*'))],
+    resources: [createArnBuilder(context).parameter(names.endpointParameter('*'))],
     because: onePatternReason,
   });

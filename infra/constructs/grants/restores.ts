@@ -1,6 +1,6 @@
-import { clusterIdsInRegion } from '../../../functions/contract/backup-clusters.ts';
+import { listClusterIdsInRegion } from '../../../functions/contract/backup-clusters.ts';
 import type { Restore } from '../../../functions/contract/backups.ts';
-import { arns, cachesInRegion, type RegionContext } from '../region-context.ts';
+import { createArnBuilder, listLocalCaches, type RegionContext } from '../region-context.ts';
 import { combineGrants, type Grant, grant } from './grant.ts';
 import { isServerless } from './kinds.ts';
 import { connectNodes, listTestClusters } from './restore-tests.ts';
@@ -28,15 +28,17 @@ export const kmsViaElastiCache = ({ region }: RegionContext) => ({
 /** Allows creating the configured clusters and the test clusters, with their users and keys. */
 export const restoreClusters = (context: RegionContext): Grant => {
   const { region } = context;
-  const targets = cachesInRegion(context).flatMap(([, cache]) => {
+  const targets = listLocalCaches(context).flatMap(([, cache]) => {
     const settings = cache.restore[region];
-    return settings ? clusterIdsInRegion(cache, region).map((id) => ({ id, settings, cache })) : [];
+    return settings ? listClusterIdsInRegion(cache, region).map((id) => ({ id, settings, cache })) : [];
   });
   const groups = targets.filter(({ cache }) => !isServerless(cache));
-  const serverless = targets.filter(({ cache }) => isServerless(cache));
+  const serverlessTargets = targets.filter(({ cache }) => isServerless(cache));
   return combineGrants(
     ...(groups.length > 0 ? [restoreGroups(context, groups), connectNodes] : []),
-    ...(serverless.length > 0 ? [restoreServerless(context, serverless), connectServerless(context)] : []),
+    ...(serverlessTargets.length > 0
+      ? [restoreServerless(context, serverlessTargets), connectServerless(context)]
+      : []),
     grant({ ...kmsViaElastiCache(context), resources: targets.flatMap(({ settings }) => settings.kmsKey ?? []) }),
   );
 };
@@ -44,15 +46,15 @@ export const restoreClusters = (context: RegionContext): Grant => {
 type RestoreTargets = readonly { readonly id: string; readonly settings: Restore }[];
 
 const restoreGroups = (context: RegionContext, targets: RestoreTargets): Grant => {
-  const arn = arns(context);
-  const withNodes = (id: string) => [arn.replicationGroup(id, context.region), arn.cluster(`${id}-*`)];
+  const arn = createArnBuilder(context);
+  const getClusterAndNodeArns = (id: string) => [arn.replicationGroup(id, context.region), arn.cluster(`${id}-*`)];
   return grant({
     sid: 'RestoreClusters',
     actions: withTags('CreateReplicationGroup'),
     resources: [
-      ...listTestClusters(context, (cache) => !isServerless(cache)).named.flatMap(withNodes),
+      ...listTestClusters(context, (cache) => !isServerless(cache)).named.flatMap(getClusterAndNodeArns),
       ...targets.flatMap(({ id, settings }) => [
-        ...withNodes(id),
+        ...getClusterAndNodeArns(id),
         ...(settings.subnetGroup ? [arn.cacheSetting('subnetgroup', settings.subnetGroup)] : []),
         // If a request does not specify a parameter group, IAM checks the literal `parametergroup:*`.
         arn.cacheSetting('parametergroup', settings.parameterGroup ?? '*'),
@@ -69,7 +71,7 @@ const restoreGroups = (context: RegionContext, targets: RestoreTargets): Grant =
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/IAM.ConditionKeys.html
  */
 const restoreServerless = (context: RegionContext, targets: RestoreTargets): Grant => {
-  const arn = arns(context);
+  const arn = createArnBuilder(context);
   const ids = [...listTestClusters(context, isServerless).named, ...targets.map(({ id }) => id)];
   const users = new Set(targets.flatMap(({ settings }) => settings.userGroups ?? '*'));
   return combineGrants(
@@ -101,8 +103,8 @@ const restoreServerless = (context: RegionContext, targets: RestoreTargets): Gra
  * https://docs.aws.amazon.com/aws-managed-policy/latest/reference/ElastiCacheServiceRolePolicy.html
  */
 const connectServerless = (context: RegionContext): Grant => {
-  const { anyInEc2 } = arns(context);
-  const endpoints = { resources: [anyInEc2('vpc-endpoint')], because: 'Endpoint IDs are not known in advance.' };
+  const { anyEc2Resource } = createArnBuilder(context);
+  const endpoints = { resources: [anyEc2Resource('vpc-endpoint')], because: 'Endpoint IDs are not known in advance.' };
   return combineGrants(
     grant({
       sid: 'CreateEndpoints',
@@ -113,7 +115,7 @@ const connectServerless = (context: RegionContext): Grant => {
     grant({
       sid: 'PlaceEndpoints',
       actions: ['ec2:CreateVpcEndpoint'],
-      resources: ['vpc', 'subnet', 'security-group', 'route-table'].map(anyInEc2),
+      resources: ['vpc', 'subnet', 'security-group', 'route-table'].map(anyEc2Resource),
       because: 'The endpoint itself must also be allowed, and only serverless cache endpoints are.',
     }),
     grant({

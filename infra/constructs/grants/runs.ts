@@ -2,20 +2,20 @@ import type { IKey } from 'aws-cdk-lib/aws-kms';
 import { names } from '../../../functions/contract/names.ts';
 import { variables } from '../../../functions/contract/settings.ts';
 import type { RegionContext } from '../region-context.ts';
-import { arns } from '../region-context.ts';
+import { createArnBuilder } from '../region-context.ts';
 import type { Topics } from '../topic.ts';
 import { combineGrants, type Grant, grant } from './grant.ts';
 
 /** Permissions for the workflow's executions. */
 export const executionGrants = (context: RegionContext) => {
-  const arn = arns(context);
+  const arn = createArnBuilder(context);
   return {
     startRuns: grant(
       { sid: 'StartRuns', actions: ['states:StartExecution'], resources: [arn.stateMachine] },
       { [variables.stateMachineArn]: arn.stateMachine },
     ),
     /** Start switchovers in these Regions and read their outcome. */
-    startMoves: (...regions: readonly string[]): Grant =>
+    startSwitchovers: (...regions: readonly string[]): Grant =>
       combineGrants(
         grant({
           sid: 'StartMoves',
@@ -25,16 +25,16 @@ export const executionGrants = (context: RegionContext) => {
         grant({
           sid: 'FollowMoves',
           actions: ['states:DescribeExecution'],
-          resources: regions.map((region) => arn.executionsOf(names.stateMachine, region)),
+          resources: regions.map((region) => arn.executionPattern(names.stateMachine, region)),
           because: 'Execution names are not known in advance. The pattern matches only this state machine.',
         }),
       ),
     /** Read a waiting run's task token from its history, and respond with it. */
-    answerRuns: combineGrants(
+    respondToApprovals: combineGrants(
       grant({
         sid: 'ReadRequests',
         actions: ['states:GetExecutionHistory'],
-        resources: [arn.executionsOf(names.stateMachine)],
+        resources: [arn.executionPattern(names.stateMachine)],
         because: 'Execution names are not known in advance. The pattern matches only this state machine.',
       }),
       grant({
@@ -47,7 +47,7 @@ export const executionGrants = (context: RegionContext) => {
     describeRuns: grant({
       sid: 'LookAtRuns',
       actions: ['states:DescribeExecution'],
-      resources: [arn.executionsOf(names.stateMachine)],
+      resources: [arn.executionPattern(names.stateMachine)],
       because: 'Execution names are not known in advance. The pattern matches only this state machine.',
     }),
   };
@@ -70,7 +70,11 @@ export const notificationGrants = (context: RegionContext, { plain, pager, chat 
     },
     /** Read the number of subscribers that receive the pages. */
     readSubscriptions: grant({ sid: 'ReadSubscriptions', actions: ['sns:GetTopicAttributes'], resources }, environment),
-    emitEvents: grant({ sid: 'TellMachines', actions: ['events:PutEvents'], resources: [arns(context).defaultBus] }),
+    emitEvents: grant({
+      sid: 'TellMachines',
+      actions: ['events:PutEvents'],
+      resources: [createArnBuilder(context).defaultBus],
+    }),
   };
 };
 

@@ -1,18 +1,18 @@
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
-import { listEcsServices, regionsWithServices } from '../../../functions/contract/ecs-services.ts';
+import { listEcsServices, listRegionsWithServices } from '../../../functions/contract/ecs-services.ts';
 import { getGameDayTarget } from '../../../functions/contract/game-day-setup.ts';
 import { names } from '../../../functions/contract/names.ts';
-import { listServicesInRegion, protectedCaches } from '../../../functions/contract/protected-caches.ts';
-import { arns, type RegionContext } from '../region-context.ts';
+import { listConfiguredCaches, listServicesInRegion } from '../../../functions/contract/protected-caches.ts';
+import { createArnBuilder, type RegionContext } from '../region-context.ts';
 import { combineGrants, grant } from './grant.ts';
 
 /** Permissions for this Region's ECS services, for the parameters that `Restart` reads, and for querying `Restart`. */
 export const serviceGrants = (context: RegionContext) => {
   const { config, region } = context;
-  const arn = arns(context);
-  const caches = protectedCaches(config).filter(([, cache]) => listEcsServices(cache, region).length > 0);
-  const others = new Set(caches.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups)));
-  others.delete(region);
+  const arn = createArnBuilder(context);
+  const caches = listConfiguredCaches(config).filter(([, cache]) => listEcsServices(cache, region).length > 0);
+  const otherRegions = new Set(caches.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups)));
+  otherRegions.delete(region);
   const gameDayDatastores = Object.values(config.datastores).filter(
     (datastore) => getGameDayTarget(datastore) === region,
   );
@@ -23,7 +23,7 @@ export const serviceGrants = (context: RegionContext) => {
       actions: ['ssm:GetParameters'],
       resources: [
         arn.parameter(names.anyParameter),
-        ...[...others].map((each) => arn.parameter(names.endpointParameter('*'), each)),
+        ...[...otherRegions].map((otherRegion) => arn.parameter(names.endpointParameter('*'), otherRegion)),
       ],
       because: 'Listing the plain parameters could exceed the policy size limit. None of them contains a secret.',
     }),
@@ -45,11 +45,11 @@ export const serviceGrants = (context: RegionContext) => {
       }),
     ),
     /** A game day queries `Restart` in each Region for the progress of its rollouts. */
-    askRestarts: grant({
+    queryRestarts: grant({
       sid: 'AskRestarts',
       actions: ['lambda:InvokeFunction'],
-      resources: [...new Set(gameDayDatastores.flatMap(regionsWithServices))].map((each) =>
-        arn.function(deploymentNames(config).restart, each),
+      resources: [...new Set(gameDayDatastores.flatMap(listRegionsWithServices))].map((otherRegion) =>
+        arn.function(deploymentNames(config).restart, otherRegion),
       ),
     }),
   };

@@ -1,25 +1,25 @@
 import { Effect } from 'aws-cdk-lib/aws-iam';
-import { clusterIdsInRegion, listBackupSources } from '../../../functions/contract/backup-clusters.ts';
+import { listBackupSources, listClusterIdsInRegion } from '../../../functions/contract/backup-clusters.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
-import { arns, cachesInRegion, type RegionContext } from '../region-context.ts';
+import { createArnBuilder, listLocalCaches, type RegionContext } from '../region-context.ts';
 import { combineGrants, type Grant, grant } from './grant.ts';
 import { isServerless } from './kinds.ts';
-import { listsOwnNames } from './own-names.ts';
+import { usesExplicitNames } from './resource-scope.ts';
 import { kmsViaElastiCache, withTags } from './restores.ts';
 
 export const backupNameReason = 'Backup names include a timestamp, so they are not known in advance.';
 
 /** The permissions for ElastiCache snapshots. Serverless caches have separate actions and ARNs. */
 export const snapshotGrants = (context: RegionContext) => {
-  const [nodeBased, serverless] = [nodeBasedSnapshots(context), serverlessSnapshots(context)];
+  const [nodeGrants, serverlessGrants] = [nodeSnapshotGrants(context), serverlessSnapshotGrants(context)];
   return {
-    readSnapshots: combineGrants(nodeBased.read, serverless.read),
-    takeSnapshots: combineGrants(nodeBased.take, serverless.take),
-    removeSnapshots: combineGrants(nodeBased.remove, serverless.remove),
-    exportSnapshots: combineGrants(nodeBased.export, serverless.export, writeExports(context)),
+    readSnapshots: combineGrants(nodeGrants.read, serverlessGrants.read),
+    takeSnapshots: combineGrants(nodeGrants.take, serverlessGrants.take),
+    removeSnapshots: combineGrants(nodeGrants.remove, serverlessGrants.remove),
+    exportSnapshots: combineGrants(nodeGrants.export, serverlessGrants.export, writeExports(context)),
     useKeysOfClusters: grant({
       ...kmsViaElastiCache(context),
-      resources: [arns(context).anyKey],
+      resources: [createArnBuilder(context).anyKey],
       because:
         'The configuration does not specify the key of an existing cluster. Only ElastiCache can use it this way.',
     }),
@@ -30,21 +30,21 @@ export const snapshotGrants = (context: RegionContext) => {
  * A backup name ends in twelve digits. `catalog-*` would also match the backups of another deployment's
  * `catalog-staging`.
  */
-const backupNamePattern = (context: RegionContext, name: string): string =>
-  `${name}-${listsOwnNames(context) ? '?'.repeat(12) : '*'}`;
+const getBackupNamePattern = (context: RegionContext, name: string): string =>
+  `${name}-${usesExplicitNames(context) ? '?'.repeat(12) : '*'}`;
 
 type SnapshotGrants = Readonly<Record<'read' | 'take' | 'remove' | 'export', Grant>>;
 
-const nodeBasedSnapshots = (context: RegionContext): SnapshotGrants => {
+const nodeSnapshotGrants = (context: RegionContext): SnapshotGrants => {
   const { config, region } = context;
-  const arn = arns(context);
-  const caches = cachesInRegion(context).filter(([, cache]) => !isServerless(cache));
+  const arn = createArnBuilder(context);
+  const caches = listLocalCaches(context).filter(([, cache]) => !isServerless(cache));
   const ids = [
-    ...caches.flatMap(([, cache]) => clusterIdsInRegion(cache, region)),
+    ...caches.flatMap(([, cache]) => listClusterIdsInRegion(cache, region)),
     ...caches.flatMap(([, cache]) => listBackupSources(config, cache, region)),
   ];
   const groups = [...new Set(ids)].map((id) => arn.replicationGroup(id, region));
-  const resources = caches.map(([name]) => arn.snapshot(backupNamePattern(context, name)));
+  const resources = caches.map(([name]) => arn.snapshot(getBackupNamePattern(context, name)));
   const scope = { resources, because: backupNameReason };
   return {
     read: grant({ sid: 'ReadSnapshots', actions: ['elasticache:DescribeSnapshots'], ...scope }),
@@ -69,7 +69,7 @@ const nodeBasedSnapshots = (context: RegionContext): SnapshotGrants => {
  */
 const useAnyNode = (context: RegionContext): Grant => {
   const nodes = {
-    resources: [arns(context).cluster('*')],
+    resources: [createArnBuilder(context).cluster('*')],
     because: 'A node that predates its replication group can have any name.',
   };
   return combineGrants(
@@ -83,14 +83,14 @@ const useAnyNode = (context: RegionContext): Grant => {
   );
 };
 
-const serverlessSnapshots = (context: RegionContext): SnapshotGrants => {
+const serverlessSnapshotGrants = (context: RegionContext): SnapshotGrants => {
   const { region } = context;
-  const arn = arns(context);
-  const caches = cachesInRegion(context).filter(([, cache]) => isServerless(cache));
+  const arn = createArnBuilder(context);
+  const caches = listLocalCaches(context).filter(([, cache]) => isServerless(cache));
   const sources = caches
-    .flatMap(([, cache]) => clusterIdsInRegion(cache, region))
+    .flatMap(([, cache]) => listClusterIdsInRegion(cache, region))
     .map((id) => arn.serverlessCache(id, region));
-  const resources = caches.map(([name]) => arn.serverlessSnapshot(backupNamePattern(context, name)));
+  const resources = caches.map(([name]) => arn.serverlessSnapshot(getBackupNamePattern(context, name)));
   const scope = { resources, because: backupNameReason };
   return {
     read: grant({
@@ -123,7 +123,7 @@ const serverlessSnapshots = (context: RegionContext): SnapshotGrants => {
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-exporting.html
  */
 const writeExports = (context: RegionContext): Grant => {
-  const scope = arns(context).bucket(deploymentNames(context.config).backupBucket(context.region));
+  const scope = createArnBuilder(context).bucket(deploymentNames(context.config).backupBucket(context.region));
   return combineGrants(
     grant({
       sid: 'FindBucket',

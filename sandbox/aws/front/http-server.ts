@@ -1,7 +1,7 @@
 import { createServer, type IncomingHttpHeaders, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { WireRequest } from '../protocols/wire.ts';
 import type { Place } from '../service.ts';
-import type { Front, FrontServer } from './options.ts';
+import type { Gateway, GatewayServer } from './options.ts';
 
 /** Lambda accepts the largest requests of any simulated service: 6 MB. */
 const MAX_BODY_BYTES = 8 * 1024 * 1024;
@@ -12,9 +12,9 @@ const MAX_BODY_BYTES = 8 * 1024 * 1024;
  * clock skew and retry.
  */
 export const listen = async (
-  { handle }: Pick<Front, 'handle'>,
-  { host, port, documents, places, now }: Parameters<Front['listen']>[0] & Pick<Exchange, 'places' | 'now'>,
-): Promise<FrontServer> => {
+  { handle }: Pick<Gateway, 'handle'>,
+  { host, port, documents, places, now }: Parameters<Gateway['listen']>[0] & Pick<HttpExchange, 'places' | 'now'>,
+): Promise<GatewayServer> => {
   const server = createServer((incoming, outgoing) => {
     const document = documents?.get(incoming.url ?? '');
     if (document) outgoing.setHeader('content-type', 'application/json').end(JSON.stringify(document));
@@ -25,9 +25,9 @@ export const listen = async (
     server.listen({ host, port }, resolve);
   });
   const address = server.address();
-  const bound = typeof address === 'object' && address !== null ? address.port : port;
+  const boundPort = typeof address === 'object' && address !== null ? address.port : port;
   return {
-    url: `http://${host}:${bound}`,
+    url: `http://${host}:${boundPort}`,
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());
@@ -36,7 +36,7 @@ export const listen = async (
   };
 };
 
-interface Exchange {
+interface HttpExchange {
   readonly incoming: IncomingMessage;
   readonly outgoing: ServerResponse;
   readonly places: readonly Place[];
@@ -44,7 +44,7 @@ interface Exchange {
 }
 
 /** Rejects if the gateway rejects, in which case the caller drops the connection. */
-const serve = async (handle: Front['handle'], { incoming, outgoing, places, now }: Exchange): Promise<void> => {
+const serve = async (handle: Gateway['handle'], { incoming, outgoing, places, now }: HttpExchange): Promise<void> => {
   const disconnect = new AbortController();
   outgoing.once('close', () => disconnect.abort());
   const request = await receive(incoming);

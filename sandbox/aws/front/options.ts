@@ -6,7 +6,7 @@ import type { Network } from '../../network.ts';
 import type { WireRequest, WireResponse } from '../protocols/wire.ts';
 import type { Place, Principal, Service } from '../service.ts';
 
-export interface FrontOptions {
+export interface GatewayOptions {
   readonly services: readonly Service[];
   readonly authorize: Authorize;
   readonly network: Pick<Network, 'onChange' | 'regions' | 'places' | 'reaches'>;
@@ -29,7 +29,7 @@ export interface FrontOptions {
 }
 
 /** A running HTTP server for the gateway. */
-export interface FrontServer {
+export interface GatewayServer {
   readonly url: string;
   /** Stops listening and drops every connection, including those that are waiting for a response. */
   close(): Promise<void>;
@@ -51,7 +51,7 @@ export type DirectCallResult =
   | { readonly say: (request: WireRequest) => Promise<WireResponse> };
 
 /** The simulated AWS gateway, which serves every service and Region on a single port. */
-export interface Front {
+export interface Gateway {
   /**
    * Handles one request. If AWS would never respond (a Region outage, a network partition, a `timeout` fault), the
    * promise stays pending until `signal` aborts, and then rejects. If the connection is lost, it rejects with code
@@ -64,5 +64,5 @@ export interface Front {
   connects(request: WireRequest, from: Place): boolean;
   reachable(call: Pick<DirectCall, 'service' | 'region'>, from: Place): boolean;
   /** `documents` are served as JSON at their paths, regardless of outages and partitions. */
-  listen(address: { host: string; port: number; documents?: ReadonlyMap<string, unknown> }): Promise<FrontServer>;
+  listen(address: { host: string; port: number; documents?: ReadonlyMap<string, unknown> }): Promise<GatewayServer>;
 }

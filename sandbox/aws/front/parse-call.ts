@@ -1,17 +1,17 @@
 import { gunzipSync } from 'node:zlib';
-import { type Codec, codecFor, detectProtocol } from '../protocols/codec.ts';
+import { type Codec, createCodec, detectProtocol } from '../protocols/codec.ts';
 import {
   findSchemaViolations,
   internalFailureError,
   malformedInputError,
   missingMembersError,
-  unknownOperation,
+  unknownOperationError,
 } from '../protocols/common-errors.ts';
 import { models, type ProtocolName, type ServiceModel } from '../protocols/models.ts';
 import type { OperationModel } from '../protocols/schema.ts';
 import type { WireRequest, WireResponse } from '../protocols/wire.ts';
 import type { AwsError, Service } from '../service.ts';
-import type { CallContext, Outcome } from './perform.ts';
+import type { CallContext, Outcome } from './handle-call.ts';
 
 /** A service, together with the protocol that a request uses. */
 export interface ServiceEndpoint {
@@ -32,11 +32,11 @@ export interface ParsedCall {
 
 const codecs = new Map<string, Codec>();
 
-export const endpointFor = (service: Service, request: WireRequest): ServiceEndpoint => {
+export const getServiceEndpoint = (service: Service, request: WireRequest): ServiceEndpoint => {
   const model = models[service.id];
   const protocol = detectProtocol(model, request);
   const key = `${service.id} ${protocol}`;
-  const codec = codecs.get(key) ?? codecFor(model, protocol);
+  const codec = codecs.get(key) ?? createCodec(model, protocol);
   codecs.set(key, codec);
   return { service, model, protocol, codec };
 };
@@ -52,21 +52,22 @@ const decompress = (request: WireRequest): WireRequest =>
     : request;
 
 /** Decodes a request. Never throws: a request that cannot be decoded results in the service's own error. */
-export const parseCall = async (endpoint: ServiceEndpoint, compressed: WireRequest): Promise<ParsedCall> => {
+export const parseCall = async (endpoint: ServiceEndpoint, rawRequest: WireRequest): Promise<ParsedCall> => {
   const { service, model, protocol, codec } = endpoint;
-  const unparsed = { name: '?', operation: undefined, input: undefined };
-  const request = attempt(() => decompress(compressed));
-  if (request instanceof Error) return { ...unparsed, refusal: malformedInputError(model, protocol, request.message) };
-  const name = attempt(() => codec.operation(request));
-  if (name instanceof Error) return { ...unparsed, refusal: malformedInputError(model, protocol, name.message) };
+  const unknownCall = { name: '?', operation: undefined, input: undefined };
+  const request = tryOrError(() => decompress(rawRequest));
+  if (request instanceof Error)
+    return { ...unknownCall, refusal: malformedInputError(model, protocol, request.message) };
+  const name = tryOrError(() => codec.operation(request));
+  if (name instanceof Error) return { ...unknownCall, refusal: malformedInputError(model, protocol, name.message) };
   const operation = name === undefined ? undefined : model.operations.get(name);
   if (!operation || !Object.hasOwn(service.operations, operation.name))
-    return { ...unparsed, name: name ?? '?', refusal: unknownOperation(model, protocol, name) };
-  const identified = { name: operation.name, operation };
+    return { ...unknownCall, name: name ?? '?', refusal: unknownOperationError(model, protocol, name) };
+  const knownCall = { name: operation.name, operation };
   const input = await codec.input(request, operation).catch(asError);
   if (input instanceof Error)
-    return { ...identified, input: undefined, refusal: malformedInputError(model, protocol, input.message) };
-  return { ...identified, input, refusal: validateInput(endpoint, operation, input) };
+    return { ...knownCall, input: undefined, refusal: malformedInputError(model, protocol, input.message) };
+  return { ...knownCall, input, refusal: validateInput(endpoint, operation, input) };
 };
 
 const validateInput = (
@@ -81,13 +82,13 @@ const validateInput = (
   return missing.length > 0 ? missingMembersError(model.id, missing) : undefined;
 };
 
-const asError = (thrown: unknown): Error => (thrown instanceof Error ? thrown : new Error(String(thrown)));
+const asError = (error: unknown): Error => (error instanceof Error ? error : new Error(String(error)));
 
-const attempt = <T>(read: () => T): T | Error => {
+const tryOrError = <T>(read: () => T): T | Error => {
   try {
     return read();
-  } catch (thrown) {
-    return asError(thrown);
+  } catch (error) {
+    return asError(error);
   }
 };
 
@@ -119,19 +120,20 @@ export const respond = (
 export const neverRespond = (signal: AbortSignal | undefined): Promise<never> =>
   new Promise((_, reject) => {
     if (!signal) return;
-    const giveUp = (): void => reject(signal.reason);
-    if (signal.aborted) giveUp();
-    else signal.addEventListener('abort', giveUp, { once: true });
+    const abort = (): void => reject(signal.reason);
+    if (signal.aborted) abort();
+    else signal.addEventListener('abort', abort, { once: true });
   });
 
 /** The error that Node reports when a connection is lost before the response arrives. */
-export const connectionReset = (): Error => Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' });
+export const createConnectionResetError = (): Error =>
+  Object.assign(new Error('socket hang up'), { code: 'ECONNRESET' });
 
 /**
  * Reads that AWS may serve from a lagging replica. DynamoDB is not listed, because its consistent reads are never
  * stale.
  */
-const mayLag = /^(elasticache|ssm|route53|monitoring|states|lambda):(Describe|Get|List)/;
+const eventuallyConsistentReads = /^(elasticache|ssm|route53|monitoring|states|lambda):(Describe|Get|List)/;
 const MAX_STORED_RESPONSES = 60;
 
 interface StoredResponse<T> {
@@ -151,14 +153,16 @@ export class StaleResponseCache<T> {
     context: CallContext,
     { input, response, staleMs }: { input: unknown; response: T; staleMs?: number | undefined },
   ): T {
-    if (!mayLag.test(`${context.service}:${context.operation}`)) return response;
+    if (!eventuallyConsistentReads.test(`${context.service}:${context.operation}`)) return response;
     const key = `${context.region} ${context.service}:${context.operation} ${JSON.stringify(input)}`;
-    const before = this.#responses.get(key) ?? [];
-    this.#responses.set(key, before);
-    const stale =
-      staleMs === undefined ? undefined : (before.findLast(({ at }) => at <= context.sentAt - staleMs) ?? before[0]);
-    if (before.at(-1)?.at !== context.sentAt) before.push({ at: context.sentAt, response });
-    if (before.length > MAX_STORED_RESPONSES) before.shift();
-    return stale?.response ?? response;
+    const storedResponses = this.#responses.get(key) ?? [];
+    this.#responses.set(key, storedResponses);
+    const staleResponse =
+      staleMs === undefined
+        ? undefined
+        : (storedResponses.findLast(({ at }) => at <= context.sentAt - staleMs) ?? storedResponses[0]);
+    if (storedResponses.at(-1)?.at !== context.sentAt) storedResponses.push({ at: context.sentAt, response });
+    if (storedResponses.length > MAX_STORED_RESPONSES) storedResponses.shift();
+    return staleResponse?.response ?? response;
   }
 }

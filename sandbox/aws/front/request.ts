@@ -1,8 +1,8 @@
 import type { DescribeGlobalReplicationGroupsResult } from '@aws-sdk/client-elasticache';
 import type { Entry } from '../../history.ts';
-import { bytes, splitPath, type WireRequest, type WireResponse, xmlText } from '../protocols/wire.ts';
+import { escapeXml, splitPath, toBytes, type WireRequest, type WireResponse } from '../protocols/wire.ts';
 import type { ServiceId } from '../service.ts';
-import type { CallContext, Outcome } from './perform.ts';
+import type { CallContext, Outcome } from './handle-call.ts';
 
 /** The credential scope of a request. */
 export interface Scope {
@@ -17,8 +17,8 @@ export interface Scope {
  * verified: the sandbox listens on loopback and has no secret keys to verify it with.
  */
 export const parseCredentialScope = ({ headers, path }: WireRequest): Scope | undefined => {
-  const inHeader = /Credential=([^,\s]+)/.exec(headers.authorization ?? '')?.[1];
-  const credential = inHeader ?? splitPath(path).query.get('X-Amz-Credential') ?? '';
+  const headerCredential = /Credential=([^,\s]+)/.exec(headers.authorization ?? '')?.[1];
+  const credential = headerCredential ?? splitPath(path).query.get('X-Amz-Credential') ?? '';
   const [accessKeyId, , region, service, end] = credential.split('/');
   if (!accessKeyId || !region || !service || end !== 'aws4_request') return undefined;
   return { accessKeyId, region, service };
@@ -45,25 +45,25 @@ interface UnknownServiceContext {
 }
 
 /** Builds the response to a request that specifies no service, or one that the sandbox does not simulate. */
-export const unknownServiceResponse = (
+export const buildUnknownServiceResponse = (
   request: WireRequest,
-  { address, services, requestId }: UnknownServiceContext,
+  { address: scope, services, requestId }: UnknownServiceContext,
 ): WireResponse => {
-  const code = address ? 'UnknownService' : 'MissingAuthenticationToken';
-  const message = address
-    ? `The sandbox does not simulate ${address.service}; it supports ${[...services].sort().join(', ')}.`
+  const code = scope ? 'UnknownService' : 'MissingAuthenticationToken';
+  const message = scope
+    ? `The sandbox does not simulate ${scope.service}; it supports ${[...services].sort().join(', ')}.`
     : 'Missing Authentication Token: sign the request (SigV4) with any credentials';
-  const json = /json|cbor/.test(request.headers['content-type'] ?? '');
-  const error = `<Error><Type>Sender</Type><Code>${code}</Code><Message>${xmlText(message)}</Message></Error>`;
+  const isJson = /json|cbor/.test(request.headers['content-type'] ?? '');
+  const error = `<Error><Type>Sender</Type><Code>${code}</Code><Message>${escapeXml(message)}</Message></Error>`;
   return {
-    status: address ? 400 : 403,
+    status: scope ? 400 : 403,
     headers: {
-      'content-type': json ? 'application/x-amz-json-1.1' : 'text/xml',
+      'content-type': isJson ? 'application/x-amz-json-1.1' : 'text/xml',
       'x-amzn-requestid': requestId,
       'x-amzn-errortype': code,
     },
-    body: bytes(
-      json
+    body: toBytes(
+      isJson
         ? JSON.stringify({ __type: code, message })
         : `<ErrorResponse>${error}<RequestId>${requestId}</RequestId></ErrorResponse>`,
     ),
@@ -73,7 +73,12 @@ export const unknownServiceResponse = (
 /** Builds the history entry for a call, regardless of its outcome. */
 export const describeCall = (
   context: CallContext,
-  { input, outcome, cause, delivered }: { input: unknown; outcome: string; cause?: unknown; delivered?: Outcome },
+  {
+    input,
+    outcome,
+    cause,
+    delivered: deliveredOutcome,
+  }: { input: unknown; outcome: string; cause?: unknown; delivered?: Outcome },
 ): Omit<Entry, 'at'> => ({
   kind: 'call',
   ...identifyCall(context),
@@ -83,7 +88,7 @@ export const describeCall = (
     requestId: context.requestId,
     sentAt: context.sentAt,
     input: summariseInput(context.service, input),
-    ...(context.operation === 'DescribeGlobalReplicationGroups' && getReportedPrimaries(delivered)),
+    ...(context.operation === 'DescribeGlobalReplicationGroups' && getReportedPrimaries(deliveredOutcome)),
     ...(cause === undefined ? {} : { cause: cause instanceof Error ? (cause.stack ?? cause.message) : String(cause) }),
   },
 });
@@ -93,10 +98,10 @@ export const describeCall = (
  * in transit.
  */
 const getReportedPrimaries = (
-  delivered: Outcome | undefined,
+  deliveredOutcome: Outcome | undefined,
 ): { readonly primaries: readonly unknown[] } | undefined => {
-  if (delivered?.kind !== 'answer' || delivered.truncated || delivered.staleMs) return undefined;
-  const [group] = (delivered.output as DescribeGlobalReplicationGroupsResult).GlobalReplicationGroups ?? [];
+  if (deliveredOutcome?.kind !== 'answer' || deliveredOutcome.truncated || deliveredOutcome.staleMs) return undefined;
+  const [group] = (deliveredOutcome.output as DescribeGlobalReplicationGroupsResult).GlobalReplicationGroups ?? [];
   const members = group?.Members?.filter(({ Role }) => Role === 'PRIMARY');
   return members && { primaries: members.map((member) => member.ReplicationGroupRegion) };
 };

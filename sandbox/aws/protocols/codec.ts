@@ -30,9 +30,9 @@ const codecs: Readonly<Record<ProtocolName, (model: ServiceModel) => Codec>> = {
 
 /** Detects the protocol of a request. CloudWatch clients can use any of three. */
 export const detectProtocol = (model: ServiceModel, { headers }: WireRequest): ProtocolName => {
-  const requested: ProtocolName | undefined =
+  const requestedProtocol: ProtocolName | undefined =
     headers['smithy-protocol'] === 'rpc-v2-cbor' ? 'cbor' : headers['x-amz-target'] ? 'json' : model.protocols[0];
-  return model.protocols.find((name) => name === requested) ?? model.protocols[0] ?? 'json';
+  return model.protocols.find((name) => name === requestedProtocol) ?? model.protocols[0] ?? 'json';
 };
 
-export const codecFor = (model: ServiceModel, protocol: ProtocolName): Codec => codecs[protocol](model);
+export const createCodec = (model: ServiceModel, protocol: ProtocolName): Codec => codecs[protocol](model);

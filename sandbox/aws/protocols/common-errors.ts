@@ -105,17 +105,22 @@ export const missingMembersError = (id: ServiceId, paths: readonly string[]): Aw
   if (id === 'elasticache')
     return toAwsError(errorCodes[id].incomplete, `The request must contain the parameter ${first}.`);
   if (id === 'monitoring') return toAwsError(errorCodes[id].incomplete, `The parameter ${first} is required.`);
-  const constraint = (path: string) => `Value null at '${path}' failed to satisfy constraint: Member must not be null`;
+  const formatConstraint = (path: string) =>
+    `Value null at '${path}' failed to satisfy constraint: Member must not be null`;
   const count = `${paths.length} validation error${paths.length === 1 ? '' : 's'} detected: `;
-  return toAwsError(errorCodes[id].incomplete, count + paths.map(constraint).join('; '));
+  return toAwsError(errorCodes[id].incomplete, count + paths.map(formatConstraint).join('; '));
 };
 
 /** The error for an operation that the service does not have, or that the sandbox does not support. */
-export const unknownOperation = (model: ServiceModel, protocol: ProtocolName, name: string | undefined): AwsError => {
-  const xml = protocol === 'query' || protocol === 'ec2' || protocol === 'rest-xml';
+export const unknownOperationError = (
+  model: ServiceModel,
+  protocol: ProtocolName,
+  name: string | undefined,
+): AwsError => {
+  const isXml = protocol === 'query' || protocol === 'ec2' || protocol === 'rest-xml';
   if (protocol === 's3')
     return toAwsError(['NotImplemented', 501], `The sandbox's S3 does not support ${name ?? 'this request'}.`);
-  if (!xml) {
+  if (!isXml) {
     const message = name === undefined ? '' : `${name} is not supported by the sandbox's ${model.id}`;
     return toAwsError(['UnknownOperationException', protocol === 'rest-json' ? 404 : 400], message);
   }
@@ -137,12 +142,12 @@ export const findSchemaViolations = (schema: NormalizedSchema, value: unknown): 
   return problems;
 };
 
-interface Visit {
+interface VisitContext {
   readonly path: string;
   readonly problems: { missing: string[]; mistyped: string[] };
 }
 
-const visit = (schema: NormalizedSchema, value: unknown, context: Visit): void => {
+const visit = (schema: NormalizedSchema, value: unknown, context: VisitContext): void => {
   if (schema.isUnitSchema() || schema.isDocumentSchema()) return;
   if (!hasType(schema, value)) {
     context.problems.mistyped.push(context.path);
@@ -153,33 +158,37 @@ const visit = (schema: NormalizedSchema, value: unknown, context: Visit): void =
     for (const [index, item] of Object.entries(Object(value)))
       visitChild(schema.getValueSchema(), item, {
         ...context,
-        path: join(context.path, `${Number(index) + 1}.member`),
+        path: joinPath(context.path, `${Number(index) + 1}.member`),
       });
   else if (schema.isMapSchema())
     for (const [key, item] of Object.entries(Object(value)))
-      visitChild(schema.getValueSchema(), item, { ...context, path: join(context.path, `${key}.member`) });
+      visitChild(schema.getValueSchema(), item, { ...context, path: joinPath(context.path, `${key}.member`) });
 };
 
-const visitStruct = (schema: NormalizedSchema, value: Readonly<Record<string, unknown>>, context: Visit): void => {
-  const required = requiredCount(schema);
+const visitStruct = (
+  schema: NormalizedSchema,
+  value: Readonly<Record<string, unknown>>,
+  context: VisitContext,
+): void => {
+  const required = getRequiredCount(schema);
   let index = 0;
   for (const [name, member] of schema.structIterator()) {
-    const path = join(context.path, name.charAt(0).toLowerCase() + name.slice(1));
-    const present = Object.hasOwn(value, name) && value[name] !== undefined && value[name] !== null;
-    if (present) visit(member, value[name], { ...context, path });
+    const path = joinPath(context.path, name.charAt(0).toLowerCase() + name.slice(1));
+    const isPresent = Object.hasOwn(value, name) && value[name] !== undefined && value[name] !== null;
+    if (isPresent) visit(member, value[name], { ...context, path });
     else if (index < required) context.problems.missing.push(path);
     index += 1;
   }
 };
 
-const visitChild = (schema: NormalizedSchema, value: unknown, context: Visit): void => {
+const visitChild = (schema: NormalizedSchema, value: unknown, context: VisitContext): void => {
   if (value !== null && value !== undefined) visit(schema, value, context);
 };
 
-const join = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
+const joinPath = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
 
 /** The tuple of a static structure lists its required members first and ends with their count. */
-const requiredCount = (schema: NormalizedSchema): number => {
+const getRequiredCount = (schema: NormalizedSchema): number => {
   const tuple: unknown = schema.getSchema();
   const count: unknown = Array.isArray(tuple) ? tuple[6] : undefined;
   return typeof count === 'number' ? count : 0;

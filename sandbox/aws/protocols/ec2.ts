@@ -1,5 +1,5 @@
 import type { Codec } from './codec.ts';
-import { bytes, text, type WireRequest, type WireResponse, xmlText } from './wire.ts';
+import { escapeXml, toBytes, toText, type WireRequest, type WireResponse } from './wire.ts';
 
 /**
  * The EC2 variant of AWS Query, limited to what `DescribeSecurityGroups` and `DescribeSubnets` need. The input maps
@@ -12,8 +12,8 @@ export const ec2Codec = (): Codec => ({
     const filters = [...form].filter(([key]) => /^Filter\.\d+\.Name$/.test(key));
     return Object.fromEntries(filters.map(([key, name]) => [name, form.get(key.replace(/Name$/, 'Value.1'))]));
   },
-  answer: ({ name }, found, requestId) => {
-    const items = Object.values<Record<string, string>>(Object(found)).map((item) => tag('item', toElements(item)));
+  answer: ({ name }, output, requestId) => {
+    const items = Object.values<Record<string, string>>(Object(output)).map((item) => tag('item', toElements(item)));
     const list = name === 'DescribeSubnets' ? 'subnetSet' : 'securityGroupInfo';
     return respond(200, tag(`${name}Response`, toElements({ requestId }) + tag(list, items.join(''))));
   },
@@ -24,17 +24,17 @@ export const ec2Codec = (): Codec => ({
     ),
 });
 
-const parseForm = ({ body }: WireRequest): URLSearchParams => new URLSearchParams(text(body));
+const parseForm = ({ body }: WireRequest): URLSearchParams => new URLSearchParams(toText(body));
 
 const tag = (name: string, xml: string): string => `<${name}>${xml}</${name}>`;
 
 const toElements = (texts: Readonly<Record<string, string>>): string =>
   Object.entries(texts)
-    .map(([name, value]) => tag(name, xmlText(value)))
+    .map(([name, value]) => tag(name, escapeXml(value)))
     .join('');
 
 const respond = (status: number, xml: string): WireResponse => ({
   status,
   headers: { 'content-type': 'text/xml' },
-  body: bytes(xml),
+  body: toBytes(xml),
 });

@@ -2,15 +2,15 @@ import { XmlShapeSerializer } from '@aws-sdk/core/protocols';
 import type { NormalizedSchema } from '@smithy/core/schema';
 import type { Codec } from './codec.ts';
 import type { ServiceModel } from './models.ts';
-import { type ErrorModel, errorMembers, type OperationModel, serde, timestamps } from './schema.ts';
-import { bytes, readScalar, splitPath, text, type WireRequest, type WireResponse, xmlText } from './wire.ts';
+import { type ErrorModel, getErrorMembers, type OperationModel, serde, timestamps } from './schema.ts';
+import { escapeXml, readScalar, splitPath, toBytes, toText, type WireRequest, type WireResponse } from './wire.ts';
 
 /** AWS Query: the request is a form with an `Action` and flattened input, and the response is XML. */
 export const queryCodec = (model: ServiceModel): Codec => {
   const respond = (status: number, xml: string, requestId: string): WireResponse => ({
     status,
     headers: { 'content-type': 'text/xml', 'x-amzn-requestid': requestId },
-    body: bytes(xml),
+    body: toBytes(xml),
   });
   return {
     operation: (request) => parseForm(request).get('Action') ?? undefined,
@@ -19,25 +19,25 @@ export const queryCodec = (model: ServiceModel): Codec => {
       const { name } = operation;
       const result = operation.output.isUnitSchema()
         ? ''
-        : `<${name}Result>${write(operation, output)}</${name}Result>`;
+        : `<${name}Result>${serialiseOutput(operation, output)}</${name}Result>`;
       const metadata = `<ResponseMetadata><RequestId>${requestId}</RequestId></ResponseMetadata>`;
       return respond(200, `<${name}Response xmlns="${model.xmlns}">${result}${metadata}</${name}Response>`, requestId);
     },
     refuse: (error, requestId) => {
       const errorModel = model.errors.get(error.code);
       const status = errorModel?.status ?? error.status;
-      const members = errorModel ? errorXml(errorModel, errorMembers(errorModel, error)) : '';
+      const members = errorModel ? serialiseErrorMembers(errorModel, getErrorMembers(errorModel, error)) : '';
       const fields = { code: errorModel?.queryCode ?? error.code, message: error.message, members };
-      return respond(status, errorDocument(model.xmlns, { ...fields, status, requestId }), requestId);
+      return respond(status, buildErrorDocument(model.xmlns, { ...fields, status, requestId }), requestId);
     },
   };
 };
 
 /** Parses a request's parameters from its body or query string. */
 const parseForm = ({ path, body }: WireRequest): URLSearchParams =>
-  body.byteLength > 0 ? new URLSearchParams(text(body)) : splitPath(path).query;
+  body.byteLength > 0 ? new URLSearchParams(toText(body)) : splitPath(path).query;
 
-const write = (operation: OperationModel, output: unknown): string => {
+const serialiseOutput = (operation: OperationModel, output: unknown): string => {
   const serializer = new XmlShapeSerializer({
     timestampFormat: timestamps.iso,
     httpBindings: false,
@@ -60,11 +60,11 @@ interface ErrorFields {
 }
 
 /** Builds the XML error document that query and rest-xml services share. */
-export const errorDocument = (xmlns: string, fields: ErrorFields): string =>
+export const buildErrorDocument = (xmlns: string, fields: ErrorFields): string =>
   [
     `<?xml version="1.0"?><ErrorResponse xmlns="${xmlns}"><Error>`,
-    `<Type>${fields.status < 500 ? 'Sender' : 'Receiver'}</Type><Code>${xmlText(fields.code)}</Code>`,
-    `<Message>${xmlText(fields.message)}</Message>${fields.members}</Error>`,
+    `<Type>${fields.status < 500 ? 'Sender' : 'Receiver'}</Type><Code>${escapeXml(fields.code)}</Code>`,
+    `<Message>${escapeXml(fields.message)}</Message>${fields.members}</Error>`,
     `<RequestId>${fields.requestId}</RequestId></ErrorResponse>`,
   ].join('');
 
@@ -87,10 +87,10 @@ const readQuery = (schema: NormalizedSchema, values: URLSearchParams): unknown =
     keys.add(key);
     for (let dot = key.indexOf('.'); dot >= 0; dot = key.indexOf('.', dot + 1)) keys.add(key.slice(0, dot));
   }
-  return schema.isUnitSchema() ? {} : read(schema, '', { values, keys });
+  return schema.isUnitSchema() ? {} : readValue(schema, '', { values, keys });
 };
 
-const read = (schema: NormalizedSchema, path: string, params: Params): unknown => {
+const readValue = (schema: NormalizedSchema, path: string, params: Params): unknown => {
   if (schema.isStructSchema()) return readStruct(schema, path, params);
   if (schema.isListSchema()) return readList(schema, path, params);
   if (schema.isMapSchema()) return readMap(schema, path, params);
@@ -103,7 +103,7 @@ const readStruct = (schema: NormalizedSchema, path: string, params: Params): Rec
   const struct: Record<string, unknown> = {};
   for (const [name, member] of schema.structIterator()) {
     const key = `${path === '' ? '' : `${path}.`}${member.getMergedTraits().xmlName ?? name}`;
-    if (params.keys.has(key)) struct[name] = read(member, key, params);
+    if (params.keys.has(key)) struct[name] = readValue(member, key, params);
   }
   return struct;
 };
@@ -112,7 +112,7 @@ const readList = (schema: NormalizedSchema, path: string, params: Params): unkno
   const item = schema.getValueSchema();
   const base = schema.getMergedTraits().xmlFlattened ? path : `${path}.${item.getMergedTraits().xmlName ?? 'member'}`;
   const list: unknown[] = [];
-  for (let n = 1; params.keys.has(`${base}.${n}`); n += 1) list.push(read(item, `${base}.${n}`, params));
+  for (let n = 1; params.keys.has(`${base}.${n}`); n += 1) list.push(readValue(item, `${base}.${n}`, params));
   return list;
 };
 
@@ -124,7 +124,7 @@ const readMap = (schema: NormalizedSchema, path: string, params: Params): Record
   for (let n = 1; params.keys.has(`${base}.${n}`); n += 1) {
     const key = params.values.get(`${base}.${n}.${keyName}`);
     if (key === null) throw new TypeError(`no key at ${base}.${n}`);
-    map[key] = read(schema.getValueSchema(), `${base}.${n}.${valueName}`, params);
+    map[key] = readValue(schema.getValueSchema(), `${base}.${n}.${valueName}`, params);
   }
   return map;
 };
@@ -136,11 +136,11 @@ const stripRootElement = (xml: string): string => {
 };
 
 /** The name of a document's root element. */
-export const rootName = (xml: string): string | undefined =>
+export const getRootElementName = (xml: string): string | undefined =>
   /^\s*(?:<\?[^>]*\?>\s*)?(?:<!--[\s\S]*?-->\s*)*<([^\s/>]+)/.exec(xml)?.[1];
 
 /** Serialises the members of a modelled error as XML. Omits the message, which each error format writes itself. */
-export const errorXml = (model: ErrorModel, members: Readonly<Record<string, unknown>>): string => {
+export const serialiseErrorMembers = (model: ErrorModel, members: Readonly<Record<string, unknown>>): string => {
   const rest = Object.fromEntries(Object.entries(members).filter(([name]) => name.toLowerCase() !== 'message'));
   const serializer = new XmlShapeSerializer({
     timestampFormat: timestamps.iso,

@@ -1,18 +1,18 @@
 import { JsonCodec2, XmlShapeDeserializer, XmlShapeSerializer } from '@aws-sdk/core/protocols';
 import type { Codec } from './codec.ts';
 import type { ServiceModel } from './models.ts';
-import { errorDocument, errorXml, rootName } from './query.ts';
-import { errorMembers, type OperationModel, serde, timestamps } from './schema.ts';
+import { buildErrorDocument, getRootElementName, serialiseErrorMembers } from './query.ts';
+import { getErrorMembers, type OperationModel, serde, timestamps } from './schema.ts';
 import {
   buildRoutes,
-  bytes,
+  escapeXml,
   findPayloadMember,
   matchRoute,
   readBindings,
   readPayload,
   splitOutput,
-  text,
-  xmlText,
+  toBytes,
+  toText,
 } from './wire.ts';
 
 const shapes = new JsonCodec2({ timestampFormat: timestamps.epoch, jsonName: true, httpBindings: true });
@@ -38,7 +38,7 @@ export const restJsonCodec = (model: ServiceModel): Codec => {
     },
     refuse: (error, requestId) => {
       const errorModel = model.errors.get(error.code);
-      const members = errorMembers(errorModel, error);
+      const members = getErrorMembers(errorModel, error);
       const parts = errorModel ? splitOutput(errorModel.shape, members) : { headers: {}, body: members };
       const status = errorModel?.status ?? error.status;
       return {
@@ -49,7 +49,7 @@ export const restJsonCodec = (model: ServiceModel): Codec => {
           'x-amzn-errortype': errorModel?.name ?? error.code,
           ...parts.headers,
         },
-        body: bytes(JSON.stringify({ Type: status < 500 ? 'User' : 'Service', ...parts.body })),
+        body: toBytes(JSON.stringify({ Type: status < 500 ? 'User' : 'Service', ...parts.body })),
       };
     },
   };
@@ -59,17 +59,17 @@ const readBody = async (body: Uint8Array, { input }: OperationModel): Promise<ob
   const payload = findPayloadMember(input);
   if (body.byteLength === 0) return {};
   if (payload) return { [payload[0]]: readPayload(payload[1], body) };
-  const parsed: unknown = JSON.parse(text(body));
+  const parsed: unknown = JSON.parse(toText(body));
   if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed))
     throw new TypeError('expected a JSON object');
-  return Object(await shapes.createDeserializer().read(input, text(body)));
+  return Object(await shapes.createDeserializer().read(input, toText(body)));
 };
 
 const writeBody = ({ output }: OperationModel, members: Readonly<Record<string, unknown>>): Uint8Array => {
   const payload = findPayloadMember(output);
   if (payload) {
     const value = members[payload[0]];
-    return value instanceof Uint8Array ? value : bytes(value === undefined ? '' : String(value));
+    return value instanceof Uint8Array ? value : toBytes(value === undefined ? '' : String(value));
   }
   if (output.isUnitSchema()) return new Uint8Array();
   const serializer = shapes.createSerializer();
@@ -94,12 +94,12 @@ export const restXmlCodec = (model: ServiceModel): Codec => {
   const respond = (status: number, xml: string, headers: Record<string, string>) => ({
     status,
     headers: { 'content-type': 'text/xml', ...headers },
-    body: bytes(`<?xml version="1.0" encoding="UTF-8"?>\n${xml}`),
+    body: toBytes(`<?xml version="1.0" encoding="UTF-8"?>\n${xml}`),
   });
   const readBody = async (body: Uint8Array, { input }: OperationModel): Promise<object> => {
     if (body.byteLength === 0) return {};
-    const expected = input.getMergedTraits().xmlName ?? input.getName();
-    if (rootName(text(body)) !== expected) throw new TypeError(`expected ${expected}`);
+    const expectedRoot = input.getMergedTraits().xmlName ?? input.getName();
+    if (getRootElementName(toText(body)) !== expectedRoot) throw new TypeError(`expected ${expectedRoot}`);
     const deserializer = new XmlShapeDeserializer(settings);
     // The type requires a full client configuration, but the codec only uses the members of `serde`.
     deserializer.setSerdeContext(serde as never);
@@ -125,16 +125,22 @@ export const restXmlCodec = (model: ServiceModel): Codec => {
       if (error.members.isBare) {
         const reasons = [error.members.messages]
           .flat()
-          .map((reason) => `<Message>${xmlText(String(reason))}</Message>`);
+          .map((reason) => `<Message>${escapeXml(String(reason))}</Message>`);
         const xml = `<?xml version="1.0"?><${error.code} xmlns="${model.xmlns}"><Messages>${reasons.join('')}</Messages></${error.code}>`;
-        return { status, headers: { 'content-type': 'text/xml', 'x-amzn-requestid': requestId }, body: bytes(xml) };
+        return { status, headers: { 'content-type': 'text/xml', 'x-amzn-requestid': requestId }, body: toBytes(xml) };
       }
       const members =
         errorModel && errorModel.name !== 'InvalidChangeBatch'
-          ? errorXml(errorModel, errorMembers(errorModel, error))
+          ? serialiseErrorMembers(errorModel, getErrorMembers(errorModel, error))
           : '';
-      const xml = errorDocument(model.xmlns, { code: error.code, message: error.message, members, status, requestId });
-      return { status, headers: { 'content-type': 'text/xml', 'x-amzn-requestid': requestId }, body: bytes(xml) };
+      const xml = buildErrorDocument(model.xmlns, {
+        code: error.code,
+        message: error.message,
+        members,
+        status,
+        requestId,
+      });
+      return { status, headers: { 'content-type': 'text/xml', 'x-amzn-requestid': requestId }, body: toBytes(xml) };
     },
   };
 };

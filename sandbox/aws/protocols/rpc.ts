@@ -3,8 +3,8 @@ import { CborCodec } from '@smithy/core/cbor';
 import type { AwsError } from '../service.ts';
 import type { Codec } from './codec.ts';
 import type { ServiceModel } from './models.ts';
-import { errorMembers, type OperationModel, serde, timestamps } from './schema.ts';
-import { bytes, text, type WireResponse } from './wire.ts';
+import { getErrorMembers, type OperationModel, serde, timestamps } from './schema.ts';
+import { toBytes, toText, type WireResponse } from './wire.ts';
 
 const jsonShapes = new JsonCodec2({ timestampFormat: timestamps.epoch, jsonName: false });
 // The type requires a full client configuration, but the codec only uses the members of `serde`.
@@ -23,24 +23,28 @@ export const jsonCodec = (model: ServiceModel): Codec => {
       return target === model.target ? name : undefined;
     },
     input: async ({ body }, operation) => {
-      const json = text(body) || '{}';
+      const json = toText(body) || '{}';
       if (!/^\s*\{/.test(json)) throw new TypeError('expected a JSON object');
       return model.raw ? JSON.parse(json) : await jsonShapes.createDeserializer().read(operation.input, json);
     },
     answer: (operation, output, requestId) =>
-      respond(200, model.raw ? bytes(JSON.stringify(output ?? {})) : write(operation, output ?? {}), {
+      respond(200, model.raw ? toBytes(JSON.stringify(output ?? {})) : serialiseOutput(operation, output ?? {}), {
         'x-amzn-requestid': requestId,
       }),
     refuse: (error, requestId) =>
-      respond(model.errors.get(error.code)?.status ?? error.status, bytes(JSON.stringify(errorBody(model, error))), {
-        'x-amzn-requestid': requestId,
-        ...queryError(model, error),
-      }),
+      respond(
+        model.errors.get(error.code)?.status ?? error.status,
+        toBytes(JSON.stringify(buildErrorBody(model, error))),
+        {
+          'x-amzn-requestid': requestId,
+          ...buildQueryErrorHeader(model, error),
+        },
+      ),
   };
 };
 
-const write = (operation: OperationModel, output: unknown): Uint8Array => {
-  if (operation.output.isUnitSchema()) return bytes('{}');
+const serialiseOutput = (operation: OperationModel, output: unknown): Uint8Array => {
+  if (operation.output.isUnitSchema()) return toBytes('{}');
   const serializer = jsonShapes.createSerializer();
   serializer.write(operation.output, output);
   // `flush` returns the codec's own subclass of `Uint8Array`, so the bytes are copied into a plain one.
@@ -51,26 +55,30 @@ const write = (operation: OperationModel, output: unknown): Uint8Array => {
  * JSON 1.0 identifies an error by its absolute shape id, and JSON 1.1 by its bare name.
  * https://smithy.io/2.0/aws/protocols/aws-json-1_0-protocol.html#operation-error-serialization
  */
-const errorBody = (model: ServiceModel, error: AwsError): object => {
-  const modelled = model.errors.get(error.code);
-  const absolute = modelled?.shapeId ?? `com.amazon.coral.service#${error.code}`;
-  const bare = modelled?.name ?? error.code;
+const buildErrorBody = (model: ServiceModel, error: AwsError): object => {
+  const errorModel = model.errors.get(error.code);
+  const shapeId = errorModel?.shapeId ?? `com.amazon.coral.service#${error.code}`;
+  const shapeName = errorModel?.name ?? error.code;
   return {
-    __type: model.raw ? rawType(modelled?.name, error.code) : model.jsonVersion === '1.0' ? absolute : bare,
-    ...errorMembers(modelled, error),
+    __type: model.raw
+      ? getDynamoErrorType(errorModel?.name, error.code)
+      : model.jsonVersion === '1.0'
+        ? shapeId
+        : shapeName,
+    ...getErrorMembers(errorModel, error),
   };
 };
 
 /** DynamoDB responses use an older namespace than its model does. */
-const rawType = (modelled: string | undefined, code: string): string =>
-  modelled === undefined ? `com.amazon.coral.service#${code}` : `com.amazonaws.dynamodb.v20120810#${modelled}`;
+const getDynamoErrorType = (errorModel: string | undefined, code: string): string =>
+  errorModel === undefined ? `com.amazon.coral.service#${code}` : `com.amazonaws.dynamodb.v20120810#${errorModel}`;
 
 /** https://smithy.io/2.0/aws/protocols/aws-query-protocol.html#aws-protocols-awsquerycompatible-trait */
-const queryError = (model: ServiceModel, error: AwsError): Record<string, string> => {
+const buildQueryErrorHeader = (model: ServiceModel, error: AwsError): Record<string, string> => {
   if (!model.queryCompatible) return {};
-  const modelled = model.errors.get(error.code);
-  const status = modelled?.status ?? error.status;
-  return { 'x-amzn-query-error': `${modelled?.queryCode ?? error.code};${status < 500 ? 'Sender' : 'Receiver'}` };
+  const errorModel = model.errors.get(error.code);
+  const status = errorModel?.status ?? error.status;
+  return { 'x-amzn-query-error': `${errorModel?.queryCode ?? error.code};${status < 500 ? 'Sender' : 'Receiver'}` };
 };
 
 const cborShapes = new CborCodec();
@@ -106,13 +114,13 @@ export const cborCodec = (model: ServiceModel): Codec => {
       return respond(200, serializer.flush(), { 'x-amzn-requestid': requestId });
     },
     refuse: (error, requestId) => {
-      const modelled = model.errors.get(error.code);
+      const errorModel = model.errors.get(error.code);
       const serializer = cborShapes.createSerializer();
-      const type = modelled?.shapeId ?? `com.amazon.coral.service#${error.code}`;
-      serializer.write(DOCUMENT, { __type: type, ...errorMembers(modelled, error) });
-      return respond(modelled?.status ?? error.status, serializer.flush(), {
+      const type = errorModel?.shapeId ?? `com.amazon.coral.service#${error.code}`;
+      serializer.write(DOCUMENT, { __type: type, ...getErrorMembers(errorModel, error) });
+      return respond(errorModel?.status ?? error.status, serializer.flush(), {
         'x-amzn-requestid': requestId,
-        ...queryError(model, error),
+        ...buildQueryErrorHeader(model, error),
       });
     },
   };

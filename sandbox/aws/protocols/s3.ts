@@ -4,13 +4,13 @@ import type { ServiceModel } from './models.ts';
 import { type OperationModel, serde, timestamps } from './schema.ts';
 import {
   buildRoutes,
-  bytes,
+  escapeXml,
   findPayloadMember,
   matchRoute,
   readBindings,
   splitOutput,
+  toBytes,
   type WireRequest,
-  xmlText,
 } from './wire.ts';
 
 /** Matches a virtual-hosted bucket: `<bucket>.s3.<region>.amazonaws.com` or `<bucket>.localhost`. */
@@ -45,11 +45,11 @@ const hasBody = ({ output }: OperationModel): boolean =>
 const unwrapLocation = (xml: string): string => xml.replace(/<LocationConstraint>([^<]*)<\/LocationConstraint>/, '$1');
 
 /** CopyObject has the same method and path as PutObject. The `x-amz-copy-source` header distinguishes them. */
-const copy = 'CopyObject';
+const copyOperation = 'CopyObject';
 
 /** The S3 variant of REST with XML bodies. Object data is sent as the raw body. */
 export const s3Codec = (model: ServiceModel): Codec => {
-  const operations = [...model.operations].filter(([name]) => name !== copy);
+  const operations = [...model.operations].filter(([name]) => name !== copyOperation);
   const routes = buildRoutes({
     ...model,
     operations: new Map(operations.map(([name, operation]) => [name, toPathStyleOperation(operation)])),
@@ -66,13 +66,15 @@ export const s3Codec = (model: ServiceModel): Codec => {
     serializer.setSerdeContext(serde as never);
     serializer.write(operation.output, members);
     const xml = String(serializer.flush());
-    return bytes(
+    return toBytes(
       `<?xml version="1.0" encoding="UTF-8"?>\n${operation.name === 'GetBucketLocation' ? unwrapLocation(xml) : xml}`,
     );
   };
   return {
     operation: (request) =>
-      request.headers['x-amz-copy-source'] ? copy : matchRoute(routes, withBucketInPath(request))?.route.operation.name,
+      request.headers['x-amz-copy-source']
+        ? copyOperation
+        : matchRoute(routes, withBucketInPath(request))?.route.operation.name,
     input: async (request, operation) => {
       if (request.headers['content-encoding']?.includes('aws-chunked'))
         throw new TypeError('the sandbox does not support aws-chunked uploads');
@@ -93,14 +95,14 @@ export const s3Codec = (model: ServiceModel): Codec => {
     refuse: ({ code, message, status, members }, requestId) => {
       const fields = { Code: code, Message: message, Endpoint: members.Endpoint, RequestId: requestId };
       const elements = Object.entries(fields).flatMap(([name, value]) =>
-        value === undefined ? [] : [`<${name}>${xmlText(String(value))}</${name}>`],
+        value === undefined ? [] : [`<${name}>${escapeXml(String(value))}</${name}>`],
       );
       const region: Record<string, string> =
         members.region === undefined ? {} : { 'x-amz-bucket-region': String(members.region) };
       return {
         status,
         headers: { 'content-type': 'application/xml', ...region, 'x-amz-request-id': requestId },
-        body: bytes(`<?xml version="1.0" encoding="UTF-8"?>\n<Error>${elements.join('')}</Error>`),
+        body: toBytes(`<?xml version="1.0" encoding="UTF-8"?>\n<Error>${elements.join('')}</Error>`),
       };
     },
   };

@@ -82,7 +82,7 @@ const toErrorModel = (tuple: Tuple): ErrorModel => {
 };
 
 /** Returns the members of an error response. The shape determines the name of the message member. */
-export const errorMembers = (
+export const getErrorMembers = (
   model: ErrorModel | undefined,
   awsError: { readonly message: string; readonly members: Readonly<Record<string, unknown>> },
 ): Record<string, unknown> => {

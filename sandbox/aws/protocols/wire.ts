@@ -22,25 +22,25 @@ export interface WireResponse {
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true });
 
-export const bytes = (text: string): Uint8Array => encoder.encode(text);
+export const toBytes = (toText: string): Uint8Array => encoder.encode(toText);
 
 /** Throws a TypeError if the bytes are not valid UTF-8. */
-export const text = (body: Uint8Array): string => decoder.decode(body);
+export const toText = (body: Uint8Array): string => decoder.decode(body);
 
 /** Escapes character data of an XML element. */
-export const xmlText = (value: string): string =>
+export const escapeXml = (value: string): string =>
   value.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
 /** Splits a request line's path into its path and its query parameters. */
 export const splitPath = (path: string): { readonly path: string; readonly query: URLSearchParams } => {
-  const mark = path.indexOf('?');
-  return mark < 0
+  const queryStart = path.indexOf('?');
+  return queryStart < 0
     ? { path, query: new URLSearchParams() }
-    : { path: path.slice(0, mark), query: new URLSearchParams(path.slice(mark + 1)) };
+    : { path: path.slice(0, queryStart), query: new URLSearchParams(path.slice(queryStart + 1)) };
 };
 
 const NUMBER = /^[+-]?(\d+(\.\d*)?|\.\d+)([eE][+-]?\d+)?$/;
-const SPECIAL = new Set(['NaN', 'Infinity', '-Infinity']);
+const SPECIAL_NUMBERS = new Set(['NaN', 'Infinity', '-Infinity']);
 
 /**
  * Parses a scalar that was sent as text in a form, a label, a query string or a header. Throws if the text does not
@@ -48,12 +48,12 @@ const SPECIAL = new Set(['NaN', 'Infinity', '-Infinity']);
  */
 export const readScalar = (schema: NormalizedSchema, value: string): unknown => {
   if (schema.isBooleanSchema()) {
-    const lower = value.toLowerCase();
-    if (lower !== 'true' && lower !== 'false') throw new TypeError(`${value} is not a boolean`);
-    return lower === 'true';
+    const lowerCaseValue = value.toLowerCase();
+    if (lowerCaseValue !== 'true' && lowerCaseValue !== 'false') throw new TypeError(`${value} is not a boolean`);
+    return lowerCaseValue === 'true';
   }
   if (schema.isNumericSchema()) {
-    if (!NUMBER.test(value) && !SPECIAL.has(value)) throw new TypeError(`${value} is not a number`);
+    if (!NUMBER.test(value) && !SPECIAL_NUMBERS.has(value)) throw new TypeError(`${value} is not a number`);
     return Number(value);
   }
   if (schema.isTimestampSchema()) {
@@ -82,10 +82,10 @@ interface Route {
 /** Builds a model's routes, most specific first. */
 export const buildRoutes = (model: ServiceModel): readonly Route[] =>
   [...model.operations.values()]
-    .flatMap((operation) => (operation.http ? [route(operation, operation.http)] : []))
+    .flatMap((operation) => (operation.http ? [toRoute(operation, operation.http)] : []))
     .sort((a, b) => a.labels.length - b.labels.length || b.constants.length - a.constants.length);
 
-const route = (operation: OperationModel, [method, uri]: readonly [string, string, number]): Route => {
+const toRoute = (operation: OperationModel, [method, uri]: readonly [string, string, number]): Route => {
   const template = splitPath(uri);
   const labels: string[] = [];
   const source = template.path.replace(/\/+$/, '').replace(/\{(\w+)(\+?)\}/g, (_, name: string, greedy: string) => {
@@ -108,22 +108,22 @@ export const matchRoute = (routes: readonly Route[], request: WireRequest) => {
 
 /** Reads the input members that are bound to the path, the query string and the headers. */
 export const readBindings = (routes: readonly Route[], request: WireRequest): Record<string, unknown> => {
-  const found = matchRoute(routes, request);
-  if (!found) throw new TypeError('no operation at this path');
+  const match = matchRoute(routes, request);
+  if (!match) throw new TypeError('no operation at this path');
   const { query } = splitPath(request.path);
-  const bound: Record<string, unknown> = {};
-  for (const [name, member] of found.route.operation.input.structIterator()) {
+  const boundMembers: Record<string, unknown> = {};
+  for (const [name, member] of match.route.operation.input.structIterator()) {
     const { httpQuery, httpHeader, httpLabel } = member.getMergedTraits();
-    const label = httpLabel ? found.texts[found.route.labels.indexOf(name)] : undefined;
+    const label = httpLabel ? match.texts[match.route.labels.indexOf(name)] : undefined;
     const texts = label !== undefined ? [decodeURIComponent(label)] : httpQuery ? query.getAll(httpQuery) : [];
     const header = httpHeader ? request.headers[httpHeader.toLowerCase()] : undefined;
     const value = header ?? texts[0];
     if (value === undefined) continue;
-    bound[name] = member.isListSchema()
+    boundMembers[name] = member.isListSchema()
       ? (header?.split(/\s*,\s*/) ?? texts).map((item) => readScalar(member.getValueSchema(), item))
       : readScalar(member, value);
   }
-  return bound;
+  return boundMembers;
 };
 
 /** Finds the member that makes up the whole body, if the shape has one. */
@@ -134,7 +134,7 @@ export const findPayloadMember = (schema: NormalizedSchema): readonly [string, N
 
 /** Converts a blob or string body to the member's value. */
 export const readPayload = (schema: NormalizedSchema, body: Uint8Array): unknown =>
-  schema.isBlobSchema() ? body : text(body);
+  schema.isBlobSchema() ? body : toText(body);
 
 /** Splits an output into status, headers and body members. */
 export const splitOutput = (schema: NormalizedSchema, output: Readonly<Record<string, unknown>>) => {

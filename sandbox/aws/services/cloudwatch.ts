@@ -29,7 +29,7 @@ import { listMetrics } from './cloudwatch/list-metrics.ts';
 import { getMetricData } from './cloudwatch/metric-data.ts';
 import { getMetricStatistics } from './cloudwatch/metric-statistics.ts';
 import { MetricStore } from './cloudwatch/metric-store.ts';
-import { type CloudwatchDependencies, cloudwatchDelays, invalidValue } from './cloudwatch/ports.ts';
+import { type CloudwatchDependencies, cloudwatchDelays, invalidValueError } from './cloudwatch/ports.ts';
 import { toMetricSamples } from './cloudwatch/put-metric-data.ts';
 import { createTransitions, type Transitions } from './cloudwatch/transitions.ts';
 
@@ -60,15 +60,15 @@ export const createCloudwatch = (dependencies: CloudwatchDependencies): Cloudwat
   const { clock, isUnreachable } = dependencies;
   const delays = { ...cloudwatchDelays, ...dependencies.delays };
   const regions = new Map<string, RegionState>();
-  const home = (region: string): RegionState => {
+  const regionState = (region: string): RegionState => {
     const state = regions.get(region) ?? { region, metrics: new MetricStore(), alarms: new Map() };
     regions.set(region, state);
     return state;
   };
-  const put: Parameters<typeof createOperations>[0]['put'] = (region, input) => {
+  const putMetrics: Parameters<typeof createOperations>[0]['put'] = (region, input) => {
     const now = clock.now();
     for (const { id, sample } of toMetricSamples(input, { now, visibilityMs: delays.visibilityMs }))
-      home(region).metrics.put(id, { sample, now });
+      regionState(region).metrics.put(id, { sample, now });
   };
 
   const transitions = createTransitions(dependencies);
@@ -80,8 +80,11 @@ export const createCloudwatch = (dependencies: CloudwatchDependencies): Cloudwat
     transitions,
   });
   return {
-    service: { id: 'monitoring', operations: createOperations({ ...dependencies, home, transitions, put }) },
-    publish: (region, { Namespace, MetricData }) => put(region, { Namespace, MetricData: [...MetricData] }),
+    service: {
+      id: 'monitoring',
+      operations: createOperations({ ...dependencies, home: regionState, transitions, put: putMetrics }),
+    },
+    publish: (region, { Namespace, MetricData }) => putMetrics(region, { Namespace, MetricData: [...MetricData] }),
     ...evaluation,
   };
 };
@@ -97,12 +100,12 @@ const createOperations = ({
   clock,
   history,
   account,
-  home,
+  home: regionState,
   transitions,
-  put,
+  put: putMetrics,
 }: OperationDependencies): Service['operations'] => {
-  const source = ({ region }: Call) => ({ store: home(region).metrics, now: clock.now() });
-  const getContext = ({ region }: Call) => ({ home: home(region), account, now: clock.now() });
+  const getMetricSource = ({ region }: Call) => ({ store: regionState(region).metrics, now: clock.now() });
+  const getContext = ({ region }: Call) => ({ home: regionState(region), account, now: clock.now() });
   const recordEffect = ({ region, operation }: Call, alarms: readonly (string | undefined)[]): void =>
     history.append({ kind: 'effect', region, name: `monitoring:${operation}`, detail: { alarms } });
   const recordChange = (call: Call, names: readonly (string | undefined)[] = []) => {
@@ -112,17 +115,18 @@ const createOperations = ({
 
   return {
     PutMetricData: (input: PutMetricDataCommandInput, call) => {
-      if (/^AWS\//i.test(input.Namespace ?? '')) throw invalidValue('AWS/', 'Namespace');
-      put(call.region, input);
+      if (/^AWS\//i.test(input.Namespace ?? '')) throw invalidValueError('AWS/', 'Namespace');
+      putMetrics(call.region, input);
       return {};
     },
-    GetMetricData: (input: GetMetricDataCommandInput, call) => getMetricData(input, source(call)),
+    GetMetricData: (input: GetMetricDataCommandInput, call) => getMetricData(input, getMetricSource(call)),
     DescribeAlarmHistory: (input: DescribeAlarmHistoryCommandInput, { region }) =>
       describeAlarmHistory(input, { region, entries: history.entries }),
-    GetMetricStatistics: (input: GetMetricStatisticsCommandInput, call) => getMetricStatistics(input, source(call)),
-    ListMetrics: (input: ListMetricsCommandInput, call) => listMetrics(input, home(call.region).metrics),
+    GetMetricStatistics: (input: GetMetricStatisticsCommandInput, call) =>
+      getMetricStatistics(input, getMetricSource(call)),
+    ListMetrics: (input: ListMetricsCommandInput, call) => listMetrics(input, regionState(call.region).metrics),
     DescribeAlarms: (input: DescribeAlarmsCommandInput, call) =>
-      describeAlarms(input, { home: home(call.region), canReadComposites: call.allows('*') }),
+      describeAlarms(input, { home: regionState(call.region), canReadComposites: call.allows('*') }),
     PutMetricAlarm: (input: PutMetricAlarmCommandInput, call) => {
       putMetricAlarm(input, getContext(call));
       return recordChange(call, [input.AlarmName]);
@@ -130,20 +134,21 @@ const createOperations = ({
     PutCompositeAlarm: (input: PutCompositeAlarmCommandInput, call) => {
       const { composite, change } = putCompositeAlarm(input, getContext(call));
       recordEffect(call, [input.AlarmName]);
-      transitions.evaluate(home(call.region), composite, change);
+      transitions.evaluate(regionState(call.region), composite, change);
       return {};
     },
-    DeleteAlarms: (input: DeleteAlarmsCommandInput, call) => recordChange(call, deleteAlarms(input, home(call.region))),
+    DeleteAlarms: (input: DeleteAlarmsCommandInput, call) =>
+      recordChange(call, deleteAlarms(input, regionState(call.region))),
     SetAlarmState: (input: SetAlarmStateCommandInput, call) => {
-      setAlarmState(input, { home: home(call.region), enter: transitions.enter });
+      setAlarmState(input, { home: regionState(call.region), enter: transitions.enter });
       return {};
     },
     EnableAlarmActions: (input: EnableAlarmActionsCommandInput, call) => {
-      setActionsEnabled(input.AlarmNames ?? [], { home: home(call.region), on: true });
+      setActionsEnabled(input.AlarmNames ?? [], { home: regionState(call.region), on: true });
       return recordChange(call, input.AlarmNames);
     },
     DisableAlarmActions: (input: DisableAlarmActionsCommandInput, call) => {
-      setActionsEnabled(input.AlarmNames ?? [], { home: home(call.region), on: false });
+      setActionsEnabled(input.AlarmNames ?? [], { home: regionState(call.region), on: false });
       return recordChange(call, input.AlarmNames);
     },
   };

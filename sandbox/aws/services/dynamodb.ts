@@ -3,16 +3,16 @@ import type { History } from '../../history.ts';
 import { AwsError, type Call, describeEffectCause, type Operation, type Service } from '../service.ts';
 import {
   applyItemUpdate,
-  bindings,
-  condition,
   type DynamoJson,
   evaluateItemCondition,
+  getExpressionBindings,
+  getKeyCondition,
   type Item,
   isObject,
-  keyCondition,
+  itemCondition,
+  itemUpdate,
   rejectUnsupportedInput,
   toPlainItem,
-  update,
 } from './dynamodb/evaluate.ts';
 
 /** The CloudFormation properties of an `AWS::DynamoDB::Table` or `AWS::DynamoDB::GlobalTable`. */
@@ -66,33 +66,33 @@ export const createDynamodb = ({ clock, history, account, regions }: DynamodbDep
     if (!table) throw new AwsError('ResourceNotFoundException', 'Requested resource not found');
     return table;
   };
-  const onlyTable = (region: string): Table | undefined => [...getTables(region).values()][0];
+  const getOnlyTable = (region: string): Table | undefined => [...getTables(region).values()][0];
   const buildTableArn = (region: string, name: string): string => `arn:aws:dynamodb:${region}:${account}:table/${name}`;
 
-  const writeOperation =
+  const createWriteOperation =
     (
       operation: string,
-      next: (before: Item | undefined, input: DynamoJson, table: Table) => Item | undefined,
+      computeItem: (oldItem: Item | undefined, input: DynamoJson, table: Table) => Item | undefined,
     ): Operation =>
     (input: DynamoJson, call) => {
       const { region } = call;
       rejectUnsupportedInput(input);
       const table = getTable(input, call);
       const key = encodeKey(table, input.Key ?? input.Item);
-      const before = table.items.get(key);
+      const oldItem = table.items.get(key);
       if (
         input.ConditionExpression !== undefined &&
-        !evaluateItemCondition(condition(input), before ?? {}, bindings(input))
+        !evaluateItemCondition(itemCondition(input), oldItem ?? {}, getExpressionBindings(input))
       )
         throw new AwsError('ConditionalCheckFailedException', 'The conditional request failed');
-      const after = next(before, input, table);
-      if (after) table.items.set(key, after);
+      const newItem = computeItem(oldItem, input, table);
+      if (newItem) table.items.set(key, newItem);
       else table.items.delete(key);
       const detail = {
         table: input.TableName,
         key: toPlainItem(pickKeyAttributes(table, input.Key ?? input.Item)),
-        ...(before && { before: toPlainItem(before) }),
-        ...(after && { after: toPlainItem(after) }),
+        ...(oldItem && { before: toPlainItem(oldItem) }),
+        ...(newItem && { after: toPlainItem(newItem) }),
         ...describeEffectCause(call),
       };
       history.append({ kind: 'effect', region, name: `dynamodb:${operation}`, detail });
@@ -100,12 +100,14 @@ export const createDynamodb = ({ clock, history, account, regions }: DynamodbDep
     };
 
   /** Query and Scan: every matching item, sorted by key, in one page. */
-  const list: Operation = (input: DynamoJson, call) => {
+  const listItems: Operation = (input: DynamoJson, call) => {
     rejectUnsupportedInput(input);
     const { items } = getTable(input, call);
-    const keyFilter = input.KeyConditionExpression === undefined ? undefined : keyCondition(input);
-    const sorted = [...items].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
-    const Items = sorted.filter((item) => !keyFilter || evaluateItemCondition(keyFilter, item, bindings(input)));
+    const keyFilter = input.KeyConditionExpression === undefined ? undefined : getKeyCondition(input);
+    const sortedItems = [...items].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, item]) => item);
+    const Items = sortedItems.filter(
+      (item) => !keyFilter || evaluateItemCondition(keyFilter, item, getExpressionBindings(input)),
+    );
     if (input.ScanIndexForward === false) Items.reverse();
     return { Items, Count: Items.length, ScannedCount: Items.length };
   };
@@ -116,20 +118,25 @@ export const createDynamodb = ({ clock, history, account, regions }: DynamodbDep
       const Item = table.items.get(encodeKey(table, input.Key));
       return Item ? { Item } : {};
     },
-    PutItem: writeOperation('PutItem', (_, { Item }) => (isObject(Item) ? Item : {})),
-    DeleteItem: writeOperation('DeleteItem', () => undefined),
-    UpdateItem: writeOperation('UpdateItem', (before, input, table) =>
-      applyItemUpdate(update(input), before ?? pickKeyAttributes(table, input.Key), bindings(input)),
+    PutItem: createWriteOperation('PutItem', (_, { Item }) => (isObject(Item) ? Item : {})),
+    DeleteItem: createWriteOperation('DeleteItem', () => undefined),
+    UpdateItem: createWriteOperation('UpdateItem', (oldItem, input, table) =>
+      applyItemUpdate(itemUpdate(input), oldItem ?? pickKeyAttributes(table, input.Key), getExpressionBindings(input)),
     ),
-    Query: list,
-    Scan: list,
+    Query: listItems,
+    Scan: listItems,
     ListTables: (_, { region }) => ({ TableNames: [...getTables(region).keys()].sort() }),
     DescribeTable: (input: DynamoJson, call) => {
       const { properties, createdAt, items } = getTable(input, call);
       const { TableName, KeySchema, AttributeDefinitions, BillingMode = 'PAY_PER_REQUEST' } = properties;
-      const described = { TableName, TableArn: buildTableArn(call.region, TableName), KeySchema, AttributeDefinitions };
+      const description = {
+        TableName,
+        TableArn: buildTableArn(call.region, TableName),
+        KeySchema,
+        AttributeDefinitions,
+      };
       const state = { TableStatus: 'ACTIVE', CreationDateTime: createdAt / 1000, ItemCount: items.size };
-      return { Table: { ...described, ...state, BillingModeSummary: { BillingMode } } };
+      return { Table: { ...description, ...state, BillingModeSummary: { BillingMode } } };
     },
   };
   return {
@@ -143,21 +150,21 @@ export const createDynamodb = ({ clock, history, account, regions }: DynamodbDep
       return { arn: buildTableArn(region, TableName) };
     },
     item: (region, key) => {
-      const table = onlyTable(region);
+      const table = getOnlyTable(region);
       const item = table?.items.get(encodeStringKey(table, key));
       return item && toPlainItem(item);
     },
     save: (region) => {
-      const table = onlyTable(region);
-      const saved = new Map(table?.items);
+      const table = getOnlyTable(region);
+      const savedItems = new Map(table?.items);
       return () => {
         table?.items.clear();
-        for (const [key, item] of saved) table?.items.set(key, item);
-        history.append({ kind: 'fault', region, name: 'dynamodb:Restored', detail: { items: saved.size } });
+        for (const [key, item] of savedItems) table?.items.set(key, item);
+        history.append({ kind: 'fault', region, name: 'dynamodb:Restored', detail: { items: savedItems.size } });
       };
     },
     forget: (region, key) => {
-      const table = onlyTable(region);
+      const table = getOnlyTable(region);
       table?.items.delete(encodeStringKey(table, key));
       history.append({ kind: 'fault', region, name: 'dynamodb:Forgotten', detail: { key } });
     },
@@ -171,10 +178,10 @@ const pickKeyAttributes = ({ keys }: Table, item: unknown): Item =>
   Object.fromEntries(keys.flatMap((name) => (isObject(item) && name in item ? [[name, item[name]]] : [])));
 
 const encodeKey = (table: Table, item: unknown): string => {
-  const found = pickKeyAttributes(table, item);
+  const keyAttributes = pickKeyAttributes(table, item);
   return table.keys
     .map((name) => {
-      const [[type, value] = []] = Object.entries(Object(found[name]));
+      const [[type, value] = []] = Object.entries(Object(keyAttributes[name]));
       if (type === undefined || value === '')
         throw new AwsError('ValidationException', 'The provided key element does not match the schema');
       return `${type}:${value}`;

@@ -11,7 +11,7 @@ import {
   type ServiceSettings,
   type ServiceState,
 } from './ecs/model.ts';
-import { type Clusters, clusterKey, createEcsOperations, type RegisteredService } from './ecs/operations.ts';
+import { type Clusters, createEcsOperations, type RegisteredService, toEcsClusterKey } from './ecs/operations.ts';
 import { Scheduler } from './ecs/scheduler.ts';
 import type { EcsServiceContext } from './ecs/tasks.ts';
 
@@ -55,23 +55,26 @@ export const createEcs = (dependencies: EcsDependencies): Ecs => {
   let count = 0;
   let isStopped = false;
   const append: History['append'] = (entry) => (isStopped ? undefined : dependencies.history.append(entry));
-  const shared = { ...dependencies, history: { append }, delays, nextNumber: () => ++count };
-  const getClusterServices = ({ region, cluster }: ServiceRef) => clusters.get(clusterKey(region, cluster));
+  const sharedContext = { ...dependencies, history: { append }, delays, nextNumber: () => ++count };
+  const getClusterServices = ({ region, cluster }: ServiceRef) => clusters.get(toEcsClusterKey(region, cluster));
   const getScheduler = (ref: ServiceRef): Scheduler => {
-    const found = getClusterServices(ref)?.get(ref.service);
-    if (!found) throw new RangeError(`${ref.region} has no ECS service ${ref.cluster}/${ref.service}`);
-    return found.scheduler;
+    const registeredService = getClusterServices(ref)?.get(ref.service);
+    if (!registeredService) throw new RangeError(`${ref.region} has no ECS service ${ref.cluster}/${ref.service}`);
+    return registeredService.scheduler;
   };
   return {
     service: { id: 'ecs', operations: createEcsOperations(clusters) },
     delays,
     putService: ({ region, cluster, service }, settings) => {
-      const context = createServiceContext({ region, cluster, service }, shared);
+      const context = createServiceContext({ region, cluster, service }, sharedContext);
       const services = getClusterServices(context.ref) ?? new Map<string, RegisteredService>();
       void services.get(service)?.scheduler.stop();
       const scheduler = new Scheduler(context, { ...defaultServiceSettings, ...settings });
-      const at = { ...context.ref, account: dependencies.account };
-      clusters.set(clusterKey(region, cluster), services.set(service, { at, scheduler, note: context.note }));
+      const location = { ...context.ref, account: dependencies.account };
+      clusters.set(
+        toEcsClusterKey(region, cluster),
+        services.set(service, { at: location, scheduler, note: context.note }),
+      );
     },
     removeService: (ref) => {
       void getScheduler(ref).stop();
@@ -84,8 +87,8 @@ export const createEcs = (dependencies: EcsDependencies): Ecs => {
     stateOf: (ref) => getClusterServices(ref)?.get(ref.service)?.scheduler.state,
     stop: async () => {
       isStopped = true;
-      const all = [...clusters.values()].flatMap((services) => [...services.values()]);
-      await Promise.all(all.map(({ scheduler }) => scheduler.stop()));
+      const allServices = [...clusters.values()].flatMap((services) => [...services.values()]);
+      await Promise.all(allServices.map(({ scheduler }) => scheduler.stop()));
     },
   };
 };
@@ -95,19 +98,19 @@ const recoveryPollMs = 1000;
 
 const createServiceContext = (
   ref: ServiceRef,
-  shared: Omit<EcsDependencies, 'delays'> & Pick<EcsServiceContext, 'delays' | 'nextNumber'>,
+  sharedContext: Omit<EcsDependencies, 'delays'> & Pick<EcsServiceContext, 'delays' | 'nextNumber'>,
 ): EcsServiceContext => {
-  const { clock, history, network, parameter, delays, nextNumber } = shared;
+  const { clock, history, network, parameter: getParameter, delays, nextNumber } = sharedContext;
   const { region, cluster, service } = ref;
-  const later: EcsServiceContext['later'] = (ms, callback) =>
-    void clock.after(ms, () => (network.isUnreachable(region) ? later(recoveryPollMs, callback) : callback()));
+  const schedule: EcsServiceContext['later'] = (ms, callback) =>
+    void clock.after(ms, () => (network.isUnreachable(region) ? schedule(recoveryPollMs, callback) : callback()));
   return {
     ref,
     delays,
     now: clock.now,
-    later,
+    later: schedule,
     nextNumber,
-    parameter: (reference) => parameter(region, reference),
+    parameter: (reference) => getParameter(region, reference),
     note: (name, detail) => history.append({ kind: 'effect', region, name, detail: { cluster, service, ...detail } }),
   };
 };

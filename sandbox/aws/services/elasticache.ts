@@ -23,7 +23,7 @@ export {
   type NewCluster,
   nullDataPlane,
 } from './elasticache/model.ts';
-export { endpointNames } from './elasticache/names.ts';
+export { getEndpointNames } from './elasticache/names.ts';
 export { type Behaviour, type Delays, defaultCacheDelays, noDelays } from './elasticache/settings.ts';
 
 interface GlobalSpec {
@@ -88,14 +88,14 @@ export interface ElastiCache {
  * the network.
  */
 export const createElasticache = (options: ElastiCacheOptions): ElastiCache => {
-  const core: ModelContext = {
+  const context: ModelContext = {
     ...options,
     backing: options.backing ?? nullDataPlane,
     delays: { ...defaultCacheDelays, ...options.delays },
     behaviour: { ...defaultCacheBehaviour, ...options.behaviour },
   };
   const state: AccountState = {
-    core,
+    core: context,
     clusters: [],
     conditions: new Map(),
     snapshots: [],
@@ -108,9 +108,9 @@ export const createElasticache = (options: ElastiCacheOptions): ElastiCache => {
   };
   return {
     service: { id: 'elasticache', operations: createElasticacheOperations(state) },
-    neighbours: createSupportingServices(core),
-    delays: core.delays,
-    behaviour: core.behaviour,
+    neighbours: createSupportingServices(context),
+    delays: context.delays,
+    behaviour: context.behaviour,
     addReplicationGroup: (spec) => addReplicationGroup(state, spec),
     addGlobalReplicationGroup: (spec) => addGlobalReplicationGroup(state, spec),
     changeReplicationGroup: ({ region, id }, changes) =>
@@ -137,9 +137,9 @@ const addShard = async (state: AccountState, { region, id }: ClusterRef): Promis
   if (!cluster?.clusterEnabled || state.conditions.has(cluster)) throw new Error(`${id} cannot be scaled out now`);
   const contents = await backing.dump(cluster);
   await backing.remove?.(cluster);
-  const larger = { ...cluster, shards: (cluster.shards ?? 1) + 1 };
-  state.clusters.splice(state.clusters.indexOf(cluster), 1, larger);
-  await backing.create(larger, contents);
+  const scaledCluster = { ...cluster, shards: (cluster.shards ?? 1) + 1 };
+  state.clusters.splice(state.clusters.indexOf(cluster), 1, scaledCluster);
+  await backing.create(scaledCluster, contents);
 };
 
 const addReplicationGroup = (state: AccountState, spec: ClusterSpec): void => {

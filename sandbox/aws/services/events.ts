@@ -47,20 +47,20 @@ export interface EventsDependencies {
 const isDefaultBus = ({ EventBusName = 'default' }: PutEventsRequestEntry): boolean =>
   EventBusName.split('/').at(-1) === 'default';
 
-const matchesValue = (found: unknown, matcher: ValueMatcher): boolean => {
-  if (Array.isArray(found)) return found.some((item) => matchesValue(item, matcher));
-  if (typeof matcher === 'string' || typeof found !== 'string') return found === matcher;
+const matchesValue = (value: unknown, matcher: ValueMatcher): boolean => {
+  if (Array.isArray(value)) return value.some((item) => matchesValue(item, matcher));
+  if (typeof matcher === 'string' || typeof value !== 'string') return value === matcher;
   if ('wildcard' in matcher)
-    return new RegExp(`^${matcher.wildcard.replaceAll(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`).test(found);
-  return 'prefix' in matcher ? found.startsWith(matcher.prefix) : found.endsWith(matcher.suffix);
+    return new RegExp(`^${matcher.wildcard.replaceAll(/[^\w*]/g, '\\$&').replaceAll('*', '.*')}$`).test(value);
+  return 'prefix' in matcher ? value.startsWith(matcher.prefix) : value.endsWith(matcher.suffix);
 };
 
 const matchesPattern = (event: unknown, pattern: Pattern): boolean =>
   Object.entries(pattern).every(([member, matcher]) => {
-    const found: unknown = Object(event)[member];
+    const value: unknown = Object(event)[member];
     return Array.isArray(matcher)
-      ? matcher.some((each) => matchesValue(found, each))
-      : matchesPattern(found, matcher as Pattern);
+      ? matcher.some((candidate) => matchesValue(value, candidate))
+      : matchesPattern(value, matcher as Pattern);
   });
 
 /**
@@ -75,11 +75,11 @@ export const createEvents = ({ clock, history, deliver }: EventsDependencies): E
         deliver({ ...rule, input: rule.input ?? event });
   };
   let count = 0;
-  const uuid = (): string => `00000000-0000-4000-8000-${String(++count).padStart(12, '0')}`;
-  const put = (entry: PutEventsRequestEntry, { region, account }: Call): PutEventsResultEntry => {
+  const nextUuid = (): string => `00000000-0000-4000-8000-${String(++count).padStart(12, '0')}`;
+  const putEntry = (entry: PutEventsRequestEntry, { region, account }: Call): PutEventsResultEntry => {
     const failure = validateEntry(entry);
     if (failure) return failure;
-    const id = uuid();
+    const id = nextUuid();
     // If the bus does not exist, EventBridge accepts the event and returns an id, but drops the event.
     if (!isDefaultBus(entry)) return { EventId: id };
     const {
@@ -90,8 +90,8 @@ export const createEvents = ({ clock, history, deliver }: EventsDependencies): E
       Time = new Date(clock.now()),
     } = entry;
     const time = `${Time.toISOString().slice(0, 19)}Z`;
-    const sent = { version: '0', id, 'detail-type': DetailType, source, account, time, region, resources };
-    const detail = { ...sent, detail: JSON.parse(Detail) };
+    const envelope = { version: '0', id, 'detail-type': DetailType, source, account, time, region, resources };
+    const detail = { ...envelope, detail: JSON.parse(Detail) };
     history.append({ kind: 'effect', region, name: 'events:PutEvents', detail });
     emit(region, detail);
     return { EventId: id };
@@ -99,7 +99,7 @@ export const createEvents = ({ clock, history, deliver }: EventsDependencies): E
 
   const putEvents = ({ Entries = [] }: PutEventsCommandInput, call: Call): PutEventsResponse => {
     checkRequest(Entries);
-    const results = Entries.map((entry) => put(entry, call));
+    const results = Entries.map((entry) => putEntry(entry, call));
     return { FailedEntryCount: results.filter(({ ErrorCode }) => ErrorCode).length, Entries: results };
   };
 

@@ -14,7 +14,7 @@ import { AwsError, type Call, type Service } from '../service.ts';
 
 /** Simulates the AWS Lambda API: describes and invokes the deployed functions. */
 export const createLambdaService = ({ runtime }: { readonly runtime: LambdaRuntime }): Service => {
-  const find = (nameOrArn: string | undefined, { region, account }: Call): FunctionSpec => {
+  const getSpec = (nameOrArn: string | undefined, { region, account }: Call): FunctionSpec => {
     const spec = runtime.find(nameOrArn ?? '', region);
     if (spec) return spec;
     const arn = nameOrArn?.startsWith('arn:') ? nameOrArn : `arn:aws:lambda:${region}:${account}:function:${nameOrArn}`;
@@ -24,22 +24,22 @@ export const createLambdaService = ({ runtime }: { readonly runtime: LambdaRunti
     });
   };
   const getFunctionConfiguration = ({ FunctionName }: GetFunctionRequest, call: Call): FunctionConfiguration =>
-    describeFunction(find(FunctionName, call));
+    describeFunction(getSpec(FunctionName, call));
   const getFunction = ({ FunctionName }: GetFunctionRequest, call: Call): GetFunctionResponse => ({
-    Configuration: describeFunction(find(FunctionName, call)),
+    Configuration: describeFunction(getSpec(FunctionName, call)),
     Code: { RepositoryType: 'S3' },
   });
 
   /** The marker is the name of the next function. Lambda's own markers are opaque. */
   const listFunctions = ({ Marker, MaxItems = 50 }: ListFunctionsRequest, { region }: Call): ListFunctionsResponse => {
-    const all = runtime.list(region).filter(({ name }) => Marker === undefined || name >= Marker);
-    const [page, next] = [all.slice(0, MaxItems), all[MaxItems]];
+    const functions = runtime.list(region).filter(({ name }) => Marker === undefined || name >= Marker);
+    const [page, next] = [functions.slice(0, MaxItems), functions[MaxItems]];
     return { Functions: page.map(describeFunction), ...(next && { NextMarker: next.name }) };
   };
 
   const invoke = async (input: InvocationRequest, call: Call): Promise<InvocationResponse> => {
     const { InvocationType = 'RequestResponse', Payload = new Uint8Array() } = input;
-    const functionName = find(input.FunctionName, call).arn;
+    const functionName = getSpec(input.FunctionName, call).arn;
     if (InvocationType === 'DryRun') return { StatusCode: 204 };
     const result = await runtime.invoke({
       functionName,
@@ -68,16 +68,16 @@ export const createLambdaService = ({ runtime }: { readonly runtime: LambdaRunti
       }),
       // As with `Invoke`, every alias and version of a sandbox function exists.
       GetAlias: ({ FunctionName, Name }: GetAliasRequest, call: Call) => ({
-        AliasArn: `${find(FunctionName, call).arn}:${Name}`,
+        AliasArn: `${getSpec(FunctionName, call).arn}:${Name}`,
         Name,
       }),
       GetRuntimeManagementConfig: ({ FunctionName }: GetFunctionRequest, call: Call) => ({
-        FunctionArn: find(FunctionName, call).arn,
+        FunctionArn: getSpec(FunctionName, call).arn,
         UpdateRuntimeOn: 'Auto',
       }),
       GetFunction: getFunction,
       GetFunctionConcurrency: ({ FunctionName }: GetFunctionRequest, call: Call) => {
-        find(FunctionName, call);
+        getSpec(FunctionName, call);
         return {};
       },
       GetFunctionConfiguration: getFunctionConfiguration,

@@ -34,10 +34,10 @@ const MAX_EVENTS = 20_000;
 export const createLogs = ({ clock, history, account }: { clock: Clock; history: History; account: string }): Logs => {
   const groups = new Map<string, Group>();
   let count = 0;
-  const ensure = (region: string, name: string): Group => {
+  const getOrCreateGroup = (region: string, name: string): Group => {
     const arn = `arn:aws:logs:${region}:${account}:log-group:${name}`;
-    const existing = groups.get(arn);
-    if (existing) return existing;
+    const existingGroup = groups.get(arn);
+    if (existingGroup) return existingGroup;
     const group: Group = { name, arn, createdAt: clock.now(), events: [] };
     groups.set(arn, group);
     history.append({ kind: 'effect', region, name: 'logs:CreateLogGroup', detail: { group: name } });
@@ -56,11 +56,11 @@ export const createLogs = ({ clock, history, account }: { clock: Clock; history:
   return {
     service: { id: 'logs', operations },
     ensureGroup: (region, name, retentionInDays) => {
-      const group = ensure(region, name);
+      const group = getOrCreateGroup(region, name);
       if (retentionInDays !== undefined) group.retentionInDays = retentionInDays;
     },
     write: ({ region, group: name, stream, message }) => {
-      const group = ensure(region, name);
+      const group = getOrCreateGroup(region, name);
       const eventId = String(++count).padStart(56, '0');
       group.events.push({ eventId, logStreamName: stream, timestamp: clock.now(), message });
       if (group.events.length > MAX_EVENTS * 1.1) group.events = group.events.slice(-MAX_EVENTS);
@@ -118,7 +118,7 @@ const filterLogEvents = (input: FilterLogEventsCommandInput, group: Group): Filt
   if (limit < 1 || limit > 10_000) throw invalidParameter('limit must be between 1 and 10000.');
   if (startTime > endTime) throw invalidParameter('startTime must not be after endTime.');
   const matches = compilePattern(input.filterPattern);
-  const found = group.events.filter(
+  const matchingItems = group.events.filter(
     ({ timestamp, logStreamName, message }) =>
       timestamp >= startTime &&
       timestamp <= endTime &&
@@ -126,9 +126,9 @@ const filterLogEvents = (input: FilterLogEventsCommandInput, group: Group): Filt
       (logStreamNamePrefix === undefined || logStreamName.startsWith(logStreamNamePrefix)) &&
       matches(message),
   );
-  const { items, ...next } = paginate(found, { token: input.nextToken, size: limit });
+  const { items, ...pagination } = paginate(matchingItems, { token: input.nextToken, size: limit });
   const events = items.map((event) => ({ ...event, ingestionTime: event.timestamp }));
-  return { events, searchedLogStreams: [], ...next };
+  return { events, searchedLogStreams: [], ...pagination };
 };
 
 const describeLogGroups = (
@@ -137,10 +137,10 @@ const describeLogGroups = (
 ): DescribeLogGroupsResponse => {
   const { logGroupNamePrefix = '', logGroupNamePattern = '', limit = 50, nextToken } = input;
   if (limit < 1 || limit > 50) throw invalidParameter('limit must be between 1 and 50.');
-  const found = groups
+  const matchingItems = groups
     .filter(({ name }) => name.startsWith(logGroupNamePrefix) && name.includes(logGroupNamePattern))
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  const { items, ...next } = paginate(found, { token: nextToken, size: limit });
+  const { items, ...pagination } = paginate(matchingItems, { token: nextToken, size: limit });
   const logGroups = items.map(({ name, arn, createdAt, retentionInDays, events }) => ({
     logGroupName: name,
     creationTime: createdAt,
@@ -151,5 +151,5 @@ const describeLogGroups = (
     logGroupClass: 'STANDARD' as const,
     storedBytes: events.reduce((sum, { message }) => sum + Buffer.byteLength(message) + 26, 0),
   }));
-  return { logGroups, ...next };
+  return { logGroups, ...pagination };
 };

@@ -15,9 +15,15 @@ import type {
 } from '@aws-sdk/client-route-53';
 import type { History } from '../../history.ts';
 import { type Call, describeEffectCause, type Service } from '../service.ts';
-import { Changes } from './route53/changes.ts';
+import { ChangeTracker } from './route53/changes.ts';
 import { type HealthCheckDependencies, type HealthCheckSpec, HealthChecks } from './route53/health-checks.ts';
-import { compareSets, getRecordValues, normaliseName, noSuchZone, priorRequest } from './route53/record-set.ts';
+import {
+  compareSets,
+  getRecordValues,
+  normaliseName,
+  noSuchZoneError,
+  priorRequestError,
+} from './route53/record-set.ts';
 import { parseChangeBatch, type WellFormedChange } from './route53/request.ts';
 import { listSets, listZones, type PublishedZone, Zone, type ZoneProperties } from './route53/zone.ts';
 
@@ -48,12 +54,12 @@ export interface Route53 extends Service {
 export const createRoute53 = (dependencies: HealthCheckDependencies): Route53 => {
   const { history, delays } = dependencies;
   const zones = new Map<string, Zone>();
-  const changes = new Changes(dependencies);
+  const changes = new ChangeTracker(dependencies);
   const checks = new HealthChecks(dependencies);
   const getZone = (id = ''): Zone => {
-    const bare = id.replace(/^\/?hostedzone\//, '');
-    const zone = zones.get(bare);
-    if (!zone) throw noSuchZone(bare);
+    const zoneId = id.replace(/^\/?hostedzone\//, '');
+    const zone = zones.get(zoneId);
+    if (!zone) throw noSuchZoneError(zoneId);
     return zone;
   };
   return {
@@ -75,7 +81,7 @@ export const createRoute53 = (dependencies: HealthCheckDependencies): Route53 =>
         return {};
       },
       ChangeResourceRecordSets: (request: ChangeResourceRecordSetsRequest, call: Call) =>
-        changeSets({ zone: getZone(request.HostedZoneId), changes, history, call }, request),
+        changeRecordSets({ zone: getZone(request.HostedZoneId), changes, history, call }, request),
       GetChange: ({ Id = '' }: GetChangeRequest): GetChangeResponse => ({ ChangeInfo: changes.get(Id) }),
     },
     createZone: (properties) => {
@@ -93,24 +99,27 @@ export const createRoute53 = (dependencies: HealthCheckDependencies): Route53 =>
   };
 };
 
-const changeSets = (
-  { zone, changes, history, call }: { zone: Zone; changes: Changes; history: History; call: Call },
+const changeRecordSets = (
+  { zone, changes, history, call }: { zone: Zone; changes: ChangeTracker; history: History; call: Call },
   { ChangeBatch }: ChangeResourceRecordSetsRequest,
 ): ChangeResourceRecordSetsResponse => {
-  const requested = parseChangeBatch(ChangeBatch?.Changes ?? []);
-  if (zone.busy) throw priorRequest();
-  const names = new Set(requested.map(({ set }) => set.Name));
-  const before = zone.list().filter(({ Name }) => names.has(Name));
-  const publish = zone.change(requested);
-  const changed = { changes: requested.map(compact), before: before.map(compactSet) };
-  const detail = { zone: zone.id, ...changed, ...describeEffectCause(call) };
+  const requestedChanges = parseChangeBatch(ChangeBatch?.Changes ?? []);
+  if (zone.busy) throw priorRequestError();
+  const names = new Set(requestedChanges.map(({ set }) => set.Name));
+  const previousSets = zone.list().filter(({ Name }) => names.has(Name));
+  const publish = zone.change(requestedChanges);
+  const changeSummary = {
+    changes: requestedChanges.map(summariseChange),
+    before: previousSets.map(summariseRecordSet),
+  };
+  const detail = { zone: zone.id, ...changeSummary, ...describeEffectCause(call) };
   history.append({ kind: 'effect', region: 'us-east-1', name: 'route53:ChangeResourceRecordSets', detail });
   return { ChangeInfo: changes.begin(zone, publish, ChangeBatch?.Comment) };
 };
 
-const compact = ({ action, set }: WellFormedChange) => ({ action, ...compactSet(set) });
+const summariseChange = ({ action, set }: WellFormedChange) => ({ action, ...summariseRecordSet(set) });
 
-const compactSet = (set: WellFormedChange['set']) => ({
+const summariseRecordSet = (set: WellFormedChange['set']) => ({
   name: set.Name,
   type: set.Type,
   ...(set.SetIdentifier !== undefined && { identifier: set.SetIdentifier, weight: set.Weight }),

@@ -1,5 +1,5 @@
 import type { Service } from '../service.ts';
-import { type AnonymousReads, anonymousReads } from './s3/anonymous.ts';
+import { type AnonymousReads, createAnonymousReads } from './s3/anonymous.ts';
 import { type BucketSpec, Buckets, type S3Options } from './s3/buckets.ts';
 import type { ObjectContent } from './s3/content.ts';
 import { getBucketLocation, listBuckets, listObjects } from './s3/list.ts';
@@ -25,12 +25,12 @@ export interface S3 {
   readonly setBucketPolicy: (bucket: string, document: unknown) => void;
   readonly regionOf: (bucket: string) => string | undefined;
   /** Returns the actions, out of those given, that the bucket policy does not allow for a service principal. */
-  readonly refused: (place: ObjectLocation, service: string, actions: readonly string[]) => readonly string[];
+  readonly refused: (location: ObjectLocation, service: string, actions: readonly string[]) => readonly string[];
   /** The current content, or undefined if there is no object. */
-  readonly read: (place: ObjectLocation) => ObjectContent | undefined;
-  readonly write: (place: ObjectLocation, content: ObjectContent) => void;
+  readonly read: (location: ObjectLocation) => ObjectContent | undefined;
+  readonly write: (location: ObjectLocation, content: ObjectContent) => void;
   /** Backdates the objects whose keys start with this key. */
-  readonly backdate: (place: ObjectLocation, ms: number) => void;
+  readonly backdate: (location: ObjectLocation, ms: number) => void;
 }
 
 export const createS3 = (options: S3Options): S3 => {
@@ -54,7 +54,7 @@ export const createS3 = (options: S3Options): S3 => {
       },
     },
     delays: buckets.delays,
-    anonymous: anonymousReads(buckets, options),
+    anonymous: createAnonymousReads(buckets, options),
     ensureBucket: (spec) => buckets.set(spec.name, spec),
     setBucketPolicy: (name, document) =>
       buckets.set(name, { region: getBucket(name).region, policy: parseBucketPolicy(document) }),

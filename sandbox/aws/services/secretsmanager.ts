@@ -25,11 +25,11 @@ export const createSecretsManager = ({ clock, account }: { clock: Clock; account
     const { SecretId = '', VersionId, VersionStage = 'AWSCURRENT' } = request;
     const regionSecrets = [...(regions.get(region)?.values() ?? [])];
     const secret = regionSecrets.find(({ name, arn }) => [name, arn, arn.slice(0, -7)].includes(SecretId));
-    if (!secret) throw notFound("Secrets Manager can't find the specified secret.");
+    if (!secret) throw notFoundError("Secrets Manager can't find the specified secret.");
     if (VersionId !== undefined && VersionId !== secret.versionId)
-      throw notFound(`Secrets Manager can't find the specified secret value for VersionId: ${VersionId}`);
+      throw notFoundError(`Secrets Manager can't find the specified secret value for VersionId: ${VersionId}`);
     if (VersionStage !== 'AWSCURRENT')
-      throw notFound(`Secrets Manager can't find the specified secret value for staging label: ${VersionStage}`);
+      throw notFoundError(`Secrets Manager can't find the specified secret value for staging label: ${VersionStage}`);
     return {
       ARN: secret.arn,
       Name: secret.name,
@@ -45,9 +45,9 @@ export const createSecretsManager = ({ clock, account }: { clock: Clock; account
     putSecret: (region, id, value) => {
       const [, name = id] = /^arn:.*:secret:(.+)-\w{6}$/.exec(id) ?? [];
       const secrets = regions.get(region) ?? new Map<string, Secret>();
-      const arn = name === id ? (secrets.get(name)?.arn ?? secretArn({ region, account, name })) : id;
+      const arn = name === id ? (secrets.get(name)?.arn ?? buildSandboxSecretArn({ region, account, name })) : id;
       const createdAt = clock.now();
-      const versionId = uuid(`${arn} ${createdAt} ${value}`);
+      const versionId = toUuid(`${arn} ${createdAt} ${value}`);
       regions.set(region, secrets.set(name, { arn, name, value, versionId, createdAt }));
       return arn;
     },
@@ -58,10 +58,17 @@ export const createSecretsManager = ({ clock, account }: { clock: Clock; account
  * Builds a secret's ARN. AWS chooses the last six characters at random, but the sandbox derives them from the Region
  * and the name.
  */
-export const secretArn = ({ region, account, name }: { region: string; account: string; name: string }): string =>
-  `arn:aws:secretsmanager:${region}:${account}:secret:${name}-${digest(`${region} ${name}`).slice(0, 6)}`;
+export const buildSandboxSecretArn = ({
+  region,
+  account,
+  name,
+}: {
+  region: string;
+  account: string;
+  name: string;
+}): string => `arn:aws:secretsmanager:${region}:${account}:secret:${name}-${sha256(`${region} ${name}`).slice(0, 6)}`;
 
-const notFound = (message: string): AwsError => new AwsError('ResourceNotFoundException', message);
-const digest = (text: string): string => createHash('sha256').update(text).digest('hex');
-const uuid = (text: string): string =>
-  digest(text).replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).*$/, '$1-$2-4$3-8$4-$5');
+const notFoundError = (message: string): AwsError => new AwsError('ResourceNotFoundException', message);
+const sha256 = (text: string): string => createHash('sha256').update(text).digest('hex');
+const toUuid = (text: string): string =>
+  sha256(text).replace(/^(.{8})(.{4}).(.{3}).(.{3})(.{12}).*$/, '$1-$2-4$3-8$4-$5');

@@ -1,7 +1,13 @@
 import type { History } from '../../history.ts';
 import type { Service } from '../service.ts';
 import { createOperations, createTopics } from './sns/operations.ts';
-import { allowsPublication, checkSubject, defaultPolicy, type MessageContent, type Topic } from './sns/publication.ts';
+import {
+  allowsPublication,
+  buildDefaultTopicPolicy,
+  checkSubject,
+  type MessageContent,
+  type Topic,
+} from './sns/publication.ts';
 
 /**
  * Simulates Amazon SNS topics and their policies. Each accepted message becomes a `page` entry in the history. Messages
@@ -9,12 +15,12 @@ import { allowsPublication, checkSubject, defaultPolicy, type MessageContent, ty
  */
 export const createSns = ({ history, account }: SnsDependencies): Sns => {
   let count = 0;
-  const uuid = (): string => `00000000-0000-4000-8000-${String(++count).padStart(12, '0')}`;
-  const { find, all, ...changes } = createTopics({ history, account, uuid });
+  const nextUuid = (): string => `00000000-0000-4000-8000-${String(++count).padStart(12, '0')}`;
+  const { find, all: listTopics, ...topicOperations } = createTopics({ history, account, uuid: nextUuid });
 
   const accept = (topic: Topic, content: MessageContent): string => {
     const { arn, name, region } = topic;
-    const messageId = uuid();
+    const messageId = nextUuid();
     const kind = /\bfailover-(pager|chat)$/.test(name) ? 'notice' : 'page';
     history.append({ kind, region, name, detail: { topic: arn, messageId, ...content } });
     return messageId;
@@ -22,7 +28,9 @@ export const createSns = ({ history, account }: SnsDependencies): Sns => {
 
   const mayPublish = (permission: PublishPermission): boolean => {
     const topic = find(permission.topicArn);
-    return topic !== undefined && allowsPublication(topic.policy ?? defaultPolicy(topic.arn, account), permission);
+    return (
+      topic !== undefined && allowsPublication(topic.policy ?? buildDefaultTopicPolicy(topic.arn, account), permission)
+    );
   };
 
   const publishFromService = (publication: ServicePublication): boolean => {
@@ -33,14 +41,14 @@ export const createSns = ({ history, account }: SnsDependencies): Sns => {
       accept(topic, { message, ...(subject !== undefined && { subject }) });
       return true;
     }
-    const why = topic ? `its policy does not let ${servicePrincipal} publish` : 'there is no such topic';
-    const detail = { topic: topicArn, service: servicePrincipal, source: sourceArn, why };
+    const reason = topic ? `its policy does not let ${servicePrincipal} publish` : 'there is no such topic';
+    const detail = { topic: topicArn, service: servicePrincipal, source: sourceArn, why: reason };
     history.append({ kind: 'log', region: topicArn.split(':')[3] ?? '', name: 'sns:NotDelivered', detail });
     return false;
   };
 
-  const service = { id: 'sns' as const, operations: createOperations({ account, topics: all, accept }) };
-  return { service, ...changes, mayPublish, publishFromService };
+  const service = { id: 'sns' as const, operations: createOperations({ account, topics: listTopics, accept }) };
+  return { service, ...topicOperations, mayPublish, publishFromService };
 };
 
 interface SnsDependencies {

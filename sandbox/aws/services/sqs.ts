@@ -63,14 +63,14 @@ interface Message {
 
 /** https://docs.aws.amazon.com/lambda/latest/dg/services-sqs-configure.html */
 const pollingActions = ['sqs:ReceiveMessage', 'sqs:DeleteMessage', 'sqs:GetQueueAttributes'];
-const pollAgainMs = 5_000;
+const pollIntervalMs = 5_000;
 
 /** Simulates the parts of SQS that act as a timer for a function: delayed messages and their delivery to Lambda. */
 export const createSqs = ({ clock, network, random, authorize, lambda }: Dependencies): Sqs => {
   const queues = new Map<string, QueueSpec>();
   const mappings = new Map<string, Mapping>();
   const behaviour: QueueBehaviour = { duplicate: 0, lateMs: 0, stalled: new Set() };
-  const cancels = new Set<() => void>();
+  const cancelTimers = new Set<() => void>();
   let count = 0;
 
   const findDeniedAction = ({ roleArn, queueArn }: Mapping): string | undefined =>
@@ -79,10 +79,10 @@ export const createSqs = ({ clock, network, random, authorize, lambda }: Depende
   const deliverAfter = (waitMs: number, message: Message): void => {
     if (queues.get(message.queue.arn) !== message.queue) return;
     const cancel = clock.after(waitMs + (behaviour.lateMs && random() * behaviour.lateMs), () => {
-      cancels.delete(cancel);
+      cancelTimers.delete(cancel);
       void deliver(message);
     });
-    cancels.add(cancel);
+    cancelTimers.add(cancel);
   };
 
   const deliver = async (message: Message): Promise<void> => {
@@ -91,7 +91,7 @@ export const createSqs = ({ clock, network, random, authorize, lambda }: Depende
     if (receivedAt - message.sentAt > retentionMs) return;
     const mapping = mappings.get(arn);
     if (!mapping || network.isUnreachable(region) || behaviour.stalled.has(region) || findDeniedAction(mapping))
-      return deliverAfter(pollAgainMs, message);
+      return deliverAfter(pollIntervalMs, message);
     const request = { functionName: mapping.functionArn, region, from: region, payload: buildSqsEvent(message) };
     const result = await lambda.invoke({ ...request, invocationType: 'RequestResponse' }).catch(() => undefined);
     if (!result || result.functionError) deliverAfter(Math.max(0, receivedAt + visibilityMs - clock.now()), message);
@@ -116,8 +116,8 @@ export const createSqs = ({ clock, network, random, authorize, lambda }: Depende
     behaviour,
     putQueue: (queue) => void queues.set(queue.arn, queue),
     putMapping: (mapping) => {
-      const denied = findDeniedAction(mapping);
-      if (denied) throw new Error(`the function's role is not allowed to call ${denied} on the queue`);
+      const deniedAction = findDeniedAction(mapping);
+      if (deniedAction) throw new Error(`the function's role is not allowed to call ${deniedAction} on the queue`);
       if ((queues.get(mapping.queueArn)?.visibilityMs ?? 0) < mapping.timeoutMs)
         throw new Error('the queue visibility timeout is less than the function timeout');
       mappings.set(mapping.queueArn, mapping);
@@ -128,7 +128,7 @@ export const createSqs = ({ clock, network, random, authorize, lambda }: Depende
     },
     stop: () => {
       queues.clear();
-      for (const cancel of cancels) cancel();
+      for (const cancel of cancelTimers) cancel();
     },
   };
 };

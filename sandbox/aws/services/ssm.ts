@@ -14,9 +14,9 @@ import type {
   PutParameterResult,
 } from '@aws-sdk/client-ssm';
 import { AwsError, type Call, type Service } from '../service.ts';
-import { constraint, isUnder, notFound, validateParameterPath } from './ssm/put.ts';
+import { constraintError, isUnderPath, parameterNotFoundError, validateParameterPath } from './ssm/put.ts';
 import { ParameterStore, type SsmDependencies, toHistory, toMetadata, toParameter } from './ssm/store.ts';
-import { currentVersion, type StoredParameter, type Version } from './ssm/versions.ts';
+import { getCurrentVersion, type StoredParameter, type Version } from './ssm/versions.ts';
 
 export interface Ssm extends Service {
   /**
@@ -58,7 +58,7 @@ export const createSsm = (dependencies: SsmDependencies): Ssm => {
       GetParametersByPath: (request: GetParametersByPathRequest, { region }: Call) =>
         getByPath(store.list(region), request),
       DescribeParameters: (request: DescribeParametersRequest, { region }: Call) =>
-        describe(store.list(region), request),
+        describeParameters(store.list(region), request),
       DeleteParameter: ({ Name = '' }: DeleteParameterRequest, call: Call) => {
         store.remove(Name, call);
         return {};
@@ -68,48 +68,58 @@ export const createSsm = (dependencies: SsmDependencies): Ssm => {
   };
 };
 
-const getParameter = (found: GetParameterResult['Parameter']): GetParameterResult => {
-  if (!found) throw notFound();
-  return { Parameter: found };
+const getParameter = (result: GetParameterResult['Parameter']): GetParameterResult => {
+  if (!result) throw parameterNotFoundError();
+  return { Parameter: result };
 };
 
 /** Returns the retained versions, oldest first. */
 const getParameterHistory = (
-  all: readonly StoredParameter[],
+  parameters: readonly StoredParameter[],
   request: GetParameterHistoryRequest,
 ): GetParameterHistoryResult => {
-  const found = all.find(({ name }) => name === request.Name);
-  if (!found) throw notFound();
+  const result = parameters.find(({ name }) => name === request.Name);
+  if (!result) throw parameterNotFoundError();
   const decrypt = request.WithDecryption ?? false;
-  const nameOf = ({ number }: Version): string => String(number).padStart(12, '0');
-  const { items, ...next } = paginate(found.versions, { ...paging(request, 50), nameOf });
-  return { Parameters: items.map((version) => toHistory(found, version, { decrypt })), ...next };
+  const getName = ({ number }: Version): string => String(number).padStart(12, '0');
+  const { items, ...pagination } = paginate(result.versions, { ...getPagingOptions(request, 50), nameOf: getName });
+  return { Parameters: items.map((version) => toHistory(result, version, { decrypt })), ...pagination };
 };
 
 /** A missing parameter or version is listed in `InvalidParameters` and does not fail the request. */
 const getParameters = (store: ParameterStore, request: GetParametersRequest, region: string): GetParametersResult => {
   const { Names: names = [], WithDecryption: decrypt = false } = request;
-  if (names.length > 10) throw constraint('names', `[${names.join(', ')}]`, 'have length less than or equal to 10');
-  const found = names.map((name) => tryRead(() => store.find(name, { region, decrypt })));
+  if (names.length > 10)
+    throw constraintError('names', `[${names.join(', ')}]`, 'have length less than or equal to 10');
+  const result = names.map((name) => tryRead(() => store.find(name, { region, decrypt })));
   return {
-    Parameters: found.filter((each) => each !== undefined),
-    InvalidParameters: names.filter((_, index) => found[index] === undefined),
+    Parameters: result.filter((parameter) => parameter !== undefined),
+    InvalidParameters: names.filter((_, index) => result[index] === undefined),
   };
 };
 
-const getByPath = (all: readonly StoredParameter[], request: GetParametersByPathRequest): GetParametersByPathResult => {
+const getByPath = (
+  parameters: readonly StoredParameter[],
+  request: GetParametersByPathRequest,
+): GetParametersByPathResult => {
   const { Path: path = '', Recursive: recursive = false, WithDecryption: decrypt = false } = request;
   validateParameterPath(path);
   rejectFilters(request);
-  const matching = all.filter((each) => isUnder(each.name, { path, recursive }));
-  const { items, ...next } = paginate(matching, paging(request, 10));
-  return { Parameters: items.map((each) => toParameter(each, currentVersion(each), { decrypt })), ...next };
+  const matchingParameters = parameters.filter((parameter) => isUnderPath(parameter.name, { path, recursive }));
+  const { items, ...pagination } = paginate(matchingParameters, getPagingOptions(request, 10));
+  return {
+    Parameters: items.map((parameter) => toParameter(parameter, getCurrentVersion(parameter), { decrypt })),
+    ...pagination,
+  };
 };
 
-const describe = (all: readonly StoredParameter[], request: DescribeParametersRequest): DescribeParametersResult => {
+const describeParameters = (
+  parameters: readonly StoredParameter[],
+  request: DescribeParametersRequest,
+): DescribeParametersResult => {
   rejectFilters(request);
-  const { items, ...next } = paginate(all, paging(request, 50));
-  return { Parameters: items.map(toMetadata), ...next };
+  const { items, ...pagination } = paginate(parameters, getPagingOptions(request, 50));
+  return { Parameters: items.map(toMetadata), ...pagination };
 };
 
 const rejectFilters = ({ ParameterFilters, Filters }: DescribeParametersRequest): void => {
@@ -117,7 +127,10 @@ const rejectFilters = ({ ParameterFilters, Filters }: DescribeParametersRequest)
     throw new AwsError('InvalidFilterKey', 'The sandbox does not filter parameters.');
 };
 
-const paging = (request: { MaxResults?: number | undefined; NextToken?: string | undefined }, max: number) => ({
+const getPagingOptions = (
+  request: { MaxResults?: number | undefined; NextToken?: string | undefined },
+  max: number,
+) => ({
   nameOf: ({ name }: StoredParameter) => name,
   size: request.MaxResults,
   max,
@@ -139,21 +152,21 @@ const tryRead = <T>(read: () => T): T | undefined => {
 const paginate = <T>(
   items: readonly T[],
   {
-    nameOf,
+    nameOf: getName,
     size,
     max,
     token,
   }: { nameOf: (item: T) => string; size: number | undefined; max: number; token: string | undefined },
 ): { items: readonly T[]; NextToken?: string } => {
   const limit = size ?? max;
-  if (limit < 1) throw constraint('maxResults', limit, 'have value greater than or equal to 1');
-  if (limit > max) throw constraint('maxResults', limit, `have value less than or equal to ${max}`);
-  const after = token === undefined ? '' : decodeToken(token);
-  const rest = items.filter((item) => nameOf(item) > after);
+  if (limit < 1) throw constraintError('maxResults', limit, 'have value greater than or equal to 1');
+  if (limit > max) throw constraintError('maxResults', limit, `have value less than or equal to ${max}`);
+  const lastName = token === undefined ? '' : decodeToken(token);
+  const rest = items.filter((item) => getName(item) > lastName);
   const pageItems = rest.slice(0, limit);
   const last = pageItems.at(-1);
   return last !== undefined && rest.length > limit
-    ? { items: pageItems, NextToken: encodeToken(nameOf(last)) }
+    ? { items: pageItems, NextToken: encodeToken(getName(last)) }
     : { items: pageItems };
 };
 

@@ -16,7 +16,13 @@ import { type ExecutionOutcome, TaskTokens } from '../../workflow.ts';
 import type { Call, Operation, Service } from '../service.ts';
 import { Executions } from './states/executions.ts';
 import { type MachineSpec, Machines, type StatesDependencies } from './states/machines.ts';
-import { describeExecution, describeMachine, listExecution, paginateStatesApi, withoutData } from './states/views.ts';
+import {
+  describeExecution,
+  describeMachine,
+  paginateStatesApi,
+  toExecutionListItem,
+  withoutData,
+} from './states/views.ts';
 
 export type { StatesDependencies } from './states/machines.ts';
 
@@ -42,17 +48,21 @@ export const createStates = (dependencies: StatesDependencies): States => {
   const machines = new Machines();
   const executions = new Executions(dependencies);
   const tokens = new Map<string, TaskTokens>();
-  const tokensOf = (region: string): TaskTokens => {
+  const getTaskTokens = (region: string): TaskTokens => {
     const regionTokens = tokens.get(region) ?? new TaskTokens(dependencies.random);
     tokens.set(region, regionTokens);
     return regionTokens;
   };
-  const parts: OperationDependencies = { ...dependencies, machines, executions, tokensOf };
+  const operationDependencies: OperationDependencies = { ...dependencies, machines, executions, getTaskTokens };
 
   return {
     service: {
       id: 'states',
-      operations: { ...machineOperations(parts), ...executionOperations(parts), ...taskOperations(parts) },
+      operations: {
+        ...createMachineOperations(operationDependencies),
+        ...createExecutionOperations(operationDependencies),
+        ...createTaskOperations(operationDependencies),
+      },
     },
     createStateMachine: (spec) =>
       machines.put(spec, { account: dependencies.account, now: dependencies.clock.now() }).arn,
@@ -61,9 +71,9 @@ export const createStates = (dependencies: StatesDependencies): States => {
     stateMachineOf: (token) =>
       [...tokens.values()].map((regionTokens) => regionTokens.stateMachineOf(token)).find((arn) => arn !== undefined),
     stop: async () => {
-      const running = executions.running();
-      for (const { run } of running) run.abort({ error: 'Sandbox.Stopped', cause: 'the sandbox went down' });
-      await Promise.all(running.map(({ run }) => run.settled));
+      const runningExecutions = executions.running();
+      for (const { run } of runningExecutions) run.abort({ error: 'Sandbox.Stopped', cause: 'the sandbox went down' });
+      await Promise.all(runningExecutions.map(({ run }) => run.settled));
     },
   };
 };
@@ -71,10 +81,10 @@ export const createStates = (dependencies: StatesDependencies): States => {
 interface OperationDependencies extends StatesDependencies {
   readonly machines: Machines;
   readonly executions: Executions;
-  readonly tokensOf: (region: string) => TaskTokens;
+  readonly getTaskTokens: (region: string) => TaskTokens;
 }
 
-const machineOperations = ({ machines, executions }: OperationDependencies): Record<string, Operation> => ({
+const createMachineOperations = ({ machines, executions }: OperationDependencies): Record<string, Operation> => ({
   ListStateMachines: (input: ListStateMachinesInput, { region }: Call) => {
     const { items, nextToken } = paginateStatesApi(machines.list(region), input);
     const stateMachines = items.map(({ arn, name, createdAt }) => ({
@@ -92,22 +102,22 @@ const machineOperations = ({ machines, executions }: OperationDependencies): Rec
     { region }: Call,
   ) => {
     const { machine } = executions.get(executionArn, region);
-    const { creationDate: updateDate, type: _type, status: _status, ...described } = describeMachine(machine);
-    return { ...described, updateDate };
+    const { creationDate: updateDate, type: _type, status: _status, ...description } = describeMachine(machine);
+    return { ...description, updateDate };
   },
 });
 
-const executionOperations = ({
+const createExecutionOperations = ({
   machines,
   executions,
-  tokensOf,
+  getTaskTokens,
   random,
   clock,
 }: OperationDependencies): Record<string, Operation> => ({
   StartExecution: ({ stateMachineArn = '', name, input = '{}' }: StartExecutionInput, { region }: Call) => {
     const machine = machines.get(stateMachineArn, region);
-    const started = executions.start(machine, { name: name ?? uuid(random), input }, tokensOf(region));
-    return { executionArn: started.arn, startDate: new Date(started.startedAt) };
+    const execution = executions.start(machine, { name: name ?? generateUuid(random), input }, getTaskTokens(region));
+    return { executionArn: execution.arn, startDate: new Date(execution.startedAt) };
   },
   StopExecution: async ({ executionArn = '', error, cause }: StopExecutionInput, { region }: Call) => {
     const execution = executions.get(executionArn, region);
@@ -121,9 +131,9 @@ const executionOperations = ({
   DescribeExecution: ({ executionArn = '' }: DescribeExecutionInput, { region }: Call) =>
     describeExecution(executions.get(executionArn, region), clock.now()),
   ListExecutions: (input: ListExecutionsInput, { region }: Call) => {
-    const all = executions.of(machines.get(input.stateMachineArn ?? '', region)).map(listExecution);
+    const summaries = executions.of(machines.get(input.stateMachineArn ?? '', region)).map(toExecutionListItem);
     const { items, nextToken } = paginateStatesApi(
-      all.filter(({ status }) => input.statusFilter === undefined || status === input.statusFilter),
+      summaries.filter(({ status }) => input.statusFilter === undefined || status === input.statusFilter),
       input,
     );
     return { executions: items, nextToken };
@@ -135,20 +145,20 @@ const executionOperations = ({
   },
 });
 
-const taskOperations = ({ tokensOf }: OperationDependencies): Record<string, Operation> => ({
+const createTaskOperations = ({ getTaskTokens }: OperationDependencies): Record<string, Operation> => ({
   SendTaskSuccess: ({ taskToken = '', output = '' }: SendTaskSuccessInput, { region }: Call) => {
-    tokensOf(region).succeed(taskToken, output);
+    getTaskTokens(region).succeed(taskToken, output);
     return {};
   },
   SendTaskFailure: ({ taskToken = '', error, cause }: SendTaskFailureInput, { region }: Call) => {
-    tokensOf(region).fail(taskToken, { error, cause });
+    getTaskTokens(region).fail(taskToken, { error, cause });
     return {};
   },
   SendTaskHeartbeat: ({ taskToken = '' }: SendTaskHeartbeatInput, { region }: Call) => {
-    tokensOf(region).heartbeat(taskToken);
+    getTaskTokens(region).heartbeat(taskToken);
     return {};
   },
 });
 
-const uuid = (random: () => number): string =>
+const generateUuid = (random: () => number): string =>
   'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replaceAll('x', () => Math.floor(random() * 16).toString(16));

@@ -3,7 +3,7 @@ import type { Call, Service } from '../service.ts';
 
 type Identity = Omit<GetCallerIdentityCommandOutput, '$metadata'>;
 
-const identity = ({ account, principal }: Call): Identity => {
+const getCallerIdentity = ({ account, principal }: Call): Identity => {
   if (principal.kind === 'administrator')
     return { Account: account, UserId: 'AIDASANDBOXADMIN00000', Arn: `arn:aws:iam::${account}:user/administrator` };
 
@@ -19,6 +19,6 @@ const identity = ({ account, principal }: Call): Identity => {
 export const createSts = (): { readonly service: Service } => ({
   service: {
     id: 'sts',
-    operations: { GetCallerIdentity: (_input: GetCallerIdentityCommandInput, call) => identity(call) },
+    operations: { GetCallerIdentity: (_input: GetCallerIdentityCommandInput, call) => getCallerIdentity(call) },
   },
 });

@@ -5,33 +5,34 @@ import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
 
 /** Memoises a derivation per record, so that checkers can share it. The derivation must be pure. */
-export const memo = <T>(derive: (record: RunRecord) => T): ((record: RunRecord) => T) => {
+export const memoisePerRecord = <T>(derive: (record: RunRecord) => T): ((record: RunRecord) => T) => {
   const cache = new WeakMap<RunRecord, { readonly derived: T }>();
   return (record) => {
-    const found = cache.get(record) ?? { derived: derive(record) };
-    cache.set(record, found);
-    return found.derived;
+    const cached = cache.get(record) ?? { derived: derive(record) };
+    cache.set(record, cached);
+    return cached.derived;
   };
 };
 
-const byKind = memo(({ entries }) => Map.groupBy(entries, ({ kind }) => kind));
-const byName = memo(
-  (record) => new Map([...byKind(record)].map(([kind, entries]) => [kind, Map.groupBy(entries, ({ name }) => name)])),
+const groupByKind = memoisePerRecord(({ entries }) => Map.groupBy(entries, ({ kind }) => kind));
+const groupByName = memoisePerRecord(
+  (record) =>
+    new Map([...groupByKind(record)].map(([kind, entries]) => [kind, Map.groupBy(entries, ({ name }) => name)])),
 );
-const byInvocation = memo((record) =>
-  Map.groupBy(getEntries(record, 'call'), (call) => detailText(call, 'invocation')),
+const groupByInvocation = memoisePerRecord((record) =>
+  Map.groupBy(getEntries(record, 'call'), (call) => getDetailString(call, 'invocation')),
 );
 
 /** Lists the entries of one kind, oldest first, optionally filtered by `name`. */
 export const getEntries = (record: RunRecord, kind: Entry['kind'], name?: string): readonly Entry[] =>
-  (name === undefined ? byKind(record).get(kind) : byName(record).get(kind)?.get(name)) ?? [];
+  (name === undefined ? groupByKind(record).get(kind) : groupByName(record).get(kind)?.get(name)) ?? [];
 
 /** Lists the calls that one function invocation made, in order. */
 export const getInvocationCalls = (record: RunRecord, invocation: string): readonly Entry[] =>
-  byInvocation(record).get(invocation) ?? [];
+  groupByInvocation(record).get(invocation) ?? [];
 
 /** Returns a detail member as a string, or an empty string if it is absent. */
-export const detailText = (entry: Entry, member: string): string => String(entry.detail?.[member] ?? '');
+export const getDetailString = (entry: Entry, member: string): string => String(entry.detail?.[member] ?? '');
 
 /** Returns the value if it is an object, or else an empty object. */
 export const asObject = (value: unknown): Readonly<Record<string, unknown>> =>
@@ -51,20 +52,23 @@ export const formatRunTime = ({ truth: { startedAt } }: RunRecord, at: number): 
   `${((at - startedAt) / 1000).toFixed(1)} s`;
 
 /** Whether a role in the deployed stacks caused an entry, as opposed to an operator or another tool. */
-export const isFromProduct = (entry: Entry): boolean => !/^(administrator)?$/.test(detailText(entry, 'principal'));
+export const isFromOrchestrator = (entry: Entry): boolean =>
+  !/^(administrator)?$/.test(getDetailString(entry, 'principal'));
 
 /** Whether a handler's function made a call. The role is not enough, because functions can share a role. */
 export const isCalledBy = (call: Entry, handler: string): boolean =>
-  matchesHandlerName(detailText(call, 'function'), handler);
+  matchesHandlerName(getDetailString(call, 'function'), handler);
 
 /** Lists a function's invocations that ended without an error. */
 export const listSuccessfulInvocations = (record: RunRecord, handler: string): readonly Entry[] =>
   getEntries(record, 'function').filter(
     (entry) =>
-      entry.name.includes(handler) && detailText(entry, 'phase') === 'end' && detailText(entry, 'functionError') === '',
+      entry.name.includes(handler) &&
+      getDetailString(entry, 'phase') === 'end' &&
+      getDetailString(entry, 'functionError') === '',
   );
 
-const listPasses = memo((record) => listSuccessfulInvocations(record, 'Reconcile'));
+const listPasses = memoisePerRecord((record) => listSuccessfulInvocations(record, 'Reconcile'));
 
 /** Counts the successful `Reconcile` passes in a Region within a time range. */
 export const countReconcilePasses = (
@@ -88,12 +92,16 @@ export const findDatastoreByGroupId = (record: HasConfig, group: string): Datast
   listDatastoreEntries(record).find(({ datastore }) => datastore.globalReplicationGroupId === group);
 
 /** Finds the Region of the member cluster with this id. If two Regions use the same id, returns `preferredRegion`. */
-export const findClusterRegion = ({ datastore }: DatastoreEntry, cluster: string, near = ''): string | undefined =>
-  datastore.replicationGroups[near] === cluster
-    ? near
+export const findClusterRegion = (
+  { datastore }: DatastoreEntry,
+  cluster: string,
+  preferredRegion = '',
+): string | undefined =>
+  datastore.replicationGroups[preferredRegion] === cluster
+    ? preferredRegion
     : Object.entries(datastore.replicationGroups).find(([, id]) => id === cluster)?.[0];
 
-export const memberRegions = ({ datastore }: DatastoreEntry): readonly string[] =>
+export const listEntryRegions = ({ datastore }: DatastoreEntry): readonly string[] =>
   Object.keys(datastore.replicationGroups);
 
 /** Finds the datastore that publishes its endpoint in this parameter. */
@@ -101,11 +109,11 @@ export const findDatastoreByParameter = (record: HasConfig, parameter: string): 
   listDatastoreEntries(record).find(({ name }) => names.endpointParameter(name) === parameter);
 
 /** Returns the names of the DNS record and its epoch TXT record, or undefined if the datastore does not use DNS. */
-export const recordNames = ({
+export const getDnsRecordNames = ({
   datastore: { dns },
 }: {
   datastore: Pick<DatastoreEntry['datastore'], 'dns'>;
 }): { zone: string; cname: string; txt: string } | undefined =>
   dns === 'none' ? undefined : { zone: dns.zone, cname: dns.record, txt: names.epochRecord(dns.record) };
 
-export const bareName = (name: string): string => name.toLowerCase().replace(/\.$/, '');
+export const normaliseHostName = (name: string): string => name.toLowerCase().replace(/\.$/, '');

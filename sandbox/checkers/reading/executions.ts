@@ -2,7 +2,7 @@ import { Decision, Evidence } from '../../../functions/contract/evidence.ts';
 import { automaticRequesters } from '../../../functions/contract/request.ts';
 import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
-import { asObject, detailText, getEntries, memo, parseJsonOrUndefined } from './entries.ts';
+import { asObject, getDetailString, getEntries, memoisePerRecord, parseJsonOrUndefined } from './entries.ts';
 
 /** A workflow execution, with the request that started it and its outcome. */
 export interface Run {
@@ -12,7 +12,7 @@ export interface Run {
   /** The entry for the most recent end, if the execution has ended. */
   readonly ended: Entry | undefined;
   /** Each start, end and redrive, oldest first. */
-  readonly turns: readonly { readonly at: number; readonly running: boolean; readonly redrives: number }[];
+  readonly transitions: readonly { readonly at: number; readonly running: boolean; readonly redrives: number }[];
   /** The parsed input. Empty if the input is not an object. */
   readonly input: Readonly<Record<string, unknown>>;
   readonly mode: string;
@@ -35,36 +35,36 @@ export const isRedrive = (entry: Entry): boolean => entry.detail?.redrives !== u
  */
 const isApproval = (state: Entry): boolean =>
   /^Request(Approval|Separation)$/.test(state.name) &&
-  detailText(state, 'at') === 'exited' &&
-  detailText(state, 'caught') === '';
+  getDetailString(state, 'at') === 'exited' &&
+  getDetailString(state, 'caught') === '';
 
-const indexRuns = memo((record) => {
+const indexRuns = memoisePerRecord((record) => {
   const runs = new Map<string, Run>();
   const ends = new Map<string, Entry>();
   const approvals = new Map<string, number>();
-  const turns = new Map<string, Run['turns'][number][]>();
+  const transitions = new Map<string, Run['transitions'][number][]>();
   for (const entry of getEntries(record, 'execution')) {
-    const key = toKey(entry.region, detailText(entry, 'execution'));
-    const running = entry.name === 'RUNNING';
-    const previous = turns.get(key) ?? [];
+    const key = toKey(entry.region, getDetailString(entry, 'execution'));
+    const isRunning = entry.name === 'RUNNING';
+    const previous = transitions.get(key) ?? [];
     const redrives = isRedrive(entry) ? Number(entry.detail?.redrives) : (previous.at(-1)?.redrives ?? 0);
-    turns.set(key, [...previous, { at: entry.at, running, redrives }]);
-    if (!running) ends.set(key, entry);
+    transitions.set(key, [...previous, { at: entry.at, running: isRunning, redrives }]);
+    if (!isRunning) ends.set(key, entry);
   }
   for (const state of getEntries(record, 'state'))
     if (isApproval(state))
-      approvals.set(`${toKey(state.region, detailText(state, 'execution'))} ${state.name}`, state.at);
+      approvals.set(`${toKey(state.region, getDetailString(state, 'execution'))} ${state.name}`, state.at);
   for (const started of getEntries(record, 'execution', 'RUNNING')) {
-    const name = detailText(started, 'execution');
+    const name = getDetailString(started, 'execution');
     const key = toKey(started.region, name);
     if (isRedrive(started)) continue;
-    const input = asObject(parseJsonOrUndefined(detailText(started, 'input')));
+    const input = asObject(parseJsonOrUndefined(getDetailString(started, 'input')));
     runs.set(key, {
       name,
       region: started.region ?? '',
       started,
       ended: ends.get(key),
-      turns: turns.get(key) ?? [],
+      transitions: transitions.get(key) ?? [],
       input,
       mode: input.dryRun === true ? 'dry-run' : String(input.mode ?? 'failover'),
       trigger: automaticRequesters.includes(String(input.requestedBy ?? '')) ? 'automatic' : 'manual',
@@ -85,34 +85,34 @@ export const extractRunName = (owner: string): string => owner.split(':').at(-1)
 export const findRunByOwner = (record: RunRecord, region: string | undefined, owner: string): Run | undefined =>
   indexRuns(record).get(toKey(region, extractRunName(owner)));
 
-const invocations = memo((record) => {
-  const found = new Map<string, Run>();
+const indexRunsByInvocation = memoisePerRecord((record) => {
+  const runsByRequestId = new Map<string, Run>();
   for (const entry of getEntries(record, 'function')) {
-    const requestId = detailText(entry, 'requestId');
-    const run = findRunByOwner(record, entry.region, detailText(entry, 'execution'));
-    if (requestId !== '' && run) found.set(requestId, run);
+    const requestId = getDetailString(entry, 'requestId');
+    const run = findRunByOwner(record, entry.region, getDetailString(entry, 'execution'));
+    if (requestId !== '' && run) runsByRequestId.set(requestId, run);
   }
-  return found;
+  return runsByRequestId;
 });
 
 /** Finds the execution that invoked a function. */
 export const findRunByInvocation = (record: RunRecord, invocation: string): Run | undefined =>
-  invocations(record).get(invocation);
+  indexRunsByInvocation(record).get(invocation);
 
-const calls = memo(
-  (record) => new Map(getEntries(record, 'call').map((call) => [detailText(call, 'requestId'), call])),
+const indexCallsByRequestId = memoisePerRecord(
+  (record) => new Map(getEntries(record, 'call').map((call) => [getDetailString(call, 'requestId'), call])),
 );
 
 /** Finds the call that caused an effect. */
 export const findCausingCall = (record: RunRecord, effect: Entry): Entry | undefined => {
-  const requestId = detailText(effect, 'requestId');
-  return requestId === '' ? undefined : calls(record).get(requestId);
+  const requestId = getDetailString(effect, 'requestId');
+  return requestId === '' ? undefined : indexCallsByRequestId(record).get(requestId);
 };
 
 /** Finds the execution that made a call or caused an effect, if the record shows it. */
 export const findCausingRun = (record: RunRecord, entry: Entry): Run | undefined => {
   const call = entry.kind === 'effect' ? findCausingCall(record, entry) : entry;
-  return call && findRunByInvocation(record, detailText(call, 'invocation'));
+  return call && findRunByInvocation(record, getDetailString(call, 'invocation'));
 };
 
 /** A decision that a function returned to the workflow, together with its evidence. */
@@ -128,20 +128,20 @@ export interface RecordedDecision {
 }
 
 /** Lists every decision that matches the contract's schema. */
-export const listRecordedDecisions: (record: RunRecord) => readonly RecordedDecision[] = memo((record) =>
+export const listRecordedDecisions: (record: RunRecord) => readonly RecordedDecision[] = memoisePerRecord((record) =>
   getEntries(record, 'decision').flatMap((entry) => {
     const decision = Decision.safeParse(entry.detail?.decision);
     const evidence = Evidence.safeParse(entry.detail?.evidence);
     if (!decision.success || !evidence.success) return [];
     const { at, region = '' } = entry;
-    const run = findRunByOwner(record, region, detailText(entry, 'execution'));
-    const invocation = detailText(entry, 'requestId');
+    const run = findRunByOwner(record, region, getDetailString(entry, 'execution'));
+    const invocation = getDetailString(entry, 'requestId');
     return [{ entry, at, region, run, decision: decision.data, evidence: evidence.data, invocation }];
   }),
 );
 
 /** Lists the decisions to promote without requesting approval. */
-export const automaticDecisions = (record: RunRecord): readonly RecordedDecision[] =>
+export const listAutomaticDecisions = (record: RunRecord): readonly RecordedDecision[] =>
   listRecordedDecisions(record).filter(
     ({ decision, evidence }) => decision.action === 'promote' && evidence.trigger === 'automatic',
   );

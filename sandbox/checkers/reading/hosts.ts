@@ -1,9 +1,9 @@
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Config } from '../../../functions/contract/config.ts';
-import { endpointNames } from '../../aws/services/elasticache/names.ts';
+import { getEndpointNames } from '../../aws/services/elasticache/names.ts';
 import { getBackupCacheLayout, getClusterLayout, type Layout } from '../../world/layouts.ts';
 import type { GroundTruth, MemberHosts, RunRecord } from '../checker.ts';
-import { bareName } from './entries.ts';
+import { normaliseHostName } from './entries.ts';
 
 /** A configured cluster and all of its hosts. */
 export interface ClusterHosts {
@@ -26,7 +26,7 @@ export const listClusterHosts = ({ config, truth }: RunRecord, name: string): re
 const getReplacementHosts = (cache: BackedUpCache | undefined): Record<string, MemberHosts> | undefined => {
   if (cache?.kind !== 'node') return undefined;
   const { home: region, replicationGroups, access } = cache;
-  const { nodes: _, ...hosts } = endpointNames({ region, id: replicationGroups[region] ?? '', tls: access.tls });
+  const { nodes: _, ...hosts } = getEndpointNames({ region, id: replicationGroups[region] ?? '', tls: access.tls });
   return { [region]: hosts };
 };
 
@@ -37,7 +37,7 @@ export const getSpareHosts = (config: Config, layout?: Layout): GroundTruth['hos
       const groupLayout = layout ?? getBackupCacheLayout(config, cache);
       const spares = Object.entries(cache.restore).flatMap(([region, { spare: id }]) => {
         if (id === undefined) return [];
-        const { nodes: _, ...hosts } = endpointNames({
+        const { nodes: _, ...hosts } = getEndpointNames({
           region,
           id,
           tls: cache.access.tls,
@@ -55,7 +55,7 @@ const toClusterHosts = (
 ): readonly ClusterHosts[] =>
   Object.entries(byRegion ?? {}).map(([region, hosts]) => ({
     ...{ region, isSpare },
-    hosts: Object.values(hosts).flatMap((host) => (host === undefined ? [] : bareName(String(host)))),
+    hosts: Object.values(hosts).flatMap((host) => (host === undefined ? [] : normaliseHostName(String(host)))),
   }));
 
 /** Extracts the host from a plain parameter value, including `url` and `address` values. */

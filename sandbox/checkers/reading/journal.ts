@@ -2,7 +2,7 @@ import type { Epoch } from '../../../functions/contract/epoch.ts';
 import type { Entry } from '../../history.ts';
 import { bounds } from '../bounds.ts';
 import type { RunRecord } from '../checker.ts';
-import { asObject, detailText, getEntries, memo } from './entries.ts';
+import { asObject, getDetailString, getEntries, memoisePerRecord } from './entries.ts';
 import { findRunByOwner } from './executions.ts';
 
 /**
@@ -18,14 +18,15 @@ export const compareEpochs = (a: Epoch, b: Epoch): number => {
 export const sameEpoch = (a: Epoch | undefined, b: Epoch | undefined): boolean =>
   a !== undefined && b !== undefined && compareEpochs(a, b) === 0;
 
-export const epochToText = (epoch: Epoch | undefined): string => (epoch ? `${epoch.counter} ${epoch.region}` : 'none');
+export const formatRecordedEpoch = (epoch: Epoch | undefined): string =>
+  epoch ? `${epoch.counter} ${epoch.region}` : 'none';
 
 const parseEpoch = (value: unknown): Epoch | undefined => {
   const { counter, region } = asObject(value);
   return counter !== undefined && typeof region === 'string' ? { counter: Number(counter), region } : undefined;
 };
 
-export interface RecordedClaim {
+export interface RecordedLock {
   readonly owner: string;
   readonly since: string;
   readonly yielding: boolean;
@@ -45,7 +46,7 @@ export interface RecordedIntent {
 
 /** The journal's `incident` item, which runs compete for with conditional writes. */
 export interface RecordedIncident {
-  readonly claim: RecordedClaim | undefined;
+  readonly claim: RecordedLock | undefined;
   readonly intent: RecordedIntent | undefined;
   readonly epoch: Epoch | undefined;
   /** The last approval request: the requesting run, and the guards that it asked the approver to waive. */
@@ -62,12 +63,12 @@ export interface IncidentChange {
   readonly after: RecordedIncident;
 }
 
-const optional = (value: unknown): string | undefined => (value === undefined ? undefined : String(value));
+const toOptionalString = (value: unknown): string | undefined => (value === undefined ? undefined : String(value));
 
-const parseClaim = (value: unknown): RecordedClaim | undefined => {
-  const { owner, since, yielding } = asObject(value);
+const parseLock = (value: unknown): RecordedLock | undefined => {
+  const { owner, since, yielding: preemptible } = asObject(value);
   if (owner === undefined) return undefined;
-  return { owner: String(owner), since: String(since ?? ''), yielding: yielding === true };
+  return { owner: String(owner), since: String(since ?? ''), yielding: preemptible === true };
 };
 
 const parseIntent = (value: unknown): RecordedIntent | undefined => {
@@ -81,24 +82,24 @@ const parseIntent = (value: unknown): RecordedIntent | undefined => {
     kind: String(intent.kind ?? ''),
     calledAt: String(intent.calledAt ?? ''),
     lossBoundMs: intent.lossBoundMs === undefined ? undefined : Number(intent.lossBoundMs),
-    verifiedAt: optional(intent.verifiedAt),
-    separateCalledAt: optional(intent.separateCalledAt),
+    verifiedAt: toOptionalString(intent.verifiedAt),
+    separateCalledAt: toOptionalString(intent.separateCalledAt),
   };
 };
 
 const parseIncident = (value: unknown): RecordedIncident => {
-  const { claim, intent, epoch, approval } = asObject(value);
-  const { owner = '', asked } = asObject(approval);
+  const { claim: lock, intent, epoch, approval } = asObject(value);
+  const { owner = '', asked: request } = asObject(approval);
   return {
-    claim: parseClaim(claim),
+    claim: parseLock(lock),
     intent: parseIntent(intent),
     epoch: parseEpoch(epoch),
-    asked: { owner: String(owner), waives: asObject(asked).waives },
+    asked: { owner: String(owner), waives: asObject(request).waives },
   };
 };
 
 /** Lists every incident change in all Regions' journals, in order. */
-export const incidentChanges: (record: RunRecord) => readonly IncidentChange[] = memo((record) =>
+export const listIncidentChanges: (record: RunRecord) => readonly IncidentChange[] = memoisePerRecord((record) =>
   getEntries(record, 'effect').flatMap((entry) => {
     const key = asObject(entry.detail?.key);
     if (!entry.name.startsWith('dynamodb:') || key.item !== 'incident') return [];
@@ -109,46 +110,48 @@ export const incidentChanges: (record: RunRecord) => readonly IncidentChange[] =
 );
 
 /** Returns the incident in a Region's journal at the given time, including changes in the same millisecond. */
-export const incidentAt = (
+export const getIncidentAt = (
   record: RunRecord,
   { region, datastore, at }: { region: string; datastore: string; at: number },
 ): RecordedIncident =>
-  incidentChanges(record).findLast(
+  listIncidentChanges(record).findLast(
     (change) => change.region === region && change.datastore === datastore && change.at <= at,
   )?.after ?? parseIncident(undefined);
 
 /** A change that wrote a new intent. */
 export type IntentChange = IncidentChange & { readonly intent: RecordedIntent };
 
-export const acceptedIntents = (record: RunRecord): readonly IntentChange[] =>
-  incidentChanges(record).flatMap((change) => {
-    const [old, intent] = [change.before.intent, change.after.intent];
-    const isNew = intent && (old?.owner !== intent.owner || old.calledAt !== intent.calledAt);
+export const listAcceptedIntents = (record: RunRecord): readonly IntentChange[] =>
+  listIncidentChanges(record).flatMap((change) => {
+    const [previousIntent, intent] = [change.before.intent, change.after.intent];
+    const isNew = intent && (previousIntent?.owner !== intent.owner || previousIntent.calledAt !== intent.calledAt);
     return isNew ? [{ ...change, intent }] : [];
   });
 
-const indexEndTimes = memo((record) => {
+const indexEndTimes = memoisePerRecord((record) => {
   const ended = getEntries(record, 'function').filter((entry) =>
-    /^(end|dropped|killed)$/.test(detailText(entry, 'phase')),
+    /^(end|dropped|killed)$/.test(getDetailString(entry, 'phase')),
   );
-  return new Map(ended.map((entry) => [detailText(entry, 'requestId'), entry.at]));
+  return new Map(ended.map((entry) => [getDetailString(entry, 'requestId'), entry.at]));
 });
 
 /** Whether a lock's owner was still running at the given time. `unknown` if the owner is not in the record. */
 export const getOwnerStateAt = (
   record: RunRecord,
-  { region, claim, at }: { region: string; claim: RecordedClaim; at: number },
+  { region, claim: lock, at }: { region: string; claim: RecordedLock; at: number },
 ): 'alive' | 'dead' | 'unknown' => {
-  const { owner, since } = claim;
+  const { owner, since } = lock;
   if (owner.startsWith('reconcile/')) {
     const ended = indexEndTimes(record).get(owner.slice('reconcile/'.length));
     if (ended !== undefined && ended <= at) return 'dead';
-    return at - Date.parse(since) >= bounds.afterlife ? 'dead' : 'alive';
+    return at - Date.parse(since) >= bounds.invocationGrace ? 'dead' : 'alive';
   }
   const run = findRunByOwner(record, region, owner);
   if (!run) return 'unknown';
   // A later redrive of the same execution has its own lock.
   const redrives = Number(owner.split('#')[1] ?? 0);
-  const last = run.turns.findLast((turn) => turn.at <= at);
-  return last !== undefined && (!last.running || last.redrives > redrives) ? 'dead' : 'alive';
+  const lastTransition = run.transitions.findLast((transition) => transition.at <= at);
+  return lastTransition !== undefined && (!lastTransition.running || lastTransition.redrives > redrives)
+    ? 'dead'
+    : 'alive';
 };

@@ -1,5 +1,12 @@
 import type { Entry } from '../../history.ts';
-import { asObject, detailText, findClusterRegion, getEntries, listDatastoreEntries, memo } from './entries.ts';
+import {
+  asObject,
+  findClusterRegion,
+  getDetailString,
+  getEntries,
+  listDatastoreEntries,
+  memoisePerRecord,
+} from './entries.ts';
 
 /** A period during which one shard of a member did not accept writes because a function had paused it. */
 export interface Pause {
@@ -14,19 +21,19 @@ export interface Pause {
 }
 
 /** Lists every pause in a run. Renewals count as part of the same pause. */
-export const listPauses = memo((record): readonly Pause[] => {
-  const fromServers = getEntries(record, 'effect', 'redis:Paused').map((entry) => {
-    const named = listDatastoreEntries(record).find(
-      (each) => findClusterRegion(each, detailText(entry, 'cluster')) !== undefined,
+export const listPauses = memoisePerRecord((record): readonly Pause[] => {
+  const serverPauses = getEntries(record, 'effect', 'redis:Paused').map((entry) => {
+    const datastoreEntry = listDatastoreEntries(record).find(
+      (candidate) => findClusterRegion(candidate, getDetailString(entry, 'cluster')) !== undefined,
     );
-    return { entry, order: { ...entry.detail, datastore: named?.name } };
+    return { entry, order: { ...entry.detail, datastore: datastoreEntry?.name } };
   });
-  const fromFunctions = getEntries(record, 'function').flatMap((entry) =>
+  const functionPauses = getEntries(record, 'function').flatMap((entry) =>
     entry.detail?.pause ? { entry, order: asObject(entry.detail.pause) } : [],
   );
   const pauses: Pause[] = [];
-  for (const { entry, order } of getEntries(record, 'redis').length > 0 ? fromServers : fromFunctions) {
-    const { datastore, shard, role, until } = asObject(order);
+  for (const { entry, order: request } of getEntries(record, 'redis').length > 0 ? serverPauses : functionPauses) {
+    const { datastore, shard, role, until } = asObject(request);
     const location = { datastore: String(datastore), region: entry.region ?? '', shard: shard as number | undefined };
     const to = Math.max(entry.at, Number(until));
     const index = pauses.findLastIndex((pause) => isSameShard(pause, location) && pause.region === location.region);
@@ -44,15 +51,15 @@ export const isSameShard = (a: Shard, b: Shard): boolean => a.datastore === b.da
 /** Finds the primary's pause during which a secondary's pause began. */
 export const findEnclosingPause = (pauses: readonly Pause[], secondaryPause: Pause): Pause | undefined =>
   pauses.find(
-    (each) =>
-      !each.isSecondary &&
-      isSameShard(each, secondaryPause) &&
-      each.from <= secondaryPause.from &&
-      each.to >= secondaryPause.from,
+    (candidate) =>
+      !candidate.isSecondary &&
+      isSameShard(candidate, secondaryPause) &&
+      candidate.from <= secondaryPause.from &&
+      candidate.to >= secondaryPause.from,
   );
 
 /** Lists the primary's pauses that a game day used to stage an outage. The first shard represents all shards. */
-export const listStagedOutages = memo((record): readonly Pause[] => {
+export const listStagedOutages = memoisePerRecord((record): readonly Pause[] => {
   const pauses = listPauses(record);
   return [
     ...new Set(

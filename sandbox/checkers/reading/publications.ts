@@ -7,15 +7,15 @@ import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
 import {
   asObject,
-  bareName,
   type DatastoreEntry,
-  detailText,
+  getDetailString,
+  getDnsRecordNames,
   getEntries,
-  isFromProduct,
+  isFromOrchestrator,
   listDatastoreEntries,
-  memo,
+  memoisePerRecord,
+  normaliseHostName,
   parseJsonOrUndefined,
-  recordNames,
 } from './entries.ts';
 import { listClusterHosts } from './hosts.ts';
 
@@ -51,30 +51,41 @@ const listWrites = <Owner extends Publisher>(
   publishers: readonly Owner[],
 ): readonly EndpointWrite<Owner>[] =>
   getEntries(record, 'effect', 'ssm:PutParameter').flatMap((entry) => {
-    const named = publishers.find(({ name }) => names.endpointParameter(name) === detailText(entry, 'parameter'));
-    if (!named) return [];
+    const datastoreEntry = publishers.find(
+      ({ name }) => names.endpointParameter(name) === getDetailString(entry, 'parameter'),
+    );
+    if (!datastoreEntry) return [];
     const { at, region = '', detail } = entry;
     const before = parseEndpoint(asObject(detail?.before).value);
-    const raw = detailText(entry, 'value');
+    const raw = getDetailString(entry, 'value');
     return [
-      { entry, at, region, named, ours: isFromProduct(entry), raw, record: parseEndpoint(detail?.value), before },
+      {
+        entry,
+        at,
+        region,
+        named: datastoreEntry,
+        ours: isFromOrchestrator(entry),
+        raw,
+        record: parseEndpoint(detail?.value),
+        before,
+      },
     ];
   });
 
 /** Lists every write to a configured datastore's endpoint parameter, oldest first. */
-export const listDatastoreWrites: (record: RunRecord) => readonly EndpointWrite[] = memo((record) =>
+export const listDatastoreWrites: (record: RunRecord) => readonly EndpointWrite[] = memoisePerRecord((record) =>
   listWrites(record, listDatastoreEntries(record)),
 );
 
 /** Lists every write to the endpoint parameter of a cache under `backups`, oldest first. */
-export const listCacheWrites: (record: RunRecord) => readonly EndpointWrite<Publisher>[] = memo((record) =>
+export const listCacheWrites: (record: RunRecord) => readonly EndpointWrite<Publisher>[] = memoisePerRecord((record) =>
   listWrites(record, listRecordedCaches(record)),
 );
 
-const parameterChanges = memo((record) =>
+const indexParameterChanges = memoisePerRecord((record) =>
   Map.groupBy(
     getEntries(record, 'effect').filter(({ name }) => /^ssm:(Put|Delete)Parameter$/.test(name)),
-    (entry) => `${entry.region} ${detailText(entry, 'parameter')}`,
+    (entry) => `${entry.region} ${getDetailString(entry, 'parameter')}`,
   ),
 );
 
@@ -83,14 +94,14 @@ export const getParameterValueAt = (
   record: RunRecord,
   { region, parameter, at }: { region: string; parameter: string; at: number },
 ): string | undefined => {
-  const last = parameterChanges(record)
+  const last = indexParameterChanges(record)
     .get(`${region} ${parameter}`)
     ?.findLast((entry) => entry.at <= at);
-  return last?.name === 'ssm:PutParameter' ? detailText(last, 'value') : undefined;
+  return last?.name === 'ssm:PutParameter' ? getDetailString(last, 'value') : undefined;
 };
 
 /** Returns the endpoint that a Region was publishing at the given time. */
-export const publishedAt = (
+export const getPublishedEndpointAt = (
   record: RunRecord,
   { region, datastore, at }: { region: string; datastore: string; at: number },
 ): PublishedEndpoint | undefined =>
@@ -103,8 +114,8 @@ const mostRestrictiveFirst: readonly SwitchValue[] = ['nonsense', 'off', 'observ
  * The switch contains either a mode, or JSON with a mode and an end time. Returns undefined once that time has passed.
  */
 const parseSwitch = (value: string, at: number): SwitchValue | undefined => {
-  const plain = Automation.safeParse(value.trim());
-  if (plain.success) return plain.data;
+  const plainMode = Automation.safeParse(value.trim());
+  if (plainMode.success) return plainMode.data;
   const { automation, until } = asObject(parseJsonOrUndefined(value));
   if (until !== undefined && Date.parse(String(until)) <= at) return undefined;
   return Automation.safeParse(automation).data ?? 'nonsense';
@@ -122,14 +133,18 @@ export const getSwitchParameterName = ({ config }: RunRecord, { name }: Datastor
   deploymentNames(config).switchParameter(name);
 
 /** Returns the effective automation mode in a Region: the more restrictive of the configuration and the switch. */
-export const automationAt = (
+export const getAutomationModeAt = (
   record: RunRecord,
-  { region, named, at }: { region: string; named: DatastoreEntry; at: number },
+  { region, named: datastoreEntry, at }: { region: string; named: DatastoreEntry; at: number },
 ) => {
-  const configured: SwitchValue = named.datastore.policy.automation;
-  const storedValue = getParameterValueAt(record, { region, parameter: getSwitchParameterName(record, named), at });
-  const mode = (storedValue === undefined ? undefined : parseSwitch(storedValue, at)) ?? configured;
-  return mostRestrictiveFirst.indexOf(mode) < mostRestrictiveFirst.indexOf(configured) ? mode : configured;
+  const configuredMode: SwitchValue = datastoreEntry.datastore.policy.automation;
+  const storedValue = getParameterValueAt(record, {
+    region,
+    parameter: getSwitchParameterName(record, datastoreEntry),
+    at,
+  });
+  const mode = (storedValue === undefined ? undefined : parseSwitch(storedValue, at)) ?? configuredMode;
+  return mostRestrictiveFirst.indexOf(mode) < mostRestrictiveFirst.indexOf(configuredMode) ? mode : configuredMode;
 };
 
 export interface RecordChange {
@@ -140,7 +155,7 @@ export interface RecordChange {
 }
 
 /** A batch of record changes that Route 53 accepted. */
-export interface Batch {
+export interface DnsBatch {
   readonly entry: Entry;
   readonly at: number;
   readonly ours: boolean;
@@ -150,22 +165,22 @@ export interface Batch {
 }
 
 const parseChanges = (value: unknown): readonly RecordChange[] =>
-  (Array.isArray(value) ? value : []).map((each) => {
-    const { action, name, type, values } = asObject(each);
+  (Array.isArray(value) ? value : []).map((change) => {
+    const { action, name, type, values } = asObject(change);
     return {
       action: String(action ?? ''),
-      name: bareName(String(name ?? '')),
+      name: normaliseHostName(String(name ?? '')),
       type: String(type ?? ''),
       values: Array.isArray(values) ? values.map(String) : [],
     };
   });
 
-export const listDnsBatches: (record: RunRecord) => readonly Batch[] = memo((record) =>
+export const listDnsBatches: (record: RunRecord) => readonly DnsBatch[] = memoisePerRecord((record) =>
   getEntries(record, 'effect', 'route53:ChangeResourceRecordSets').map((entry) => ({
     entry,
     at: entry.at,
-    ours: isFromProduct(entry),
-    zone: detailText(entry, 'zone'),
+    ours: isFromOrchestrator(entry),
+    zone: getDetailString(entry, 'zone'),
     changes: parseChanges(entry.detail?.changes),
     before: parseChanges(entry.detail?.before),
   })),
@@ -180,10 +195,10 @@ export const parseEpochText = (value: string): Epoch | undefined => {
 /** Returns the DNS record's target at the given time, and the epoch in its TXT record. */
 export const getDnsStateAt = (
   record: RunRecord,
-  named: DatastoreEntry,
+  datastoreEntry: DatastoreEntry,
   at: number,
 ): { readonly target: string | undefined; readonly epoch: Epoch | undefined } => {
-  const dnsNames = recordNames(named);
+  const dnsNames = getDnsRecordNames(datastoreEntry);
   const sets = new Map<string, string>();
   for (const batch of listDnsBatches(record)) {
     if (batch.at > at || batch.zone !== dnsNames?.zone) continue;
@@ -193,14 +208,16 @@ export const getDnsStateAt = (
   }
   const target = sets.get(`${dnsNames?.cname} CNAME`);
   return {
-    target: target === undefined ? undefined : bareName(target),
+    target: target === undefined ? undefined : normaliseHostName(target),
     epoch: parseEpochText(sets.get(`${dnsNames?.txt} TXT`) ?? ''),
   };
 };
 
 /** Lists the Regions whose member has this endpoint. */
 export const findHostRegions = (record: RunRecord, { name }: Publisher, host: string): readonly string[] =>
-  listClusterHosts(record, name).flatMap(({ region, hosts }) => (hosts.includes(bareName(host)) ? region : []));
+  listClusterHosts(record, name).flatMap(({ region, hosts }) =>
+    hosts.includes(normaliseHostName(host)) ? region : [],
+  );
 
 /** The endpoint that clients write to. */
-export const writeHost = ({ configuration, primary }: PublishedEndpoint): string => configuration ?? primary ?? '';
+export const getWriteHost = ({ configuration, primary }: PublishedEndpoint): string => configuration ?? primary ?? '';

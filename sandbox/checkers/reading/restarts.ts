@@ -3,14 +3,14 @@ import { type ListedService, listServicesInRegion } from '../../../functions/con
 import { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
 import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
-import { asObject, detailText, getEntries, parseJsonOrUndefined } from './entries.ts';
+import { asObject, getDetailString, getEntries, parseJsonOrUndefined } from './entries.ts';
 
 /** An ECS service that the configuration lists. */
 export interface RegionalService extends ListedService {
   readonly region: string;
 }
 
-export const listedServices = ({ config }: Pick<RunRecord, 'config'>): readonly RegionalService[] =>
+export const listRegionalServices = ({ config }: Pick<RunRecord, 'config'>): readonly RegionalService[] =>
   config.regions.flatMap((region) => listServicesInRegion(config, region).map((service) => ({ ...service, region })));
 
 /** Lists a service's effects with the given name, oldest first. */
@@ -21,16 +21,18 @@ export const listServiceEffects = (
 ): readonly Entry[] =>
   getEntries(record, 'effect', name).filter(
     (entry) =>
-      entry.region === region && detailText(entry, 'cluster') === cluster && detailText(entry, 'service') === service,
+      entry.region === region &&
+      getDetailString(entry, 'cluster') === cluster &&
+      getDetailString(entry, 'service') === service,
   );
 
 /** Lists the environment variable values of all tasks that are still running at the end. */
 export const listTaskVariableValues = (record: RunRecord, service: RegionalService): readonly string[] => {
-  const stopped = new Set(
-    listServiceEffects(record, service, 'ecs:TaskStopped').map((entry) => detailText(entry, 'task')),
+  const stoppedTasks = new Set(
+    listServiceEffects(record, service, 'ecs:TaskStopped').map((entry) => getDetailString(entry, 'task')),
   );
   return listServiceEffects(record, service, 'ecs:TaskStarted')
-    .filter((entry) => !stopped.has(detailText(entry, 'task')))
+    .filter((entry) => !stoppedTasks.has(getDetailString(entry, 'task')))
     .flatMap(({ detail }) => Object.values(asObject(detail?.environment)).map(String));
 };
 
@@ -41,7 +43,7 @@ export interface HostChange {
 }
 
 /** Lists the host changes in all of a service's caches, oldest first. */
-export const hostChanges = (record: RunRecord, { region, caches }: RegionalService): readonly HostChange[] =>
+export const listHostChanges = (record: RunRecord, { region, caches }: RegionalService): readonly HostChange[] =>
   caches.flatMap((cache) => listPublishedHosts(record, { region, cache }).slice(1)).toSorted((a, b) => a.at - b.at);
 
 /**
@@ -50,16 +52,18 @@ export const hostChanges = (record: RunRecord, { region, caches }: RegionalServi
  */
 const listPublishedHosts = (record: RunRecord, { region, cache }: { region: string; cache: string }): HostChange[] => {
   const values = new Map<string, string>();
-  const published: HostChange[] = [];
-  for (const entry of getEntries(record, 'effect', 'ssm:PutParameter').filter((each) => each.region === region)) {
-    values.set(detailText(entry, 'parameter'), detailText(entry, 'value'));
+  const changes: HostChange[] = [];
+  for (const entry of getEntries(record, 'effect', 'ssm:PutParameter').filter(
+    (candidate) => candidate.region === region,
+  )) {
+    values.set(getDetailString(entry, 'parameter'), getDetailString(entry, 'value'));
     const endpoint = PublishedEndpoint.safeParse(
       parseJsonOrUndefined(values.get(names.endpointParameter(cache)) ?? ''),
     ).data;
     const member = endpoint?.configuration === undefined ? 'primary' : 'configuration';
     const host = values.get(names.plainParameter(cache, member));
-    if (host !== undefined && host === endpoint?.[member] && host !== published.at(-1)?.host)
-      published.push({ at: entry.at, cache, host });
+    if (host !== undefined && host === endpoint?.[member] && host !== changes.at(-1)?.host)
+      changes.push({ at: entry.at, cache, host });
   }
-  return published;
+  return changes;
 };

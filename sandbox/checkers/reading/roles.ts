@@ -3,17 +3,17 @@ import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
 import {
   type DatastoreEntry,
-  detailText,
   findClusterRegion,
   findDatastoreByGroupId,
+  getDetailString,
   getEntries,
-  isFromProduct,
+  isFromOrchestrator,
   listDatastoreEntries,
-  memberRegions,
-  memo,
+  listEntryRegions,
+  memoisePerRecord,
 } from './entries.ts';
 import { findCausingRun, findRunByOwner, type Run } from './executions.ts';
-import { incidentAt, type RecordedIntent } from './journal.ts';
+import { getIncidentAt, type RecordedIntent } from './journal.ts';
 
 /** The actual roles, regardless of what any Region reports. */
 export interface Roles {
@@ -29,7 +29,7 @@ export interface Roles {
 }
 
 /** Maps each effect to the detail member that identifies the cluster, and to the resulting role change. */
-const steps: Readonly<
+const roleChanges: Readonly<
   Record<string, readonly [member: string, step: (roles: Roles, region: string) => Partial<Roles>]>
 > = {
   'elasticache:promoted': ['primary', (_, primary) => ({ primary })],
@@ -39,7 +39,9 @@ const steps: Readonly<
   ],
   'elasticache:demoted': [
     'cluster',
-    ({ acceptsWrites }, region) => ({ acceptsWrites: new Set([...acceptsWrites].filter((each) => each !== region)) }),
+    ({ acceptsWrites }, region) => ({
+      acceptsWrites: new Set([...acceptsWrites].filter((candidate) => candidate !== region)),
+    }),
   ],
   'elasticache:separated': [
     'cluster',
@@ -50,38 +52,39 @@ const steps: Readonly<
   ],
 };
 
-const initialRoles = (primary: string | undefined): Roles => ({
+const createInitialRoles = (primary: string | undefined): Roles => ({
   since: Number.NEGATIVE_INFINITY,
   primary,
   acceptsWrites: new Set(primary === undefined ? [] : [primary]),
   separated: new Set(),
 });
 
-const timelines = memo((record) => {
+const buildTimelines = memoisePerRecord((record) => {
   const byDatastore = new Map(
-    listDatastoreEntries(record).map(({ name }) => [name, [initialRoles(record.truth.primaries[name])]]),
+    listDatastoreEntries(record).map(({ name }) => [name, [createInitialRoles(record.truth.primaries[name])]]),
   );
   for (const entry of getEntries(record, 'effect')) {
-    const [member, step] = steps[entry.name] ?? [];
-    const named = step && findDatastoreByGroupId(record, detailText(entry, 'group'));
-    const timeline = named && byDatastore.get(named.name);
+    const [member, applyChange] = roleChanges[entry.name] ?? [];
+    const datastoreEntry = applyChange && findDatastoreByGroupId(record, getDetailString(entry, 'group'));
+    const timeline = datastoreEntry && byDatastore.get(datastoreEntry.name);
     const last = timeline?.at(-1);
-    if (member === undefined || !named || !last) continue;
-    const region = findClusterRegion(named, detailText(entry, member), entry.region) ?? entry.region ?? '';
-    timeline?.push({ ...last, since: entry.at, cause: entry, ...step?.(last, region) });
+    if (member === undefined || !datastoreEntry || !last) continue;
+    const region =
+      findClusterRegion(datastoreEntry, getDetailString(entry, member), entry.region) ?? entry.region ?? '';
+    timeline?.push({ ...last, since: entry.at, cause: entry, ...applyChange?.(last, region) });
   }
   return byDatastore;
 });
 
 /** Returns the role history, oldest first. */
 export const getRoleHistory = (record: RunRecord, datastore: string): readonly Roles[] =>
-  timelines(record).get(datastore) ?? [];
+  buildTimelines(record).get(datastore) ?? [];
 
-export const rolesAt = (record: RunRecord, datastore: string, at: number): Roles =>
-  getRoleHistory(record, datastore).findLast(({ since }) => since <= at) ?? initialRoles(undefined);
+export const getRolesAt = (record: RunRecord, datastore: string, at: number): Roles =>
+  getRoleHistory(record, datastore).findLast(({ since }) => since <= at) ?? createInitialRoles(undefined);
 
 /** Lists the role states within a time range. */
-export const rolesDuring = (
+export const listRolesDuring = (
   record: RunRecord,
   datastore: string,
   { from, to }: { from: number; to: number },
@@ -93,9 +96,9 @@ export const rolesDuring = (
 };
 
 /** Lists the effects of one kind on a datastore's group. */
-export const groupEffects = (record: RunRecord, datastore: string, name: string): readonly Entry[] =>
+export const listGroupEffects = (record: RunRecord, datastore: string, name: string): readonly Entry[] =>
   getEntries(record, 'effect', `elasticache:${name}`).filter(
-    (entry) => findDatastoreByGroupId(record, detailText(entry, 'group'))?.name === datastore,
+    (entry) => findDatastoreByGroupId(record, getDetailString(entry, 'group'))?.name === datastore,
   );
 
 /** A call that ElastiCache accepted for a configured datastore, even if the response was lost. */
@@ -110,18 +113,18 @@ interface AcceptedCall {
   readonly intent: RecordedIntent | undefined;
 }
 
-const acceptedCalls = (record: RunRecord, name: string): readonly AcceptedCall[] =>
+const listAcceptedCalls = (record: RunRecord, name: string): readonly AcceptedCall[] =>
   getEntries(record, 'effect', `elasticache:${name}`).flatMap((entry) => {
-    const named = findDatastoreByGroupId(record, detailText(entry, 'group'));
-    if (!named) return [];
+    const datastoreEntry = findDatastoreByGroupId(record, getDetailString(entry, 'group'));
+    if (!datastoreEntry) return [];
     const { at, region = '' } = entry;
-    const { intent } = incidentAt(record, { region, datastore: named.name, at });
+    const { intent } = getIncidentAt(record, { region, datastore: datastoreEntry.name, at });
     // If the function crashed during the call, only the intent identifies the run.
-    const isByOperator = detailText(entry, 'principal') === 'administrator';
+    const isByOperator = getDetailString(entry, 'principal') === 'administrator';
     const run =
       findCausingRun(record, entry) ??
       (intent && !isByOperator ? findRunByOwner(record, region, intent.owner) : undefined);
-    return [{ entry, at, named, region, run, intent }];
+    return [{ entry, at, named: datastoreEntry, region, run, intent }];
   });
 
 export interface Promotion extends AcceptedCall {
@@ -137,66 +140,69 @@ export interface Promotion extends AcceptedCall {
 }
 
 const getPromotionTrigger = ({ entry, run }: AcceptedCall): Promotion['by'] => {
-  if (!isFromProduct(entry)) return 'people';
+  if (!isFromOrchestrator(entry)) return 'people';
   if (!run) return 'automatic';
   if (run.trigger === 'manual') return 'manual';
   return run.approvedAt !== undefined && run.approvedAt <= entry.at ? 'approved' : 'automatic';
 };
 
 /** Without delays, a call can take effect in the same millisecond, so this relies on the order of the history. */
-const primaryBefore = (record: RunRecord, { entry, named }: AcceptedCall): string | undefined => {
+const getPrimaryBefore = (record: RunRecord, { entry, named: datastoreEntry }: AcceptedCall): string | undefined => {
   const effects = getEntries(record, 'effect');
   const position = effects.indexOf(entry);
-  return getRoleHistory(record, named.name).findLast(({ cause }) => !cause || effects.indexOf(cause) < position)
-    ?.primary;
+  return getRoleHistory(record, datastoreEntry.name).findLast(
+    ({ cause }) => !cause || effects.indexOf(cause) < position,
+  )?.primary;
 };
 
 /** Lists every accepted promotion, in order. */
-export const listPromotions: (record: RunRecord) => readonly Promotion[] = memo((record) =>
-  acceptedCalls(record, 'promotion-accepted').map((accepted) => {
-    const { entry, named, region } = accepted;
-    const to = findClusterRegion(named, detailText(entry, 'target'), region) ?? region;
-    return { ...accepted, to, from: primaryBefore(record, accepted), by: getPromotionTrigger(accepted) };
+export const listPromotions: (record: RunRecord) => readonly Promotion[] = memoisePerRecord((record) =>
+  listAcceptedCalls(record, 'promotion-accepted').map((acceptedCall) => {
+    const { entry, named: datastoreEntry, region } = acceptedCall;
+    const to = findClusterRegion(datastoreEntry, getDetailString(entry, 'target'), region) ?? region;
+    return { ...acceptedCall, to, from: getPrimaryBefore(record, acceptedCall), by: getPromotionTrigger(acceptedCall) };
   }),
 );
 
 /** Lists the promotions that did not involve an operator. */
-export const automaticPromotions = (record: RunRecord): readonly Promotion[] =>
-  listPromotions(record).filter(({ by }) => by === 'automatic');
+export const listAutomaticPromotions = (record: RunRecord): readonly Promotion[] =>
+  listPromotions(record).filter(({ by: trigger }) => trigger === 'automatic');
 
 /** Lists the promotions that a function requested, regardless of who made the decision. */
 export const listRunPromotions = (record: RunRecord): readonly Promotion[] =>
-  listPromotions(record).filter(({ by }) => by !== 'people');
+  listPromotions(record).filter(({ by: trigger }) => trigger !== 'people');
 
 /** Describes what triggered a promotion, as a phrase that follows "was promoted". */
-export const describePromotionTrigger = ({ by }: Promotion): string =>
-  ({ automatic: 'automatically', approved: 'after an approval', manual: 'on request', people: 'manually' })[by];
+export const describePromotionTrigger = ({ by: trigger }: Promotion): string =>
+  ({ automatic: 'automatically', approved: 'after an approval', manual: 'on request', people: 'manually' })[trigger];
 
 /** Whether the operator who started the run overrode a guard. */
-export const isOverridden = ({ by, run }: Promotion, guard: Guard): boolean =>
-  by === 'manual' && [run?.input.override].flat().includes(guard);
+export const isOverridden = ({ by: trigger, run }: Promotion, guard: Guard): boolean =>
+  trigger === 'manual' && [run?.input.override].flat().includes(guard);
 
 /** Whether this promotion was approved, and the approval request included waiving a guard. */
 export const wasWaivedByApprover = (
   record: RunRecord,
-  { run, region, named, at }: Promotion,
+  { run, region, named: datastoreEntry, at }: Promotion,
   guard: Guard,
 ): boolean => {
-  const { owner, waives } = incidentAt(record, { region, datastore: named.name, at }).asked;
+  const { owner, waives } = getIncidentAt(record, { region, datastore: datastoreEntry.name, at }).asked;
   const isApproved = run?.approvedAt !== undefined && run.approvedAt <= at;
   return isApproved && findRunByOwner(record, region, owner) === run && [waives].flat().includes(guard);
 };
 
 /** Whether a promotion's target became primary or writable before the next promotion was accepted. */
-export const tookEffect = (record: RunRecord, { at, entry, named }: Promotion): boolean => {
-  const target = detailText(entry, 'target');
-  const next = listPromotions(record).find((each) => each.named.name === named.name && each.at > at);
+export const tookEffect = (record: RunRecord, { at, entry, named: datastoreEntry }: Promotion): boolean => {
+  const target = getDetailString(entry, 'target');
+  const next = listPromotions(record).find(
+    (candidate) => candidate.named.name === datastoreEntry.name && candidate.at > at,
+  );
   const until = next?.at ?? Number.POSITIVE_INFINITY;
-  const occurred = (name: string, member: string): boolean =>
-    groupEffects(record, named.name, name).some(
-      (effect) => effect.at >= at && effect.at <= until && detailText(effect, member) === target,
+  const hasEffect = (name: string, member: string): boolean =>
+    listGroupEffects(record, datastoreEntry.name, name).some(
+      (effect) => effect.at >= at && effect.at <= until && getDetailString(effect, member) === target,
     );
-  return occurred('promoted', 'primary') || occurred('writable', 'cluster');
+  return hasEffect('promoted', 'primary') || hasEffect('writable', 'cluster');
 };
 
 /**
@@ -209,19 +215,20 @@ export const wasAheadOfApi = (
   window: { from: number; to: number },
 ): boolean => {
   const call = listPromotions(record).findLast(
-    ({ named, at, by, to }) => named.name === datastore && at <= window.to && (by !== 'people' || to !== region),
+    ({ named: datastoreEntry, at, by: trigger, to }) =>
+      datastoreEntry.name === datastore && at <= window.to && (trigger !== 'people' || to !== region),
   );
   if (call?.to !== region || call.by === 'people') return false;
-  const { separated } = rolesAt(record, datastore, call.at);
-  if (memberRegions(call.named).filter((each) => !separated.has(each)).length > 2) return false;
-  const hasEnded = groupEffects(record, datastore, 'promotion-forgotten').some(
+  const { separated } = getRolesAt(record, datastore, call.at);
+  if (listEntryRegions(call.named).filter((candidate) => !separated.has(candidate)).length > 2) return false;
+  const hasEnded = listGroupEffects(record, datastore, 'promotion-forgotten').some(
     ({ at }) => at > call.at && at < window.from,
   );
-  return !hasEnded && rolesDuring(record, datastore, window).some(({ acceptsWrites }) => acceptsWrites.has(region));
+  return !hasEnded && listRolesDuring(record, datastore, window).some(({ acceptsWrites }) => acceptsWrites.has(region));
 };
 
 /** A separation that a function requested. */
 export type Separation = AcceptedCall;
 
 export const listSeparations = (record: RunRecord): readonly Separation[] =>
-  acceptedCalls(record, 'separation-accepted').filter(({ entry }) => isFromProduct(entry));
+  listAcceptedCalls(record, 'separation-accepted').filter(({ entry }) => isFromOrchestrator(entry));

@@ -1,9 +1,9 @@
 import type { Entry } from '../../history.ts';
 import { bounds } from '../bounds.ts';
 import type { RunRecord } from '../checker.ts';
-import { asObject, detailText, getEntries } from './entries.ts';
-import { rolesAt } from './roles.ts';
-import { trueStatesDuring } from './true-state.ts';
+import { asObject, getDetailString, getEntries } from './entries.ts';
+import { getRolesAt } from './roles.ts';
+import { listTrueStatesDuring } from './true-state.ts';
 
 interface Observation {
   readonly at: number;
@@ -19,8 +19,8 @@ interface Observation {
  */
 export const isBehindFlappingLink = (record: RunRecord, observation: Observation): boolean => {
   const { at, datastore, region } = observation;
-  const { primary = '', acceptsWrites } = rolesAt(record, datastore, at);
-  const states = trueStatesDuring(record, { from: at - bounds.news, to: at });
+  const { primary = '', acceptsWrites } = getRolesAt(record, datastore, at);
+  const states = listTrueStatesDuring(record, { from: at - bounds.news, to: at });
   const view = listRoleReads(record, observation).findLast((call) => call.region === region && call.detail?.primaries);
   return (
     acceptsWrites.has(region) &&
@@ -30,12 +30,12 @@ export const isBehindFlappingLink = (record: RunRecord, observation: Observation
 };
 
 /** Whether the old primary's Region failed in its last attempt to read the roles from the actual primary's Region. */
-export const hasMissedSuccessor = (record: RunRecord, observation: Observation): boolean => {
-  const { primary } = rolesAt(record, observation.datastore, observation.at);
+export const hasFailedToReadNewPrimary = (record: RunRecord, observation: Observation): boolean => {
+  const { primary } = getRolesAt(record, observation.datastore, observation.at);
   const last = listRoleReads(record, observation).findLast(
-    (call) => call.region === primary && detailText(call, 'from') === observation.region,
+    (call) => call.region === primary && getDetailString(call, 'from') === observation.region,
   );
-  return last !== undefined && detailText(last, 'outcome') !== 'OK';
+  return last !== undefined && getDetailString(last, 'outcome') !== 'OK';
 };
 
 const listRoleReads = (record: RunRecord, { at, datastore }: Observation): readonly Entry[] =>

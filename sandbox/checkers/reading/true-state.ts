@@ -1,6 +1,13 @@
 import type { Entry } from '../../history.ts';
 import type { RunRecord } from '../checker.ts';
-import { asObject, detailText, findClusterRegion, getEntries, listDatastoreEntries, memo } from './entries.ts';
+import {
+  asObject,
+  findClusterRegion,
+  getDetailString,
+  getEntries,
+  listDatastoreEntries,
+  memoisePerRecord,
+} from './entries.ts';
 import { listStagedOutages } from './pauses.ts';
 
 type Path = 'api' | 'cache' | 'replication' | 'clients';
@@ -14,15 +21,15 @@ export interface TrueState {
    */
   readonly reaches: (from: string, to: string, path: Path) => boolean;
   /** Like `reaches`, but a degraded link counts as working. */
-  readonly hears: (from: string, to: string, path: Path) => boolean;
+  readonly isConnected: (from: string, to: string, path: Path) => boolean;
   /** Whether at least one of a member's shards responds, and no game day has paused it to stage an outage. */
   readonly serves: (region: string, datastore: string) => boolean;
   /** Whether all of a member's shards respond. */
   readonly isWhole: (region: string, datastore: string) => boolean;
   /** Whether data is replicating from one member to another. */
   readonly replicates: (from: string, to: string, datastore: string) => boolean;
-  readonly clientsFail: (datastore: string) => boolean;
-  readonly apiUp: (region: string) => boolean;
+  readonly areClientsFailing: (datastore: string) => boolean;
+  readonly isApiUp: (region: string) => boolean;
   /** Whether a Region can reach the Route 53 control plane. */
   readonly reachesRoute53: (from: string) => boolean;
 }
@@ -36,102 +43,105 @@ interface FaultState {
   readonly since: number;
   readonly words: readonly string[];
 }
-type Change = (words: readonly string[], fault: Entry) => readonly string[];
+type TagUpdate = (tags: readonly string[], fault: Entry) => readonly string[];
 
-const addTags = (words: readonly string[], ...added: readonly string[]): readonly string[] => [
-  ...words,
-  ...added.filter((tag) => !words.includes(tag)),
+const addTags = (tags: readonly string[], ...newTags: readonly string[]): readonly string[] => [
+  ...tags,
+  ...newTags.filter((tag) => !tags.includes(tag)),
 ];
-const removeTags = (words: readonly string[], ...removed: readonly string[]): readonly string[] =>
-  words.filter((tag) => !removed.includes(tag));
-const removeOneTag = (words: readonly string[], removed: string): readonly string[] => {
-  const index = words.indexOf(removed);
-  return index < 0 ? words : words.toSpliced(index, 1);
+const removeTags = (tags: readonly string[], ...removed: readonly string[]): readonly string[] =>
+  tags.filter((tag) => !removed.includes(tag));
+const removeOneTag = (tags: readonly string[], removed: string): readonly string[] => {
+  const index = tags.indexOf(removed);
+  return index < 0 ? tags : tags.toSpliced(index, 1);
 };
 
 /** Returns a fault's Region, from its detail or else from the entry. */
-export const getFaultRegion = (fault: Entry): string => detailText(fault, 'region') || fault.region || '';
-const getDatastore = (fault: Entry): string => detailText(fault, 'datastore') || '*';
+export const getFaultRegion = (fault: Entry): string => getDetailString(fault, 'region') || fault.region || '';
+const getDatastore = (fault: Entry): string => getDetailString(fault, 'datastore') || '*';
 const getMemberKey = (fault: Entry): string => `${getFaultRegion(fault)}|${getDatastore(fault)}`;
 
 const getPaths = ({ detail }: Entry): readonly string[] => {
-  const specified = detail?.traffic ?? detail?.path ?? 'all';
-  return Array.isArray(specified) ? specified.map(String) : [specified === 'all' ? '*' : String(specified)];
+  const value = detail?.traffic ?? detail?.path ?? 'all';
+  return Array.isArray(value) ? value.map(String) : [value === 'all' ? '*' : String(value)];
 };
-const bothWays = (fault: Entry): readonly string[] => {
-  const [a, b] = [detailText(fault, 'a'), detailText(fault, 'b')];
+const listBidirectionalCuts = (fault: Entry): readonly string[] => {
+  const [a, b] = [getDetailString(fault, 'a'), getDetailString(fault, 'b')];
   return getPaths(fault).flatMap((path) => [`cut ${a}>${b}|${path}`, `cut ${b}>${a}|${path}`]);
 };
 
 /** Lists the directions that a fault breaks. Empty if it only degrades them slightly. */
-const oneWay = (fault: Entry): readonly string[] => {
+const listBrokenDirections = (fault: Entry): readonly string[] => {
   const way = fault.detail?.way ?? 'cut';
   const { lossRate = 0, latencyMs = 0 } = asObject(way);
   if (way !== 'cut' && Number(lossRate) < 0.3 && Number(latencyMs) < 1000) return [];
   const kind = way === 'cut' ? 'lost' : 'bad';
-  return getPaths(fault).map((path) => `${kind} ${detailText(fault, 'from')}>${detailText(fault, 'to')}|${path}`);
+  return getPaths(fault).map(
+    (path) => `${kind} ${getDetailString(fault, 'from')}>${getDetailString(fault, 'to')}|${path}`,
+  );
 };
 /** Several faults can break the same direction, and each is repaired separately, so the list has one tag per fault. */
-const breaks: Change = (words, fault) => [...words, ...oneWay(fault)];
-const repairs: Change = (words, fault) => oneWay(fault).reduce(removeOneTag, words);
+const breakLinks: TagUpdate = (tags, fault) => [...tags, ...listBrokenDirections(fault)];
+const repairLinks: TagUpdate = (tags, fault) => listBrokenDirections(fault).reduce(removeOneTag, tags);
 
 const isLinkTagFor = (region: string) => (tag: string) => {
   const [kind = '', from, to] = tag.split(/[ >|]/);
   return /^(cut|lost|bad)$/.test(kind) && (from === region || to === region);
 };
 
-const adds =
-  (kind: string, getSubject: (fault: Entry) => string): Change =>
-  (words, fault) =>
-    addTags(words, `${kind} ${getSubject(fault)}`);
-const removes =
-  (kind: string, getSubject: (fault: Entry) => string): Change =>
-  (words, fault) =>
-    removeTags(words, `${kind} ${getSubject(fault)}`);
+const withTag =
+  (kind: string, getTarget: (fault: Entry) => string): TagUpdate =>
+  (tags, fault) =>
+    addTags(tags, `${kind} ${getTarget(fault)}`);
+const withoutTag =
+  (kind: string, getTarget: (fault: Entry) => string): TagUpdate =>
+  (tags, fault) =>
+    removeTags(tags, `${kind} ${getTarget(fault)}`);
 
 /** `down`: none of the member's shards respond. `partly`: some of them respond. */
 const setAvailability =
-  (state: 'down' | 'partly' | 'up'): Change =>
-  (words, fault) => {
-    const rest = removeTags(words, `down ${getMemberKey(fault)}`, `partly ${getMemberKey(fault)}`);
+  (state: 'down' | 'partly' | 'up'): TagUpdate =>
+  (tags, fault) => {
+    const rest = removeTags(tags, `down ${getMemberKey(fault)}`, `partly ${getMemberKey(fault)}`);
     return state === 'up' ? rest : [...rest, `${state} ${getMemberKey(fault)}`];
   };
-const route53: Change = (words, { name }) => [...words.filter((tag) => !tag.startsWith('route53')), name];
+const setRoute53State: TagUpdate = (tags, { name }) => [...tags.filter((tag) => !tag.startsWith('route53')), name];
 
 /** The effect of each fault, keyed by its name in `sandbox/history.ts`. */
-const changes: Readonly<Record<string, Change>> = {
-  blackout: adds('dark', getFaultRegion),
-  heal: (words, fault) => {
+const changes: Readonly<Record<string, TagUpdate>> = {
+  blackout: withTag('dark', getFaultRegion),
+  heal: (tags, fault) => {
     const isLink = isLinkTagFor(getFaultRegion(fault));
-    return removeTags(words, `dark ${getFaultRegion(fault)}`).filter((tag) => !isLink(tag));
+    return removeTags(tags, `dark ${getFaultRegion(fault)}`).filter((tag) => !isLink(tag));
   },
-  cut: (words, fault) => addTags(words, ...bothWays(fault)),
-  mend: (words, fault) => {
-    const ends = bothWays(fault);
-    return words.filter(
-      (tag) => !ends.some((end) => tag === end || (end.endsWith('*') && tag.startsWith(end.slice(0, -1)))),
+  cut: (tags, fault) => addTags(tags, ...listBidirectionalCuts(fault)),
+  mend: (tags, fault) => {
+    const cutTags = listBidirectionalCuts(fault);
+    return tags.filter(
+      (tag) =>
+        !cutTags.some((cutTag) => tag === cutTag || (cutTag.endsWith('*') && tag.startsWith(cutTag.slice(0, -1)))),
     );
   },
-  'cut-one-way': breaks,
-  'mend-one-way': repairs,
-  impaired: breaks,
-  repaired: repairs,
-  'route53 up': route53,
-  'route53 down': route53,
-  'route53 shares-fate': route53,
+  'cut-one-way': breakLinks,
+  'mend-one-way': repairLinks,
+  impaired: breakLinks,
+  repaired: repairLinks,
+  'route53 up': setRoute53State,
+  'route53 down': setRoute53State,
+  'route53 shares-fate': setRoute53State,
   'redis:down': setAvailability('down'),
   'redis:frozen': setAvailability('down'),
   'redis:up': setAvailability('up'),
   'redis:partial': setAvailability('partly'),
-  'redis:slowed': (words, fault) => setAvailability(Number(fault.detail?.ms) >= 1000 ? 'down' : 'up')(words, fault),
-  'outage:staged': adds('paused', getMemberKey),
-  'outage:over': removes('paused', getMemberKey),
-  'replication:stopped': adds('stopped', getMemberKey),
-  'replication:flowing': removes('stopped', getMemberKey),
-  'clients:failing': adds('clients', getDatastore),
-  'clients:fine': removes('clients', getDatastore),
-  'api:dark': adds('api', getFaultRegion),
-  'api:up': removes('api', getFaultRegion),
+  'redis:slowed': (tags, fault) => setAvailability(Number(fault.detail?.ms) >= 1000 ? 'down' : 'up')(tags, fault),
+  'outage:staged': withTag('paused', getMemberKey),
+  'outage:over': withoutTag('paused', getMemberKey),
+  'replication:stopped': withTag('stopped', getMemberKey),
+  'replication:flowing': withoutTag('stopped', getMemberKey),
+  'clients:failing': withTag('clients', getDatastore),
+  'clients:fine': withoutTag('clients', getDatastore),
+  'api:dark': withTag('api', getFaultRegion),
+  'api:up': withoutTag('api', getFaultRegion),
 };
 
 /**
@@ -139,40 +149,40 @@ const changes: Readonly<Record<string, Change>> = {
  * For any other cluster, such as a restore test's, returns the cluster id. Undefined means all datastores.
  */
 export const getFaultDatastore = (record: RunRecord, fault: Entry): string | undefined => {
-  const cluster = detailText(fault, 'cluster');
-  const owner = listDatastoreEntries(record).find((specified) => findClusterRegion(specified, cluster) !== undefined);
-  return detailText(fault, 'datastore') || owner?.name || cluster || undefined;
+  const cluster = getDetailString(fault, 'cluster');
+  const owner = listDatastoreEntries(record).find((value) => findClusterRegion(value, cluster) !== undefined);
+  return getDetailString(fault, 'datastore') || owner?.name || cluster || undefined;
 };
 
 const noFaults: FaultState = { since: Number.NEGATIVE_INFINITY, words: [] };
 
-const timeline = memo((record): readonly FaultState[] => {
+const buildFaultTimeline = memoisePerRecord((record): readonly FaultState[] => {
   const states = [noFaults];
-  const staged = listStagedOutages(record).flatMap(({ region, datastore, from, to }): Entry[] => [
+  const stagedOutages = listStagedOutages(record).flatMap(({ region, datastore, from, to }): Entry[] => [
     { at: from, kind: 'fault', name: 'outage:staged', detail: { region, datastore } },
     { at: to, kind: 'fault', name: 'outage:over', detail: { region, datastore } },
   ]);
-  for (const fault of [...getEntries(record, 'fault'), ...staged].toSorted((a, b) => a.at - b.at)) {
+  for (const fault of [...getEntries(record, 'fault'), ...stagedOutages].toSorted((a, b) => a.at - b.at)) {
     const datastore = getFaultDatastore(record, fault);
-    const complete = datastore === undefined ? fault : { ...fault, detail: { ...fault.detail, datastore } };
-    const words = changes[fault.name]?.(states.at(-1)?.words ?? [], complete);
-    if (words) states.push({ since: fault.at, words });
+    const resolvedFault = datastore === undefined ? fault : { ...fault, detail: { ...fault.detail, datastore } };
+    const tags = changes[fault.name]?.(states.at(-1)?.words ?? [], resolvedFault);
+    if (tags) states.push({ since: fault.at, words: tags });
   }
   return states;
 });
 
-const toTrueState = ({ words }: FaultState): TrueState => {
-  const has = (...candidates: readonly string[]): boolean => candidates.some((tag) => words.includes(tag));
-  const isUnreachable = (region: string): boolean => has(`dark ${region}`);
+const toTrueState = ({ words: tags }: FaultState): TrueState => {
+  const hasTag = (...candidates: readonly string[]): boolean => candidates.some((tag) => tags.includes(tag));
+  const isUnreachable = (region: string): boolean => hasTag(`dark ${region}`);
   const hasMemberFault = (kind: string, region: string, datastore: string): boolean =>
-    has(`${kind} ${region}|${datastore}`, `${kind} ${region}|*`);
+    hasTag(`${kind} ${region}|${datastore}`, `${kind} ${region}|*`);
   const isBroken = (kinds: readonly string[], from: string, to: string, path: string): boolean =>
-    kinds.some((kind) => has(`${kind} ${from}>${to}|${path}`, `${kind} ${from}>${to}|*`));
-  const works =
+    kinds.some((kind) => hasTag(`${kind} ${from}>${to}|${path}`, `${kind} ${from}>${to}|*`));
+  const createLinkTest =
     (...kinds: readonly string[]) =>
     (a: string, b: string, path: string): boolean =>
       a === b || (!isBroken(kinds, a, b, path) && !isBroken(kinds, b, a, path));
-  const [isHealthy, isConnected] = [works('cut', 'lost', 'bad'), works('cut', 'lost')];
+  const [isHealthy, isConnected] = [createLinkTest('cut', 'lost', 'bad'), createLinkTest('cut', 'lost')];
   const reaches = (from: string, to: string, path: Path): boolean =>
     !isUnreachable(from) && !isUnreachable(to) && isHealthy(from, to, path);
   const serves = (region: string, datastore: string): boolean =>
@@ -182,7 +192,7 @@ const toTrueState = ({ words }: FaultState): TrueState => {
   return {
     isUnreachable,
     reaches,
-    hears: (from, to, path) => !isUnreachable(from) && !isUnreachable(to) && isConnected(from, to, path),
+    isConnected: (from, to, path) => !isUnreachable(from) && !isUnreachable(to) && isConnected(from, to, path),
     serves,
     isWhole: (region, datastore) => serves(region, datastore) && !hasMemberFault('partly', region, datastore),
     replicates: (from, to, datastore) =>
@@ -190,25 +200,25 @@ const toTrueState = ({ words }: FaultState): TrueState => {
       serves(to, datastore) &&
       reaches(to, from, 'replication') &&
       !hasMemberFault('stopped', to, datastore),
-    clientsFail: (datastore) => has(`clients ${datastore}`, 'clients *'),
-    apiUp: (region) => !isUnreachable(region) && !has(`api ${region}`),
+    areClientsFailing: (datastore) => hasTag(`clients ${datastore}`, 'clients *'),
+    isApiUp: (region) => !isUnreachable(region) && !hasTag(`api ${region}`),
     // The Route 53 control plane is in us-east-1 and fails with that Region, unless a fault specifies otherwise.
     reachesRoute53: (from) =>
       !isUnreachable(from) &&
       isHealthy(from, 'route53', 'api') &&
-      (has('route53 up') || (!has('route53 down') && !isUnreachable('us-east-1'))),
+      (hasTag('route53 up') || (!hasTag('route53 down') && !isUnreachable('us-east-1'))),
   };
 };
 
-export const trueStateAt = (record: RunRecord, at: number): TrueState =>
-  toTrueState(timeline(record).findLast(({ since }) => since <= at) ?? noFaults);
+export const getTrueStateAt = (record: RunRecord, at: number): TrueState =>
+  toTrueState(buildFaultTimeline(record).findLast(({ since }) => since <= at) ?? noFaults);
 
 /** Lists the states within a time range. */
-export const trueStatesDuring = (
+export const listTrueStatesDuring = (
   record: RunRecord,
   { from, to }: { readonly from: number; readonly to: number },
 ): readonly TrueState[] => {
-  const states = timeline(record);
+  const states = buildFaultTimeline(record);
   return states
     .filter(({ since }, index) => since <= to && (states[index + 1]?.since ?? Number.POSITIVE_INFINITY) >= from)
     .map(toTrueState);
@@ -222,17 +232,17 @@ export const findIntervals = (
   record: RunRecord,
   predicate: (trueState: TrueState) => boolean,
 ): readonly { readonly from: number; readonly to: number }[] => {
-  const found: { from: number; to: number }[] = [];
-  const states = timeline(record);
+  const intervals: { from: number; to: number }[] = [];
+  const states = buildFaultTimeline(record);
   for (const [index, faultState] of states.entries()) {
     if (!predicate(toTrueState(faultState))) continue;
     const from = Math.max(faultState.since, record.truth.startedAt);
     const to = states[index + 1]?.since ?? record.truth.endedAt;
-    const last = found.at(-1);
+    const last = intervals.at(-1);
     if (last && last.to === from) last.to = to;
-    else found.push({ from, to });
+    else intervals.push({ from, to });
   }
-  return found;
+  return intervals;
 };
 
 const listSkews = (record: RunRecord, region: string | undefined): readonly number[] =>
@@ -241,9 +251,9 @@ const listSkews = (record: RunRecord, region: string | undefined): readonly numb
     .map(({ detail }) => Number(detail?.ms));
 
 /** Returns the furthest that a Region's clock ran ahead during this run, in milliseconds. */
-export const clockAhead = (record: RunRecord, region: string | undefined): number =>
+export const getMaxClockLead = (record: RunRecord, region: string | undefined): number =>
   Math.max(0, ...listSkews(record, region));
 
 /** Returns the furthest that a Region's clock ran behind during this run, in milliseconds. */
-export const clockBehind = (record: RunRecord, region: string | undefined): number =>
+export const getMaxClockLag = (record: RunRecord, region: string | undefined): number =>
   Math.max(0, ...listSkews(record, region).map((ms) => -ms));

@@ -2,27 +2,38 @@ import { names } from '../../../functions/contract/names.ts';
 import type { Entry } from '../../history.ts';
 import { bounds } from '../bounds.ts';
 import type { AcknowledgedWrite, RunRecord } from '../checker.ts';
-import { asObject, detailText, getEntries, listSuccessfulInvocations, memo, parseJsonOrUndefined } from './entries.ts';
+import {
+  asObject,
+  getDetailString,
+  getEntries,
+  listSuccessfulInvocations,
+  memoisePerRecord,
+  parseJsonOrUndefined,
+} from './entries.ts';
 import { findRunByOwner } from './executions.ts';
-import { getRoleHistory, groupEffects, listPromotions, type Promotion, rolesAt, tookEffect } from './roles.ts';
-import { getFaultDatastore, getFaultRegion, trueStateAt } from './true-state.ts';
+import { getRoleHistory, getRolesAt, listGroupEffects, listPromotions, type Promotion, tookEffect } from './roles.ts';
+import { getFaultDatastore, getFaultRegion, getTrueStateAt } from './true-state.ts';
 
-const touches = memo((record) => listSuccessfulInvocations(record, 'TouchCache'));
+const listTouchCacheInvocations = memoisePerRecord((record) => listSuccessfulInvocations(record, 'TouchCache'));
 
 /** The test writes that `TouchCache` makes. Application writes do not count. */
-const canaries = memo((record) =>
+const listTestWrites = memoisePerRecord((record) =>
   getEntries(record, 'redis', 'SET').filter(
-    (entry) => detailText(entry, 'outcome') === 'OK' && detailText(entry, 'key').startsWith('failover:canary:'),
+    (entry) =>
+      getDetailString(entry, 'outcome') === 'OK' && getDetailString(entry, 'key').startsWith('failover:canary:'),
   ),
 );
 
 /** Returns the time when a Region's cluster last became writable, or undefined if it is not writable. */
-export const writableSince = (
+export const getWritableSince = (
   record: RunRecord,
   { region, datastore, at }: { region: string; datastore: string; at: number },
 ): number | undefined => {
-  if (!rolesAt(record, datastore, at).acceptsWrites.has(region)) return undefined;
-  const effects = [...groupEffects(record, datastore, 'writable'), ...groupEffects(record, datastore, 'separated')];
+  if (!getRolesAt(record, datastore, at).acceptsWrites.has(region)) return undefined;
+  const effects = [
+    ...listGroupEffects(record, datastore, 'writable'),
+    ...listGroupEffects(record, datastore, 'separated'),
+  ];
   const times = effects.filter((effect) => effect.region === region && effect.at <= at).map((effect) => effect.at);
   return times.length > 0 ? Math.max(...times) : record.truth.startedAt;
 };
@@ -31,17 +42,20 @@ export const writableSince = (
  * Whether `TouchCache` tested a datastore's cache in a Region. If the servers report writes, every shard must have
  * received a test write.
  */
-export const wasTouched = (
+export const hasPassedTestWrites = (
   record: RunRecord,
   { region, datastore }: { region: string; datastore: string },
   { from, to }: { from: number; to: number },
 ): boolean => {
   const isWithin = (entry: Entry): boolean => entry.region === region && entry.at >= from && entry.at <= to;
-  if (!touches(record).some((entry) => entry.name === names.touchCache(datastore) && isWithin(entry))) return false;
+  if (!listTouchCacheInvocations(record).some((entry) => entry.name === names.touchCache(datastore) && isWithin(entry)))
+    return false;
   if (getEntries(record, 'redis').length === 0) return true;
   const cluster = record.config.datastores[datastore]?.replicationGroups[region];
-  const written = canaries(record).filter((entry) => detailText(entry, 'cluster') === cluster && isWithin(entry));
-  const shards = new Set(written.map((entry) => detailText(entry, 'shard') || '0'));
+  const testWrites = listTestWrites(record).filter(
+    (entry) => getDetailString(entry, 'cluster') === cluster && isWithin(entry),
+  );
+  const shards = new Set(testWrites.map((entry) => getDetailString(entry, 'shard') || '0'));
   const count = record.truth.shards?.[datastore] ?? 1;
   return Array.from({ length: count }, (_, shard) => String(shard)).every((shard) => shards.has(shard));
 };
@@ -56,24 +70,29 @@ export const wasTouched = (
  * A restart explains only the missing writes on the affected shards. An application flush counts in the same periods,
  * and explains only earlier writes.
  */
-export const writesBefore = (record: RunRecord, { at, from, to, named }: Promotion): readonly AcknowledgedWrite[] => {
-  const { name } = named;
+export const listWritesBefore = (
+  record: RunRecord,
+  { at, from, to, named: datastoreEntry }: Promotion,
+): readonly AcknowledgedWrite[] => {
+  const { name } = datastoreEntry;
   if (listPromotions(record).some((later) => later.named.name === name && later.at > at && tookEffect(record, later)))
     return [];
-  const roles = getRoleHistory(record, name).filter((each) => each.since <= at);
+  const roles = getRoleHistory(record, name).filter((candidate) => candidate.since <= at);
   const promotedRoles = roles.findLast(({ primary }, index) => primary === from && roles[index - 1]?.primary !== from);
   // A reverted promotion made this primary writable again. Writes lost in that promotion do not count against this one.
-  const resumed = groupEffects(record, name, 'writable').findLast((effect) => effect.region === from && effect.at < at);
-  const since = Math.max(promotedRoles?.since ?? Number.NEGATIVE_INFINITY, resumed?.at ?? Number.NEGATIVE_INFINITY);
-  const takeover = groupEffects(record, name, 'writable').find((effect) => effect.at >= at && effect.region === to);
+  const resumption = listGroupEffects(record, name, 'writable').findLast(
+    (effect) => effect.region === from && effect.at < at,
+  );
+  const since = Math.max(promotedRoles?.since ?? Number.NEGATIVE_INFINITY, resumption?.at ?? Number.NEGATIVE_INFINITY);
+  const takeover = listGroupEffects(record, name, 'writable').find((effect) => effect.at >= at && effect.region === to);
   const isRelevant = (fault: Entry): boolean => {
-    const isOld = getFaultRegion(fault) === from && fault.at >= since && fault.at <= (takeover?.at ?? at);
+    const affectsOldPrimary = getFaultRegion(fault) === from && fault.at >= since && fault.at <= (takeover?.at ?? at);
     // After a reverted promotion, the old primary's data is what remains.
-    const survivor = getRoleHistory(record, name).some((roles) => roles.since >= at && roles.primary === to)
+    const finalPrimary = getRoleHistory(record, name).some((roles) => roles.since >= at && roles.primary === to)
       ? to
       : from;
-    const isNew = [to, survivor].some((region) => getFaultRegion(fault) === region) && fault.at >= at;
-    return (isOld || isNew) && (getFaultDatastore(record, fault) ?? name) === name;
+    const affectsNewPrimary = [to, finalPrimary].some((region) => getFaultRegion(fault) === region) && fault.at >= at;
+    return (affectsOldPrimary || affectsNewPrimary) && (getFaultDatastore(record, fault) ?? name) === name;
   };
   const restarts = getEntries(record, 'fault', 'redis:restarted').filter(isRelevant);
   const flush = getEntries(record, 'fault', 'redis:flushed').findLast(isRelevant);
@@ -85,7 +104,7 @@ export const writesBefore = (record: RunRecord, { at, from, to, named }: Promoti
   return (record.truth.writes ?? []).filter(
     (write) =>
       write.datastore === name &&
-      write.takenBy === from &&
+      write.acceptedBy === from &&
       write.at >= since &&
       write.at <= at &&
       (!flush || write.at > flush.at + bounds.acknowledgement) &&
@@ -98,7 +117,7 @@ export const findFirstLostWrite = (
   record: RunRecord,
   promotion: Promotion,
   instant: number,
-): AcknowledgedWrite | undefined => writesBefore(record, promotion).find(({ at, kept }) => at < instant && !kept);
+): AcknowledgedWrite | undefined => listWritesBefore(record, promotion).find(({ at, kept }) => at < instant && !kept);
 
 /**
  * Returns the span from the first lost write to the last successful write that a client alarm could have observed, up
@@ -111,18 +130,18 @@ export const getObservableLoss = (
 ): { readonly since: number; readonly until: number } | undefined => {
   const { name, datastore } = promotion.named;
   const isObservable = ({ at, from }: AcknowledgedWrite): boolean => {
-    const trueState = trueStateAt(record, at);
+    const trueState = getTrueStateAt(record, at);
     return (
-      !trueState.clientsFail(name) &&
+      !trueState.areClientsFailing(name) &&
       datastore.clientAlarms.some(({ region }) => trueState.reaches(from, region, 'api'))
     );
   };
-  const writes = writesBefore(record, promotion);
-  const oldest = writes.find(({ kept }) => !kept);
+  const writes = listWritesBefore(record, promotion);
+  const firstLostWrite = writes.find(({ kept }) => !kept);
   const last = writes.findLast(
     (write) => write.at <= upTo && write.at >= upTo - bounds.alarmHistory && isObservable(write),
   );
-  return oldest && last && { since: oldest.at, until: last.at };
+  return firstLostWrite && last && { since: firstLostWrite.at, until: last.at };
 };
 
 /** If two lost writes are further apart than this, the primary was not accepting writes for part of the gap. */
@@ -134,10 +153,10 @@ const maxGapMs = 60_000;
  * estimate.
  */
 export const getLostWritesMs = (record: RunRecord, promotion: Promotion): number => {
-  const { to, from = '', named } = promotion;
-  const path = named.datastore.network[to]?.reachesOthers ? 'cache' : 'api';
-  const isObservable = ({ at }: AcknowledgedWrite): boolean => trueStateAt(record, at).reaches(to, from, path);
-  const times = writesBefore(record, promotion).flatMap((write) =>
+  const { to, from = '', named: datastoreEntry } = promotion;
+  const path = datastoreEntry.datastore.network[to]?.reachesOthers ? 'cache' : 'api';
+  const isObservable = ({ at }: AcknowledgedWrite): boolean => getTrueStateAt(record, at).reaches(to, from, path);
+  const times = listWritesBefore(record, promotion).flatMap((write) =>
     !write.kept && isObservable(write) ? write.at : [],
   );
   const gaps = times.map((at, index) => at - (times[index - 1] ?? at));
@@ -160,23 +179,24 @@ export const listReportedLosses = (record: RunRecord, promotion: Promotion): rea
 ];
 
 const getLossFromApprovalRequest = (record: RunRecord, { run, region, at }: Promotion): readonly ReportedLoss[] => {
-  const page = getEntries(record, 'page').findLast((each) => {
-    const [, execution] = /^Execution: (\S+)$/m.exec(detailText(each, 'message')) ?? [];
-    const isApprovalRequest = execution !== undefined && detailText(each, 'message').includes('--task-output');
+  const page = getEntries(record, 'page').findLast((candidate) => {
+    const [, execution] = /^Execution: (\S+)$/m.exec(getDetailString(candidate, 'message')) ?? [];
+    const isApprovalRequest =
+      execution !== undefined && getDetailString(candidate, 'message').includes('--task-output');
     return (
       isApprovalRequest &&
       run !== undefined &&
-      each.region === region &&
-      each.at <= at &&
+      candidate.region === region &&
+      candidate.at <= at &&
       findRunByOwner(record, region, execution) === run
     );
   });
-  const message = page ? detailText(page, 'message') : '';
+  const message = page ? getDetailString(page, 'message') : '';
   const { action, lossBoundMs } = asObject(parseJsonOrUndefined(/--task-output '([^']*)'/.exec(message)?.[1] ?? ''));
   if (action !== 'promote') return [];
   const time = /All writes before (\d\d:\d\d:\d\d) UTC have reached/.exec(message)?.[1];
-  const point = time === undefined ? undefined : resolveTimeOfDay(time, at);
-  return [{ when: 'when they were asked', point, atMostMs: asNumber(lossBoundMs) }];
+  const recoveryPoint = time === undefined ? undefined : resolveTimeOfDay(time, at);
+  return [{ when: 'when they were asked', point: recoveryPoint, atMostMs: asNumber(lossBoundMs) }];
 };
 
 const dayMs = 86_400_000;
@@ -191,13 +211,13 @@ const resolveTimeOfDay = (time: string, at: number): number => {
  * The output contains the loss bound from the first check, and an approval covers an additional `lossLimit`. The page
  * shows the sum.
  */
-const getLossFromOutput = ({ run, named }: Promotion): readonly ReportedLoss[] => {
+const getLossFromOutput = ({ run, named: datastoreEntry }: Promotion): readonly ReportedLoss[] => {
   const { outcome, rpoBoundMs, recoveryPoint } = asObject(
-    parseJsonOrUndefined(run?.ended ? detailText(run.ended, 'output') : ''),
+    parseJsonOrUndefined(run?.ended ? getDetailString(run.ended, 'output') : ''),
   );
   if (outcome !== 'lossy') return [];
   const bound = asNumber(rpoBoundMs);
-  const atMostMs = bound === undefined ? undefined : bound + named.datastore.policy.lossLimit * 1000;
+  const atMostMs = bound === undefined ? undefined : bound + datastoreEntry.datastore.policy.lossLimit * 1000;
   return [{ when: 'in the end', point: parseTimestamp(recoveryPoint), atMostMs }];
 };
 

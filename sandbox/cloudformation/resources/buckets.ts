@@ -1,19 +1,19 @@
 import * as z from 'zod';
 import { resourceType } from '../resource-type.ts';
 
-const ignored = z.unknown().optional();
+const IgnoredProperty = z.unknown().optional();
 
 const Rule = z.strictObject({
-  Id: ignored,
-  Priority: ignored,
+  Id: IgnoredProperty,
+  Priority: IgnoredProperty,
   Status: z.literal('Enabled'),
   Prefix: z.string().optional(),
   Filter: z.strictObject({ Prefix: z.string().optional() }).default({}),
   Destination: z.strictObject({
     Bucket: z.string(),
-    StorageClass: ignored,
-    Metrics: ignored,
-    ReplicationTime: ignored,
+    StorageClass: IgnoredProperty,
+    Metrics: IgnoredProperty,
+    ReplicationTime: IgnoredProperty,
   }),
   DeleteMarkerReplication: z.strictObject({ Status: z.enum(['Enabled', 'Disabled']) }).optional(),
 });
@@ -25,14 +25,14 @@ const Rule = z.strictObject({
 const Lifecycle = z.strictObject({
   Rules: z.array(
     z.strictObject({
-      Id: ignored,
-      Status: ignored,
-      Prefix: ignored,
-      Filter: ignored,
-      AbortIncompleteMultipartUpload: ignored,
-      ExpiredObjectDeleteMarker: ignored,
-      NoncurrentVersionExpiration: ignored,
-      NoncurrentVersionExpirationInDays: ignored,
+      Id: IgnoredProperty,
+      Status: IgnoredProperty,
+      Prefix: IgnoredProperty,
+      Filter: IgnoredProperty,
+      AbortIncompleteMultipartUpload: IgnoredProperty,
+      ExpiredObjectDeleteMarker: IgnoredProperty,
+      NoncurrentVersionExpiration: IgnoredProperty,
+      NoncurrentVersionExpirationInDays: IgnoredProperty,
     }),
   ),
 });
@@ -45,7 +45,7 @@ const Encryption = z.strictObject({
   ServerSideEncryptionConfiguration: z.array(
     z.strictObject({
       ServerSideEncryptionByDefault: z.strictObject({ SSEAlgorithm: z.literal('AES256') }),
-      BucketKeyEnabled: ignored,
+      BucketKeyEnabled: IgnoredProperty,
     }),
   ),
 });
@@ -57,13 +57,13 @@ export const bucket = resourceType(
     ReplicationConfiguration: z.strictObject({ Role: z.string(), Rules: z.array(Rule).min(1) }).optional(),
     BucketEncryption: Encryption.optional(),
     LifecycleConfiguration: Lifecycle.optional(),
-    PublicAccessBlockConfiguration: ignored,
-    OwnershipControls: ignored,
-    Tags: ignored,
+    PublicAccessBlockConfiguration: IgnoredProperty,
+    OwnershipControls: IgnoredProperty,
+    Tags: IgnoredProperty,
   }),
   ({ BucketName, VersioningConfiguration, ReplicationConfiguration: replicationConfig }, context) => {
     const { region, targets } = context;
-    const name = BucketName ?? context.generatedName(63).toLowerCase();
+    const name = BucketName ?? context.generateName(63).toLowerCase();
     if (replicationConfig)
       targets.trusts.check(replicationConfig.Role, {
         service: 's3.amazonaws.com',

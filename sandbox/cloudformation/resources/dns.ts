@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { resourceType } from '../resource-type.ts';
 
-const ignored = z.unknown().optional();
+const IgnoredProperty = z.unknown().optional();
 
 /** The sandbox models the interval and the threshold as a single health check delay. */
 export const healthCheck = resourceType(
@@ -11,15 +11,15 @@ export const healthCheck = resourceType(
       FullyQualifiedDomainName: z.string(),
       Port: z.literal(443).optional(),
       ResourcePath: z.string().startsWith('/'),
-      EnableSNI: ignored,
+      EnableSNI: IgnoredProperty,
       RequestInterval: z.literal([10, 30]).optional(),
-      FailureThreshold: ignored,
+      FailureThreshold: IgnoredProperty,
       Inverted: z.boolean().default(false),
     }),
-    HealthCheckTags: ignored,
+    HealthCheckTags: IgnoredProperty,
   }),
-  ({ HealthCheckConfig: { FullyQualifiedDomainName, ResourcePath, Inverted } }, { targets, generatedName }) => {
-    const id = generatedName(64);
+  ({ HealthCheckConfig: { FullyQualifiedDomainName, ResourcePath, Inverted } }, { targets, generateName }) => {
+    const id = generateName(64);
     targets.route53.ensureHealthCheck({ id, host: FullyQualifiedDomainName, path: ResourcePath, isInverted: Inverted });
     return { ref: id, attributes: { HealthCheckId: id } };
   },
@@ -37,8 +37,8 @@ const FailoverSet = z.strictObject({
 
 export const recordSetGroup = resourceType(
   z.strictObject({ HostedZoneId: z.string(), RecordSets: z.array(FailoverSet) }),
-  ({ HostedZoneId, RecordSets }, { targets, generatedName }) => {
+  ({ HostedZoneId, RecordSets }, { targets, generateName }) => {
     targets.route53.ensureRecords(HostedZoneId, RecordSets);
-    return { ref: generatedName(128) };
+    return { ref: generateName(128) };
   },
 );

@@ -23,7 +23,7 @@ export const iamManagedPolicy = resourceType(
   }),
   ({ PolicyDocument, ManagedPolicyName, Path, Roles }, context) => {
     const { account, targets } = context;
-    const arn = `arn:aws:iam::${account}:policy${Path}${ManagedPolicyName ?? context.generatedName(128)}`;
+    const arn = `arn:aws:iam::${account}:policy${Path}${ManagedPolicyName ?? context.generateName(128)}`;
     targets.policies.set(arn, PolicyDocument);
     for (const role of Roles) targets.iam.allow(buildRoleArn(role, account), PolicyDocument);
     return { ref: arn, attributes: { PolicyArn: arn } };
@@ -48,18 +48,18 @@ export const iamRole = resourceType(
   }),
   ({ AssumeRolePolicyDocument, RoleName, Path, Policies, ManagedPolicyArns }, context) => {
     const { account, targets } = context;
-    const name = RoleName ?? context.generatedName(64);
+    const name = RoleName ?? context.generateName(64);
     const arn = `arn:aws:iam::${account}:role${Path}${name}`;
     targets.iam.trust(arn, AssumeRolePolicyDocument);
     targets.trusts.set(arn, AssumeRolePolicyDocument);
     for (const { PolicyDocument } of Policies) targets.iam.allow(arn, PolicyDocument);
-    for (const policy of ManagedPolicyArns) targets.iam.allow(arn, managedPolicy(policy, targets));
-    return { ref: name, attributes: { Arn: arn, RoleId: `AROA${context.generatedName(40).slice(-12)}` } };
+    for (const policy of ManagedPolicyArns) targets.iam.allow(arn, getManagedPolicyDocument(policy, targets));
+    return { ref: name, attributes: { Arn: arn, RoleId: `AROA${context.generateName(40).slice(-12)}` } };
   },
 );
 
-const logs = ['logs:CreateLogGroup', 'logs:CreateLogStream', 'logs:PutLogEvents'];
-const networkInterfaces = [
+const logActions = ['logs:CreateLogGroup', 'logs:CreateLogStream', 'logs:PutLogEvents'];
+const networkInterfaceActions = [
   'ec2:CreateNetworkInterface',
   'ec2:DescribeNetworkInterfaces',
   'ec2:DescribeSubnets',
@@ -69,16 +69,20 @@ const networkInterfaces = [
 ];
 
 /** AWS managed policies that functions use ("AWS managed policies for AWS Lambda"). */
-const actions: Readonly<Record<string, readonly string[]>> = {
-  AWSLambdaBasicExecutionRole: logs,
-  AWSLambdaVPCAccessExecutionRole: [...logs, ...networkInterfaces],
+const managedPolicyActions: Readonly<Record<string, readonly string[]>> = {
+  AWSLambdaBasicExecutionRole: logActions,
+  AWSLambdaVPCAccessExecutionRole: [...logActions, ...networkInterfaceActions],
   AWSXRayDaemonWriteAccess: ['xray:PutTraceSegments', 'xray:PutTelemetryRecords'],
 };
 
 /** Returns the document of a managed policy: either a supported AWS managed policy or a deployed policy. */
-const managedPolicy = (arn: string, { policies }: Pick<Targets, 'policies'>): unknown => {
-  const granted = arn.startsWith('arn:aws:iam::aws:policy/') ? actions[arn.split('/').at(-1) ?? ''] : undefined;
-  const document = granted ? { Statement: [{ Effect: 'Allow', Action: granted, Resource: '*' }] } : policies.get(arn);
+const getManagedPolicyDocument = (arn: string, { policies }: Pick<Targets, 'policies'>): unknown => {
+  const grantedActions = arn.startsWith('arn:aws:iam::aws:policy/')
+    ? managedPolicyActions[arn.split('/').at(-1) ?? '']
+    : undefined;
+  const document = grantedActions
+    ? { Statement: [{ Effect: 'Allow', Action: grantedActions, Resource: '*' }] }
+    : policies.get(arn);
   if (!document) throw new Error(`ManagedPolicyArns: the sandbox does not support ${arn}`);
   return document;
 };

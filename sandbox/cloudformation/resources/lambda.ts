@@ -2,7 +2,7 @@ import * as z from 'zod';
 import type { AsyncConfig } from '../../lambda.ts';
 import { type DeployContext, resourceType } from '../resource-type.ts';
 
-const ignored = z.unknown().optional();
+const IgnoredProperty = z.unknown().optional();
 
 export const lambdaFunction = resourceType(
   z.strictObject({
@@ -17,23 +17,23 @@ export const lambdaFunction = resourceType(
     LoggingConfig: z.looseObject({ LogGroup: z.string().optional() }).optional(),
     VpcConfig: z.looseObject({ SubnetIds: z.array(z.string()).min(1) }).optional(),
     // These properties have no effect in the sandbox.
-    Architectures: ignored,
-    Description: ignored,
-    EphemeralStorage: ignored,
+    Architectures: IgnoredProperty,
+    Description: IgnoredProperty,
+    EphemeralStorage: IgnoredProperty,
     ReservedConcurrentExecutions: z.number().min(1, 'the sandbox does not throttle by concurrency').optional(),
-    RecursiveLoop: ignored,
-    Tags: ignored,
-    TracingConfig: ignored,
+    RecursiveLoop: IgnoredProperty,
+    Tags: IgnoredProperty,
+    TracingConfig: IgnoredProperty,
   }),
   (properties, context) => {
     const { targets, region, account } = context;
     const { Code, Handler, Role, Timeout, MemorySize } = properties;
     const codeDirectory = context.asset(Code.S3Key);
     if (!codeDirectory) throw new Error(`Code.S3Key: the assembly has no asset with the key ${Code.S3Key}`);
-    const refusal = 'The role defined for the function cannot be assumed by Lambda.';
-    targets.trusts.check(Role, { service: 'lambda.amazonaws.com', refusal });
+    const errorMessage = 'The role defined for the function cannot be assumed by Lambda.';
+    targets.trusts.check(Role, { service: 'lambda.amazonaws.com', refusal: errorMessage });
 
-    const name = properties.FunctionName ?? context.generatedName(64);
+    const name = properties.FunctionName ?? context.generateName(64);
     const arn = `arn:aws:lambda:${region}:${account}:function:${name}`;
     targets.lambda.deploy({
       name,
@@ -53,9 +53,9 @@ export const lambdaFunction = resourceType(
 );
 
 const getFunction = (nameOrArn: string, { targets, region }: DeployContext) => {
-  const found = targets.lambda.find(nameOrArn, region);
-  if (!found) throw new Error(`FunctionName: there is no function ${nameOrArn} in ${region}`);
-  return found;
+  const spec = targets.lambda.find(nameOrArn, region);
+  if (!spec) throw new Error(`FunctionName: there is no function ${nameOrArn} in ${region}`);
+  return spec;
 };
 
 export const lambdaEventInvokeConfig = resourceType(
@@ -91,6 +91,6 @@ export const lambdaPermission = resourceType(
       sourceArn: SourceArn,
       sourceAccount: SourceAccount,
     });
-    return { ref: context.generatedName(100) };
+    return { ref: context.generateName(100) };
   },
 );

@@ -1,21 +1,21 @@
 import * as z from 'zod';
 import { resourceType } from '../resource-type.ts';
 
-const ignored = z.unknown().optional();
+const IgnoredProperty = z.unknown().optional();
 
 export const queue = resourceType(
   z.strictObject({
     MessageRetentionPeriod: z.number().min(60).default(345_600),
     VisibilityTimeout: z.number().default(30),
-    SqsManagedSseEnabled: ignored,
-    Tags: ignored,
+    SqsManagedSseEnabled: IgnoredProperty,
+    Tags: IgnoredProperty,
   }),
-  ({ MessageRetentionPeriod, VisibilityTimeout }, { targets, region, account, generatedName }) => {
-    const name = generatedName(80);
+  ({ MessageRetentionPeriod, VisibilityTimeout }, { targets, region, account, generateName }) => {
+    const name = generateName(80);
     const arn = `arn:aws:sqs:${region}:${account}:${name}`;
     const url = `https://sqs.${region}.amazonaws.com/${account}/${name}`;
-    const times = { retentionMs: MessageRetentionPeriod * 1000, visibilityMs: VisibilityTimeout * 1000 };
-    targets.sqs.putQueue({ region, arn, url, ...times });
+    const timeouts = { retentionMs: MessageRetentionPeriod * 1000, visibilityMs: VisibilityTimeout * 1000 };
+    targets.sqs.putQueue({ region, arn, url, ...timeouts });
     return { ref: url, attributes: { Arn: arn, QueueName: name, QueueUrl: url } };
   },
 );
@@ -27,8 +27,8 @@ const DenyWithoutTls = z.looseObject({
 });
 
 export const queuePolicy = resourceType(
-  z.strictObject({ PolicyDocument: z.looseObject({ Statement: z.array(DenyWithoutTls) }), Queues: ignored }),
-  (_, { generatedName }) => ({ ref: generatedName(100) }),
+  z.strictObject({ PolicyDocument: z.looseObject({ Statement: z.array(DenyWithoutTls) }), Queues: IgnoredProperty }),
+  (_, { generateName }) => ({ ref: generateName(100) }),
 );
 
 export const eventSourceMapping = resourceType(
@@ -36,13 +36,13 @@ export const eventSourceMapping = resourceType(
     EventSourceArn: z.string().regex(/^arn:aws:sqs:/, 'the sandbox only polls SQS queues'),
     FunctionName: z.string(),
     BatchSize: z.literal(1, 'the sandbox delivers one message at a time'),
-    Tags: ignored,
+    Tags: IgnoredProperty,
   }),
-  ({ EventSourceArn, FunctionName }, { targets, region, generatedName }) => {
+  ({ EventSourceArn, FunctionName }, { targets, region, generateName }) => {
     const target = targets.lambda.find(FunctionName, region);
     if (!target) throw new Error(`FunctionName: there is no function ${FunctionName} in ${region}`);
     const { arn: functionArn, roleArn, timeoutMs } = target;
     targets.sqs.putMapping({ queueArn: EventSourceArn, functionArn, roleArn, timeoutMs });
-    return { ref: generatedName(36) };
+    return { ref: generateName(36) };
   },
 );

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { resourceType } from '../resource-type.ts';
 
-const ignored = z.unknown().optional();
+const IgnoredProperty = z.unknown().optional();
 
 /** The sandbox does not simulate table backups, TTL or encryption. */
 export const table = resourceType(
@@ -10,14 +10,14 @@ export const table = resourceType(
     KeySchema: z.unknown(),
     AttributeDefinitions: z.unknown(),
     BillingMode: z.string().optional(),
-    TimeToLiveSpecification: ignored,
-    SSESpecification: ignored,
-    PointInTimeRecoverySpecification: ignored,
-    DeletionProtectionEnabled: ignored,
-    Tags: ignored,
+    TimeToLiveSpecification: IgnoredProperty,
+    SSESpecification: IgnoredProperty,
+    PointInTimeRecoverySpecification: IgnoredProperty,
+    DeletionProtectionEnabled: IgnoredProperty,
+    Tags: IgnoredProperty,
   }),
   async ({ TableName, ...properties }, context) => {
-    const name = TableName ?? context.generatedName(255);
+    const name = TableName ?? context.generateName(255);
     const { arn } = await context.targets.dynamodb.ensureTable(context.region, { TableName: name, ...properties });
     return { ref: name, attributes: { Arn: arn } };
   },
@@ -32,7 +32,7 @@ export const logGroup = resourceType(
     Tags: z.unknown().optional(),
   }),
   ({ LogGroupName, RetentionInDays }, context) => {
-    const name = LogGroupName ?? context.generatedName(512);
+    const name = LogGroupName ?? context.generateName(512);
     context.targets.logs.ensureGroup(context.region, name, RetentionInDays);
     return { ref: name, attributes: { Arn: `arn:aws:logs:${context.region}:${context.account}:log-group:${name}:*` } };
   },
@@ -40,7 +40,7 @@ export const logGroup = resourceType(
 
 /** Dashboards are accepted but not rendered. */
 export const dashboard = resourceType(
-  z.strictObject({ DashboardName: z.string(), DashboardBody: z.string(), Tags: ignored }),
+  z.strictObject({ DashboardName: z.string(), DashboardBody: z.string(), Tags: IgnoredProperty }),
   ({ DashboardName }) => ({ ref: DashboardName }),
 );
 
@@ -49,14 +49,14 @@ const InlineSubscription = z.strictObject({ Protocol: z.string(), Endpoint: z.st
 export const topic = resourceType(
   z.strictObject({
     TopicName: z.string().optional(),
-    DisplayName: ignored,
-    KmsMasterKeyId: ignored,
+    DisplayName: IgnoredProperty,
+    KmsMasterKeyId: IgnoredProperty,
     Subscription: z.array(InlineSubscription).default([]),
     Tags: z.unknown().optional(),
   }),
   ({ TopicName, Subscription }, context) => {
     const { targets, region } = context;
-    const name = TopicName ?? context.generatedName(256);
+    const name = TopicName ?? context.generateName(256);
     const arn = targets.sns.ensureTopic(region, name);
     for (const { Protocol, Endpoint } of Subscription)
       targets.sns.subscribe(arn, { protocol: Protocol, endpoint: Endpoint });
@@ -66,9 +66,9 @@ export const topic = resourceType(
 
 export const topicPolicy = resourceType(
   z.strictObject({ PolicyDocument: z.unknown(), Topics: z.array(z.string()).min(1) }),
-  ({ PolicyDocument, Topics }, { targets, generatedName }) => {
+  ({ PolicyDocument, Topics }, { targets, generateName }) => {
     for (const arn of Topics) targets.sns.setTopicPolicy(arn, PolicyDocument);
-    return { ref: generatedName(100) };
+    return { ref: generateName(100) };
   },
 );
 

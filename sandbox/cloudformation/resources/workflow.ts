@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import type { Pattern } from '../../aws/services/events.ts';
-import { rateMs, timesOfDayMs } from '../../schedules.ts';
-import { administratorCall } from '../../world/administrator.ts';
+import { parseRateMs, parseTimesOfDayMs } from '../../schedules.ts';
+import { callAsAdministrator } from '../../world/administrator.ts';
 import { type DeployContext, type ResourceHandle, resourceType } from '../resource-type.ts';
 
 const substitute = (definition: string, values: Readonly<Record<string, string>>): string =>
@@ -25,11 +25,11 @@ export const stateMachine = resourceType(
   }),
   (properties, context) => {
     const { targets, region } = context;
-    const refusal =
+    const errorMessage =
       'Neither the global service principal states.amazonaws.com, nor the regional one is authorized to assume the provided role.';
-    targets.trusts.check(properties.RoleArn, { service: 'states.amazonaws.com', refusal });
+    targets.trusts.check(properties.RoleArn, { service: 'states.amazonaws.com', refusal: errorMessage });
 
-    const name = properties.StateMachineName ?? context.generatedName(80);
+    const name = properties.StateMachineName ?? context.generateName(80);
     const arn = targets.states.createStateMachine({
       region,
       name,
@@ -64,17 +64,17 @@ export const schedule = resourceType(
   }),
   ({ Name, GroupName, ScheduleExpression, Target, State }, context) => {
     const { targets, region, account } = context;
-    const everyMs = ScheduleExpression.startsWith('cron(') ? Number.POSITIVE_INFINITY : rateMs(ScheduleExpression);
+    const everyMs = ScheduleExpression.startsWith('cron(') ? Number.POSITIVE_INFINITY : parseRateMs(ScheduleExpression);
     if (everyMs === undefined)
       throw new Error(`ScheduleExpression: expected rate(n minutes), found ${ScheduleExpression}`);
-    const refusal = 'The execution role you provide must allow AWS EventBridge Scheduler to assume the role.';
-    targets.trusts.check(Target.RoleArn, { service: 'scheduler.amazonaws.com', refusal });
+    const errorMessage = 'The execution role you provide must allow AWS EventBridge Scheduler to assume the role.';
+    targets.trusts.check(Target.RoleArn, { service: 'scheduler.amazonaws.com', refusal: errorMessage });
 
-    const name = Name ?? context.generatedName(64);
+    const name = Name ?? context.generateName(64);
     const arn = `arn:aws:scheduler:${region}:${account}:schedule/${GroupName}/${name}`;
     const { Arn: targetArn, RoleArn: roleArn, Input: input } = Target;
-    const times = { everyMs, timesOfDayMs: timesOfDayMs(ScheduleExpression) };
-    targets.schedules.add({ region, name, arn, ...times, targetArn, roleArn, input, enabled: State === 'ENABLED' });
+    const timing = { everyMs, timesOfDayMs: parseTimesOfDayMs(ScheduleExpression) };
+    targets.schedules.add({ region, name, arn, ...timing, targetArn, roleArn, input, enabled: State === 'ENABLED' });
     return { ref: name, attributes: { Arn: arn } };
   },
 );
@@ -110,7 +110,7 @@ export const eventRule = resourceType(
   }),
   ({ Name, EventPattern: pattern, Targets: [target] }, context) => {
     const { targets, region, account } = context;
-    const name = Name ?? context.generatedName(64);
+    const name = Name ?? context.generateName(64);
     const arn = `arn:aws:events:${region}:${account}:rule/${name}`;
     const input: unknown = target.Input && JSON.parse(target.Input);
     targets.events.putRule({ region, arn, pattern, functionArn: target.Arn, input });
@@ -123,9 +123,9 @@ const Alarm = z.looseObject({ AlarmName: z.string().optional() });
 
 const alarmResourceType = (operation: 'PutMetricAlarm' | 'PutCompositeAlarm') =>
   resourceType(Alarm, async (properties, context): Promise<ResourceHandle> => {
-    const AlarmName = properties.AlarmName ?? context.generatedName(255);
+    const AlarmName = properties.AlarmName ?? context.generateName(255);
     const input = { ...properties, AlarmName };
-    await administratorCall(context.targets.cloudwatch.service, operation, { input, ...context });
+    await callAsAdministrator(context.targets.cloudwatch.service, operation, { input, ...context });
     return { ref: AlarmName, attributes: { Arn: buildAlarmArn(AlarmName, context) } };
   });
 

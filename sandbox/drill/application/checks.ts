@@ -1,46 +1,49 @@
-import { counted, formatNumber } from '../../../report/format.ts';
+import { formatNumber, pluralise } from '../../../report/format.ts';
 import { RECENT_MS } from '../checks/clients.ts';
 import type { DrillCheckResult } from '../checks.ts';
 import { violationUnless } from '../observation.ts';
 import { findHostChanges, findRestarts, isRolloutCompletePage } from './history.ts';
-import type { ObservedApplication } from './observed.ts';
+import type { ObservedApplication } from './observation.ts';
 
 /**
  * Evaluates the unmodified application. It must not lose any write that was acknowledged before `durableUntil`. Pure.
  */
-export const evaluateApplication = (observed: ObservedApplication, keptUntil: number): readonly DrillCheckResult[] => {
-  const regionList = Object.keys(observed.services).join(' and ');
-  const writes = observed.tasks.flatMap((task) => task.writes);
-  const lost = writes.filter(({ isStored }) => !isStored);
-  const early = lost.filter(({ at }) => at < keptUntil);
+export const evaluateApplication = (
+  observation: ObservedApplication,
+  durableUntil: number,
+): readonly DrillCheckResult[] => {
+  const regionList = Object.keys(observation.services).join(' and ');
+  const writes = observation.tasks.flatMap((task) => task.writes);
+  const lostWrites = writes.filter(({ isStored }) => !isStored);
+  const unexpectedLosses = lostWrites.filter(({ at }) => at < durableUntil);
   return [
     toCheckResult(
       'restarted-once',
       `ECS was called once for each host change in ${regionList}`,
-      checkRestartCount(observed),
+      checkRestartCount(observation),
     ),
     toCheckResult(
       'old-tasks-stayed',
       'no application task picked up the new endpoint without a restart',
-      checkOldTasks(observed),
+      checkOldTasks(observation),
     ),
     toCheckResult(
       'application-came-back',
       `the application in ${regionList} resumed writing after its restart`,
-      checkRecovery(observed),
+      checkRecovery(observation),
     ),
     toCheckResult(
       'application-loss-within-bound',
-      `the application lost ${formatNumber(lost.length)} of ${counted(writes.length, 'acknowledged write')}, all within the allowed loss window`,
+      `the application lost ${formatNumber(lostWrites.length)} of ${pluralise(writes.length, 'acknowledged write')}, all within the allowed loss window`,
       violationUnless(
-        early.length === 0,
-        `${counted(early.length, 'lost write')} fell outside the allowed loss window. The first is ${early[0]?.key}`,
+        unexpectedLosses.length === 0,
+        `${pluralise(unexpectedLosses.length, 'lost write')} fell outside the allowed loss window. The first is ${unexpectedLosses[0]?.key}`,
       ),
     ),
     toCheckResult(
       'rollout-was-paged',
       `a page reported the completed rollout in ${regionList} after the old task had stopped`,
-      checkRolloutPage(observed),
+      checkRolloutPage(observation),
     ),
   ];
 };
@@ -52,7 +55,12 @@ const toCheckResult = (check: string, title: string, violations: readonly string
   violations,
 });
 
-const checkRestartCount = ({ cache, services, entries, troubles }: ObservedApplication): readonly string[] => [
+const checkRestartCount = ({
+  cache,
+  services,
+  entries,
+  troubles: problems,
+}: ObservedApplication): readonly string[] => [
   ...Object.entries(services).flatMap(([region, service]) => {
     const changes = findHostChanges(entries, { cache, region });
     const restarts = findRestarts(entries, { region, service });
@@ -61,40 +69,40 @@ const checkRestartCount = ({ cache, services, entries, troubles }: ObservedAppli
       ...violationUnless(changes.length > 0, `${region} did not publish a new host`),
       ...violationUnless(
         restarts.length === changes.length,
-        `${region} changed its host ${counted(changes.length, 'time')} but called ECS ${counted(restarts.length, 'time')}`,
+        `${region} changed its host ${pluralise(changes.length, 'time')} but called ECS ${pluralise(restarts.length, 'time')}`,
       ),
       ...violationUnless(!isEarly, `${region} called ECS before its host changed`),
     ];
   }),
-  ...troubles,
+  ...problems,
 ];
 
 /** If an original task could reach the new cluster, the drill would prove nothing about the restart. */
 const checkOldTasks = ({ tasks, leftAt = Number.POSITIVE_INFINITY }: ObservedApplication): readonly string[] =>
   [...Map.groupBy(tasks, ({ region }) => region)].flatMap(([region, [first]]) => {
     const writes = first?.writes ?? [];
-    const arrived = writes.filter(({ sentAt, isStored }) => isStored && sentAt > leftAt);
+    const misdirectedWrites = writes.filter(({ sentAt, isStored }) => isStored && sentAt > leftAt);
     return [
       ...violationUnless(writes.length > 0, `the first task in ${region} never wrote`),
       ...violationUnless(
-        arrived.length === 0,
-        `${counted(arrived.length, 'write')} from the first task in ${region} reached the new cluster`,
+        misdirectedWrites.length === 0,
+        `${pluralise(misdirectedWrites.length, 'write')} from the first task in ${region} reached the new cluster`,
       ),
     ];
   });
 
 const checkRecovery = ({ services, tasks, host, stoppedAt }: ObservedApplication): readonly string[] =>
   Object.keys(services).flatMap((region) => {
-    const latest = tasks.findLast((task) => task.region === region);
-    if (!latest || latest.host !== host)
-      return [`the latest task in ${region} has ${latest?.host ?? 'no host'}, not ${host}`];
-    const idleMs = stoppedAt - (latest.writes.at(-1)?.at ?? 0);
-    const lost = latest.writes.filter(({ isStored }) => !isStored);
+    const latestTask = tasks.findLast((task) => task.region === region);
+    if (!latestTask || latestTask.host !== host)
+      return [`the latest task in ${region} has ${latestTask?.host ?? 'no host'}, not ${host}`];
+    const idleMs = stoppedAt - (latestTask.writes.at(-1)?.at ?? 0);
+    const lostWrites = latestTask.writes.filter(({ isStored }) => !isStored);
     return [
       ...violationUnless(idleMs <= RECENT_MS, `the latest task in ${region} was not writing at the end`),
       ...violationUnless(
-        lost.length === 0,
-        `${host} is missing ${counted(lost.length, 'write')} from the latest task in ${region}`,
+        lostWrites.length === 0,
+        `${host} is missing ${pluralise(lostWrites.length, 'write')} from the latest task in ${region}`,
       ),
     ];
   });
@@ -102,14 +110,14 @@ const checkRecovery = ({ services, tasks, host, stoppedAt }: ObservedApplication
 const checkRolloutPage = ({ services, entries }: ObservedApplication): readonly string[] =>
   Object.entries(services).flatMap(([region, service]) => {
     const regionEntries = entries.filter((entry) => entry.region === region);
-    const replaced = regionEntries.findLastIndex(
+    const replacementIndex = regionEntries.findLastIndex(
       ({ name, detail }) =>
         name === 'ecs:TaskStopped' &&
         detail?.reason === 'replaced' &&
         `${detail.cluster}/${detail.service}` === service,
     );
     return violationUnless(
-      replaced >= 0 && regionEntries.findLastIndex(isRolloutCompletePage) > replaced,
+      replacementIndex >= 0 && regionEntries.findLastIndex(isRolloutCompletePage) > replacementIndex,
       `${region} did not send that page`,
     );
   });

@@ -1,13 +1,13 @@
 import { fileURLToPath } from 'node:url';
-import { shellWord } from '../../../cli/text.ts';
-import { serviceName } from '../../../functions/contract/ecs-services.ts';
+import { shellQuote } from '../../../cli/text.ts';
+import { formatServiceName } from '../../../functions/contract/ecs-services.ts';
 import { buildApplicationPlan } from '../../application/plan.ts';
 import { Application, type Task } from '../../application.ts';
 import { hasClusterMode } from '../../world/layouts.ts';
 import type { World } from '../../world.ts';
 import { pollUntil } from '../poll-until.ts';
 import { findHostChanges, isRolloutCompletePage, readPublishedHost } from './history.ts';
-import type { ApplicationWrite, ObservedApplication } from './observed.ts';
+import type { ApplicationWrite, ObservedApplication } from './observation.ts';
 
 const program = fileURLToPath(new URL('./program.ts', import.meta.url));
 
@@ -32,15 +32,15 @@ export class DrillApplication {
 
   constructor(world: World, cache: string) {
     const plan = buildApplicationPlan(world.config, { cache });
-    const settings = world.config.datastores[cache] ?? world.config.backups?.[cache];
-    const commandLine = [process.execPath, program].map(shellWord).join(' ');
+    const cacheSettings = world.config.datastores[cache] ?? world.config.backups?.[cache];
+    const commandLine = [process.execPath, program].map(shellQuote).join(' ');
     this.#world = world;
     this.#cache = cache;
-    this.#services = Object.fromEntries(plan.services.map((service) => [service.region, serviceName(service)]));
+    this.#services = Object.fromEntries(plan.services.map((service) => [service.region, formatServiceName(service)]));
     this.regions = Object.keys(this.#services);
     this.#application = new Application(world, {
       plan,
-      command: `REDIS_TLS=${settings?.access.tls} REDIS_CLUSTER=${hasClusterMode(settings)} exec ${commandLine}`,
+      command: `REDIS_TLS=${cacheSettings?.access.tls} REDIS_CLUSTER=${hasClusterMode(cacheSettings)} exec ${commandLine}`,
       onStart: (task) => this.#writes.set(task, []),
       onLine: (task, line) => this.#read(task, line),
       onEnd: ({ region }, exitReason) =>
@@ -52,10 +52,10 @@ export class DrillApplication {
    * Whether the rollout has completed in each of these Regions, and each task is writing to the host that the primary's
    * Region publishes.
    */
-  follows({ from, regions = this.regions }: RolloutTarget): boolean {
-    const host = this.#getPublishedHost(from);
+  follows({ from: primaryRegion, regions = this.regions }: RolloutTarget): boolean {
+    const host = this.#getPublishedHost(primaryRegion);
     const isWriting = (region: string): boolean => {
-      const task = this.#application.tasks.findLast((each) => each.region === region);
+      const task = this.#application.tasks.findLast((candidate) => candidate.region === region);
       return task !== undefined && task.host === host && (this.#writes.get(task)?.length ?? 0) >= MIN_WRITES;
     };
     return (
@@ -69,18 +69,18 @@ export class DrillApplication {
    * on timeout.
    */
   async waitForRolloutPages({
-    from,
+    from: primaryRegion,
     regions = this.regions,
-    isOver,
+    isOver: isTimedOut,
   }: RolloutTarget & { isOver: () => boolean }): Promise<boolean> {
     const haveAllPaged = async (): Promise<boolean> => {
-      const pending = this.regions.filter((region) => regions.includes(region) && !this.#hasPaged(region));
-      await Promise.all(pending.map((region) => this.#world.invoke(region, 'Restart', {})));
-      return pending.length === 0;
+      const pendingRegions = this.regions.filter((region) => regions.includes(region) && !this.#hasPaged(region));
+      await Promise.all(pendingRegions.map((region) => this.#world.invoke(region, 'Restart', {})));
+      return pendingRegions.length === 0;
     };
     return (
-      (await pollUntil(() => this.follows({ from, regions }), { isOver })) &&
-      (await pollUntil(haveAllPaged, { isOver, everyMs: 1000 }))
+      (await pollUntil(() => this.follows({ from: primaryRegion, regions }), { isOver: isTimedOut })) &&
+      (await pollUntil(haveAllPaged, { isOver: isTimedOut, everyMs: 1000 }))
     );
   }
 
@@ -96,15 +96,20 @@ export class DrillApplication {
   }
 
   /** Returns the input for the checks. Call this after `stop`. */
-  observed({ from, regions = this.regions, leftAt, stored }: FinalState): ObservedApplication {
+  observed({
+    from: primaryRegion,
+    regions = this.regions,
+    leftAt,
+    stored: storedKeys,
+  }: FinalState): ObservedApplication {
     return {
       cache: this.#cache,
       services: Object.fromEntries(Object.entries(this.#services).filter(([region]) => regions.includes(region))),
-      host: this.#getPublishedHost(from),
+      host: this.#getPublishedHost(primaryRegion),
       tasks: [...this.#writes].map(([{ region, host }, writes]) => ({
         region,
         host,
-        writes: writes.map((write) => ({ ...write, isStored: stored.has(write.key) })),
+        writes: writes.map((write) => ({ ...write, isStored: storedKeys.has(write.key) })),
       })),
       troubles: this.#problems,
       entries: [...this.#world.history.entries],

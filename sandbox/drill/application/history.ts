@@ -18,8 +18,8 @@ export const readPublishedHost = ({ ssm }: Pick<World, 'ssm'>, { cache, region }
 export const findHostChanges = (entries: readonly Entry[], { cache, region }: CacheInRegion): readonly Entry[] =>
   entries.filter(({ name, detail, ...entry }) => {
     if (name !== 'ssm:PutParameter' || entry.region !== region) return false;
-    const before = detail?.parameter === names.endpointParameter(cache) && parseHost(Object(detail.before).value);
-    return Boolean(before) && before !== parseHost(detail?.value);
+    const previousHost = detail?.parameter === names.endpointParameter(cache) && parseHost(Object(detail.before).value);
+    return Boolean(previousHost) && previousHost !== parseHost(detail?.value);
   });
 
 /** Lists the forced deployments of a service, such as `production/web`. */

@@ -1,5 +1,5 @@
 import type { Entry } from '../../history.ts';
-import { lateWrites, lostWrites, measureClientOutage, survivingWrites } from '../measure.ts';
+import { listLateWrites, listLostWrites, listSurvivingWrites, measureClientOutage } from '../measure.ts';
 import { type Check, type Observation, violationUnless } from '../observation.ts';
 
 /** The maximum time between a client's last acknowledged write and when it stops. */
@@ -10,10 +10,10 @@ const TOLERANCE_MS = 5_000;
 export const clientsAffected: Check = {
   name: 'clients-felt-it',
   title: () => 'both clients wrote to the old primary before the outage and got errors during it',
-  violations: ({ clients, scene, milestones: { began } }) =>
+  violations: ({ clients, scene, milestones: { began: startedAt } }) =>
     clients.flatMap(({ name, writes, errors }) => [
       ...violationUnless(
-        writes.some(({ region, at }) => region === scene.home && began !== undefined && at < began),
+        writes.some(({ region, at }) => region === scene.home && startedAt !== undefined && at < startedAt),
         `the ${name} client never wrote to ${scene.home}`,
       ),
       ...violationUnless(errors > 0, `the ${name} client did not get any errors, so the outage did not affect it`),
@@ -25,14 +25,14 @@ export const clientsRecovered: Check = {
   title: ({ scene }) => `both clients followed the published endpoint to ${scene.standby} and stayed there`,
   violations: ({ clients, scene, clientsStoppedAt }) =>
     clients.flatMap((client) => {
-      const { backAt } = measureClientOutage(client, scene);
-      if (backAt === undefined) return [`the ${client.name} client never wrote to ${scene.standby}`];
-      const last = client.writes.at(-1);
-      const idleMs = clientsStoppedAt - (last?.at ?? 0);
+      const { backAt: recoveredAt } = measureClientOutage(client, scene);
+      if (recoveredAt === undefined) return [`the ${client.name} client never wrote to ${scene.standby}`];
+      const lastWrite = client.writes.at(-1);
+      const idleMs = clientsStoppedAt - (lastWrite?.at ?? 0);
       return [
         ...violationUnless(
-          last?.region === scene.standby,
-          `the ${client.name} client last wrote to ${last?.region ?? 'an unknown address'}`,
+          lastWrite?.region === scene.standby,
+          `the ${client.name} client last wrote to ${lastWrite?.region ?? 'an unknown address'}`,
         ),
         ...violationUnless(idleMs <= RECENT_MS, `the ${client.name} client could not write for the last ${idleMs} ms`),
       ];
@@ -43,8 +43,11 @@ export const noLateWrites: Check = {
   name: 'no-late-writes',
   title: ({ scene }) => `${scene.home} did not acknowledge any writes from these clients after the promotion`,
   violations: (observation) => {
-    const late = lateWrites(observation);
-    return violationUnless(late.length === 0, `it acknowledged ${late.length} writes. The first is ${late[0]?.key}`);
+    const writes = listLateWrites(observation);
+    return violationUnless(
+      writes.length === 0,
+      `it acknowledged ${writes.length} writes. The first is ${writes[0]?.key}`,
+    );
   },
 };
 
@@ -53,15 +56,16 @@ export const lossWithinBound: Check = {
   name: 'loss-within-bound',
   title: () => 'these clients did not lose any writes from before the reported recovery point',
   violations: (observation) => {
-    const lost = lostWrites(observation);
-    if (lost.length === 0) return [];
-    const point = Date.parse(getFailoverOutput(observation).recoveryPoint ?? '');
-    if (Number.isNaN(point)) return [`${lost.length} writes were lost, but the run did not report a recovery point`];
-    return lost.flatMap(({ key, region, at }) => [
+    const missingWrites = listLostWrites(observation);
+    if (missingWrites.length === 0) return [];
+    const recoveryPoint = Date.parse(getFailoverOutput(observation).recoveryPoint ?? '');
+    if (Number.isNaN(recoveryPoint))
+      return [`${missingWrites.length} writes were lost, but the run did not report a recovery point`];
+    return missingWrites.flatMap(({ key, region, at }) => [
       ...violationUnless(region === observation.scene.home, `${key} was lost, although ${region} acknowledged it`),
       ...violationUnless(
-        at >= point,
-        `${key} was lost, although it was acknowledged ${point - at} ms before the recovery point`,
+        at >= recoveryPoint,
+        `${key} was lost, although it was acknowledged ${recoveryPoint - at} ms before the recovery point`,
       ),
     ]);
   },
@@ -71,16 +75,16 @@ export const ttlsPreserved: Check = {
   name: 'times-to-live-survive',
   title: () => 'keys from the old primary kept their TTLs',
   violations: (observation) => {
-    const kept = survivingWrites(observation);
-    if (kept.length === 0) return ['no keys from the old primary are left to compare'];
-    return kept.flatMap(({ key, at }) => {
-      const stored = observation.stored.get(key);
-      if (!stored) return [];
-      const expected = observation.timeToLiveMs - (stored.at - at);
-      const driftMs = Math.abs(stored.timeToLiveMs - expected);
+    const preservedWrites = listSurvivingWrites(observation);
+    if (preservedWrites.length === 0) return ['no keys from the old primary are left to compare'];
+    return preservedWrites.flatMap(({ key, at }) => {
+      const storedKey = observation.stored.get(key);
+      if (!storedKey) return [];
+      const expectedTtlMs = observation.timeToLiveMs - (storedKey.at - at);
+      const driftMs = Math.abs(storedKey.timeToLiveMs - expectedTtlMs);
       return violationUnless(
         driftMs <= TOLERANCE_MS,
-        `${key} has ${stored.timeToLiveMs} ms left instead of about ${expected} ms`,
+        `${key} has ${storedKey.timeToLiveMs} ms left instead of about ${expectedTtlMs} ms`,
       );
     });
   },
@@ -115,11 +119,11 @@ export const dnsTakeoverWorked: Check = {
   name: 'name-followed',
   title: ({ scene }) =>
     `clients that use ${scene.takeoverName} could write again while Route 53's control plane was down`,
-  violations: ({ clients, scene, milestones: { flagSeen, healed = Number.POSITIVE_INFINITY } }) => [
+  violations: ({ clients, scene, milestones: { flagSeen, healed: healedAt = Number.POSITIVE_INFINITY } }) => [
     ...violationUnless(flagSeen !== undefined, 'Route 53 never detected the takeover flag'),
     ...clients.flatMap((client) =>
       violationUnless(
-        (measureClientOutage(client, scene).backAt ?? healed) < healed,
+        (measureClientOutage(client, scene).backAt ?? healedAt) < healedAt,
         `the ${client.name} client could not write until ${scene.home} had recovered`,
       ),
     ),

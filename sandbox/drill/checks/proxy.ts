@@ -1,24 +1,28 @@
 import { formatElapsed } from '../../../report/format.ts';
-import { readOutageMs } from '../measure.ts';
+import { getReadOutageMs } from '../measure.ts';
 import { type Check, violationUnless } from '../observation.ts';
 import { RECENT_MS } from './clients.ts';
 
-const client = 'the client with default settings';
+const clientLabel = 'the client with default settings';
 
-export const proxyFollowed: Check = {
+export const proxyFollowedPrimary: Check = {
   name: 'proxy-followed',
-  title: () => `${client} followed the primary through the proxy`,
+  title: () => `${clientLabel} followed the primary through the proxy`,
   violations: ({ defaultClient, scene, clientsStoppedAt, milestones }) => {
-    const { began = 0, promotionWritable = clientsStoppedAt, healed = clientsStoppedAt } = milestones;
-    const wrote = (from: number, to: number): boolean => defaultClient.some(({ at }) => at >= from && at < to);
+    const {
+      began: startedAt = 0,
+      promotionWritable = clientsStoppedAt,
+      healed: healedAt = clientsStoppedAt,
+    } = milestones;
+    const hasWritten = (from: number, to: number): boolean => defaultClient.some(({ at }) => at >= from && at < to);
     return [
-      ...violationUnless(wrote(0, began), `it never wrote to ${scene.home}`),
+      ...violationUnless(hasWritten(0, startedAt), `it never wrote to ${scene.home}`),
       ...violationUnless(
-        wrote(promotionWritable, healed),
+        hasWritten(promotionWritable, healedAt),
         `it did not write while only ${scene.standby} was accepting writes`,
       ),
       ...violationUnless(
-        wrote(clientsStoppedAt - RECENT_MS, Number.POSITIVE_INFINITY),
+        hasWritten(clientsStoppedAt - RECENT_MS, Number.POSITIVE_INFINITY),
         'it could not write at the end',
       ),
     ];
@@ -29,32 +33,35 @@ export const proxyFollowed: Check = {
 const IN_FLIGHT_MS = 1000;
 
 /** A proxy cannot save a write that had not been replicated when its Region went down. */
-export const proxyLostNothing: Check = {
+export const proxyLostNoWrites: Check = {
   name: 'proxy-lost-nothing',
   title: ({ scene }) => {
-    if (scene.kind !== 'loss') return `${client} did not lose any writes`;
-    return `${client} did not lose any writes to ${scene.staleReads ? 'a replica or ' : ''}the recovered old primary`;
+    if (scene.kind !== 'loss') return `${clientLabel} did not lose any writes`;
+    return `${clientLabel} did not lose any writes to ${scene.staleReads ? 'a replica or ' : ''}the recovered old primary`;
   },
-  violations: ({ defaultClient, stored, scene, milestones: { began = 0, promotionCalled = 0 } }) => {
-    const outageCutoff = scene.staleReads ? began + IN_FLIGHT_MS : promotionCalled;
+  violations: ({ defaultClient, stored, scene, milestones: { began: startedAt = 0, promotionCalled = 0 } }) => {
+    const outageCutoff = scene.staleReads ? startedAt + IN_FLIGHT_MS : promotionCalled;
     const since = scene.kind === 'loss' ? outageCutoff : 0;
-    const lost = defaultClient.filter(({ key, at }) => at >= since && !stored.has(key));
-    return violationUnless(lost.length === 0, `it lost ${lost.length} writes. The first is ${lost[0]?.key}`);
+    const lostWrites = defaultClient.filter(({ key, at }) => at >= since && !stored.has(key));
+    return violationUnless(
+      lostWrites.length === 0,
+      `it lost ${lostWrites.length} writes. The first is ${lostWrites[0]?.key}`,
+    );
   },
 };
 
 /** The proxy falls back to a replica after 6 s. The rest allows for the client to reconnect and for a busy machine. */
 const READ_OUTAGE_MS = 10_000;
 
-export const proxyRead: Check = {
+export const proxyServedReads: Check = {
   name: 'proxy-read',
   title: () =>
-    `${client} could read during the outage and never waited more than ${formatElapsed(READ_OUTAGE_MS)} for a read`,
+    `${clientLabel} could read during the outage and never waited more than ${formatElapsed(READ_OUTAGE_MS)} for a read`,
   violations: (observation) => {
     const { milestones, clientsStoppedAt } = observation;
-    const { began = clientsStoppedAt, promotionWritable = clientsStoppedAt } = milestones;
-    const longestMs = readOutageMs(observation) ?? 0;
-    const hasRead = observation.readsAt.some((at) => at > began + IN_FLIGHT_MS && at < promotionWritable);
+    const { began: startedAt = clientsStoppedAt, promotionWritable = clientsStoppedAt } = milestones;
+    const longestMs = getReadOutageMs(observation) ?? 0;
+    const hasRead = observation.readsAt.some((at) => at > startedAt + IN_FLIGHT_MS && at < promotionWritable);
     return [
       ...violationUnless(hasRead, 'no replica served a read'),
       ...violationUnless(longestMs <= READ_OUTAGE_MS, `it could not read for ${formatElapsed(longestMs)}`),

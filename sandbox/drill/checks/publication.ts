@@ -1,12 +1,12 @@
 import type { Epoch } from '../../../functions/contract/epoch.ts';
 import type { Entry } from '../../history.ts';
 import { type Check, violationUnless } from '../observation.ts';
-import type { DrillScene } from '../scene.ts';
+import type { DrillScenario } from '../select-scenario.ts';
 
 /** Formats an epoch as it appears in the TXT record. */
 const formatEpoch = ({ counter, region }: Epoch): string => `${counter} ${region}`;
 
-export const parametersAgree: Check = {
+export const parametersMatch: Check = {
   name: 'parameters-agree',
   title: ({ scene }) =>
     `the parameters in ${scene.members.join(' and ')} point to ${scene.standby}, with the same epoch`,
@@ -29,14 +29,14 @@ export const parametersAgree: Check = {
   },
 };
 
-export const recordAgrees: Check = {
+export const dnsRecordMatches: Check = {
   name: 'record-agrees',
   title: ({ scene }) => `${scene.record} points to ${scene.standby}, with the same epoch as the parameter`,
   violations: ({ record, published, scene }) => {
-    const expected = published[scene.standby];
-    if (!expected) return [`${scene.standby} has no valid parameter to compare with`];
-    const endpoint = expected.configuration ?? expected.primary;
-    const epoch = formatEpoch(expected.epoch);
+    const expectedEndpoint = published[scene.standby];
+    if (!expectedEndpoint) return [`${scene.standby} has no valid parameter to compare with`];
+    const endpoint = expectedEndpoint.configuration ?? expectedEndpoint.primary;
+    const epoch = formatEpoch(expectedEndpoint.epoch);
     return [
       ...violationUnless(
         record.target === endpoint,
@@ -60,12 +60,12 @@ export const oldPrimaryRejoined: Check = {
   ],
 };
 
-export const oldPrimaryNeverPublishesItself: Check = {
+export const oldPrimaryNotRepublished: Check = {
   name: 'old-primary-silent',
   title: ({ scene }) => `${scene.home} never published itself as the primary again`,
-  violations: ({ entries, scene, milestones: { began } }) => {
-    const after = entries.filter(({ at }) => began !== undefined && at > began);
-    return after.flatMap((entry) => [
+  violations: ({ entries, scene, milestones: { began: startedAt } }) => {
+    const laterEntries = entries.filter(({ at }) => startedAt !== undefined && at > startedAt);
+    return laterEntries.flatMap((entry) => [
       ...violationUnless(
         !publishesOldPrimary(entry, scene),
         `${entry.region} published ${scene.home} as the primary Region`,
@@ -75,14 +75,14 @@ export const oldPrimaryNeverPublishesItself: Check = {
   },
 };
 
-const publishesOldPrimary = ({ name, detail }: Entry, { parameter, home }: DrillScene): boolean =>
+const publishesOldPrimary = ({ name, detail }: Entry, { parameter, home }: DrillScenario): boolean =>
   name === 'ssm:PutParameter' &&
   detail?.parameter === parameter &&
   String(detail.value).includes(`"primaryRegion":"${home}"`);
 
 /** Whether the batch writes an epoch for a Region other than the standby. */
-const revertsDns = ({ name, detail }: Entry, { standby }: DrillScene): boolean => {
+const revertsDns = ({ name, detail }: Entry, { standby }: DrillScenario): boolean => {
   if (name !== 'route53:ChangeResourceRecordSets' || !Array.isArray(detail?.changes)) return false;
-  const created = detail.changes.filter(({ action, type }) => action !== 'DELETE' && type === 'TXT');
-  return created.some(({ values }) => !String(values).includes(standby));
+  const createdRecords = detail.changes.filter(({ action, type }) => action !== 'DELETE' && type === 'TXT');
+  return createdRecords.some(({ values }) => !String(values).includes(standby));
 };

@@ -1,24 +1,27 @@
-import { isFunctionPage } from '../../checkers/reading/agreement.ts';
+import { isFunctionPage } from '../../checkers/reading/consistency.ts';
 import { isRolloutCompletePage } from '../application/history.ts';
-import { lostWrites } from '../measure.ts';
+import { listLostWrites } from '../measure.ts';
 import { type Check, violationUnless } from '../observation.ts';
 import { isGameDayResultPage } from '../scenarios.ts';
 import { listRunOutputs } from './clients.ts';
 
 /** Writes are paused during a switchover, so none may be lost. */
-export const nothingLost: Check = {
+export const noWritesLost: Check = {
   name: 'nothing-lost',
   title: () => 'no acknowledged write was lost, and the run proved it',
   violations: (observation) => {
-    const lost = lostWrites(observation);
+    const missingWrites = listLostWrites(observation);
     // The failover in a staged outage reports `lossy`, because it is unaware of the pause. Only the game day's output
     // shows that no writes were lost.
-    const isProven = listRunOutputs(observation).some(({ outage }) => outage?.isLossless === true);
-    const outcome = isProven
+    const isVerifiedLossless = listRunOutputs(observation).some(({ outage }) => outage?.isLossless === true);
+    const outcome = isVerifiedLossless
       ? 'lossless'
       : listRunOutputs(observation).find((output) => output.outcome !== undefined)?.outcome;
     return [
-      ...violationUnless(lost.length === 0, `${lost.length} writes were lost. The first is ${lost[0]?.key}`),
+      ...violationUnless(
+        missingWrites.length === 0,
+        `${missingWrites.length} writes were lost. The first is ${missingWrites[0]?.key}`,
+      ),
       ...violationUnless(
         outcome === 'lossless',
         outcome === undefined ? 'no run ended with an outcome' : `the run ended as ${outcome}`,
@@ -45,8 +48,8 @@ export const gameDayPassed: Check = {
 export const switchoverWasPaged: Check = {
   name: 'people-were-told',
   title: ({ scene }) => `exactly one page reported that the primary moved to ${scene.standby}`,
-  violations: ({ entries, milestones: { began } }) => {
-    const pages = entries.filter(({ kind, at }) => kind === 'page' && began !== undefined && at >= began);
+  violations: ({ entries, milestones: { began: startedAt } }) => {
+    const pages = entries.filter(({ kind, at }) => kind === 'page' && startedAt !== undefined && at >= startedAt);
     // Ignores rollout pages and CloudWatch alarm pages: `primary-down` fires if the move takes a long time.
     const subjects = pages
       .filter((page) => isFunctionPage(page) && !isRolloutCompletePage(page))

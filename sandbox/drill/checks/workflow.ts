@@ -1,21 +1,21 @@
 import { parseJson } from '../../../functions/contract/parse-json.ts';
 import { describeRunError } from '../../../report/failure.ts';
-import { isFunctionPage } from '../../checkers/reading/agreement.ts';
+import { isFunctionPage } from '../../checkers/reading/consistency.ts';
 import { matchesHandlerName } from '../../faults.ts';
 import type { Entry } from '../../history.ts';
 import { type Check, violationUnless } from '../observation.ts';
 
-const effects = (entries: readonly Entry[], name: string): Entry[] =>
+const filterEffects = (entries: readonly Entry[], name: string): Entry[] =>
   entries.filter((entry) => entry.kind === 'effect' && entry.name === name);
 
 export const noEarlyPromotion: Check = {
   name: 'promoted-for-cause',
   title: () => 'nothing was promoted before the outage',
-  violations: ({ entries, milestones: { began } }) => {
-    if (began === undefined) return ['no Region was cut off'];
-    return effects(entries, 'elasticache:promotion-accepted')
-      .filter(({ at }) => at < began)
-      .map(({ at }) => `a promotion was accepted ${began - at} ms before the outage`);
+  violations: ({ entries, milestones: { began: startedAt } }) => {
+    if (startedAt === undefined) return ['no Region was cut off'];
+    return filterEffects(entries, 'elasticache:promotion-accepted')
+      .filter(({ at }) => at < startedAt)
+      .map(({ at }) => `a promotion was accepted ${startedAt - at} ms before the outage`);
   },
 };
 
@@ -23,11 +23,11 @@ export const promotedOnce: Check = {
   name: 'promoted-once',
   title: () => 'exactly one promotion was requested, and it took effect',
   violations: ({ entries }) => {
-    const accepted = effects(entries, 'elasticache:promotion-accepted').length;
-    const promoted = effects(entries, 'elasticache:promoted').length;
+    const acceptedCount = filterEffects(entries, 'elasticache:promotion-accepted').length;
+    const promotedCount = filterEffects(entries, 'elasticache:promoted').length;
     return [
-      ...violationUnless(accepted === 1, `${accepted} promotions were accepted`),
-      ...violationUnless(promoted === 1, `${promoted} promotions took effect`),
+      ...violationUnless(acceptedCount === 1, `${acceptedCount} promotions were accepted`),
+      ...violationUnless(promotedCount === 1, `${promotedCount} promotions took effect`),
     ];
   },
 };
@@ -36,7 +36,7 @@ export const standbyPromoted: Check = {
   name: 'promoted-heir',
   title: ({ scene }) => `${scene.standby} was promoted`,
   violations: ({ entries, scene }) =>
-    effects(entries, 'elasticache:promoted')
+    filterEffects(entries, 'elasticache:promoted')
       .filter(({ region }) => region !== scene.standby)
       .map(({ region }) => `${region} was promoted`),
 };
@@ -45,15 +45,15 @@ export const executionsEnded: Check = {
   name: 'executions-ended',
   title: () => 'every run ended, and none failed',
   violations: ({ entries }) => {
-    const all = entries.filter(({ kind }) => kind === 'execution');
-    const started = all.filter(({ name }) => name === 'RUNNING');
-    const ended = all.filter(({ name }) => name !== 'RUNNING');
+    const executionEntries = entries.filter(({ kind }) => kind === 'execution');
+    const startEntries = executionEntries.filter(({ name }) => name === 'RUNNING');
+    const endEntries = executionEntries.filter(({ name }) => name !== 'RUNNING');
     return [
-      ...violationUnless(started.length > 0, 'no run was started'),
-      ...started
-        .filter(({ detail }) => !ended.some((end) => end.detail?.execution === detail?.execution))
+      ...violationUnless(startEntries.length > 0, 'no run was started'),
+      ...startEntries
+        .filter(({ detail }) => !endEntries.some((end) => end.detail?.execution === detail?.execution))
         .map(({ detail }) => `${detail?.execution} is still running`),
-      ...ended
+      ...endEntries
         .filter(({ name }) => name !== 'SUCCEEDED')
         .map(({ name, detail }) => `${detail?.execution} ended as ${name}: ${detail?.error}`),
     ];
@@ -81,15 +81,15 @@ export const failoverWasPaged: Check = {
   name: 'people-were-told',
   title: ({ scene }) => `${scene.standby} sent pages before and after the failover, and when ${scene.home} recovered`,
   violations: ({ entries, scene, milestones }) => {
-    const { began = Number.POSITIVE_INFINITY, verified, rejoinNotified } = milestones;
+    const { began: startedAt = Number.POSITIVE_INFINITY, verified: verifiedAt, rejoinNotified } = milestones;
     const pages = entries
-      .filter(({ kind, region, at }) => kind === 'page' && region === scene.standby && at >= began)
+      .filter(({ kind, region, at }) => kind === 'page' && region === scene.standby && at >= startedAt)
       .filter(isFunctionPage);
-    const after = pages.filter(({ at }) => verified !== undefined && at >= verified);
+    const laterPages = pages.filter(({ at }) => verifiedAt !== undefined && at >= verifiedAt);
     return [
-      ...violationUnless(pages.length > after.length, 'no page was sent before the failover completed'),
+      ...violationUnless(pages.length > laterPages.length, 'no page was sent before the failover completed'),
       ...violationUnless(
-        after.some(({ at }) => at !== rejoinNotified),
+        laterPages.some(({ at }) => at !== rejoinNotified),
         'no page was sent after the failover',
       ),
       ...violationUnless(rejoinNotified !== undefined, `no page reported that ${scene.home} had rejoined`),

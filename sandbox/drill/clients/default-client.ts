@@ -1,16 +1,16 @@
 import { type Clock, sleep } from '../../clock.ts';
 import { type Client, createDrillClient, type Endpoint } from './redis-client.ts';
 import type { SessionWrite } from './session-client.ts';
-import type { Source, Target } from './sources.ts';
+import type { EndpointSource, Target } from './sources.ts';
 
 interface Options {
   /** Only used to find the initial primary, because a client that never gets an error does not look for a new one. */
-  readonly source: Pick<Source, 'target'>;
-  readonly addressOf: (target: Target) => Endpoint | undefined;
+  readonly source: Pick<EndpointSource, 'target'>;
+  readonly resolveAddress: (target: Target) => Endpoint | undefined;
   readonly clock: Clock;
   readonly timeToLiveMs: number;
   /** Reads use the same connection as writes. */
-  readonly alsoReads: boolean;
+  readonly shouldRead: boolean;
 }
 
 const pauseMs = 100;
@@ -46,18 +46,18 @@ export class DefaultClient {
     this.#redis?.disconnect();
   }
 
-  async #write({ source, addressOf, clock, timeToLiveMs, alsoReads }: Options): Promise<void> {
-    for (let number = 1; !this.#stopped; number += 1) {
+  async #write({ source, resolveAddress, clock, timeToLiveMs, shouldRead }: Options): Promise<void> {
+    for (let sequence = 1; !this.#stopped; sequence += 1) {
       const target = source.target();
-      const address = target && addressOf(target);
+      const address = target && resolveAddress(target);
       if (address) this.#redis ??= createDrillClient(address);
-      const key = `drill:default:${number}`;
+      const key = `drill:default:${sequence}`;
       const value = String(clock.now());
       void this.#redis?.set(key, value, 'PX', timeToLiveMs).then(
         () => this.acknowledged.push({ key, value, at: clock.now(), host: address?.host ?? '' }),
         () => address?.clusterMode && this.#giveUp(),
       );
-      if (alsoReads) void this.#read(key, clock);
+      if (shouldRead) void this.#read(key, clock);
       await sleep(clock, pauseMs);
     }
   }

@@ -1,6 +1,6 @@
 import { type Clock, sleep } from '../../clock.ts';
 import { type Client, createDrillClient, type Endpoint } from './redis-client.ts';
-import type { Source, Target } from './sources.ts';
+import type { EndpointSource, Target } from './sources.ts';
 
 /** A write that a server acknowledged. */
 export interface SessionWrite {
@@ -14,12 +14,12 @@ export interface SessionWrite {
 
 interface Options {
   readonly name: string;
-  readonly source: Source;
+  readonly source: EndpointSource;
   /**
    * Resolves a published address from the client's Region, with TLS options and credentials. Undefined if it does not
    * resolve.
    */
-  readonly addressOf: (target: Target) => Endpoint | undefined;
+  readonly resolveAddress: (target: Target) => Endpoint | undefined;
   readonly clock: Clock;
   readonly random: () => number;
   readonly writesPerSecond: number;
@@ -61,17 +61,17 @@ export class SessionClient {
 
   async #write(): Promise<void> {
     const { clock, random, source, writesPerSecond } = this.#options;
-    for (let number = 1; !this.#stopped; number += 1) {
+    for (let sequence = 1; !this.#stopped; sequence += 1) {
       const target = source.target();
-      if (target) await this.#attempt(target, number);
+      if (target) await this.#attempt(target, sequence);
       await sleep(clock, ((0.5 + random()) * 1000) / writesPerSecond);
     }
   }
 
-  async #attempt(target: Target, number: number): Promise<void> {
+  async #attempt(target: Target, sequence: number): Promise<void> {
     const { name, clock, timeToLiveMs, onChange } = this.#options;
-    const key = `drill:${name}:${number}`;
-    const value = `${name}-${number}-${clock.now()}`;
+    const key = `drill:${name}:${sequence}`;
+    const value = `${name}-${sequence}-${clock.now()}`;
     try {
       const redis = await this.#getConnection(target);
       await redis.set(key, value, 'PX', timeToLiveMs);
@@ -88,12 +88,12 @@ export class SessionClient {
 
   /** Reconnects as soon as a new address is published. */
   async #getConnection(target: Target): Promise<Client> {
-    const to = `${target.host}:${target.port}`;
-    if (this.#connection?.to === to) return this.#connection.redis;
+    const hostAndPort = `${target.host}:${target.port}`;
+    if (this.#connection?.to === hostAndPort) return this.#connection.redis;
     this.#disconnect();
-    const address = this.#options.addressOf(target);
-    if (!address) throw new Error(`there is no server at ${to}`);
-    this.#connection = { to, redis: await connect(address, this.#options.deadlineMs) };
+    const address = this.#options.resolveAddress(target);
+    if (!address) throw new Error(`there is no server at ${hostAndPort}`);
+    this.#connection = { to: hostAndPort, redis: await connect(address, this.#options.deadlineMs) };
     return this.#connection.redis;
   }
 
@@ -121,14 +121,14 @@ const connect = async (endpoint: Endpoint, deadlineMs: number): Promise<Client> 
 };
 
 /** An unreachable Region neither accepts nor refuses a connection, so the handshake needs its own deadline. */
-const withTimeout = async (work: Promise<unknown>, ms: number): Promise<void> => {
+const withTimeout = async (operation: Promise<unknown>, ms: number): Promise<void> => {
   let timer: NodeJS.Timeout | undefined;
   const timeout = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(new Error(`no connection within ${ms} ms`)), ms);
   });
-  work.catch(() => {});
+  operation.catch(() => {});
   try {
-    await Promise.race([work, timeout]);
+    await Promise.race([operation, timeout]);
   } finally {
     clearTimeout(timer);
   }

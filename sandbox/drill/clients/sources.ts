@@ -9,7 +9,7 @@ export interface Target {
 }
 
 /** Finds the primary for a client, using only published information. */
-export interface Source {
+export interface EndpointSource {
   /** Returns the latest known target, or undefined if there is none yet. Never blocks. */
   readonly target: () => Target | undefined;
   readonly stop: () => void;
@@ -17,16 +17,16 @@ export interface Source {
 
 /** Runs `work` repeatedly. `work` returns the delay until its next run. The returned function stops the loop. */
 export const repeatWithDelay = (clock: Clock, work: () => Promise<number>): (() => void) => {
-  let stopped = false;
+  let isStopped = false;
   let cancel = (): void => {};
-  const round = (): void => {
+  const runOnce = (): void => {
     void work().then((pauseMs) => {
-      if (!stopped) cancel = clock.after(pauseMs, round);
+      if (!isStopped) cancel = clock.after(pauseMs, runOnce);
     });
   };
-  round();
+  runOnce();
   return () => {
-    stopped = true;
+    isStopped = true;
     cancel();
   };
 };
@@ -40,29 +40,34 @@ interface ParameterOptions {
 }
 
 /** Reads the published endpoint from every member Region and follows the highest epoch seen so far. */
-export const parameterSource = ({ stores, parameter, pollMs, clock }: ParameterOptions): Source => {
-  let latest: PublishedEndpoint | undefined;
-  const read = async (store: SSMClient): Promise<void> => {
+export const createParameterSource = ({
+  stores: ssmClients,
+  parameter,
+  pollMs,
+  clock,
+}: ParameterOptions): EndpointSource => {
+  let latestEndpoint: PublishedEndpoint | undefined;
+  const read = async (ssmClient: SSMClient): Promise<void> => {
     try {
-      const { Parameter } = await store.send(new GetParameterCommand({ Name: parameter }));
+      const { Parameter } = await ssmClient.send(new GetParameterCommand({ Name: parameter }));
       const record = PublishedEndpoint.parse(JSON.parse(Parameter?.Value ?? ''));
-      if (!latest || isNewer(record, latest)) latest = record;
+      if (!latestEndpoint || isNewer(record, latestEndpoint)) latestEndpoint = record;
     } catch {
       // The Region is unreachable or has not published yet. Rely on the other Regions and the next poll.
     }
   };
   const stop = repeatWithDelay(clock, async () => {
-    await Promise.all(stores.map(read));
+    await Promise.all(ssmClients.map(read));
     return pollMs;
   });
   return {
     target: () => {
-      const host = latest?.configuration ?? latest?.primary;
-      return latest && host !== undefined ? { host, port: latest.port } : undefined;
+      const host = latestEndpoint?.configuration ?? latestEndpoint?.primary;
+      return latestEndpoint && host !== undefined ? { host, port: latestEndpoint.port } : undefined;
     },
     stop: () => {
       stop();
-      for (const store of stores) store.destroy();
+      for (const ssmClient of ssmClients) ssmClient.destroy();
     },
   };
 };
@@ -87,7 +92,7 @@ interface RecordOptions {
 }
 
 /** Resolves the DNS record, or the takeover name in front of it, and resolves it again when the TTL expires. */
-export const recordSource = ({ record, name, port, server, deadlineMs, clock }: RecordOptions): Source => {
+export const createDnsSource = ({ record, name, port, server, deadlineMs, clock }: RecordOptions): EndpointSource => {
   const resolver = new Resolver({ timeout: deadlineMs, tries: 1 });
   resolver.setServers([server]);
   let address: string | undefined;

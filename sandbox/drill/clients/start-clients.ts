@@ -3,11 +3,17 @@ import { SSMClient } from '@aws-sdk/client-ssm';
 import { HttpRequest } from '@smithy/core/protocols';
 import type { Pluggable } from '@smithy/types';
 import { clientErrors, type World } from '../../world.ts';
-import type { DrillScene } from '../scene.ts';
+import type { DrillScenario } from '../select-scenario.ts';
 import { clientSettings } from '../settings.ts';
 import { DefaultClient } from './default-client.ts';
 import { SessionClient } from './session-client.ts';
-import { parameterSource, recordSource, repeatWithDelay, type Source, type Target } from './sources.ts';
+import {
+  createDnsSource,
+  createParameterSource,
+  type EndpointSource,
+  repeatWithDelay,
+  type Target,
+} from './sources.ts';
 
 export interface Clients {
   readonly all: readonly SessionClient[];
@@ -22,58 +28,61 @@ export interface Clients {
  */
 export const startClients = (
   world: World,
-  scene: DrillScene & { readonly proxyPort?: number | undefined },
+  scenario: DrillScenario & { readonly proxyPort?: number | undefined },
   random: () => number,
 ): Clients => {
   const { clock, history } = world;
-  const { clientRegion, datastore, proxyPort } = scene;
+  const { clientRegion, datastore, proxyPort } = scenario;
   const servers = world.redis.get(datastore);
   if (!servers) throw new RangeError(`the sandbox has no servers for ${datastore}`);
   const { port } = servers;
   const { pollMs, deadlineMs } = clientSettings;
 
-  const addressOf = (target: Target) => {
+  const resolveAddress = (target: Target) => {
     const address = servers.addressFor(clientRegion, target.host, target.port);
     return address && { ...address, ...servers.clientOptions, clusterMode: servers.clusterMode };
   };
-  const start = (name: string, source: Source): SessionClient =>
+  const start = (name: string, source: EndpointSource): SessionClient =>
     new SessionClient({
       ...clientSettings,
       name,
       source,
       clock,
       random,
-      addressOf,
+      resolveAddress,
       onChange: (state, host) =>
         history.append({ kind: 'client', region: clientRegion, name, detail: { state, ...(host && { host }) } }),
     });
-  const stores = scene.members.map((region) => {
-    const store = new SSMClient(awsOptions(world, region));
-    store.middlewareStack.use(originHeaderPlugin(clientRegion));
-    return store;
+  const ssmClients = scenario.members.map((region) => {
+    const ssmClient = new SSMClient(getAwsClientOptions(world, region));
+    ssmClient.middlewareStack.use(originHeaderPlugin(clientRegion));
+    return ssmClient;
   });
   const server = `${world.dns.host}:${world.dnsPort}`;
-  const published = parameterSource({ stores, parameter: scene.parameter, pollMs, clock });
-  const all = [
-    start('parameter', published),
-    start('record', recordSource({ record: scene.record, name: scene.takeoverName, port, server, deadlineMs, clock })),
+  const ssmSource = createParameterSource({ stores: ssmClients, parameter: scenario.parameter, pollMs, clock });
+  const sessionClients = [
+    start('parameter', ssmSource),
+    start(
+      'record',
+      createDnsSource({ record: scenario.record, name: scenario.takeoverName, port, server, deadlineMs, clock }),
+    ),
   ];
-  const metrics = all.map((client) => publishErrors(world, scene, client));
+  const stopPublishers = sessionClients.map((client) => publishErrors(world, scenario, client));
   const defaultClient = new DefaultClient({
-    source: published,
-    addressOf: proxyPort
+    source: ssmSource,
+    resolveAddress: proxyPort
       ? () => ({ host: '127.0.0.1', port: proxyPort, password: servers.clientOptions.password })
-      : addressOf,
+      : resolveAddress,
     clock,
     timeToLiveMs: clientSettings.timeToLiveMs,
-    alsoReads: proxyPort !== undefined,
+    shouldRead: proxyPort !== undefined,
   });
   return {
-    all,
+    all: sessionClients,
     defaultClient,
     stop: async () => {
-      for (const stop of metrics) stop();
-      await Promise.all([...all, defaultClient].map((client) => client.stop()));
+      for (const stop of stopPublishers) stop();
+      await Promise.all([...sessionClients, defaultClient].map((client) => client.stop()));
     },
   };
 };
@@ -82,10 +91,10 @@ export const startClients = (
  * Publishes a client's new error count, even if it is 0, to the metric that the client alarm watches. The returned
  * function stops publishing.
  */
-const publishErrors = (world: World, scene: DrillScene, client: SessionClient): (() => void) => {
-  const cloudwatch = new CloudWatchClient(awsOptions(world, scene.clientRegion));
-  cloudwatch.middlewareStack.use(originHeaderPlugin(scene.clientRegion));
-  const { Namespace, MetricName, Dimensions } = clientErrors(scene.datastore);
+const publishErrors = (world: World, scenario: DrillScenario, client: SessionClient): (() => void) => {
+  const cloudwatch = new CloudWatchClient(getAwsClientOptions(world, scenario.clientRegion));
+  cloudwatch.middlewareStack.use(originHeaderPlugin(scenario.clientRegion));
+  const { Namespace, MetricName, Dimensions } = clientErrors(scenario.datastore);
   let reportedErrors = client.errors;
   const stop = repeatWithDelay(world.clock, async () => {
     const errors = client.errors;
@@ -110,7 +119,7 @@ const publishErrors = (world: World, scene: DrillScene, client: SessionClient): 
   };
 };
 
-const awsOptions = ({ endpoint }: World, region: string) => {
+const getAwsClientOptions = ({ endpoint }: World, region: string) => {
   const { deadlineMs } = clientSettings;
   return {
     region,

@@ -1,7 +1,7 @@
-import { watchCachesFirst } from '../../world/first-checks.ts';
+import { runFirstCacheWatch } from '../../world/first-checks.ts';
 import { SandboxError } from '../../world.ts';
 import { evaluateApplication } from '../application/checks.ts';
-import { summariseApplication } from '../application/observed.ts';
+import { summariseApplication } from '../application/observation.ts';
 import { pollUntil } from '../poll-until.ts';
 import { readStoredKeys } from '../stored-keys.ts';
 import { withPublishedClient } from './published.ts';
@@ -18,35 +18,35 @@ const startTimeout = ({ world: { clock } }: RestoreDrillContext): (() => boolean
 };
 
 /** Waits until the application is writing in each of its Regions. Throws `SandboxError` on timeout. */
-export const awaitApplication = async (scene: RestoreDrillContext): Promise<void> => {
-  const { world, application, cache, home, say } = scene;
+export const awaitApplication = async (context: RestoreDrillContext): Promise<void> => {
+  const { world, application, cache, home, say: log } = context;
   if (!application) return;
-  say(`Starting an unmodified application that uses ${cache} in ${application.regions.join(' and ')}`);
-  await watchCachesFirst(world);
-  if (!(await pollUntil(() => application.follows({ from: home }), { isOver: startTimeout(scene) })))
+  log(`Starting an unmodified application that uses ${cache} in ${application.regions.join(' and ')}`);
+  await runFirstCacheWatch(world);
+  if (!(await pollUntil(() => application.follows({ from: home }), { isOver: startTimeout(context) })))
     throw new SandboxError(`the application could not write to ${cache}: if this machine is busy, try again later`);
 };
 
 /** Waits for the rollout after a restore and adds the application's results. The home Region stays down. */
 export const awaitRestoreRollout = async (
-  scene: RestoreDrillContext,
-  { played, backedUpAt }: { played: RestoreDrillOutcome; backedUpAt: number },
+  context: RestoreDrillContext,
+  { played: outcome, backedUpAt }: { played: RestoreDrillOutcome; backedUpAt: number },
 ): Promise<RestoreDrillOutcome> => {
-  const { world, application, cache, standby, say } = scene;
-  if (!application || played.outcome !== 'restored') return played;
+  const { world, application, cache, standby, say: log } = context;
+  if (!application || outcome.outcome !== 'restored') return outcome;
   const rolloutTarget = { from: standby, regions: [standby] };
-  say(`Waiting for the rollout in ${standby}`);
-  await application.waitForRolloutPages({ ...rolloutTarget, isOver: startTimeout(scene) });
+  log(`Waiting for the rollout in ${standby}`);
+  await application.waitForRolloutPages({ ...rolloutTarget, isOver: startTimeout(context) });
   await application.stop();
   const query = { keys: application.keys(), now: world.clock.now };
-  const stored = await withPublishedClient(world, { cache, region: standby }, (client) =>
+  const storedKeys = await withPublishedClient(world, { cache, region: standby }, (client) =>
     readStoredKeys(client, query),
   );
-  const observed = application.observed({ ...rolloutTarget, leftAt: played.askedAt, stored });
-  const checks = evaluateApplication(observed, backedUpAt).map(({ title, held, violations }) => ({
+  const observation = application.observed({ ...rolloutTarget, leftAt: outcome.askedAt, stored: storedKeys });
+  const checks = evaluateApplication(observation, backedUpAt).map(({ title, held: passed, violations }) => ({
     what: `${title.charAt(0).toUpperCase()}${title.slice(1)}`,
-    passed: held,
+    passed,
     details: [...violations],
   }));
-  return { ...played, application: summariseApplication(observed), checks: [...played.checks, ...checks] };
+  return { ...outcome, application: summariseApplication(observation), checks: [...outcome.checks, ...checks] };
 };

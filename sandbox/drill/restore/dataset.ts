@@ -24,18 +24,18 @@ const getExpiry = (index: number, { createdAt }: Dataset): number | undefined =>
 const getKey = (index: number): string => `item:${index}`;
 const getValue = (index: number): string => `value of ${index}, and some text as an application would store`;
 
-const batches = function* ({ keys }: Dataset): Generator<readonly number[]> {
+const generateBatches = function* ({ keys }: Dataset): Generator<readonly number[]> {
   for (let from = 0; from < keys; from += batchSize)
     yield Array.from({ length: Math.min(batchSize, keys - from) }, (_, index) => from + index);
 };
 
 /** Writes all keys and waits until a replica has them, if there is a replica. */
-export const fill = async (cache: Client, data: Dataset): Promise<void> => {
+export const fillCache = async (cache: Client, data: Dataset): Promise<void> => {
   const toSetCommand = (index: number): Command => {
     const expiry = getExpiry(index, data);
     return ['set', getKey(index), getValue(index), ...(expiry === undefined ? [] : ['PXAT', expiry])];
   };
-  for (const batch of batches(data)) await runCommands(cache, batch.map(toSetCommand));
+  for (const batch of generateBatches(data)) await runCommands(cache, batch.map(toSetCommand));
   for (const primary of getShardPrimaries(cache)) {
     const [, , replicas] = await primary.role();
     if (Array.isArray(replicas) && replicas.length > 0) await primary.wait(1, 60_000);
@@ -63,22 +63,22 @@ export interface Comparison {
   readonly undead: number;
 }
 
-export const compare = async (cache: Client, data: Dataset, now: () => number): Promise<Comparison> => {
-  let [expected, right, undead] = [0, 0, 0];
-  for (const batch of batches(data)) {
+export const compareWithDataset = async (cache: Client, data: Dataset, now: () => number): Promise<Comparison> => {
+  let [expectedCount, correctCount, expiredCount] = [0, 0, 0];
+  for (const batch of generateBatches(data)) {
     const commands = batch.flatMap((index) => ['get', 'pexpiretime'].map((name): Command => [name, getKey(index)]));
     const replies = await runCommands(cache, commands);
     for (const [position, index] of batch.entries()) {
       const [value, expiry] = [replies[2 * position], replies[2 * position + 1]];
       const expectedExpiry = getExpiry(index, data);
-      if (expectedExpiry !== undefined && expectedExpiry <= now()) undead += value === null ? 0 : 1;
+      if (expectedExpiry !== undefined && expectedExpiry <= now()) expiredCount += value === null ? 0 : 1;
       else {
-        expected += 1;
+        expectedCount += 1;
         const isExpiryCorrect =
           expectedExpiry === undefined ? expiry === -1 : Math.abs(Number(expiry) - expectedExpiry) < 1000;
-        right += value === getValue(index) && isExpiryCorrect ? 1 : 0;
+        correctCount += value === getValue(index) && isExpiryCorrect ? 1 : 0;
       }
     }
   }
-  return { expected, right, undead };
+  return { expected: expectedCount, right: correctCount, undead: expiredCount };
 };

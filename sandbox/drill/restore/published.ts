@@ -11,7 +11,7 @@ import { redisFailureError } from '../redis-failure.ts';
 export const withPublishedClient = async <T>(
   world: World,
   { cache, region }: { cache: string; region: string },
-  work: (client: Client) => Promise<T>,
+  action: (client: Client) => Promise<T>,
 ): Promise<T> => {
   const record = await waitForPublishedEndpoint(world, { cache, region });
   const resolver = new Resolver();
@@ -21,7 +21,7 @@ export const withPublishedClient = async <T>(
   const clusterMode = record.configuration !== undefined;
   const client = createDrillClient({ ...address, ...world.clientOptionsAt(address), clusterMode }, bulkSettings);
   try {
-    return await work(client);
+    return await action(client);
   } catch (cause) {
     throw redisFailureError(cause);
   } finally {
@@ -34,9 +34,9 @@ const waitForPublishedEndpoint = async (
   { cache, region }: { cache: string; region: string },
 ): Promise<PublishedEndpoint> => {
   const command = new GetParameterCommand({ Name: names.endpointParameter(cache) });
-  const store = world.client(SSMClient, region);
+  const ssmClient = world.client(SSMClient, region);
   for (;;) {
-    const { Parameter } = await store.send(command).catch(() => ({ Parameter: undefined }));
+    const { Parameter } = await ssmClient.send(command).catch(() => ({ Parameter: undefined }));
     const record = PublishedEndpoint.safeParse(JSON.parse(Parameter?.Value ?? 'null')).data;
     if (record?.primaryRegion === region) return record;
     await wait(200);

@@ -1,11 +1,11 @@
 import type { Kind } from '../../../functions/contract/backups.ts';
 import type { TestMeasurements } from '../../../functions/contract/restore-checks.ts';
 import type { Report } from '../../../report/contract.ts';
-import { buildReport as pageOf } from '../../../report/main.ts';
+import { buildReport } from '../../../report/main.ts';
 import { readSource } from '../../../report/read-source.ts';
 import type { World } from '../../world.ts';
 import { earlyRestartNote } from '../application/drill-application.ts';
-import type { ApplicationReport } from '../application/observed.ts';
+import type { ApplicationReport } from '../application/observation.ts';
 import { rolloutDelays } from '../settings.ts';
 import type { Comparison } from './dataset.ts';
 
@@ -71,32 +71,44 @@ export const buildRestoreDrillReport = async (
   world: World,
   details: RestoreDrillDetails,
 ): Promise<RestoreDrillResult> => {
-  const { cache, restoredIn, lost, execution, askedAt, checks, application } = details;
-  const simulated = [...elasticacheDelays, ...(application ? rolloutDelays.map(({ what, ms }) => ({ what, ms })) : [])];
+  const { cache, restoredIn, lost: failedRegion, execution, askedAt: requestedAt, checks, application } = details;
+  const simulatedDelays = [
+    ...elasticacheDelays,
+    ...(application ? rolloutDelays.map(({ what, ms }) => ({ what, ms })) : []),
+  ];
   const ecsServices = world.config.backups?.[cache]?.ecsServices;
-  const subject = {
+  const target = {
     connect: world.client,
     deployment: world.config,
     datastore: cache,
     regions: [restoredIn],
     ecsServices,
   };
-  const source = await readSource(subject, { run: execution, now: world.clock.now() });
-  const observed = {
-    origin: { at: askedAt, what: lost === undefined ? 'the start of the test' : `the loss of ${lost}` },
+  const source = await readSource(target, { run: execution, now: world.clock.now() });
+  const observations = {
+    origin: {
+      at: requestedAt,
+      what: failedRegion === undefined ? 'the start of the test' : `the loss of ${failedRegion}`,
+    },
     happenings: [],
     clients: [],
     heartbeats: [],
     checks,
     simulated: [
-      ...simulated.map(({ what, ms }) => `${ms / 1000} s ${what}.`),
+      ...simulatedDelays.map(({ what, ms }) => `${ms / 1000} s ${what}.`),
       ...(application ? [earlyRestartNote] : []),
       ...(details.kind === 'serverless' ? [serverlessCaveat] : []),
     ],
   };
-  const { html, json } = pageOf({ ...source, endpoint: world.endpoint, observed });
+  const { html, json } = buildReport({ ...source, endpoint: world.endpoint, observed: observations });
   return {
     html,
-    report: { version: 1, held: checks.every(({ passed }) => passed), ...details, simulated, incident: json },
+    report: {
+      version: 1,
+      held: checks.every(({ passed }) => passed),
+      ...details,
+      simulated: simulatedDelays,
+      incident: json,
+    },
   };
 };

@@ -6,7 +6,7 @@ import { listEcsServices } from '../../../functions/contract/ecs-services.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { RestoreReport as RunReport } from '../../../functions/contract/restore.ts';
 import { describeRunError } from '../../../report/failure.ts';
-import { counted, formatNumber } from '../../../report/format.ts';
+import { formatNumber, pluralise } from '../../../report/format.ts';
 import { withService } from '../../application/plan.ts';
 import { waitForManifestCopy } from '../../world/first-backups.ts';
 import { getCloudAssembly, SandboxError, startWorld, type World, type WorldOptions } from '../../world.ts';
@@ -15,10 +15,10 @@ import type { Flags } from '../flags.ts';
 import type { Screen } from '../progress.ts';
 import { drillDelays } from '../settings.ts';
 import { awaitApplication, awaitRestoreRollout } from './application.ts';
-import { compare, type Dataset, fill } from './dataset.ts';
+import { compareWithDataset, type Dataset, fillCache } from './dataset.ts';
 import { withPublishedClient } from './published.ts';
 import { buildRestoreDrillReport, type RestoreDrillOutcome, type RestoreDrillResult, restoreDelays } from './report.ts';
-import { restoreSummary } from './summary.ts';
+import { formatRestoreDrillSummary } from './summary.ts';
 
 export interface RestoreDrillOptions {
   readonly config: Config;
@@ -49,12 +49,12 @@ export const runRestoreDrill = async (
   options: RestoreDrillOptions,
 ): Promise<RestoreDrillResult & { readonly summary: readonly Line[] }> => {
   const { flags, screen, now } = options;
-  const [found] = Object.entries(options.config.backups ?? {});
-  if (!found) throw new SandboxError('the configuration has no cache under backups');
-  const [cache, { home, kind, replicationGroups }] = found;
+  const [match] = Object.entries(options.config.backups ?? {});
+  if (!match) throw new SandboxError('the configuration has no cache under backups');
+  const [cache, { home, kind, replicationGroups }] = match;
   const standby = Object.keys(replicationGroups).find((region) => region !== home) ?? '';
   const startedAt = now();
-  const say = (text: string): void =>
+  const log = (text: string): void =>
     screen.line([`${((now() - startedAt) / 1000).toFixed(1).padStart(7)} s  `, hang, text]);
 
   const config = flags.restart ? withService(options.config, cache) : options.config;
@@ -63,21 +63,29 @@ export const runRestoreDrill = async (
     throw new SandboxError(
       `backups.${cache}.ecsServices: no service would be restarted after the restore: list one in ${standby}`,
     );
-  say('Setting up the templates, the Redis servers and the simulated AWS');
+  log('Setting up the templates, the Redis servers and the simulated AWS');
   const world = await startRestoreWorld({ ...options, config });
   const application = hasApplication ? new DrillApplication(world, cache) : undefined;
   try {
-    const scene = { world, cache, home, standby, data: { keys: flags.keys, createdAt: now() }, say, application };
-    const played = await runRestoreScenario(scene, flags);
+    const context = {
+      world,
+      cache,
+      home,
+      standby,
+      data: { keys: flags.keys, createdAt: now() },
+      say: log,
+      application,
+    };
+    const drillOutcome = await runRestoreScenario(context, flags);
     const result = await buildRestoreDrillReport(world, {
-      ...played,
+      ...drillOutcome,
       cache,
       kind,
       restoredIn: standby,
       keys: flags.keys,
     });
     if (!flags.keep) await world.stop();
-    return { ...result, summary: restoreSummary(result.report) };
+    return { ...result, summary: formatRestoreDrillSummary(result.report) };
   } catch (error) {
     await world.stop();
     throw error;
@@ -88,13 +96,13 @@ export const runRestoreDrill = async (
 };
 
 const runRestoreScenario = async (
-  scene: RestoreDrillContext,
+  context: RestoreDrillContext,
   { test }: Pick<Flags, 'test'>,
 ): Promise<RestoreDrillOutcome> => {
-  await awaitApplication(scene);
-  const backedUpAt = await backUp(scene);
-  if (test) return await testRestore(scene);
-  return await awaitRestoreRollout(scene, { played: await loseAndRestore(scene), backedUpAt });
+  await awaitApplication(context);
+  const backedUpAt = await backUp(context);
+  if (test) return await testRestore(context);
+  return await awaitRestoreRollout(context, { played: await failRegionAndRestore(context), backedUpAt });
 };
 
 const startRestoreWorld = async ({ config, written, flags, onWorld }: RestoreDrillOptions): Promise<World> => {
@@ -107,50 +115,50 @@ const startRestoreWorld = async ({ config, written, flags, onWorld }: RestoreDri
 };
 
 /** Returns the time when the backup was requested. */
-const backUp = async ({ world, cache, home, standby, data, say }: RestoreDrillContext): Promise<number> => {
-  say(`Storing ${counted(data.keys, 'key')} in ${cache}`);
-  await withPublishedClient(world, { cache, region: home }, (client) => fill(client, data));
+const backUp = async ({ world, cache, home, standby, data, say: log }: RestoreDrillContext): Promise<number> => {
+  log(`Storing ${pluralise(data.keys, 'key')} in ${cache}`);
+  await withPublishedClient(world, { cache, region: home }, (client) => fillCache(client, data));
   const isServerless = world.config.backups?.[cache]?.kind === 'serverless';
-  say(`Backing up ${cache} in ${home}${isServerless ? '. The run waits a minute for any additional files' : ''}`);
-  const askedAt = world.clock.now();
+  log(`Backing up ${cache} in ${home}${isServerless ? '. The run waits a minute for any additional files' : ''}`);
+  const startTime = world.clock.now();
   const { backup, reason } = await waitForResult(world, await world.startExecution(home, { cache }, names.backup));
   if (backup === undefined) throw new SandboxError(`${cache} could not be backed up: ${reason}`);
   await waitForManifestCopy(world, { manifest: `${backup}.json`, region: standby });
-  say(`The backup has arrived in ${standby}`);
-  return askedAt;
+  log(`The backup has arrived in ${standby}`);
+  return startTime;
 };
 
 /** Cuts off the cache's home Region, restores its backup in the other Region and compares every key. */
-export const loseAndRestore = async (scene: RestoreDrillContext): Promise<RestoreDrillOutcome> => {
-  const { world, cache, home, standby, data, say } = scene;
-  say(`Cutting off ${home} and restoring ${cache} in ${standby}`);
+export const failRegionAndRestore = async (context: RestoreDrillContext): Promise<RestoreDrillOutcome> => {
+  const { world, cache, home, standby, data, say: log } = context;
+  log(`Cutting off ${home} and restoring ${cache} in ${standby}`);
   world.blackout(home);
-  const run = await restore(scene, {});
+  const run = await restore(context, {});
   const checks = [{ what: 'The run restored the cache', passed: run.outcome === 'restored', details: [run.reason] }];
   if (run.outcome !== 'restored') return { ...run, lost: home, checks };
-  say(`The parameter points to ${standby}. Comparing every key`);
+  log(`The parameter points to ${standby}. Comparing every key`);
   const comparison = await withPublishedClient(world, { cache, region: standby }, (client) =>
-    compare(client, data, world.clock.now),
+    compareWithDataset(client, data, world.clock.now),
   );
-  const { expected, right, undead } = comparison;
-  const what = `${formatNumber(right)} of ${formatNumber(expected)} unexpired keys have the correct value and TTL`;
-  checks.push({ what, passed: expected > 0 && right === expected, details: [] });
+  const { expected: expectedCount, right: correctCount, undead: expiredCount } = comparison;
+  const description = `${formatNumber(correctCount)} of ${formatNumber(expectedCount)} unexpired keys have the correct value and TTL`;
+  checks.push({ what: description, passed: expectedCount > 0 && correctCount === expectedCount, details: [] });
   checks.push({
     what: 'No expired keys were restored',
-    passed: undead === 0,
-    details: undead === 0 ? [] : [`${counted(undead, 'expired key')} found`],
+    passed: expiredCount === 0,
+    details: expiredCount === 0 ? [] : [`${pluralise(expiredCount, 'expired key')} found`],
   });
   return { ...run, ...comparison, lost: home, checks };
 };
 
-const testRestore = async (scene: RestoreDrillContext): Promise<RestoreDrillOutcome> => {
-  const { world, cache, home, standby, say } = scene;
+const testRestore = async (context: RestoreDrillContext): Promise<RestoreDrillOutcome> => {
+  const { world, cache, home, standby, say: log } = context;
   // The first publication and its copy may still be pending. They must not count as changes that the test made.
   for (const region of [home, standby]) await world.invoke(region, 'WatchCaches');
   const cluster = { region: standby, id: getTestClusterId(world.config, cache) };
-  say(`Testing a restore of ${cache} in ${standby}`);
-  const run = await restore(scene, { test: true });
-  say(`The test has finished. MeasureBackups is deleting ${cluster.id}`);
+  log(`Testing a restore of ${cache} in ${standby}`);
+  const run = await restore(context, { test: true });
+  log(`The test has finished. MeasureBackups is deleting ${cluster.id}`);
   await world.invoke(standby, 'MeasureBackups');
   while (world.elasticache.status(cluster) === 'deleting') await wait(200);
   const laterEntries = world.history.entries.filter(
@@ -173,12 +181,20 @@ const testRestore = async (scene: RestoreDrillContext): Promise<RestoreDrillOutc
 };
 
 const restore = async ({ world, cache, standby }: RestoreDrillContext, request: { readonly test?: true }) => {
-  const askedAt = world.clock.now();
+  const startTime = world.clock.now();
   const execution = await world.startExecution(standby, { cache, ...request, requestedBy: 'the drill' }, names.restore);
   const { outcome, reason, measured } = await waitForResult(world, execution);
-  const restoreMs = world.clock.now() - askedAt;
-  const ownMs = restoreMs - getCreationMs(world, askedAt);
-  return { askedAt, execution, outcome, reason, restoreMs, ownMs, ...(measured && { measured }) };
+  const restoreMs = world.clock.now() - startTime;
+  const overheadMs = restoreMs - getCreationMs(world, startTime);
+  return {
+    askedAt: startTime,
+    execution,
+    outcome,
+    reason,
+    restoreMs,
+    ownMs: overheadMs,
+    ...(measured && { measured }),
+  };
 };
 
 const waitForResult = async (
@@ -193,8 +209,10 @@ const waitForResult = async (
 
 /** Returns the time that ElastiCache took to create the cluster and load its data. */
 const getCreationMs = ({ history }: World, since: number): number => {
-  const after = history.entries.filter(({ at }) => at >= since);
-  const requestedAt = after.find(({ name }) => /^elasticache:Create(ReplicationGroup|ServerlessCache)$/.test(name))?.at;
-  const createdAt = after.find(({ name }) => name === 'elasticache:created')?.at;
+  const laterEntries = history.entries.filter(({ at }) => at >= since);
+  const requestedAt = laterEntries.find(({ name }) =>
+    /^elasticache:Create(ReplicationGroup|ServerlessCache)$/.test(name),
+  )?.at;
+  const createdAt = laterEntries.find(({ name }) => name === 'elasticache:created')?.at;
   return requestedAt === undefined || createdAt === undefined ? 0 : createdAt - requestedAt;
 };

@@ -5,28 +5,28 @@ import {
   getInputRecords,
   getInputString,
   getInputStrings,
+  getViaServiceCondition,
   type Input,
   onAllResources,
   onArn,
   type PermissionRow,
   type PermissionTable,
-  viaService,
 } from './row.ts';
 
-const bucketArn = (name = '*'): string => `arn:aws:s3:::${name}`;
-const objectArn = (input: Input): string =>
-  `${bucketArn(getInputString(input, 'Bucket'))}/${getInputString(input, 'Key') ?? '*'}`;
+const toBucketArn = (name = '*'): string => `arn:aws:s3:::${name}`;
+const toObjectArn = (input: Input): string =>
+  `${toBucketArn(getInputString(input, 'Bucket'))}/${getInputString(input, 'Key') ?? '*'}`;
 
 /** Every sandbox bucket belongs to the sandbox's only account. */
-const resourceAccountCondition = ({ account }: IamCallContext) => ({ 's3:ResourceAccount': account });
+const getResourceAccountCondition = ({ account }: IamCallContext) => ({ 's3:ResourceAccount': account });
 
 const onObject =
   (action: string): PermissionRow =>
   (input, call) => [
     {
       action: getInputString(input, 'VersionId') ? `${action}Version` : action,
-      resources: [objectArn(input)],
-      conditions: resourceAccountCondition(call),
+      resources: [toObjectArn(input)],
+      conditions: getResourceAccountCondition(call),
     },
   ];
 
@@ -40,20 +40,20 @@ const s3: PermissionTable = {
       's3:prefix': getInputString(input, 'Prefix') ?? '',
       's3:delimiter': getInputString(input, 'Delimiter') ?? '',
     };
-    const conditions = { ...listConditions, ...resourceAccountCondition(call) };
-    return [{ action: 's3:ListBucket', resources: [bucketArn(getInputString(input, 'Bucket'))], conditions }];
+    const conditions = { ...listConditions, ...getResourceAccountCondition(call) };
+    return [{ action: 's3:ListBucket', resources: [toBucketArn(getInputString(input, 'Bucket'))], conditions }];
   },
-  's3:GetBucketLocation': (input) => [bucketArn(getInputString(input, 'Bucket'))],
+  's3:GetBucketLocation': (input) => [toBucketArn(getInputString(input, 'Bucket'))],
   's3:ListBuckets': () => [{ action: 's3:ListAllMyBuckets', resources: ['*'] }],
 };
 
-export const elasticacheArns = (call: IamCallContext, type: string, name: string | undefined): readonly string[] =>
+export const toElasticacheArns = (call: IamCallContext, type: string, name: string | undefined): readonly string[] =>
   name === undefined ? [] : [arn(call, 'elasticache', `${type}:${name.toLowerCase()}`)];
 
 export const onNamedResource =
   (type: string, member: string): PermissionRow =>
   (input, call) => {
-    const resources = elasticacheArns(call, type, getInputString(input, member));
+    const resources = toElasticacheArns(call, type, getInputString(input, member));
     return resources.length > 0 ? resources : ['*'];
   };
 
@@ -63,15 +63,15 @@ const onSnapshot = onNamedResource('snapshot', 'SnapshotName');
  * The additional permissions that a caller needs to export to a bucket. The user guide ("Exporting a backup") requires
  * access to all of its objects, and does not specify which ones ElastiCache uses.
  */
-export const exportBucketAccess = (bucket: string): readonly Access[] => [
+export const getExportBucketAccess = (bucket: string): readonly Access[] => [
   { action: 's3:ListAllMyBuckets', resources: ['*'] },
   ...['s3:GetBucketLocation', 's3:ListBucket', 's3:GetBucketAcl'].map((action) => ({
     action,
-    resources: [bucketArn(bucket)],
+    resources: [toBucketArn(bucket)],
   })),
   ...['s3:PutObject', 's3:GetObject', 's3:DeleteObject'].map((action) => ({
     action,
-    resources: [`${bucketArn(bucket)}/*`],
+    resources: [`${toBucketArn(bucket)}/*`],
   })),
 ];
 
@@ -88,20 +88,20 @@ const networkAccess: readonly Access[] = [
 ].map((action) => ({ action, resources: ['*'] }));
 
 /** ElastiCache uses a customer managed key with the caller's permissions (user guide, "At-Rest Encryption"). */
-export const kmsKeyAccess = (key: string | undefined, call: IamCallContext): readonly Access[] =>
+export const getKmsKeyAccess = (key: string | undefined, call: IamCallContext): readonly Access[] =>
   key === undefined
     ? []
     : ['kms:DescribeKey', 'kms:CreateGrant', 'kms:GenerateDataKey', 'kms:Decrypt'].map((action) => ({
         action,
         resources: [key],
-        conditions: viaService(call),
+        conditions: getViaServiceCondition(call),
       }));
 
 /**
  * The permissions for a destination that has received these logs before ("Logging destinations" and the CloudWatch Logs
  * user guide).
  */
-const logDeliveryAccess = (deliveries: readonly Input[], call: IamCallContext): readonly Access[] =>
+const getLogDeliveryAccess = (deliveries: readonly Input[], call: IamCallContext): readonly Access[] =>
   deliveries.flatMap(({ DestinationDetails }) => {
     const stream = getInputString(Object(Object(DestinationDetails).KinesisFirehoseDetails), 'DeliveryStream');
     const streams = stream === undefined ? [] : [arn(call, 'firehose', `deliverystream/${stream}`)];
@@ -109,38 +109,38 @@ const logDeliveryAccess = (deliveries: readonly Input[], call: IamCallContext): 
       ...['CreateLogDelivery', 'GetLogDelivery', 'UpdateLogDelivery', 'DeleteLogDelivery', 'ListLogDeliveries'].map(
         (action) => ({ action: `logs:${action}`, resources: ['*'] }),
       ),
-      ...streams.map((each) => ({ action: 'firehose:TagDeliveryStream', resources: [each] })),
+      ...streams.map((streamArn) => ({ action: 'firehose:TagDeliveryStream', resources: [streamArn] })),
     ];
   });
 
 /** "CreateSnapshot permission is required to create a final snapshot" (service model). */
-const finalSnapshot: PermissionRow = (input, call) =>
-  elasticacheArns(call, 'snapshot', getInputString(input, 'FinalSnapshotIdentifier')).flatMap((snapshot) => [
+const onFinalSnapshot: PermissionRow = (input, call) =>
+  toElasticacheArns(call, 'snapshot', getInputString(input, 'FinalSnapshotIdentifier')).flatMap((snapshot) => [
     snapshot,
     { action: 'elasticache:CreateSnapshot', resources: [snapshot] },
   ]);
 
 const elasticache: PermissionTable = {
   'elasticache:CreateSnapshot': (input, call) => [
-    ...elasticacheArns(call, 'snapshot', getInputString(input, 'SnapshotName')),
-    ...elasticacheArns(call, 'cluster', getInputString(input, 'CacheClusterId')),
-    ...elasticacheArns(call, 'replicationgroup', getInputString(input, 'ReplicationGroupId')),
+    ...toElasticacheArns(call, 'snapshot', getInputString(input, 'SnapshotName')),
+    ...toElasticacheArns(call, 'cluster', getInputString(input, 'CacheClusterId')),
+    ...toElasticacheArns(call, 'replicationgroup', getInputString(input, 'ReplicationGroupId')),
   ],
   'elasticache:CopySnapshot': (input, call) => {
     const [target = '', bucket] = [getInputString(input, 'TargetSnapshotName'), getInputString(input, 'TargetBucket')];
     const snapshots = [getInputString(input, 'SourceSnapshotName'), target].flatMap((name) =>
-      elasticacheArns(call, 'snapshot', name),
+      toElasticacheArns(call, 'snapshot', name),
     );
-    return [...snapshots, ...(bucket === undefined ? [] : exportBucketAccess(bucket))];
+    return [...snapshots, ...(bucket === undefined ? [] : getExportBucketAccess(bucket))];
   },
   'elasticache:DeleteReplicationGroup': (input, call) => [
-    ...elasticacheArns(call, 'replicationgroup', getInputString(input, 'ReplicationGroupId')),
-    ...finalSnapshot(input, call),
+    ...toElasticacheArns(call, 'replicationgroup', getInputString(input, 'ReplicationGroupId')),
+    ...onFinalSnapshot(input, call),
     ...networkAccess,
   ],
   'elasticache:DeleteCacheCluster': (input, call) => [
-    ...elasticacheArns(call, 'cluster', getInputString(input, 'CacheClusterId')),
-    ...finalSnapshot(input, call),
+    ...toElasticacheArns(call, 'cluster', getInputString(input, 'CacheClusterId')),
+    ...onFinalSnapshot(input, call),
     ...networkAccess,
   ],
   'elasticache:DescribeCacheSubnetGroups': onNamedResource('subnetgroup', 'CacheSubnetGroupName'),
@@ -155,24 +155,24 @@ const elasticache: PermissionTable = {
   'elasticache:DescribeSnapshots': onSnapshot,
   'elasticache:DeleteSnapshot': onSnapshot,
   'elasticache:CreateReplicationGroup': (input, call) => {
-    const group = elasticacheArns(call, 'replicationgroup', getInputString(input, 'ReplicationGroupId'));
+    const group = toElasticacheArns(call, 'replicationgroup', getInputString(input, 'ReplicationGroupId'));
     const files = getInputStrings(input, 'SnapshotArns');
     return [
       ...group,
       // If no parameter group is specified, IAM evaluates the literal `parametergroup:*` instead of the default group.
-      ...elasticacheArns(call, 'parametergroup', getInputString(input, 'CacheParameterGroupName') ?? '*'),
-      ...elasticacheArns(call, 'subnetgroup', getInputString(input, 'CacheSubnetGroupName')),
-      ...getInputStrings(input, 'UserGroupIds').flatMap((id) => elasticacheArns(call, 'usergroup', id)),
+      ...toElasticacheArns(call, 'parametergroup', getInputString(input, 'CacheParameterGroupName') ?? '*'),
+      ...toElasticacheArns(call, 'subnetgroup', getInputString(input, 'CacheSubnetGroupName')),
+      ...getInputStrings(input, 'UserGroupIds').flatMap((id) => toElasticacheArns(call, 'usergroup', id)),
       ...(getInputRecords(input, 'Tags').length > 0
         ? [{ action: 'elasticache:AddTagsToResource', resources: group }]
         : []),
       ...networkAccess,
-      ...kmsKeyAccess(getInputString(input, 'KmsKeyId'), call),
-      ...logDeliveryAccess(getInputRecords(input, 'LogDeliveryConfigurations'), call),
+      ...getKmsKeyAccess(getInputString(input, 'KmsKeyId'), call),
+      ...getLogDeliveryAccess(getInputRecords(input, 'LogDeliveryConfigurations'), call),
       ...(files.length > 0 ? [{ action: 's3:GetObject', resources: files }] : []),
     ];
   },
 };
 
 /** The permissions for backup and restore operations. */
-export const backups: PermissionTable = { ...s3, ...elasticache };
+export const backupPermissions: PermissionTable = { ...s3, ...elasticache };

@@ -7,17 +7,17 @@ import {
   type PermissionTable,
 } from './row.ts';
 
-const lastPart = (reference: string): string => reference.slice(reference.lastIndexOf('/') + 1);
+const getLastSegment = (reference: string): string => reference.slice(reference.lastIndexOf('/') + 1);
 
 /** Clusters and services can be specified by name or ARN. */
 const onServices: PermissionRow = (input, call) => {
-  const cluster = lastPart(getInputString(input, 'cluster') ?? 'default');
+  const cluster = getLastSegment(getInputString(input, 'cluster') ?? 'default');
   const services = [...getInputStrings(input, 'services'), getInputString(input, 'service') ?? []].flat();
-  return services.map((service) => arn(call, 'ecs', `service/${cluster}/${lastPart(service)}`));
+  return services.map((service) => arn(call, 'ecs', `service/${cluster}/${getLastSegment(service)}`));
 };
 
 /** https://docs.aws.amazon.com/service-authorization/latest/reference/list_amazonelasticcontainerservice.html */
-export const containers: PermissionTable = {
+export const ecsPermissions: PermissionTable = {
   'ecs:DescribeServices': onServices,
   'ecs:ListServiceDeployments': onServices,
   'ecs:UpdateService': onServices,

@@ -6,7 +6,7 @@ import type { Conditions } from '../conditions.ts';
  * Derives the permissions that an operation requires from its input. A string is a resource for the action that has the
  * same name as the operation. An `Access` specifies a different action or adds conditions.
  */
-export type PermissionRow = (input: Input, site: IamCallContext) => readonly (string | Access)[];
+export type PermissionRow = (input: Input, call: IamCallContext) => readonly (string | Access)[];
 
 export type PermissionTable = Readonly<Record<string, PermissionRow>>;
 
@@ -28,7 +28,7 @@ export const arn = ({ region, account }: IamCallContext, service: string, resour
   `arn:aws:${service}:${region}:${account}:${resource}`;
 
 /** The condition key for a KMS request that the called service makes on the caller's behalf. */
-export const viaService = ({ service, region }: IamCallContext): Conditions => ({
+export const getViaServiceCondition = ({ service, region }: IamCallContext): Conditions => ({
   'kms:ViaService': `${service}.${region}.amazonaws.com`,
 });
 

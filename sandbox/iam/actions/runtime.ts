@@ -57,22 +57,22 @@ const cloudwatch: PermissionTable = {
  * A function is specified by name, ARN or `account:function:name`, each with an optional qualifier. Versions and
  * aliases are separate resources. https://docs.aws.amazon.com/lambda/latest/api/API_Invoke.html
  */
-const functionArn = (input: Input, call: IamCallContext): string => {
+const toFunctionArn = (input: Input, call: IamCallContext): string => {
   const name = getInputString(input, 'FunctionName') ?? '*';
-  const [, region, account, bare = name, nameQualifier] =
+  const [, region, account, functionName = name, nameQualifier] =
     /^(?:arn:aws:lambda:([^:]*):)?(?:([^:]*):function:)?([^:]+)(?::(.+))?$/.exec(name) ?? [];
   const qualifier = getInputString(input, 'Qualifier') ?? nameQualifier;
   const scope = { ...call, region: region ?? call.region, account: account ?? call.account };
-  return arn(scope, 'lambda', `function:${bare}${qualifier === undefined ? '' : `:${qualifier}`}`);
+  return arn(scope, 'lambda', `function:${functionName}${qualifier === undefined ? '' : `:${qualifier}`}`);
 };
 
 const lambda: PermissionTable = {
-  'lambda:Invoke': (input, call) => [{ action: 'lambda:InvokeFunction', resources: [functionArn(input, call)] }],
-  'lambda:GetFunction': (input, call) => [functionArn(input, call)],
-  'lambda:GetFunctionConfiguration': (input, call) => [functionArn(input, call)],
-  'lambda:GetFunctionConcurrency': (input, call) => [functionArn(input, call)],
-  'lambda:GetAlias': (input, call) => [functionArn(input, call)],
-  'lambda:GetRuntimeManagementConfig': (input, call) => [functionArn(input, call)],
+  'lambda:Invoke': (input, call) => [{ action: 'lambda:InvokeFunction', resources: [toFunctionArn(input, call)] }],
+  'lambda:GetFunction': (input, call) => [toFunctionArn(input, call)],
+  'lambda:GetFunctionConfiguration': (input, call) => [toFunctionArn(input, call)],
+  'lambda:GetFunctionConcurrency': (input, call) => [toFunctionArn(input, call)],
+  'lambda:GetAlias': (input, call) => [toFunctionArn(input, call)],
+  'lambda:GetRuntimeManagementConfig': (input, call) => [toFunctionArn(input, call)],
   'lambda:GetAccountSettings': onAllResources,
   'lambda:ListFunctions': onAllResources,
 };
@@ -135,4 +135,4 @@ const states: PermissionTable = {
 };
 
 /** The permissions for workflow, alarm and messaging operations. */
-export const runtime: PermissionTable = { ...cloudwatch, ...lambda, ...logs, ...messages, ...states };
+export const runtimePermissions: PermissionTable = { ...cloudwatch, ...lambda, ...logs, ...messages, ...states };

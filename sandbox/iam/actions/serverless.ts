@@ -1,15 +1,15 @@
 import type { Access } from '../../iam.ts';
 import type { IamCallContext } from '../actions.ts';
-import { elasticacheArns, exportBucketAccess, kmsKeyAccess, onNamedResource } from './backups.ts';
+import { getExportBucketAccess, getKmsKeyAccess, onNamedResource, toElasticacheArns } from './backups.ts';
 import { arn, getInputRecords, getInputString, getInputStrings, type Input, type PermissionTable } from './row.ts';
 
-const cacheArns = (input: Input, call: IamCallContext) =>
-  elasticacheArns(call, 'serverlesscache', getInputString(input, 'ServerlessCacheName'));
+const toCacheArns = (input: Input, call: IamCallContext) =>
+  toElasticacheArns(call, 'serverlesscache', getInputString(input, 'ServerlessCacheName'));
 
-const snapshotArns = (input: Input, call: IamCallContext, member = 'ServerlessCacheSnapshotName') =>
-  elasticacheArns(call, 'serverlesscachesnapshot', getInputString(input, member));
+const toSnapshotArns = (input: Input, call: IamCallContext, member = 'ServerlessCacheSnapshotName') =>
+  toElasticacheArns(call, 'serverlesscachesnapshot', getInputString(input, member));
 
-const taggingAccess = (input: Input, resources: readonly string[]): readonly Access[] =>
+const getTaggingAccess = (input: Input, resources: readonly string[]): readonly Access[] =>
   getInputRecords(input, 'Tags').length > 0 ? [{ action: 'elasticache:AddTagsToResource', resources }] : [];
 
 /**
@@ -17,7 +17,7 @@ const taggingAccess = (input: Input, resources: readonly string[]): readonly Acc
  * `AmazonElastiCacheFullAccess` expects. That policy does not include `ec2:DeleteVpcEndpoints`, so the caller does not
  * need it.
  */
-const vpcEndpointAccess = (input: Input, call: IamCallContext): readonly Access[] => {
+const getVpcEndpointAccess = (input: Input, call: IamCallContext): readonly Access[] => {
   const endpoint = [arn(call, 'ec2', 'vpc-endpoint/*')];
   const service = `com.amazonaws.elasticache.serverless.${call.region}.vpce-svc-0a1b2c3d4e5f60718`;
   const network = [
@@ -27,7 +27,7 @@ const vpcEndpointAccess = (input: Input, call: IamCallContext): readonly Access[
   ];
   return [
     { action: 'ec2:CreateVpcEndpoint', resources: endpoint, conditions: { 'ec2:VpceServiceName': service } },
-    { action: 'ec2:CreateVpcEndpoint', resources: network.map((each) => arn(call, 'ec2', each)) },
+    { action: 'ec2:CreateVpcEndpoint', resources: network.map((resource) => arn(call, 'ec2', resource)) },
     { action: 'ec2:CreateTags', resources: endpoint, conditions: { 'ec2:CreateAction': 'CreateVpcEndpoint' } },
     ...['SecurityGroups', 'Subnets', 'Tags', 'VpcEndpoints', 'Vpcs'].map((resourceType) => ({
       action: `ec2:Describe${resourceType}`,
@@ -37,21 +37,21 @@ const vpcEndpointAccess = (input: Input, call: IamCallContext): readonly Access[
 };
 
 /** The permissions for serverless cache operations. */
-export const serverless: PermissionTable = {
+export const serverlessPermissions: PermissionTable = {
   'elasticache:DescribeServerlessCaches': onNamedResource('serverlesscache', 'ServerlessCacheName'),
   'elasticache:DescribeServerlessCacheSnapshots': (input, call) => {
-    const resources = [...snapshotArns(input, call), ...cacheArns(input, call)];
-    return snapshotArns(input, call).length > 0 ? resources : ['*'];
+    const resources = [...toSnapshotArns(input, call), ...toCacheArns(input, call)];
+    return toSnapshotArns(input, call).length > 0 ? resources : ['*'];
   },
   'elasticache:CreateServerlessCacheSnapshot': (input, call) => [
-    ...snapshotArns(input, call),
-    ...cacheArns(input, call),
-    ...taggingAccess(input, snapshotArns(input, call)),
-    ...kmsKeyAccess(getInputString(input, 'KmsKeyId'), call),
+    ...toSnapshotArns(input, call),
+    ...toCacheArns(input, call),
+    ...getTaggingAccess(input, toSnapshotArns(input, call)),
+    ...getKmsKeyAccess(getInputString(input, 'KmsKeyId'), call),
   ],
   'elasticache:ExportServerlessCacheSnapshot': (input, call) => [
-    ...snapshotArns(input, call),
-    ...exportBucketAccess(getInputString(input, 'S3BucketName') ?? '*'),
+    ...toSnapshotArns(input, call),
+    ...getExportBucketAccess(getInputString(input, 'S3BucketName') ?? '*'),
   ],
   'elasticache:DeleteServerlessCacheSnapshot': onNamedResource(
     'serverlesscachesnapshot',
@@ -61,19 +61,19 @@ export const serverless: PermissionTable = {
     const sources = getInputStrings(input, 'SnapshotArnsToRestore');
     const files = sources.filter((source) => source.includes(':s3:::'));
     return [
-      ...cacheArns(input, call),
+      ...toCacheArns(input, call),
       ...sources.filter((source) => !files.includes(source)),
-      ...elasticacheArns(call, 'usergroup', getInputString(input, 'UserGroupId')),
-      ...taggingAccess(input, cacheArns(input, call)),
-      ...vpcEndpointAccess(input, call),
-      ...kmsKeyAccess(getInputString(input, 'KmsKeyId'), call),
+      ...toElasticacheArns(call, 'usergroup', getInputString(input, 'UserGroupId')),
+      ...getTaggingAccess(input, toCacheArns(input, call)),
+      ...getVpcEndpointAccess(input, call),
+      ...getKmsKeyAccess(getInputString(input, 'KmsKeyId'), call),
       ...(files.length > 0 ? [{ action: 's3:GetObject', resources: files }] : []),
     ];
   },
   'elasticache:DeleteServerlessCache': (input, call) => [
-    ...cacheArns(input, call),
+    ...toCacheArns(input, call),
     // "CreateServerlessCacheSnapshot permission is required to create a final snapshot" (service model).
-    ...snapshotArns(input, call, 'FinalSnapshotName').flatMap((snapshot) => [
+    ...toSnapshotArns(input, call, 'FinalSnapshotName').flatMap((snapshot) => [
       snapshot,
       { action: 'elasticache:CreateServerlessCacheSnapshot', resources: [snapshot] },
     ]),

@@ -27,7 +27,7 @@ const onGlobalGroup: PermissionRow = (input, { account }) => {
  * A request for a specific resource is authorised on that resource. A request for all resources requires permission on
  * `*`.
  */
-const describe =
+const onDescribe =
   (member: string, type: string): PermissionRow =>
   (input, call) => {
     const id = getId(input, member);
@@ -44,16 +44,16 @@ const elasticache: PermissionTable = {
     `arn:aws:elasticache::${call.account}:globalreplicationgroup:*`,
     arn(call, 'elasticache', `replicationgroup:${getId(input, 'PrimaryReplicationGroupId')}`),
   ],
-  'elasticache:DescribeReplicationGroups': describe('ReplicationGroupId', 'replicationgroup'),
-  'elasticache:DescribeCacheClusters': describe('CacheClusterId', 'cluster'),
-  'elasticache:DescribeCacheParameters': describe('CacheParameterGroupName', 'parametergroup'),
+  'elasticache:DescribeReplicationGroups': onDescribe('ReplicationGroupId', 'replicationgroup'),
+  'elasticache:DescribeCacheClusters': onDescribe('CacheClusterId', 'cluster'),
+  'elasticache:DescribeCacheParameters': onDescribe('CacheParameterGroupName', 'parametergroup'),
   'elasticache:DescribeEvents': onAllResources,
 };
 
-const tableArn = (input: Input, call: IamCallContext): string =>
+const toTableArn = (input: Input, call: IamCallContext): string =>
   arn(call, 'dynamodb', `table/${getInputString(input, 'TableName') ?? '*'}`);
 
-const onTable: PermissionRow = (input, call) => [tableArn(input, call)];
+const onTable: PermissionRow = (input, call) => [toTableArn(input, call)];
 
 /**
  * `dynamodb:LeadingKeys` is the item's partition key. The sandbox only recognises the journal's key, so a policy with
@@ -62,7 +62,7 @@ const onTable: PermissionRow = (input, call) => [tableArn(input, call)];
 const onItem: PermissionRow = (input, call) => {
   const key = getInputString(Object(Object(input.Key ?? input.Item).datastore), 'S');
   const conditions: Conditions = key === undefined ? {} : { 'dynamodb:LeadingKeys': [key] };
-  return [{ action: `dynamodb:${call.operation}`, resources: [tableArn(input, call)], conditions }];
+  return [{ action: `dynamodb:${call.operation}`, resources: [toTableArn(input, call)], conditions }];
 };
 
 const dynamodb: PermissionTable = {
@@ -77,18 +77,18 @@ const dynamodb: PermissionTable = {
 };
 
 /** `/a/b` and `a/b` have the same ARN. A selector (`name:3`) is not part of the ARN. */
-const parameterArn = (call: IamCallContext, name = ''): string =>
+const toParameterArn = (call: IamCallContext, name = ''): string =>
   name.startsWith('arn:') ? name : arn(call, 'ssm', `parameter/${name.replace(/:.*$/, '').replace(/^\/+|\/+$/g, '')}`);
 
-const onName: PermissionRow = (input, call) => [parameterArn(call, getInputString(input, 'Name'))];
+const onName: PermissionRow = (input, call) => [toParameterArn(call, getInputString(input, 'Name'))];
 
 const ssm: PermissionTable = {
   'ssm:GetParameter': onName,
   'ssm:GetParameterHistory': onName,
   'ssm:DeleteParameter': onName,
-  'ssm:GetParameters': (input, call) => getInputStrings(input, 'Names').map((name) => parameterArn(call, name)),
+  'ssm:GetParameters': (input, call) => getInputStrings(input, 'Names').map((name) => toParameterArn(call, name)),
   'ssm:PutParameter': (input, call) => {
-    const resources = [parameterArn(call, getInputString(input, 'Name'))];
+    const resources = [toParameterArn(call, getInputString(input, 'Name'))];
     const conditions = { 'ssm:Overwrite': String(input.Overwrite === true) };
     const write = { action: 'ssm:PutParameter', resources, conditions };
     return getInputRecords(input, 'Tags').length > 0
@@ -98,7 +98,7 @@ const ssm: PermissionTable = {
   'ssm:GetParametersByPath': (input, call) => [
     {
       action: 'ssm:GetParametersByPath',
-      resources: [parameterArn(call, getInputString(input, 'Path'))],
+      resources: [toParameterArn(call, getInputString(input, 'Path'))],
       conditions: { 'ssm:Recursive': String(input.Recursive === true) },
     },
   ],
@@ -122,10 +122,10 @@ const secretsmanager: PermissionTable = {
 };
 
 /** An id can have its type as a prefix: `/hostedzone/Z1`. */
-const route53Arn = (kind: string, id = ''): string => `arn:aws:route53:::${kind}/${id.split('/').at(-1)}`;
+const toRoute53Arn = (kind: string, id = ''): string => `arn:aws:route53:::${kind}/${id.split('/').at(-1)}`;
 const onZone =
   (member: string): PermissionRow =>
-  (input) => [route53Arn('hostedzone', getInputString(input, member))];
+  (input) => [toRoute53Arn('hostedzone', getInputString(input, member))];
 
 /**
  * Converts a name to lower case, removes the trailing dot, and octal-escapes everything except a-z, 0-9, `-`, `_` and
@@ -146,7 +146,7 @@ const route53: PermissionTable = {
   'route53:ListResourceRecordSetProtections': onZone('HostedZoneId'),
   'route53:CreateResourceRecordSetProtections': onZone('HostedZoneId'),
   'route53:DeleteResourceRecordSetProtections': onZone('HostedZoneId'),
-  'route53:GetChange': (input) => [route53Arn('change', getInputString(input, 'Id'))],
+  'route53:GetChange': (input) => [toRoute53Arn('change', getInputString(input, 'Id'))],
   // https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/specifying-rrset-conditions.html
   'route53:ChangeResourceRecordSets': (input) => {
     const changes = getInputRecords(Object(input.ChangeBatch), 'Changes');
@@ -157,9 +157,17 @@ const route53: PermissionTable = {
       [`${key}RecordTypes`]: unique(sets.map((set) => getInputString(set, 'Type'))),
       [`${key}Actions`]: unique(changes.map((change) => getInputString(change, 'Action'))),
     };
-    return [{ action: key, resources: [route53Arn('hostedzone', getInputString(input, 'HostedZoneId'))], conditions }];
+    return [
+      { action: key, resources: [toRoute53Arn('hostedzone', getInputString(input, 'HostedZoneId'))], conditions },
+    ];
   },
 };
 
 /** The permissions for operations on datastores, DNS records and parameters. */
-export const stores: PermissionTable = { ...elasticache, ...dynamodb, ...ssm, ...secretsmanager, ...route53 };
+export const storagePermissions: PermissionTable = {
+  ...elasticache,
+  ...dynamodb,
+  ...ssm,
+  ...secretsmanager,
+  ...route53,
+};

@@ -31,15 +31,15 @@ export const loadHandler = async (codeDirectory: string, handler: string): Promi
     .map((extension) => path.join(codeDirectory, module + extension))
     .find(existsSync);
   if (dot < 1 || !file) throw runtimeError('Runtime.ImportModuleError', `Error: Cannot find module '${module}'`);
-  const found = getExport(await importFile(file), base.slice(dot + 1));
-  if (typeof found !== 'function')
+  const handlerExport = getExport(await importFile(file), base.slice(dot + 1));
+  if (typeof handlerExport !== 'function')
     throw runtimeError('Runtime.HandlerNotFound', `${handler} is undefined or not exported`);
-  if (found.length >= 3)
+  if (handlerExport.length >= 3)
     throw runtimeError(
       'Runtime.CallbackHandlerDeprecated',
       'AWS Lambda has removed support for callback-based function handlers starting with Node.js 24.',
     );
-  return (event, context) => found(event, context);
+  return (event, context) => handlerExport(event, context);
 };
 
 const importFile = async (file: string): Promise<object> => {
@@ -60,7 +60,7 @@ const getExport = (module: object, name: string): unknown => {
 };
 
 /** The error document of Lambda's Node runtime (aws-lambda-nodejs-runtime-interface-client, `toRapidResponse`). */
-export const failurePayload = (error: unknown): string => {
+export const toFailurePayload = (error: unknown): string => {
   if (error instanceof Error)
     return JSON.stringify({
       errorType: error.name,
@@ -100,17 +100,17 @@ export const replaceConsole = (emit: EmitLine, requestId: () => string | undefin
       [method]: (...args: unknown[]) =>
         emit([new Date().toISOString(), requestId() ?? 'undefined', level, format(...args)].join('\t')),
     });
-  for (const stream of [process.stdout, process.stderr]) Object.assign(stream, { write: lineWriter(emit) });
+  for (const stream of [process.stdout, process.stderr]) Object.assign(stream, { write: createLineWriter(emit) });
 };
 
 /** Creates a stream `write` function that emits complete lines. A partial last line is buffered. */
-const lineWriter = (emit: EmitLine) => {
-  let rest = '';
-  return (chunk: string | Uint8Array, ...others: unknown[]): boolean => {
-    const lines = (rest + (typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString('utf8'))).split('\n');
-    rest = lines.pop() ?? '';
+const createLineWriter = (emit: EmitLine) => {
+  let partialLine = '';
+  return (chunk: string | Uint8Array, ...extraArgs: unknown[]): boolean => {
+    const lines = (partialLine + (typeof chunk === 'string' ? chunk : Buffer.from(chunk).toString('utf8'))).split('\n');
+    partialLine = lines.pop() ?? '';
     for (const line of lines) emit(line);
-    const callback = others.at(-1);
+    const callback = extraArgs.at(-1);
     if (typeof callback === 'function') process.nextTick(() => callback());
     return true;
   };

@@ -4,11 +4,11 @@ import { getHeapStatistics } from 'node:v8';
 import { parentPort, workerData } from 'node:worker_threads';
 import {
   createInvocationContext,
-  failurePayload,
   type Handler,
   loadHandler,
   replaceConsole,
   runtimeError,
+  toFailurePayload,
 } from './handler.ts';
 import type { InvokeMessage, WorkerMessage, WorkerStart } from './protocol.ts';
 
@@ -17,14 +17,14 @@ let requestId: string | undefined;
 
 const post = (message: WorkerMessage): void => parentPort?.postMessage(message);
 /** Returns the memory in this thread's heap and buffers. The rest of the process belongs to the sandbox. */
-const heapMb = (): number => {
+const getHeapMb = (): number => {
   const { used_heap_size, external_memory } = getHeapStatistics();
   return Math.ceil((used_heap_size + external_memory) / 1_048_576);
 };
 const fail = (label: string, { error, fatal }: { error: unknown; fatal: boolean }): void => {
-  const payload = failurePayload(error);
+  const payload = toFailurePayload(error);
   console.error(label, payload);
-  post({ kind: 'failure', payload, heapMb: heapMb(), fatal });
+  post({ kind: 'failure', payload, heapMb: getHeapMb(), fatal });
 };
 
 replaceConsole(
@@ -46,7 +46,7 @@ const run = async (handle: Handler, message: InvokeMessage): Promise<void> => {
   process.env._X_AMZN_TRACE_ID = message.traceId;
   try {
     const result = await handle(JSON.parse(message.payload), createInvocationContext(message));
-    post({ kind: 'result', payload: JSON.stringify(result) ?? 'null', heapMb: heapMb() });
+    post({ kind: 'result', payload: JSON.stringify(result) ?? 'null', heapMb: getHeapMb() });
   } catch (error) {
     fail('Invoke Error', { error, fatal: false });
   }

@@ -5,7 +5,7 @@ import type { Origin } from '../ports.ts';
 export interface WorkerStart {
   readonly codeDirectory: string;
   readonly handler: string;
-  readonly network: NetworkShare;
+  readonly network: WorkerNetwork;
   /** The offset of the sandbox's clock from system time, in milliseconds. */
   readonly lead: Float64Array;
 }
@@ -13,7 +13,7 @@ export interface WorkerStart {
 /**
  * The worker's view of the simulated network: the link table, and a port for queries about names and Redis endpoints.
  */
-export interface NetworkShare {
+export interface WorkerNetwork {
   readonly origin: Origin;
   readonly places: readonly string[];
   readonly cells: Uint8Array;
@@ -51,23 +51,23 @@ export type Reply =
   | { readonly kind: 'silence' }
   | { readonly kind: 'error'; readonly code: string; readonly message: string };
 
-export type QueryNetwork = (question: NetworkQuery) => Promise<Reply>;
+export type QueryNetwork = (query: NetworkQuery) => Promise<Reply>;
 
 /** Sends queries to the sandbox's main thread. If packets are dropped, the promise never settles. */
-export const createNetworkClient = ({ port }: Pick<NetworkShare, 'port'>): QueryNetwork => {
-  const pending = new Map<number, (reply: Reply) => void>();
+export const createNetworkClient = ({ port }: Pick<WorkerNetwork, 'port'>): QueryNetwork => {
+  const pendingQueries = new Map<number, (reply: Reply) => void>();
   let lastId = 0;
   port.on('message', ({ id, reply }: { id: number; reply: Reply }) => {
-    const resolveQuery = pending.get(id);
-    pending.delete(id);
+    const resolveQuery = pendingQueries.get(id);
+    pendingQueries.delete(id);
     resolveQuery?.(reply);
   });
   // An idle port must not keep a function's thread alive.
   port.unref();
-  return (question) =>
+  return (query) =>
     new Promise((resolve) => {
       lastId += 1;
-      pending.set(lastId, resolve);
-      port.postMessage({ id: lastId, question });
+      pendingQueries.set(lastId, resolve);
+      port.postMessage({ id: lastId, question: query });
     });
 };

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import type { NetworkShare, QueryNetwork } from './protocol.ts';
+import type { QueryNetwork, WorkerNetwork } from './protocol.ts';
 
 /** The kind of destination that a function is connecting to. `name` is a name that must be resolved first. */
 export type Destination =
@@ -58,9 +58,9 @@ export type Route = (target: Target) => Promise<Target | undefined>;
  * function can only reach the caches, because the VPC has no NAT or endpoints. Any other connection is refused, so that
  * nothing leaves the sandbox.
  */
-export const createRoute = (network: NetworkShare, queryNetwork: QueryNetwork): Route => {
-  const { origin, places, cells, front } = network;
-  const reaches = (to: string): boolean => {
+export const createRoute = (network: WorkerNetwork, queryNetwork: QueryNetwork): Route => {
+  const { origin, places, cells, front: gateway } = network;
+  const canReach = (to: string): boolean => {
     const [from, toIndex] = [places.indexOf(origin.region), places.indexOf(to)];
     // A global service's Region may not be part of this sandbox. In that case, the service is reachable whenever the
     // function's Region is.
@@ -70,13 +70,13 @@ export const createRoute = (network: NetworkShare, queryNetwork: QueryNetwork): 
     const destination = classifyHost(host);
     switch (destination.kind) {
       case 'aws':
-        return !origin.inVpc && reaches(destination.place) ? front : undefined;
+        return !origin.inVpc && canReach(destination.place) ? gateway : undefined;
       case 'private':
         return undefined;
       case 'foreign':
-        throw connectionRefused(host, port);
+        throw connectionRefusedError(host, port);
       default:
-        if (!reaches(origin.region) || (!origin.inVpc && destination.kind === 'cache')) return undefined;
+        if (!canReach(origin.region) || (!origin.inVpc && destination.kind === 'cache')) return undefined;
         return routeToCache(queryNetwork, { host, port });
     }
   };
@@ -86,12 +86,12 @@ const routeToCache = async (queryNetwork: QueryNetwork, target: Target): Promise
   const reply = await queryNetwork({ kind: 'connect', ...target });
   if (reply.kind === 'address') return { host: reply.host, port: reply.port };
   if (reply.kind !== 'error') return undefined;
-  if (reply.code === 'ENOTFOUND') throw notFound(target.host);
-  throw connectionRefused(target.host, target.port);
+  if (reply.code === 'ENOTFOUND') throw hostNotFoundError(target.host);
+  throw connectionRefusedError(target.host, target.port);
 };
 
 /** The getaddrinfo error for a name that does not exist. */
-export const notFound = (hostname: string): Error =>
+export const hostNotFoundError = (hostname: string): Error =>
   Object.assign(new Error(`getaddrinfo ENOTFOUND ${hostname}`), {
     errno: -3008,
     code: 'ENOTFOUND',
@@ -99,7 +99,7 @@ export const notFound = (hostname: string): Error =>
     hostname,
   });
 
-const connectionRefused = (address: string, port: number): Error =>
+const connectionRefusedError = (address: string, port: number): Error =>
   Object.assign(
     new Error(`connect ECONNREFUSED ${address}:${port}: sandbox functions can only reach AWS APIs and Redis endpoints`),
     { errno: -111, code: 'ECONNREFUSED', syscall: 'connect', address, port },

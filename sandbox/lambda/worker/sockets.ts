@@ -18,7 +18,7 @@ export const replaceSockets = (route: Route): void => {
   const systemLookup = dns.lookup;
 
   const sandboxConnect = function (this: Socket, ...args: unknown[]): Socket {
-    const { options, callback } = connectArguments(args);
+    const { options, callback } = parseConnectArguments(args);
     if (callback) this.once('connect', callback);
     Object.assign(this, { connecting: true });
     const { host = 'localhost', path } = options;
@@ -41,12 +41,12 @@ export const replaceSockets = (route: Route): void => {
 const replaceTls = (): void => {
   const connect = tls.connect;
   const ca = getEnvironmentData(authorityKey);
-  const trust = typeof ca === 'string' && { secureContext: tls.createSecureContext({ ca }) };
+  const trustOptions = typeof ca === 'string' && { secureContext: tls.createSecureContext({ ca }) };
   const sandboxConnect = (...args: unknown[]): Socket => {
-    const { options, callback } = connectArguments(args);
+    const { options, callback } = parseConnectArguments(args);
     const { host = 'localhost', port = 443, timeout, signal } = options;
     if (options.socket || classifyHost(host).kind !== 'aws')
-      return Reflect.apply(connect, tls, [{ ...options, ...trust }, callback]);
+      return Reflect.apply(connect, tls, [{ ...options, ...trustOptions }, callback]);
     const socket = new Socket({ ...(signal && { signal }) });
     Object.assign(socket, { encrypted: true, authorized: true, alpnProtocol: false });
     if (callback) socket.once('secureConnect', callback);
@@ -68,18 +68,21 @@ interface ConnectOptions {
 }
 
 /** Parses the overloads of `connect(…)`: options, port and host, or a path, followed by an optional callback. */
-const connectArguments = (args: readonly unknown[]) => {
+const parseConnectArguments = (args: readonly unknown[]) => {
   // Node passes its own normalised arguments as one array.
   const list: readonly unknown[] = Array.isArray(args[0]) ? args[0] : args;
   const last = list.at(-1);
   const callback = isListener(last) ? last : undefined;
-  const explicitOptions = list.find((each) => typeof each === 'object' && each !== null) ?? {};
-  return { options: { ...positional(list), ...explicitOptions } satisfies ConnectOptions as ConnectOptions, callback };
+  const explicitOptions = list.find((argument) => typeof argument === 'object' && argument !== null) ?? {};
+  return {
+    options: { ...parsePositionalArguments(list), ...explicitOptions } satisfies ConnectOptions as ConnectOptions,
+    callback,
+  };
 };
 
 const isListener = (value: unknown): value is () => void => typeof value === 'function';
 
-const positional = ([first, second]: readonly unknown[]): ConnectOptions => {
+const parsePositionalArguments = ([first, second]: readonly unknown[]): ConnectOptions => {
   if (typeof first !== 'number' && typeof first !== 'string') return {};
   if (typeof first === 'string' && !/^\d+$/.test(first)) return { path: first };
   return { port: Number(first), ...(typeof second === 'string' && { host: second }) };

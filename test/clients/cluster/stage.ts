@@ -4,7 +4,7 @@ import { devNull } from 'node:os';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Servers } from '../../../bench/production/servers.ts';
-import { relay } from '../../../sandbox/relay.ts';
+import { startRelay } from '../../../sandbox/relay.ts';
 import { freePort } from '../../../sandbox/world/datastores.ts';
 import { eventually } from '../../support/eventually.ts';
 
@@ -48,7 +48,7 @@ export const startMember = async (servers: Servers) => {
     nodes.map(({ port }) => {
       // In a secondary, the first node that CLUSTER SLOTS lists is also a replica.
       const target = () => ({ host: ip, port: state.isSecondary && port === primary.port ? replica.port : port });
-      return relay({ listen: { host: ipOfRelays, port }, target, gate });
+      return startRelay({ listen: { host: ipOfRelays, port }, target, gate });
     }),
   );
   return {

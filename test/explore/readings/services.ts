@@ -1,5 +1,5 @@
 import { getStatements } from '../../../functions/contract/advice.ts';
-import { noTasks } from '../../../functions/restart/service-state.ts';
+import { noTasksDetail } from '../../../functions/restart/service-state.ts';
 import { ofPage, reports } from './pages.ts';
 import { reading } from './reading.ts';
 
@@ -27,5 +27,5 @@ export const followingIn = reading('a service that follows in gdf status', ({ re
 
 /** The Regions whose service is reported to have no tasks. The text is the product's own constant. */
 export const idleIn = reading('a service without tasks in gdf status', ({ result }) =>
-  followingRows(result).flatMap(({ region, detail }) => (detail?.includes(noTasks) ? region : [])),
+  followingRows(result).flatMap(({ region, detail }) => (detail?.includes(noTasksDetail) ? region : [])),
 );

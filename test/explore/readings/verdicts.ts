@@ -1,5 +1,5 @@
 import { type Availability, type AvailabilityVerdict, isObserved } from '../../../functions/contract/availability.ts';
-import { areAnyStranded } from '../../../functions/publication/dns-lines.ts';
+import { hasStaleDnsClients } from '../../../functions/publication/dns-advice.ts';
 import { ofPage } from './pages.ts';
 import { type Content, reading } from './reading.ts';
 
@@ -23,7 +23,7 @@ const canWrite = ({ state, isDoubtful, isDnsUnknown }: Availability): boolean =>
  * parameters.
  */
 export const saysServed = ofVerdict('"served"', (clients) =>
-  canWrite(clients) && !clients.isDnsUnknown && !areAnyStranded(clients.dns) ? clients : undefined,
+  canWrite(clients) && !clients.isDnsUnknown && !hasStaleDnsClients(clients.dns) ? clients : undefined,
 );
 
 /** At least the clients that read all parameters can write. */

@@ -1,11 +1,11 @@
-import { storePassword } from '../../../functions/backups/checks/check-prerequisites.ts';
-import { unprovenLine } from '../../../functions/backups/checks/proof.ts';
-import { farLess } from '../../../functions/backups/restore/compare-clusters.ts';
-import { emptyLine } from '../../../functions/backups/restore/empty.ts';
+import { formatStorePasswordAdvice } from '../../../functions/backups/checks/check-prerequisites.ts';
+import { formatUntestedWarning } from '../../../functions/backups/checks/restore-test-status.ts';
+import { lessThanHalfText } from '../../../functions/backups/restore/compare-clusters.ts';
+import { emptyClusterNote } from '../../../functions/backups/restore/empty.ts';
 import { print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
-import { nothingToDo } from '../../../functions/paging/lead/lead.ts';
-import { pathWarning } from '../../../functions/paging/lead/reach.ts';
+import { nothingToDo } from '../../../functions/paging/lead/headline.ts';
+import { getPathWarning } from '../../../functions/paging/lead/reachability.ts';
 import { rejectsCredentials } from '../../../functions/shared/redis-errors.ts';
 import { misdirectedIn } from '../../support/misdirected.ts';
 import { anyOf } from './pages.ts';
@@ -64,19 +64,23 @@ export const isUnknownDueToCredentials = reading(
   ({ page, text }) => page?.clients.state === 'unknown' && text.split('\n', 1).join().includes(rejectsCredentials),
 );
 
-export const saysUnproven = reading('gdf calls a cache unproven', ({ result }) => result?.includes(unprovenLine('')));
+export const saysUnproven = reading('gdf calls a cache unproven', ({ result }) =>
+  result?.includes(formatUntestedWarning('')),
+);
 
-export const warnsOfFewKeys = reading('a warning of few keys', ({ text, result = text }) => result.includes(farLess));
+export const warnsOfFewKeys = reading('a warning of few keys', ({ text, result = text }) =>
+  result.includes(lessThanHalfText),
+);
 
 export const staleSecretIn = reading('gdf names a stale secret', ({ result = '' }) =>
-  result.match(/[a-z]{2}-[a-z]+-\d/g)?.find((region) => result.includes(storePassword(region))),
+  result.match(/[a-z]{2}-[a-z]+-\d/g)?.find((region) => result.includes(formatStorePasswordAdvice(region))),
 );
 
 /** `gdf status` and the steps of a planned move do not print a page, so they have no statements. */
 export const printsPathWarning = reading('gdf warns of a missing path', ({ result, text }) => {
   const regions = result === undefined ? [] : [...new Set(text.match(/[a-z]{2}-[a-z]+-\d/g))];
   const warnings = regions.flatMap((from) =>
-    regions.flatMap((to) => pathWarning({ network: {} }, { stage: 'past', from, to }) ?? []),
+    regions.flatMap((to) => getPathWarning({ network: {} }, { stage: 'past', from, to }) ?? []),
   );
   return warnings.some((warning) => text.includes(print(unnamedDeployment, warning)));
 });
@@ -92,7 +96,7 @@ export const deletedByWordsIn = reading('a sentence that advises a deletion', ({
 export const keyCountsIn = reading('gdf counts keys', ({ result, text }) =>
   result === undefined
     ? []
-    : [...text.replace(emptyLine, '0 keys').matchAll(/(\d+) keys?/g)].map(([, count]) => Number(count)),
+    : [...text.replace(emptyClusterNote, '0 keys').matchAll(/(\d+) keys?/g)].map(([, count]) => Number(count)),
 );
 
 export const pagedKeysIn = reading('a page counts keys', ({ result, text }) =>

@@ -1,16 +1,16 @@
 import fc from 'fast-check';
-import type { RegionReading } from '../../../cli/status/read-region.ts';
+import type { RegionStatus } from '../../../cli/status/read-region.ts';
 import type { Status } from '../../../cli/status/read-status.ts';
 import { evaluateStoredAvailability } from '../../../cli/status/stored-availability.ts';
 import { getExtraObservations } from '../../../functions/advice/extra-observations.ts';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import type { TouchResponse } from '../../../functions/contract/touch.ts';
-import { rememberCheck } from '../../../functions/decision/probe-history.ts';
+import { applyCheckResult } from '../../../functions/decision/probe-history.ts';
 import { assessObservation } from '../../../functions/health/assess-observation.ts';
 import { toFailedWrite } from '../../../functions/health/failed-write.ts';
-import { standbyDown } from '../../../functions/health/standby.ts';
+import { findStandbyDownReason } from '../../../functions/health/standby.ts';
 import { getOutageSeverity } from '../../../functions/paging/severity.ts';
-import { reviewAlerts } from '../../../functions/problems/memory.ts';
+import { reviewAlerts } from '../../../functions/problems/active-alerts.ts';
 import { answered, failed, primaryLost, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
 import { ago, east, instant, memberView, now, sessions, west } from '../../support/sessions.ts';
 import { intent } from '../../support/standing.ts';
@@ -84,7 +84,7 @@ const probeIn = (world: World, region: string): ProbeMemory | undefined => {
   for (let left = world.checks + 3; left >= 0; left--) {
     const answer = touchIn(world, region, left);
     const check = { datastore: 'sessions', role, answer, at: ago(left * 10), intervalMs: 10_000 } as const;
-    probe = { ...rememberCheck(probe, check), failedWrite: toFailedWrite(answer, { role, to: east }) };
+    probe = { ...applyCheckResult(probe, check), failedWrite: toFailedWrite(answer, { role, to: east }) };
   }
   return probe;
 };
@@ -129,7 +129,7 @@ export const observeWorld = (world: World, unread: Unread = []) => {
   const [at, gravity, detail] = [
     instant(since),
     getOutageSeverity(availability, { isUnreachable: isLost }),
-    standbyDown(observation),
+    findStandbyDownReason(observation),
   ];
   const outage = {
     since: at,
@@ -142,7 +142,7 @@ export const observeWorld = (world: World, unread: Unread = []) => {
     found: detail ? [{ reason: 'StandbyDown', detail }] : [],
     now: new Date(now),
   });
-  const regions = members.map((region): RegionReading => {
+  const regions = members.map((region): RegionStatus => {
     const silent = parts.filter(
       (part) =>
         isUnreachable(region) ||

@@ -5,27 +5,31 @@ import { getClusterCondition } from '../../../functions/backups/advice/condition
 import { chooseRestoreTarget, listRestoreTargets } from '../../../functions/backups/advice/restore-targets.ts';
 import { getRecoveryRegion, listPersistentBlockers } from '../../../functions/backups/checks/recovery-region.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
-import { cacheAvailability } from '../../../functions/backups/io/availability.ts';
+import { checkCacheAvailability } from '../../../functions/backups/io/availability.ts';
 import { countKeys } from '../../../functions/backups/io/count-keys.ts';
 import { readLastCheck, readLastPublished, saveLastCheck } from '../../../functions/backups/io/records.ts';
-import { readRunOrStopped } from '../../../functions/backups/io/runs.ts';
+import { readRunningOrStoppedRestore } from '../../../functions/backups/io/runs.ts';
 import { readReportedSpares } from '../../../functions/backups/io/spares.ts';
 import { watchCache } from '../../../functions/backups/io/watch.ts';
-import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
-import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
+import { buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
+import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
 import type { ObservedCacheOutage } from '../../../functions/backups/watch/observed-outage.ts';
-import { type Cluster, clusterIdsInRegion, listSpareClusters } from '../../../functions/contract/backup-clusters.ts';
+import {
+  type Cluster,
+  listClusterIdsInRegion,
+  listSpareClusters,
+} from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
-import { regionsWithServices } from '../../../functions/contract/ecs-services.ts';
+import { listRegionsWithServices } from '../../../functions/contract/ecs-services.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { type ComposedPage, composePage } from '../../../functions/paging/pages/compose.ts';
 import type { CallResult } from '../../../functions/ports.ts';
 import { getTaskAddress } from '../../../functions/restart/changes.ts';
 import { listServiceStates } from '../../../functions/restart/service-state.ts';
-import { valueIfAnswered } from '../../../functions/shared/call-result.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
-import { readPublishedIn } from '../../../functions/state/io/read-published.ts';
+import { readRegionParameter } from '../../../functions/state/io/read-published.ts';
 import { canonicalJson } from '../../../functions/state/published-parameter.ts';
 import { Hooks } from '../../support/ports/hooks.ts';
 import { journalTwin } from '../../support/ports/journal.ts';
@@ -239,13 +243,13 @@ const readingOf = async (stage: Stage): Promise<CacheState> => {
   const { cache, world, parameter } = stage;
   const host = { address: getTaskAddress(parameter), changedAt: ago(0), publishedAt: ago(0) };
   const note = answered(aNote({ hosts: { [name]: host } }));
-  const listed = regionsWithServices(cache).map((region) => ({
+  const listed = listRegionsWithServices(cache).map((region) => ({
     ...{ region, services: [web] },
     note: answers(world, region) ? note : failed('dark'),
   }));
   return {
     ...{ deployment: unnamedDeployment, name, cache, follows: undefined, stopped: undefined, now: stage.now },
-    ...(await readRunOrStopped(restoresIn(stage), { name, regions })),
+    ...(await readRunningOrStoppedRestore(restoresIn(stage), { name, regions })),
     regions: await Promise.all(regions.map((region) => regionOf(stage, region))),
     services: listServiceStates({ regions: listed, published: parameter, now: stage.now }),
   };
@@ -254,7 +258,7 @@ const readingOf = async (stage: Stage): Promise<CacheState> => {
 const regionOf = async (stage: Stage, region: string): Promise<CacheRegion> => {
   const { cache, world, inUse } = stage;
   const read = <T>(value: T): CallResult<T> => (answers(world, region) ? answered(value) : failed('dark'));
-  const both = clusterIdsInRegion(cache, region).map((id) => ({
+  const both = listClusterIdsInRegion(cache, region).map((id) => ({
     region,
     id,
     found: read(viewOf(stage, { region, id })),
@@ -268,7 +272,7 @@ const regionOf = async (stage: Stage, region: string): Promise<CacheRegion> => {
     ...(both.length > 1 && { both }),
     // `WatchCaches` fails while the local cluster rejects its credentials.
     watchAlarm: world.fault === 'WRONGPASS' && region === inUse.region && answers(world, region) ? 'ALARM' : 'OK',
-    published: await readPublishedIn(portsIn(stage, region), { region, name }),
+    published: await readRegionParameter(portsIn(stage, region), { region, name }),
     notes: read({
       outage: (await journal.readIncident(name)).outage,
       tests: { passed },
@@ -289,7 +293,7 @@ const readPageInputs = async (stage: Stage, { region: here, outage }: ComposedPa
   const { cache, inUse, parameter, world } = stage;
   const ports = portsIn(stage, here);
   const subject = { here, name, cache };
-  const availability = await cacheAvailability(ports, { ...subject, parameter });
+  const availability = await checkCacheAvailability(ports, { ...subject, parameter });
   const read = (cluster: Cluster) => ({
     ...cluster,
     found: answers(world, cluster.region, here) ? answered(viewOf(stage, cluster)) : failed('dark'),
@@ -299,9 +303,9 @@ const readPageInputs = async (stage: Stage, { region: here, outage }: ComposedPa
   );
   return {
     ...{ ...subject, inUse, availability, outage, refuge, now: stage.now },
-    ...(await readRunOrStopped(ports.restores, { name, regions })),
+    ...(await readRunningOrStoppedRestore(ports.restores, { name, regions })),
     used: inUse.region === here ? read(inUse).found : undefined,
-    unused: valueIfAnswered(found),
+    unused: valueOrUndefined(found),
     held: await countKeys(ports, subject, refuge),
     isTargetUnreachable: found.outcome === 'dark',
     obstacles: refuge.region === here ? listPersistentBlockers(await readLastCheck(ports.journal, name)) : [],
@@ -311,6 +315,9 @@ const readPageInputs = async (stage: Stage, { region: here, outage }: ComposedPa
 const restoredPage = ({ parameter: record, config }: Stage): ComposedPage => {
   const restore = aRestoration({ inUse: { region: home, condition: 'dead', detail: 'd' } });
   const published = { record, degraded: [] };
-  const report = restoreReport({ restore, published }, ago(0));
-  return composePage(restorePage(report, { execution: 'arn:one', error: undefined, published, config }), config);
+  const report = buildRestoreReport({ restore, published }, ago(0));
+  return composePage(
+    buildRestoreResultPage(report, { execution: 'arn:one', error: undefined, published, config }),
+    config,
+  );
 };

@@ -2,13 +2,13 @@ import fc from 'fast-check';
 import type { Status } from '../../../cli/status/read-status.ts';
 import { evaluateStoredAvailability } from '../../../cli/status/stored-availability.ts';
 import type { Config, Datastore } from '../../../functions/contract/config.ts';
-import { listEcsServices, regionsWithServices } from '../../../functions/contract/ecs-services.ts';
+import { listEcsServices, listRegionsWithServices } from '../../../functions/contract/ecs-services.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import { listServicesInRegion } from '../../../functions/contract/protected-caches.ts';
 import type { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
 import type { RestartRecord } from '../../../functions/contract/restarts.ts';
 import { composePage } from '../../../functions/paging/pages/compose.ts';
-import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { buildRunOutcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { getTaskAddress, withHosts } from '../../../functions/restart/changes.ts';
 import { pageServices } from '../../../functions/restart/io/page-services.ts';
 import type { RestartPass } from '../../../functions/restart/io/pass.ts';
@@ -60,7 +60,7 @@ export type ServiceWorld = typeof serviceWorlds extends fc.Arbitrary<infer T> ? 
 export const simulateServices = async (world: ServiceWorld) => {
   const datastore = datastoreOf(world);
   const config = { ...base, datastores: { sessions: datastore } };
-  const passes = regionsWithServices(datastore)
+  const passes = listRegionsWithServices(datastore)
     .filter((here) => isUp(world, here))
     .map((here) => passIn(world, { config, here }));
   const play = async (services: ServiceWorld['services'], times: readonly number[]) => {
@@ -159,7 +159,7 @@ const statusOf = async (
   const regions = (isUp(world, west) ? healthy : alone).regions.map((each) =>
     isUp(world, each.region) ? { ...each, published: answered(publishedIn(world, each.region)) } : each,
   );
-  const listed = regionsWithServices(datastore).map(async (region) => {
+  const listed = listRegionsWithServices(datastore).map(async (region) => {
     const note = await passes.find(({ here }) => here === region)?.updateRecord((same) => same);
     return { region, services: listEcsServices(datastore, region), note: note ? answered(note) : failed('dark') };
   });
@@ -181,7 +181,7 @@ const failedOverPage = (world: ServiceWorld): Page => {
     promotedAt: at(0),
     closedAt: at(0),
   } as const;
-  return outcomePage({
+  return buildRunOutcomePage({
     outcome: { ...promoted, datastore: 'sessions', region: east, degraded: [], objections: [] },
     state: { run: aRun(), assessment },
     availability: { state: 'served', detail: 'd' },

@@ -1,17 +1,17 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
+import { recommendCacheAction } from '../../../cli/caches/cache-recommendation.ts';
 import { buildCacheHeadline, isCacheHealthy } from '../../../cli/caches/cache-status.ts';
-import { recommendCacheAction } from '../../../cli/caches/cache-todo.ts';
 import { areAllServicesCurrent } from '../../../cli/services/service-status.ts';
 import { canAllWrite } from '../../../cli/status/clients.ts';
 import type { Status } from '../../../cli/status/read-status.ts';
 import { buildDatastoreHeadline } from '../../../cli/status/status-lines.ts';
-import { cacheDownPage, getCacheOutageStep } from '../../../functions/backups/watch/outage-pages.ts';
+import { buildCacheDownPage, getCacheOutageStep } from '../../../functions/backups/watch/outage-pages.ts';
 import { type Advice, getStatements } from '../../../functions/contract/advice.ts';
 import type { AvailabilityVerdict } from '../../../functions/contract/availability.ts';
-import { serviceName } from '../../../functions/contract/ecs-services.ts';
+import { formatServiceName } from '../../../functions/contract/ecs-services.ts';
 import { listClientGroups, listLaggingServices } from '../../../functions/paging/lead/groups.ts';
-import { type Lead, nothingToDo } from '../../../functions/paging/lead/lead.ts';
+import { type Headline, nothingToDo } from '../../../functions/paging/lead/headline.ts';
 import type { ComposedPage } from '../../../functions/paging/pages/compose.ts';
 import { printed } from '../../support/printed.ts';
 import { config, east, west } from '../../support/sessions.ts';
@@ -47,7 +47,7 @@ const stated = (code: string, texts: readonly Advice[]) =>
   texts.flatMap(getStatements).filter((each) => each.code === code);
 
 /** The warning that no listed service can use the cluster has no code. It is in line 1, or among the warnings. */
-const caveatsOf = (said: ComposedPage | Lead) => {
+const caveatsOf = (said: ComposedPage | Headline) => {
   const texts = [said.line, ...('facts' in said ? said.facts : said.warnings)];
   return {
     needsPath: stated('NeedsPath', texts).length > 0,
@@ -108,7 +108,7 @@ describe('a cache under backups', () => {
       if (world.outOfReach === 'the link') return;
       const { step, move } = recommendCacheAction(during.reading, '');
       for (const { page, seen } of alarms) {
-        expect(cacheDownPage(seen).todo).toEqual(page.todo);
+        expect(buildCacheDownPage(seen).todo).toEqual(page.todo);
         // gdf lists the backups and reads the last check in each Region. A page has only the local check.
         const isHidden =
           world.lacks === 'a backup' || (world.lacks === 'a subnet' && seen.refuge?.region !== page.region);
@@ -152,7 +152,7 @@ describe('the ECS services of a datastore', () => {
     (fate): ServiceWorld => ({ services: { [east]: ['follows', fate], [west]: [] }, oldRegion: 'follows', paths: [] }),
   );
   const always = alwaysIn(serviceWorlds, { play: simulateServices, numRuns: 36, examples });
-  const leadIn = (status: Status): Lead => buildDatastoreHeadline(status, { flags: '', config });
+  const leadIn = (status: Status): Headline => buildDatastoreHeadline(status, { flags: '', config });
 
   /** The services that have one of these outcomes, in the Regions that respond and publish the new host. */
   const faring = ({ services, oldRegion }: ServiceWorld, ...fates: RolloutOutcome[]): string[] =>
@@ -170,7 +170,7 @@ describe('the ECS services of a datastore', () => {
           stated('ServiceStuck', facts).map(({ value }) => `${value} in ${region}`),
         );
         const stuck = (status.services ?? []).filter(({ state }) => state === 'stuck');
-        expect(stuck.map((each) => `${serviceName(each)} in ${each.region}`)).toEqual([...new Set(paged)]);
+        expect(stuck.map((each) => `${formatServiceName(each)} in ${each.region}`)).toEqual([...new Set(paged)]);
         expect([...new Set(paged)]).toEqual(faring(world, 'fails to start', 'reads no host'));
       }
     }));

@@ -1,22 +1,22 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { isReady, readinessOfStatus } from '../../../cli/ready/datastore-readiness.ts';
+import { isReady, listRegionReadiness } from '../../../cli/ready/datastore-readiness.ts';
 import { canAllWrite } from '../../../cli/status/clients.ts';
 import { collectStatusFacts } from '../../../cli/status/facts.ts';
 import { describeNextStep } from '../../../cli/status/next-step.ts';
 import type { Status } from '../../../cli/status/read-status.ts';
 import { getExtraObservations } from '../../../functions/advice/extra-observations.ts';
 import type { Facts } from '../../../functions/advice/facts.ts';
-import { factsFromAvailability } from '../../../functions/advice/facts-from-availability.ts';
-import { factsFromEvidence } from '../../../functions/advice/facts-from-evidence.ts';
-import { failoverTarget, nextStep } from '../../../functions/advice/next-step.ts';
+import { buildFactsFromAvailability } from '../../../functions/advice/facts-from-availability.ts';
+import { buildFactsFromEvidence } from '../../../functions/advice/facts-from-evidence.ts';
+import { getFailoverTarget, getNextStep } from '../../../functions/advice/next-step.ts';
 import type { StepCode } from '../../../functions/advice/step.ts';
 import { describeStepIfAny } from '../../../functions/advice/step-text.ts';
 import { decide } from '../../../functions/decision/decide.ts';
 import { buildRunOutcome } from '../../../functions/failover/outcome.ts';
 import { assessObservation } from '../../../functions/health/assess-observation.ts';
-import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
-import { unavailablePage } from '../../../functions/paging/pages/unavailable.ts';
+import { buildRunOutcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { buildUnavailablePage } from '../../../functions/paging/pages/unavailable.ts';
 import type { CallResult, GroupView } from '../../../functions/ports.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { printed } from '../../support/printed.ts';
@@ -31,7 +31,7 @@ const always = <T>(values: fc.Arbitrary<T>, rule: (value: T) => void, numRuns = 
 
 const losingData: readonly StepCode[] = ['FailOver', 'FailOverIfLost', 'DeferTo'];
 const passesReady = (status: Status): boolean =>
-  readinessOfStatus({ place: () => ({}) as never }, status).every((each) => isReady(each, now));
+  listRegionReadiness({ place: () => ({}) as never }, status).every((each) => isReady(each, now));
 
 test('a page, a stopped run, gdf status and gdf ready agree on the verdict and the next step', () =>
   always(worlds, (world) => {
@@ -42,7 +42,7 @@ test('a page, a stopped run, gdf status and gdf ready agree on the verdict and t
     if (isPair) expect(passesReady(status)).toBe(isServed && !world.isStandbyDown);
     if (isServed) return;
     const decision = decide(evidence, sessions.policy, now);
-    const page = unavailablePage({
+    const page = buildUnavailablePage({
       datastore: 'sessions',
       region: west,
       outage: instant(now),
@@ -56,8 +56,8 @@ test('a page, a stopped run, gdf status and gdf ready agree on the verdict and t
     // gdf also has the checks from the primary Region, so it may have information that the standby does not.
     expect([status.availability.state, 'unknown']).toContain(availability.state);
     // The operator who starts a run has already chosen its Region, so the run does not defer to another Region.
-    const { code } = nextStep(factsFromEvidence(evidence, { availability, beside }));
-    if (code !== 'DeferTo') expect(outcomePage({ outcome, state, availability }).todo).toEqual(page.todo);
+    const { code } = getNextStep(buildFactsFromEvidence(evidence, { availability, beside }));
+    if (code !== 'DeferTo') expect(buildRunOutcomePage({ outcome, state, availability }).todo).toEqual(page.todo);
     // gdf recommends the best-placed Region. That Region's page is not part of a world.
     const isFit = world.membership === 'associated' && !world.isStandbyDown;
     if (world.preferred === 'well' || (world.preferred === 'unable' && !isFit))
@@ -79,7 +79,7 @@ test('missing data never leads to an all-clear, a failover away from a healthy p
     fc.tuple(worlds, unreadParts),
     ([world, unread]) => {
       const { status } = observeWorld(world, unread);
-      const { code } = nextStep(collectStatusFacts(status));
+      const { code } = getNextStep(collectStatusFacts(status));
       expect(code).not.toBe('Nothing');
       const hasStandby =
         (world.membership === 'associated' && !world.isStandbyDown) || ['well', 'unable'].includes(world.preferred);
@@ -174,8 +174,8 @@ test('for any facts, a failover requires evidence of an outage and a readable st
     (facts) => {
       const { availability, standby, isPrimaryUnresponsive, separated, unread, problem, paused, caveat } = facts;
       const { state, misled, dns, cutOff } = availability;
-      const step = nextStep(facts);
-      if (losingData.includes(step.code) || failoverTarget(facts)) {
+      const step = getNextStep(facts);
+      if (losingData.includes(step.code) || getFailoverTarget(facts)) {
         expect(state === 'unserved' || (state === 'unknown' && isPrimaryUnresponsive)).toBe(true);
         expect([standby?.isDown, separated ?? facts.leaving ?? facts.unpublished]).toEqual([false, undefined]);
       }
@@ -211,19 +211,22 @@ test.each<[StepCode, what: string, Partial<Facts>]>([
   ['Publish', 'the only other problem is a reminder', { unpublished: west, problem: { reason: 'NoStandby', region } }],
 ])('the next step is %s if %s', (code, _, facts) => {
   const standby = { region, isDown: false, after: undefined };
-  expect(nextStep({ ...factsFromAvailability(unserved, undefined), standby, ...facts }).code).toBe(code);
+  expect(getNextStep({ ...buildFactsFromAvailability(unserved, undefined), standby, ...facts }).code).toBe(code);
 });
 
 test('data that arrives while the Regions report different primaries is attributed to a takeover', () => {
   const { evidence } = observeWorld({ ...calm, change: 'scaling' });
   const contested = { ...evidence, roles: { ...evidence.roles, disagree: [outside] } };
-  expect([evidence, contested].map((each) => factsFromEvidence(each).activity?.kind)).toEqual(['change', 'takeover']);
+  expect([evidence, contested].map((each) => buildFactsFromEvidence(each).activity?.kind)).toEqual([
+    'change',
+    'takeover',
+  ]);
 });
 
 test('no run recommends a failover to a standby whose keys and heartbeat are both unreadable', () => {
   const { evidence } = assessmentOf({ target: { faults: ['it rejects the credentials'], faultCodes: ['Unread'] } });
   const targets = (['unknown', 'stopped'] as const).map((verdict) =>
-    failoverTarget(factsFromEvidence({ ...evidence, dataArriving: { ...evidence.dataArriving, verdict } })),
+    getFailoverTarget(buildFactsFromEvidence({ ...evidence, dataArriving: { ...evidence.dataArriving, verdict } })),
   );
   expect(targets).toEqual([undefined, west]);
 });
@@ -233,8 +236,10 @@ test('READONLY indicates a takeover only if the parameter points to the primary'
   const availability = { ...unserved, refusal: 'READONLY' };
   const kinds = [east, west].map(
     (expected) =>
-      factsFromEvidence({ ...evidence, roles: { ...evidence.roles, expected } }, { availability, beside: undefined })
-        .activity?.kind,
+      buildFactsFromEvidence(
+        { ...evidence, roles: { ...evidence.roles, expected } },
+        { availability, beside: undefined },
+      ).activity?.kind,
   );
   expect(kinds).toEqual(['takeover', 'change']);
 });

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import http from 'node:http';
 import { GetParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
 import { afterEach, expect, test } from '@jest/globals';
-import { clientOptions } from '../../../functions/aws/clients.ts';
+import { buildClientOptions } from '../../../functions/aws/clients.ts';
 import type { CallProfile } from '../../../functions/aws/deadlines.ts';
 import { classifyCallFailure } from '../../../functions/shared/call-result.ts';
 import { aWorld } from '../a-world.ts';
@@ -22,7 +22,7 @@ const ask = async (reach: CallProfile, answer: http.RequestListener) => {
     .listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = Object(server.address());
-  const options = clientOptions(aWorld().world, 'us-east-1', reach);
+  const options = buildClientOptions(aWorld().world, 'us-east-1', reach);
   const client = new SSMClient({ ...options, endpoint: `http://127.0.0.1:${port}` });
   stops.push(() => {
     client.destroy();

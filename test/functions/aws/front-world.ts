@@ -1,6 +1,6 @@
 import { journal } from '../../../functions/aws/journal.ts';
 import type { Journal } from '../../../functions/ports.ts';
-import { createFront } from '../../../sandbox/aws/front.ts';
+import { createGateway } from '../../../sandbox/aws/front.ts';
 import type { Operation, Service, ServiceId } from '../../../sandbox/aws/service.ts';
 import { createDynamodb } from '../../../sandbox/aws/services/dynamodb.ts';
 import { realClock } from '../../../sandbox/clock.ts';
@@ -19,7 +19,7 @@ export const regions = ['us-east-1', 'us-west-2', 'eu-west-1'];
 export const frontWorld = (services: readonly Service[], options: { faults?: Faults } = {}) => {
   const history = new History(realClock);
   const network = new Network(regions, history);
-  const front = createFront({
+  const front = createGateway({
     services,
     authorize: () => ({ allowed: true }),
     network,

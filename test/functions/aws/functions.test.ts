@@ -31,7 +31,7 @@ test('TouchCache is invoked locally, the witness in its Region, and Reconcile in
 
   const nudged = answering(undefined, { StatusCode: 202, Payload: undefined });
   // When a Region recovers, all its datastores nudge it at the same moment.
-  await Promise.all([nudged.port.nudge('us-east-1'), nudged.port.nudge('us-east-1')]);
+  await Promise.all([nudged.port.triggerReconcile('us-east-1'), nudged.port.triggerReconcile('us-east-1')]);
   expect(nudged.invoked).toEqual([{ name: 'failover-Reconcile', type: 'Event', region: 'us-east-1', payload: {} }]);
 });
 

@@ -1,7 +1,7 @@
 import { beforeEach, expect, test } from '@jest/globals';
 import { fromItem, toItem } from '../../../functions/aws/items.ts';
 import { journal } from '../../../functions/aws/journal.ts';
-import type { Claim, Intent } from '../../../functions/contract/journal.ts';
+import type { DatastoreLock, Intent } from '../../../functions/contract/journal.ts';
 import type { Journal } from '../../../functions/ports.ts';
 import { claimBy, promotedIntent } from '../../support/run.ts';
 import { east, instant, now, west } from '../../support/sessions.ts';
@@ -16,7 +16,7 @@ beforeEach(async () => {
 
 const intent = (owner: string, parts: Partial<Intent> = {}): Intent => ({ ...promotedIntent, owner, ...parts });
 const epoch = promotedIntent.epoch;
-const take = (owner: string, from?: Claim) => kept.claim('sessions', { claim: claimBy(owner), from });
+const take = (owner: string, from?: DatastoreLock) => kept.claim('sessions', { claim: claimBy(owner), from });
 const incident = () => kept.readIncident('sessions');
 
 test('an empty journal has no claim and no memories', async () => {
@@ -36,7 +36,7 @@ test.each([
   expect((await incident()).claim?.owner).toBe(owners[won.indexOf(true)]);
 });
 
-test.each<[boolean, string, owner: string, from: Claim | undefined]>([
+test.each<[boolean, string, owner: string, from: DatastoreLock | undefined]>([
   [true, 'its owner renews it', 'run-1', undefined],
   [false, 'another run wants it', 'run-2', undefined],
   [false, "another run evaluated a third run's claim", 'run-2', claimBy('run-0')],
@@ -51,9 +51,9 @@ test.each<[boolean, string, owner: string, from: Claim | undefined]>([
 
 test("only the claim owner can yield or release the claim, and only the owner's approval request becomes obsolete", async () => {
   await take('run-1');
-  expect(await kept.setYielding('sessions', 'run-2', true)).toBe(false);
+  expect(await kept.setPreemptible('sessions', 'run-2', true)).toBe(false);
   expect(await kept.release('sessions', 'run-2')).toBe(false);
-  expect(await kept.setYielding('sessions', 'run-1', true)).toBe(true);
+  expect(await kept.setPreemptible('sessions', 'run-1', true)).toBe(true);
   expect(await kept.recordObsoleteRequest('sessions', 'run-2', instant(now - 1))).toBe(false);
   expect(await kept.recordObsoleteRequest('sessions', 'run-1', instant(now))).toBe(true);
   expect((await incident()).claim).toMatchObject({ yielding: true, mootAt: instant(now) });
@@ -84,9 +84,9 @@ test.each([
   [{ counter: 3, region: 'eu-west-1' }, true],
 ])('after epoch 2 us-west-2, the epoch %j is accepted: %s', async (next, expected) => {
   await take('run-1');
-  await kept.rememberEpoch('sessions', { counter: 2, region: west });
+  await kept.storeEpoch('sessions', { counter: 2, region: west });
   expect(await kept.accept('sessions', intent('run-1', { epoch: next }))).toBe(expected);
-  await kept.rememberEpoch('sessions', next);
+  await kept.storeEpoch('sessions', next);
   expect((await incident()).epoch).toEqual(expected ? next : { counter: 2, region: west });
 });
 

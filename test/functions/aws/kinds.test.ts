@@ -3,7 +3,7 @@ import { clusters } from '../../../functions/aws/clusters.ts';
 import { prerequisites } from '../../../functions/aws/prerequisites.ts';
 import { secrets } from '../../../functions/aws/secrets.ts';
 import { topology } from '../../../functions/aws/topology.ts';
-import { isAbsent } from '../../../functions/backups/parameter/trust.ts';
+import { isClusterAbsent } from '../../../functions/backups/parameter/trust.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { AwsError, type Service } from '../../../sandbox/aws/service.ts';
@@ -99,5 +99,5 @@ test.each([
   ['node', 'n'.repeat(41), { DescribeCacheClusters: notFound('CacheCluster') }],
 ] as const)('a cache of the kind %s that ElastiCache does not find is absent', async (kind, id, operations) => {
   const world = worldOf({ ...withSpare, kind, replicationGroups: { [home]: id } }, operations);
-  expect(isAbsent(await topology(world).readMember(home, id))).toBe(true);
+  expect(isClusterAbsent(await topology(world).readMember(home, id))).toBe(true);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { metricView, parseChildAlarms } from '../../../functions/aws/alarm-view.ts';
+import { parseChildAlarms, toMetricAlarmView } from '../../../functions/aws/alarm-view.ts';
 import { monitoring } from '../../../functions/aws/monitoring.ts';
 import { AwsError, type Operation } from '../../../sandbox/aws/service.ts';
 import { ago, west } from '../../support/sessions.ts';
@@ -158,16 +158,16 @@ test.each([
   ['LessThanLowerThreshold', [undefined, undefined]],
 ])('with the operator %s and threshold 5, the values 5 and 6 breach: %j', (ComparisonOperator, expected) => {
   const alarm = { AlarmName: 'a', StateValue: 'OK' as const, Threshold: 5, ComparisonOperator };
-  const { recent } = metricView(
-    alarm as Parameters<typeof metricView>[0],
+  const { recent } = toMetricAlarmView(
+    alarm as Parameters<typeof toMetricAlarmView>[0],
     [5, 6].map((value) => ({ at: minute(0), value })),
   );
   expect(recent.map(({ breaches }) => breaches)).toEqual(expected);
 });
 
 test.each(['GREEN', 'ok', 5])('the unknown alarm state %s is rejected', (StateValue) => {
-  const alarm = { AlarmName: 'a', StateValue } as Parameters<typeof metricView>[0];
-  expect(() => metricView(alarm, [])).toThrow('an unknown alarm state');
+  const alarm = { AlarmName: 'a', StateValue } as Parameters<typeof toMetricAlarmView>[0];
+  expect(() => toMetricAlarmView(alarm, [])).toThrow('an unknown alarm state');
 });
 
 const refusesTheType = () => {

@@ -19,8 +19,8 @@ const read = prerequisites(world);
 test.each([
   ['subnetGroup', { vpc: 'vpc-00000000000000001', zones: 2 }, undefined],
   ['userGroup', { status: 'active', users: ['default', 'failover'] }, undefined],
-  ['familyOf', 'valkey8', undefined],
-  ['keyState', 'Enabled', undefined],
+  ['getParameterGroupFamily', 'valkey8', undefined],
+  ['getKeyState', 'Enabled', undefined],
   ['isSecurityGroupIn', true, false],
 ] as const)('%s distinguishes an existing resource from a missing one', async (call, there, absent) => {
   const answers = ['there', 'gone'].map((name) => read[call](name, 'vpc-00000000000000001'));

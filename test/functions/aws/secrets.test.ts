@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { iamToken } from '../../../functions/aws/iam-token.ts';
+import { generateIamToken } from '../../../functions/aws/iam-token.ts';
 import { secrets } from '../../../functions/aws/secrets.ts';
 import type { Access } from '../../../functions/contract/config.ts';
 import { createSecretsManager } from '../../../sandbox/aws/services/secretsmanager.ts';
@@ -80,7 +80,7 @@ test.each([
 
 /** botocore computes the same value for this request and time. */
 test('the IAM token has the same signature as in other implementations', async () => {
-  const token = await iamToken(
+  const token = await generateIamToken(
     { user: 'iam-user', cache: 'sessions-usw2', region: west },
     {
       credentials: { accessKeyId: 'AKIAEXAMPLE', secretAccessKey: 'example', sessionToken: 'a+token/with=signs' },

@@ -2,7 +2,7 @@ import config from '../../../failover.config.ts';
 import type { CountedCluster } from '../../../functions/backups/restore/compare-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
-import type { OpenedRestore } from '../../../functions/contract/restore.ts';
+import type { StartedRestore } from '../../../functions/contract/restore.ts';
 
 export const [home, away] = ['us-east-1', 'us-west-2'];
 export const catalog = config.backups?.catalog as BackedUpCache;
@@ -64,7 +64,7 @@ export const ofServerless: Manifest = {
 };
 
 /** A run that began ten minutes ago. */
-export const aRestoration = (more: Partial<OpenedRestore> = {}): OpenedRestore => ({
+export const aRestoration = (more: Partial<StartedRestore> = {}): StartedRestore => ({
   cache: 'catalog',
   region: away,
   replicationGroupId: 'catalog-usw2',

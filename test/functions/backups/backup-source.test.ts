@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
 import { isCacheHost } from '../../../functions/backups/catalog.ts';
-import { chooseBackupRegion, getClientsRegion, isCurrent } from '../../../functions/backups/take/backup-source.ts';
+import { chooseBackupRegion, getClientsRegion, hasCurrentData } from '../../../functions/backups/take/backup-source.ts';
 import { getTestClusterId } from '../../../functions/contract/backup-clusters.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import { closeBackup } from '../../../functions/handlers/close-backup.ts';
@@ -35,7 +35,7 @@ test.each([
   ['SECONDARY', false, [], false],
 ])('a %s member (published: %s) with heartbeats %j s old has current data: %s', (role, isPublished, ages, is) => {
   const shards = ages.map((age) => ({ heartbeat: { writtenAt: now.getTime() - age * 1000 } })) as never;
-  expect(isCurrent({ role, isPublished, shards, now })).toBe(is);
+  expect(hasCurrentData({ role, isPublished, shards, now })).toBe(is);
 });
 
 test('a secondary that is not receiving data is not backed up, and a page is sent', async () => {
@@ -95,7 +95,7 @@ test('a test cluster never uses a configured id', () => {
 
 test('a cache is backed up in the Region that the highest trusted epoch points to', () => {
   const [home, confirmed] = ['eu-west-1', [{ ...aDoubt, verdict: 'confirmed' } as const]];
-  const inDns = (counter: number) => ({ home, inDns: { counter, region: 'us-west-2' } });
+  const inDns = (counter: number) => ({ home, dnsEpoch: { counter, region: 'us-west-2' } });
   expect(getClientsRegion([], { home })).toBe(home);
   expect(getClientsRegion(confirmed, inDns(0))).toBe('us-east-1');
   expect(getClientsRegion(confirmed, inDns(2))).toBe('us-west-2');

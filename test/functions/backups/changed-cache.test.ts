@@ -4,11 +4,11 @@ import { listPersistentBlockers } from '../../../functions/backups/checks/recove
 import { addFallbackNote, downgradeUpgradeFinding } from '../../../functions/backups/checks/upgrade.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { compareEngines } from '../../../functions/backups/restore/engine.ts';
-import { attemptsWithoutUpgrade } from '../../../functions/backups/restore/fallback-requests.ts';
+import { listAttemptsWithoutUpgrade } from '../../../functions/backups/restore/fallback-requests.ts';
 import { getLastKnownState } from '../../../functions/backups/restore/last-known-state.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
-import type { RestoreFacts } from '../../../functions/backups/restore/restore-facts.ts';
-import { changeWarnings, grownNodeType } from '../../../functions/backups/restore/warnings.ts';
+import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
+import { getScaledUpNodeType, listChangeWarnings } from '../../../functions/backups/restore/warnings.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Engine, Manifest } from '../../../functions/contract/manifest.ts';
 import type { CreateClusterRequest } from '../../../functions/contract/restore.ts';
@@ -54,8 +54,8 @@ test("a restore keeps an upgrade, uses that engine's default parameter group, an
 
 test("only an upgraded create request falls back to the backup's engine, and the fallback is reported", () => {
   const ofBackup = orderOf();
-  expect(attemptsWithoutUpgrade({ order: ofBackup, ofBackup }, {})).toEqual([]);
-  expect(attemptsWithoutUpgrade({ order: orderOf(valkey), ofBackup }, {})).toMatchObject([
+  expect(listAttemptsWithoutUpgrade({ order: ofBackup, ofBackup }, {})).toEqual([]);
+  expect(listAttemptsWithoutUpgrade({ order: orderOf(valkey), ofBackup }, {})).toMatchObject([
     { order: { engine: 'redis' }, without: ['the upgrade to Valkey 8.2'] },
   ]);
 });
@@ -83,12 +83,12 @@ test.each([
   ['cluster mode disabled like its backup', manifest, { cluster: true }],
   ['cluster mode enabled like its backup', { ...manifest, cluster: true }, { cluster: false }],
 ])('a change that a restore cannot keep is a warning: %s', (words, own, present) => {
-  const warnings = changeWarnings({ nodeType: manifest.nodeType, replicas: 1 }, { present, manifest: own });
+  const warnings = listChangeWarnings({ nodeType: manifest.nodeType, replicas: 1 }, { present, manifest: own });
   expect(warnings.map(formatRestoreFinding).join()).toMatch(new RegExp(words));
 });
 
 test('the backup of a serverless cache that has moved to nodes is restored on such nodes', () => {
-  expect(grownNodeType({ nodeType: 'cache.t4g.small' }, ofServerless)).toBe('cache.t4g.small');
+  expect(getScaledUpNodeType({ nodeType: 'cache.t4g.small' }, ofServerless)).toBe('cache.t4g.small');
 });
 
 const unfit: Finding = { reason: 'RestoreWouldFail', subject: 'parameterGroup', detail: 'It is for redis7', todo: '' };
@@ -111,7 +111,7 @@ test('a parameter group that fits neither engine would make the restore fail', (
   expect(addFallbackNote([unfit], { from: redis, to: valkey, withoutUpgrade: [unfit] })).toEqual([unfit]);
 });
 
-const notesOf = (more: Partial<RestoreFacts>): string => {
+const notesOf = (more: Partial<RestoreContext>): string => {
   const facts = {
     deployment: unnamedDeployment,
     request: { cache: 'catalog' },
@@ -126,10 +126,18 @@ test('the dry run mentions the upgrade', () => {
   expect(notesOf({ present: { runs: valkey } })).toMatch(/upgraded from Redis OSS 7.1 after the backup.*Valkey 8.2/);
 });
 
-test.each<[string, Partial<RestoreFacts>, boolean]>([
-  ['a deleted standalone node', { isIdOfNode: true }, true],
-  ['a standalone node', { isIdOfNode: true, cluster: { kind: 'node', status: 'available' }, isUsed: true }, true],
-  ['the group in its place', { isIdOfNode: true, cluster: { status: 'available', backup: 'b' }, isUsed: true }, false],
+test.each<[string, Partial<RestoreContext>, boolean]>([
+  ['a deleted standalone node', { isStandaloneNodeId: true }, true],
+  [
+    'a standalone node',
+    { isStandaloneNodeId: true, cluster: { kind: 'node', status: 'available' }, isUsed: true },
+    true,
+  ],
+  [
+    'the group in its place',
+    { isStandaloneNodeId: true, cluster: { status: 'available', backup: 'b' }, isUsed: true },
+    false,
+  ],
   ['a replication group', {}, false],
 ])('a restore under the id of %s says whether the host changes', (_, facts, isSaid) => {
   expect(/has a different host/.test(notesOf(facts))).toBe(isSaid);

@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import {
   checkPrerequisites,
+  checkStalePassword,
   type PrerequisiteContext,
-  type Readings,
-  stalePassword,
+  type PrerequisiteReadings,
 } from '../../../functions/backups/checks/check-prerequisites.ts';
 import { answered, away, counted, denied, home, manifest } from './a-backup.ts';
 
@@ -12,7 +12,7 @@ const settings = { subnetGroup: 'caches', securityGroups: ['sg-1'], parameterGro
 const planned: PrerequisiteContext = { region: away, access: { tls: true, auth: 'none' }, settings, manifest };
 const withUsers = { settings: { ...settings, userGroups: ['app'] } };
 const group = (status: string, ...users: string[]) => ({ userGroup: answered({ status, users }) });
-const well: Readings = {
+const well: PrerequisiteReadings = {
   login: answered({ password }),
   subnetGroup: answered({ vpc: 'vpc-1', zones: 2 }),
   securityGroups: answered([]),
@@ -25,12 +25,12 @@ const well: Readings = {
 const oneZone = { subnetGroup: answered({ vpc: 'vpc-1', zones: 1 }) };
 const absent = answered(undefined);
 
-const found = (readings: Partial<Readings>, plan: Partial<PrerequisiteContext> = {}): string[] =>
+const found = (readings: Partial<PrerequisiteReadings>, plan: Partial<PrerequisiteContext> = {}): string[] =>
   checkPrerequisites({ ...well, ...readings }, { ...planned, ...plan }).map(
     ({ reason, detail }) => `${reason}: ${detail}`,
   );
 
-test.each<[string, Partial<Readings>, Partial<PrerequisiteContext>?]>([
+test.each<[string, Partial<PrerequisiteReadings>, Partial<PrerequisiteContext>?]>([
   ['secret in us-west-2 cannot be used', { login: { ...denied, code: 'ResourceNotFoundException' } }],
   ['secret in us-west-2 cannot be used', { login: { ...denied, outcome: 'unknown', code: 'SettingMissing' } }],
   ['only with TLS', {}, { access: { tls: false, auth: 'none' } }],
@@ -55,7 +55,7 @@ test.each<[string, Partial<Readings>, Partial<PrerequisiteContext>?]>([
   expect(found(...facts)).toEqual([expect.stringMatching(new RegExp(`^RestoreWouldFail: .*${words}`))]);
 });
 
-test.each<[string, Partial<Readings>, Partial<PrerequisiteContext>?]>([
+test.each<[string, Partial<PrerequisiteReadings>, Partial<PrerequisiteContext>?]>([
   ['everything is correct', {}],
   ['there is no authentication', { login: absent }, { access: { tls: false, auth: 'none' } }],
   ['the secret specifies the default user', { login: answered({ username: 'default', password }) }],
@@ -85,7 +85,7 @@ test('a character on which the AWS documentation is inconsistent causes only a w
 test('only a rejected password makes a secret stale', () => {
   const refusing = (code: string) => ({ ...counted(home), count: { ...denied, code } });
   const tried = [refusing('WRONGPASS'), refusing('LOADING'), counted(home, 5)];
-  expect(tried.map((each) => stalePassword(each, away)[0]?.reason)).toEqual([
+  expect(tried.map((each) => checkStalePassword(each, away)[0]?.reason)).toEqual([
     'RestoreWouldFail',
     'NotChecked',
     undefined,

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
-import { backupName, listBackupFiles, parseBackupName } from '../../../functions/backups/catalog.ts';
-import type { FoundBackup } from '../../../functions/backups/choose-backup.ts';
+import { buildBackupName, listBackupFiles, parseBackupName } from '../../../functions/backups/catalog.ts';
+import type { StoredBackup } from '../../../functions/backups/choose-backup.ts';
 import {
   checkKeyCountDrop,
   checkSizeDrop,
@@ -36,7 +36,7 @@ const manifest = (backup: string, more: Partial<Manifest> = {}): Manifest => ({
   keys: 100,
   ...more,
 });
-const found = (name: string, more: Partial<FoundBackup> = {}): FoundBackup => ({
+const found = (name: string, more: Partial<StoredBackup> = {}): StoredBackup => ({
   name,
   bucket: 'copies',
   keys: [`${name}.json`],
@@ -64,7 +64,7 @@ test('the latest good backup is restored, unless the request specifies another',
   expect(chooseBackup([], undefined)).toEqual({ none: 'there is no complete backup in this Region' });
 });
 
-const needless = (all: readonly FoundBackup[], { keep = 1, hours = 100 } = {}) =>
+const needless = (all: readonly StoredBackup[], { keep = 1, hours = 100 } = {}) =>
   listExpiredBackups(all, { keep, every: '2h', now: new Date(hours * hourMs) });
 
 test('an old backup is deleted only if a newer one is complete', () => {
@@ -148,7 +148,7 @@ test('a backup taken after clients have left the cluster is restored only by nam
 });
 
 test('a file belongs to a backup only if its name begins with the name of the backup', () => {
-  const name = backupName('catalog', new Date('2026-12-22T20:04:59.000Z'));
+  const name = buildBackupName('catalog', new Date('2026-12-22T20:04:59.000Z'));
   expect(name).toBe('catalog-202612222004');
   const files = [
     `${name}-0002.rdb`,

@@ -15,7 +15,7 @@ import { findDepartureTime } from '../../../functions/backups/restore/compare-cl
 import { checkAbandonedSource } from '../../../functions/backups/take/suspect-backup.ts';
 import { applyCutover } from '../../../functions/backups/watch/cluster-record.ts';
 import { type Cluster, getSpareId } from '../../../functions/contract/backup-clusters.ts';
-import { getPublishedCluster } from '../../../functions/state/named-cluster.ts';
+import { getPublishedCluster } from '../../../functions/state/published-cluster.ts';
 import {
   abroad,
   aDoubt,
@@ -39,14 +39,14 @@ const to = ({ region, id }: Cluster, counter = 1, sinceMs = 0) => ({
   promotedAt: ago(sinceMs),
 });
 
-const free = { cluster: undefined, isUsed: undefined, isNamed: false, isUnknown: false };
+const free = { cluster: undefined, isUsed: undefined, isPublishedCluster: false, isUnknown: false };
 const made = (status: string, backup?: string) => ({
   ...free,
   cluster: { status, ...(backup && { backup }) },
   isUsed: false,
 });
 const [named, left] = [
-  { ...made('available'), isUsed: true, isNamed: true },
+  { ...made('available'), isUsed: true, isPublishedCluster: true },
   { ...made('available', 'b'), isUsed: true },
 ];
 const [waiting, older] = [made('available', 'b'), made('available', 'a')];
@@ -59,7 +59,7 @@ test.each<[string, string, Id, Id, Partial<ClusterChoiceInput>]>([
   ['the spare has them', 'first', free, named, {}],
   ['both ids are taken', 'first', left, named, {}],
   ['the other Region does not recognise the spare', 'first', named, { ...free, isUnknown: true }, {}],
-  ['the active cluster was deleted', 'spare', free, { ...free, isNamed: true }, {}],
+  ['the active cluster was deleted', 'spare', free, { ...free, isPublishedCluster: true }, {}],
   ['clients are elsewhere, and have left a cluster', 'spare', left, free, {}],
   ['a run has died while ElastiCache creates its cluster', 'spare', free, made('creating', 'a'), {}],
   ['a run has died after that', 'spare', free, waiting, {}],
@@ -141,9 +141,15 @@ test.each([
     { ...atHome, member: present },
     { ...spare, member },
   ];
-  const sources = { here: home, cache: withSpare, judged: parameters, noted: answered(noted && to(noted)), clusters };
-  const { id, isGuess } = findLocalCluster(sources as never);
-  expect(isGuess ? 'a guess' : id).toBe(expected);
+  const sources = {
+    here: home,
+    cache: withSpare,
+    evaluations: parameters,
+    noted: answered(noted && to(noted)),
+    clusters,
+  };
+  const { id, isUndetermined } = findLocalCluster(sources as never);
+  expect(isUndetermined ? 'a guess' : id).toBe(expected);
 });
 
 test('clients left a cluster at the move that followed its last use', () => {

@@ -1,8 +1,11 @@
 import { expect, test } from '@jest/globals';
 import { type Condition, getClusterCondition } from '../../../functions/backups/advice/condition.ts';
-import { listPersistentBlockers, recoveryRegionFindings } from '../../../functions/backups/checks/recovery-region.ts';
+import {
+  checkRecoveryRegionClusters,
+  listPersistentBlockers,
+} from '../../../functions/backups/checks/recovery-region.ts';
 import { evaluateCacheParameter } from '../../../functions/backups/parameter/trust.ts';
-import { clusterInUse, findReasonToStay } from '../../../functions/backups/restore/client-location.ts';
+import { findClusterInUse, findReasonToSkipCutover } from '../../../functions/backups/restore/client-location.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { abroad, aDoubt, answered, atHome, away, catalog, denied, home, now, spare, withSpare } from './a-backup.ts';
 
@@ -26,7 +29,7 @@ const at = (condition: Condition) => ({ region: home, condition, detail: 'd' });
 const movesOf = (run: object): readonly string[] =>
   conditions.flatMap((start) =>
     conditions.flatMap((end) =>
-      findReasonToStay({ region: away, replicationGroupId: abroad.id, inUse: at(start), ...run }, at(end))
+      findReasonToSkipCutover({ region: away, replicationGroupId: abroad.id, inUse: at(start), ...run }, at(end))
         ? []
         : `${start}, ${end}`,
     ),
@@ -41,7 +44,7 @@ test('a restore moves clients only if their cache did not respond at the start a
 test('the same rule applies alongside the active cluster as in the other Region', () => {
   const stays = (condition: Condition, more = {}) => {
     const inUse = { ...atHome, condition, detail: 'd' };
-    return findReasonToStay({ region: home, replicationGroupId: spare.id, inUse, ...more }, inUse)?.held;
+    return findReasonToSkipCutover({ region: home, replicationGroupId: spare.id, inUse, ...more }, inUse)?.held;
   };
   expect([stays('served'), stays('dead')]).toEqual(['catalog-use1 in us-east-1 is accepting writes', undefined]);
   expect(stays('dead', { keepClients: true })).toMatch(/keeps them on catalog-use1/);
@@ -52,19 +55,23 @@ test.each<[string, Condition, object]>([
   ['exists', 'unknown', { member: answered({}) }],
   ['does not exist', 'dead', { member: { ...denied, code: 'ReplicationGroupNotFoundFault' } }],
   ['is in an unresponsive Region', 'unseen', { isUnreachable: true }],
-  ['is in an unresponsive Region, alongside a wrong parameter', 'unknown', { isUnreachable: true, misleading: aDoubt }],
+  [
+    'is in an unresponsive Region, alongside a wrong parameter',
+    'unknown',
+    { isUnreachable: true, staleParameter: aDoubt },
+  ],
 ])('if no parameter is trusted and the other cluster %s, that cluster is %s', (_, condition, read) => {
-  expect(clusterInUse({ there: home, isUnreachable: false, ...read } as never).condition).toBe(condition);
+  expect(findClusterInUse({ there: home, isUnreachable: false, ...read } as never).condition).toBe(condition);
 });
 
 test('a cluster that accepts writes is not the active cluster if DNS shows its successor', () => {
   const read = { there: away, isUnreachable: true, written: at('served'), isReplaced: true };
-  expect(clusterInUse(read as never)).toMatchObject({ region: away, condition: 'unseen' });
+  expect(findClusterInUse(read as never)).toMatchObject({ region: away, condition: 'unseen' });
 });
 
 const place = { name: 'catalog', cache: catalog, inUse: abroad, now };
 const adviceOf = (more: object, cluster = {}): string =>
-  recoveryRegionFindings({
+  checkRecoveryRegionClusters({
     ...place,
     clusters: [{ id: 'one', cluster: { status: 'available', backup: 'b', ...cluster } }],
     deployment: unnamedDeployment,

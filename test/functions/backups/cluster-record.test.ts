@@ -54,7 +54,7 @@ test('if INFO is denied, a loss is reported without a cause, even if the applica
   expect(check(noted(before), [after], { flushedOnPurpose: true }).lost).toEqual({
     shards: ['a'],
     isFlush: false,
-    isCauseOpen: true,
+    isCauseUnknown: true,
   });
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { settingsFindings } from '../../../functions/backups/checks/findings.ts';
+import { listMissingSettingFindings } from '../../../functions/backups/checks/findings.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import type { BackedUpCache, Restore } from '../../../functions/contract/backups.ts';
 import type { ClusterSettings } from '../../../functions/contract/manifest.ts';
@@ -11,7 +11,7 @@ const restored = (settings: ClusterSettings, { tls = true, auth = 'none', ...mor
   const restore = { [away]: { subnetGroup: 'caches', securityGroups: [], ...more } };
   const place = { cache: { ...catalog, access: { tls, auth }, restore }, region: away };
   const backup = { manifest: { ...manifest, settings }, bucket: 'copies' };
-  return { ...buildCreateRequest(backup, place), findings: settingsFindings(backup.manifest, place) };
+  return { ...buildCreateRequest(backup, place), findings: listMissingSettingFindings(backup.manifest, place) };
 };
 
 const optional = { tls: true, isTlsOptional: true };
@@ -34,8 +34,11 @@ test.each(['r8g', 'm8g', 'c8gn'])('durability is kept on the family %s', (family
 });
 
 test('no difference is reported without a backup, or in a Region that has no restore configured', () => {
-  expect(settingsFindings(undefined, { cache: catalog, region: away })).toEqual([]);
+  expect(listMissingSettingFindings(undefined, { cache: catalog, region: away })).toEqual([]);
   expect(
-    settingsFindings({ ...manifest, settings: optional }, { cache: { ...catalog, restore: {} }, region: home }),
+    listMissingSettingFindings(
+      { ...manifest, settings: optional },
+      { cache: { ...catalog, restore: {} }, region: home },
+    ),
   ).toEqual([]);
 });

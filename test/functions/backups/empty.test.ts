@@ -1,26 +1,26 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
 import {
-  type FoundBackup,
   findLatestGoodBackup,
   markSkippedBackups,
+  type StoredBackup,
 } from '../../../functions/backups/choose-backup.ts';
 import { describeCutoverRisk } from '../../../functions/backups/restore/compare-clusters.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
-import { emptySince, getResumeOptions } from '../../../functions/backups/restore/empty.ts';
+import { getEmptyRestoreTime, getResumeOptions } from '../../../functions/backups/restore/empty.ts';
 import { evaluateRestoredCluster } from '../../../functions/backups/restore/evaluate-restored.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
-import type { RestoreFacts } from '../../../functions/backups/restore/restore-facts.ts';
-import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
-import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
-import { restoreSummary } from '../../../functions/backups/summary.ts';
+import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
+import { buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
+import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
+import { formatRestoreSummary } from '../../../functions/backups/summary.ts';
 import { applyCutover } from '../../../functions/backups/watch/cluster-record.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
-import { UsedRestores } from '../../../functions/contract/lineage.ts';
-import type { OpenedRestore, RestoreState } from '../../../functions/contract/restore.ts';
+import { CompletedCutovers } from '../../../functions/contract/lineage.ts';
+import type { RestoreState, StartedRestore } from '../../../functions/contract/restore.ts';
 import { ago, aRestoration, aRun, away, counted, home, manifest, now, withSpare } from './a-backup.ts';
 
-const backupOf = (name: string, ageMs: number, more: Partial<FoundBackup> = {}): FoundBackup => ({
+const backupOf = (name: string, ageMs: number, more: Partial<StoredBackup> = {}): StoredBackup => ({
   ...{ name, bucket: 'b', keys: [], at: now.getTime() - ageMs, missing: [] },
   manifest: { ...manifest, backup: name, dataFrom: ago(ageMs) },
   ...more,
@@ -29,8 +29,8 @@ const suspect = backupOf('suspect', 1, {
   manifest: { ...manifest, backup: 'suspect', port: 7000, doubt: 'it is small' },
 });
 
-const planned = (more: Partial<RestoreFacts>, request: object = { empty: true }) => {
-  const facts: RestoreFacts = {
+const planned = (more: Partial<RestoreContext>, request: object = { empty: true }) => {
+  const facts: RestoreContext = {
     ...{ deployment: unnamedDeployment, region: away, replicationGroupId: 'catalog-usw2', now },
     ...{ found: [backupOf('good', 2)], cluster: undefined, servedBy: undefined },
     request: { cache: 'catalog', ...request },
@@ -46,7 +46,7 @@ test('an empty cluster gets the settings of the latest manifest, even a suspect 
   expect(planned({ found })).toMatchObject({ obstacles: [], order: { port: 7000, backup: 'nothing', files: [] } });
 });
 
-test.each<[string, Partial<RestoreFacts>]>([
+test.each<[string, Partial<RestoreContext>]>([
   ['^there is no backup in this Region', { found: [] }],
   ['^a copy of the datastore sessions', { copyOf: 'sessions' }],
   ['^a restore from a backup is in progress', { run: aRun }],
@@ -61,7 +61,7 @@ test.each<[string, Partial<RestoreFacts>]>([
   expect(planned(facts).obstacles.join()).toMatch(new RegExp(words));
 });
 
-test.each<[string, Partial<RestoreFacts>]>([
+test.each<[string, Partial<RestoreContext>]>([
   ['^a restore without data is in progress', { run: { ...aRun, asked: { empty: true } } }],
   ['created without data.*still need good', cluster('creating')],
 ])('a restore of a backup never continues with an empty cluster: %s', (words, facts) => {
@@ -90,12 +90,12 @@ test.each([
   expect(planned(facts, { existing: true, accept: true }).isFirstUseOfEmpty).toBe(isUnused);
 });
 
-const emptyRun = (more: Partial<OpenedRestore> = {}) => aRestoration({ empty: true, manifest: undefined, ...more });
+const emptyRun = (more: Partial<StartedRestore> = {}) => aRestoration({ empty: true, manifest: undefined, ...more });
 
 test.each([emptyRun(), emptyRun({ empty: undefined, existing: true, accept: true, isFirstUseOfEmpty: true })])(
   'once clients have an empty cache, only later backups are restored by default: %#',
   (restore) => {
-    const restores = UsedRestores.parse([applyCutover({ shards: [] }, { restore, now }).restored]);
+    const restores = CompletedCutovers.parse([applyCutover({ shards: [] }, { restore, now }).restored]);
     const [old, later] = [backupOf('old', 60_000), backupOf('later', -60_000)];
     const found = markSkippedBackups([old, later], restores);
     expect(found[0]?.manifest?.doubt).toMatch(/^clients were moved to an empty cache on/);
@@ -104,10 +104,10 @@ test.each([emptyRun(), emptyRun({ empty: undefined, existing: true, accept: true
 );
 
 test('until an empty cache has a good backup, a request that does not specify one starts empty again', () => {
-  const restores = UsedRestores.parse([applyCutover({ shards: [] }, { restore: emptyRun(), now }).restored]);
+  const restores = CompletedCutovers.parse([applyCutover({ shards: [] }, { restore: emptyRun(), now }).restored]);
   const found = markSkippedBackups([backupOf('old', 60_000), backupOf('later', -60_000)], restores);
   const sinceOf = (request: object, backups = found.slice(0, 1)) =>
-    emptySince({ cache: 'catalog', ...request }, backups);
+    getEmptyRestoreTime({ cache: 'catalog', ...request }, backups);
   expect(sinceOf({})).toBe(ago(0));
   expect(
     sinceOf(
@@ -123,11 +123,11 @@ test('until an empty cache has a good backup, a request that does not specify on
 
 test('returning to the old keys is reported as a risk', () => {
   const move = { from: counted(away, 5), to: counted(home, 300), backup: undefined, origin: undefined };
-  expect(describeCutoverRisk({ ...move, leftFor: 'nothing' })).toMatch(/left catalog-use1 for an empty cache/);
+  expect(describeCutoverRisk({ ...move, rollbackBackup: 'nothing' })).toMatch(/left catalog-use1 for an empty cache/);
 });
 
 test('a run fails if its cluster is of the other kind', () => {
-  const judged = (run: OpenedRestore, backup: string) => () =>
+  const judged = (run: StartedRestore, backup: string) => () =>
     evaluateRestoredCluster(run, { found: { status: 'available', backup }, real: undefined });
   expect(judged(emptyRun(), 'nothing')()).toBeUndefined();
   expect(judged(emptyRun(), 'good')).toThrow('was created from good, not without data');
@@ -143,7 +143,7 @@ const inUse = (condition: 'served' | 'dead', more = {}) => ({
   inUse: { region: home, condition, detail: 'd', ...more },
 });
 const pageOf = (state: RestoreState) =>
-  restorePage(restoreReport(state, ago(0)), {
+  buildRestoreResultPage(buildRestoreReport(state, ago(0)), {
     ...{ execution: 'arn', error: state.error, published: state.published },
     config: { ...config, backups: { catalog: withSpare } },
   });
@@ -174,8 +174,8 @@ test('the page for an empty cluster without clients offers a cutover that will n
 });
 
 test('the summary says that the cache has no data', () => {
-  const report = restoreReport({ restore: emptyRun() }, ago(0));
-  expect(restoreSummary({ ...report, outcome: 'restored' })).toMatch(
+  const report = buildRestoreReport({ restore: emptyRun() }, ago(0));
+  expect(formatRestoreSummary({ ...report, outcome: 'restored' })).toMatch(
     /^catalog was restored in us-west-2 without data,/,
   );
 });

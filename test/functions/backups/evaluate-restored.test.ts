@@ -4,7 +4,7 @@ import {
   evaluateRestoredCluster,
   evaluateRestoredShards,
 } from '../../../functions/backups/restore/evaluate-restored.ts';
-import type { OpenedRestore } from '../../../functions/contract/restore.ts';
+import type { StartedRestore } from '../../../functions/contract/restore.ts';
 import type { ShardReading } from '../../../functions/contract/touch.ts';
 import { getErrorMessage } from '../../../functions/shared/errors.ts';
 import { answered, aRestoration, denied, manifest, now } from './a-backup.ts';
@@ -22,7 +22,7 @@ const verdictOf = (judge: () => { isOver: boolean; detail: string } | undefined)
   }
 };
 
-test.each<[string, OpenedRestore, ClusterView | undefined, ClusterView?]>([
+test.each<[string, StartedRestore, ClusterView | undefined, ClusterView?]>([
   ['go on', real, made],
   ['go on', tested, { ...made, testedBy: 'one' }],
   ['^over: a real restore', tested, { ...made, testedBy: 'one' }, made],

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { boundText, expiryWarning } from '../../../functions/backups/advice/expiry.ts';
+import { formatKeyBound, getExpiryWarning } from '../../../functions/backups/advice/expiry.ts';
 import { getRemainingKeysBound, sumShardContents } from '../../../functions/backups/contents.ts';
-import type { Contents } from '../../../functions/contract/backup-run.ts';
+import type { CacheContents } from '../../../functions/contract/backup-run.ts';
 import { dayMs, hourMs, minuteMs } from '../../../functions/shared/time.ts';
 
 /** A number of keys that share one TTL. Without a TTL, they never expire. */
@@ -11,7 +11,7 @@ type Keys = readonly [count: number, ttlMs: number | undefined];
 const countOf = (mix: readonly Keys[]): number => mix.reduce((sum, [count]) => sum + count, 0);
 
 /** Returns a shard's report, assuming that its average TTL is exact. */
-const reportOf = (mix: readonly Keys[]): Contents => {
+const reportOf = (mix: readonly Keys[]): CacheContents => {
   const expiring = countOf(mix.filter(([, ttlMs]) => ttlMs !== undefined));
   const totalMs = mix.reduce((sum, [count, ttlMs = 0]) => sum + count * ttlMs, 0);
   return { keys: countOf(mix), expiring, averageTtlMs: expiring === 0 ? 0 : totalMs / expiring };
@@ -42,9 +42,9 @@ test('no mix of TTLs leaves more keys than the bound, even if some shards do not
   );
 });
 
-const sessions = (averageTtlMs: number): Contents => ({ keys: 2000, expiring: 2000, averageTtlMs });
+const sessions = (averageTtlMs: number): CacheContents => ({ keys: 2000, expiring: 2000, averageTtlMs });
 
-test.each<[string, Contents, ageMs: number, atMost: number | undefined]>([
+test.each<[string, CacheContents, ageMs: number, atMost: number | undefined]>([
   ['sessions of 30 minutes after a day', sessions(30 * minuteMs), dayMs, 42],
   ['a backup that is younger than the average', sessions(hourMs), minuteMs, 2000],
   ['a backup that appears to be from the future', sessions(hourMs), -minuteMs, 2000],
@@ -59,12 +59,12 @@ test.each<[string, Contents, ageMs: number, atMost: number | undefined]>([
 });
 
 test('a percentage is rounded up, and is omitted if the bound includes every key', () => {
-  const texts = [1, 999, 1000].map((atMost) => boundText({ keys: 1000, atMost }));
+  const texts = [1, 999, 1000].map((atMost) => formatKeyBound({ keys: 1000, atMost }));
   expect(texts).toEqual(['at most 1 of 1000 keys (1 %)', 'at most 999 of 1000 keys (100 %)', 'at most 1000 keys']);
-  expect(boundText({ keys: 1, atMost: 1 })).toBe('at most 1 key');
+  expect(formatKeyBound({ keys: 1, atMost: 1 })).toBe('at most 1 key');
 });
 
-test.each<[string, Contents | undefined, every: string, isCopy: boolean, RegExp]>([
+test.each<[string, CacheContents | undefined, every: string, isCopy: boolean, RegExp]>([
   ['short sessions', sessions(30 * minuteMs), '1d', false, /at most 42 of 2000 keys \(3 %\).*Global Datastore.*cold/],
   [
     'short sessions in a Global Datastore',
@@ -79,5 +79,5 @@ test.each<[string, Contents | undefined, every: string, isCopy: boolean, RegExp]
   ['no average', sessions(0), '1d', false, /^$/],
   ['no backup', undefined, '1d', false, /^$/],
 ])('operators are warned only if most keys expire between backups: %s', (_, contents, every, isCopy, words) => {
-  expect(expiryWarning(contents, { every, isCopy }).join(' ')).toMatch(words);
+  expect(getExpiryWarning(contents, { every, isCopy }).join(' ')).toMatch(words);
 });

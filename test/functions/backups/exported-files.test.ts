@@ -6,8 +6,14 @@ import { minuteMs } from '../../../functions/shared/time.ts';
 import { ago, home, now, ofServerless } from './a-backup.ts';
 
 const { backup } = ofServerless;
-const hidden = { status: 'available', engine: 'valkey', engineVersion: '8', shards: [{}], hidesShards: true } as const;
-const { hidesShards: _, ...shown } = { ...hidden, nodeType: 'cache.t4g.small', shards: [{}, {}] };
+const hidden = {
+  status: 'available',
+  engine: 'valkey',
+  engineVersion: '8',
+  shards: [{}],
+  hasHiddenShards: true,
+} as const;
+const { hasHiddenShards: _, ...shown } = { ...hidden, nodeType: 'cache.t4g.small', shards: [{}, {}] };
 const written = (minutes: number, ...ends: string[]) =>
   ends.map((end) => ({ key: `${backup}${end}`, bytes: 1, etag: '1', writtenAt: ago(minutes * minuteMs) }));
 const judged = (snapshot: object, listed: ReturnType<typeof written>) =>

@@ -1,21 +1,21 @@
 import { expect, test } from '@jest/globals';
 import {
-  describePass,
+  describePassedTest,
   getPasswordFindings,
   groupPersistentFindings,
   listPageableFindings,
-  testFindings,
+  listRestoreTestFindings,
   toActiveAlerts,
   trackFindings,
-  withPages,
+  withPageTimes,
 } from '../../../functions/backups/checks/findings.ts';
-import { getRecoveryRegion, recoveryRegionFindings } from '../../../functions/backups/checks/recovery-region.ts';
-import { settingsHash } from '../../../functions/backups/io/records.ts';
+import { checkRecoveryRegionClusters, getRecoveryRegion } from '../../../functions/backups/checks/recovery-region.ts';
+import { hashRestoreSettings } from '../../../functions/backups/io/records.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { ActiveAlert } from '../../../functions/contract/journal.ts';
 import type { RestoreFinding } from '../../../functions/contract/restore-checks.ts';
-import { reviewAlerts } from '../../../functions/problems/memory.ts';
+import { reviewAlerts } from '../../../functions/problems/active-alerts.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
 import { dayMs, formatDuration, hourMs, minuteMs } from '../../../functions/shared/time.ts';
 import { ago, atHome, away, catalog, home, now } from './a-backup.ts';
@@ -37,7 +37,7 @@ test.each([
   ],
 ])('the findings after %s', (_, tests, settings, reasons) => {
   expect(
-    testFindings(tests, {
+    listRestoreTestFindings(tests, {
       deployment: unnamedDeployment,
       name: 'catalog',
       cache: catalog,
@@ -54,13 +54,13 @@ test.each([
   [{ testSchedule: 'cron(0 0 * * ? *)', warmUp: 'f' }, { keep: 9 }, true],
 ])('whether a test still counts after the changes %j and %j', (restore, others, counts) => {
   const changed = { ...catalog, ...others, restore: { [away]: { ...catalog.restore[away], ...restore } } };
-  expect(settingsHash(changed as BackedUpCache, away) === settingsHash(catalog, away)).toBe(counts);
+  expect(hashRestoreSettings(changed as BackedUpCache, away) === hashRestoreSettings(catalog, away)).toBe(counts);
 });
 
 test('a passed test is reported with its age and duration', () => {
   expect([
-    describePass(passed(3).passed, now),
-    describePass({ ...passed(0.5).passed, isDataProven: false }, now),
+    describePassedTest(passed(3).passed, now),
+    describePassedTest({ ...passed(0.5).passed, isDataProven: false }, now),
   ]).toEqual(['passed 3 days ago, in 12 min', 'passed 12 hours ago, in 12 min (data not proven: too few keys)']);
   expect(formatDuration(-500)).toBe('0 s');
 });
@@ -110,7 +110,7 @@ test('a finding is stored with the time of its page until its resolution is page
   ]);
   const young = { ...other, since: ago(0) };
   const stored = (findings: RestoreFinding[], standing: ActiveAlert[] = []) =>
-    withPages(findings, { old: [paged], standing, now });
+    withPageTimes(findings, { old: [paged], standing, now });
   expect(stored([paged, young], present)).toEqual([{ ...paged, pagedAt: ago(0) }, young]);
   expect([stored([], absent), stored([])]).toEqual([[paged], []]);
 });
@@ -139,7 +139,7 @@ test('a password that cannot currently be tested does not trigger a first page',
 
 test('a test in the home Region must specify that Region', () => {
   const tested = { deployment: unnamedDeployment, name: 'catalog', cache: catalog, settings: 'a', now };
-  expect(testFindings({}, { ...tested, region: home })[0]?.todo).toMatch(/--test --region us-east-1$/);
+  expect(listRestoreTestFindings({}, { ...tested, region: home })[0]?.todo).toMatch(/--test --region us-east-1$/);
 });
 
 test('the restore target is in the Region that clients are not using', () => {
@@ -150,7 +150,7 @@ test('the restore target is in the Region that clients are not using', () => {
 
 test('a cluster that is being restored does not block a restore', () => {
   const found = (status: string) =>
-    recoveryRegionFindings({
+    checkRecoveryRegionClusters({
       deployment: unnamedDeployment,
       name: 'catalog',
       cache: catalog,

@@ -1,6 +1,10 @@
 import { expect, test } from '@jest/globals';
 import { findGroupedIncident, isIncidentResolved } from '../../../functions/backups/grouping/incidents.ts';
-import { regionBackPage, regionDownPage, regionResolvedPage } from '../../../functions/backups/grouping/pages.ts';
+import {
+  buildRegionDownPage,
+  buildRegionRecoveredPage,
+  buildRegionResolvedPage,
+} from '../../../functions/backups/grouping/pages.ts';
 import { getPageIncidents } from '../../../functions/paging/incidents.ts';
 import { messageOf } from '../../support/printed.ts';
 import { ago, answered, away, catalog, counted, home, manifest, now } from './a-backup.ts';
@@ -44,14 +48,14 @@ const withoutBackup = { incident, now, caches: [{ name: 'a', step: 'Restore', ba
 test('the final page resolves the incident of its own deployment', () => {
   const staging = { ...pair, deployment: 'staging' };
   const [ours, theirs] = [pair, staging].map(
-    (each) => getPageIncidents(regionDownPage(each, withoutBackup)).opens?.key,
+    (each) => getPageIncidents(buildRegionDownPage(each, withoutBackup)).opens?.key,
   );
-  expect(getPageIncidents(regionResolvedPage(pair, incident)).resolves).toEqual([ours]);
+  expect(getPageIncidents(buildRegionResolvedPage(pair, incident)).resolves).toEqual([ours]);
   expect(theirs).not.toBe(ours);
 });
 
 test('a page does not offer a restore if none of the listed caches can be restored', () => {
-  const { subject, body } = messageOf(regionDownPage(pair, withoutBackup));
+  const { subject, body } = messageOf(buildRegionDownPage(pair, withoutBackup));
   expect(subject).toMatch(/^ALARM: a, outage at/);
   expect(body).not.toContain('gdf restore');
 });
@@ -59,13 +63,17 @@ test('a page does not offer a restore if none of the listed caches can be restor
 test('a Region without settings for a restore does not offer to take the caches back', () => {
   const cache = { ...catalog, restore: {} };
   const move = { name: 'a', here: home, cache, left: counted(home, 9), used: counted(away, 9), open: [] };
-  expect(messageOf(regionBackPage({ ...pair, here: home, there: away }, [move])).body).not.toContain('--fresh');
+  expect(messageOf(buildRegionRecoveredPage({ ...pair, here: home, there: away }, [move])).body).not.toContain(
+    '--fresh',
+  );
 });
 
 test('a row includes the bound only if most keys in its backup have expired', () => {
   const listed = (name: string, expiring: number) =>
     ({ name, step: 'Restore', backup: answered({ ...manifest, expiring, averageTtlMs: 1000 }) }) as const;
-  expect(regionDownPage(pair, { incident, now, caches: [listed('a', 10), listed('b', 2)] }).facts.slice(1)).toEqual([
+  expect(
+    buildRegionDownPage(pair, { incident, now, caches: [listed('a', 10), listed('b', 2)] }).facts.slice(1),
+  ).toEqual([
     'a: the backup is 3 hours old, and would recover at most 1 of 10 keys (10 %).',
     'b: the backup is 3 hours old.',
   ]);

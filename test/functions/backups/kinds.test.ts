@@ -1,32 +1,32 @@
 import { expect, test } from '@jest/globals';
-import { isWorthResuming } from '../../../functions/backups/advice/next-step.ts';
+import { shouldResumeRestore } from '../../../functions/backups/advice/next-step.ts';
 import { checkPrerequisites } from '../../../functions/backups/checks/check-prerequisites.ts';
-import { unprovenFinding } from '../../../functions/backups/checks/proof.ts';
-import { describeTestBlocker, recoveryRegionFindings } from '../../../functions/backups/checks/recovery-region.ts';
+import { checkRecoveryRegionClusters, describeTestBlocker } from '../../../functions/backups/checks/recovery-region.ts';
+import { buildUntestedCacheFinding } from '../../../functions/backups/checks/restore-test-status.ts';
 import { sumShardContents } from '../../../functions/backups/contents.ts';
-import { awaitDeletion, buildDeleteWithSnapshot } from '../../../functions/backups/deletion.ts';
-import { pointsToPredecessor } from '../../../functions/backups/restore/client-location.ts';
+import { buildDeleteWithSnapshot, buildDeletionWaitStep } from '../../../functions/backups/deletion.ts';
+import { pointsToPreviousCluster } from '../../../functions/backups/restore/client-location.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { evaluateRestoredShards } from '../../../functions/backups/restore/evaluate-restored.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
-import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
-import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
+import { buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
+import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
 import {
-  closedPortNote,
+  describeClosedPort,
+  describeExport,
   describeTestCost,
-  exportNote,
-  withState,
+  withClusterState,
 } from '../../../functions/backups/restore/test-notes.ts';
-import { limitsText } from '../../../functions/backups/restore/warnings.ts';
+import { formatLimits } from '../../../functions/backups/restore/warnings.ts';
 import { evaluateBackup } from '../../../functions/backups/take/suspect-backup.ts';
 import { applyContentsCheck } from '../../../functions/backups/watch/cluster-record.ts';
 import { getStepGuidance } from '../../../functions/backups/watch/outage-advice.ts';
-import { awsText, print } from '../../../functions/contract/advice.ts';
+import { formatAwsCommand, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment as deployment } from '../../../functions/contract/deployment.ts';
 import { BackupNotLoaded } from '../../../functions/contract/errors.ts';
 import type { ShardReading } from '../../../functions/contract/touch.ts';
-import { emptiedPage } from '../../../functions/paging/pages/outage.ts';
-import { clusterIdFromHost } from '../../../functions/shared/host.ts';
+import { buildDataLossPage } from '../../../functions/paging/pages/outage.ts';
+import { parseClusterIdFromHost } from '../../../functions/shared/host.ts';
 import { composed, printed } from '../../support/printed.ts';
 import * as a from './a-backup.ts';
 
@@ -42,7 +42,7 @@ test.each([
   ['old-node.x1y2z3.0001.use1.cache.amazonaws.com', 'old-node'],
   ['master.my-serverless.x1y2z3.use1.cache.amazonaws.com', 'my-serverless'],
   ['master.serverless.x1y2z3.use1.cache.amazonaws.com', 'serverless'],
-])('%s is a host of %s', (host, id) => expect(clusterIdFromHost(host)).toBe(id));
+])('%s is a host of %s', (host, id) => expect(parseClusterIdFromHost(host)).toBe(id));
 
 test.each([
   [
@@ -56,9 +56,9 @@ test.each([
     /is not found.*describe/,
   ],
 ] as const)('a cache of kind %s has its own deletion commands', (kind, deletion, waiting) => {
-  const { how, command } = awaitDeletion({ ...atHome, kind });
-  expect(awsText(buildDeleteWithSnapshot({ ...atHome, kind }, now))).toMatch(deletion);
-  expect(`${how} ${awsText(command)}`).toMatch(waiting);
+  const { how, command } = buildDeletionWaitStep({ ...atHome, kind });
+  expect(formatAwsCommand(buildDeleteWithSnapshot({ ...atHome, kind }, now))).toMatch(deletion);
+  expect(`${how} ${formatAwsCommand(command)}`).toMatch(waiting);
 });
 
 test('a serverless cache is requested with its limits and subnets, and without nodes', () => {
@@ -71,7 +71,7 @@ test.each([
   [{}, 'no usage limits'],
   [{ minGb: 1, maxEcpu: 5000 }, 'at least 1 GB, and up to 5000 ECPUs per second'],
   [{ minGb: 1, maxGb: 10 }, '1 to 10 GB'],
-])('the limits %j are formatted as %s', (limits, text) => expect(limitsText(limits)).toBe(text));
+])('the limits %j are formatted as %s', (limits, text) => expect(formatLimits(limits)).toBe(text));
 
 test.each([
   ['for 2 cache.r7g.large nodes.', manifest, a.catalog],
@@ -100,16 +100,16 @@ test('a test records the files, and each state once', () => {
     { status: 'creating', afterMs: 20_000 },
     { status: 'available', afterMs: 300_000 },
   ];
-  expect([exportNote({ ...ofServerless, shards: files(2) }), ...sights.reduce(withState, [])]).toEqual([
+  expect([describeExport({ ...ofServerless, shards: files(2) }), ...sights.reduce(withClusterState, [])]).toEqual([
     'AWS exported valkey 8 as 2 files: f0 (1 bytes), f1 (1 bytes).',
     'AWS reported the state creating after 9 s.',
     'AWS reported the state available after 5 min.',
   ]);
-  expect(exportNote(ofServerless)).toContain('as 1 file:');
+  expect(describeExport(ofServerless)).toContain('as 1 file:');
 });
 
 test('the note about a closed port includes the port number', () =>
-  expect(closedPortNote(6380)).toMatch(/^Port 6380 /));
+  expect(describeClosedPort(6380)).toMatch(/^Port 6380 /));
 
 test.each([
   [501, 1, {}, true],
@@ -120,22 +120,26 @@ test.each([
   [900, 1, { keys: undefined }, false],
 ])('%i of 1000 keys in %i files, with %j, prove a cache: %s', (keys, count, more, isDataProven) => {
   const run = aRestoration({ test: true, manifest: { ...ofServerless, shards: files(count), ...more } });
-  const { measured } = evaluateRestoredShards(run, { shards: answered([reading(keys)]), needsProof: true, now });
+  const { measured } = evaluateRestoredShards(run, {
+    shards: answered([reading(keys)]),
+    requiresRestoreTest: true,
+    now,
+  });
   expect(measured?.isDataProven).toBe(isDataProven);
 });
 
 test('a restore whose keys may all have expired does not fail, and its page starts with the missing keys', () => {
   const restore = aRestoration({ kind: 'serverless', manifest: ofServerless, notes: ['Other.'] });
-  const cluster = evaluateRestoredShards(restore, { shards: answered([reading(0)]), needsProof: true, now });
+  const cluster = evaluateRestoredShards(restore, { shards: answered([reading(0)]), requiresRestoreTest: true, now });
   expect(cluster.isOver).toBe(true);
-  expect(restoreReport({ restore, cluster }, a.ago(0)).notes[0]).toMatch(/has 0 of the backup's 1000 keys/);
+  expect(buildRestoreReport({ restore, cluster }, a.ago(0)).notes[0]).toMatch(/has 0 of the backup's 1000 keys/);
 });
 
 const judging = (hasHeartbeat: boolean | undefined, shard: ShardReading) => () =>
   evaluateRestoredShards(aRestoration({ kind: 'serverless', manifest: { ...ofServerless, hasHeartbeat } }), {
     shards: answered([shard]),
     isUnused: true,
-    needsProof: true,
+    requiresRestoreTest: true,
     now,
   });
 
@@ -158,12 +162,12 @@ test.each([
   [{ test: true }, []],
 ])('after a restore with %j has loaded nothing, its page offers %j', (more, inputs) => {
   const error = { Error: 'BackupNotLoaded', Cause: 'no' };
-  const report = restoreReport({ restore: aRestoration({ kind: 'serverless', ...more }), error }, a.ago(0));
+  const report = buildRestoreReport({ restore: aRestoration({ kind: 'serverless', ...more }), error }, a.ago(0));
   const {
     requests = [],
     todo,
     facts,
-  } = restorePage(report, { execution: 'e', error, config: { backups: {} } as never });
+  } = buildRestoreResultPage(report, { execution: 'e', error, config: { backups: {} } as never });
   expect(requests.map(({ input }) => input)).toEqual(inputs);
   expect(JSON.stringify([todo, facts])).toMatch(/restore it to a node-based cluster/);
 });
@@ -175,11 +179,11 @@ test.each([
 ])('each test asks the operator to share its output: %j', (ending, isDataProven) => {
   const measured = { rtoSeconds: 1, rpoSeconds: 1, isDataProven };
   const cluster = { isOver: true, detail: 'd', measured, seen: ['Seen.'] };
-  const report = restoreReport(
+  const report = buildRestoreReport(
     { restore: aRestoration({ kind: 'serverless', test: true }), cluster, ...ending },
     a.ago(0),
   );
-  const page = restorePage(report, { execution: 'e', error: undefined, config: { backups: {} } as never });
+  const page = buildRestoreResultPage(report, { execution: 'e', error: undefined, config: { backups: {} } as never });
   expect([report.notes, page.facts.at(-1)]).toEqual([['Seen.'], expect.stringMatching(/Please share it/)]);
 });
 
@@ -211,13 +215,13 @@ test('the plan of an unproven cache says so, and warns of limits that have chang
 
 const refuge = (cluster: object | undefined, more: object) => {
   const place = { deployment, name: 'catalog', cache: serverless, region: home, inUse: a.spare, now };
-  return recoveryRegionFindings({ ...place, clusters: [{ id: atHome.id, cluster: cluster as never }], ...more })[0]
+  return checkRecoveryRegionClusters({ ...place, clusters: [{ id: atHome.id, cluster: cluster as never }], ...more })[0]
     ?.todo;
 };
 
 test('the checks advise a test instead of deleting an unproven cache', () => {
   expect(refuge(original, { isUnproven: true })).toContain(
-    `Keep it for now, because ${unprovenFinding(deployment, 'catalog').detail}. ${unprovenFinding(deployment, 'catalog').todo}`,
+    `Keep it for now, because ${buildUntestedCacheFinding(deployment, 'catalog').detail}. ${buildUntestedCacheFinding(deployment, 'catalog').todo}`,
   );
   expect(refuge(original, {})).toContain('delete-serverless-cache');
 });
@@ -339,8 +343,8 @@ const lostBetween = (before: object, after: object, cache = serverless) => {
 test('a serverless cache that loses its keys is paged quietly, without a cause', () => {
   const lost = lostBetween({ keys: 900 }, {});
   const facts = { datastore: 'catalog', region: home, availability: { state: 'served' }, at: 0, of: 1, ...lost };
-  expect(emptiedPage(facts as never)).toMatchObject({ headline: 'the cache lost keys', wakes: false });
-  expect(JSON.stringify(emptiedPage(facts as never))).toMatch(/The cause is unknown/);
+  expect(buildDataLossPage(facts as never)).toMatchObject({ headline: 'the cache lost keys', wakes: false });
+  expect(JSON.stringify(buildDataLossPage(facts as never))).toMatch(/The cause is unknown/);
 });
 
 test('losing a few keys, or an intentional flush, is not a loss for a serverless cache', () => {
@@ -362,15 +366,15 @@ test.each([
   ['unknown', 'catalog-use1.x1y2z3.0001.use1.cache.amazonaws.com', false],
 ] as const)('a run that found its id %s replaces the host %s: %s', (condition, primary, isReplaced) => {
   const run = { region: home, replicationGroupId: atHome.id, inUse: { ...atHome, condition, detail: 'd' } };
-  expect(pointsToPredecessor(run, { ...a.aDoubt, parameter: { ...a.aDoubt.parameter, primary } })).toBe(isReplaced);
+  expect(pointsToPreviousCluster(run, { ...a.aDoubt, parameter: { ...a.aDoubt.parameter, primary } })).toBe(isReplaced);
 });
 
 test.each(['ClusterRefused', 'RestoreFailed'])(
   'after %s, a serverless cache is offered a node-based restore, but not a node type',
   (name) => {
     const error = { Error: name, Cause: 'no' };
-    const report = restoreReport({ restore: aRestoration({ kind: 'serverless' }), error }, a.ago(0));
-    const { todo } = restorePage(report, { execution: 'e', error, config: { backups: {} } as never });
+    const report = buildRestoreReport({ restore: aRestoration({ kind: 'serverless' }), error }, a.ago(0));
+    const { todo } = buildRestoreResultPage(report, { execution: 'e', error, config: { backups: {} } as never });
     expect(JSON.stringify(todo)).toMatch(/restore it to a node-based cluster/);
   },
 );
@@ -401,7 +405,7 @@ test.each([
   'a stopped restore in the home Region, while the restore target in %s is %s, is resumed: %s',
   (region, status, isWorth) => {
     const stopped = { ...a.aRun, region: home, asked: {} };
-    expect(isWorthResuming(stopped, { published: home, refuge: { region, status } })).toBe(isWorth);
+    expect(shouldResumeRestore(stopped, { published: home, refuge: { region, status } })).toBe(isWorth);
   },
 );
 
@@ -412,7 +416,7 @@ test.each([
   [away, { region: home, status: undefined }, true],
 ])('a stopped cutover to %s, with the restore target %j, is resumed: %s', (region, refuge, isWorth) => {
   const stopped = { ...a.aRun, region, asked: { existing: true } };
-  expect(isWorthResuming(stopped, { published: home, refuge })).toBe(isWorth);
+  expect(shouldResumeRestore(stopped, { published: home, refuge })).toBe(isWorth);
 });
 
 test.each([false, true])(
@@ -422,7 +426,7 @@ test.each([false, true])(
     const inUse = { ...atHome, condition: 'dead', detail: 'd' } as const;
     const restore = aRestoration({ region: home, replicationGroupId: a.spare.id, inUse, isAlone });
     const config = { datastores: {}, backups: { catalog: a.withSpare } } as never;
-    const { requests = [] } = restorePage(restoreReport({ restore, error }, a.ago(0)), {
+    const { requests = [] } = buildRestoreResultPage(buildRestoreReport({ restore, error }, a.ago(0)), {
       execution: 'e',
       error,
       config,
@@ -438,9 +442,17 @@ test.each([
   const inUse = { ...atHome, condition: 'dead', detail: 'd' } as const;
   const restore = aRestoration({ kind: 'serverless', region: home, replicationGroupId: id, inUse });
   const cluster = { isOver: true, detail: '', lacks: 'It lacks keys.' };
-  const report = restoreReport({ restore, cluster, published: { record: a.aDoubt.parameter, degraded: [] } }, a.ago(0));
+  const report = buildRestoreReport(
+    { restore, cluster, published: { record: a.aDoubt.parameter, degraded: [] } },
+    a.ago(0),
+  );
   const config = { datastores: {}, backups: { catalog: serverless } } as never;
-  const { todo, requests = [], commands, details } = restorePage(report, { execution: 'e', error: undefined, config });
+  const {
+    todo,
+    requests = [],
+    commands,
+    details,
+  } = buildRestoreResultPage(report, { execution: 'e', error: undefined, config });
   expect(printed(todo)).toMatch(/^Check the data in .* Do not delete either cache yet\./);
   expect([requests.map(({ input }) => input), commands, details]).toEqual([inputs, [], undefined]);
 });
@@ -448,10 +460,10 @@ test.each([
 test('a cutover within the other Region warns that applications in the home Region need a network path', () => {
   const inUse = { region: away, id: 'catalog-usw2-b', condition: 'served', detail: 'd' } as const;
   const published = { held: 'a test write succeeded', degraded: [] };
-  const report = restoreReport({ restore: aRestoration({ inUse }), published }, a.ago(0));
+  const report = buildRestoreReport({ restore: aRestoration({ inUse }), published }, a.ago(0));
   const config = { datastores: {}, backups: { catalog: a.withSpare } } as never;
   const [first = ''] = composed(
-    restorePage(report, { execution: 'e', error: undefined, published, config }),
+    buildRestoreResultPage(report, { execution: 'e', error: undefined, published, config }),
     config,
   ).facts;
   expect(print(deployment, first)).toMatch(/^Applications in us-east-1 can use a cluster in us-west-2 only if/);

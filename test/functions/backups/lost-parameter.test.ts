@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
 import {
   findCutoverEvidence,
-  isLost,
+  findValueBeforeEdit,
   isObsolete,
-  replacedByEdit,
+  isParameterLost,
 } from '../../../functions/backups/parameter/lost-parameter.ts';
-import { cacheUnpublishedPage } from '../../../functions/backups/watch/cache-pages.ts';
+import { buildCacheUnpublishedPage } from '../../../functions/backups/watch/cache-pages.ts';
 import { aDoubt, answered, away, catalog, denied, home } from './a-backup.ts';
 
 const naming = (region: string, counter = 5) => ({
@@ -24,7 +24,7 @@ test.each([
   ['newer', false, answered(naming(home, 6))],
   ['unreadable', false, denied],
 ])('a parameter that is %s is lost: %s', (_, expected, own) => {
-  expect(isLost(own as never, naming(away))).toBe(expected);
+  expect(isParameterLost(own as never, naming(away))).toBe(expected);
 });
 
 test.each([
@@ -64,7 +64,7 @@ test.each([
 });
 
 test('a Region that waits offers a move to either cluster', () => {
-  const { requests } = cacheUnpublishedPage({ here: home, name: 'catalog', cache: catalog }, 'any words');
+  const { requests } = buildCacheUnpublishedPage({ here: home, name: 'catalog', cache: catalog }, 'any words');
   expect(requests).toMatchObject([home, away].map((region) => ({ region, input: { existing: true } })));
 });
 
@@ -77,12 +77,15 @@ test.each([
   ['an unknown cluster', [], undefined],
 ])('the value that an edit replaced pointed to %s', (_, values, expected) => {
   const clusters = [{ region: home, id: catalog.replicationGroups[home], member: cluster() }];
-  expect(replacedByEdit({ here: home, cache: catalog, values, clusters } as never)?.parameter).toEqual(expected);
+  expect(findValueBeforeEdit({ here: home, cache: catalog, values, clusters } as never)?.parameter).toEqual(expected);
 });
 
 test('a move to a Region that does not respond is offered only for later', () => {
   const published = new Map([[away, { outcome: 'dark', detail: 'no answer' } as const]]);
-  const { requests = [] } = cacheUnpublishedPage({ here: home, name: 'catalog', cache: catalog, published }, 'why');
+  const { requests = [] } = buildCacheUnpublishedPage(
+    { here: home, name: 'catalog', cache: catalog, published },
+    'why',
+  );
   expect(Object.fromEntries(requests.map(({ region, condition }) => [region, condition]))).toEqual({
     [home]: 'if',
     [away]: 'once',

@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
 import { watchCache } from '../../../functions/backups/io/watch.ts';
-import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
-import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
+import { buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
+import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { openBackup } from '../../../functions/handlers/open-backup.ts';
-import { publishCacheHere } from '../../../functions/handlers/publish-cache.ts';
+import { publishLocalCache } from '../../../functions/handlers/publish-cache.ts';
 import type { CallResult, Parameter } from '../../../functions/ports.ts';
 
 const { catalog } = config.backups ?? {};
@@ -63,7 +63,7 @@ const publish = (
   restore: object = {},
   backups: Config['backups'] = { catalog: cache },
 ) =>
-  publishCacheHere(
+  publishLocalCache(
     ports as never,
     { config: { ...config, backups }, region: away } as never,
   )({
@@ -160,10 +160,10 @@ test('a restored copy of a Global Datastore never receives clients, and the data
   const backups = { catalog: { ...cache, replicationGroups } };
   const published = await publish(world, {}, backups);
   const restore = { cache: 'catalog', region: away, replicationGroupId: 'sessions-copy', obstacles: [], notes: [] };
-  const report = restoreReport({ restore, published } as never, '');
+  const report = buildRestoreReport({ restore, published } as never, '');
   expect(report.reason).toContain('they follow the datastore sessions,');
   const run = { execution: 'an execution', error: undefined, config: { ...config, backups } };
-  expect(restorePage({ ...report, reason: 'any words' }, run)).toMatchObject({
+  expect(buildRestoreResultPage({ ...report, reason: 'any words' }, run)).toMatchObject({
     todo: expect.stringContaining('Copy the data that you need from the restored cluster.'),
     requests: [],
   });
@@ -180,8 +180,8 @@ test.each([
 ])('the page for a restore chooses its offer by the code of %s, not by the reason', (name, Cause, offers) => {
   const error = { Error: name, Cause };
   const restore = { cache: 'catalog', region: away, obstacles: [], notes: [], order: { nodeType: 'cache.r7g.large' } };
-  const report = { ...restoreReport({ restore, error } as never, ''), reason: 'any words' };
-  const { requests } = restorePage(report, { execution: 'an execution', error, config });
+  const report = { ...buildRestoreReport({ restore, error } as never, ''), reason: 'any words' };
+  const { requests } = buildRestoreResultPage(report, { execution: 'an execution', error, config });
   expect(requests?.map(({ input }) => input)).toEqual(offers.map((offer) => ({ cache: 'catalog', ...offer })));
 });
 

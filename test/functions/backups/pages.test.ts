@@ -1,18 +1,18 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../failover.config.ts';
-import { findingsPage, findingsResolvedPage } from '../../../functions/backups/checks/findings-pages.ts';
-import { restorePage, restoringPage } from '../../../functions/backups/restore/restore-pages.ts';
-import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
-import { backupPage } from '../../../functions/backups/take/backup-page.ts';
+import { buildFindingsPage, buildFindingsResolvedPage } from '../../../functions/backups/checks/findings-pages.ts';
+import { buildRestoreProgressPage, buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
+import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
+import { buildBackupPage } from '../../../functions/backups/take/backup-page.ts';
 import {
-  cacheMovedPage,
-  cacheReplacedPage,
-  cacheUnconfirmedPage,
-  dnsRecordUpdatedPage,
-  unreportedMovePage,
+  buildCacheMovedPage,
+  buildCacheReplacedPage,
+  buildCacheUnconfirmedPage,
+  buildDnsRecordUpdatedPage,
+  buildUnreportedCutoverPage,
 } from '../../../functions/backups/watch/cache-pages.ts';
-import { cacheDownPage, cacheUpPage } from '../../../functions/backups/watch/outage-pages.ts';
-import type { ClusterInUse, OpenedRestore, RestoreState } from '../../../functions/contract/restore.ts';
+import { buildCacheDownPage, buildCacheRecoveredPage } from '../../../functions/backups/watch/outage-pages.ts';
+import type { ClusterInUse, RestoreState, StartedRestore } from '../../../functions/contract/restore.ts';
 import { getPageAlerts } from '../../../functions/paging/incidents.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
 import { bare, messageOf } from '../../support/printed.ts';
@@ -39,9 +39,9 @@ const copy = { ...catalog, replicationGroups: { [home]: 'sessions-use1', [away]:
 
 const configOf = (cache: typeof catalog) => ({ ...bare, backups: { catalog: cache } });
 
-const ending = (restore: Partial<OpenedRestore>, state: Omit<RestoreState, 'restore'> = {}, cache = catalog): Page => {
-  const report = restoreReport({ restore: aRestoration(restore), ...state }, now.toISOString());
-  return restorePage(report, {
+const ending = (restore: Partial<StartedRestore>, state: Omit<RestoreState, 'restore'> = {}, cache = catalog): Page => {
+  const report = buildRestoreReport({ restore: aRestoration(restore), ...state }, now.toISOString());
+  return buildRestoreResultPage(report, {
     execution: 'arn:one',
     error: state.error,
     published: state.published,
@@ -85,7 +85,7 @@ const stays = (isDown: boolean) => ({
   ...checked({}),
   published: { held: 'why', isDown, notes: ['Both counts.'], degraded: [] },
 });
-const doubted = { ...seen, doubted: aDoubt, believed: atHome, availability: { state: 'served' as const } };
+const doubted = { ...seen, suspectParameter: aDoubt, believed: atHome, availability: { state: 'served' as const } };
 const onSpare = { region: home, replicationGroupId: spare.id };
 const beside = (condition: ClusterInUse['condition']) => ({ ...onSpare, inUse: { ...atHome, condition, detail: 'd' } });
 const unpeered = { ...withSpare, restore: both.restore };
@@ -97,12 +97,12 @@ const backup = { cache: 'catalog', region: home, reason: 'r', removed: [], close
 test.each<[string, Page, cache?: typeof catalog]>([
   [
     'ALARM||restore the cache in us-east-1|only if they have a network path to it.*latest backup:.*--region us-east-1.*us-west-2, if that is not possible.*--region us-west-2',
-    cacheDownPage(dead),
+    buildCacheDownPage(dead),
     withSpare,
   ],
   [
     'ALARM||move the clients to catalog-usw2|',
-    cacheDownPage({
+    buildCacheDownPage({
       ...seen,
       cache: both,
       used: answered(undefined),
@@ -112,25 +112,25 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   [
     'ALARM|||still responds.*gdf status catalog.*us-east-1 is not responding .the run stops.*us-east-1 is not responding:.*--accept',
-    cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 9) }),
+    buildCacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 9) }),
   ],
   [
     'ALARM|||^(?!.*the cache in us-east-1 (still )?.*respond)',
-    cacheDownPage({ ...dead, unused: { status: 'available' }, held: { ...counted(home, 9), ...spare } }),
+    buildCacheDownPage({ ...dead, unused: { status: 'available' }, held: { ...counted(home, 9), ...spare } }),
   ],
-  ['ALARM|||^(?!.*us-west-2)', cacheDownPage({ ...dead, hasFreeIdInOtherRegion: false })],
+  ['ALARM|||^(?!.*us-west-2)', buildCacheDownPage({ ...dead, hasFreeIdInOtherRegion: false })],
   [
     'ALARM||or delete catalog-use1-b|--cluster-id catalog-use1-b.*--region us-west-2.*--replication-group-id catalog-use1-b',
-    cacheDownPage({ ...dead, unused: { status: 'available' }, held: { ...counted(home, 9), ...spare } }),
+    buildCacheDownPage({ ...dead, unused: { status: 'available' }, held: { ...counted(home, 9), ...spare } }),
   ],
   [
     'ALARM||restore the cache in us-west-2. If your application cannot reach us-west-2, restore the cache in us-east-1|only if they have a network path to it.*in us-east-1 instead.*--region us-east-1 --dry-run',
-    cacheDownPage({ ...seen, here: home, cache: unpeered }),
+    buildCacheDownPage({ ...seen, here: home, cache: unpeered }),
     unpeered,
   ],
   [
     'ALARM|||To restore it in us-east-1 instead, add this',
-    cacheDownPage({ ...seen, here: home, cache: { ...withSpare, restore: catalog.restore } }),
+    buildCacheDownPage({ ...seen, here: home, cache: { ...withSpare, restore: catalog.restore } }),
   ],
   [
     'RESTORED||Check that your application|only if they have a network path to it',
@@ -159,11 +159,11 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   [
     'CLIENTS MOVED|points to catalog-use1-b|^Restart.*writing to catalog-use1 |gdf backup catalog',
-    unreportedMovePage(dead, { left: atHome, used: spare, endpoint: 'new.host' }),
+    buildUnreportedCutoverPage(dead, { left: atHome, used: spare, endpoint: 'new.host' }),
   ],
   [
     'Unconfirmed||Move all|only if they have a network path to it.*--region us-west-2',
-    cacheUnconfirmedPage({ ...doubted, cache: withSpare, believed: abroad }),
+    buildCacheUnconfirmedPage({ ...doubted, cache: withSpare, believed: abroad }),
     withSpare,
   ],
   ['RESTORE:||Decide|--existing', ending({ cache: 'removed' }, stays(false))],
@@ -173,13 +173,13 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   [
     'Unconfirmed|the parameter is wrong.$|Move all|',
-    cacheUnconfirmedPage({ ...doubted, availability: { state: 'unknown' } }),
+    buildCacheUnconfirmedPage({ ...doubted, availability: { state: 'unknown' } }),
   ],
   ['RESTORED|||only if they have a network path to it', ending({}, published(), unpeered), unpeered],
-  ['OK|||^(?!.*is lost)', cacheMovedPage({ ...left(90, 100), cache: withSpare })],
+  ['OK|||^(?!.*is lost)', buildCacheMovedPage({ ...left(90, 100), cache: withSpare })],
   [
     'OK.*DNS record updated||Restart.*old.host|It previously pointed to old.host',
-    dnsRecordUpdatedPage({ ...seen, record: 'a.name', from: 'old.host', endpoint: 'new.host' }),
+    buildDnsRecordUpdatedPage({ ...seen, record: 'a.name', from: 'old.host', endpoint: 'new.host' }),
   ],
   [
     'RESTORED|accepts writes: a test write to catalog-usw2 in us-west-2 succeeded|Restart|holds 10 keys',
@@ -228,9 +228,12 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['test passed||Data not proven|', ending(tested, checked({ measured: { ...measured, isDataProven: false } }))],
   [
     'still in progress|is not ready|^Wait|last test took 10 min',
-    restoringPage(aRestoration({ lastPass }), { detail: 'd', now }),
+    buildRestoreProgressPage(aRestoration({ lastPass }), { detail: 'd', now }),
   ],
-  ['still in progress|||began 10 min ago', restoringPage(aRestoration({ manifest: undefined }), { detail: 'd', now })],
+  [
+    'still in progress|||began 10 min ago',
+    buildRestoreProgressPage(aRestoration({ manifest: undefined }), { detail: 'd', now }),
+  ],
   [
     'DRY RUN|cannot write|^Free memory.*would not move clients|alongside the active cluster',
     ending({ ...dryRun, ...inUse('refusing', 'OOM') }),
@@ -260,150 +263,166 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['DRY RUN||^Do not delete|^(?!.*delete-rep)', ending({ ...rollback, obstacles: ['in use', 'o'], findings: [fault] })],
   ['DRY RUN||no action is needed|^(?!.*delete).*--dry-run --backup', ending({ ...rollback, backup: undefined })],
   ['RESTORE:||Repair|^(?!.*delete).*--dry-run --backup', ending({ ...rollback, dryRun: false, servedBy: undefined })],
-  ['ALARM||resume the restore|Someone stopped a restore.*--backup b', cacheDownPage({ ...seen, stopped: aRun })],
+  ['ALARM||resume the restore|Someone stopped a restore.*--backup b', buildCacheDownPage({ ...seen, stopped: aRun })],
   [
     'ALARM||first check what|^(?!.*latest backup)',
-    cacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' } }),
+    buildCacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' } }),
   ],
-  ['OK||us-east-1 is not ready|', cacheUpPage({ ...seen, inUse: abroad })],
-  ['OK||us-west-2 is not ready|', cacheUpPage({ ...seen, unused: { status: 'available' } })],
+  ['OK||us-east-1 is not ready|', buildCacheRecoveredPage({ ...seen, inUse: abroad })],
+  ['OK||us-west-2 is not ready|', buildCacheRecoveredPage({ ...seen, unused: { status: 'available' } })],
   [
     'RESTORE:|||latest backup would require.*--accept',
     ending({ existing: true, needsAccept: true, obstacles: ['o'], ...inUse('dead') }),
   ],
-  ['ALARM||^Wait: ElastiCache|^(?!.*gdf restore)', cacheDownPage({ ...seen, used: answered({ status: 'creating' }) })],
-  ['ALARM||^Wait for the restore|^(?!.*gdf restore).*running in us-west-2', cacheDownPage({ ...seen, run: aRun })],
-  ['ALARM||why the cache returns MISCONF|^(?!.*gdf restore)', cacheDownPage(answering({ refusal: 'MISCONF' }))],
+  [
+    'ALARM||^Wait: ElastiCache|^(?!.*gdf restore)',
+    buildCacheDownPage({ ...seen, used: answered({ status: 'creating' }) }),
+  ],
+  ['ALARM||^Wait for the restore|^(?!.*gdf restore).*running in us-west-2', buildCacheDownPage({ ...seen, run: aRun })],
+  ['ALARM||why the cache returns MISCONF|^(?!.*gdf restore)', buildCacheDownPage(answering({ refusal: 'MISCONF' }))],
   [
     'ALARM||who deleted catalog-use1|^(?!.*--region us-east-1\\n).*for a rollback.*--region us-east-1 --dry-run',
-    cacheDownPage({ ...seen, used: answered(undefined), cache: both }),
+    buildCacheDownPage({ ...seen, used: answered(undefined), cache: both }),
   ],
   [
     'ALARM||first check what|^(?!.*delete)',
-    cacheDownPage({ ...seen, unused: { status: 'available', globalReplicationGroupId: 'g' }, held: counted(away, 9) }),
+    buildCacheDownPage({
+      ...seen,
+      unused: { status: 'available', globalReplicationGroupId: 'g' },
+      held: counted(away, 9),
+    }),
   ],
   [
     'Unconfirmed|us-east-1 appears to have taken over|Keep writers away from catalog-usw2|',
-    cacheReplacedPage({ ...seen, own: abroad }, 'why'),
+    buildCacheReplacedPage({ ...seen, own: abroad }, 'why'),
   ],
-  ['ALARM|probably cannot write|restore the cache in us-west-2|--dry-run', cacheDownPage(seen)],
-  ['ALARM||Free memory.*A restore will not help|', cacheDownPage(answering({ refusal: 'OOM' }))],
+  ['ALARM|probably cannot write|restore the cache in us-west-2|--dry-run', buildCacheDownPage(seen)],
+  ['ALARM||Free memory.*A restore will not help|', buildCacheDownPage(answering({ refusal: 'OOM' }))],
   [
     'DIFFERENCE||Delete it|',
-    findingsPage({ datastore: 'catalog', region: away }, { reason: 'TestClusterLeft', detail: 'd', findings: [] }),
+    buildFindingsPage({ datastore: 'catalog', region: away }, { reason: 'TestClusterLeft', detail: 'd', findings: [] }),
   ],
   [
     'ALARM||fix the problems that block a restore|Make it.*once that is fixed',
-    cacheDownPage({ ...seen, obstacles: [fault] }),
+    buildCacheDownPage({ ...seen, obstacles: [fault] }),
   ],
   [
     'ALARM||resume the restore|appears to be no run.*To resume',
-    cacheDownPage({ ...seen, unused: { status: 'creating' } }),
+    buildCacheDownPage({ ...seen, unused: { status: 'creating' } }),
   ],
   [
     'ALARM||restore the cache|is deleting. A restore cannot start',
-    cacheDownPage({ ...seen, unused: { status: 'deleting' } }),
+    buildCacheDownPage({ ...seen, unused: { status: 'deleting' } }),
   ],
   [
     'ALARM||move the clients to catalog-usw2, or delete|--existing.*once catalog-usw2 is deleted.*delete-replication.*--final-snapshot',
-    cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 9) }),
+    buildCacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 9) }),
   ],
   [
     'ALARM|^Clients cannot|move the clients to catalog-use1.$|add this to.*--region us-east-1 --existing',
-    cacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, held: counted(home, 9) }),
+    buildCacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, held: counted(home, 9) }),
   ],
-  ["ALARM||Repair|'us-east-1': . subnetGroup", cacheDownPage({ ...seen, inUse: abroad })],
-  ['ALARM||restore the cache in us-east-1|--region us-east-1', cacheDownPage({ ...seen, cache: both, inUse: abroad })],
+  ["ALARM||Repair|'us-east-1': . subnetGroup", buildCacheDownPage({ ...seen, inUse: abroad })],
+  [
+    'ALARM||restore the cache in us-east-1|--region us-east-1',
+    buildCacheDownPage({ ...seen, cache: both, inUse: abroad }),
+  ],
   [
     'ALARM||Repair.*us-west-2 could not be read|gdf status catalog',
-    cacheDownPage({ ...seen, isTargetUnreachable: true }),
+    buildCacheDownPage({ ...seen, isTargetUnreachable: true }),
   ],
   [
     'ALARM||first check what catalog-usw2 contains|^(?!.*delete).*To see how many keys',
-    cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away) }),
+    buildCacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away) }),
   ],
   [
     'OK||Still open: NoBackup|',
-    findingsResolvedPage({ datastore: 'catalog', region: away }, ['TestClusterLeft'], ['NoBackup']),
+    buildFindingsResolvedPage({ datastore: 'catalog', region: away }, ['TestClusterLeft'], ['NoBackup']),
   ],
   [
     'ALARM||Repair the cluster|if an empty cache is better than none',
-    cacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, held: counted(home, 1) }),
+    buildCacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, held: counted(home, 1) }),
   ],
-  ['OK||No action is needed|', findingsResolvedPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
-  ['OK|Cannot confirm.*responding again|fix the credentials|', cacheUpPage(answering({ isAuthRejected: true }))],
-  ['OK|accepts writes|No action is needed|points to us-east-1.*DATA LOST', cacheUpPage(seen)],
-  ['OK|not confirmed|gdf status|', cacheUpPage({ ...seen, hasUnconfirmed: true })],
-  ['OK|catalog.internal cannot reach|to new.host|', cacheUpPage(answering({ dns }))],
+  ['OK||No action is needed|', buildFindingsResolvedPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
+  [
+    'OK|Cannot confirm.*responding again|fix the credentials|',
+    buildCacheRecoveredPage(answering({ isAuthRejected: true })),
+  ],
+  ['OK|accepts writes|No action is needed|points to us-east-1.*DATA LOST', buildCacheRecoveredPage(seen)],
+  ['OK|not confirmed|gdf status|', buildCacheRecoveredPage({ ...seen, hasUnconfirmed: true })],
+  ['OK|catalog.internal cannot reach|to new.host|', buildCacheRecoveredPage(answering({ dns }))],
   [
     'ALARM||soon, delete catalog-usw2|^(?!.*--final-snapshot).*delete-replication',
-    cacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 1) }),
+    buildCacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 1) }),
   ],
-  ['OK|||^(?!.*will not move)', cacheUpPage({ ...seen, run: { ...aRun, asked: { existing: true } } })],
+  ['OK|||^(?!.*will not move)', buildCacheRecoveredPage({ ...seen, run: { ...aRun, asked: { existing: true } } })],
   [
     'ALARM||to catalog-usw2 once it accepts writes|currently holds 9 keys, but returns OOM',
-    cacheDownPage({ ...seen, unused: { status: 'available' }, held: { ...counted(away, 9), refusal: 'OOM' } }),
+    buildCacheDownPage({ ...seen, unused: { status: 'available' }, held: { ...counted(away, 9), refusal: 'OOM' } }),
   ],
   ['DRY RUN||^Wait for the running restore|^(?!.*gdf restore)', ending({ ...dryRun, isBesideRun: true })],
-  ['ALARM|||backup is 3 hours old. A restore would recover at most 10 keys\\.', cacheDownPage(backedUp({}))],
-  ['ALARM|||3 hours old.*at most 1 of 10 keys ', cacheDownPage(backedUp({ expiring: 10, averageTtlMs: 1000 }))],
-  ['ALARM|||backup is 3 hours old(?!.*at most)', cacheDownPage(backedUp({ expiring: 10, averageTtlMs: 0 }))],
-  ['ALARM||^Wait for the restore|^(?!.*hours old)', cacheDownPage({ ...backedUp({}), run: aRun })],
-  ['ALARM|||no good backup in us-west-2', cacheDownPage({ ...seen, backup: answered(undefined) })],
-  ['ALARM||restore the cache|how old the last backup is.*gdf backups', cacheDownPage({ ...seen, backup: denied })],
+  ['ALARM|||backup is 3 hours old. A restore would recover at most 10 keys\\.', buildCacheDownPage(backedUp({}))],
+  ['ALARM|||3 hours old.*at most 1 of 10 keys ', buildCacheDownPage(backedUp({ expiring: 10, averageTtlMs: 1000 }))],
+  ['ALARM|||backup is 3 hours old(?!.*at most)', buildCacheDownPage(backedUp({ expiring: 10, averageTtlMs: 0 }))],
+  ['ALARM||^Wait for the restore|^(?!.*hours old)', buildCacheDownPage({ ...backedUp({}), run: aRun })],
+  ['ALARM|||no good backup in us-west-2', buildCacheDownPage({ ...seen, backup: answered(undefined) })],
+  ['ALARM||restore the cache|how old the last backup is.*gdf backups', buildCacheDownPage({ ...seen, backup: denied })],
   [
     'ALARM|||replaced catalog-use1 .*backups.catalog.replicationGroups.us-east-1 to the new ID',
-    cacheDownPage({ ...seen, used: answered(undefined) }),
+    buildCacheDownPage({ ...seen, used: answered(undefined) }),
   ],
   [
     'ALARM|||replaced catalog-use1-b .*backups.catalog.restore.us-east-1.spare to the new ID',
-    cacheDownPage({ ...dead, inUse: spare, refuge: atHome, used: answered({ status: 'deleting' }) }),
+    buildCacheDownPage({ ...dead, inUse: spare, refuge: atHome, used: answered({ status: 'deleting' }) }),
   ],
-  ['ALARM|||^(?!.*new ID)', cacheDownPage({ ...seen, used: answered({ status: 'available' }) })],
-  ['ALARM|||Other shards are still responding', cacheDownPage(answering({ hasLivingShard: true }))],
-  ['ALARM||Free memory|^(?!.*Other shards)', cacheDownPage(answering({ hasLivingShard: true, refusal: 'OOM' }))],
-  ['OK|||will not move clients', cacheUpPage({ ...seen, run: aRun, unused: { status: 'creating' } })],
+  ['ALARM|||^(?!.*new ID)', buildCacheDownPage({ ...seen, used: answered({ status: 'available' }) })],
+  ['ALARM|||Other shards are still responding', buildCacheDownPage(answering({ hasWritableShard: true }))],
+  ['ALARM||Free memory|^(?!.*Other shards)', buildCacheDownPage(answering({ hasWritableShard: true, refusal: 'OOM' }))],
+  ['OK|||will not move clients', buildCacheRecoveredPage({ ...seen, run: aRun, unused: { status: 'creating' } })],
   [
     'OK|Existing connections|Decide|use1 in us-east-1 currently holds 90 keys.*holds 100 keys.*no Region can restore.*add this to.*--existing',
-    cacheMovedPage(left(90, 100)),
+    buildCacheMovedPage(left(90, 100)),
   ],
-  ['OK|||move clients back.*the run stops if(?!.*--accept)', cacheMovedPage(left(90, 100))],
-  ['Unconfirmed|||move all clients.*the run stops if(?!.*--accept)', cacheUnconfirmedPage(doubted)],
-  ['OK|||no backup can be restored', cacheMovedPage({ ...left(90, 100), cache: both })],
+  ['OK|||move clients back.*the run stops if(?!.*--accept)', buildCacheMovedPage(left(90, 100))],
+  ['Unconfirmed|||move all clients.*the run stops if(?!.*--accept)', buildCacheUnconfirmedPage(doubted)],
+  ['OK|||no backup can be restored', buildCacheMovedPage({ ...left(90, 100), cache: both })],
   [
     'OK||only if its keys are no longer needed: it holds far more|^(?!.*--existing).*created without data',
-    cacheMovedPage({ ...left(100, 1), isEmptied: true }),
+    buildCacheMovedPage({ ...left(100, 1), isEmptied: true }),
   ],
-  ['OK||Do not delete catalog-use1 yet|currently holds 1 key\\.', cacheMovedPage(left(100, 1))],
+  ['OK||Do not delete catalog-use1 yet|currently holds 1 key\\.', buildCacheMovedPage(left(100, 1))],
   [
     'OK.*DNS record updated|a.name will pick up the new endpoint|point them back to a.name|now points to new.host',
-    dnsRecordUpdatedPage({ ...seen, record: 'a.name', endpoint: 'new.host' }),
+    buildDnsRecordUpdatedPage({ ...seen, record: 'a.name', endpoint: 'new.host' }),
   ],
-  ['Unconfirmed|is wrong|Move all|parameter in us-west-2 succeeded.*catalog-use1', cacheUnconfirmedPage(doubted)],
+  ['Unconfirmed|is wrong|Move all|parameter in us-west-2 succeeded.*catalog-use1', buildCacheUnconfirmedPage(doubted)],
   [
     'Unconfirmed|may be unable to reach .*is not confirmed.$|Find out why|',
-    cacheUnconfirmedPage({ ...doubted, here: home, doubted: { ...aDoubt, verdict: 'unknown' } }),
+    buildCacheUnconfirmedPage({ ...doubted, here: home, suspectParameter: { ...aDoubt, verdict: 'unknown' } }),
   ],
   [
     'BACKUP.*suspect|not checked|lost its data|rerun completed jobs.*flushedOnPurpose.*"accept"',
-    backupPage({ ...backup, outcome: 'doubtful', backup: 'b' }, 'arn'),
+    buildBackupPage({ ...backup, outcome: 'doubtful', backup: 'b' }, 'arn'),
   ],
   [
     'BACKUP.*suspect|||^(?!.*flushedOnPurpose)',
-    backupPage({ ...backup, outcome: 'doubtful', backup: 'b' }, 'arn', { isQuiet: true } as never),
+    buildBackupPage({ ...backup, outcome: 'doubtful', backup: 'b' }, 'arn', { isQuiet: true } as never),
   ],
-  ['BACKUP.*failed||start the backup again|No backup', backupPage({ ...backup, outcome: 'failed' }, 'arn')],
+  ['BACKUP.*failed||start the backup again|No backup', buildBackupPage({ ...backup, outcome: 'failed' }, 'arn')],
   [
     'BACKUP.*failed||could not be deleted|b is complete',
-    backupPage({ ...backup, outcome: 'failed', backup: 'b' }, 'arn'),
+    buildBackupPage({ ...backup, outcome: 'failed', backup: 'b' }, 'arn'),
   ],
   [
     'DIFFERENCE|is blocking the next restore test|Make it|',
-    findingsPage({ datastore: 'catalog', region: away }, { reason: 'TestClusterLeft', detail: 'd', findings: [fault] }),
+    buildFindingsPage(
+      { datastore: 'catalog', region: away },
+      { reason: 'TestClusterLeft', detail: 'd', findings: [fault] },
+    ),
   ],
   [
     'DIFFERENCE|would fail|Make it|It is gone. Make it',
-    findingsPage(
+    buildFindingsPage(
       { datastore: 'catalog', region: away },
       { reason: 'RestoreWouldFail', detail: 'd', findings: [fault, fault] },
     ),
@@ -419,8 +438,8 @@ test.each<[string, Page, cache?: typeof catalog]>([
 
 test('no page offers to move clients back to a cluster that has lost its keys, or does not respond', () => {
   const silent = { ...counted(home, 0), count: { outcome: 'unknown', detail: 'no answer' } } as const;
-  expect(cacheMovedPage({ ...left(100, 100), left: silent }).requests).toEqual([]);
-  expect(cacheMovedPage(left(1, 100)).requests).toEqual([]);
+  expect(buildCacheMovedPage({ ...left(100, 100), left: silent }).requests).toEqual([]);
+  expect(buildCacheMovedPage(left(1, 100)).requests).toEqual([]);
 });
 
 const withoutDns = ending({}, published('DNS'));
@@ -443,7 +462,7 @@ test.each<[string, string | undefined, Page]>([
 });
 
 test('a Region that recovers after a cutover opens an incident only if its applications may be stranded', () => {
-  const wakes = (more: object) => cacheMovedPage({ ...left(90, 100), ...more }).wakes === true;
+  const wakes = (more: object) => buildCacheMovedPage({ ...left(90, 100), ...more }).wakes === true;
   expect(
     [{ missedAt: ago(600_000), cache: withSpare }, { cache: withSpare }, { missedAt: ago(600_000) }].map(wakes),
   ).toEqual([true, false, false]);
@@ -451,12 +470,12 @@ test('a Region that recovers after a cutover opens an incident only if its appli
 
 test('an open incident for one recovery does not suppress the incident for the next', () => {
   const keyOf = (missedAt: string) =>
-    messageOf(cacheMovedPage({ ...left(90, 100), cache: withSpare, missedAt })).pager.opens?.key;
+    messageOf(buildCacheMovedPage({ ...left(90, 100), cache: withSpare, missedAt })).pager.opens?.key;
   expect(keyOf(ago(1000))).not.toBe(keyOf(ago(2000)));
 });
 
 test('a cutover resolves every incident of the outage, including one that was opened on escalation', () => {
-  expect(cacheMovedPage(left(1, 1)).ends).toEqual(['ALARM', 'ALARM/again']);
+  expect(buildCacheMovedPage(left(1, 1)).ends).toEqual(['ALARM', 'ALARM/again']);
 });
 
 test('the outage page and the dry run both warn if a restore may not help any listed service', () => {
@@ -468,7 +487,7 @@ test('the outage page and the dry run both warn if a restore may not help any li
     }) as typeof catalog;
   const warned = (cache: typeof catalog, isRegionUnresponsive: boolean) =>
     [
-      cacheDownPage({ ...answering({ isRegionUnresponsive }), cache }),
+      buildCacheDownPage({ ...answering({ isRegionUnresponsive }), cache }),
       ending({ ...dryRun, ...inUse(isRegionUnresponsive ? 'unseen' : 'dead') }, {}, cache),
     ].map((page) =>
       messageOf(page, configOf(cache)).body.includes('Moving to us-west-2 may not help the configured ECS services'),

@@ -6,7 +6,7 @@ import { checkCluster } from '../../../functions/handlers/check-cluster.ts';
 import { createCluster } from '../../../functions/handlers/create-cluster.ts';
 import { openBackup } from '../../../functions/handlers/open-backup.ts';
 import { openRestore } from '../../../functions/handlers/open-restore.ts';
-import { publishCacheHere } from '../../../functions/handlers/publish-cache.ts';
+import { publishLocalCache } from '../../../functions/handlers/publish-cache.ts';
 import { takeSnapshot } from '../../../functions/handlers/take-snapshot.ts';
 import { warmUp } from '../../../functions/handlers/warm-up.ts';
 
@@ -94,7 +94,8 @@ test.each([
 
 test('a test neither warms up nor publishes, regardless of what invokes these functions', async () => {
   const input = { state: { restore: { cache: 'catalog', test: true } } } as never;
-  for (const step of [warmUp, publishCacheHere]) await expect(step({} as never, away)(input)).rejects.toThrow('a test');
+  for (const step of [warmUp, publishLocalCache])
+    await expect(step({} as never, away)(input)).rejects.toThrow('a test');
 });
 
 test('a test logs in with a token for its own cluster', async () => {

@@ -7,9 +7,9 @@ import {
   listRegionCaches,
 } from '../../../functions/backups/catalog.ts';
 import { markSkippedBackups } from '../../../functions/backups/choose-backup.ts';
-import { buildCreateRequest, lostSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { buildCreateRequest, listMissingSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
-import type { RestoreFacts } from '../../../functions/backups/restore/restore-facts.ts';
+import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
 import { toRestoredRecord } from '../../../functions/backups/watch/cluster-record.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
@@ -20,7 +20,7 @@ const backupOf = (more: Partial<Manifest> = {}, at = 1) => {
   const own = { ...manifest, ...more };
   return { name: own.backup, bucket: 'b', keys: [], at, manifest: own, missing: [] };
 };
-const usual: RestoreFacts = {
+const usual: RestoreContext = {
   deployment: unnamedDeployment,
   request: { cache: 'catalog' },
   region: away,
@@ -34,23 +34,23 @@ const asking = (request: object) => ({ request: { cache: 'catalog', ...request }
 const testing = (more: object = {}) => ({ test: { id: 'test', cluster: undefined, isOutage: false, ...more } });
 const cluster = (status: string, backup?: string) => ({ cluster: { status, ...(backup && { backup }) } });
 
-const candidate = { cluster: { status: 'available' }, isUsed: true, isNamed: false, isUnknown: false };
+const candidate = { cluster: { status: 'available' }, isUsed: true, isPublishedCluster: false, isUnknown: false };
 /** The run works on `catalog-usw2`, and its Region has a second id. */
 const twoIds = (own: object, other: object = {}) => ({
   candidates: [
     { ...candidate, id: 'catalog-usw2', ...own },
-    { ...candidate, id: 'other', isNamed: true, ...other },
+    { ...candidate, id: 'other', isPublishedCluster: true, ...other },
   ],
-  isBeside: true,
+  isSiblingActive: true,
   servedBy: away,
 });
 
-const planned = (more: Partial<RestoreFacts>) => {
+const planned = (more: Partial<RestoreContext>) => {
   const facts = { ...usual, ...more };
   return planRestore(facts, (backup) => buildCreateRequest(backup, { cache: catalog, region: facts.region }));
 };
 
-test.each<[string, Partial<RestoreFacts>]>([
+test.each<[string, Partial<RestoreContext>]>([
   ['already use catalog-usw2 in us-west-2$', { ...asking({ existing: true }), servedBy: away }],
   [
     'cannot serve clients',
@@ -102,12 +102,15 @@ const later = { backup: 'later', doubt: 'it is small' };
 const shrunk = { ...later, dataFrom: ago(0), keys: 1 };
 const { keys: _, ...uncounted } = manifest;
 
-test.each<[string, Partial<RestoreFacts>]>([
+test.each<[string, Partial<RestoreContext>]>([
   [
     '2026-12-22 00:00:00 UTC \\(3 hours old when the run began\\).* All later writes are missing.* none of which have a TTL',
     {},
   ],
-  ['was not confirmed', { ...asking({ existing: true }), ...cluster('available'), servedBy: away, misleading: aDoubt }],
+  [
+    'was not confirmed',
+    { ...asking({ existing: true }), ...cluster('available'), servedBy: away, staleParameter: aDoubt },
+  ],
   ['The run will use it', cluster('creating', manifest.backup)],
   ['The run will use it', { ...cluster('available', manifest.backup), isPublished: true }],
   [
@@ -175,7 +178,9 @@ test.each([
     const order = buildCreateRequest(backup, { cache: cache as BackedUpCache, region: away, nodeType });
     expect(order).not.toHaveProperty('testSchedule');
     expect(order?.kept).toEqual({ ...kept, ...(lost.includes('durability') && { durability: undefined }) });
-    expect(order && lostSettings(backup.manifest, order)).toEqual(lost.map((words) => expect.stringContaining(words)));
+    expect(order && listMissingSettings(backup.manifest, order)).toEqual(
+      lost.map((words) => expect.stringContaining(words)),
+    );
   },
 );
 
@@ -211,7 +216,7 @@ test('the error for an unconfigured cache or Region lists the configured ones', 
   expect(listRegionCaches({ ...config, backups: undefined }, away)).toEqual([]);
 });
 
-const moving = (from: number | undefined, to: number | undefined, more: Partial<RestoreFacts> = {}) =>
+const moving = (from: number | undefined, to: number | undefined, more: Partial<RestoreContext> = {}) =>
   planned({
     ...asking({ existing: true }),
     ...cluster('available'),
@@ -273,7 +278,7 @@ test('an operator can accept a cutover to far fewer keys, and the run records th
 const named = { backup: manifest.backup, servedBy: away };
 const dated = (dataFrom: string) => backupOf({ dataFrom, region: away }, Date.parse(dataFrom));
 
-test.each<[string, boolean, object, string[], Partial<RestoreFacts>]>([
+test.each<[string, boolean, object, string[], Partial<RestoreContext>]>([
   ['a rollback', true, named, [], {}],
   ['a restore that skipped a backup', true, {}, [ago(3_600_000)], {}],
   ['a planned migration', false, { ...named, keepClients: true }, [], {}],

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { unlessSuperseded } from '../../../functions/backups/advice/next-step.ts';
-import { readRunOrStopped } from '../../../functions/backups/io/runs.ts';
+import { discardIfSuperseded } from '../../../functions/backups/advice/next-step.ts';
+import { readRunningOrStoppedRestore } from '../../../functions/backups/io/runs.ts';
 import { ago, answered, aRun, away, denied, home } from './a-backup.ts';
 
 test.each([
@@ -9,7 +9,7 @@ test.each([
   [undefined, 'it is unknown whether another restore is running', denied],
 ])('a stopped restore leaves the fact %s if %s', async (fact, _, running) => {
   const lists = { RUNNING: running, ABORTED: answered([aRun]) };
-  const seen = await readRunOrStopped(
+  const seen = await readRunningOrStoppedRestore(
     { list: async (region, status) => (region === away ? lists[status] : denied) },
     { name: 'catalog', regions: [home, away] },
   );
@@ -21,5 +21,5 @@ test.each([
   [true, 'before it began', ago(900_000)],
   [false, 'since it began', ago(300_000)],
 ])('a stopped restore can be continued: %s, if clients have moved %s', (expected, _, movedAt) => {
-  expect(unlessSuperseded(aRun, movedAt) !== undefined).toBe(expected);
+  expect(discardIfSuperseded(aRun, movedAt) !== undefined).toBe(expected);
 });

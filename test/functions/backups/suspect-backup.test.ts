@@ -1,9 +1,17 @@
 import { expect, test } from '@jest/globals';
 import { markAbandonedClusterBackups, markSkippedBackups } from '../../../functions/backups/choose-backup.ts';
-import { ageLine, describeCutoverRisk, getDataTime } from '../../../functions/backups/restore/compare-clusters.ts';
-import { backupPage } from '../../../functions/backups/take/backup-page.ts';
-import { evaluateBackup, type History, openLoss } from '../../../functions/backups/take/suspect-backup.ts';
-import type { UsedRestore } from '../../../functions/contract/lineage.ts';
+import {
+  describeCutoverRisk,
+  formatMissingWrites,
+  getDataTime,
+} from '../../../functions/backups/restore/compare-clusters.ts';
+import { buildBackupPage } from '../../../functions/backups/take/backup-page.ts';
+import {
+  type BackupHistory,
+  evaluateBackup,
+  findUnresolvedLoss,
+} from '../../../functions/backups/take/suspect-backup.ts';
+import type { CompletedCutover } from '../../../functions/contract/lineage.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import { getPageIncidents } from '../../../functions/paging/incidents.ts';
 import { hourMs } from '../../../functions/shared/time.ts';
@@ -23,7 +31,7 @@ const lost = (hours: number, isFlush = false) => [{ since: hoursAgo(hours + 0.02
 const onPurpose = { cache: { flushedOnPurpose: true } };
 const sessions = { expiring: 990, averageTtlMs: hourMs };
 
-test.each<[string, string, Partial<Manifest>, Partial<History>]>([
+test.each<[string, string, Partial<Manifest>, Partial<BackupHistory>]>([
   ['follows a loss, although the cache has filled again', 'quiet', {}, { losses: lost(5, true) }],
   ['is small after a loss that opened an incident', 'quiet', sized(5), { losses: lost(5) }],
   ['is small after a flush, which did not open an incident', 'waking', sized(5), { losses: lost(5, true) }],
@@ -64,16 +72,17 @@ test.each<[string, string, Partial<Manifest>, Partial<History>]>([
     takenAt: made.dataFrom,
     ...history,
   });
-  const page = backupPage({ cache: 'catalog', outcome: 'doubtful' } as never, 'run', { ...made, ...judged });
+  const page = buildBackupPage({ cache: 'catalog', outcome: 'doubtful' } as never, 'run', { ...made, ...judged });
   expect(judged.doubt === undefined ? 'no' : getPageIncidents(page).opens ? 'waking' : 'quiet').toBe(kind);
 });
 
 test('an operator can accept a loss before a check has detected it', () => {
-  const after = (accepted: boolean) => openLoss(lost(0.99), { cache: {}, good: aBackup(1, { accepted }).manifest });
+  const after = (accepted: boolean) =>
+    findUnresolvedLoss(lost(0.99), { cache: {}, good: aBackup(1, { accepted }).manifest });
   expect([after(true), after(false)]).toEqual([undefined, ...lost(0.99)]);
 });
 
-const restore = (backup: number, used: number, region = away): UsedRestore => ({
+const restore = (backup: number, used: number, region = away): CompletedCutover => ({
   region,
   backup: `catalog-${backup}`,
   dataFrom: hoursAgo(backup),
@@ -94,7 +103,7 @@ test.each([
 });
 
 test("a parameter never makes a datastore's backup suspect", () => {
-  const found = [{ ...aBackup(1), isOfDatastore: true }];
+  const found = [{ ...aBackup(1), isDatastoreBackup: true }];
   expect(markAbandonedClusterBackups(found, { primaryRegion: away, promotedAt: hoursAgo(5) })).toEqual(found);
 });
 
@@ -119,5 +128,5 @@ test('in an outage, a cluster that is much older than a backup must be accepted 
     });
   expect(risk(27)).toMatch(/since 2026-12-21 00:00:00 UTC.* up to 2026-12-22 00:00:00 UTC/);
   expect([risk(3.5), risk(27, counted(away, 10))]).toEqual([undefined, undefined]);
-  expect(ageLine('old', hoursAgo(27))).toContain('since 2026-12-21 00:00:00 UTC');
+  expect(formatMissingWrites('old', hoursAgo(27))).toContain('since 2026-12-21 00:00:00 UTC');
 });

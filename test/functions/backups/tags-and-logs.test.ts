@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { createClusterWithFallback } from '../../../functions/backups/io/create-with-fallback.ts';
-import { buildCreateRequest, lostSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { buildCreateRequest, listMissingSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { listCreateAttempts } from '../../../functions/backups/restore/fallback-requests.ts';
-import { restoreReport } from '../../../functions/backups/restore/restore-report.ts';
+import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
 import { buildManifest } from '../../../functions/backups/take/build-manifest.ts';
 import { ClusterRefused } from '../../../functions/contract/errors.ts';
 import { type ClusterSettings, Manifest } from '../../../functions/contract/manifest.ts';
@@ -48,7 +48,7 @@ const ordered = (region: string, settings: ClusterSettings) => {
   const cache = { ...catalog, restore: { [region]: { subnetGroup: 'caches', securityGroups: [] } } };
   const made = { ...manifest, settings };
   const order = buildCreateRequest({ manifest: made, bucket: '' }, { cache, region }) as CreateClusterRequest;
-  return { order, lost: lostSettings(made, order) };
+  return { order, lost: listMissingSettings(made, order) };
 };
 
 test.each<[string, ClusterSettings, object, string[]]>([
@@ -118,5 +118,5 @@ test('if every create request is rejected, each reason is reported once, startin
 
 test('the report lists the settings that ElastiCache rejected', () => {
   const created = { isOver: false, detail: '', lacks: 'It has no tags.' };
-  expect(restoreReport({ restore: aRestoration(), created }, ago(0)).notes).toEqual([created.lacks]);
+  expect(buildRestoreReport({ restore: aRestoration(), created }, ago(0)).notes).toEqual([created.lacks]);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { evaluateCacheParameter, findMisleadingParameter } from '../../../functions/backups/parameter/trust.ts';
+import { evaluateCacheParameter, findStaleParameter } from '../../../functions/backups/parameter/trust.ts';
 import { aDoubt, answered, away, catalog, denied, home } from './a-backup.ts';
 
 const { parameter } = aDoubt;
@@ -58,7 +58,7 @@ test('a wrong parameter misleads clients until a higher one replaces it', () => 
     parameter: { ...parameter, epoch: { counter: 2, region: home } },
     verdict: 'confirmed',
   } as const;
-  expect([findMisleadingParameter([aDoubt]), findMisleadingParameter([aDoubt, higher])]).toEqual([aDoubt, undefined]);
+  expect([findStaleParameter([aDoubt]), findStaleParameter([aDoubt, higher])]).toEqual([aDoubt, undefined]);
 });
 
 test('the previous value is reported only for a host outside ElastiCache, which is certainly an edit', () => {

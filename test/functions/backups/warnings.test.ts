@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import { formatRestoreFinding } from '../../../functions/backups/checks/findings.ts';
 import {
-  changeWarnings,
-  dnsWarnings,
-  grownNodeType,
-  newerBackupWarnings,
+  getScaledUpNodeType,
+  listChangeWarnings,
+  listDnsWarnings,
+  listNewerBackupWarnings,
 } from '../../../functions/backups/restore/warnings.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import { ago, answered, catalog, denied, home, manifest, withSpare } from './a-backup.ts';
@@ -17,11 +17,11 @@ test.each([
   ['cache.m7g.4xlarge', false],
   [undefined, false],
 ])('a cache that was backed up on cache.r7g.large and now runs on %s is restored on that: %s', (nodeType, isTaken) => {
-  expect(grownNodeType({ ...(nodeType && { nodeType }) }, manifest)).toBe(isTaken ? nodeType : undefined);
+  expect(getScaledUpNodeType({ ...(nodeType && { nodeType }) }, manifest)).toBe(isTaken ? nodeType : undefined);
 });
 
 test('a node type without a size is no larger than itself', () => {
-  expect(grownNodeType({ nodeType: 'cache.r7g' }, { nodeType: 'cache.r7g' })).toBeUndefined();
+  expect(getScaledUpNodeType({ nodeType: 'cache.r7g' }, { nodeType: 'cache.r7g' })).toBeUndefined();
 });
 
 test.each([
@@ -35,7 +35,7 @@ test.each([
   ['run on cache.t4g.small, but the cache ran on cache.r7g.large', 'cache.t4g.small', {}],
   ['1 of its 2 shards, and 1 of its 2 replicas', 'cache.r7g.large', { shards: 2, replicas: 2 }],
 ])('a smaller restored cache always causes a warning: %s', (words, nodeType, present) => {
-  expect(changeWarnings({ nodeType, replicas: 1 }, { present, manifest }).map(formatRestoreFinding).join()).toMatch(
+  expect(listChangeWarnings({ nodeType, replicas: 1 }, { present, manifest }).map(formatRestoreFinding).join()).toMatch(
     new RegExp(words),
   );
 });
@@ -62,7 +62,7 @@ test.each([
   ['newer backup, newer.*or restore in us-east-1', [], newer, withSpare],
   ['whether us-east-1 has a newer backup: AccessDenied', older, denied, catalog],
 ])('a dry run reports a newer backup that it cannot reach: %s', (words, found, newest, cache) => {
-  expect(newerBackupWarnings(found, { cache, there: home, newest }).map(formatRestoreFinding).join()).toMatch(
+  expect(listNewerBackupWarnings(found, { cache, there: home, newest }).map(formatRestoreFinding).join()).toMatch(
     new RegExp(words),
   );
 });
@@ -72,5 +72,5 @@ test.each([
   ['cannot currently be updated: it is an alias', answered('it is an alias')],
   ['Route 53 cannot be read', denied],
 ])('a dry run says whether DNS can follow: %s', (words, obstacle) => {
-  expect(dnsWarnings('catalog.internal', obstacle).map(formatRestoreFinding).join()).toMatch(new RegExp(words));
+  expect(listDnsWarnings('catalog.internal', obstacle).map(formatRestoreFinding).join()).toMatch(new RegExp(words));
 });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { explainCacheProblem } from '../../../functions/backups/advice/messages.ts';
 import { mayHaveBeenPaged, planOutage } from '../../../functions/backups/watch/plan-outage.ts';
-import { claimsOwnCluster, planParameter } from '../../../functions/backups/watch/plan-parameter.ts';
+import { assumesLocalClusterActive, planParameter } from '../../../functions/backups/watch/plan-parameter.ts';
 import { applyDnsSync, planPass } from '../../../functions/backups/watch/plan-pass.ts';
 import {
   type CompletedCachePass,
@@ -36,17 +36,17 @@ const seeing = (own: Held, other: Held, more: object = {}): CompletedCachePass =
     [away, other],
   ] as const;
   const stored = new Map(both.map(([region, held]) => [region, answered(held?.[0])]));
-  const judged = both.flatMap(([region, held]) =>
+  const evaluations = both.flatMap(([region, held]) =>
     held ? { region, parameter: held[0], verdict: held[1] ?? 'confirmed', why: 'why' } : [],
   );
-  const read = { stored, published: stored, judged, noted: answered(first), now };
-  const { cluster = answered(member), isGuess = false } = more as { cluster?: object; isGuess?: boolean };
+  const read = { stored, published: stored, evaluations, noted: answered(first), now };
+  const { cluster = answered(member), isUndetermined = false } = more as { cluster?: object; isUndetermined?: boolean };
   return {
     here: home,
     name: 'catalog',
     cache: catalog,
     ...read,
-    own: { ...atHome, member: cluster, isGuess },
+    own: { ...atHome, member: cluster, isUndetermined },
     availability: served,
     followed: {},
     ...more,
@@ -61,11 +61,15 @@ test.each<[string, string, CompletedCachePass]>([
     '',
     seeing(undefined, undefined, { cluster: answered({ ...member, globalReplicationGroupId: 'g' }) }),
   ],
-  ['it is unknown whether clients use the spare', 'unpublished', seeing(undefined, undefined, { isGuess: true })],
+  [
+    'it is unknown whether clients use the spare',
+    'unpublished',
+    seeing(undefined, undefined, { isUndetermined: true }),
+  ],
   [
     'use of the spare is unknown, and the parameter is wrong',
     'unconfirmed',
-    seeing([first, 'refuted'], undefined, { isGuess: true }),
+    seeing([first, 'refuted'], undefined, { isUndetermined: true }),
   ],
   ['the spare in use was removed', 'unconfirmed', seeing([first, 'refuted'], undefined, { removedSpare: 'b' })],
   [
@@ -73,7 +77,7 @@ test.each<[string, string, CompletedCachePass]>([
     'note, arrivedFrom',
     seeing([to(home, 3)], [moved], { noted: answered(moved) }),
   ],
-  ['clients may have left', 'unpublished', seeing(undefined, undefined, { traced: { doubt: 'why' } })],
+  ['clients may have left', 'unpublished', seeing(undefined, undefined, { cutoverHistory: { doubt: 'why' } })],
   ['the other Region has restored', 'write 2, left, note', seeing([first], [moved])],
   [
     'the other Region has restored, and the local cluster is gone',
@@ -110,12 +114,12 @@ test.each<[string, string, CompletedCachePass]>([
     seeing([to(home, 50), 'refuted'], undefined, { noted: answered(moved) }),
   ],
 ])('if %s, a Region plans: %s', (_, steps, seen) => {
-  const { write, note, arrivedFrom, unconfirmed, unpublished } = planParameter(seen);
+  const { write, note, previousCluster, unconfirmed, unpublished } = planParameter(seen);
   const planned = {
     [`write ${write?.parameter.epoch.counter}`]: write,
-    left: write?.isLeft,
+    left: write?.isLeavingLocalCluster,
     note,
-    arrivedFrom,
+    previousCluster,
     unconfirmed,
     unpublished,
   };
@@ -128,7 +132,11 @@ test.each<[string, string, CompletedCachePass]>([
 
 test('a Region looks for evidence of a cutover before it publishes or republishes its local cluster', () => {
   const lost = seeing(undefined, undefined, { lost: first, cluster: dark });
-  expect([seeing([first], [first]), lost, seeing([first], [moved])].map(claimsOwnCluster)).toEqual([true, true, false]);
+  expect([seeing([first], [first]), lost, seeing([first], [moved])].map(assumesLocalClusterActive)).toEqual([
+    true,
+    true,
+    false,
+  ]);
 });
 
 const pass = (more: object = {}): CompletedCachePass => {
@@ -138,7 +146,7 @@ const pass = (more: object = {}): CompletedCachePass => {
 const resolving = (cname?: string, more: object = {}) => ({
   availability: { ...served, name: { name: 'n', outcome: 'found', cname }, ...more },
 });
-const wrong = { unconfirmed: { doubted: aDoubt } };
+const wrong = { unconfirmed: { suspectParameter: aDoubt } };
 const cut = { published: new Map([[away, dark]]) };
 
 test.each<[string, object, unknown[]]>([
@@ -270,8 +278,8 @@ test.each([
   'an unknown host in the other Region is overridden only if it does not hide a cutover: it replaced %s',
   (_, replaced, counter) => {
     const pass = seeing([first], [{ ...to(away, 9), primary: foreign.primary }, 'refuted']);
-    const judged = pass.judged.map((each) => (each.region === away ? { ...each, replaced } : each));
-    expect(planParameter({ ...pass, judged } as never).parameter?.epoch).toEqual({ counter, region: home });
+    const evaluations = pass.evaluations.map((each) => (each.region === away ? { ...each, replaced } : each));
+    expect(planParameter({ ...pass, evaluations } as never).parameter?.epoch).toEqual({ counter, region: home });
   },
 );
 

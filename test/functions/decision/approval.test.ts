@@ -83,7 +83,7 @@ test.each<[lossBoundMs: number | 'unknown', why: string, parts: Partial<Evidence
 interface Facts {
   readonly run?: Run;
   readonly noted?: Partial<ApprovalRequest> | 'nothing';
-  readonly doing?: Partial<ApprovalTerms>;
+  readonly pendingChange?: Partial<ApprovalTerms>;
   readonly at?: number;
 }
 const unknown = { lossBoundMs: 'unknown' } as const;
@@ -91,7 +91,7 @@ const unknown = { lossBoundMs: 'unknown' } as const;
 test.each<[result: string, what: string, answer: Partial<Approval>, facts?: Facts]>([
   ['covered', 'the JSON from the page with a name, at the last millisecond', {}],
   ['covered', 'its guards in another order, and a reason', { waives: ['LossAboveLimit', 'NotPreferred'], reason: 'r' }],
-  ['covered', 'less loss than was requested', {}, { doing: { lossBoundMs: 1 } }],
+  ['covered', 'less loss than was requested', {}, { pendingChange: { lossBoundMs: 1 } }],
   ['covered', 'any loss, where an operator approved that', unknown, { noted: { asked: { ...asked, ...unknown } } }],
   ['covered', 'a manual run, approved by someone else', {}, { run: byHand('ada') }],
   ['InvalidRequest', 'another epoch', { epoch: 4 }],
@@ -111,22 +111,25 @@ test.each<[result: string, what: string, answer: Partial<Approval>, facts?: Fact
   ['PlanChanged', 'it was declined', {}, { noted: { declinedAt: instant(now) } }],
   ['PlanChanged', 'it was used before', {}, { noted: { usedAt: instant(now) } }],
   ['PlanChanged', 'it expired', {}, { at: now + 1 }],
-  ['PlanChanged', 'the next epoch is different', {}, { doing: { epoch: 6 } }],
-  ['PlanChanged', 'something else is about to be done', {}, { doing: { action: 'separate' } }],
-  ['PlanChanged', 'another Region is to be promoted', {}, { doing: { target: east } }],
-  ['PlanChanged', 'another datastore is meant', {}, { doing: { datastore: 'carts' } }],
-  ['PlanChanged', 'the loss grew beyond the requested limit', {}, { doing: { lossBoundMs: 61_001 } }],
-  ['PlanChanged', 'the loss has become unknown', {}, { doing: unknown }],
-])("the operator's answer is %s: %s", (result, _, answer, { run = aRun(), noted = {}, doing = {}, at = now } = {}) => {
-  const open = noted === 'nothing' ? undefined : request(noted);
-  const cover = () =>
-    validateApproval(
-      { ...asked, approvedBy: 'grace', ...answer },
-      { run, request: open, doing: { ...asked, ...doing }, now: new Date(at) },
-    );
-  if (result === 'covered') expect(cover()).toEqual(open);
-  else expect(cover).toThrow(expect.objectContaining({ name: result }));
-});
+  ['PlanChanged', 'the next epoch is different', {}, { pendingChange: { epoch: 6 } }],
+  ['PlanChanged', 'something else is about to be done', {}, { pendingChange: { action: 'separate' } }],
+  ['PlanChanged', 'another Region is to be promoted', {}, { pendingChange: { target: east } }],
+  ['PlanChanged', 'another datastore is meant', {}, { pendingChange: { datastore: 'carts' } }],
+  ['PlanChanged', 'the loss grew beyond the requested limit', {}, { pendingChange: { lossBoundMs: 61_001 } }],
+  ['PlanChanged', 'the loss has become unknown', {}, { pendingChange: unknown }],
+])(
+  "the operator's answer is %s: %s",
+  (result, _, answer, { run = aRun(), noted = {}, pendingChange = {}, at = now } = {}) => {
+    const open = noted === 'nothing' ? undefined : request(noted);
+    const cover = () =>
+      validateApproval(
+        { ...asked, approvedBy: 'grace', ...answer },
+        { run, request: open, pendingChange: { ...asked, ...pendingChange }, now: new Date(at) },
+      );
+    if (result === 'covered') expect(cover()).toEqual(open);
+    else expect(cover).toThrow(expect.objectContaining({ name: result }));
+  },
+);
 
 interface Declined {
   readonly action?: Decision['action'];

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { TestWrite } from '../../../functions/contract/touch.ts';
 import type { AssessmentContext } from '../../../functions/decision/assess.ts';
-import { assess, listUnreachableMembers } from '../../../functions/decision/assess.ts';
+import { assessEvidence, listUnreachableMembers } from '../../../functions/decision/assess.ts';
 import { decide } from '../../../functions/decision/decide.ts';
 import { findGuardViolations } from '../../../functions/decision/guards.ts';
 import type { GroupView } from '../../../functions/ports.ts';
@@ -20,7 +20,7 @@ import { ago, east, groupView, instant, now, sessions, west } from '../../suppor
 import { intent, memory, noted } from '../../support/standing.ts';
 
 const assessWith = (parts: Partial<Observation> = {}, asked: Partial<AssessmentContext> = {}) =>
-  assess(primaryLost(parts), { trigger: 'automatic', override: [], ...asked });
+  assessEvidence(primaryLost(parts), { trigger: 'automatic', override: [], ...asked });
 const actionOf = (parts: Partial<Observation> = {}) => decide(assessWith(parts), sessions.policy, now).action;
 const views = (own: GroupView, other?: GroupView) => ({
   groups: new Map([[west, answered(own)], ...(other ? [[east, answered(other)] as const] : [])]),
@@ -225,7 +225,7 @@ test.each<[action: string, what: string, parts: Partial<Observation>]>([
 });
 
 test('the evidence for a switchover includes the unreachable members and the result of the trial', () => {
-  expect(assess(primaryLost(), { trigger: 'planned', override: [], trial: { lag: 20 } }).move).toEqual({
+  expect(assessEvidence(primaryLost(), { trigger: 'planned', override: [], trial: { lag: 20 } }).move).toEqual({
     dark: [east],
     lag: 20,
   });

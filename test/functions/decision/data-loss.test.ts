@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Evidence } from '../../../functions/contract/evidence.ts';
-import { expectedLoss } from '../../../functions/decision/data-loss.ts';
+import { getExpectedLoss } from '../../../functions/decision/data-loss.ts';
 import { confirmation, justPromotable } from '../../support/evidence.ts';
 import { ago } from '../../support/sessions.ts';
 
@@ -29,5 +29,5 @@ test.each<[what: string, evidence: Evidence, boundMs: number | undefined, isOver
   ],
   ['is unknown after five minutes without a check', unwatched(undefined, { target: longAgo }), undefined],
 ])('the reported loss %s', (...[, evidence, boundMs, isOverestimate]) => {
-  expect(expectedLoss(evidence)).toEqual({ boundMs, isOverestimate, recoveryPoint: evidence.target.recoveryPoint });
+  expect(getExpectedLoss(evidence)).toEqual({ boundMs, isOverestimate, recoveryPoint: evidence.target.recoveryPoint });
 });

@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import { assessCandidate } from '../../../functions/decision/candidate.ts';
-import { lastAvailableTime } from '../../../functions/decision/client-alarms.ts';
-import { isOverestimate, reportedLoss } from '../../../functions/decision/data-loss.ts';
-import { lossBound, recoveryPoint, unwritableMs } from '../../../functions/decision/loss-bound.ts';
+import { findLastAvailableTime } from '../../../functions/decision/client-alarms.ts';
+import { getReportedLossMs, isOverestimate } from '../../../functions/decision/data-loss.ts';
+import { getLossBound, getRecoveryPoint, getUnwritableMs } from '../../../functions/decision/loss-bound.ts';
 import type { AlarmPoint, AlarmView } from '../../../functions/ports.ts';
 import type { ClientAlarm, Observation } from '../../../functions/state/observation.ts';
 import { confirmation, justPromotable } from '../../support/evidence.ts';
@@ -86,7 +86,7 @@ test.each<[bound: number | undefined, why: string, probe: Partial<ProbeMemory> |
     ...parts,
     probe: probe === 'none' ? undefined : probeMemory(probe),
   });
-  expect(lossBound(observation)?.boundMs).toBe(bound);
+  expect(getLossBound(observation)?.boundMs).toBe(bound);
 });
 
 test.each([
@@ -96,7 +96,7 @@ test.each([
   const probe = probeMemory({ ...beaten([600], reachedAgo), badSince: ago(0) });
   const target = { ...assessCandidate(primaryLost({ clientAlarms: [], probe })), recoveryPoint: ago(600) };
   const evidence = { ...justPromotable, badSince: ago(0), target };
-  expect([reportedLoss(evidence), isOverestimate(evidence)]).toEqual([600_800, isAssumed]);
+  expect([getReportedLossMs(evidence), isOverestimate(evidence)]).toEqual([600_800, isAssumed]);
 });
 
 test('a delay that includes a pause of the checks makes the loss an overestimate', () => {
@@ -121,8 +121,8 @@ test.each<[point: number | undefined, why: string, written: readonly (number | u
   const known = Array.from({ length: count }, (_, index) => ({ id: `${index}`, status: 'available' }));
   const member = answered({ ...memberView(west, 'SECONDARY'), shards: known });
   const touch = answered(touchAnswer({ local: { reach: 'alive', shards } }));
-  expect(recoveryPoint(primaryLost({ member, touch }))).toBe(point);
-  expect(recoveryPoint(primaryLost({ member: failed('dark'), touch }))).toBeUndefined();
+  expect(getRecoveryPoint(primaryLost({ member, touch }))).toBe(point);
+  expect(getRecoveryPoint(primaryLost({ member: failed('dark'), touch }))).toBeUndefined();
 });
 
 const odd = points([10, true], [20, false], [490, true], [500, false]);
@@ -148,7 +148,7 @@ test.each<[verdict: 'down' | 'up', served: number | undefined, what: string, ala
   ['up', 10, 'a forced alarm over fine data', [seen(named(points([10, false])))]],
   ['up', undefined, 'an alarm that is down', [seen(named(until(40)))]],
 ])('client alarms that say %s show that the primary served until %s s ago: %s', (verdict, served, _, clientAlarms) => {
-  const found = lastAvailableTime({ clientAlarms, readAt: now }, { since: ago(600), verdict });
+  const found = findLastAvailableTime({ clientAlarms, readAt: now }, { since: ago(600), verdict });
   expect(found).toBe(served === undefined ? undefined : ago(served));
 });
 
@@ -159,7 +159,7 @@ test.each<[verdict: 'down' | 'up', served: number | undefined, what: string, ala
 const lossBy = (alarm: AlarmView | undefined, { persistence = 20, reachedAgo = 600 } = {}) => {
   const datastore = { ...sessions, policy: { ...sessions.policy, persistence, lossLimit: 60 } };
   const clientAlarms = alarm ? [seen(alarm)] : [];
-  return lossBound(primaryLost({ probe: probeMemory(beaten([600], reachedAgo)), datastore, clientAlarms }));
+  return getLossBound(primaryLost({ probe: probeMemory(beaten([600], reachedAgo)), datastore, clientAlarms }));
 };
 const night = points([5, true], [30, false], [40, false], [50, false], [280, true], [290, false]);
 const quiet = points([5, true], [30, false], [280, true], [290, false]);
@@ -227,12 +227,12 @@ test.each<
 ])('the reported possible loss is %s ms: %s', (told, _, views, facts = {}, badSince = ago(60)) => {
   const confirmations = Object.entries(views).map(([by, verdict]) => confirmation(by as By, verdict));
   const evidence = { confirmations, target: { faults: [], ...target, ...facts }, badSince: badSince || undefined };
-  expect(reportedLoss(evidence)).toBe(told);
+  expect(getReportedLossMs(evidence)).toBe(told);
 });
 
 test('no period counts as free of writes while a shard has no heartbeat', () => {
   const local = { reach: 'alive' as const, shards: [shardLook({ heartbeat: undefined })] };
-  expect(unwritableMs(primaryLost({ touch: answered(touchAnswer({ local })) }))).toBe(0);
+  expect(getUnwritableMs(primaryLost({ touch: answered(touchAnswer({ local })) }))).toBe(0);
 });
 
 test.each([
@@ -247,7 +247,7 @@ test.each([
   const clientAlarms = [
     { region: outside, alarm: answered(metricAlarm('errors', { periodSeconds: undefined, recent })) },
   ];
-  expect(lastAvailableTime(primaryLost({ clientAlarms }), { since: ago(3600), verdict: 'down' })).toBe(servedAt);
+  expect(findLastAvailableTime(primaryLost({ clientAlarms }), { since: ago(3600), verdict: 'down' })).toBe(servedAt);
 });
 
 test.each<[isKnown: boolean, what: string, beatAt: number]>([

@@ -2,8 +2,8 @@ import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import { minLossLimitSeconds, Policy, Profile, probeIntervalSeconds } from '../../../functions/contract/policy.ts';
 import type { TouchResponse } from '../../../functions/contract/touch.ts';
-import { rememberCheck } from '../../../functions/decision/probe-history.ts';
-import { findBlindnessReason } from '../../../functions/health/blindness.ts';
+import { applyCheckResult } from '../../../functions/decision/probe-history.ts';
+import { findProbeFailureReason } from '../../../functions/health/probe-failure.ts';
 import { answered, probeMemory, shardLook, touchAnswer } from '../../support/readings.ts';
 import { ago, east, now } from '../../support/sessions.ts';
 
@@ -12,7 +12,7 @@ const memory = { shard: '0', heartbeatCount: 7, stream: 'a', position: 100 };
 const look = (
   answer: TouchResponse | undefined,
   { before = probeMemory(), role = 'SECONDARY' }: { before?: ProbeMemory; role?: ProbeMemory['role'] } = {},
-) => rememberCheck(before, { datastore: 'sessions', role, answer, at: now, intervalMs: 10_000 });
+) => applyCheckResult(before, { datastore: 'sessions', role, answer, at: now, intervalMs: 10_000 });
 const shards = (...all: Parameters<typeof shardLook>[0][]): TouchResponse =>
   touchAnswer({ local: { reach: 'alive', shards: all.map((parts) => shardLook(parts)) } });
 const beat = (ageMs: number, shard = '0') => ({ shard, heartbeat: { writtenAt: now - ageMs, count: 8 } });
@@ -25,8 +25,8 @@ test('the first check remembers values, but no movement', () => {
   const first = { datastore: 'sessions', role: 'SECONDARY', at: now, intervalMs: 10_000 } as const;
   const remembered = { datastore: 'sessions', lookedAt: now, role: 'SECONDARY' };
   const shards = [{ ...memory, heartbeatStream: 'a', keys: 3, readAt: now }];
-  expect(rememberCheck(undefined, { ...first, answer: bad })).toStrictEqual({ ...remembered, shards });
-  expect(rememberCheck(undefined, { ...first, answer: undefined })).toStrictEqual({ ...remembered, shards: [] });
+  expect(applyCheckResult(undefined, { ...first, answer: bad })).toStrictEqual({ ...remembered, shards });
+  expect(applyCheckResult(undefined, { ...first, answer: undefined })).toStrictEqual({ ...remembered, shards: [] });
 });
 
 const stopped = { badSince: ago(50), stoppedSince: ago(300) };
@@ -167,7 +167,13 @@ const afterLoss = (intervalMs: number, looks: readonly Seen[], lastLagMs = 0): P
     const arrivals = [0, 1, 2, 3, 4].map((index) => index * intervalMs + 1 + (index === 4 ? lastLagMs : 0));
     const count = arrivals.findLastIndex((arrivedAt) => arrivedAt <= readAt);
     const answer = shards({ heartbeat: { writtenAt: now + (count < 0 ? 0 : count * intervalMs + 1), count } });
-    return rememberCheck(before, { datastore: 'sessions', role: 'SECONDARY', answer, at: now + endedAt, intervalMs });
+    return applyCheckResult(before, {
+      datastore: 'sessions',
+      role: 'SECONDARY',
+      answer,
+      at: now + endedAt,
+      intervalMs,
+    });
   }, undefined);
 
 const profiles = Profile.options.map((profile) => [profile, probeIntervalSeconds[profile]] as const);
@@ -251,13 +257,13 @@ test("a test write that the primary's Region made is remembered as delegated", (
 });
 
 test('a check that cannot count the keys of a secondary is blind', () => {
-  expect(findBlindnessReason('SECONDARY', answered(shards({})))).toBeUndefined();
-  expect(findBlindnessReason('SECONDARY', answered(shards({ keys: undefined })))).toBeDefined();
+  expect(findProbeFailureReason('SECONDARY', answered(shards({})))).toBeUndefined();
+  expect(findProbeFailureReason('SECONDARY', answered(shards({ keys: undefined })))).toBeDefined();
 });
 
 test('a check of a primary that rejects the heartbeat is blind, unless the cache is full', () => {
-  expect(findBlindnessReason('PRIMARY', answered(shards({ beat: false, refusal: 'NOPERM' })))).toBeDefined();
-  expect(findBlindnessReason('PRIMARY', answered(shards({ beat: false, refusal: 'OOM' })))).toBeUndefined();
+  expect(findProbeFailureReason('PRIMARY', answered(shards({ beat: false, refusal: 'NOPERM' })))).toBeDefined();
+  expect(findProbeFailureReason('PRIMARY', answered(shards({ beat: false, refusal: 'OOM' })))).toBeUndefined();
 });
 
 test('a restarted heartbeat count indicates lost keys, even if they were not counted', () => {
@@ -280,8 +286,8 @@ test('client writes to an old primary do not count as data from the new primary 
 test('a primary that refuses every connection is a finding, and one that rejects our credentials makes the check blind', () => {
   const refusing = (refusal: string) =>
     answered({ seenAt: 0, local: { reach: 'alive' as const, refusal, shards: [] } });
-  expect(findBlindnessReason('PRIMARY', refusing('MAXCLIENTS'))).toBeUndefined();
-  expect(findBlindnessReason('PRIMARY', refusing('WRONGPASS'))).toBeDefined();
+  expect(findProbeFailureReason('PRIMARY', refusing('MAXCLIENTS'))).toBeUndefined();
+  expect(findProbeFailureReason('PRIMARY', refusing('WRONGPASS'))).toBeDefined();
 });
 
 test('the time of the last heartbeat that this Region wrote is remembered, also as a secondary', () => {

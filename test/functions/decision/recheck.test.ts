@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { type ErrorCode, parseCause } from '../../../functions/contract/error-code.ts';
 import type { Guard } from '../../../functions/contract/request.ts';
-import { planChanged } from '../../../functions/decision/recheck.ts';
+import { buildPlanChangedError } from '../../../functions/decision/recheck.ts';
 
 test.each<[action: 'hold' | 'wait', guard: Guard, code: ErrorCode | undefined]>([
   ['hold', 'DataStillArriving', 'NoLongerNeeded'],
@@ -11,7 +11,7 @@ test.each<[action: 'hold' | 'wait', guard: Guard, code: ErrorCode | undefined]>(
 ])(
   'if the last check says %s for %s, the next state gets the code %s, and a message without it',
   (action, guard, code) => {
-    const { name, message } = planChanged(action, { code: guard, reason: 'r' });
+    const { name, message } = buildPlanChangedError(action, { code: guard, reason: 'r' });
     const caught = parseCause({ Error: name, Cause: JSON.stringify({ errorMessage: message }) });
     expect(caught).toEqual({ code, message: expect.stringMatching(/^the final check [^:]*\. R\.$/) });
   },

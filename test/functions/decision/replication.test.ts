@@ -1,8 +1,12 @@
 import { expect, test } from '@jest/globals';
-import type { ProbeMemory, ShardMemory } from '../../../functions/contract/journal.ts';
+import type { ProbeMemory, ShardState } from '../../../functions/contract/journal.ts';
 import type { ShardReading } from '../../../functions/contract/touch.ts';
 import { computeBadSince } from '../../../functions/decision/probe-history.ts';
-import { assessReplication, quietWindowMs, remainingPersistenceMs } from '../../../functions/decision/replication.ts';
+import {
+  assessReplication,
+  getIdleWindowMs,
+  getRemainingPersistenceMs,
+} from '../../../functions/decision/replication.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { justPromotable } from '../../support/evidence.ts';
 import { answered, failed, primaryLost, probeMemory, shardLook, touchAnswer } from '../../support/readings.ts';
@@ -10,7 +14,7 @@ import { ago, now, sessions } from '../../support/sessions.ts';
 
 const day = 24 * 3600;
 const [remembered] = probeMemory().shards;
-const memory = (parts: Partial<ShardMemory> = {}): ShardMemory => ({ shard: '0', ...remembered, ...parts });
+const memory = (parts: Partial<ShardState> = {}): ShardState => ({ shard: '0', ...remembered, ...parts });
 const local = (...shards: Partial<ShardReading>[]) => ({
   touch: answered(touchAnswer({ local: { reach: 'alive', shards: shards.map((parts) => shardLook(parts)) } })),
 });
@@ -18,7 +22,7 @@ const local = (...shards: Partial<ShardReading>[]) => ({
  * Builds one shard's current reading and its state in the `Probe` memory. Nothing has advanced for 60 s, and the limit
  * is 20 s.
  */
-const shard = (look: Partial<ShardReading>, before: Partial<ShardMemory> = {}): Partial<Observation> => ({
+const shard = (look: Partial<ShardReading>, before: Partial<ShardState> = {}): Partial<Observation> => ({
   ...local(look),
   probe: probeMemory({ shards: [memory(before)] }),
 });
@@ -27,7 +31,7 @@ const at = (position: number, stream = 'a') => ({ offset: { stream, position } }
 const moved = (seconds: number, parts: Partial<ProbeMemory> = {}): Partial<Observation> => ({
   probe: probeMemory({ ...parts, shards: [memory({ heartbeatMovedAt: ago(seconds), offsetMovedAt: ago(seconds) })] }),
 });
-const two = (look: Partial<ShardReading>, before: Partial<ShardMemory> = {}): Partial<Observation> => ({
+const two = (look: Partial<ShardReading>, before: Partial<ShardState> = {}): Partial<Observation> => ({
   ...local({}, { shard: '1', ...look }),
   probe: probeMemory({ shards: [memory(), memory({ shard: '1', ...before })] }),
 });
@@ -90,12 +94,12 @@ test.each([
   ['fast', 20_000],
   ['economy', 120_000],
 ] as const)('with profile %s, data counts as stopped after %d ms without movement', (profile, windowMs) => {
-  expect(quietWindowMs({ profile })).toBe(windowMs);
+  expect(getIdleWindowMs({ profile })).toBe(windowMs);
 });
 
 test('an outage in which data was never seen to arrive only has to last for the persistence', () => {
   const dataArriving = { verdict: 'stopped', detail: 'd' } as const;
-  expect(remainingPersistenceMs({ ...justPromotable, dataArriving, badSince: ago(5) }, sessions, now)).toBe(15_000);
+  expect(getRemainingPersistenceMs({ ...justPromotable, dataArriving, badSince: ago(5) }, sessions, now)).toBe(15_000);
 });
 
 test('a series of failed checks does not require that the primary was ever reached', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { reportedLoss } from '../../../functions/decision/data-loss.ts';
+import { getReportedLossMs } from '../../../functions/decision/data-loss.ts';
 import { type AssessedLoss, faultKinds, play, type Story } from './true-world.ts';
 
 const faultPeriod = fc.record({
@@ -11,7 +11,7 @@ const faultPeriod = fc.record({
 const stories: fc.Arbitrary<Story> = fc.record({
   profile: fc.constantFrom('fast', 'economy'),
   shards: fc.constantFrom(1, 2),
-  hasPath: fc.boolean(),
+  hasNetworkPath: fc.boolean(),
   goneAt: fc.integer({ min: 600, max: 1300 }),
   spells: fc.array(faultPeriod, { maxLength: 5, size: 'max' }),
 });
@@ -26,11 +26,13 @@ const holds = (rule: (judged: AssessedLoss, story: Story) => boolean): void =>
  * A limitation listed in docs/safety.md: without a test write, only the API shows the primary's state, and it is called
  * once a minute.
  */
-const unseenMs = ({ hasPath, spells }: Story): number =>
-  !hasPath && spells.some(({ trouble }) => trouble === 'delegateSilent') ? 60_000 : 0;
+const unseenMs = ({ hasNetworkPath, spells }: Story): number =>
+  !hasNetworkPath && spells.some(({ trouble }) => trouble === 'delegateSilent') ? 60_000 : 0;
 
 test('the reported loss is unknown or at least the true loss', () =>
-  holds(({ evidence, trueLossMs }, story) => (reportedLoss(evidence) ?? trueLossMs) + unseenMs(story) >= trueLossMs));
+  holds(
+    ({ evidence, trueLossMs }, story) => (getReportedLossMs(evidence) ?? trueLossMs) + unseenMs(story) >= trueLossMs,
+  ));
 
 /**
  * The bound excludes the gaps that every outage has: the interval between two checks, and one lost run of heartbeats.
@@ -40,8 +42,10 @@ const usualGapMs = { fast: 160_000, economy: 360_000 };
 // Without a path, an automatic run needs a client alarm, and this world has none.
 test('the bound for automatic runs is unknown, or misses the true loss by no more than the usual gaps', () =>
   holds(
-    ({ evidence: { target, badSince }, trueLossMs }, { profile, hasPath }) =>
-      !hasPath || badSince === undefined || (target.lossBoundMs ?? trueLossMs) + usualGapMs[profile] >= trueLossMs,
+    ({ evidence: { target, badSince }, trueLossMs }, { profile, hasNetworkPath }) =>
+      !hasNetworkPath ||
+      badSince === undefined ||
+      (target.lossBoundMs ?? trueLossMs) + usualGapMs[profile] >= trueLossMs,
   ));
 
 test("the series of failed checks never begins before the primary's last response", () =>
@@ -49,9 +53,11 @@ test("the series of failed checks never begins before the primary's last respons
 
 test.each([true, false])(
   'a simple loss is reported to within two checks of the true loss, with a network path: %s',
-  (hasPath) => {
-    const { evidence } = play({ profile: 'fast', shards: 2, hasPath, goneAt: 605, spells: [] }).at(-1) as AssessedLoss;
-    expect(reportedLoss(evidence)).toBeLessThanOrEqual(23_000);
+  (hasNetworkPath) => {
+    const { evidence } = play({ profile: 'fast', shards: 2, hasNetworkPath, goneAt: 605, spells: [] }).at(
+      -1,
+    ) as AssessedLoss;
+    expect(getReportedLossMs(evidence)).toBeLessThanOrEqual(23_000);
     expect(evidence.target.lossBoundMs).toBe(3000);
   },
 );

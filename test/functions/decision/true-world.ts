@@ -2,10 +2,10 @@ import type { Datastore } from '../../../functions/contract/config.ts';
 import type { Evidence } from '../../../functions/contract/evidence.ts';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import type { ShardReading, TestWrite, TouchResponse } from '../../../functions/contract/touch.ts';
-import { assess } from '../../../functions/decision/assess.ts';
-import { rememberPrimaryApi } from '../../../functions/decision/data-loss.ts';
-import { probeIntervalMs } from '../../../functions/decision/heartbeat.ts';
-import { rememberCheck } from '../../../functions/decision/probe-history.ts';
+import { assessEvidence } from '../../../functions/decision/assess.ts';
+import { trackPrimaryApiResponse } from '../../../functions/decision/data-loss.ts';
+import { getProbeIntervalMs } from '../../../functions/decision/heartbeat.ts';
+import { applyCheckResult } from '../../../functions/decision/probe-history.ts';
 import { answered, failed, primaryLost, witnessAnswer } from '../../support/readings.ts';
 import { east, groupView, memberView, now, sessions, west } from '../../support/sessions.ts';
 
@@ -31,7 +31,7 @@ export const faultKinds = [
 export interface Story {
   readonly profile: Datastore['profile'];
   readonly shards: number;
-  readonly hasPath: boolean;
+  readonly hasNetworkPath: boolean;
   readonly goneAt: number;
   readonly spells: readonly {
     readonly trouble: (typeof faultKinds)[number];
@@ -56,13 +56,13 @@ const msOf = (second: number): number => now + second * 1000;
  * Runs a story through `Probe` and `Reconcile`. After each check that follows the loss, assesses the evidence as a run
  * would.
  */
-export const play = ({ profile, shards, hasPath, goneAt, spells }: Story): AssessedLoss[] => {
+export const play = ({ profile, shards, hasNetworkPath, goneAt, spells }: Story): AssessedLoss[] => {
   const network = {
     ...sessions.network,
-    [west]: { ...sessions.network[west], reachesOthers: hasPath, control: undefined },
+    [west]: { ...sessions.network[west], reachesOthers: hasNetworkPath, control: undefined },
   };
   const datastore = { ...sessions, profile, network } as Datastore;
-  const interval = probeIntervalMs(datastore) / 1000;
+  const interval = getProbeIntervalMs(datastore) / 1000;
   const member = answered({
     ...memberView(west, 'SECONDARY'),
     shards: Array(shards).fill({ id: '0', status: 'available' }),
@@ -101,8 +101,8 @@ export const play = ({ profile, shards, hasPath, goneAt, spells }: Story): Asses
       return { shard: `${shard}`, role: 'slave', heartbeat, offset, keys: 1000 };
     };
     const testWrite = (): TestWrite => {
-      const by = hasPath ? {} : { delegatedTo: east };
-      if (!hasPath && (!lives || is('delegateSilent'))) return { reach: 'unknown', wrote: false, ...by };
+      const by = hasNetworkPath ? {} : { delegatedTo: east };
+      if (!hasNetworkPath && (!lives || is('delegateSilent'))) return { reach: 'unknown', wrote: false, ...by };
       if (!lives) return { reach: 'unreachable', wrote: false };
       return {
         reach: 'alive',
@@ -120,7 +120,13 @@ export const play = ({ profile, shards, hasPath, goneAt, spells }: Story): Asses
     if (!is('noChecks')) {
       const role = is('roleUnread') ? 'unknown' : 'SECONDARY';
       const checked = answer && role === 'unknown' ? { seenAt: at, local } : answer;
-      probe = rememberCheck(probe, { datastore: 'sessions', role, answer: checked, at, intervalMs: interval * 1000 });
+      probe = applyCheckResult(probe, {
+        datastore: 'sessions',
+        role,
+        answer: checked,
+        at,
+        intervalMs: interval * 1000,
+      });
       if (checked && 'remote' in checked && checked.remote?.reach === 'alive') lastSignAt = at;
     }
     const isPass = (second + calmSeconds) % 60 === 3 && !is('noChecks');
@@ -141,8 +147,8 @@ export const play = ({ profile, shards, hasPath, goneAt, spells }: Story): Asses
       touch: answer ? answered(answer) : failed('unknown'),
       memory: { sawItselfSecondary: true, primaryApiSeenAt },
     });
-    const evidence = assess(observation, { trigger: 'automatic', override: [] });
-    if (isPass) primaryApiSeenAt = rememberPrimaryApi(evidence, primaryApiSeenAt);
+    const evidence = assessEvidence(observation, { trigger: 'automatic', override: [] });
+    if (isPass) primaryApiSeenAt = trackPrimaryApiResponse(evidence, primaryApiSeenAt);
     if (!lives) judged.push({ evidence, trueLossMs: (goneAt - Math.min(...arrived)) * 1000, lastSignAt });
   }
   return judged;

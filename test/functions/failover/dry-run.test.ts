@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { highestCounter } from '../../../functions/contract/epoch.ts';
+import { maxEpochCounter } from '../../../functions/contract/epoch.ts';
 import { planCalls } from '../../../functions/failover/dry-run.ts';
 import type { PlannedDns } from '../../../functions/publication/dns-blockers.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
@@ -49,7 +49,7 @@ test.each([
   expect(plan).toContainEqual({ call: 'redis:SET failover:primary in us-west-2', before, after });
 });
 
-const spent = { datastore: 'sessions', epoch: { counter: highestCounter, region: east } };
+const spent = { datastore: 'sessions', epoch: { counter: maxEpochCounter, region: east } };
 const cluster = { ...member, cluster: true, configuration: 'cfg.example' };
 test.each<[call: Call, member: 'before' | 'after', told: string, parts: Partial<Observation>]>([
   ['elasticache:Failover', 'before', 'unclear', { groups: new Map() }],

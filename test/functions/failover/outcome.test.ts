@@ -7,7 +7,7 @@ import { FailoverRequest, guards } from '../../../functions/contract/request.ts'
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { decide } from '../../../functions/decision/decide.ts';
 import { buildRunOutcome } from '../../../functions/failover/outcome.ts';
-import { overrideLosesData } from '../../../functions/failover/override.ts';
+import { mayOverrideLoseData } from '../../../functions/failover/override.ts';
 import { assessmentOf, confirmation, justPromotable, policy } from '../../support/evidence.ts';
 import { aFence } from '../../support/fence.ts';
 import { recordOf } from '../../support/readings.ts';
@@ -216,7 +216,7 @@ test('the suggested override is a valid request that waives exactly the objectio
       const roles = { ...evidence.roles, expected: expectedPrimary, requested: expectedPrimary };
       const { action } = decide({ ...evidence, trigger: 'manual', override, roles }, policy, now);
       const isPrimary = evidence.roles.here === 'PRIMARY';
-      expect(action).toBe(isPrimary ? 'adopt' : overrideLosesData(outcome.overrideWith) ? 'ask' : 'promote');
+      expect(action).toBe(isPrimary ? 'adopt' : mayOverrideLoseData(outcome.overrideWith) ? 'ask' : 'promote');
     }),
     { numRuns: 300 },
   );

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { PromotionObservation } from '../../../functions/failover/promotion-status.ts';
-import { findWaitFailure, promotionProgress } from '../../../functions/failover/promotion-status.ts';
+import { findWaitFailure, getPromotionProgress } from '../../../functions/failover/promotion-status.ts';
 import type { GroupView } from '../../../functions/ports.ts';
 import { answered, failed, shardLook, touchAnswer } from '../../support/readings.ts';
 import { ago, aloneView, east, groupView, instant, memberView, now, outside, west } from '../../support/sessions.ts';
@@ -76,7 +76,11 @@ test.each<[state: string, what: string, parts: Partial<PromotionObservation>, mo
   ['pending', 'separated, and not by this run', alone],
 ])('a promotion is %s: %s', (state, _, parts, more = {}) => {
   const look = { intent: intent(2), group: answered(groupView(west)), member: answered(member), ...wrote(true) };
-  expect(promotionProgress({ ...look, readAt: now, ...parts })).toEqual({ state, detail: expect.any(String), ...more });
+  expect(getPromotionProgress({ ...look, readAt: now, ...parts })).toEqual({
+    state,
+    detail: expect.any(String),
+    ...more,
+  });
 });
 
 type Waiting = Parameters<typeof findWaitFailure>[0];

@@ -1,13 +1,13 @@
 import { expect, test } from '@jest/globals';
 import type { Datastore } from '../../../functions/contract/config.ts';
-import type { GameDayMove, GameDayState, HeldOutage } from '../../../functions/contract/game-day.ts';
+import type { GameDayMove, GameDayState, SimulatedOutage } from '../../../functions/contract/game-day.ts';
 import { buildRunOutcome } from '../../../functions/failover/outcome.ts';
 import { getOutageResult } from '../../../functions/game-day/outage.ts';
-import { outageBeginsPage } from '../../../functions/game-day/outage-pages.ts';
-import { gameDayPage } from '../../../functions/game-day/page.ts';
+import { buildOutageStartPage } from '../../../functions/game-day/outage-pages.ts';
+import { buildGameDayPage } from '../../../functions/game-day/page.ts';
 import { buildGameDayReport, type VerdictFacts } from '../../../functions/game-day/verdict.ts';
-import { gameDayLines } from '../../../functions/paging/lead/game-day.ts';
-import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { describeGameDayPause } from '../../../functions/paging/lead/game-day.ts';
+import { buildRunOutcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { composed, messageOf } from '../../support/printed.ts';
 import { aRun } from '../../support/run.ts';
@@ -30,7 +30,7 @@ const judged = (state: Omit<GameDayState, 'day'>, facts: Partial<VerdictFacts> =
     closedAt: at(500),
   };
   const report = buildGameDayReport({ day, ...state }, { ...usual, ...facts });
-  const page = gameDayPage({ report, state: { day, ...state }, region: west });
+  const page = buildGameDayPage({ report, state: { day, ...state }, region: west });
   return { report, page, ...messageOf(page) };
 };
 const passed = { movedAway: getOutageResult(promoted()), ...homeAgain };
@@ -61,10 +61,10 @@ test.each<[string, Partial<VerdictFacts>, boolean]>([
   ]);
 });
 
-const givenUp = (end: NonNullable<GameDayMove['end']>, secondary = {}): HeldOutage =>
+const givenUp = (end: NonNullable<GameDayMove['end']>, secondary = {}): SimulatedOutage =>
   heldAt(30, { givenUp: { end, detail: 'the cause' }, secondary });
 
-test.each<[HeldOutage, boolean, RegExp, boolean]>([
+test.each<[SimulatedOutage, boolean, RegExp, boolean]>([
   [
     givenUp('ReplicationWentOn'),
     true,
@@ -111,7 +111,7 @@ test('a game day that crashes during the pause warns about a loss, but one that 
 
 test('the first page says how long writes will pause, how to abort, and who started the game day', () => {
   const first = (more: object, gameDays?: object) =>
-    messageOf(outageBeginsPage({ ...day, ...more }, { gameDays, policy: { freeze: 180 } } as Datastore));
+    messageOf(buildOutageStartPage({ ...day, ...more }, { gameDays, policy: { freeze: 180 } } as Datastore));
   const { body, pager } = first({ requestedBy: 'ada', reason: 'May' }, { outageLimit: 420 });
   expect(body).toMatch(/within 420 s.*more than 180 s.*Do not stop.*gdf pause sessions\n.*started by ada: May\./s);
   expect(pager.opens).toBeUndefined();
@@ -120,7 +120,7 @@ test('the first page says how long writes will pause, how to abort, and who star
 
 test('other pages name the game day while it pauses writes, and for three minutes more', () => {
   const pause = { gameDay: 'a-day', since: at(0), until: at(100), givesUpAt: at(240) };
-  expect([99, 100, 281].map((seconds) => gameDayLines(pause, ms(seconds)).join())).toEqual([
+  expect([99, 100, 281].map((seconds) => describeGameDayPause(pause, ms(seconds)).join())).toEqual([
     expect.stringMatching(/This outage is caused by game day.* will time out at 12:04:00/),
     expect.stringContaining('Any later outage is real'),
     '',
@@ -131,7 +131,7 @@ test("declining during a game day's pause does not lead to an offer to fail over
   const offers = (error: string, isGameDay: boolean) => {
     const state = { run: aRun(), assessment: assessmentOf({}, 'ask'), unapproved: { Error: error } };
     const outcome = buildRunOutcome(state, { region: west, closedAt: at(99) });
-    return outcomePage({ outcome, state, availability: { state: 'unserved', detail: 'd' }, isGameDay }).requests
+    return buildRunOutcomePage({ outcome, state, availability: { state: 'unserved', detail: 'd' }, isGameDay }).requests
       ?.length;
   };
   expect([offers('ApprovalDeclined', true), offers('ApprovalDeclined', false), offers('States.Timeout', true)]).toEqual(

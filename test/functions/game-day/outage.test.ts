@@ -1,20 +1,20 @@
 import { expect, test } from '@jest/globals';
 import type { FencedShard } from '../../../functions/contract/fence.ts';
-import type { HeldOutage } from '../../../functions/contract/game-day.ts';
+import type { SimulatedOutage } from '../../../functions/contract/game-day.ts';
 import type { Incident } from '../../../functions/contract/journal.ts';
 import { Policy } from '../../../functions/contract/policy.ts';
 import {
-  afterDrain,
   applyPlugResult,
-  applyReading,
+  applyRoundState,
   applySecondaryResponse,
   findHoldFailure,
   getOutageResult,
+  getSecondaryAction,
   isDrained,
   isPromotionOver,
   needsRenewal,
-  type SecondaryAct,
-  secondaryAct,
+  resolveDrainedOutage,
+  type SecondaryAction,
 } from '../../../functions/game-day/outage.ts';
 import { answered, failed } from '../../support/readings.ts';
 import { at, call, changes, execution, heldAt, ms, promoted, published } from './an-outage.ts';
@@ -57,14 +57,19 @@ test('the pause is renewed until both roles have changed, but is not renewed lon
   expect([ms(39), ms(40)].map((now) => needsRenewal(heldAt(0), now))).toEqual([true, false]);
 });
 
-const read = (held: HeldOutage, seconds: number, noted: object = {}, automation: 'approve' | 'off' = 'approve') => {
+const read = (
+  held: SimulatedOutage,
+  seconds: number,
+  noted: object = {},
+  automation: 'approve' | 'off' = 'approve',
+) => {
   const incident = { datastore: 'sessions', ...noted } as Incident;
-  return applyReading(held, { incident, automation, limitSeconds: 300, now: ms(seconds) });
+  return applyRoundState(held, { incident, automation, limitSeconds: 300, now: ms(seconds) });
 };
 const intent = { kind: 'promote', owner: `${execution}#1`, epoch: call.epoch, calledAt: call.calledAt };
 const approval = { askedAt: at(131) };
 
-test.each<[string, HeldOutage, string | undefined]>([
+test.each<[string, SimulatedOutage, string | undefined]>([
   ['nothing has happened', read(heldAt(299), 299), undefined],
   ['the limit has passed', read(heldAt(300), 300), 'no run requested a promotion within 300 s'],
   ['nobody has answered by then', read(heldAt(300), 300, { approval }), 'no approval led to a promotion within 300 s'],
@@ -102,9 +107,9 @@ test('the times come from the journal, which need not answer in every round', ()
   const done = { ...intent, aheadAt: published.writableAt, publishedAt: published.publishedAt };
   const held = read(heldAt(182), 182, { intent: done, approval, outage: { since: at(9) } });
   expect(held).toMatchObject({ detectedAt: at(9), askedAt: at(131), call: published });
-  expect(applyReading(held, { incident: undefined, automation: undefined, limitSeconds: 300, now: ms(184) })).toEqual(
-    held,
-  );
+  expect(
+    applyRoundState(held, { incident: undefined, automation: undefined, limitSeconds: 300, now: ms(184) }),
+  ).toEqual(held);
 });
 
 test.each([
@@ -114,16 +119,16 @@ test.each([
   expect(read(heldAt(150), 150, { intent }).call).toBeUndefined();
 });
 
-test.each<[SecondaryAct, HeldOutage, number]>([
+test.each<[SecondaryAction, SimulatedOutage, number]>([
   ['hold', heldAt(10), 12],
   ['release', heldAt(10, { givenUp: declined }), 12],
   ['release', heldAt(140, { call }), 142],
   ['find', heldAt(140, { call }), 150],
 ])('the action on the secondary is %s: %#', (act, held, seconds) => {
-  expect(secondaryAct(held, ms(seconds))).toBe(act);
+  expect(getSecondaryAction(held, ms(seconds))).toBe(act);
 });
 
-const after = (held: HeldOutage, act: SecondaryAct, result: ReturnType<typeof says>, seconds: number) =>
+const after = (held: SimulatedOutage, act: SecondaryAction, result: ReturnType<typeof says>, seconds: number) =>
   applySecondaryResponse(held, { act, result, now: ms(seconds) });
 
 test("the secondary's pause ends 5 s before the primary's, or with a release that every shard confirms", () => {
@@ -136,7 +141,7 @@ test("the secondary's pause ends 5 s before the primary's, or with a release tha
   expect(ends.map(({ secondary }) => secondary.pausedUntil)).toEqual([ms(30), ms(20), ms(28)]);
 });
 
-test.each<[string, HeldOutage, number, string]>([
+test.each<[string, SimulatedOutage, number, string]>([
   ['immediately', heldAt(0), 2, 'ReplicationWentOn'],
   ['after the lease has ended', heldAt(0), 10, 'NotPaused'],
   ['after a renewal without a response', after(heldAt(2), 'hold', failed('dark'), 2), 4, 'NotPaused'],
@@ -176,13 +181,13 @@ test.each<[isJournalRead: boolean, status: string | undefined, seconds: number, 
 ])(
   'after the drain, with the journal read: %s and the status %s, at %d s the outage %s',
   (...[isJournalRead, status, seconds, result]) => {
-    const held = afterDrain(heldAt(0), { isJournalRead, status, freezeSeconds: 180, now: ms(seconds) });
+    const held = resolveDrainedOutage(heldAt(0), { isJournalRead, status, freezeSeconds: 180, now: ms(seconds) });
     expect(held ? `ends${held.fence.broken ? ' in doubt' : ''}` : 'waits').toBe(result);
   },
 );
 
 const waiting = { demotedAt: undefined };
-test.each<[string, HeldOutage, number, boolean, boolean]>([
+test.each<[string, SimulatedOutage, number, boolean, boolean]>([
   ['no promotion is known', heldAt(999), 999, false, false],
   ['the run has ended, and the old primary is a replica', promoted(), 186, true, true],
   ['the run continues', promoted(), 186, false, false],
@@ -199,7 +204,7 @@ test.each<[string, HeldOutage, number, boolean, boolean]>([
 });
 
 const caughtUp = { givenUp: declined, secondary: { isCaughtUp: true } };
-test.each<[HeldOutage, string, { isMoved: boolean; isLossless: boolean }]>([
+test.each<[SimulatedOutage, string, { isMoved: boolean; isLossless: boolean }]>([
   [promoted(), 'Promoted', { isMoved: true, isLossless: true }],
   [promoted({ givenUp: declined }), 'Promoted', { isMoved: true, isLossless: true }],
   [promoted({ fence: { broken: 'a write passed' } }), 'Promoted', { isMoved: false, isLossless: false }],

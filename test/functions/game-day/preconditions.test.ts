@@ -14,7 +14,7 @@ const member = (region: string): MemberFacts => ({
   region,
   group: answered(groupView(east)),
   published: answered(recordOf(east, 1)),
-  inForce: { automation: 'approve' },
+  effectiveAutomation: { automation: 'approve' },
   obstacles: answered([{ reason: 'NotRedundant', detail: 'it only warns' }]),
 });
 const atHome = (parts: Partial<MemberFacts>) => ({ members: [member(west), { ...member(east), ...parts }] });
@@ -37,12 +37,12 @@ test.each<[why: string, Partial<GameDayFacts>]>([
     'errors is in ALARM',
     { clientAlarms: [{ region: outside, alarm: answered(metricAlarm('errors', { state: 'ALARM' })) }] },
   ],
-  ['the automation switch in us-east-1 is observe', atHome({ inForce: { automation: 'observe' } })],
+  ['the automation switch in us-east-1 is observe', atHome({ effectiveAutomation: { automation: 'observe' } })],
   ['the parameter in us-east-1 cannot be read', atHome({ published: failed('refused') })],
   ['the parameter in us-east-1 does not point', atHome({ published: answered(undefined) })],
   ['Reconcile in us-east-1 is not responding', atHome({ obstacles: failed('dark') })],
   ['RecordConflict: an alias', atHome({ obstacles: answered([{ reason: 'RecordConflict', detail: 'an alias' }]) })],
-  ['the clients of DNS could not follow', { dnsObstacle: 'the clients of DNS could not follow' }],
+  ['the clients of DNS could not follow', { dnsBlocker: 'the clients of DNS could not follow' }],
 ])('a game day does not begin if %s', (why, facts) => {
   expect(findGameDayBlocker({ ...ready, ...facts })).toContain(why);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { alarmAfterMove, findLaterPrimary } from '../../../functions/game-day/soak.ts';
+import { findAlarmAfterMove, findLaterPrimary } from '../../../functions/game-day/soak.ts';
 import type { AlarmView } from '../../../functions/ports.ts';
 import { answered, failed } from '../../support/readings.ts';
 import { ago, east, metricAlarm, now, outside, west } from '../../support/sessions.ts';
@@ -22,7 +22,7 @@ test.each<[counts: boolean, why: string, followedSeconds: number, AlarmView, chi
     { region: outside, alarm: failed('dark') },
     { region: outside, alarm: answered(alarm), ...(children && { children: answered(children) }) },
   ];
-  expect(alarmAfterMove(alarms, { followedAt: ago(followedSeconds), now })).toBe(counts ? 'errors' : undefined);
+  expect(findAlarmAfterMove(alarms, { followedAt: ago(followedSeconds), now })).toBe(counts ? 'errors' : undefined);
 });
 
 test.each([
@@ -30,7 +30,7 @@ test.each([
   [420, 'errors'],
 ])('an alarm without a period recovers as if its period were one minute: after %i s', (seconds, name) => {
   const alarms = [{ region: outside, alarm: answered(composite) }];
-  expect(alarmAfterMove(alarms, { followedAt: ago(seconds), now })).toBe(name);
+  expect(findAlarmAfterMove(alarms, { followedAt: ago(seconds), now })).toBe(name);
 });
 
 test('only a parameter that points to another Region ends the soak', () => {

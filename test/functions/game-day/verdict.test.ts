@@ -2,8 +2,8 @@ import { expect, test } from '@jest/globals';
 import type { GameDayState } from '../../../functions/contract/game-day.ts';
 import { rehearsalKeys } from '../../../functions/contract/game-day-setup.ts';
 import { evaluateMove } from '../../../functions/game-day/move.ts';
-import { gameDayPage } from '../../../functions/game-day/page.ts';
-import { buildGameDayReport, rehearsalsPassed } from '../../../functions/game-day/verdict.ts';
+import { buildGameDayPage } from '../../../functions/game-day/page.ts';
+import { buildGameDayReport, listPassedRehearsals } from '../../../functions/game-day/verdict.ts';
 import { composed } from '../../support/printed.ts';
 import { ago, config, east, instant, now, west } from '../../support/sessions.ts';
 
@@ -57,12 +57,12 @@ test('a game day fails if the primary did not return to its home Region', () => 
 test('the page for a game day that ended in the other Region reports what blocked the failback, not that clients can write', () => {
   const detail = 'OutageInProgress: us-west-2 is not responding';
   const state = { ...passed, movedHome: { ...moved, isMoved: false, detail } };
-  const page = gameDayPage({ report: reported(state, west), state, region: west });
+  const page = buildGameDayPage({ report: reported(state, west), state, region: west });
   expect(composed(page, config).line).toMatch(
     /^Write availability was not checked\. Before the failback, the cache in us-west-2 accepted writes/,
   );
   expect(page.facts).toContain(`The move to us-east-1 did not succeed: ${detail}.`);
-  expect(composed(gameDayPage({ report: reported({}), state: passed, region: west }), config).line).toMatch(
+  expect(composed(buildGameDayPage({ report: reported({}), state: passed, region: west }), config).line).toMatch(
     /^The cache accepts writes: us-east-1/,
   );
 });
@@ -70,7 +70,7 @@ test('the page for a game day that ended in the other Region reports what blocke
 test('the page for a failed game day does not deny that the primary may have moved', () => {
   const movedAway = evaluateMove(undefined, firstRun);
   const state = { ...passed, movedAway, soak: undefined, movedHome: undefined };
-  const { line, facts } = composed(gameDayPage({ report: reported(state, west), state, region: west }), config);
+  const { line, facts } = composed(buildGameDayPage({ report: reported(state, west), state, region: west }), config);
   expect(line).toMatch(/not checked: the move to us-west-2 did not succeed\.$/);
   expect(facts).toContain('The move to us-west-2 did not succeed: the run failed: see its execution.');
 });
@@ -103,7 +103,7 @@ test.each<[string, Partial<GameDayState>, string, RegExp]>([
   ],
 ])('the game day page reports if %s, and explains how to fail back', (_, parts, primary, clients) => {
   const state = { ...passed, soak: undefined, movedHome: undefined, ...parts };
-  const page = gameDayPage({ report: reported(state, primary), state, region: west });
+  const page = buildGameDayPage({ report: reported(state, primary), state, region: west });
   expect(composed(page, config).line).toMatch(clients);
   expect(page.requests).toHaveLength(1);
 });
@@ -144,7 +144,7 @@ test.each<[what: string, state: Partial<GameDayState>, primary: string, clients:
   ],
 ])('the page for a game day that %s says who can write, and what to do', (_, parts, primary, clients, todo) => {
   const state = { ...passed, ...parts };
-  const page = gameDayPage({ report: reported(state, primary), state, region: west });
+  const page = buildGameDayPage({ report: reported(state, primary), state, region: west });
   expect([composed(page, config).line, page.todo]).toEqual([
     expect.stringMatching(clients),
     expect.stringMatching(todo),
@@ -153,7 +153,7 @@ test.each<[what: string, state: Partial<GameDayState>, primary: string, clients:
 
 test('the game day page lists the steps that a move did not complete, and opens an incident', () => {
   const state = { ...passed, movedHome: degraded };
-  expect(gameDayPage({ report: reported(state), state, region: west })).toMatchObject({
+  expect(buildGameDayPage({ report: reported(state), state, region: west })).toMatchObject({
     facts: expect.arrayContaining(['During the move to us-east-1, the DNS record was not changed.']),
     wakes: true,
   });
@@ -167,7 +167,7 @@ test.each<[verdict: string, what: string, state: Partial<GameDayState>, shown: s
 ])('a game day is %s if it %s, and counts only for what it showed', (verdict, _, state, shown) => {
   const report = reported(state);
   expect([report.verdict, report.requestedBy]).toEqual([verdict, state.day?.requestedBy]);
-  expect(rehearsalsPassed(report, { ...passed, ...state })).toEqual(shown);
+  expect(listPassedRehearsals(report, { ...passed, ...state })).toEqual(shown);
 });
 
 test.each([
@@ -176,7 +176,7 @@ test.each([
 ])('after a move by someone else, a game day opens an incident only for its own faults: %s', (wakes, movedAway) => {
   const movedHome = { ...moved, isMoved: false, end: 'PromotedByOthers', detail: 'somebody moved it' } as const;
   const state = { ...passed, movedAway, movedHome };
-  const page = gameDayPage({ report: reported(state), state, region: west });
+  const page = buildGameDayPage({ report: reported(state), state, region: west });
   expect(page).toMatchObject({ headline: 'failed', wakes, facts: expect.arrayContaining(['Somebody moved it.']) });
 });
 
@@ -206,6 +206,6 @@ test.each<[Partial<GameDayState>, string, RegExp]>([
     const state = { ...passed, ...parts, day: { ...passed.day, hasServices: true as const } };
     const report = reported(state);
     expect(report.reason).toContain(reason);
-    expect(composed(gameDayPage({ report, state, region: west }), config).line).toMatch(clients);
+    expect(composed(buildGameDayPage({ report, state, region: west }), config).line).toMatch(clients);
   },
 );

@@ -241,7 +241,7 @@ test('a switchover does not leave an outage behind, even if Reconcile mistook it
   const run = aRun({ trigger: 'planned', mode: 'switchover' });
   const state = holding(it, run, RunState.parse({ ...moved, run }));
   const outage = { since: run.openedAt, downSince: run.openedAt, told: [], revision: 1 };
-  await it.ports.journal.changeOutage('sessions', { from: undefined, to: outage });
+  await it.ports.journal.updateOutage('sessions', { from: undefined, to: outage });
   await close(it, state);
   expect(it.pages).toHaveLength(1);
   expect(incidentOf(it)?.outage).toBeUndefined();

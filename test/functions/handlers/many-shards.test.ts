@@ -6,8 +6,8 @@ import { assessTestWrite } from '../../../functions/decision/confirmations.ts';
 import { fenceCacheStep } from '../../../functions/handlers/fence-cache.ts';
 import { touchCacheStep } from '../../../functions/handlers/touch-cache.ts';
 import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
-import { functionMemoryFor, lacksMemory } from '../../../functions/readiness/function-memory.ts';
-import { within } from '../../../functions/redis/timeout.ts';
+import { getRequiredFunctionMemory, lacksMemory } from '../../../functions/readiness/function-memory.ts';
+import { withWaitTimeout } from '../../../functions/redis/timeout.ts';
 import { findUntestedReason } from '../../../functions/state/local-region.ts';
 import { answered, primaryLost } from '../../support/readings.ts';
 import { aWorld } from '../a-world.ts';
@@ -20,16 +20,16 @@ const never = () => new Promise<never>(() => {});
  * only during that work or while the function is idle. The host `dark` never responds.
  */
 const slowFunction = ({ shards, costMs }: { shards: number; costMs: number }) => {
-  const seen = { now: 0, workedMs: 0, open: 0, mostOpen: 0 };
+  const seen = { now: 0, getBusyMs: 0, open: 0, mostOpen: 0 };
   const network: CacheNetwork = {
     reach: never,
     cname: never,
     txt: never,
-    thread: { workedMs: () => seen.workedMs, caughtUp: () => setImmediate() },
+    thread: { getBusyMs: () => seen.getBusyMs, flush: () => setImmediate() },
     open: async ({ host }) => {
       if (host === 'dark') return never();
       seen.now += costMs;
-      seen.workedMs += costMs;
+      seen.getBusyMs += costMs;
       seen.mostOpen = Math.max(seen.mostOpen, ++seen.open);
       const keys = new Map<unknown, unknown>();
       const answers: Record<string, (key?: unknown, value?: unknown) => unknown> = {
@@ -43,9 +43,9 @@ const slowFunction = ({ shards, costMs }: { shards: number; costMs: number }) =>
   };
   const sleep = async (ms: number): Promise<void> => {
     for (const due = seen.now + ms; seen.now < due; ) {
-      const before = seen.workedMs;
+      const before = seen.getBusyMs;
       for (const _ of [1, 2, 3]) if (seen.now < due) await setImmediate();
-      if (seen.workedMs === before) seen.now = Math.max(seen.now, Math.min(due, seen.now + 100));
+      if (seen.getBusyMs === before) seen.now = Math.max(seen.now, Math.min(due, seen.now + 100));
     }
   };
   const world = { ...aWorld().world, network, clock: { now: () => new Date(seen.now), sleep } };
@@ -93,7 +93,7 @@ test('a fence that is too slow keeps the shards that it reached, and mentions th
 });
 
 test('a response that arrives while the thread is busy does not count as late', async () => {
-  const answer = within(
+  const answer = withWaitTimeout(
     100,
     'call',
     setImmediate().then(() => setImmediate('answer')),
@@ -103,7 +103,7 @@ test('a response that arrives while the thread is busy does not count as late', 
 });
 
 test.each([true, false])('with TLS %s, the memory calculated for a number of shards is sufficient', (tls) => {
-  expect([90, 91, 500].map(functionMemoryFor)).toEqual([undefined, 1769, 1769]);
+  expect([90, 91, 500].map(getRequiredFunctionMemory)).toEqual([undefined, 1769, 1769]);
   for (const shards of [1, 90, 91, 500])
-    expect(lacksMemory({ access: { tls }, functionMemory: functionMemoryFor(shards) }, shards)).toBe(false);
+    expect(lacksMemory({ access: { tls }, functionMemory: getRequiredFunctionMemory(shards) }, shards)).toBe(false);
 });

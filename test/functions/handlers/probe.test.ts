@@ -73,7 +73,7 @@ const outage = { since, downSince: since, told: [{ topic: 'held:', at: since }],
 const inOutage =
   (parts: Partial<Outage>): Change =>
   ({ ports }) =>
-    ports.journal.changeOutage('sessions', { from: undefined, to: { ...outage, ...parts } });
+    ports.journal.updateOutage('sessions', { from: undefined, to: { ...outage, ...parts } });
 const paged =
   (reason: string): Change =>
   ({ ports }) => {

@@ -41,7 +41,7 @@ test('if several datastores wait for promotions, Reconcile invokes itself once f
     if (it.reality.now >= promotedAt) it.reality.primary = west;
   });
   const started: object[] = [];
-  Object.assign(it.ports.functions, { nudge: async (_: string, input: object) => void started.push(input) });
+  Object.assign(it.ports.functions, { triggerReconcile: async (_: string, input: object) => void started.push(input) });
   const take = reconcile(it.ports, it.settings);
 
   await take({ follow: true, datastore: 'carts' }, invocation);
@@ -57,7 +57,7 @@ test('the pass that is started in a recovered Region does not start another, so 
   it.reality.dark.clear();
   publishedAs(recordOf(east, 1), east)(it);
   const started: object[] = [];
-  Object.assign(it.ports.functions, { nudge: async (_: string, input: object) => void started.push(input) });
+  Object.assign(it.ports.functions, { triggerReconcile: async (_: string, input: object) => void started.push(input) });
   const pass = (input = {}) => {
     const outage = { since: instant(ago(3600)), told: [], replaced: east, revision: 1 };
     it.ports.journal.incidents.set('sessions', { datastore: 'sessions', outage });

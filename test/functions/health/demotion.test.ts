@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import type { ShardReading } from '../../../functions/contract/touch.ts';
-import { evaluateDemotion, mayBeUndemoted, returnedRegion } from '../../../functions/health/demotion.ts';
+import { evaluateDemotion, getRejoinedRegion, mayStillBePrimary } from '../../../functions/health/demotion.ts';
 import { answered, probeMemory, recordOf, shardLook } from '../../support/readings.ts';
 import { east, groupView, instant, memberView, now, west } from '../../support/sessions.ts';
 import { type Facts, observation, seen, writing } from '../../support/standing.ts';
@@ -35,7 +35,7 @@ test.each<[boolean, string, Facts]>([
     { rest: { touch: writing(false), probe: probeMemory({ shards: [{ shard: '0', copiedAsMaster: 'a' }] }) } },
   ],
 ])('a node that says master gets a test write: %s, if %s', (isTested, _, facts) => {
-  expect(mayBeUndemoted(observation(facts))).toBe(isTested);
+  expect(mayStillBePrimary(observation(facts))).toBe(isTested);
 });
 
 test.each<[string | undefined, string, topic: string, Facts]>([
@@ -46,5 +46,5 @@ test.each<[string | undefined, string, topic: string, Facts]>([
 ])('the replaced Region whose nodes are checked is %s, if %s', (region, _, topic, facts) => {
   const outage = { since: instant(now), told: [{ topic, at: instant(now) }], replaced: east, revision: 1 };
   const rest = { incident: { datastore: 'sessions', outage } };
-  expect(returnedRegion(observation({ other: seen(west), theirs: recordOf(west, 2), rest, ...facts }))).toBe(region);
+  expect(getRejoinedRegion(observation({ other: seen(west), theirs: recordOf(west, 2), rest, ...facts }))).toBe(region);
 });

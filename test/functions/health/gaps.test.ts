@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import type { Gaps } from '../../../functions/contract/gaps.ts';
+import type { AvailabilityGaps } from '../../../functions/contract/gaps.ts';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import type { TouchResponse } from '../../../functions/contract/touch.ts';
-import { isFlapping, lastGapEnd, rememberGaps } from '../../../functions/health/gaps.ts';
+import { getLastGapEnd, isFlapping, updateGaps } from '../../../functions/health/gaps.ts';
 import { probeMemory, shardLook } from '../../support/readings.ts';
 import { east, west } from '../../support/sessions.ts';
 
@@ -22,13 +22,13 @@ const checks: Readonly<Record<string, readonly [Partial<ProbeMemory>, Partial<To
 };
 
 /** Each letter is a check, ten seconds after the last. */
-const gapsAfter = (story: string): Gaps | undefined =>
-  [...story].reduce<Gaps | undefined>((before, letter, index) => {
+const gapsAfter = (story: string): AvailabilityGaps | undefined =>
+  [...story].reduce<AvailabilityGaps | undefined>((before, letter, index) => {
     const [parts, answer] = checks[letter] ?? [];
     const shards = [{ shard: 'a' }, { shard: 'b' }];
     const memory = probeMemory({ lookedAt: index * 10_000, shards, badSince: undefined, ...parts });
     const primary = letter === '?' ? undefined : letter === 'W' ? west : east;
-    return rememberGaps(before, { memory, answer: answer && { seenAt: 0, ...answer }, primary }).gaps;
+    return updateGaps(before, { memory, answer: answer && { seenAt: 0, ...answer }, primary }).gaps;
   }, undefined);
 
 test.each([
@@ -51,5 +51,5 @@ test('a stable primary adds nothing to the journal', () => {
 });
 
 test('an ongoing gap has no end time', () => {
-  expect(['-', 'x', 'x-x'].map((story) => lastGapEnd(gapsAfter(story)))).toEqual([0, 0, 10_000]);
+  expect(['-', 'x', 'x-x'].map((story) => getLastGapEnd(gapsAfter(story)))).toEqual([0, 0, 10_000]);
 });

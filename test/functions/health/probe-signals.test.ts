@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import type { Incident, Intent } from '../../../functions/contract/journal.ts';
 import { evaluateAvailability } from '../../../functions/health/availability.ts';
-import { signalsFromProbes, withCorrectedViews } from '../../../functions/health/probe-signals.ts';
-import { valueIfAnswered } from '../../../functions/shared/call-result.ts';
+import { getSignalsFromProbes, withCorrectedViews } from '../../../functions/health/probe-signals.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { getReportedPrimary } from '../../../functions/state/roles.ts';
 import type { GroupView } from '../../../functions/views.ts';
 import {
@@ -86,7 +86,7 @@ test.each([
     [{ ...noting(east, { intent: { ...intent, publishedAt: instant } }), probe: reportOf(east, full).probe }],
   ],
 ])('clients are %s: %s', (state, detail, reports) => {
-  expect(evaluateAvailability(signalsFromProbes(reports, { datastore, now }))).toMatchObject({
+  expect(evaluateAvailability(getSignalsFromProbes(reports, { datastore, now }))).toMatchObject({
     state,
     detail: expect.stringContaining(detail),
   });
@@ -114,11 +114,11 @@ test.each([
     ],
   ],
 ])('clients are %s if the only Region with a check %s', (state, _, reports) => {
-  expect(evaluateAvailability(signalsFromProbes(reports, { datastore, now })).state).toBe(state);
+  expect(evaluateAvailability(getSignalsFromProbes(reports, { datastore, now })).state).toBe(state);
 });
 
 test('a Region whose cache is ahead of the API counts as the primary, but only according to its own journal', () => {
-  const lagging = valueIfAnswered(ledWest.group) as GroupView;
+  const lagging = valueOrUndefined(ledWest.group) as GroupView;
   const stateWith = (parts: Partial<Intent>) => {
     const incident = {
       datastore: 'sessions',
@@ -132,7 +132,7 @@ test('a Region whose cache is ahead of the API counts as the primary, but only a
       group: answered({ ...lagging, status: 'modifying' }),
       incident: answered(incident),
     };
-    return evaluateAvailability(signalsFromProbes([report, { ...lost, group: report.group }], { datastore, now }))
+    return evaluateAvailability(getSignalsFromProbes([report, { ...lost, group: report.group }], { datastore, now }))
       .state;
   };
   expect([{ aheadAt: instant }, {}].map(stateWith)).toEqual(['served', 'unknown']);
@@ -174,11 +174,11 @@ test.each([
     ...{ region, group: answered({ status: 'modifying', members }), published: answered(recordOf(west)) },
   });
   const promoted = { ...following(west), incident: answered({ ...takingOver, intent: { ...intent, ...progress } }) };
-  const signs = signalsFromProbes([lost, promoted, following('eu-central-1')], { datastore, now });
+  const signs = getSignalsFromProbes([lost, promoted, following('eu-central-1')], { datastore, now });
   expect(evaluateAvailability(signs).state).toBe(state);
 });
 
 test('a primary that could not read its role in one check is not reported as new', () => {
-  const signs = signalsFromProbes([reportOf(east, { role: 'unknown' })], { datastore, now });
+  const signs = getSignalsFromProbes([reportOf(east, { role: 'unknown' })], { datastore, now });
   expect(evaluateAvailability(signs).detail).not.toContain('new primary');
 });

@@ -5,9 +5,9 @@ import { assessTestWrite } from '../../../functions/decision/confirmations.ts';
 import { assessObservation } from '../../../functions/health/assess-observation.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
 import { evaluateAvailability } from '../../../functions/health/availability.ts';
-import { signalsFromEvidence, signalsFromObservation } from '../../../functions/health/signals.ts';
-import { type LaterChecks, signalsAtClose } from '../../../functions/health/signals-at-close.ts';
-import { cutoverEpoch } from '../../../functions/shared/epoch.ts';
+import { getSignalsFromEvidence, getSignalsFromObservation } from '../../../functions/health/signals.ts';
+import { getSignalsAtClose, type LaterChecks } from '../../../functions/health/signals-at-close.ts';
+import { getCutoverEpoch } from '../../../functions/shared/epoch.ts';
 import { formatTime } from '../../../functions/shared/time.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { assessmentOf, confirmation, justPromotable } from '../../support/evidence.ts';
@@ -74,7 +74,7 @@ test.each<[state: Availability['state'], what: string, facts: Partial<Evidence>]
     { confirmations: [...clientsFine, confirmation('primaryApi', 'down')] },
   ],
 ])('clients are %s: %s', (state, _, facts) => {
-  expect(evaluateAvailability(signalsFromEvidence({ ...justPromotable, ...facts })).state).toBe(state);
+  expect(evaluateAvailability(getSignalsFromEvidence({ ...justPromotable, ...facts })).state).toBe(state);
 });
 
 test.each<[state: Availability['state'], record: string]>([
@@ -138,7 +138,7 @@ test.each<[isDoubtful: boolean, ...Parameters<typeof confirmation>]>([
   [false, 'ownReach', 'up'],
 ])('arriving data is treated as uncertain evidence that clients can write: %s, if %s is %s', (isDoubtful, ...seen) => {
   const availability = evaluateAvailability(
-    signalsFromEvidence({ ...justPromotable, ...arriving, confirmations: [confirmation(...seen)] }),
+    getSignalsFromEvidence({ ...justPromotable, ...arriving, confirmations: [confirmation(...seen)] }),
   );
   expect([availability.state, availability.isDoubtful === true]).toEqual(['served', isDoubtful]);
 });
@@ -146,7 +146,7 @@ test.each<[isDoubtful: boolean, ...Parameters<typeof confirmation>]>([
 test('at the end of a run, data that arrived before a failed write proves nothing', () => {
   const assessment = { ...assessmentOf(), evidence: { ...justPromotable, ...arriving }, assessedAt: instant(now) };
   expect(
-    evaluateAvailability(signalsAtClose(assessment, { servedSince: undefined, now: new Date(now) })).state,
+    evaluateAvailability(getSignalsAtClose(assessment, { servedSince: undefined, now: new Date(now) })).state,
   ).not.toBe('served');
 });
 
@@ -157,7 +157,9 @@ test.each<[Availability['state'], string, Partial<Evidence>]>([
   ['served', 'data arrives', arriving],
 ])("a write that fails in the primary's own Region means %s if %s", (state, _, facts) => {
   const confirmations = [failsThere, confirmation('primaryApi', 'up')];
-  expect(evaluateAvailability(signalsFromEvidence({ ...justPromotable, ...facts, confirmations })).state).toBe(state);
+  expect(evaluateAvailability(getSignalsFromEvidence({ ...justPromotable, ...facts, confirmations })).state).toBe(
+    state,
+  );
 });
 
 const outage = { since: instant(ago(120)), downSince: instant(ago(120)), told: [], revision: 1 };
@@ -191,7 +193,7 @@ test.each<[Availability['state'], string, LaterChecks, Partial<Evidence>]>([
   ],
 ])('ten minutes after its last check, a run says %s if %s', (state, _, checks, facts) => {
   const close = { ...checks, servedSince: undefined, now: new Date(later) };
-  expect(evaluateAvailability(signalsAtClose(assessmentOf(facts), close)).state).toBe(state);
+  expect(evaluateAvailability(getSignalsAtClose(assessmentOf(facts), close)).state).toBe(state);
 });
 
 test.each<[string, Partial<ProbeMemory>, Partial<Evidence>]>([
@@ -200,7 +202,7 @@ test.each<[string, Partial<ProbeMemory>, Partial<Evidence>]>([
 ])('a run that relies on the last check of Probe names its time, if %s', (_, parts, facts) => {
   const lookedAt = later - 50_000;
   const close = { ...checked({ ...parts, lookedAt }), servedSince: undefined, now: new Date(later) };
-  expect(evaluateAvailability(signalsAtClose(assessmentOf(facts), close)).detail).toContain(
+  expect(evaluateAvailability(getSignalsAtClose(assessmentOf(facts), close)).detail).toContain(
     `(last check at ${formatTime(lookedAt)})`,
   );
 });
@@ -230,11 +232,14 @@ test.each<[outcome: string, parts: Partial<Confirmation>]>([
   ['passedThere', { isDelegated: true }],
 ])('a test write counts as %s with %j', (outcome, parts) => {
   const confirmations = [{ ...confirmation('ownReach', 'up'), ...parts }];
-  expect(signalsFromEvidence({ ...justPromotable, confirmations }).write?.outcome).toBe(outcome);
+  expect(getSignalsFromEvidence({ ...justPromotable, confirmations }).write?.outcome).toBe(outcome);
 });
 
 test('a client alarm in this Region says nothing about clients elsewhere', () => {
-  const signs = signalsFromEvidence({ ...justPromotable, confirmations: [confirmation('clientView', 'down', false)] });
+  const signs = getSignalsFromEvidence({
+    ...justPromotable,
+    confirmations: [confirmation('clientView', 'down', false)],
+  });
   expect(evaluateAvailability(signs)).toMatchObject({ state: 'unserved', where: west });
 });
 
@@ -255,14 +260,14 @@ test.each<
   ['unknown', 'it rejects writes, and Regions disagree', full, { here: 'PRIMARY', disagree: ['a sees b'] }],
 ])('clients that are pointed to this Region are %s if %s', (...[state, , parts, roles]) => {
   const evidence = { ...justPromotable, roles: { ...justPromotable.roles, ...roles } };
-  expect(evaluateAvailability(signalsFromObservation(primaryLost({ ...ledHere, ...parts }), evidence)).state).toBe(
+  expect(evaluateAvailability(getSignalsFromObservation(primaryLost({ ...ledHere, ...parts }), evidence)).state).toBe(
     state,
   );
 });
 
 test('data from a newer primary is uncertain evidence while its API is unreachable', () => {
   const published = new Map([recordOf(west, 1), recordOf(east, 2)].map((it) => [it.primaryRegion, answered(it)]));
-  const signs = signalsFromObservation(primaryLost({ published }), { ...justPromotable, ...arriving });
+  const signs = getSignalsFromObservation(primaryLost({ published }), { ...justPromotable, ...arriving });
   expect(evaluateAvailability(signs)).toMatchObject({ state: 'served', isDoubtful: true });
 });
 
@@ -275,7 +280,7 @@ test.each<[state: Availability['state'], what: string, parts: Partial<Evidence>]
   const local = { reach: 'alive' as const, shards: [shardLook({ role: 'master', wrote: true })] };
   const touch = answered(touchAnswer({ local, remote: { reach: 'alive', wrote: true } }));
   const roles = { ...justPromotable.roles, here: 'PRIMARY', primary: west } as const;
-  const signs = signalsFromObservation(primaryLost({ published, touch }), { ...justPromotable, roles, ...parts });
+  const signs = getSignalsFromObservation(primaryLost({ published, touch }), { ...justPromotable, roles, ...parts });
   expect(evaluateAvailability(signs).state).toBe(state);
 });
 
@@ -304,10 +309,10 @@ test.each<[state: Availability['state'], what: string, facts: Partial<Evidence>]
   ],
 ])('after a write to the primary of this parameter, a run finds clients %s if %s', (state, _, facts) => {
   const evidence = { ...justPromotable, ...arriving, confirmations: [confirmation('ownReach', 'up')], ...facts };
-  expect(evaluateAvailability(signalsFromEvidence(evidence)).state).toBe(state);
+  expect(evaluateAvailability(getSignalsFromEvidence(evidence)).state).toBe(state);
 });
 
-const justNow = cutoverEpoch(undefined, { region: east, unread: [], at: ago(10) }).counter;
+const justNow = getCutoverEpoch(undefined, { region: east, unread: [], at: ago(10) }).counter;
 
 test.each<[state: Availability['state'], what: string, { view?: string; own?: string; counter?: number }]>([
   ['unknown', 'that Region confirms it', {}],

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { TouchResponse } from '../../../functions/contract/touch.ts';
-import { standbyDown } from '../../../functions/health/standby.ts';
+import { findStandbyDownReason } from '../../../functions/health/standby.ts';
 import { answered, shardLook, touchAnswer } from '../../support/readings.ts';
 import { west } from '../../support/sessions.ts';
 
@@ -15,5 +15,5 @@ test.each<[what: string, reported: string | undefined, local: TouchResponse['loc
     { reach: 'alive', shards: [shardLook({ refusal: 'WRONGPASS' })] },
   ],
 ])('for a standby that %s, the report is: %s', (_, reported, local) => {
-  expect(standbyDown({ here: west, touch: answered(touchAnswer({ local })) })).toBe(reported);
+  expect(findStandbyDownReason({ here: west, touch: answered(touchAnswer({ local })) })).toBe(reported);
 });

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import { embeddedMeter } from '../../../functions/middleware/embedded-meter.ts';
+import { createEmbeddedMeter } from '../../../functions/middleware/embedded-meter.ts';
 import type { Meter } from '../../../functions/ports.ts';
-import { embeddedMetrics } from '../../../sandbox/aws/services/cloudwatch/put-metric-data.ts';
+import { parseEmbeddedMetrics } from '../../../sandbox/aws/services/cloudwatch/put-metric-data.ts';
 import { meterLines } from '../../simulation/functions/lines.ts';
 import { aWorld } from '../a-world.ts';
 
@@ -27,11 +27,11 @@ const use = (meter: Meter): void => {
 };
 const published = (written: readonly string[]) =>
   written
-    .flatMap(embeddedMetrics)
+    .flatMap(parseEmbeddedMetrics)
     .flatMap(({ Namespace, MetricData }) => MetricData.map(({ Timestamp, ...datum }) => ({ Namespace, ...datum })));
 
 test('metrics are written to the log with their own dimensions and resolution', () => {
-  use(embeddedMeter());
+  use(createEmbeddedMeter());
   const sessions = { Namespace: 'GlobalDatastoreFailover', Dimensions: [{ Name: 'Datastore', Value: 'sessions' }] };
   expect(published(lines)).toEqual([
     {

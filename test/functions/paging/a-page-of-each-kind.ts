@@ -1,32 +1,32 @@
-import { restorePage } from '../../../functions/backups/restore/restore-pages.ts';
-import { backupPage } from '../../../functions/backups/take/backup-page.ts';
-import { cacheDownPage } from '../../../functions/backups/watch/outage-pages.ts';
+import { buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
+import { buildBackupPage } from '../../../functions/backups/take/backup-page.ts';
+import { buildCacheDownPage } from '../../../functions/backups/watch/outage-pages.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Outcome, Run } from '../../../functions/contract/execution.ts';
 import { GameDayReport, GameDayState } from '../../../functions/contract/game-day.ts';
 import type { RestoreReport } from '../../../functions/contract/restore.ts';
 import { buildApprovalRequest, proposePromotion, withLossMargin } from '../../../functions/decision/approval.ts';
-import { gameDayPage } from '../../../functions/game-day/page.ts';
+import { buildGameDayPage } from '../../../functions/game-day/page.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
-import { situationFromEvidence } from '../../../functions/health/situation.ts';
+import { getSituationFromEvidence } from '../../../functions/health/situation.ts';
 import { getPageAlerts } from '../../../functions/paging/incidents.ts';
 import type { Topic } from '../../../functions/paging/outage-log.ts';
-import { approvalRequestPage } from '../../../functions/paging/pages/approval.ts';
-import { differencePage, finishedPage } from '../../../functions/paging/pages/difference.ts';
+import { buildApprovalRequestPage } from '../../../functions/paging/pages/approval.ts';
 import {
-  emptiedPage,
-  outageBeganPage,
-  outageEndedPage,
-  regionRejoinedPage,
-  reminderPage,
+  buildApprovalReminderPage,
+  buildDataLossPage,
+  buildOutageEndedPage,
+  buildOutageStartedPage,
+  buildRegionRejoinedPage,
 } from '../../../functions/paging/pages/outage.ts';
 import type { Page, PageKind } from '../../../functions/paging/pages/page.ts';
-import { problemsResolvedPage } from '../../../functions/paging/pages/problems-resolved.ts';
-import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
-import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
-import { testPage } from '../../../functions/paging/pages/test-page.ts';
-import { reconcileFailingPage, unavailablePage } from '../../../functions/paging/pages/unavailable.ts';
+import { buildProblemPage, buildPromotionCompletedPage } from '../../../functions/paging/pages/problem-pages.ts';
+import { buildProblemsResolvedPage } from '../../../functions/paging/pages/problems-resolved.ts';
+import { buildRunFailurePage } from '../../../functions/paging/pages/run-failed.ts';
+import { buildRunOutcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { buildTestPage } from '../../../functions/paging/pages/test-page.ts';
+import { buildReconcileFailingPage, buildUnavailablePage } from '../../../functions/paging/pages/unavailable.ts';
 import { getRemedy } from '../../../functions/shared/errors.ts';
 import { aGameDay } from '../../report/a-game-day.ts';
 import { configOf } from '../../simulation/assembly/shapes.ts';
@@ -53,9 +53,9 @@ export const withIncidentKeys = (topic: Topic, page: Page): Page => ({
 export const buildOutcomePage = (
   parts: Partial<Outcome>,
   run: Partial<Run> = {},
-  more: Partial<Parameters<typeof outcomePage>[0]> = {},
+  more: Partial<Parameters<typeof buildRunOutcomePage>[0]> = {},
 ): Page =>
-  outcomePage({
+  buildRunOutcomePage({
     state: { run: aRun(run) },
     ...more,
     outcome: {
@@ -93,7 +93,7 @@ const request = buildApprovalRequest(withLossMargin(proposePromotion(datastore, 
 });
 export const token = 'AQC+token/==';
 const asking = { ...inOutage, run: aRun(), assessment, request, token };
-export const question = approvalRequestPage(asking);
+export const question = buildApprovalRequestPage(asking);
 const failure = {
   ...inOutage,
   execution,
@@ -112,7 +112,7 @@ export const cache = backedUp;
 /** The datastore `sessions` and the cache `catalog`. Their Regions are peered. */
 export const config: Config = { ...ofSessions, backups };
 export const restore = (outcome: RestoreReport['outcome'], parts: Partial<RestoreReport> = {}): Page =>
-  restorePage(
+  buildRestoreResultPage(
     {
       cache: 'catalog',
       region: west,
@@ -132,20 +132,28 @@ export const restore = (outcome: RestoreReport['outcome'], parts: Partial<Restor
 const endpoint = 'catalog-usw2.example.internal:6379';
 const { state, output } = aGameDay().run;
 const gameDay = (parts: Partial<GameDayReport>): Page =>
-  gameDayPage({ report: { ...GameDayReport.parse(output), ...parts }, state: GameDayState.parse(state), region: west });
+  buildGameDayPage({
+    report: { ...GameDayReport.parse(output), ...parts },
+    state: GameDayState.parse(state),
+    region: west,
+  });
 
-export const buildResolvedDifferencesPage = problemsResolvedPage({ ...at, clients: served, about: ['Differences'] });
+export const buildResolvedDifferencesPage = buildProblemsResolvedPage({
+  ...at,
+  clients: served,
+  about: ['Differences'],
+});
 
 /** Pages of every kind, as the functions send them. */
 export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page>>>> = {
   began: {
     'the start of an outage': withIncidentKeys(
       'began',
-      outageBeganPage({ ...inOutage, ...unclear, calledAt: instant(now), promotionSeconds: 300 }),
+      buildOutageStartedPage({ ...inOutage, ...unclear, calledAt: instant(now), promotionSeconds: 300 }),
     ),
     'a cache that is down': withIncidentKeys(
       'began',
-      cacheDownPage({
+      buildCacheDownPage({
         name: 'catalog',
         cache,
         here: west,
@@ -172,7 +180,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     'an approval request': withIncidentKeys('question', question),
     'an approval request for a separation': withIncidentKeys(
       'question',
-      approvalRequestPage({
+      buildApprovalRequestPage({
         ...asking,
         request: { ...request, asked: { ...request.asked, action: 'separate' } },
         detail:
@@ -181,16 +189,16 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
     'a reminder of an open approval request': withIncidentKeys(
       'question',
-      reminderPage({ ...inOutage, availability: unserved, question: request }),
+      buildApprovalReminderPage({ ...inOutage, availability: unserved, question: request }),
     ),
   },
   failedOver: {
     'a failover': withIncidentKeys('over', buildOutcomePage(promoted)),
-    'a failover that Reconcile completed': finishedPage(
+    'a failover that Reconcile completed': buildPromotionCompletedPage(
       { name: datastore, datastore: sessions, here: west, readAt: now },
       intent(2),
     ),
-    'an old primary that has rejoined': regionRejoinedPage({ ...inOutage, availability: served, old: east }),
+    'an old primary that has rejoined': buildRegionRejoinedPage({ ...inOutage, availability: served, old: east }),
   },
   degraded: {
     'a failover that could not update DNS': withIncidentKeys(
@@ -234,11 +242,11 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
   held: {
     'an outage that needs an operator decision': withIncidentKeys(
       'held:DataUnknown',
-      unavailablePage({ ...inOutage, ...unclear, availability: unserved }),
+      buildUnavailablePage({ ...inOutage, ...unclear, availability: unserved }),
     ),
     'a promotion in progress': withIncidentKeys(
       'held:ChangeInProgress',
-      unavailablePage({
+      buildUnavailablePage({
         ...inOutage,
         availability: unserved,
         ...assessmentOf({ change: { status: 'modifying', since: ago(90), calledAt: ago(100) } }),
@@ -255,12 +263,12 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
   },
   failed: {
-    'a failed run': withIncidentKeys('failed:SettingMissing', helpPage(failure)),
-    'a Region where Reconcile is failing': reconcileFailingPage({
+    'a failed run': withIncidentKeys('failed:SettingMissing', buildRunFailurePage(failure)),
+    'a Region where Reconcile is failing': buildReconcileFailingPage({
       beside: nothingBeside,
       ...at,
       ...assessment,
-      situation: situationFromEvidence(assessment.evidence, unserved),
+      situation: getSituationFromEvidence(assessment.evidence, unserved),
       settings: sessions,
       failure: { since: inOutage.outage, reason: 'InternalServerError', detail: 'Internal server error' },
     }),
@@ -284,7 +292,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     'a restore that needs an operator decision': restore('held', { reason: 'a test write to us-east-1 succeeded' }),
   },
   backup: {
-    'a suspect backup': backupPage(
+    'a suspect backup': buildBackupPage(
       {
         cache: 'catalog',
         region: east,
@@ -298,7 +306,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
   },
   difference: {
-    'a difference': differencePage(
+    'a difference': buildProblemPage(
       { ...at, availability: served },
       {
         reason: 'RecordConflict',
@@ -306,11 +314,11 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
           'sessions.example.internal points to cache.example.org, which is not a known endpoint of this datastore',
       },
     ),
-    'a stale parameter': differencePage(
+    'a stale parameter': buildProblemPage(
       { ...at, availability: { ...served, misled: [east] } },
       { reason: 'NotFollowing', detail: 'the parameter in us-east-1 still points to us-east-1 (epoch 1 us-east-1)' },
     ),
-    'a warning': differencePage(
+    'a warning': buildProblemPage(
       { ...at, availability: served },
       {
         reason: 'NotRedundant',
@@ -319,17 +327,17 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
   },
   emptied: {
-    'a flushed cache': emptiedPage({ ...at, availability: served, at: now, shards: ['0'], of: 1, isFlush: true }),
-    'a cache that came back empty': emptiedPage({ ...at, availability: served, at: now, shards: ['0'], of: 1 }),
+    'a flushed cache': buildDataLossPage({ ...at, availability: served, at: now, shards: ['0'], of: 1, isFlush: true }),
+    'a cache that came back empty': buildDataLossPage({ ...at, availability: served, at: now, shards: ['0'], of: 1 }),
   },
   over: {
     'a resolved outage': withIncidentKeys(
       'over',
-      outageEndedPage({ ...inOutage, availability: served, until: instant(now) }),
+      buildOutageEndedPage({ ...inOutage, availability: served, until: instant(now) }),
     ),
     'a resolved outage with a new primary and an open difference': withIncidentKeys(
       'over',
-      outageEndedPage({
+      buildOutageEndedPage({
         ...inOutage,
         availability: served,
         until: instant(now),
@@ -339,11 +347,13 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
     'a run that failed after the outage ended': withIncidentKeys(
       'over',
-      helpPage({ ...failure, servedSince: instant(ago(60)) }),
+      buildRunFailurePage({ ...failure, servedSince: instant(ago(60)) }),
     ),
     'a resolved difference': buildResolvedDifferencesPage(['RecordConflict'], []),
   },
-  test: { 'a test page': testPage({ deployment: unnamedDeployment, region: west, by: 'ada', now: new Date(now) }) },
+  test: {
+    'a test page': buildTestPage({ deployment: unnamedDeployment, region: west, by: 'ada', now: new Date(now) }),
+  },
 };
 
 export const allPages: readonly (readonly [string, Page])[] = Object.values(pagesByKind).flatMap(Object.entries);

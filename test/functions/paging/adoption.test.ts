@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { getStatements } from '../../../functions/contract/advice.ts';
 import type { Evidence } from '../../../functions/contract/evidence.ts';
-import { unknownLoss } from '../../../functions/paging/pages/lines.ts';
+import { unknownLossStatement } from '../../../functions/paging/pages/lines.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { messageOf } from '../../support/printed.ts';
 import { aRun } from '../../support/run.ts';
@@ -35,5 +35,5 @@ test('a run without an assessment warns of the promotion that it has published',
     {},
     { state: { run: aRun(), promotion } },
   );
-  expect(page.facts).toContain(unknownLoss);
+  expect(page.facts).toContain(unknownLossStatement);
 });

@@ -5,12 +5,12 @@ import type { Guard } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { assessObservation } from '../../../functions/health/assess-observation.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
-import { lossLines } from '../../../functions/paging/pages/lines.ts';
+import { formatExpectedLoss } from '../../../functions/paging/pages/lines.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
-import { adviceAfterStop, toMoveAnyway } from '../../../functions/paging/pages/run-advice.ts';
-import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
-import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
-import { unavailablePage } from '../../../functions/paging/pages/unavailable.ts';
+import { getAdviceAfterStop, moveAnywayLabel } from '../../../functions/paging/pages/run-advice.ts';
+import { buildRunFailurePage } from '../../../functions/paging/pages/run-failed.ts';
+import { buildRunOutcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { buildUnavailablePage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
 import { composed, printed, saying } from '../../support/printed.ts';
 import { answered, primaryLost } from '../../support/readings.ts';
@@ -23,9 +23,9 @@ const expectDistinct = (texts: readonly string[]): void => expect([...new Set(te
 const clients = (state: Availability['state']): Availability => ({ state, detail: 'd' });
 const modesOf = (requests: Page['requests'] = []) => requests.map(({ input }) => input.mode ?? 'failover');
 
-type Failure = Partial<Parameters<typeof helpPage>[0]>;
+type Failure = Partial<Parameters<typeof buildRunFailurePage>[0]>;
 const help = (name: string, parts: Failure = {}): Page =>
-  helpPage({
+  buildRunFailurePage({
     region: west,
     execution: 'arn',
     datastore: 'sessions',
@@ -86,12 +86,12 @@ test.each([
       dataArriving: { ...dataArriving, verdict },
     });
     const place = { datastore: 'sessions', region: west, outage: instant(now), availability };
-    expect(modesOf(unavailablePage({ beside: nothingBeside, ...place, ...assessed }).requests)).toEqual(modes);
+    expect(modesOf(buildUnavailablePage({ beside: nothingBeside, ...place, ...assessed }).requests)).toEqual(modes);
   },
 );
 
 const heldAfter = (code: Evidence['confirmations'][number]['code']): Page =>
-  unavailablePage({
+  buildUnavailablePage({
     beside: nothingBeside,
     ...{ datastore: 'sessions', region: west, outage: instant(now), availability: clients('unknown') },
     ...assessmentOf({ confirmations: [{ ...confirmation('ownReach', 'unknown'), code }] }),
@@ -122,7 +122,7 @@ test.each([
   const place = { datastore: 'sessions', region: west, outage: instant(now), availability: clients('unserved') };
   expect(
     /Risk of waiting/.test(
-      unavailablePage({ beside: nothingBeside, ...place, ...assessed })
+      buildUnavailablePage({ beside: nothingBeside, ...place, ...assessed })
         .facts.map(printed)
         .join(),
     ),
@@ -158,7 +158,7 @@ test('a failed run mentions the error of each step of the publication', () => {
   expect(page.facts.map(printed).join()).toMatch(/First.*Second/);
 });
 
-type Ended = Parameters<typeof adviceAfterStop>[0];
+type Ended = Parameters<typeof getAdviceAfterStop>[0];
 const heldBy = (guard: Guard, parts: Partial<Ended> = {}): Ended => ({
   datastore: 'sessions',
   outcome: 'held',
@@ -175,7 +175,7 @@ const manual = { mode: 'failover', trigger: 'manual' } as const;
 const overrideWith = { datastore: 'sessions' };
 
 const automatic = { mode: 'failover', trigger: 'automatic' } as const;
-const requestsOf = (...asked: Parameters<typeof adviceAfterStop>) => adviceAfterStop(...asked).requests;
+const requestsOf = (...asked: Parameters<typeof getAdviceAfterStop>) => getAdviceAfterStop(...asked).requests;
 const stopped = (parts: Partial<Ended>) => heldBy('DataUnknown', { overrideWith, ...parts });
 
 test.each<[step: string, Ended, Pick<Run, 'mode' | 'trigger'>, Availability['state'], modes: string[]]>([
@@ -195,7 +195,7 @@ test.each<[step: string, Ended, Pick<Run, 'mode' | 'trigger'>, Availability['sta
   ['AwaitOtherRun', heldBy('DataUnknown', { heldBy: 'ClaimRefused' }), manual, 'unserved', []],
   ['SeeStatus', stopped({ heldBy: 'ClaimLost' }), manual, 'unserved', []],
 ])('a stopped run advises %s, and offers only what helps (row %#)', (...[code, outcome, run, state, modes]) => {
-  const { step, requests } = adviceAfterStop(outcome, run, { availability: clients(state), ...assessmentOf() });
+  const { step, requests } = getAdviceAfterStop(outcome, run, { availability: clients(state), ...assessmentOf() });
   expect([step.code, modesOf(requests)]).toEqual([code, modes]);
 });
 
@@ -212,7 +212,7 @@ test.each([
   ['is separated by a run from', false, { ...alone, ...byRun }],
 ])('a cluster that %s its Global Datastore is left to an operator, without an override: %s', (_, isLeft, seen) => {
   const { evidence } = assessObservation(primaryLost(seen), undefined);
-  const { step, requests } = adviceAfterStop(stopped({}), manual, { availability: clients('unserved'), evidence });
+  const { step, requests } = getAdviceAfterStop(stopped({}), manual, { availability: clients('unserved'), evidence });
   expect([step.code === 'PublishByHand', requests.length === 0]).toEqual([isLeft, isLeft]);
 });
 
@@ -220,7 +220,7 @@ test('the page for a switchover that only DNS blocks offers to move anyway', () 
   const outcome = heldBy('TargetUnfit', { overrideWith: { mode: 'switchover', allowStaleDns: true } });
   const known = { availability: clients('served'), evidence: undefined };
   expect(requestsOf(outcome, { mode: 'switchover', trigger: 'planned' }, known)).toEqual([
-    { why: toMoveAnyway, region: west, input: outcome.overrideWith },
+    { why: moveAnywayLabel, region: west, input: outcome.overrideWith },
   ]);
 });
 
@@ -229,7 +229,11 @@ test('after a failover, the page advises checking the old primary unless it was 
   const outcome = heldBy('DataUnknown', { outcome: 'lossy' });
   const todoWith = (seen: Evidence) =>
     composed(
-      outcomePage({ outcome, state: { run: aRun(), assessment: assessmentOf(seen) }, availability: clients('served') }),
+      buildRunOutcomePage({
+        outcome,
+        state: { run: aRun(), assessment: assessmentOf(seen) },
+        availability: clients('served'),
+      }),
     ).todo;
   expect(todoWith(evidence)).toEqual(saying(/^Restart your applications/));
   expect(printed(todoWith({ ...evidence, confirmations: [] }))).toContain('keep writers away');
@@ -246,7 +250,7 @@ test('a replaced primary offers its override only for the loss of its successor'
 test('a primary that no client can write to gets specific advice for each cause, and no request to fail over to itself', () => {
   const roles: Evidence['roles'] = { primary: west, here: 'PRIMARY', disagree: [] };
   const unserved = (parts: Partial<Evidence>, { isAlone = false, availability = clients('unserved') } = {}): Page =>
-    unavailablePage({
+    buildUnavailablePage({
       datastore: 'sessions',
       region: west,
       outage: instant(ago(120)),
@@ -274,7 +278,9 @@ test.each<[mode: Run['mode'], cooldowns: number]>([
 ])('the page for a %s warns about the next apply and mentions %i cooldown', (mode, cooldowns) => {
   const outcome = heldBy('DataUnknown', { outcome: 'lossy', promotedAt: '2026-11-23T12:00:00.000Z' });
   const state = { run: aRun({ mode }), assessment: assessmentOf() };
-  const { facts } = composed(outcomePage({ outcome, state, availability: clients('served'), cooldownSeconds: 600 }));
+  const { facts } = composed(
+    buildRunOutcomePage({ outcome, state, availability: clients('served'), cooldownSeconds: 600 }),
+  );
   expect(facts).toContainEqual(saying('review the plan before the next apply'));
   expect(facts.filter((fact) => printed(fact).includes('until 12:10:00 UTC'))).toHaveLength(cooldowns);
 });
@@ -286,7 +292,7 @@ test.each<[fewerWakes: boolean, expected: object]>([
   const closedAt = '2026-11-23T12:05:00.000Z';
   const outcome = heldBy('TooFewConfirmations', { heldBy: 'ApprovalDeclined', closedAt });
   const state = { run: aRun({ trigger: 'automatic' }), assessment: assessmentOf() };
-  const page = outcomePage({ outcome, state, availability: clients('unserved'), fewerWakes });
+  const page = buildRunOutcomePage({ outcome, state, availability: clients('unserved'), fewerWakes });
   expect({ wakes: page.wakes, ends: page.ends }).toEqual(expected);
   expect(page.details).toEqual([]);
   expect(page.facts).toContainEqual(expect.stringContaining('you will be asked again after'));
@@ -304,7 +310,7 @@ test.each<[what: string, afterSeconds: number, Partial<Outcome>, Availability['s
   const closedAt = instant(ago(-afterSeconds));
   const outcome = heldBy('DataStillArriving', { objections: [stillArriving], closedAt, ...parts });
   const state = { run: aRun(), assessment: assessmentOf() };
-  const { facts } = outcomePage({ outcome, state, availability: clients(verdict) });
+  const { facts } = buildRunOutcomePage({ outcome, state, availability: clients(verdict) });
   const [present, past] = facts.map(printed).join('\n').split('at 12:00:00 UTC');
   expect(present).not.toMatch(/Expected loss|0 s ago/);
   expect(past).toMatch(/Expected loss.*0 s ago/s);
@@ -313,14 +319,14 @@ test.each<[what: string, afterSeconds: number, Partial<Outcome>, Availability['s
 test('fresh evidence is not dated', () => {
   const outcome = heldBy('DataStillArriving', { closedAt: instant(now) });
   const state = { run: aRun(), assessment: assessmentOf() };
-  const { facts } = outcomePage({ outcome, state, availability: clients('unserved') });
+  const { facts } = buildRunOutcomePage({ outcome, state, availability: clients('unserved') });
   expect(facts.map(printed).join()).not.toContain('last check');
 });
 
 test('a primary is not described as accepting writes if its own Region cannot write to it', () => {
   const failsThere = { by: 'ownReach', verdict: 'unknown', outside: false, code: 'FailsThere', detail: 'd' } as const;
   const lossWith = (...confirmations: Evidence['confirmations']) =>
-    lossLines(assessmentOf({ confirmations }).evidence)
+    formatExpectedLoss(assessmentOf({ confirmations }).evidence)
       .map((line) => printed(line))
       .join();
   expect([lossWith(), lossWith(failsThere)].map((line) => line.includes('may still be accepting writes'))).toEqual([
@@ -338,7 +344,7 @@ test.each<[isWarned: boolean, what: string, reachesOthers: boolean, Evidence['co
   (isWarned, _, reachesOthers, confirmations) => {
     const state = { run: aRun({ mode: 'switchover' }), assessment: assessmentOf({ confirmations }) };
     const warned = (['planned', 'lossless'] as const).map((outcome) => {
-      const page = outcomePage({
+      const page = buildRunOutcomePage({
         outcome: heldBy('DataUnknown', { outcome }),
         state,
         availability: clients('served'),
@@ -354,7 +360,7 @@ test.each<[isWarned: boolean, what: string, reachesOthers: boolean, Evidence['co
 test('the page for a failover says how to resume automation if the automation switch is off', () => {
   const outcome = heldBy('DataUnknown', { outcome: 'lossy', switchNote: 'by ada' });
   const state = { run: aRun(), assessment: assessmentOf({ automation: 'off' }) };
-  expect(printed(composed(outcomePage({ outcome, state, availability: clients('served') })).todo)).toContain(
+  expect(printed(composed(buildRunOutcomePage({ outcome, state, availability: clients('served') })).todo)).toContain(
     'gdf resume sessions',
   );
 });

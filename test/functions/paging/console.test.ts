@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { getApprovalRequestId, parseAnswer } from '../../../functions/contract/answer.ts';
+import { getApprovalRequestId, parseConsoleResponse } from '../../../functions/contract/approval-response.ts';
 import type { Evidence } from '../../../functions/contract/evidence.ts';
 import { buildApprovalRequest, proposePromotion } from '../../../functions/decision/approval.ts';
-import { approvalRequestPage } from '../../../functions/paging/pages/approval.ts';
-import { reminderPage } from '../../../functions/paging/pages/outage.ts';
+import { buildApprovalRequestPage } from '../../../functions/paging/pages/approval.ts';
+import { buildApprovalReminderPage } from '../../../functions/paging/pages/outage.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
-import { executionLink } from '../../../functions/shared/console-link.ts';
+import { buildExecutionLink } from '../../../functions/shared/console-link.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { messageOf } from '../../support/printed.ts';
 import { aRun } from '../../support/run.ts';
@@ -39,14 +39,14 @@ test.each([
 });
 
 test('the name of an execution cannot break its link', () => {
-  expect(executionLink(`${aRun().execution.id}(@ü).`)).toMatch(/run-1%28%40%C3%BC%29%2E$/);
+  expect(buildExecutionLink(`${aRun().execution.id}(@ü).`)).toMatch(/run-1%28%40%C3%BC%29%2E$/);
 });
 
 const ask = (approveInConsole: boolean, facts: Partial<Evidence> = {}) => {
   const [run, assessment] = [aRun(), assessmentOf(facts, 'ask')];
   const when = { owner: run.execution.id, now: new Date(now), seconds: 900 };
   const request = buildApprovalRequest(proposePromotion(run.datastore, assessment), when);
-  const page = approvalRequestPage({ run, assessment, request, region: west, token: 't', approveInConsole });
+  const page = buildApprovalRequestPage({ run, assessment, request, region: west, token: 't', approveInConsole });
   return { request, id: getApprovalRequestId(request), ...messageOf(page) };
 };
 const inputsIn = (body: string): unknown[] => (body.match(/^\{.*/gm) ?? []).map((line) => JSON.parse(line));
@@ -55,7 +55,7 @@ test('an approval request starts with the loss, and email and chat include both 
   const { id, body, chat } = ask(true);
   expect(body.split('\n')[3]).toMatch(/^Expected loss/);
   for (const text of [body, chat.body])
-    expect(inputsIn(text).map(parseAnswer)).toMatchObject([{ request: id }, { request: id, decline: true }]);
+    expect(inputsIn(text).map(parseConsoleResponse)).toMatchObject([{ request: id }, { request: id, decline: true }]);
   expect(chat.links?.[0]).toMatch(/:us-west-2:111122223333:stateMachine:failover-approval$/);
   expect(body).toContain(`\n${chat.links?.[0]}\n`);
 });
@@ -64,7 +64,7 @@ test('a later page about a request offers the same answers', () => {
   const { request, body } = ask(true);
   const outage = { datastore: 'sessions', region: west, outage: request.askedAt };
   const availability = { state: 'unserved', detail: 'd' } as const;
-  const reminder = reminderPage({ ...outage, availability, question: request, approveInConsole: true });
+  const reminder = buildApprovalReminderPage({ ...outage, availability, question: request, approveInConsole: true });
   expect(inputsIn(messageOf(reminder).body)).toEqual(inputsIn(body));
 });
 

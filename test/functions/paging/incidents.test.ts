@@ -81,7 +81,7 @@ test('a non-urgent page does not open an incident, but still resolves others', (
 
 test('a new outage does not join an incident that an earlier one has left open', async () => {
   const { ports, pages } = stage();
-  await ports.journal.changeOutage('sessions', { from: undefined, to: { ...paged(), incidents: ['HELD'] } });
+  await ports.journal.updateOutage('sessions', { from: undefined, to: { ...paged(), incidents: ['HELD'] } });
   await pageOnce(ports, { datastore: 'sessions', topic: 'held:', page: () => ({ ...page, kind: 'held' }) });
   expect(pages.map(({ pager }) => pager.opens?.key)).toEqual([expect.stringContaining('/HELD/')]);
 });

@@ -1,10 +1,15 @@
 import { expect, test } from '@jest/globals';
 import type { ActiveAlert } from '../../../functions/contract/journal.ts';
 import { notifyProblems } from '../../../functions/paging/io/notify-problems.ts';
-import { differencePage } from '../../../functions/paging/pages/difference.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
-import { problemsResolvedPage } from '../../../functions/paging/pages/problems-resolved.ts';
-import { listFailoverBlockers, openProblems, reviewAlerts, withPaged } from '../../../functions/problems/memory.ts';
+import { buildProblemPage } from '../../../functions/paging/pages/problem-pages.ts';
+import { buildProblemsResolvedPage } from '../../../functions/paging/pages/problems-resolved.ts';
+import {
+  listFailoverBlockers,
+  listOpenAlerts,
+  markPaged,
+  reviewAlerts,
+} from '../../../functions/problems/active-alerts.ts';
 import { describeFinding, type Problem } from '../../../functions/problems/problem.ts';
 import { messageOf } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
@@ -47,11 +52,11 @@ const runStory = async (minutes: string, endPagedIn?: number): Promise<string> =
         remember: async (next) => {
           standing = next;
         },
-        pageOf: (problem) => differencePage(place, problem),
+        buildPage: (problem) => buildProblemPage(place, problem),
         endOf:
           letter === 'x'
             ? undefined
-            : problemsResolvedPage({ ...place, clients: place.availability, about: ['Differences'] }),
+            : buildProblemsResolvedPage({ ...place, clients: place.availability, about: ['Differences'] }),
         endPagedAt: endPagedIn === undefined ? undefined : instant(now + endPagedIn * 60_000),
       },
     ).catch(() => {});
@@ -101,7 +106,7 @@ test('a time in the future neither suppresses a page nor requires a resolution',
 });
 
 test('a problem that a run has paged is not paged again', () => {
-  expect(reviewAlerts(withPaged([], 'A', at), { found: [aProblem('A')], now: at }).due).toEqual([]);
+  expect(reviewAlerts(markPaged([], 'A', at), { found: [aProblem('A')], now: at }).due).toEqual([]);
 });
 
 test("the obstacles combine the check results with the notifier's memory, with blockers first", () => {
@@ -120,7 +125,7 @@ test("the obstacles combine the check results with the notifier's memory, with b
   const [down, away] = ['StandbyDown: the standby cache cannot be read', 'StandbyAway: seen'];
   expect(listed()).toEqual([down, 'NobodyIsPaged: checked', away, 'NotRedundant: checked']);
   expect(listed([])).toEqual([down, away]);
-  expect([listFailoverBlockers(undefined), openProblems()]).toEqual([[], []]);
+  expect([listFailoverBlockers(undefined), listOpenAlerts()]).toEqual([[], []]);
 });
 
 test('a resolved finding is not a blocker, even though a difference continues', () => {

@@ -3,8 +3,8 @@ import type { Outage } from '../../../functions/contract/journal.ts';
 import type { Topic } from '../../../functions/paging/outage-log.ts';
 import {
   beganAfterRecovery,
-  errorThatOpenedOutage,
   excludeSwitchoverPause,
+  findOpeningError,
   isEndPending,
   recordDifferencePage,
   recordOutagePage,
@@ -106,7 +106,7 @@ test.each<[error: string | undefined, pages: [Topic, ...Topic[]]]>([
   ['Superseded', ['failed:Superseded', 'held:']],
   [undefined, ['began', 'failed:Superseded']],
 ])('an outage is only the failure of a run (%s) after the pages %j', (error, pages) => {
-  expect(errorThatOpenedOutage(paged(pages))).toBe(error);
+  expect(findOpeningError(paged(pages))).toBe(error);
 });
 
 test.each<[isCovered: boolean, pages: [Topic, ...Topic[]], minute: number]>([

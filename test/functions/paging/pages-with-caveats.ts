@@ -1,9 +1,13 @@
-import { findingsResolvedPage } from '../../../functions/backups/checks/findings-pages.ts';
-import { regionBackPage, regionDownPage, regionResolvedPage } from '../../../functions/backups/grouping/pages.ts';
+import { buildFindingsResolvedPage } from '../../../functions/backups/checks/findings-pages.ts';
+import {
+  buildRegionDownPage,
+  buildRegionRecoveredPage,
+  buildRegionResolvedPage,
+} from '../../../functions/backups/grouping/pages.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import type { ServiceRecord } from '../../../functions/contract/restarts.ts';
-import { outageEndedPage } from '../../../functions/paging/pages/outage.ts';
+import { buildOutageEndedPage } from '../../../functions/paging/pages/outage.ts';
 import * as restarts from '../../../functions/restart/pages.ts';
 import { assessmentOf, confirmation } from '../../support/evidence.ts';
 import { aRun } from '../../support/run.ts';
@@ -56,12 +60,12 @@ const switchover = buildOutcomePage(switchedOver, planned, {
 
 const pause = { gameDay: 'game-day-1', since: instant(ago(100)), until: instant(now + 10_000) };
 const gameDay = { pause, now };
-const over = withIncidentKeys('over', outageEndedPage({ ...inOutage, availability: served, until: instant(now) }));
+const over = withIncidentKeys('over', buildOutageEndedPage({ ...inOutage, availability: served, until: instant(now) }));
 
 const listed = { ...web, caches: ['sessions'] } as const;
 const host = { address: `${endpointOf(west)}:6379`, region: west, publishedAt: instant(now), changedAt: instant(now) };
-const subjectOf = (service: ServiceRecord, noPathTo?: string): restarts.ServicePageContext => ({
-  ...{ cache: 'sessions', region: east, services: [listed], noPathTo },
+const subjectOf = (service: ServiceRecord, unreachableRegion?: string): restarts.ServicePageContext => ({
+  ...{ cache: 'sessions', region: east, services: [listed], unreachableRegion },
   note: aNote({ hosts: { sessions: host }, services: { 'production/web': service } }),
 });
 const followed = { restart: aRestart({ state: 'follows', at: instant(now + 140_000) }) };
@@ -83,7 +87,7 @@ const pair = { here: west, there: east, deployment: undefined };
 const since = instant(ago(200));
 const incident = { since, outages: { catalog: since, jobs: since } };
 const backup = answered({ dataFrom: instant(ago(13 * 3600)) });
-const regionDown = regionDownPage(pair, {
+const regionDown = buildRegionDownPage(pair, {
   incident,
   now: new Date(now),
   caches: [
@@ -99,7 +103,10 @@ const moved = (name: string, keys: number) => ({
   left: { ...counted(east, 900), id: `${name}-use1` },
   used: { ...counted(west, keys), id: `${name}-usw2` },
 });
-const regionBack = regionBackPage({ ...pair, here: east, there: west }, [moved('catalog', 880), moved('jobs', 12)]);
+const regionBack = buildRegionRecoveredPage({ ...pair, here: east, there: west }, [
+  moved('catalog', 880),
+  moved('jobs', 12),
+]);
 
 const pick = (pages: Readonly<Record<string, Page>>): Page => Object.values(pages)[0] as Page;
 
@@ -113,21 +120,24 @@ export const pagesWithCaveats: readonly (readonly [string, Page, Config])[] = [
     withServices,
   ],
   ['with services: a resolved outage', over, withServices],
-  ['with services: a completed restart', restarts.servicesUpdatedPage(subjectOf(followed), [], []), withServices],
+  ['with services: a completed restart', restarts.buildServicesUpdatedPage(subjectOf(followed), [], []), withServices],
   ['without a network path: a failover from a lost Region', failover(), unpeered],
   ['without a network path: a switchover', switchover, unpeered],
   ['without a network path: a cache that is down', Object.values(pagesByKind.began)[1] as Page, unpeered],
   ['without a network path: a restore', pick(pagesByKind.restored), unpeered],
   [
     'without a network path: a completed restart',
-    restarts.servicesUpdatedPage(subjectOf(followed, west), [], []),
+    restarts.buildServicesUpdatedPage(subjectOf(followed, west), [], []),
     unpeered,
   ],
   ...restarts
     .listServiceProblems(stuck)
-    .map((each) => ['without a network path: a stuck restart', restarts.problemPage(stuck, each), unpeered] as const),
+    .map(
+      (each) =>
+        ['without a network path: a stuck restart', restarts.buildServiceProblemPage(stuck, each), unpeered] as const,
+    ),
   ['grouped: a Region outage', regionDown, several],
-  ['grouped: a resolved Region outage', regionResolvedPage(pair, incident), several],
+  ['grouped: a resolved Region outage', buildRegionResolvedPage(pair, incident), several],
   ['grouped: a Region that recovers after a cutover', regionBack, several],
   ['during a game day: an approval request', { ...question, gameDay }, config],
   ['during a game day: replication has resumed', { ...over, gameDay }, config],
@@ -138,12 +148,12 @@ export const pagesWithCaveats: readonly (readonly [string, Page, Config])[] = [
   ],
   [
     'with another problem: a fixed ECS service',
-    restarts.serviceProblemsResolvedPage(subjectOf({}), [wouldFail('web')], [wouldFail('worker')]),
+    restarts.buildServiceProblemsResolvedPage(subjectOf({}), [wouldFail('web')], [wouldFail('worker')]),
     withServices,
   ],
   [
     'with another problem: a resolved finding',
-    findingsResolvedPage({ datastore: 'catalog', region: west }, ['RestoreWouldFail'], ['RestoreUntested']),
+    buildFindingsResolvedPage({ datastore: 'catalog', region: west }, ['RestoreWouldFail'], ['RestoreUntested']),
     config,
   ],
 ];

@@ -7,16 +7,16 @@ import { FailoverRequest } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { buildApprovalRequest, proposePromotion } from '../../../functions/decision/approval.ts';
 import { assessClientAlarms } from '../../../functions/decision/client-alarms.ts';
-import { planChanged } from '../../../functions/decision/recheck.ts';
+import { buildPlanChangedError } from '../../../functions/decision/recheck.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
 import { determineSituation } from '../../../functions/health/situation.ts';
-import { approvalRequestPage } from '../../../functions/paging/pages/approval.ts';
-import { differencePage, finishedPage } from '../../../functions/paging/pages/difference.ts';
-import { separationCommand } from '../../../functions/paging/pages/lines.ts';
+import { buildApprovalRequestPage } from '../../../functions/paging/pages/approval.ts';
+import { buildSeparationCommand } from '../../../functions/paging/pages/lines.ts';
 import type { Message } from '../../../functions/paging/pages/page.ts';
-import { helpPage, promotionCommand } from '../../../functions/paging/pages/run-failed.ts';
-import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
-import { reconcileFailingPage, unavailablePage } from '../../../functions/paging/pages/unavailable.ts';
+import { buildProblemPage, buildPromotionCompletedPage } from '../../../functions/paging/pages/problem-pages.ts';
+import { buildPromotionCommand, buildRunFailurePage } from '../../../functions/paging/pages/run-failed.ts';
+import { buildRunOutcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { buildReconcileFailingPage, buildUnavailablePage } from '../../../functions/paging/pages/unavailable.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
 import { composed, messageOf, printed, saying } from '../../support/printed.ts';
 import { aProblem } from '../../support/problem.ts';
@@ -43,7 +43,7 @@ const outcomeWith = (parts: Partial<Outcome>): Outcome => ({
 });
 const ended = (parts: Partial<Outcome>, others?: string[], state?: Partial<RunState>): Message =>
   messageOf(
-    outcomePage({
+    buildRunOutcomePage({
       outcome: outcomeWith(parts),
       state: { run: aRun(), ...(parts.outcome === 'held' && { assessment: assessmentOf() }), ...state },
       availability: unserved,
@@ -52,9 +52,9 @@ const ended = (parts: Partial<Outcome>, others?: string[], state?: Partial<RunSt
     }),
   );
 const caught = ({ name, message }: Error) => ({ Error: name, Cause: JSON.stringify({ errorMessage: message }) });
-const help = (parts: Partial<Parameters<typeof helpPage>[0]> = {}): Message =>
+const help = (parts: Partial<Parameters<typeof buildRunFailurePage>[0]> = {}): Message =>
   messageOf(
-    helpPage({
+    buildRunFailurePage({
       region: west,
       execution: 'arn',
       datastore,
@@ -67,7 +67,7 @@ const help = (parts: Partial<Parameters<typeof helpPage>[0]> = {}): Message =>
     }),
   );
 const difference = (reason: string, detail = 'd'): Message =>
-  messageOf(differencePage({ datastore, region: west, availability: served }, aProblem(reason, { detail })));
+  messageOf(buildProblemPage({ datastore, region: west, availability: served }, aProblem(reason, { detail })));
 const ask = (
   facts: Partial<Evidence>,
   { action = 'promote' as 'promote' | 'separate', detail = undefined as string | undefined, run = aRun() } = {},
@@ -75,7 +75,7 @@ const ask = (
   const assessment = assessmentOf(facts, 'ask');
   const asked = { ...proposePromotion(datastore, assessment), action };
   const request = buildApprovalRequest(asked, { owner: 'me', now: new Date(now), seconds: 900 });
-  const page = approvalRequestPage({ run, assessment, request, region: west, token: 'AQC+/==', detail, outage });
+  const page = buildApprovalRequestPage({ run, assessment, request, region: west, token: 'AQC+/==', detail, outage });
   return { asked, request, ...messageOf(page) };
 };
 /** Returns the requests in a page that an operator can paste. Each is on its own line. */
@@ -177,7 +177,11 @@ test('an approval counts as an override if the only source stopped confirming th
 /** The two pages on which an operator decides about a failover: the approval request and the held run. */
 const decisions = (facts: Partial<Evidence>, run = aRun()): string[] => {
   const outcome = outcomeWith({ outcome: 'held', overrideWith: { datastore } });
-  const held = outcomePage({ outcome, state: { run, assessment: assessmentOf(facts) }, availability: unserved });
+  const held = buildRunOutcomePage({
+    outcome,
+    state: { run, assessment: assessmentOf(facts) },
+    availability: unserved,
+  });
   return [ask(facts, { run }).body, messageOf(held).body];
 };
 
@@ -239,14 +243,14 @@ test('the page for a held run lists each objection, and the request that overrid
 });
 
 test('an approval that comes after the Region was promoted manually does not lead to another decision', () => {
-  const stopped = caught(planChanged('hold', { code: 'AlreadyPrimary', reason: 'r' }));
+  const stopped = caught(buildPlanChangedError('hold', { code: 'AlreadyPrimary', reason: 'r' }));
   const page = ended({ outcome: 'held', heldBy: 'PlanChanged', overrideWith: { datastore } }, [], { stopped });
   expect(page.body).toContain('The situation has changed');
   expect(requestsIn(page)).toEqual([]);
 });
 
 test('a run that its final check stopped offers a dry run instead of overriding outdated guards', () => {
-  const stopped = caught(planChanged('hold', { code: 'TargetUnfit', reason: 'r' }));
+  const stopped = caught(buildPlanChangedError('hold', { code: 'TargetUnfit', reason: 'r' }));
   const objections = [{ guard: 'TooFewConfirmations' as const, reason: 'r' }];
   const page = ended({ outcome: 'held', heldBy: 'PlanChanged', objections, overrideWith: { datastore } }, [], {
     stopped,
@@ -346,7 +350,9 @@ test.each<[words: string, confirmations: Evidence['confirmations'] | undefined]>
 
 test('a promotion that Reconcile finished says if the new primary came back empty', () => {
   const page = (lost?: string): string =>
-    messageOf(finishedPage({ name: datastore, datastore: sessions, here: west, readAt: now }, called, lost)).body;
+    messageOf(
+      buildPromotionCompletedPage({ name: datastore, datastore: sessions, here: west, readAt: now }, called, lost),
+    ).body;
   expect(page()).toContain('review the plan before the next apply');
   expect(page('it contains no client keys')).toMatch(
     /came back empty\. Repopulate it.*has lost its data: it contains no client keys/s,
@@ -360,8 +366,8 @@ test('a HELP page has the cause, the remedy and the request to try again', () =>
   expect(requestsIn(help({ datastore: undefined, remedy: undefined }))).toEqual([]);
 });
 
-const promote = promotionCommand(sessions, west);
-const separate = separationCommand(sessions, west);
+const promote = buildPromotionCommand(sessions, west);
+const separate = buildSeparationCommand(sessions, west);
 test('the manual AWS commands name the Region and its own replication group', () => {
   expect(printed(promote)).toBe(
     'aws elasticache failover-global-replication-group --region us-west-2 --global-replication-group-id ldgnf-sessions --primary-region us-west-2 --primary-replication-group-id sessions-usw2',
@@ -369,7 +375,7 @@ test('the manual AWS commands name the Region and its own replication group', ()
   expect(printed(separate)).toBe(
     'aws elasticache disassociate-global-replication-group --region us-west-2 --global-replication-group-id ldgnf-sessions --replication-group-region us-west-2 --replication-group-id sessions-usw2',
   );
-  for (const command of [promotionCommand, separationCommand])
+  for (const command of [buildPromotionCommand, buildSeparationCommand])
     expect(printed(command(sessions, outside))).toMatch(/-id $/);
   expect(help({ byHand: promote }).body.split('\n')).toContain(printed(promote));
 });
@@ -422,7 +428,7 @@ test('the page for a separated datastore leads to the rebuild steps, and offers 
 
 test('during an outage, the page advises waiting for a change, and a primary does not show an expected loss', () => {
   const page = (parts: Partial<Evidence>): string =>
-    messageOf(unavailablePage({ ...facts, ...assessmentOf(parts), availability: unserved })).body;
+    messageOf(buildUnavailablePage({ ...facts, ...assessmentOf(parts), availability: unserved })).body;
   expect(page({ change: { status: 'modifying', since: now } })).toMatch(/Wait a few minutes.*Expected loss/s);
   expect(page({ change: { status: 'modifying', since: now - 3_600_000 } })).toContain('Decide whether to fail over');
   const roles: Evidence['roles'] = { here: 'PRIMARY', primary: west, disagree: [] };
@@ -432,7 +438,7 @@ test('during an outage, the page advises waiting for a change, and a primary doe
 
 test('a Region that cannot read its own role does not assess its own promotion', () => {
   const seen = assessmentOf({ roles: { here: 'unknown', disagree: [] }, preferred: east });
-  const { body } = messageOf(unavailablePage({ ...facts, ...seen, availability: unserved }));
+  const { body } = messageOf(buildUnavailablePage({ ...facts, ...seen, availability: unserved }));
   expect(body).toContain('us-west-2 cannot read its own role');
   expect(body).not.toMatch(/Fail over to|NotPreferred|Expected loss/);
 });
@@ -449,16 +455,16 @@ test.each<[advice: string, state: Availability['state'], preferred: string, publ
     const situation = determineSituation({ evidence, published, availability: { state, detail: 'd' } });
     const failure = { since: outage, reason: 'InternalServerError', detail: 'd' };
     const beside = { ...nothingBeside, unpublished: published === west ? east : undefined };
-    expect(reconcileFailingPage({ ...facts, beside, evidence, situation, failure, settings: sessions }).todo).toEqual(
-      saying(advice),
-    );
+    expect(
+      buildReconcileFailingPage({ ...facts, beside, evidence, situation, failure, settings: sessions }).todo,
+    ).toEqual(saying(advice));
   },
 );
 
 test('a request that nobody approved is not offered again while clients can write', () => {
   const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });
   const page = (availability: Availability) =>
-    outcomePage({ outcome, state: { run: byHand, assessment: assessmentOf() }, availability });
+    buildRunOutcomePage({ outcome, state: { run: byHand, assessment: assessmentOf() }, availability });
   expect(composed(page(served))).toMatchObject({ todo: saying(/^No action is needed/), requests: [] });
   expect(page(unserved).requests).toHaveLength(1);
 });
@@ -467,7 +473,7 @@ test('a run that tells operators to wait offers its override only for later', ()
   const objections = [{ guard: 'ChangeInProgress', reason: 'r' } as const];
   const outcome = outcomeWith({ outcome: 'held', objections, overrideWith: { datastore } });
   const assessment = assessmentOf({ change: { status: 'modifying', since: now } });
-  expect(outcomePage({ outcome, state: { run: byHand, assessment }, availability: unserved })).toMatchObject({
+  expect(buildRunOutcomePage({ outcome, state: { run: byHand, assessment }, availability: unserved })).toMatchObject({
     todo: saying(/^Wait/),
     requests: [{ why: expect.stringContaining('if clients still cannot write') }],
   });
@@ -476,7 +482,7 @@ test('a run that tells operators to wait offers its override only for later', ()
 test('a switchover that is blocked by an outage offers a failover', () => {
   const outcome = outcomeWith({ outcome: 'held', objections: [{ guard: 'OutageInProgress', reason: 'r' }] });
   const page = (availability: Availability) =>
-    outcomePage({
+    buildRunOutcomePage({
       outcome,
       state: { run: aRun({ mode: 'switchover', trigger: 'planned' }), assessment: assessmentOf() },
       availability,
@@ -491,7 +497,8 @@ test('a switchover that is blocked by an outage offers a failover', () => {
   const run = aRun({ mode: 'switchover', trigger: 'planned' });
   const assessment = assessmentOf({ change: { status: 'modifying', since: now } });
   expect(
-    outcomePage({ outcome: { ...outcome, objections }, state: { run, assessment }, availability: unserved }).requests,
+    buildRunOutcomePage({ outcome: { ...outcome, objections }, state: { run, assessment }, availability: unserved })
+      .requests,
   ).toEqual([]);
 });
 
@@ -499,7 +506,7 @@ test('without a confirmation, a page does not give a loss limit, and shows the r
   const { decision, evidence } = assessmentOf();
   const availability = { state: 'unknown', detail: 'd' } as const;
   const { body } = messageOf(
-    unavailablePage({ ...facts, decision, evidence: { ...evidence, confirmations: [] }, availability }),
+    buildUnavailablePage({ ...facts, decision, evidence: { ...evidence, confirmations: [] }, availability }),
   );
   expect(body).toMatch(/Expected loss: unknown.*\nRisk of failing over.*\nRisk of waiting/);
 });
@@ -516,8 +523,8 @@ test.each([
   const held = outcomeWith({ outcome: 'held', overrideWith: { datastore } });
   const state = { run: aRun({ trigger: 'manual' }), assessment: assessmentOf(known.evidence) };
   for (const { todo, requests = [] } of [
-    unavailablePage({ ...facts, decision, ...known }),
-    outcomePage({ outcome: held, state, availability: known.availability }),
+    buildUnavailablePage({ ...facts, decision, ...known }),
+    buildRunOutcomePage({ outcome: held, state, availability: known.availability }),
   ])
     expect([todo, requests]).toEqual([saying(advice), []]);
 });

@@ -1,13 +1,13 @@
 import { expect, test } from '@jest/globals';
 import { reconcile } from '../../../functions/handlers/reconcile.ts';
-import { primaryRow } from '../../../functions/paging/primary-row.ts';
+import { buildPrimaryRow } from '../../../functions/paging/primary-row.ts';
 import { stage } from '../../support/ports.ts';
 import { recordOf } from '../../support/readings.ts';
 import { config, east, groupView, west } from '../../support/sessions.ts';
 
 const answer = <T>(value: T) => ({ outcome: 'answered', value }) as const;
 const dark = { outcome: 'dark', detail: 'TimeoutError' } as const;
-type Seen = Parameters<typeof primaryRow>[0];
+type Seen = Parameters<typeof buildPrimaryRow>[0];
 const parameters = (own: unknown, other: unknown) =>
   new Map([
     [west, own],
@@ -17,7 +17,7 @@ const parameters = (own: unknown, other: unknown) =>
 const [old, promoted] = [answer(recordOf(east, 1)), answer(recordOf(west, 2))];
 const served = { state: 'served', detail: 'a test write succeeded' } as const;
 const rowWith = (parts: Partial<Seen>) =>
-  primaryRow({ here: west, name: 'sessions', published: parameters(old, old), availability: served, ...parts });
+  buildPrimaryRow({ here: west, name: 'sessions', published: parameters(old, old), availability: served, ...parts });
 
 test('a row is ok if all sources report the same primary and clients can write', () => {
   expect(rowWith({ groups: new Map([[west, answer(groupView(east))]]) })).toEqual({

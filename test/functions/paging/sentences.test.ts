@@ -7,19 +7,27 @@ import type { RunState } from '../../../functions/contract/run-state.ts';
 import { buildApprovalRequest, proposePromotion } from '../../../functions/decision/approval.ts';
 import { buildRunOutcome } from '../../../functions/failover/outcome.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
-import { situationFromEvidence } from '../../../functions/health/situation.ts';
-import { clientsLine } from '../../../functions/paging/lead/lead.ts';
-import { approvalRequestPage } from '../../../functions/paging/pages/approval.ts';
-import { differencePage, finishedPage, runFailedPage } from '../../../functions/paging/pages/difference.ts';
+import { getSituationFromEvidence } from '../../../functions/health/situation.ts';
+import { formatClientsLine } from '../../../functions/paging/lead/headline.ts';
+import { buildApprovalRequestPage } from '../../../functions/paging/pages/approval.ts';
 import { toGdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
-import { overrideRequest } from '../../../functions/paging/pages/lines.ts';
-import { emptiedPage, outageEndedPage, reminderPage } from '../../../functions/paging/pages/outage.ts';
+import { buildOverrideRequest } from '../../../functions/paging/pages/lines.ts';
+import {
+  buildApprovalReminderPage,
+  buildDataLossPage,
+  buildOutageEndedPage,
+} from '../../../functions/paging/pages/outage.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
-import { problemsResolvedPage } from '../../../functions/paging/pages/problems-resolved.ts';
-import { helpPage } from '../../../functions/paging/pages/run-failed.ts';
-import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
-import { testPage } from '../../../functions/paging/pages/test-page.ts';
-import { reconcileFailingPage, unavailablePage } from '../../../functions/paging/pages/unavailable.ts';
+import {
+  buildProblemPage,
+  buildPromotionCompletedPage,
+  buildWritableAfterFailurePage,
+} from '../../../functions/paging/pages/problem-pages.ts';
+import { buildProblemsResolvedPage } from '../../../functions/paging/pages/problems-resolved.ts';
+import { buildRunFailurePage } from '../../../functions/paging/pages/run-failed.ts';
+import { buildRunOutcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { buildTestPage } from '../../../functions/paging/pages/test-page.ts';
+import { buildReconcileFailingPage, buildUnavailablePage } from '../../../functions/paging/pages/unavailable.ts';
 import { namePlaceholder } from '../../../functions/state/principal.ts';
 import { assessmentOf, confirmation, nothingBeside } from '../../support/evidence.ts';
 import { aFence } from '../../support/fence.ts';
@@ -61,13 +69,13 @@ test.each<[line: string, Partial<Availability>]>([
     { isDoubtful: true, misled: [east] },
   ],
 ])('line 1 says "%s" for %j', (line, parts) => {
-  expect(clientsLine({ ...served, ...parts })).toContain(line);
+  expect(formatClientsLine({ ...served, ...parts })).toContain(line);
 });
 
 const difference = (reason: string, availability: Availability, isDaily = false): Page =>
-  differencePage({ ...here, availability }, aProblem(reason, { isDaily }));
+  buildProblemPage({ ...here, availability }, aProblem(reason, { isDaily }));
 const settled = (reasons: string[], remaining: string[] = [], availability = served): Page =>
-  problemsResolvedPage({ ...here, clients: availability, about: ['Differences'] })(reasons, remaining);
+  buildProblemsResolvedPage({ ...here, clients: availability, about: ['Differences'] })(reasons, remaining);
 
 test.each<Row>([
   [
@@ -93,14 +101,18 @@ test.each<Row>([
   ['the end of an error', settled(['AccessDenied']), { has: 'Reconcile has recovered' }],
   [
     'the end of a failed run',
-    runFailedPage({ ...here, availability: served, failure: 'X' }),
+    buildWritableAfterFailurePage({ ...here, availability: served, failure: 'X' }),
     { todo: 'No action is needed', has: 'only if the primary is not where you want it' },
   ],
-  ['the same, with DNS elsewhere', runFailedPage({ ...here, availability: stranded, failure: 'X' }), { todo: forDns }],
+  [
+    'the same, with DNS elsewhere',
+    buildWritableAfterFailurePage({ ...here, availability: stranded, failure: 'X' }),
+    { todo: forDns },
+  ],
 ])('the page for a difference: %s', expectWords);
 
-const over = (parts: Partial<Parameters<typeof outageEndedPage>[0]>): Page =>
-  outageEndedPage({ ...inOutage, availability: served, until: instant(now), ...parts });
+const over = (parts: Partial<Parameters<typeof buildOutageEndedPage>[0]>): Page =>
+  buildOutageEndedPage({ ...inOutage, availability: served, until: instant(now), ...parts });
 const emptied = { ...here, availability: served, at: now, shards: ['0', '2'], of: 3 };
 
 test.each<Row>([
@@ -117,22 +129,25 @@ test.each<Row>([
   ['a separation', over({ remaining: ['Separated'] }), { todo: 'Keep clients off', has: '2. Create a new Global' }],
   [
     'emptied shards',
-    emptiedPage(emptied),
+    buildDataLossPage(emptied),
     { subject: /^DATA LOST: .* 2 of 3 shards/, has: 'all keys were gone from shard 0, 2' },
   ],
   [
     'a loss that may be a flush or a restart',
-    emptiedPage({ ...emptied, isCauseOpen: true }),
+    buildDataLossPage({ ...emptied, isCauseUnknown: true }),
     { subject: /lost keys$/, has: 'The cause is unknown', lacks: 'all keys were gone' },
   ],
   [
     'emptied shards with backups',
-    emptiedPage({ ...emptied, backups: { name: emptied.datastore, cache: catalog, maker: emptied.region } }),
+    buildDataLossPage({
+      ...emptied,
+      backups: { name: emptied.datastore, cache: catalog, backupRegion: emptied.region },
+    }),
     { has: 'backups', lacks: 'failover' },
   ],
   [
     'a switchover that Reconcile finished',
-    finishedPage(
+    buildPromotionCompletedPage(
       { name: 'sessions', datastore: sessions, here: west, readAt: now },
       intent(2, { kind: 'switchover', fence: aFence }),
     ),
@@ -140,16 +155,22 @@ test.each<Row>([
   ],
 ])('the page after an outage: %s', expectWords);
 
-const down = (evidence: Partial<Evidence>, parts: Partial<Parameters<typeof unavailablePage>[0]> = {}): Page =>
-  unavailablePage({ beside: nothingBeside, ...inOutage, ...assessmentOf(evidence), availability: unserved, ...parts });
+const down = (evidence: Partial<Evidence>, parts: Partial<Parameters<typeof buildUnavailablePage>[0]> = {}): Page =>
+  buildUnavailablePage({
+    beside: nothingBeside,
+    ...inOutage,
+    ...assessmentOf(evidence),
+    availability: unserved,
+    ...parts,
+  });
 const cooling = { lastPromotedAt: ago(60) };
 const noOutageSeen = { badSince: undefined, dataArriving: { verdict: 'unknown', detail: 'd' } } as const;
 const failsThere = { ...confirmation('ownReach', 'unknown'), code: 'FailsThere' } as const;
 const failing = (evidence: Partial<Evidence>): Page => {
   const assessment = assessmentOf(evidence);
   const failure = { since: inOutage.outage, reason: 'InternalServerError', detail: 'd' };
-  const situation = situationFromEvidence(assessment.evidence, unserved);
-  return reconcileFailingPage({
+  const situation = getSituationFromEvidence(assessment.evidence, unserved);
+  return buildReconcileFailingPage({
     beside: nothingBeside,
     ...here,
     ...assessment,
@@ -202,12 +223,12 @@ test.each<Row>([
   ],
 ])('the page during an outage: %s', expectWords);
 
-type Closing = Partial<Parameters<typeof outcomePage>[0]>;
+type Closing = Partial<Parameters<typeof buildRunOutcomePage>[0]>;
 /** Returns the page for a run that ends in this state. */
 const closed = (parts: Partial<RunState>, more: Closing = {}, also: Partial<Outcome> = {}): Page => {
   const state = { run: aRun(), ...parts };
   const outcome = { ...buildRunOutcome(state, { region: west, closedAt: instant(now) }), ...also };
-  return outcomePage({ outcome, state, availability: unserved, ...more });
+  return buildRunOutcomePage({ outcome, state, availability: unserved, ...more });
 };
 const held = (evidence: Partial<Evidence>, run: Partial<Run> = {}, more: Closing = {}): Page =>
   closed({ run: aRun(run), assessment: assessmentOf(evidence) }, more);
@@ -298,12 +319,18 @@ const timedOut = {
 test.each<Row>([
   [
     'an approval request from an anonymous requester',
-    approvalRequestPage({ ...here, run: aRun({ ...byHand, requestedBy: undefined }), assessment, request, token: 't' }),
+    buildApprovalRequestPage({
+      ...here,
+      run: aRun({ ...byHand, requestedBy: undefined }),
+      assessment,
+      request,
+      token: 't',
+    }),
     { has: 'An operator started this run' },
   ],
   [
     'an approval request about a large loss, with another standby',
-    approvalRequestPage({
+    buildApprovalRequestPage({
       ...here,
       run: aRun(),
       assessment: assessmentOf({ target: { faults: [], lossBoundMs: 1_200_000 } }, 'ask'),
@@ -315,7 +342,7 @@ test.each<Row>([
   ],
   [
     'an approval request during an overdue promotion',
-    approvalRequestPage({
+    buildApprovalRequestPage({
       ...here,
       run: aRun(),
       assessment: assessmentOf(changing(now - 400_000)),
@@ -326,12 +353,12 @@ test.each<Row>([
   ],
   [
     'a promotion that is late',
-    helpPage({ ...timedOut, state: { promotion }, intent: intent(2) }),
+    buildRunFailurePage({ ...timedOut, state: { promotion }, intent: intent(2) }),
     { has: 'was accepted' },
   ],
   [
     'a test without a sender',
-    testPage({ deployment: unnamedDeployment, region: west, by: undefined, now: new Date(now) }),
+    buildTestPage({ deployment: unnamedDeployment, region: west, by: undefined, now: new Date(now) }),
     { todo: 'Let the sender know' },
   ],
 ])('the page for %s', expectWords);
@@ -340,7 +367,7 @@ const separation = buildApprovalRequest({ ...request.asked, action: 'separate' }
 test.each<[what: string, page: Page, troubles: Partial<Page>]>([
   [
     'a reminder of a separation',
-    reminderPage({ ...inOutage, availability: unserved, question: separation }),
+    buildApprovalReminderPage({ ...inOutage, availability: unserved, question: separation }),
     { opens: 'SEPARATE' },
   ],
   ['a declined request', closed(declined), { ends: ['APPROVE'] }],
@@ -350,7 +377,7 @@ test.each<[what: string, page: Page, troubles: Partial<Page>]>([
 });
 
 test('outside an outage, a request with overrides is not called a failover', () => {
-  expect(overrideRequest(west, { datastore: 'sessions' }).why).toBe('To override the guards');
+  expect(buildOverrideRequest(west, { datastore: 'sessions' }).why).toBe('To override the guards');
 });
 
 test('a request value that is not a string appears as JSON in its gdf command', () => {
@@ -367,7 +394,7 @@ const moved = (fence: Fence | undefined, seconds = 60): Page =>
     verification: { verifiedAt: instant(now), differences: [], fence },
   });
 const finished = (fence: Fence | undefined, seconds = 60): Page =>
-  finishedPage(
+  buildPromotionCompletedPage(
     { name: 'sessions', datastore: sessions, here: west, readAt: now + seconds * 1000 },
     intent(2, { kind: 'switchover', fence }),
   );

@@ -1,15 +1,15 @@
 import { expect, test } from '@jest/globals';
 import type { Run } from '../../../functions/contract/execution.ts';
-import { gdfExecutionName } from '../../../functions/contract/execution-name.ts';
+import { buildGdfExecutionName } from '../../../functions/contract/execution-name.ts';
 import { gameDayRequester } from '../../../functions/contract/request.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
 import { buildRunOutcome } from '../../../functions/failover/outcome.ts';
-import { getRunSilenceReason } from '../../../functions/paging/should-page.ts';
+import { getRunSuppressionReason } from '../../../functions/paging/should-page.ts';
 import { assessmentOf } from '../../support/evidence.ts';
 import { aRun, executionOf } from '../../support/run.ts';
 import { instant, now, west } from '../../support/sessions.ts';
 
-const dryByGdf = executionOf(gdfExecutionName('sessions', { id: '20261123T120000Z-1', isDry: true }));
+const dryByGdf = executionOf(buildGdfExecutionName('sessions', { id: '20261123T120000Z-1', isDry: true }));
 
 test.each<[silence: string | undefined, what: string, run: Partial<Run>]>([
   [undefined, 'an operator started it', { trigger: 'manual' }],
@@ -18,7 +18,9 @@ test.each<[silence: string | undefined, what: string, run: Partial<Run>]>([
   ['ReconcilePages', 'it is automatic, although clients cannot write', {}],
 ])('the reason for not paging a run that changed nothing: %s, where %s', (...[silence, , run]) => {
   const state = { run: aRun(run), assessment: assessmentOf() };
-  expect(getRunSilenceReason(state, buildRunOutcome(state, { region: west, closedAt: instant(now) }))).toBe(silence);
+  expect(getRunSuppressionReason(state, buildRunOutcome(state, { region: west, closedAt: instant(now) }))).toBe(
+    silence,
+  );
 });
 
 test.each<[silence: string | undefined, what: string, parts: Partial<RunState>]>([
@@ -27,5 +29,7 @@ test.each<[silence: string | undefined, what: string, parts: Partial<RunState>]>
   ['ReconcilePages', 'its last check stopped it', { stopped: { Error: 'PlanChanged' } }],
 ])('the reason for not paging an automatic run in an outage: %s, where %s', (silence, _, parts) => {
   const state = { run: aRun(), assessment: assessmentOf(), ...parts };
-  expect(getRunSilenceReason(state, buildRunOutcome(state, { region: west, closedAt: instant(now) }))).toBe(silence);
+  expect(getRunSuppressionReason(state, buildRunOutcome(state, { region: west, closedAt: instant(now) }))).toBe(
+    silence,
+  );
 });

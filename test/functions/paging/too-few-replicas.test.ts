@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { differencePage } from '../../../functions/paging/pages/difference.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
+import { buildProblemPage } from '../../../functions/paging/pages/problem-pages.ts';
 import { messageOf } from '../../support/printed.ts';
 import { restore } from './a-page-of-each-kind.ts';
 
@@ -38,7 +38,7 @@ test('a primary that is not published yet gets the remedy, although the verdict 
     region: 'us-west-2',
     availability: { state: 'unknown', detail: 'why' },
   } as const;
-  expect(hasRemedy(differencePage(place, { reason: 'TakesNoWrites', detail: refused }))).toBe(true);
+  expect(hasRemedy(buildProblemPage(place, { reason: 'TakesNoWrites', detail: refused }))).toBe(true);
 });
 
 test('a rejected write to a cluster that clients have left does not get the remedy', () => {

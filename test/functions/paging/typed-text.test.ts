@@ -1,14 +1,14 @@
 import { describe, expect, test } from '@jest/globals';
-import { pageLines } from '../../../cli/runs/page-lines.ts';
+import { formatPageForTerminal } from '../../../cli/runs/page-lines.ts';
 import { renderLine } from '../../../cli/text.ts';
 import { formatForChat, formatForPager, formatPlain } from '../../../functions/aws/page-formats.ts';
 import { advice, gdf } from '../../../functions/contract/advice.ts';
 import type { Outcome, Run } from '../../../functions/contract/execution.ts';
 import { GameDayState } from '../../../functions/contract/game-day.ts';
-import { outageBeginsPage } from '../../../functions/game-day/outage-pages.ts';
-import { differencePage } from '../../../functions/paging/pages/difference.ts';
+import { buildOutageStartPage } from '../../../functions/game-day/outage-pages.ts';
 import { type Page, renderPage } from '../../../functions/paging/pages/page.ts';
-import { outcomePage } from '../../../functions/paging/pages/run-outcome.ts';
+import { buildProblemPage } from '../../../functions/paging/pages/problem-pages.ts';
+import { buildRunOutcomePage } from '../../../functions/paging/pages/run-outcome.ts';
 import { aGameDay } from '../../report/a-game-day.ts';
 import { aRun } from '../../support/run.ts';
 import { config as deployed, instant, now, sessions, west } from '../../support/sessions.ts';
@@ -24,7 +24,7 @@ const textsOf = (page: Page): readonly string[] => {
     formatPlain(message).Message,
     JSON.parse(incident?.Message ?? '').AlarmDescription,
     JSON.parse(formatForChat(message, config.runbook).Message).content.description,
-    pageLines(page, session)
+    formatPageForTerminal(page, session)
       .map((line) => renderLine(line, false))
       .join('\n'),
   ];
@@ -35,7 +35,7 @@ const place = { datastore: 'sessions', region: west, availability: { state: 'ser
 const ended = (parts: Partial<Outcome>, run: Partial<Run> = {}): Page => {
   const usual = { outcome: 'held', reason: 'it held', closedAt: instant(now) } as const;
   const outcome = { ...place, ...usual, degraded: [], objections: [], ...parts };
-  return outcomePage({ outcome, state: { run: aRun(run) }, availability: place.availability });
+  return buildRunOutcomePage({ outcome, state: { run: aRun(run) }, availability: place.availability });
 };
 
 describe.each<[string, (text: string) => Page]>([
@@ -44,10 +44,10 @@ describe.each<[string, (text: string) => Page]>([
   ['the reason of a decline', (reason) => ended({ heldBy: 'ApprovalDeclined', reason: `Declined: ${reason}` })],
   ['the note on the automation switch', (switchNote) => ended({ switchNote })],
   ['the guard of the automation switch', (reason) => ended({ objections: [{ guard: 'AutomationOff', reason }] })],
-  ['a forgotten switch', (detail) => differencePage(place, { reason: 'SwitchForgotten', detail })],
+  ['a forgotten switch', (detail) => buildProblemPage(place, { reason: 'SwitchForgotten', detail })],
   [
     'the reason of a game day',
-    (reason) => outageBeginsPage({ ...GameDayState.parse(aGameDay().run.state).day, reason }, sessions),
+    (reason) => buildOutageStartPage({ ...GameDayState.parse(aGameDay().run.state).day, reason }, sessions),
   ],
 ])('%s', (_, pageWith) => {
   test.each([

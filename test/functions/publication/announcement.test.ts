@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import {
   detectFalseEpoch,
   findAnnouncementProblem,
-  nextAnnouncement,
+  getNextAnnouncement,
 } from '../../../functions/publication/announcement.ts';
 import { formatEpoch, parseEpoch } from '../../../functions/shared/epoch.ts';
 
@@ -22,7 +22,7 @@ test.each([
   ['999999999999 us-west-2', true, '999999999999 us-east-2'],
   ['999999999999 us-west-2', false, undefined],
 ])('a key of "%s", with certainty %s, becomes %s', (found, isCertain, next) => {
-  const epoch = nextAnnouncement({ epoch: parseEpoch(found) }, { published, isCertain });
+  const epoch = getNextAnnouncement({ epoch: parseEpoch(found) }, { published, isCertain });
   expect(epoch && formatEpoch(epoch)).toBe(next);
 });
 

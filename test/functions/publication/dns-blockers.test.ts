@@ -41,10 +41,10 @@ test.each<[what: string, why: string | undefined, facts: Partial<DnsFacts>]>([
 });
 
 const refuge = (parts: Partial<TakeoverRegionState> = {}) => ({
-  refuge: { inForce: { automation: 'approve' as const }, findings: answered([]), ...parts },
+  refuge: { effectiveAutomation: { automation: 'approve' as const }, findings: answered([]), ...parts },
 });
 const finds = (reason: string) => refuge({ findings: answered([{ reason, detail: reason }]) });
-const off = refuge({ inForce: { automation: 'off' } });
+const off = refuge({ effectiveAutomation: { automation: 'off' } });
 const flagged = { resolved: resolving(atHome, atRefuge) };
 
 test.each<[to: string, what: string, why: string | undefined, facts: Partial<DnsFacts>]>([

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { RecordSet } from '../../../functions/ports.ts';
 import type { DnsChange } from '../../../functions/publication/dns-change.ts';
-import { dnsChange, dnsDiffers } from '../../../functions/publication/dns-change.ts';
+import { isDnsOutOfSync, planDnsRecordChange } from '../../../functions/publication/dns-change.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { answered, failed, recordOf, touchAnswer } from '../../support/readings.ts';
 import { east, endpointOf, west } from '../../support/sessions.ts';
@@ -21,7 +21,13 @@ const [epoch1, epoch2] = [set('TXT', `"1 ${east}"`), set('TXT', `"2 ${west}"`)];
 
 /** us-west-2 is published at epoch 2, but the DNS record still points to us-east-1 at epoch 1. */
 const change = (sets = [toEast], epochSets = [epoch1], wanted = recordOf(west, 2)) =>
-  dnsChange(wanted, { record: name, ttl: 5, sets, epochSets, endpoints: [endpointOf(west), endpointOf(east)] });
+  planDnsRecordChange(wanted, {
+    record: name,
+    ttl: 5,
+    sets,
+    epochSets,
+    endpoints: [endpointOf(west), endpointOf(east)],
+  });
 const changes = (remove: readonly RecordSet[], create: readonly RecordSet[]) => ({ kind: 'change', remove, create });
 const blank = { ...epoch1, values: [] };
 const slow = (record: RecordSet) => ({ ...record, ttl: 60 });
@@ -94,5 +100,5 @@ test.each<[differs: boolean, what: string, rest: Partial<Observation>, facts?: P
   [false, 'points elsewhere, and this Region is not the primary', astray, { own: seen(west) }],
 ])('the DNS record differs from what is published: %s, if it %s', (differs, _, rest, facts = {}) => {
   const right = { ...leadsTo(endpointOf(east)), recordEpoch: answered(published.epoch) };
-  expect(dnsDiffers(observation({ here: east, ...facts, rest: { ...right, ...rest } }), published)).toBe(differs);
+  expect(isDnsOutOfSync(observation({ here: east, ...facts, rest: { ...right, ...rest } }), published)).toBe(differs);
 });

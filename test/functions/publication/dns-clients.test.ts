@@ -3,14 +3,14 @@ import type { Datastore } from '../../../functions/contract/config.ts';
 import type { DnsClients } from '../../../functions/contract/dns-clients.ts';
 import { withCode } from '../../../functions/contract/error-code.ts';
 import type { RunState } from '../../../functions/contract/run-state.ts';
-import { clientsLine } from '../../../functions/paging/lead/lead.ts';
+import { formatClientsLine } from '../../../functions/paging/lead/headline.ts';
+import { getDnsAction } from '../../../functions/publication/dns-advice.ts';
 import {
-  dnsClientsAfterPass,
-  dnsClientsAfterRun,
-  dnsClientsFromLookups,
-  namesToResolve,
+  getDnsClientsAfterPass,
+  getDnsClientsAfterRun,
+  getDnsClientsFromLookups,
+  listNamesToResolve,
 } from '../../../functions/publication/dns-clients.ts';
-import { dnsTodo } from '../../../functions/publication/dns-lines.ts';
 import { assessmentOf, justPromotable } from '../../support/evidence.ts';
 import { recordOf } from '../../support/readings.ts';
 import { east, endpointOf, instant, now, sessions, west } from '../../support/sessions.ts';
@@ -18,7 +18,7 @@ import { name, record, resolving, withTakeover } from '../../support/takeover.ts
 
 const [a, b] = [endpointOf(east), endpointOf(west)];
 const seen = (primary: string, ...answers: Parameters<typeof resolving>) =>
-  dnsClientsFromLookups(withTakeover, { endpoint: primary, resolved: resolving(...answers) });
+  getDnsClientsFromLookups(withTakeover, { endpoint: primary, resolved: resolving(...answers) });
 /** Returns the states of the DNS record and the takeover name. */
 const statesOf = (dns: DnsClients | undefined): string | undefined =>
   dns && `${dns.record?.state} ${dns.takeover?.state}`;
@@ -31,7 +31,7 @@ test.each<[string, DnsClients | undefined, string | undefined]>([
   ['the record is deleted', seen(a, 'absent'), 'unresolved unresolved'],
   ['the name is not deployed', seen(a, a, 'absent'), 'right unresolved'],
   ['the resolver fails', seen(a, 'unknown', 'unknown'), undefined],
-  ['there is no record', dnsClientsFromLookups({ dns: 'none' }, { endpoint: a, resolved: [] }), undefined],
+  ['there is no record', getDnsClientsFromLookups({ dns: 'none' }, { endpoint: a, resolved: [] }), undefined],
 ])('where DNS points its clients if %s', (_, dns, states) => {
   expect(statesOf(dns)).toBe(states);
 });
@@ -41,7 +41,7 @@ const failure = (code?: 'FlagRaised'): Change => ({
   failed: { Error: 'TimeoutError', Cause: JSON.stringify({ errorMessage: withCode(code, 'no answer') }) },
 });
 const after = (to: string, change: Change, { dns, datastore = withTakeover }: Before = {}) =>
-  dnsClientsAfterRun(
+  getDnsClientsAfterRun(
     {
       publication: [{ record: recordOf(to, 2), version: 2, nudged: [] }, change],
       assessment: { ...assessmentOf(), evidence: { ...justPromotable, dns } },
@@ -68,13 +68,13 @@ test.each<[string, DnsClients | undefined, string]>([
   expect(statesOf(dns)).toBe(states);
 });
 
-test.each<[string, DnsClients | undefined, Parameters<typeof dnsClientsAfterPass>[1], string]>([
+test.each<[string, DnsClients | undefined, Parameters<typeof getDnsClientsAfterPass>[1], string]>([
   ['changed the record', seen(b, a), { isRecordChanged: true, flag: undefined }, 'following following'],
   ['raised the flag', seen(b, a), { isRecordChanged: false, flag: 'raised' }, 'elsewhere following'],
   ['deleted the flag', seen(a, a, b), { isRecordChanged: false, flag: 'removed' }, 'right following'],
   ['changed only the record', seen(a, b, b), { isRecordChanged: true, flag: undefined }, 'following flagged'],
 ])('where DNS points its clients after a pass that %s', (_, dns, done, states) => {
-  expect(statesOf(dns && dnsClientsAfterPass(dns, done))).toBe(states);
+  expect(statesOf(dns && getDnsClientsAfterPass(dns, done))).toBe(states);
 });
 
 const cannot = 'cannot reach the primary';
@@ -105,12 +105,12 @@ test.each<[string, DnsClients | undefined, line: string, todo: string | undefine
     'Wait three minutes: Reconcile will delete the takeover flag. If it cannot, the next page will include the command.',
   ],
 ])('the first two lines of a page if %s', (_, dns, line, todo) => {
-  expect([clientsLine({ state: 'served', detail: 'why', dns }), dnsTodo(dns)]).toEqual([line, todo]);
+  expect([formatClientsLine({ state: 'served', detail: 'why', dns }), getDnsAction(dns)]).toEqual([line, todo]);
 });
 
 test('an observation resolves the name of a takeover too, and nothing without a record', () => {
-  expect(namesToResolve(withTakeover)).toEqual([record, expect.any(String), name]);
-  expect(namesToResolve({ dns: 'none' })).toBeUndefined();
+  expect(listNamesToResolve(withTakeover)).toEqual([record, expect.any(String), name]);
+  expect(listNamesToResolve({ dns: 'none' })).toBeUndefined();
 });
 
 test.each<[string, Partial<RunState>, string | undefined]>([
@@ -133,17 +133,17 @@ test.each<[string, Partial<RunState>, string | undefined]>([
     { record: recordOf(west, 2), version: 1, nudged: [] },
     { outcome: 'changed' },
   ];
-  expect(statesOf(dnsClientsAfterRun({ promotion, publication, ...parts }, sessions))).toBe(states);
+  expect(statesOf(getDnsClientsAfterRun({ promotion, publication, ...parts }, sessions))).toBe(states);
 });
 
 test('a correct name stays correct when the DNS record is rewritten', () => {
   const dns: DnsClients = { endpoint: a, record: { name: record, host: a, state: 'right' } };
-  expect(dnsClientsAfterPass(dns, { isRecordChanged: true, flag: undefined })).toEqual(dns);
+  expect(getDnsClientsAfterPass(dns, { isRecordChanged: true, flag: undefined })).toEqual(dns);
 });
 
 test('the line about stranded clients also mentions a Region with a wrong parameter, and any uncertainty', () => {
   const dns: DnsClients = { endpoint: a, record: { name: record, host: b, state: 'elsewhere' } };
   const stranded = { state: 'served', detail: 'd', dns } as const;
-  expect(clientsLine({ ...stranded, misled: [west] })).toContain(`the parameter in ${west}`);
-  expect(clientsLine({ ...stranded, isDoubtful: true })).not.toBe(clientsLine(stranded));
+  expect(formatClientsLine({ ...stranded, misled: [west] })).toContain(`the parameter in ${west}`);
+  expect(formatClientsLine({ ...stranded, isDoubtful: true })).not.toBe(formatClientsLine(stranded));
 });

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import type { Parameter } from '../../../functions/ports.ts';
-import { reviewAlerts } from '../../../functions/problems/memory.ts';
+import { reviewAlerts } from '../../../functions/problems/active-alerts.ts';
 import { opensIncident } from '../../../functions/problems/problem.ts';
-import { describeEndpointEdit, describePlainEdits, editProblems } from '../../../functions/publication/edits.ts';
+import { describeEndpointEdit, describePlainEdits, listEditProblems } from '../../../functions/publication/edits.ts';
 import { parsePublished } from '../../../functions/state/published-parameter.ts';
 import { foreign } from '../../support/edits.ts';
 import { answered, recordOf } from '../../support/readings.ts';
@@ -15,13 +15,16 @@ test.each([
   ['a plain parameter', { endpoint: undefined, plain: 'd' }, sessions, false],
   ['a plain parameter that ECS services read', { endpoint: undefined, plain: 'd' }, withServices, true],
 ])('an edit of %s is paged, and may open an incident', (_, edits, cache, isWaking) => {
-  expect(editProblems(edits, { cache, standing: undefined }).map(opensIncident)).toEqual([isWaking]);
+  expect(listEditProblems(edits, { cache, standing: undefined }).map(opensIncident)).toEqual([isWaking]);
 });
 
 test('a repaired edit stays a problem until its page is sent', () => {
   const entry = { reason: 'ParameterEdited (plain)', detail: 'as found', lastSeenAt: instant(now) };
   const problems = (parts: object) =>
-    editProblems({ endpoint: undefined, plain: undefined }, { cache: sessions, standing: [{ ...entry, ...parts }] });
+    listEditProblems(
+      { endpoint: undefined, plain: undefined },
+      { cache: sessions, standing: [{ ...entry, ...parts }] },
+    );
   expect(problems({})).toEqual([{ reason: 'ParameterEdited', of: 'plain', wakes: false, detail: 'as found' }]);
   expect(problems({ pagedAt: instant(now) })).toEqual([]);
 });

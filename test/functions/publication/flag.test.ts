@@ -2,12 +2,12 @@ import { expect, test } from '@jest/globals';
 import { aws } from '../../../functions/contract/advice.ts';
 import type { DnsClients, DnsName } from '../../../functions/contract/dns-clients.ts';
 import type { Intent } from '../../../functions/contract/journal.ts';
-import { plannedFlag } from '../../../functions/failover/dry-run.ts';
+import { planFlagChange } from '../../../functions/failover/dry-run.ts';
 import {
   checkTakeoverEndpoint,
+  detectFlagProblem,
   type FlagInput,
   type FlagOutcome,
-  flagDifference,
   isFlagObsolete,
   needsFlag,
 } from '../../../functions/publication/flag.ts';
@@ -122,11 +122,11 @@ test.each<[string, DnsClients | undefined, FlagOutcome, said: string | undefined
   ['the name is missing', leads({ state: 'unresolved', host: undefined }), untouched, `does not exist in ${west}`],
   ['the name was changed manually', leads({ host: 'other.example.org' }), untouched, 'it points to other.example.org'],
 ])('the page that the primary sends if %s', (...[, dns, flag, said, command]) => {
-  const found = flagDifference(pass(), { deployment: { account: '1' }, dns, flag });
+  const found = detectFlagProblem(pass(), { deployment: { account: '1' }, dns, flag });
   expect(found?.detail).toEqual(said && expect.stringContaining(said));
   expect(found?.commands?.[0]?.command).toEqual(command && aws(`s3api ${command}`));
   expect(
-    flagDifference(pass({}, { accepted: recordOf(east, 3) }), { deployment: { account: '1' }, dns, flag }),
+    detectFlagProblem(pass({}, { accepted: recordOf(east, 3) }), { deployment: { account: '1' }, dns, flag }),
   ).toBeUndefined();
 });
 
@@ -156,13 +156,13 @@ test.each<[string, Partial<Observation>, before: string, after: string]>([
     'nothing: dns.takeover.endpoint',
   ],
 ])('a dry run shows what happens to the takeover flag %s', (_, seen, before, after) => {
-  expect(plannedFlag(pass(seen).observation)).toMatchObject([
+  expect(planFlagChange(pass(seen).observation)).toMatchObject([
     { before: expect.stringContaining(before), after: expect.stringContaining(after) },
   ]);
 });
 
 test('a dry run outside the takeover Region does not list a call for a flag that is not raised', () => {
-  expect(plannedFlag(pass({ here: east }).observation)).toEqual([]);
+  expect(planFlagChange(pass({ here: east }).observation)).toEqual([]);
 });
 
 test('the endpoint of a takeover is wrong if ElastiCache reports none', () => {

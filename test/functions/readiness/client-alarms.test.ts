@@ -1,6 +1,6 @@
 import type { MetricAlarm } from '@aws-sdk/client-cloudwatch';
 import { expect, test } from '@jest/globals';
-import { compositeView, logView, metricView } from '../../../functions/aws/alarm-view.ts';
+import { toCompositeAlarmView, toLogAlarmView, toMetricAlarmView } from '../../../functions/aws/alarm-view.ts';
 import { findClientAlarmProblem } from '../../../functions/readiness/client-alarms.ts';
 import type { ClientAlarm } from '../../../functions/state/observation.ts';
 import type { AlarmView } from '../../../functions/views.ts';
@@ -9,7 +9,7 @@ import { outside } from '../../support/sessions.ts';
 
 const named = { AlarmName: 'a', StateValue: 'OK' } as const;
 const metric = (parts: MetricAlarm = {}): AlarmView =>
-  metricView(
+  toMetricAlarmView(
     {
       ...named,
       MetricName: 'm',
@@ -23,7 +23,7 @@ const metric = (parts: MetricAlarm = {}): AlarmView =>
   );
 const band = metric({ ComparisonOperator: 'GreaterThanUpperThreshold', Threshold: undefined });
 const empty = metric({ StateValue: 'INSUFFICIENT_DATA' });
-const composite = compositeView({ ...named, AlarmRule: 'ALARM(b)' });
+const composite = toCompositeAlarmView({ ...named, AlarmRule: 'ALARM(b)' });
 const read = (alarm: AlarmView, children?: ClientAlarm['children']): ClientAlarm => ({
   region: outside,
   alarm: answered(alarm),
@@ -33,9 +33,9 @@ const read = (alarm: AlarmView, children?: ClientAlarm['children']): ClientAlarm
 test.each<[what: string, ClientAlarm, why: RegExp]>([
   ['has a threshold', read(metric()), /^$/],
   ['has an anomaly band', read(band), /is not an alarm that/],
-  ['has no metric, as with PromQL', read(metricView(named, [])), /is not an alarm that/],
-  ['is a log alarm', read(logView(named)), /is a log alarm, whose data cannot be verified/],
-  ['includes only a log alarm', read(composite, answered([logView(named)])), /does not include an alarm that/],
+  ['has no metric, as with PromQL', read(toMetricAlarmView(named, [])), /is not an alarm that/],
+  ['is a log alarm', read(toLogAlarmView(named)), /is a log alarm, whose data cannot be verified/],
+  ['includes only a log alarm', read(composite, answered([toLogAlarmView(named)])), /does not include an alarm that/],
   ['has no data', read(empty), /is not receiving data/],
   ['includes one usable alarm', read(composite, answered([band, empty, metric()])), /^$/],
   [

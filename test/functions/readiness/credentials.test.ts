@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { credentialFindings } from '../../../functions/readiness/credentials.ts';
+import { listCredentialFindings } from '../../../functions/readiness/credentials.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { answered, failed, primaryLost, recordOf, touchAnswer } from '../../support/readings.ts';
 import { groupView, sessions, west } from '../../support/sessions.ts';
@@ -26,7 +26,7 @@ test.each<[what: string, Partial<Observation>, begins: boolean, lasts: boolean]>
   ['a new standby can compare', { ...promoted, groups: new Map([[west, answered(groupView(west))]]) }, false, false],
 ])('LoginsDiffer, if %s', (_, parts, begins, lasts) => {
   const found = [[], [{ reason: 'LoginsDiffer', detail: 'd' }]].map((known) =>
-    credentialFindings(primaryLost(parts), known),
+    listCredentialFindings(primaryLost(parts), known),
   );
   expect(found.map(({ length }) => length > 0)).toEqual([begins, lasts]);
 });

@@ -1,13 +1,13 @@
 import { expect, test } from '@jest/globals';
-import { checksDue } from '../../../functions/readiness/due.ts';
-import { cutoverEpoch } from '../../../functions/shared/epoch.ts';
+import { getDueChecks } from '../../../functions/readiness/due.ts';
+import { getCutoverEpoch } from '../../../functions/shared/epoch.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { answered, primaryLost, recordOf } from '../../support/readings.ts';
 import { ago, east, groupView, instant, west } from '../../support/sessions.ts';
 
 /** Another Region became the primary this many seconds ago. */
 const moved = (seconds: number): Partial<Observation> => {
-  const { counter } = cutoverEpoch(undefined, { region: east, unread: [], at: ago(seconds) });
+  const { counter } = getCutoverEpoch(undefined, { region: east, unread: [], at: ago(seconds) });
   return {
     published: new Map([[west, answered(recordOf(east, counter))]]),
     groups: new Map([east, west].map((region) => [region, answered(groupView(east))])),
@@ -23,5 +23,5 @@ test.each<[when: string, due: string, Partial<Observation>, checkedSecondsAgo: n
   ['once a move has settled', 'all', moved(300), 240],
   ['after an hour, under an epoch from the future', 'all', moved(-9999), 3600],
 ])('the checks %s: %s', (_, due, parts, seconds) => {
-  expect(checksDue(primaryLost(parts), { checkedAheadAt: instant(ago(seconds)) })).toBe(due);
+  expect(getDueChecks(primaryLost(parts), { checkedAheadAt: instant(ago(seconds)) })).toBe(due);
 });

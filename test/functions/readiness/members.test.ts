@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { differencesBetween, type Member, tooFewReplicas } from '../../../functions/readiness/members.ts';
+import { describeReplicaShortage, listMemberDifferences, type Member } from '../../../functions/readiness/members.ts';
 import { east, memberView, west } from '../../support/sessions.ts';
 
 const member = (region: string, parts: Partial<Member>): Member => ({
@@ -23,7 +23,7 @@ test.each<[told: string | undefined, primary: Partial<Member>, standby: Partial<
   [undefined, group('shop'), { ...group('shop', 'admin'), userGroups: ['another-id'] }],
 ])('the difference is "%s" between %j and %j', (told, primary, standby, dns = undefined) => {
   const members = { primary: member(east, primary), standby: member(west, standby) };
-  expect(differencesBetween(members, { dns: dns ?? record })).toEqual(told ? [expect.stringContaining(told)] : []);
+  expect(listMemberDifferences(members, { dns: dns ?? record })).toEqual(told ? [expect.stringContaining(told)] : []);
 });
 
 const demands = (replicas: number) => ({ 'min-replicas-to-write': String(replicas) });
@@ -43,7 +43,7 @@ test.each<
   'min-replicas-to-write should be lowered to %s with %j, nodes %j and %d members',
   (lowerTo, values, nodes, members) => {
     const shards = nodes.map((count) => ({ id: '1', status: 'available', ...(count && { nodes: count }) }));
-    const found = tooFewReplicas(
+    const found = describeReplicaShortage(
       { region: west, shards },
       { group: { name: 'g', values: new Map(Object.entries(values)) }, members },
     );

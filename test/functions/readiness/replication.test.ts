@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
-import type { ShardMemory } from '../../../functions/contract/journal.ts';
+import type { ShardState } from '../../../functions/contract/journal.ts';
 import type { ShardReading } from '../../../functions/contract/touch.ts';
 import { isLoadingAfterStop } from '../../../functions/decision/replication.ts';
-import { findBlindnessReason } from '../../../functions/health/blindness.ts';
-import { replicationFindings } from '../../../functions/readiness/replication.ts';
+import { findProbeFailureReason } from '../../../functions/health/probe-failure.ts';
+import { listReplicationFindings } from '../../../functions/readiness/replication.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { answered, failed, primaryLost, probeMemory, shardLook, touchAnswer } from '../../support/readings.ts';
 import { ago, now } from '../../support/sessions.ts';
@@ -11,7 +11,7 @@ import { ago, now } from '../../support/sessions.ts';
 /** Builds a shard whose heartbeat has just arrived and is this many seconds old. */
 const aged = (seconds: number, shard = '0') => shardLook({ shard, heartbeat: { writtenAt: ago(seconds), count: 8 } });
 const loading = shardLook({ heartbeat: undefined, refusal: 'LOADING' });
-const cache = (shards: ShardReading[], memory: Partial<ShardMemory> = {}): Observation =>
+const cache = (shards: ShardReading[], memory: Partial<ShardState> = {}): Observation =>
   primaryLost({
     touch: answered(touchAnswer({ local: { reach: 'alive', shards } })),
     probe: probeMemory({ shards: shards.map(({ shard }) => ({ ...probeMemory().shards[0], shard, ...memory })) }),
@@ -50,7 +50,7 @@ test.each<[rule: string, Observation, ofPrimary: ShardReading[], found: RegExp]>
   ['a long first load is found', cache([loading], { heartbeatMovedAt: undefined }), [], /loading/],
   ['a stop is found without a published primary', { ...silentFor(130), published: new Map() }, [], /from the primary/],
 ])('%s', (_, observation, primaryShards, found) => {
-  const findings = replicationFindings(observation, { known: [], primaryShards });
+  const findings = listReplicationFindings(observation, { known: [], primaryShards });
   expect(findings.map(({ reason, detail }) => `${reason}: ${detail}`).join()).toMatch(found);
 });
 
@@ -66,7 +66,7 @@ test.each<[what: string, Observation, findings: object[]]>([
     [{ ...stopped, detail: expect.stringContaining('behind') }],
   ],
 ])('the finding that replication stopped %s', (_, observation, findings) => {
-  expect(replicationFindings(observation, { known: [stopped], primaryShards: [] })).toEqual(findings);
+  expect(listReplicationFindings(observation, { known: [stopped], primaryShards: [] })).toEqual(findings);
 });
 
 test('loading prolongs a replication stop for the alarm, but does not start one', () => {
@@ -76,5 +76,6 @@ test('loading prolongs a replication stop for the alarm, but does not start one'
 });
 
 test('a secondary that is loading does not also trigger probe-ran', () => {
-  for (const { touch } of [cache([loading]), unlisted]) expect(findBlindnessReason('SECONDARY', touch)).toBeUndefined();
+  for (const { touch } of [cache([loading]), unlisted])
+    expect(findProbeFailureReason('SECONDARY', touch)).toBeUndefined();
 });

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import { assessObservation } from '../../../functions/health/assess-observation.ts';
-import { signalsFromObservation } from '../../../functions/health/signals.ts';
-import { clientsLine } from '../../../functions/paging/lead/lead.ts';
+import { getSignalsFromObservation } from '../../../functions/health/signals.ts';
+import { formatClientsLine } from '../../../functions/paging/lead/headline.ts';
 import { observeDnsClients } from '../../../functions/publication/dns-clients.ts';
-import { editedParameters } from '../../../functions/reconcile/external-changes.ts';
-import { noticeDifference } from '../../../functions/reconcile/unsettled.ts';
+import { listEditedParameters } from '../../../functions/reconcile/external-changes.ts';
+import { toNoticeProblem } from '../../../functions/reconcile/unresolved.ts';
 import { chooseRunEpoch } from '../../../functions/state/next-epoch.ts';
 import { foreign, judged } from '../../support/edits.ts';
 import { passOver } from '../../support/pass.ts';
@@ -101,7 +101,7 @@ test('a refuted value does not block a failover and is outranked by it, and its 
   const { evidence } = assessObservation(observation, undefined);
   expect([evidence.separated, evidence.unjournaled]).toEqual([undefined, undefined]);
   expect([evidence.proposedEpoch?.counter, chooseRunEpoch(observation, []).counter]).toEqual([10, 10]);
-  expect(signalsFromObservation(judged({ theirs: higher }), evidence).misled).toEqual([east]);
+  expect(getSignalsFromObservation(judged({ theirs: higher }), evidence).misled).toEqual([east]);
 });
 
 test.each<[string, number, Facts, Parameters<typeof judged>[1]?]>([
@@ -115,7 +115,7 @@ test.each<[string, number, Facts, Parameters<typeof judged>[1]?]>([
     { [east]: undefined },
   ],
 ])('%s is %i problems of this Region', (_, count, facts, described = {}) => {
-  expect(editedParameters(passOver(judged(facts, described)))).toHaveLength(count);
+  expect(listEditedParameters(passOver(judged(facts, described)))).toHaveLength(count);
 });
 
 test('no page presents an unknown host as the DNS target', () => {
@@ -133,7 +133,7 @@ test.each([
     judged({ own: seen(west), other: seen(west), mine: real, theirs }),
     undefined,
   );
-  expect(clientsLine(situation.availability)).toContain(`that ${words}`);
+  expect(formatClientsLine(situation.availability)).toContain(`that ${words}`);
 });
 
 const secondsSince2026 = (at: number) => Math.floor((at - Date.parse('2026-01-01T00:00:00Z')) / 1000);
@@ -155,5 +155,5 @@ test.each([
   const observation = judged({ mine: value, theirs: value, other });
   const action = step({ rest: observation });
   const notice = action.kind === 'settled' && action.notice;
-  expect(notice && noticeDifference(observation, notice).requests?.map((each) => each.region)).toEqual(regions);
+  expect(notice && toNoticeProblem(observation, notice).requests?.map((each) => each.region)).toEqual(regions);
 });

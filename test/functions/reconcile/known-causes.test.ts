@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { opensIncident } from '../../../functions/problems/problem.ts';
-import { lacksOnlyReplaced, withKnownCauses } from '../../../functions/reconcile/known-causes.ts';
+import { isOnlyStandbyReplaced, withKnownCauses } from '../../../functions/reconcile/known-causes.ts';
 import { aProblem } from '../../support/problem.ts';
 import { answered, probeMemory, recordOf } from '../../support/readings.ts';
 import { ago, east, instant } from '../../support/sessions.ts';
@@ -57,5 +57,5 @@ test.each([
   [false, 'there is a third member', 'over', 3],
 ])('only the replaced Region is missing: %s, if %s', (expected, _, topic, size) => {
   const outage = { since: at(90_000), replaced: east, told: [{ topic, at: at(89_000) }], revision: 1 };
-  expect(lacksOnlyReplaced({ groups: { size }, incident: { outage } } as never)).toBe(expected);
+  expect(isOnlyStandbyReplaced({ groups: { size }, incident: { outage } } as never)).toBe(expected);
 });

@@ -6,14 +6,14 @@ import { isPageDue } from '../../../functions/paging/repeat.ts';
 import { getAlertName } from '../../../functions/problems/problem.ts';
 import { hold } from '../../../functions/reconcile/action.ts';
 import { findObsoleteRequestOwner } from '../../../functions/reconcile/approval-request.ts';
-import { listFailoverReminders, listPassProblems } from '../../../functions/reconcile/differences.ts';
-import { getIntentProgress, rememberPass } from '../../../functions/reconcile/memory.ts';
-import { dueOutagePage, nextOutage } from '../../../functions/reconcile/outage.ts';
-import { emptiedSince } from '../../../functions/reconcile/outage-ended.ts';
+import { getDueOutagePage, getNextOutageRecord } from '../../../functions/reconcile/outage.ts';
+import { detectKeyLossSincePromotion } from '../../../functions/reconcile/outage-ended.ts';
 import { planOngoingOutagePage } from '../../../functions/reconcile/outage-ongoing.ts';
 import type { AppliedPass, DuePage } from '../../../functions/reconcile/pass.ts';
+import { buildPassState, getIntentProgress } from '../../../functions/reconcile/pass-state.ts';
+import { listPassProblems, listReadinessWarnings } from '../../../functions/reconcile/problems.ts';
 import { formatTime } from '../../../functions/shared/time.ts';
-import { isApprovalObsolete } from '../../../functions/state/claim.ts';
+import { isApprovalObsolete } from '../../../functions/state/lock.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import type { CallResult, GroupView } from '../../../functions/views.ts';
 import { passOver } from '../../support/pass.ts';
@@ -40,8 +40,8 @@ const down = (...told: Outage['told']): Outage => ({ since: at(600), downSince: 
 const over = (...told: Outage['told']): Outage => ({ since: at(600), servedSince: at(60), told, revision: 1 });
 const journal = (parts: Partial<Incident>) => ({ incident: { datastore: 'sessions', ...parts } });
 
-const duePage = (...given: Parameters<typeof dueOutagePage>): DuePage | undefined => {
-  const due = dueOutagePage(...given);
+const duePage = (...given: Parameters<typeof getDueOutagePage>): DuePage | undefined => {
+  const due = getDueOutagePage(...given);
   return typeof due === 'string' ? undefined : due;
 };
 const lost = (parts: Partial<Observation> = {}, rest: Partial<AppliedPass> = {}) => passOver(primaryLost(parts), rest);
@@ -100,9 +100,9 @@ const worse = (seconds: number): Outage => ({
   ...down(paged('held:', 500)),
   worst: { gravity: 4, since: at(seconds) },
 });
-const expired = (isClaimed: boolean) => {
+const expired = (isLocked: boolean) => {
   const approval = asking.incident.approval && { ...asking.incident.approval, expiresAt: at(1) };
-  return lost({ automation: 'approve', ...journal({ ...asking.incident, approval }) }, { isClaimed });
+  return lost({ automation: 'approve', ...journal({ ...asking.incident, approval }) }, { isLocked });
 };
 const moving = lost({ automation: 'observe', ...groups(answered(groupView(east, 'modifying'))) });
 const off = (parts: Partial<AppliedPass> = {}) => lost({ automation: 'observe' }, parts);
@@ -180,7 +180,7 @@ test.each([
   ['X', 'an operator has switched back', recordOf(east, 3)],
 ])('if the change ends with the old primary after an early publication, %s is paged when %s', (reason, _, record) => {
   const pass = lost({ ...wasAhead, published: new Map([[west, answered(record)]]) });
-  const [difference] = listPassProblems(pass, { unsettled: aProblem('X'), now: new Date(now) });
+  const [difference] = listPassProblems(pass, { unresolved: aProblem('X'), now: new Date(now) });
   expect(difference && getAlertName(difference)).toBe(reason);
 });
 
@@ -188,7 +188,7 @@ test('with automation off, the command for an outage overrides the confirmations
   const unconfirmed = { automation: 'off', witness: new Map(), clientAlarms: [], hasWitness: false } as const;
   const datastore = { ...primaryLost().datastore, clientAlarms: [] };
   const [difference] = listPassProblems(lost({ ...unconfirmed, datastore }), {
-    unsettled: undefined,
+    unresolved: undefined,
     now: new Date(now),
   });
   expect(difference?.requests?.[0]?.input).toMatchObject({ override: ['TooFewConfirmations'] });
@@ -197,7 +197,7 @@ test('with automation off, the command for an outage overrides the confirmations
 test('a pass that cannot read the status keeps the start of a change', () => {
   const before = { memory: { ...memory(1), changingSince: ago(90) } };
   const passes = [lost(groups(failed('dark')), before), lost({}, before)];
-  expect(passes.map((pass) => rememberPass(pass).changingSince)).toEqual([ago(90), undefined]);
+  expect(passes.map((pass) => buildPassState(pass).changingSince)).toEqual([ago(90), undefined]);
 });
 
 const began = paged('began', 590);
@@ -264,7 +264,9 @@ test.each([
   [false, touchAnswer({ local: undefined })],
   [true, touchAnswer({ local: { reach: 'alive', shards: [shardLook({ keys: 0, heartbeat: undefined })] } })],
 ])('only keys that were counted show a loss since the promotion: %s', (isEmptied, answer) => {
-  expect(emptiedSince(primaryLost({ touch: answered(answer) }), intent(2)) !== undefined).toBe(isEmptied);
+  expect(detectKeyLossSincePromotion(primaryLost({ touch: answered(answer) }), intent(2)) !== undefined).toBe(
+    isEmptied,
+  );
 });
 
 const changing = (seconds: number) =>
@@ -280,7 +282,7 @@ const unpublishedHere = observation({ mine: 'none', theirs: 'none', rest: { prob
 
 test.each<[isNoted: boolean, what: string, AppliedPass]>([
   [true, 'the primary is lost', lost()],
-  [false, 'a switchover is in progress here', lost(switching, { isClaimed: true })],
+  [false, 'a switchover is in progress here', lost(switching, { isLocked: true })],
   [true, 'the run of a switchover has died', lost(switching)],
   [false, 'a change began three minutes ago, and every Region responds', changing(180)],
   [true, 'that change takes longer', changing(181)],
@@ -294,7 +296,7 @@ test.each<[isNoted: boolean, what: string, AppliedPass]>([
   ],
   [true, 'nothing was ever published, and checks fail', lost({ published: unpublishedHere.published })],
 ])('an outage is recorded: %s, if %s', (isRecorded, _, applied) => {
-  expect(nextOutage(applied, now) !== undefined).toBe(isRecorded);
+  expect(getNextOutageRecord(applied, now) !== undefined).toBe(isRecorded);
 });
 
 test('after the end was paged, and the return of the replaced Region, the end is not paged again', () => {
@@ -306,12 +308,12 @@ test.each([
   [3600, undefined],
 ])('%i s after the page for a failover, a DNS record that did not follow is muted: %s', (seconds, isMuted) => {
   const pass = served({ rest: journal({ outage: over(paged('over', seconds)) }) });
-  const [difference] = listPassProblems(pass, { unsettled: aProblem('RecordNotChanged'), now: new Date(now) });
+  const [difference] = listPassProblems(pass, { unresolved: aProblem('RecordNotChanged'), now: new Date(now) });
   expect(difference?.isMuted).toBe(isMuted);
 });
 
 test("the next pass is given the start time of the change and the time of the last response from the primary's API", () => {
-  expect(rememberPass(changing(30))).toMatchObject({ changingSince: ago(30), primaryApiSeenAt: now });
+  expect(buildPassState(changing(30))).toMatchObject({ changingSince: ago(30), primaryApiSeenAt: now });
 });
 
 test('the primary reminds operators of each Region that is away, if there are three', () => {
@@ -320,10 +322,10 @@ test('the primary reminds operators of each Region that is away, if there are th
     [east, answered(threeView(west))],
     [third, failed('dark')],
   ]);
-  expect(listFailoverReminders(served({ rest: { datastore: threeSessions, groups: three } }))).toMatchObject([
+  expect(listReadinessWarnings(served({ rest: { datastore: threeSessions, groups: three } }))).toMatchObject([
     { reason: 'StandbyAway', of: third, isMuted: false },
   ]);
-  const alone = listFailoverReminders(
+  const alone = listReadinessWarnings(
     served({ rest: { datastore: threeSessions, groups: three.set(east, failed('dark')) } }),
   );
   expect(alone.map(({ reason, isMuted }) => `${reason} ${isMuted}`)).toEqual([
@@ -372,7 +374,7 @@ test.each([
 });
 
 test('the next pass learns that a loss of keys was paged', () => {
-  expect(rememberPass({ ...served(), emptiedNotedAt: now })).toMatchObject({ emptiedNotedAt: now });
+  expect(buildPassState({ ...served(), emptiedNotedAt: now })).toMatchObject({ emptiedNotedAt: now });
 });
 
 test('during a game day, the reminder of an approval request includes the time at which the game day times out', () => {

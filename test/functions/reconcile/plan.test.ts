@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import type { PlanInput, ReconcileAction } from '../../../functions/reconcile/action.ts';
-import { rememberRole } from '../../../functions/reconcile/memory.ts';
+import { updateRoleState } from '../../../functions/reconcile/pass-state.ts';
 import { formatEpoch } from '../../../functions/shared/epoch.ts';
-import { maxExecutionMs } from '../../../functions/state/claim.ts';
 import { acceptsWrites } from '../../../functions/state/local-region.ts';
+import { maxExecutionMs } from '../../../functions/state/lock.ts';
 import type { PublishedResult } from '../../../functions/state/observation.ts';
 import { answered, failed, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
 import { claimBy } from '../../support/run.ts';
@@ -382,11 +382,13 @@ test.each([
 
 test('a SECONDARY Region remembers the highest epoch that it has read', () => {
   const at4 = { sawItselfSecondary: true, secondaryAtEpoch: epoch(4, east) };
-  expect(rememberRole(undefined, observation({ rest: highest(4, east) }))).toEqual(at4);
-  expect(rememberRole(undefined, observation({ mine: 'none', theirs: 'none' }))).toEqual({ sawItselfSecondary: true });
-  expect(rememberRole(memory(4), observation({ ...promoted, mine: recordOf(east, 9) }))).toEqual(at4);
+  expect(updateRoleState(undefined, observation({ rest: highest(4, east) }))).toEqual(at4);
+  expect(updateRoleState(undefined, observation({ mine: 'none', theirs: 'none' }))).toEqual({
+    sawItselfSecondary: true,
+  });
+  expect(updateRoleState(memory(4), observation({ ...promoted, mine: recordOf(east, 9) }))).toEqual(at4);
   for (const own of [failed('dark'), answered({ ...groupView(east), members: [] })])
-    expect(rememberRole(undefined, observation({ own }))).toEqual({ sawItselfSecondary: false });
+    expect(updateRoleState(undefined, observation({ own }))).toEqual({ sawItselfSecondary: false });
 });
 
 test('the DNS record follows the record of the primary, and not the edited copy of another Region', () => {

@@ -2,11 +2,11 @@ import { expect, test } from '@jest/globals';
 import type { ReconcileMemory } from '../../../functions/contract/journal.ts';
 import { decide } from '../../../functions/decision/decide.ts';
 import { assessObservation } from '../../../functions/health/assess-observation.ts';
-import { listPassProblems } from '../../../functions/reconcile/differences.ts';
-import { rememberPass, rememberRole } from '../../../functions/reconcile/memory.ts';
 import type { PlannedPass } from '../../../functions/reconcile/pass.ts';
+import { buildPassState, updateRoleState } from '../../../functions/reconcile/pass-state.ts';
+import { listPassProblems } from '../../../functions/reconcile/problems.ts';
 import { getFencingEpoch, mayBeReplacedUndetected, withSuccessor } from '../../../functions/reconcile/replaced.ts';
-import { heldDifference } from '../../../functions/reconcile/unsettled.ts';
+import { toHoldProblem } from '../../../functions/reconcile/unresolved.ts';
 import { passOver } from '../../support/pass.ts';
 import { printed, saying } from '../../support/printed.ts';
 import { answered, failed, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
@@ -33,7 +33,7 @@ const passOf = ({ known, ...given }: Given): PlannedPass => {
     stored,
     owner: 'unknown',
     intentOwner: 'unknown',
-    isClaimed: false,
+    isLocked: false,
     readiness: { isTtlTooLong: false, obstacles: [], checkedAt: undefined },
     inabilities: [],
     copies: { differ: false },
@@ -42,8 +42,8 @@ const passOf = ({ known, ...given }: Given): PlannedPass => {
 
 const problemsIn = (given: Given, announced?: typeof own.epoch) => {
   const pass = passOf(given);
-  const unsettled = pass.action.kind === 'hold' ? heldDifference(pass.observation, pass.action) : undefined;
-  return withSuccessor(pass, { problems: listPassProblems(pass, { unsettled, now: new Date(now) }), announced });
+  const unresolved = pass.action.kind === 'hold' ? toHoldProblem(pass.observation, pass.action) : undefined;
+  return withSuccessor(pass, { problems: listPassProblems(pass, { unresolved, now: new Date(now) }), announced });
 };
 
 const inDns = { recordEpoch: answered(later.epoch) };
@@ -147,12 +147,12 @@ test.each([
 
 test('the successor is stored for gdf status, along with its endpoint so that an override can change the DNS record', () => {
   const pass = passOver(passOf({ rest: inDns }).observation);
-  expect(rememberPass(pass).successor).toEqual({ epoch: later.epoch });
-  expect(rememberPass(pass).knownHosts).toContain(later.primary);
+  expect(buildPassState(pass).successor).toEqual({ epoch: later.epoch });
+  expect(buildPassState(pass).knownHosts).toContain(later.primary);
 });
 
 test('a Region that was a secondary since its publication takes a new epoch, although it has read no other', () => {
-  const known = rememberRole(undefined, passOf({ own: seen(east) }).observation);
+  const known = updateRoleState(undefined, passOf({ own: seen(east) }).observation);
   expect([passOf({}).action.kind, passOf({ known }).action.kind]).toEqual(['settled', 'adopt']);
 });
 

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
 import type { Retrigger } from '../../../functions/reconcile/pass.ts';
-import { isFreshStart, retrigger } from '../../../functions/reconcile/retrigger.ts';
+import { isFreshStart, scheduleNextRun } from '../../../functions/reconcile/retrigger.ts';
 import { ago, instant, now } from '../../support/sessions.ts';
 
 const at = (
   before: Retrigger | undefined,
   { outage = 'seen' as 'seen' | 'not' | 'unknown', mayStart = true, isReady = false, seconds = 0 } = {},
-) => retrigger(before, { outage, mayStart, isReady, now: new Date(now + seconds * 1000) });
+) => scheduleNextRun(before, { outage, mayStart, isReady, now: new Date(now + seconds * 1000) });
 const before = { downSince: instant(ago(600)), attempts: 5, lastAttemptAt: instant(ago(900)) };
 
 test.each([
@@ -62,6 +62,6 @@ test.each<[start: boolean, prospect: string, last: string | undefined, seconds: 
   (start, prospect, last, seconds, noted) => {
     const paused = { ...before, lastAttemptAt: instant(ago(seconds)), prospect: last };
     const look = { outage: 'seen', mayStart: true, isReady: false, prospect, now: new Date(now) } as const;
-    expect(retrigger(paused, look)).toMatchObject({ start, memory: { prospect: noted } });
+    expect(scheduleNextRun(paused, look)).toMatchObject({ start, memory: { prospect: noted } });
   },
 );

@@ -2,13 +2,13 @@ import { expect, test } from '@jest/globals';
 import type { Incident, Outage, ReconcileMemory } from '../../../functions/contract/journal.ts';
 import { buildApprovalRequest } from '../../../functions/decision/approval.ts';
 import { getPagingDelay, opensIncident } from '../../../functions/problems/problem.ts';
-import { listFailoverReminders, listPassProblems } from '../../../functions/reconcile/differences.ts';
-import { movedRecord, newAdoption } from '../../../functions/reconcile/external-changes.ts';
-import { flappingPrimary } from '../../../functions/reconcile/flapping.ts';
-import { dueOutagePage, nextOutage } from '../../../functions/reconcile/outage.ts';
+import { detectExternalDnsChange, findNewAdoption } from '../../../functions/reconcile/external-changes.ts';
+import { detectFlappingPrimary } from '../../../functions/reconcile/flapping.ts';
+import { getDueOutagePage, getNextOutageRecord } from '../../../functions/reconcile/outage.ts';
 import { planOngoingOutagePage } from '../../../functions/reconcile/outage-ongoing.ts';
 import type { AppliedPass } from '../../../functions/reconcile/pass.ts';
-import { failedDifference } from '../../../functions/reconcile/unsettled.ts';
+import { listPassProblems, listReadinessWarnings } from '../../../functions/reconcile/problems.ts';
+import { toFailureProblem } from '../../../functions/reconcile/unresolved.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { passOver } from '../../support/pass.ts';
 import { printed, saying } from '../../support/printed.ts';
@@ -57,7 +57,7 @@ test.each<[boolean, string, AppliedPass]>([
   [true, 'it was paged, and one gap is recent', lost(gaps(590), paged('PrimaryFlapping'))],
   [false, 'it was paged, and ten minutes were calm', lost(gaps(600), paged('PrimaryFlapping'))],
 ])('a flapping primary is a problem here: %s, if %s', (expected, _, pass) => {
-  expect(flappingPrimary(pass).length > 0).toBe(expected);
+  expect(detectFlappingPrimary(pass).length > 0).toBe(expected);
 });
 
 const record = sessions.dns === 'none' ? '' : sessions.dns.record;
@@ -104,7 +104,7 @@ test.each<[string, string, AppliedPass, Outage]>([
     over,
   ],
 ])('a pass returns %s if %s', (expected, _, pass, outage) => {
-  const due = dueOutagePage(pass, { outage, now });
+  const due = getDueOutagePage(pass, { outage, now });
   expect(typeof due === 'string' ? due : due.page.kind).toBe(expected);
 });
 
@@ -126,7 +126,9 @@ test.each<[boolean, string, Facts]>([
   [true, 'the separated Region is not responding', { here: east, own: seen(east), other: failed('dark') }],
   [false, 'the separated Region responds, and so watches itself', { here: east, own: seen(east) }],
 ])('after a separation, a Region records an outage: %s, if %s', (expected, _, facts) => {
-  expect(nextOutage(leading({ mine: separated, theirs: separated, ...facts }), now) !== undefined).toBe(expected);
+  expect(getNextOutageRecord(leading({ mine: separated, theirs: separated, ...facts }), now) !== undefined).toBe(
+    expected,
+  );
 });
 
 const adopted = ({ seconds = 60, owner = 'reconcile/1', outage = down() }, parts: Partial<AppliedPass> = {}) =>
@@ -145,7 +147,7 @@ test.each<[string, isPaged: boolean, AppliedPass]>([
   ['is not paged after an hour', false, adopted({ seconds: 3600 })],
   ['is reported by its run', false, adopted({ owner: 'run-1' })],
 ])('an adoption %s', (_, isPaged, pass) => {
-  expect(newAdoption(pass) !== undefined).toBe(isPaged);
+  expect(findNewAdoption(pass) !== undefined).toBe(isPaged);
 });
 
 test.each<[string, wakes: boolean[], Partial<Observation>, Partial<AppliedPass>]>([
@@ -155,7 +157,7 @@ test.each<[string, wakes: boolean[], Partial<Observation>, Partial<AppliedPass>]
   ['that had not been updated yet is not paged', [], resolving(old.primary, old), {}],
 ])('a repaired record %s', (_, expected, rest, parts) => {
   const pass = leading({ rest }, { action: { kind: 'settled', parameter: mine }, ...parts });
-  expect(movedRecord(pass).map(opensIncident)).toEqual(expected);
+  expect(detectExternalDnsChange(pass).map(opensIncident)).toEqual(expected);
 });
 
 test.each([
@@ -164,18 +166,18 @@ test.each([
   ['RecordNotChanged', 'TimeoutError', old.primary],
 ])('a failed change of DNS leaves %s after %s, if the record points to %s', (reason, name, host) => {
   const error = Object.assign(new Error(), { name: 'RecordNotChanged', cause: Object.assign(new Error(), { name }) });
-  expect(failedDifference(observation({ rest: resolving(host, old) }), error)?.reason).toBe(reason);
+  expect(toFailureProblem(observation({ rest: resolving(host, old) }), error)?.reason).toBe(reason);
 });
 
 test('after a paged outage, the second failed change of DNS is paged', () => {
   const cause = Object.assign(new Error(), { name: 'TimeoutError' });
   const error = Object.assign(new Error(), { name: 'RecordNotChanged', cause });
-  expect(failedDifference(observation({ rest: journal({ outage: over }) }), error)?.afterMs).toBe(30_000);
+  expect(toFailureProblem(observation({ rest: journal({ outage: over }) }), error)?.afterMs).toBe(30_000);
 });
 
 test('one view does not page PromotionUndone while the nodes here accept writes', () => {
   const pass = leading({ own: seen(east), rest: noted(intent(2, { aheadAt: at(30), publishedAt: at(30) })) });
-  const undone = listPassProblems(pass, { unsettled: undefined, now: new Date(now) }).filter(
+  const undone = listPassProblems(pass, { unresolved: undefined, now: new Date(now) }).filter(
     ({ reason }) => reason === 'PromotionUndone',
   );
   expect(undone.map((problem) => getPagingDelay(problem) > 0)).toEqual([true]);
@@ -199,8 +201,8 @@ test.each<[problem: string | undefined, what: string, parts: Partial<AppliedPass
   [undefined, 'the change moves no clients', { action: copying(east), ...offSince(900) }],
 ])('alongside a paged AutomationOff, %s is paged immediately if %s', (problem, _, parts) => {
   const pass = leading({ mine: old, theirs: old, rest: journal({ outage: down() }) }, parts);
-  const unsettled = { reason: 'AutomationOff', detail: 'the automation switch is off', afterMs: 0 } as const;
-  const due = listPassProblems(pass, { unsettled, now: new Date(now) }).filter((each) => getPagingDelay(each) === 0);
+  const unresolved = { reason: 'AutomationOff', detail: 'the automation switch is off', afterMs: 0 } as const;
+  const due = listPassProblems(pass, { unresolved, now: new Date(now) }).filter((each) => getPagingDelay(each) === 0);
   expect(due.map(({ reason }) => reason)).toEqual(['AutomationOff', ...(problem ? [problem] : [])]);
 });
 
@@ -212,8 +214,8 @@ test('stranded clients stay a problem after AutomationOff was paged again', () =
     pagedAt: at(5),
   }));
   const pass = leading({ mine: old, theirs: old }, { action: copying('eu-central-1'), ...knowing({ standing }) });
-  const unsettled = { reason: 'AutomationOff', detail: 'the automation switch is off' } as const;
-  expect(listPassProblems(pass, { unsettled, now: new Date(now) })).toContainEqual(
+  const unresolved = { reason: 'AutomationOff', detail: 'the automation switch is off' } as const;
+  expect(listPassProblems(pass, { unresolved, now: new Date(now) })).toContainEqual(
     expect.objectContaining({ reason: 'NotFollowing' }),
   );
 });
@@ -258,7 +260,7 @@ test.each([
   ['NotRedundant', /^$/],
 ])('a Region that does not follow has the problem %s, so the advice is %s', (reason, todo) => {
   const obstacles = new Map([[east, [{ reason, detail: 'd' }]]]);
-  const problems = listPassProblems(leading({ theirs: old }), { unsettled: undefined, obstacles, now: new Date(now) });
+  const problems = listPassProblems(leading({ theirs: old }), { unresolved: undefined, obstacles, now: new Date(now) });
   expect(problems.flatMap((each) => (each.reason === 'NotFollowing' ? printed(each.todo) : []))).toEqual([
     expect.stringMatching(todo),
   ]);
@@ -272,7 +274,7 @@ test('a shard of the standby that cannot be read is paged sooner than one that o
   };
   const delays = [shardLook({ heartbeat: undefined }), shardLook()].map((shard) => {
     const touch = answered(touchAnswer({ local: { reach: 'alive', shards: [shard] } }));
-    return listFailoverReminders(lost({ touch }, { readiness })).map((problem) =>
+    return listReadinessWarnings(lost({ touch }, { readiness })).map((problem) =>
       getPagingDelay({ ...problem, isMuted: false }),
     );
   });

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import type { Intent, ReconcileMemory } from '../../../functions/contract/journal.ts';
 import { assessObservation } from '../../../functions/health/assess-observation.ts';
-import { listFailoverBlockers, openProblems, reviewAlerts } from '../../../functions/problems/memory.ts';
-import { listPassProblems } from '../../../functions/reconcile/differences.ts';
+import { listFailoverBlockers, listOpenAlerts, reviewAlerts } from '../../../functions/problems/active-alerts.ts';
 import type { PlannedPass } from '../../../functions/reconcile/pass.ts';
-import { notDemoted, promotionPending } from '../../../functions/reconcile/writes-at-risk.ts';
+import { listPassProblems } from '../../../functions/reconcile/problems.ts';
+import { detectNotDemoted, detectPendingPromotion } from '../../../functions/reconcile/writes-at-risk.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { aFence } from '../../support/fence.ts';
 import { answered, failed, recordOf, touchAnswer } from '../../support/readings.ts';
@@ -18,7 +18,7 @@ const pass = (facts: Facts, known: Partial<ReconcileMemory> = {}): PlannedPass =
   intentOwner: 'unknown',
   memory: { ...memory(1), ...known },
   stored: undefined,
-  isClaimed: false,
+  isLocked: false,
   readiness: { isTtlTooLong: false, obstacles: [{ reason: 'ShardNotReplicated', detail: 'd' }], checkedAt: undefined },
   inabilities: [],
   copies: { differ: false },
@@ -45,21 +45,21 @@ test.each<[what: string, Facts, words: string | undefined]>([
   ['ends if the Region is the primary again', { own: seen(west) }, undefined],
   ['ends with a separation', { rest: { member: answered(aloneView(west)) } }, undefined],
 ])('NotDemoted %s', (_, facts, words) => {
-  expect(notDemoted(pass(facts, paged('NotDemoted')))?.detail).toEqual(saying(words));
+  expect(detectNotDemoted(pass(facts, paged('NotDemoted')))?.detail).toEqual(saying(words));
 });
 
 test('NotDemoted advises a restart only if the parameter here leads to the new primary', () => {
-  const todoWith = (region: string) => notDemoted(pass({ mine: recordOf(region, 1), rest: nodes(['0']) }))?.todo;
+  const todoWith = (region: string) => detectNotDemoted(pass({ mine: recordOf(region, 1), rest: nodes(['0']) }))?.todo;
   expect([east, west].map(todoWith)).toEqual([saying('Restart'), saying('Keep writers away')]);
 });
 
 test('gdf shows NotDemoted before its page, and its shard is not paged a second time', () => {
   const planned = pass({ rest: { ...nodes(['0']), ...eastWrites } });
-  const found = listPassProblems(planned, { unsettled: undefined, now: new Date(now) });
+  const found = listPassProblems(planned, { unresolved: undefined, now: new Date(now) });
   expect(found).toMatchObject([{ reason: 'NotDemoted' }, { reason: 'ShardNotReplicated', isMuted: true }]);
   const { standing, due } = reviewAlerts([], { found: found.slice(0, 1), now: new Date(now) });
   const shown = [{ reason: 'NotDemoted' }];
-  expect([due, openProblems(standing), listFailoverBlockers({ standing })]).toMatchObject([[], shown, shown]);
+  expect([due, listOpenAlerts(standing), listFailoverBlockers({ standing })]).toMatchObject([[], shown, shown]);
 });
 
 /** us-west-2 is the published primary during a change, and us-east-1 is unreachable. */
@@ -89,7 +89,7 @@ test.each<[what: string, Facts, words: string | undefined]>([
   ['is not found by a write from before the call', switching({ calledAt: instant(now) }), undefined],
   ['is not found if no pause was wanted', switching({ fence: undefined }), undefined],
 ])('PromotionPending %s', (_, facts, words) => {
-  expect(promotionPending(pass(facts))?.detail).toEqual(saying(words));
+  expect(detectPendingPromotion(pass(facts))?.detail).toEqual(saying(words));
 });
 
 test.each<[lasts: boolean, what: string, Facts]>([
@@ -98,7 +98,7 @@ test.each<[lasts: boolean, what: string, Facts]>([
   [false, 'the change has ended', { own: seen(west) }],
   [false, 'the primary has moved', { own: answered(groupView(east, 'modifying')) }],
 ])('a paged PromotionPending lasts: %s, if %s', (lasts, _, facts) => {
-  expect(promotionPending(pass({ ...alone(), ...facts }, paged('PromotionPending'))) !== undefined).toBe(lasts);
+  expect(detectPendingPromotion(pass({ ...alone(), ...facts }, paged('PromotionPending'))) !== undefined).toBe(lasts);
 });
 
 test('a standby that is ineligible during a full resync is not paged a second time', () => {
@@ -106,7 +106,7 @@ test('a standby that is ineligible during a full resync is not paged a second ti
   const obstacles = ['ReplicationStopped', 'StandbyUnfit'].map((reason) => ({ reason, detail: 'd' }));
   const found = listPassProblems(
     { ...planned, readiness: { ...planned.readiness, obstacles } },
-    { unsettled: undefined, now: new Date(now) },
+    { unresolved: undefined, now: new Date(now) },
   );
   expect(found.map(({ isMuted }) => isMuted)).toEqual([false, true]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { getStatements } from '../../../functions/contract/advice.ts';
 import { assessObservation } from '../../../functions/health/assess-observation.ts';
-import { findKeyToSeparatedCluster, mayOverruleKey } from '../../../functions/reconcile/wrong-key.ts';
+import { findKeyToSeparatedCluster, mayOverwriteKey } from '../../../functions/reconcile/wrong-key.ts';
 import { answered, failed, recordOf } from '../../support/readings.ts';
 import { east, groupView, memberView, outside, west } from '../../support/sessions.ts';
 import { type Facts, observation } from '../../support/standing.ts';
@@ -28,7 +28,7 @@ test.each<[string, boolean, Facts]>([
 ])('%s may overrule the key: %s', (_who, expected, facts) => {
   const seen = observation(facts);
   const unknown = { owner: 'unknown', intentOwner: 'unknown', memory: undefined } as const;
-  expect(mayOverruleKey({ ...unknown, observation: seen, assessed: assessObservation(seen, undefined) })).toBe(
+  expect(mayOverwriteKey({ ...unknown, observation: seen, assessed: assessObservation(seen, undefined) })).toBe(
     expected,
   );
 });

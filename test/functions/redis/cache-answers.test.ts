@@ -1,16 +1,21 @@
 import { expect, test } from '@jest/globals';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import type { ShardReading, TouchResponse } from '../../../functions/contract/touch.ts';
-import { findBlindnessReason } from '../../../functions/health/blindness.ts';
-import { slotCount, slotForTag, tagFor } from '../../../functions/redis/hash-tags.ts';
+import { findProbeFailureReason } from '../../../functions/health/probe-failure.ts';
+import { findTagForRanges, getSlotForTag, slotCount } from '../../../functions/redis/hash-tags.ts';
 import {
   classifyCacheFailure,
   describeAuthError,
   describeCommandFailure,
-  describeRefusal,
+  describeWriteRejection,
 } from '../../../functions/shared/redis-errors.ts';
 import { parseReplicationInfo, parseRoleReply } from '../../../functions/shared/replication-info.ts';
-import { asReported, localTarget, publishedTarget, verifyParameter } from '../../../functions/state/targets.ts';
+import {
+  buildLocalTarget,
+  buildPublishedTarget,
+  markVerified,
+  verifyParameter,
+} from '../../../functions/state/targets.ts';
 import { answered, failed, recordOf, shardLook, touchAnswer } from '../../support/readings.ts';
 import { endpointOf, memberView, west } from '../../support/sessions.ts';
 
@@ -38,7 +43,7 @@ test.each([
   ['ERR something odd', /something odd/],
 ])('"%s" keeps its cause', (message, words) => {
   const failure = { refusal: '', ...classifyCacheFailure(reply(message)) };
-  expect(describeAuthError(failure) ?? describeRefusal(failure)).toMatch(words);
+  expect(describeAuthError(failure) ?? describeWriteRejection(failure)).toMatch(words);
   expect(describeCommandFailure(failure)).toMatch(/'info'|'set'|WRONGPASS|min-replicas-to-write|odd/);
 });
 
@@ -102,17 +107,17 @@ test('ROLE gives the role, but no replication offset', () => {
 
 test('the slot of a hash tag is the one that Redis computes', () => {
   // One value is the reference value from the cluster specification, and the other is a CLUSTER KEYSLOT reply.
-  expect([slotForTag('123456789'), slotForTag('foo')]).toEqual([12_739, 12_182]);
+  expect([getSlotForTag('123456789'), getSlotForTag('foo')]).toEqual([12_739, 12_182]);
 });
 
 test('each shard gets a hash tag of its own, which depends on its slots only', () => {
   const ranges = Array.from({ length: 512 }, (_, at) => [at * 32, at * 32 + 31] as const);
-  const slots = ranges.map((range) => slotForTag(tagFor([range]) ?? ''));
+  const slots = ranges.map((range) => getSlotForTag(findTagForRanges([range]) ?? ''));
   expect(slots.map((slot) => Math.floor(slot / 32))).toEqual(ranges.map((_, at) => at));
-  expect(slotForTag(tagFor([[slotCount - 1, slotCount - 1]]) ?? '')).toBe(slotCount - 1);
+  expect(getSlotForTag(findTagForRanges([[slotCount - 1, slotCount - 1]]) ?? '')).toBe(slotCount - 1);
   const [first, second] = [[0, 10] as const, [12_182, 12_182] as const];
-  expect(tagFor([first, second])).toBe(tagFor([second, first]));
-  expect(tagFor([])).toBeUndefined();
+  expect(findTagForRanges([first, second])).toBe(findTagForRanges([second, first]));
+  expect(findTagForRanges([])).toBeUndefined();
 });
 
 const seen = (...shards: Partial<ShardReading>[]) =>
@@ -123,7 +128,12 @@ const mute = { heartbeat: undefined };
 // A check that cannot detect an outage must not count as a check. Otherwise, a run would be held during an outage and
 // no one would be notified.
 test.each<
-  [role: ProbeMemory['role'], why: RegExp | undefined, what: string, touch: Parameters<typeof findBlindnessReason>[1]]
+  [
+    role: ProbeMemory['role'],
+    why: RegExp | undefined,
+    what: string,
+    touch: Parameters<typeof findProbeFailureReason>[1],
+  ]
 >([
   ['SECONDARY', undefined, 'every shard shows heartbeat and offset', seen({}, { shard: '1' })],
   ['SECONDARY', /^shard 1 .*NOPERM/, 'one has no heartbeat', seen({}, { shard: '1', ...mute, refusal: 'NOPERM' })],
@@ -143,7 +153,7 @@ test.each<
   ['PRIMARY', undefined, 'one is full, which Reconcile pages', seen({ beat: false, refusal: 'OOM' })],
   ['unknown', /role/, 'it does not know its role', seen({ beat: true })],
 ])('as %s, the reason why a check is blind is %s: %s', (role, why, _, touch) => {
-  expect(findBlindnessReason(role, touch)).toEqual(why ? expect.stringMatching(why) : undefined);
+  expect(findProbeFailureReason(role, touch)).toEqual(why ? expect.stringMatching(why) : undefined);
 });
 
 const plain = { access: { tls: false, auth: 'none' as const }, credentials: undefined };
@@ -153,19 +163,32 @@ const cluster = { ...member, cluster: true, configuration: 'cfg.example.com' };
 
 test("the local cache is reached at the endpoint from ElastiCache, with this Region's credentials", () => {
   const host = endpointOf(west);
-  expect(localTarget(member, plain)).toEqual({ host, port: 6379, tls: false, cluster: false });
-  expect(localTarget(member, secured)).toMatchObject({ host, tls: true, ca: 'PEM', credentials: { password: 'p' } });
-  expect(localTarget(cluster, plain)).toMatchObject({ host: 'cfg.example.com', cluster: true });
-  expect(localTarget({ ...cluster, configuration: undefined }, plain)).toBeUndefined();
+  expect(buildLocalTarget(member, plain)).toEqual({ host, port: 6379, tls: false, cluster: false });
+  expect(buildLocalTarget(member, secured)).toMatchObject({
+    host,
+    tls: true,
+    ca: 'PEM',
+    credentials: { password: 'p' },
+  });
+  expect(buildLocalTarget(cluster, plain)).toMatchObject({ host: 'cfg.example.com', cluster: true });
+  expect(buildLocalTarget({ ...cluster, configuration: undefined }, plain)).toBeUndefined();
 });
 
 test('the published primary is reached at the endpoint that clients use, with the configured TLS setting', () => {
-  const record = asReported(recordOf(west, 1, { port: 6380, tls: false }));
+  const record = markVerified(recordOf(west, 1, { port: 6380, tls: false }));
   const configuration = 'cfg.example.com';
-  expect(publishedTarget(record, plain)).toEqual({ host: endpointOf(west), port: 6380, tls: false, cluster: false });
-  expect(publishedTarget(record, secured)).toMatchObject({ tls: true });
-  expect(publishedTarget({ ...record, configuration }, plain)).toMatchObject({ host: configuration, cluster: true });
-  expect(publishedTarget({ ...record, primary: undefined }, plain)).toBeUndefined();
+  expect(buildPublishedTarget(record, plain)).toEqual({
+    host: endpointOf(west),
+    port: 6380,
+    tls: false,
+    cluster: false,
+  });
+  expect(buildPublishedTarget(record, secured)).toMatchObject({ tls: true });
+  expect(buildPublishedTarget({ ...record, configuration }, plain)).toMatchObject({
+    host: configuration,
+    cluster: true,
+  });
+  expect(buildPublishedTarget({ ...record, primary: undefined }, plain)).toBeUndefined();
 });
 
 test.each([
@@ -175,5 +198,5 @@ test.each([
 ])('no connection is made for a record with %s', (_, change) => {
   const record = verifyParameter({ ...recordOf(west, 1), ...change }, { outcome: 'answered', value: member });
   expect(record.doubt).toContain('which is not the cluster in us-west-2');
-  expect(publishedTarget(record, secured)).toBeUndefined();
+  expect(buildPublishedTarget(record, secured)).toBeUndefined();
 });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, test } from '@jest/globals';
 import { getBackupNotes } from '../../../functions/backups/restore/backup-notes.ts';
-import type { RestoreFacts } from '../../../functions/backups/restore/restore-facts.ts';
+import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import { eventually } from '../../support/eventually.ts';
@@ -56,7 +56,7 @@ const backUp = async (dir: string, ttlOf: (index: number) => number): Promise<Ma
 };
 
 const dryRunOf = (manifest: Manifest): string => {
-  const facts: RestoreFacts = {
+  const facts: RestoreContext = {
     deployment: unnamedDeployment,
     request: { cache: 'catalog', dryRun: true },
     region: abroad.region,

@@ -1,5 +1,5 @@
 import { sumShardContents } from '../../../functions/backups/contents.ts';
-import type { Contents } from '../../../functions/contract/backup-run.ts';
+import type { CacheContents } from '../../../functions/contract/backup-run.ts';
 import type { CacheConnection } from '../../../functions/middleware/cache-network.ts';
 import { readShard } from '../../../functions/redis/read-shard.ts';
 import type { aServer } from './a-server.ts';
@@ -22,7 +22,7 @@ export const storeKeys = async ({ client }: Server, { count, first = 0, ttlOf }:
 };
 
 /** Returns the counts that a backup manifest would record now. */
-export const countOn = async ({ client }: Server): Promise<Contents> => {
+export const countOn = async ({ client }: Server): Promise<CacheContents> => {
   const node: CacheConnection = { call: (command, ...args) => client.call(command, ...args), close: () => {} };
   const task = { beat: false, canary: false, count: true, token: 'token', now: () => new Date() };
   return sumShardContents([await readShard(node, { tag: 'shard', task })]);

@@ -1,5 +1,10 @@
 import { expect, test } from '@jest/globals';
-import { applyCallResult, beginRestart, isUnsettled, settleCall } from '../../../functions/restart/call.ts';
+import {
+  applyCallResult,
+  beginRestart,
+  isDueForConfirmation,
+  resolveUnknownCall,
+} from '../../../functions/restart/call.ts';
 import { after, answer, aRestart, aService, at, deployed, noAnswer } from './fixtures.ts';
 
 const now = after(5);
@@ -33,8 +38,8 @@ test.each([
 );
 
 test('a call without a response is verified after 45 s', () => {
-  expect([44.999, 45].map((second) => isUnsettled(called, after(second)))).toEqual([false, true]);
-  expect(isUnsettled(aRestart(), after(45))).toBe(false);
+  expect([44.999, 45].map((second) => isDueForConfirmation(called, after(second)))).toEqual([false, true]);
+  expect(isDueForConfirmation(aRestart(), after(45))).toBe(false);
 });
 
 test.each([
@@ -42,5 +47,5 @@ test.each([
   [answer(false), 'due'],
   [noAnswer, 'called'],
 ])('a call without a response is repeated only if ECS does not list a deployment: %j makes it %s', (found, state) =>
-  expect(settleCall(called, { found, now }).state).toBe(state),
+  expect(resolveUnknownCall(called, { found, now }).state).toBe(state),
 );

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
 import type { ServiceRecord } from '../../../functions/contract/restarts.ts';
 import {
+  buildServiceProblemPage,
+  buildServiceProblemsResolvedPage,
+  buildServicesUpdatedPage,
   isSettled,
   listServiceProblems,
-  problemPage,
   type ServicePageContext,
-  serviceProblemsResolvedPage,
-  servicesUpdatedPage,
 } from '../../../functions/restart/pages.ts';
 import { messageOf } from '../../support/printed.ts';
 import { configWithPath, east, west } from '../../support/sessions.ts';
@@ -39,7 +39,7 @@ test('the findings of a service share one page, which a stuck restart mutes', ()
   const subject = subjectOf('sessions', { ...unfit, ...stuckBy('sessions') });
   const problems = listServiceProblems(subject);
   expect(problems.map(({ isMuted }) => isMuted)).toEqual([undefined, true]);
-  expect(problems.map((problem) => messageOf(problemPage(subject, problem)).body)).toEqual([
+  expect(problems.map((problem) => messageOf(buildServiceProblemPage(subject, problem)).body)).toEqual([
     expect.stringMatching(
       /^The ECS service production\/web in us-west-2 has not picked up the new endpoint for sessions.*Stalled: why/s,
     ),
@@ -53,7 +53,7 @@ test('a service that was listed after the change does not delay the page about t
 const followed = { restart: aRestart({ state: 'follows' }) };
 const followBody = (noted: ServiceRecord, parts: Partial<ServicePageContext> = {}) => {
   const { subject, body } = messageOf(
-    servicesUpdatedPage({ ...subjectOf('sessions', noted), services: [shared], ...parts }, [], []),
+    buildServicesUpdatedPage({ ...subjectOf('sessions', noted), services: [shared], ...parts }, [], []),
     configWithPath(false),
   );
   return `${subject}\n${body}`;
@@ -74,8 +74,8 @@ test("the page about a resolved problem or a finished rollout mentions another s
   const subject = subjectOf('sessions', followed);
   const open = ['RestartWouldFail (production/new)'];
   for (const page of [
-    serviceProblemsResolvedPage(subject, ['RestartWouldFail (production/web)'], open),
-    servicesUpdatedPage(subject, [], open),
+    buildServiceProblemsResolvedPage(subject, ['RestartWouldFail (production/web)'], open),
+    buildServicesUpdatedPage(subject, [], open),
   ])
     expect(messageOf(page).body).toContain('Still open: RestartWouldFail (production/new).');
 });
@@ -83,12 +83,14 @@ test("the page about a resolved problem or a finished rollout mentions another s
 test('both rollout pages mention the network path that is missing from the configuration', () => {
   const path =
     /Applications in us-west-2 can use a cluster in us-east-1 only if .* does not declare one \(reachesOthers\)/;
-  const subject = { ...subjectOf('sessions', stuckBy('sessions')), noPathTo: east };
+  const subject = { ...subjectOf('sessions', stuckBy('sessions')), unreachableRegion: east };
   expect(
-    listServiceProblems(subject).map((each) => messageOf(problemPage(subject, each), configWithPath(false)).body),
+    listServiceProblems(subject).map(
+      (each) => messageOf(buildServiceProblemPage(subject, each), configWithPath(false)).body,
+    ),
   ).toEqual([expect.stringMatching(path)]);
-  expect(followBody(followed, { noPathTo: east })).toMatch(path);
-  expect(followBody(followed, { noPathTo: east })).toMatch(
+  expect(followBody(followed, { unreachableRegion: east })).toMatch(path);
+  expect(followBody(followed, { unreachableRegion: east })).toMatch(
     /have the new endpoint, but may not reach it\n.*no old tasks remain\.\nCheck that your application can write.*\n\nApplications in us-west-2/,
   );
 });

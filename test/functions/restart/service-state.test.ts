@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { Restart, RestartRecord } from '../../../functions/contract/restarts.ts';
 import type { CallResult } from '../../../functions/ports.ts';
-import { formatServiceState, listServiceStates, stateOfService } from '../../../functions/restart/service-state.ts';
+import { formatServiceState, getServiceState, listServiceStates } from '../../../functions/restart/service-state.ts';
 import { recordOf } from '../../support/readings.ts';
 import { east, endpointOf, west } from '../../support/sessions.ts';
 import { after, aNote, answer, aRestart, at, noAnswer, web } from './fixtures.ts';
@@ -57,5 +57,5 @@ test('the state of a service without tasks stays, and its findings come with it'
 
 test('a hard-coded host does not hide why a service is stuck', () => {
   const restart = aRestart({ stuck: { reason: 'Stalled', detail: 'why' } });
-  expect(stateOfService({ restart, otherHost: 'X has it' })).toEqual({ state: 'stuck', detail: 'why' });
+  expect(getServiceState({ restart, otherHost: 'X has it' })).toEqual({ state: 'stuck', detail: 'why' });
 });

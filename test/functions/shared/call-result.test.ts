@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
 import type { FailureKind } from '../../../functions/shared/call-result.ts';
 import { attempt, attemptOrUnknown, classifyCallFailure, isDenial } from '../../../functions/shared/call-result.ts';
-import { errorMessage, isRejectedCall } from '../../../functions/shared/errors.ts';
-import { refusalOrThrow } from '../../../functions/shared/redis-errors.ts';
+import { getCaughtErrorMessage, isRejectedCall } from '../../../functions/shared/errors.ts';
+import { getReplyCodeOrThrow } from '../../../functions/shared/redis-errors.ts';
 
 const coded = (code: string) => Object.assign(new Error('any'), { code });
 const status = (httpStatusCode: unknown, name = 'AnyFault') => ({ name, $metadata: { httpStatusCode } });
@@ -72,7 +72,7 @@ test.each([
   ['null', 'null'],
   ['7', '7'],
 ])('the cause %j becomes the sentence %j', (Cause, sentence) => {
-  expect(errorMessage({ Error: 'Any', ...(Cause !== undefined && { Cause }) })).toBe(sentence);
+  expect(getCaughtErrorMessage({ Error: 'Any', ...(Cause !== undefined && { Cause }) })).toBe(sentence);
 });
 
 test.each([
@@ -93,6 +93,6 @@ test('only the code for a policy denial counts as a denial', () => {
 });
 
 test('an error reply from the cache is a refusal, but a broken connection is not', () => {
-  expect(refusalOrThrow({ name: 'ReplyError', message: 'OOM command not allowed' })).toBe('OOM');
-  expect(() => refusalOrThrow(coded('ECONNRESET'))).toThrow('any');
+  expect(getReplyCodeOrThrow({ name: 'ReplyError', message: 'OOM command not allowed' })).toBe('OOM');
+  expect(() => getReplyCodeOrThrow(coded('ECONNRESET'))).toThrow('any');
 });

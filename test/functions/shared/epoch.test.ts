@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { Epoch, highestCounter } from '../../../functions/contract/epoch.ts';
+import { Epoch, maxEpochCounter } from '../../../functions/contract/epoch.ts';
 import {
   compareEpochs,
-  epochAbove,
+  findEpochAbove,
+  findHighestEpoch,
   formatEpoch,
-  highestEpoch,
-  nextEpoch,
+  getNextEpoch,
   parseEpoch,
 } from '../../../functions/shared/epoch.ts';
 
@@ -32,11 +32,11 @@ test('the next epoch is above every epoch that was read, and above any that an u
   const orders = fc.uniqueArray(fc.constantFrom(...regions), { minLength: 1 });
   fc.assert(
     fc.property(fc.array(maybe), orders, (read, [here = '', ...unread]) => {
-      const highest = highestEpoch(read);
+      const highest = findHighestEpoch(read);
       for (const other of read) if (other) expect(highest && compareEpochs(highest, other)).toBeGreaterThanOrEqual(0);
       // The worst case: the unread Regions took epochs one after the other, and each saw all earlier ones.
-      const last = unread.reduce<Epoch | undefined>((seen, region) => nextEpoch(seen, region), highest);
-      const next = nextEpoch(highest, here, unread);
+      const last = unread.reduce<Epoch | undefined>((seen, region) => getNextEpoch(seen, region), highest);
+      const next = getNextEpoch(highest, here, unread);
       expect(next.region).toBe(here);
       if (last) expect(compareEpochs(next, last)).toBeGreaterThan(0);
     }),
@@ -49,15 +49,17 @@ test.each([
   [5, ['eu-west-1', 'us-east-1'], 7],
   [5, ['us-west-3'], 7],
 ])('above %s, with %j unread, us-west-2 takes the lowest safe counter: %i', (highest, unread, counter) => {
-  expect(nextEpoch(highest === undefined ? undefined : epoch(highest), 'us-west-2', unread)).toEqual(epoch(counter));
+  expect(getNextEpoch(highest === undefined ? undefined : epoch(highest), 'us-west-2', unread)).toEqual(epoch(counter));
 });
 
 test('after the highest counter there is no next epoch, because the journal could not read it', () => {
-  expect(nextEpoch(epoch(highestCounter - 1), 'us-west-2')).toEqual(epoch(highestCounter));
-  expect(epochAbove(epoch(highestCounter), 'us-west-2')).toBeUndefined();
-  expect(() => nextEpoch(epoch(highestCounter), 'us-west-2')).toThrow(expect.objectContaining({ name: 'PlanChanged' }));
-  expect(Epoch.safeParse(epoch(highestCounter + 1)).success).toBe(false);
-  expect(parseEpoch(`${highestCounter + 1} us-west-2`)).toBeUndefined();
+  expect(getNextEpoch(epoch(maxEpochCounter - 1), 'us-west-2')).toEqual(epoch(maxEpochCounter));
+  expect(findEpochAbove(epoch(maxEpochCounter), 'us-west-2')).toBeUndefined();
+  expect(() => getNextEpoch(epoch(maxEpochCounter), 'us-west-2')).toThrow(
+    expect.objectContaining({ name: 'PlanChanged' }),
+  );
+  expect(Epoch.safeParse(epoch(maxEpochCounter + 1)).success).toBe(false);
+  expect(parseEpoch(`${maxEpochCounter + 1} us-west-2`)).toBeUndefined();
 });
 
 test('an epoch is parsed from the text that it was written as, and from no other text', () => {

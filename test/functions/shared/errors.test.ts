@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { describeCaught, describeError } from '../../../functions/shared/errors.ts';
+import { describeCaughtError, describeError } from '../../../functions/shared/errors.ts';
 
 test.each([
   [new Error('read ECONNRESET'), /^the connection was reset$/],
@@ -10,5 +10,5 @@ test.each([
 });
 
 test('a Step Functions timeout keeps its name, so that it can be searched for', () => {
-  expect(describeCaught({ Error: 'States.Timeout' })).toContain('States.Timeout');
+  expect(describeCaughtError({ Error: 'States.Timeout' })).toContain('States.Timeout');
 });

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { clusterIdFromHost, extractHosts, isHostOfCluster } from '../../../functions/shared/host.ts';
+import { extractHosts, isHostOfCluster, parseClusterIdFromHost } from '../../../functions/shared/host.ts';
 
 const host = 'master.carts.abc123.use1.cache.amazonaws.com';
-const isOfCache = (name: string) => clusterIdFromHost(name) !== undefined;
+const isOfCache = (name: string) => parseClusterIdFromHost(name) !== undefined;
 
 test.each([
   host,

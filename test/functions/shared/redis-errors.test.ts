@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { CacheFailure } from '../../../functions/shared/redis-errors.ts';
-import { describeCommandFailure, stopsWrites } from '../../../functions/shared/redis-errors.ts';
+import { describeCommandFailure, indicatesWriteOutage } from '../../../functions/shared/redis-errors.ts';
 
 test.each<[stops: boolean, failure: Omit<CacheFailure, 'detail'>]>([
   [true, { reach: 'unreachable' }],
@@ -8,7 +8,7 @@ test.each<[stops: boolean, failure: Omit<CacheFailure, 'detail'>]>([
   [false, { reach: 'alive', refusal: 'READONLY' }],
   [false, { reach: 'unknown' }],
 ])('a failed write shows that its shard does not accept writes: %s, for %j', (stops, failure) => {
-  expect(stopsWrites({ ...failure, detail: 'd' })).toBe(stops);
+  expect(indicatesWriteOutage({ ...failure, detail: 'd' })).toBe(stops);
 });
 
 test('a write with an unknown result is described as having no response', () => {

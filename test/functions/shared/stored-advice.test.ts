@@ -1,26 +1,26 @@
 import { expect, test } from '@jest/globals';
 import { buildDeleteCommand } from '../../../functions/backups/deletion.ts';
 import { describeFailedCluster } from '../../../functions/backups/restore/evaluate-restored.ts';
-import { advice, awsText, gdf, print } from '../../../functions/contract/advice.ts';
+import { advice, formatAwsCommand, gdf, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
-import { storedAdvice } from '../../../functions/shared/stored-advice.ts';
+import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
 
 const staging = { account: '', name: 'staging' };
 const inTerminal = { ...staging, awsFlags: ' --profile ops', terminal: { program: 'npx gdf', flags: ' --sandbox' } };
 
 test.each([unnamedDeployment, staging])('the commands of a finding that %j stored are read back', (deployment) => {
   const todo = advice`Delete it (${buildDeleteCommand({ region: 'us-west-2', id: 'c', kind: undefined })}). Then run: ${gdf('restore c --test')}`;
-  expect(storedAdvice(print(deployment, todo))).toEqual(todo);
+  expect(parseStoredAdvice(print(deployment, todo))).toEqual(todo);
 });
 
 test.each([
   describeFailedCluster({ region: 'us-west-2', replicationGroupId: 'c' }, 'create-failed'),
-  `${awsText(buildDeleteCommand({ region: 'us-west-2', id: 'c', kind: undefined }))} Then ${awsText(buildDeleteCommand({ region: 'us-west-2', id: 'd', kind: undefined }))}`,
+  `${formatAwsCommand(buildDeleteCommand({ region: 'us-west-2', id: 'c', kind: undefined }))} Then ${formatAwsCommand(buildDeleteCommand({ region: 'us-west-2', id: 'd', kind: undefined }))}`,
   'aws elasticache wait replication-group-deleted --region us-west-2',
 ])('each AWS CLI command gets the options that were passed to gdf: %s', (text) => {
-  expect(print(inTerminal, storedAdvice(text))).toBe(text.replaceAll('aws ', 'aws --profile ops '));
+  expect(print(inTerminal, parseStoredAdvice(text))).toBe(text.replaceAll('aws ', 'aws --profile ops '));
 });
 
 test('a sentence about gdf is not a command', () => {
-  expect(storedAdvice('Cause: gdf could not read it.')).toBe('Cause: gdf could not read it.');
+  expect(parseStoredAdvice('Cause: gdf could not read it.')).toBe('Cause: gdf could not read it.');
 });

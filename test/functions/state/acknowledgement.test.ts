@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
 import {
-  acknowledges,
   assessAcknowledgement,
-  findAcknowledgementMistake,
-  rememberAcknowledgements,
+  isAcknowledgementFor,
+  listAcknowledgementsToStore,
+  validateAcknowledgement,
 } from '../../../functions/state/acknowledgement.ts';
 import { answered, failed, recordOf } from '../../support/readings.ts';
 import { ago, east, instant, west } from '../../support/sessions.ts';
@@ -91,7 +91,7 @@ test.each<[what: string, known: Known, told?: RegExp]>([
   ['that another Region reports', knowing({ other: 'yes' })],
   ['alongside one that counts', knowing({ own: 'yes', other: right })],
 ])('only a mistaken acknowledgement is reported, tested with one %s', (_, known, told = undefined) => {
-  const problem = findAcknowledgementMistake(known, assessAcknowledgement(known));
+  const problem = validateAcknowledgement(known, assessAcknowledgement(known));
   expect(problem).toEqual(told && expect.stringMatching(told));
 });
 
@@ -101,13 +101,13 @@ test.each<[what: string, known: Known, kept: unknown]>([
   ['is forgotten once operators delete it', knowing({}, { memory }), []],
   ['is forgotten once it is invalid', knowing({ other: 'yes' }, { memory }), []],
 ])('the acknowledgement of another Region %s', (_, known, kept) => {
-  expect(rememberAcknowledgements(known)).toEqual(kept);
+  expect(listAcknowledgementsToStore(known)).toEqual(kept);
 });
 
 test('a parameter acknowledges only the promotion that it specifies', () => {
   const promotedAt = instant(ago(600));
   const value = JSON.stringify({ epoch: 4, region: east, promotedAt, by: 'ada' });
   const parameters = [{ value, version: 1 }, { value: 'yes', version: 1 }, undefined];
-  expect(parameters.map((each) => acknowledges(each, promotedAt))).toEqual([true, false, false]);
-  expect(acknowledges(parameters[0], instant(ago(60)))).toBe(false);
+  expect(parameters.map((each) => isAcknowledgementFor(each, promotedAt))).toEqual([true, false, false]);
+  expect(isAcknowledgementFor(parameters[0], instant(ago(60)))).toBe(false);
 });

@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import {
   describeSwitch,
   getEffectiveAutomation,
+  getObservedAutomation,
   mayAct,
-  observedAutomation,
 } from '../../../functions/state/automation-switch.ts';
 import { answered, failed } from '../../support/readings.ts';
 import { instant, now } from '../../support/sessions.ts';
@@ -64,11 +64,11 @@ test('the description of the automation switch says who set it, until when, and 
     expect(describeSwitch(turned)).toContain(fact);
   expect(describeSwitch(inForce('off'))).toBe('off');
   expect(describeSwitch({ automation: 'unreadable' })).toContain('counts as off');
-  expect(observedAutomation({ automation: 'off', switchNote: 'by ada' })).toEqual({
+  expect(getObservedAutomation({ automation: 'off', switchNote: 'by ada' })).toEqual({
     automation: 'off',
     note: 'by ada',
   });
-  expect(observedAutomation({ automation: 'off' })).toEqual({ automation: 'off' });
+  expect(getObservedAutomation({ automation: 'off' })).toEqual({ automation: 'off' });
 });
 
 test('the automation switch never allows more than the configuration, regardless of its value', () => {

@@ -2,14 +2,14 @@ import { expect, test } from '@jest/globals';
 import type { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
 import type { MemberView } from '../../../functions/ports.ts';
 import {
-  highestCredible,
+  getHighestTrustedParameter,
   isSuspect,
+  listSuspectSeparations,
   markRefutedParameters,
-  suspectSeparations,
 } from '../../../functions/state/edited-parameter.ts';
-import { refutedValue } from '../../../functions/state/published-parameter.ts';
-import { isReported, rememberEndpoints } from '../../../functions/state/reported-endpoints.ts';
-import { separatedRegion } from '../../../functions/state/roles.ts';
+import { getRefutedValue } from '../../../functions/state/published-parameter.ts';
+import { isReported, updateReportedEndpoints } from '../../../functions/state/reported-endpoints.ts';
+import { getSeparatedRegion } from '../../../functions/state/roles.ts';
 import { foreign, judged, reported } from '../../support/edits.ts';
 import { answered, failed, recordOf } from '../../support/readings.ts';
 import { aloneView, east, groupView, memberView, west } from '../../support/sessions.ts';
@@ -19,7 +19,7 @@ const europe = 'eu-central-1';
 const sharded = { ...memberView(west, 'SECONDARY'), cluster: true, configuration: 'clustercfg.host' };
 const creating = { status: 'creating', cluster: false, port: 6379, shards: [], nodes: [] };
 const remember = (...members: MemberView[]) =>
-  members.reduce((known, member) => rememberEndpoints(known, new Map([[west, member]])), reported);
+  members.reduce((known, member) => updateReportedEndpoints(known, new Map([[west, member]])), reported);
 
 test.each<[boolean, string, Partial<PublishedEndpoint>]>([
   [true, 'the real endpoints', {}],
@@ -83,7 +83,7 @@ test.each<[string, string[], Facts, Record<string, MemberView | undefined>?]>([
   ['a separation from before a rebuild', [], { mine: recordOf(west, 3), theirs: separated }],
 ])('%s: the parameters of %j are refuted', (_, regions, facts, described = {}) => {
   const { published } = judged(facts, described);
-  expect([...published].flatMap(([region, result]) => (refutedValue(result) ? region : []))).toEqual(regions);
+  expect([...published].flatMap(([region, result]) => (getRefutedValue(result) ? region : []))).toEqual(regions);
 });
 
 test.each<[string, string | undefined, Facts, Record<string, MemberView | undefined>?]>([
@@ -95,7 +95,7 @@ test.each<[string, string | undefined, Facts, Record<string, MemberView | undefi
   ['it stays if one value of its epoch has it', west, { mine: separated, theirs: recordOf(west, 2) }, left],
   ['a true later epoch ends it', undefined, { mine: separated, theirs: recordOf(east, 3) }, left],
 ])('the published separation: %s', (_, region, facts, described = {}) => {
-  expect(separatedRegion(judged(facts, described))).toBe(region);
+  expect(getSeparatedRegion(judged(facts, described))).toBe(region);
 });
 
 const misnamed = { ...separated, primary: foreign };
@@ -106,12 +106,12 @@ test.each<[isRefuted: boolean, what: string, earlier: PublishedEndpoint[]]>([
   [false, 'no real version is left', [misnamed]],
 ])('a foreign host of a cluster that has left is refuted: %s, if %s', (isRefuted, _, earlier) => {
   const seen = judged({ mine: misnamed }, left);
-  expect(suspectSeparations(seen)).toEqual([west]);
+  expect(listSuspectSeparations(seen)).toEqual([west]);
   const sources = { members: new Map(Object.entries(left)), earlier: new Map([[west, earlier]]) };
-  expect(refutedValue(markRefutedParameters(seen, sources).published.get(west)) !== undefined).toBe(isRefuted);
+  expect(getRefutedValue(markRefutedParameters(seen, sources).published.get(west)) !== undefined).toBe(isRefuted);
 });
 
 test('the highest credible value is neither refuted nor suspect', () => {
-  expect(highestCredible(judged({ theirs: recordOf(west, 2) }))).toEqual(recordOf(east, 1));
-  expect(highestCredible(judged({ mine: edited }, { [east]: undefined }))).toEqual(recordOf(east, 1));
+  expect(getHighestTrustedParameter(judged({ theirs: recordOf(west, 2) }))).toEqual(recordOf(east, 1));
+  expect(getHighestTrustedParameter(judged({ mine: edited }, { [east]: undefined }))).toEqual(recordOf(east, 1));
 });

@@ -1,6 +1,6 @@
 import type { Epoch } from '../../../functions/contract/epoch.ts';
-import { nextAnnouncement } from '../../../functions/publication/announcement.ts';
-import { highestEpoch, sameEpoch } from '../../../functions/shared/epoch.ts';
+import { getNextAnnouncement } from '../../../functions/publication/announcement.ts';
+import { findHighestEpoch, isSameEpoch } from '../../../functions/shared/epoch.ts';
 import { choosePassEpoch, chooseRunEpoch, type EpochFacts } from '../../../functions/state/next-epoch.ts';
 import { answered, failed, recordOf } from '../../support/readings.ts';
 import { now } from '../../support/sessions.ts';
@@ -70,7 +70,7 @@ export const searchEpochs = (setting: Setting): { story: readonly string[] | und
 
 const seenByClients = (world: World): World => {
   const highest = (of: 'parameter' | 'key') =>
-    highestEpoch([world.seen[of], ...Object.values(world.members).map((member) => member[of])]);
+    findHighestEpoch([world.seen[of], ...Object.values(world.members).map((member) => member[of])]);
   return { ...world, seen: { parameter: highest('parameter'), key: highest('key') } };
 };
 
@@ -91,7 +91,7 @@ function* eventsIn(world: World, setting: Setting): Generator<Event> {
       for (const isCut of [false, true])
         yield [`${here} takes over by ${by}${isCut ? ', cut off' : ''}`, publish(moved, { by, isCut })];
   }
-  if (Object.values(world.members).every(({ parameter }) => sameEpoch(parameter, lead.parameter)))
+  if (Object.values(world.members).every(({ parameter }) => isSameEpoch(parameter, lead.parameter)))
     yield* calmEvents(world, setting);
 }
 
@@ -131,7 +131,7 @@ const published = (world: World, { here, by, isCut, isDated }: How & { here: str
     },
   };
   const parameter = by === 'Reconcile' ? choosePassEpoch(facts) : chooseRunEpoch(facts, []);
-  const key = nextAnnouncement({ epoch: own.key }, { published: parameter, isCertain: true }) ?? own.key;
+  const key = getNextAnnouncement({ epoch: own.key }, { published: parameter, isCertain: true }) ?? own.key;
   return withMember(world, here, { parameter, key, leads: true });
 };
 

@@ -2,15 +2,15 @@ import { expect, test } from '@jest/globals';
 import {
   buildPublishedEndpoint,
   canonicalJson,
+  getPromotionTime,
   getTargetHost,
-  isGarbled,
+  isInvalidParameter,
+  isSamePublishedValue,
+  listPublishedHosts,
+  listUnreadableParameterRegions,
   matchesEndpoints,
   parsePublished,
-  promotionTime,
-  publishedHosts,
-  rememberHosts,
-  samePublished,
-  unreadParameters,
+  updateKnownHosts,
 } from '../../../functions/state/published-parameter.ts';
 import { answered, failed, recordOf as published, recordOf } from '../../support/readings.ts';
 import { promotedIntent } from '../../support/run.ts';
@@ -27,7 +27,7 @@ test('a published record is read back as it was written, and a missing parameter
   expect(read(canonicalJson(record))).toEqual(answered(record));
   expect(parsePublished(answered(undefined), 'sessions')).toEqual(answered(undefined));
   expect(parsePublished(failed('dark'), 'sessions')).toEqual(failed('dark'));
-  expect([isGarbled(failed('dark')), isGarbled(undefined)]).toEqual([false, false]);
+  expect([isInvalidParameter(failed('dark')), isInvalidParameter(undefined)]).toEqual([false, false]);
 });
 
 test.each([
@@ -40,7 +40,7 @@ test.each([
   ['another datastore', JSON.stringify({ ...record, datastore: 'carts' })],
 ])('a parameter with %s is garbled, not missing', (_, text) => {
   expect(read(text)).toMatchObject({ outcome: 'unknown' });
-  expect(isGarbled(read(text))).toBe(true);
+  expect(isInvalidParameter(read(text))).toBe(true);
 });
 
 test('a record has the endpoints that ElastiCache reports, and cannot be built without them', () => {
@@ -87,15 +87,17 @@ test.each([
   ['a time that an operator wrote does not count', 'adopt', of(west, true), instant(now)],
   ['without a record before, the call counts', 'adopt', undefined, instant(now)],
 ] as const)('the cooldown starts at the right time: %s', (_, kind, previous, expected) => {
-  expect(promotionTime(intent(2, { kind }), previous)).toBe(expected);
+  expect(getPromotionTime(intent(2, { kind }), previous)).toBe(expected);
 });
 
 test('records are equal whatever the order of their members', () => {
-  expect(samePublished(record, { ...Object.fromEntries(Object.entries(record).reverse()), ...record })).toBe(true);
+  expect(isSamePublishedValue(record, { ...Object.fromEntries(Object.entries(record).reverse()), ...record })).toBe(
+    true,
+  );
   expect(canonicalJson({ b: { d: 1, c: [2, { f: 3, e: 4 }] }, a: null })).toBe(
     '{"a":null,"b":{"c":[2,{"e":4,"f":3}],"d":1}}',
   );
-  expect(samePublished(record, recordOf(west, 3))).toBe(false);
+  expect(isSamePublishedValue(record, recordOf(west, 3))).toBe(false);
 });
 
 test('published endpoints are collected from every readable Region, and the last six are remembered', () => {
@@ -104,15 +106,17 @@ test('published endpoints are collected from every readable Region, and the last
     [west, answered(recordOf(east, 1))],
     [outside, failed('dark')],
   ]);
-  expect(publishedHosts({ published })).toEqual([endpointOf(east)]);
-  expect(unreadParameters({ published })).toEqual([outside]);
-  expect(rememberHosts(undefined, { published })).toEqual([endpointOf(east)]);
+  expect(listPublishedHosts({ published })).toEqual([endpointOf(east)]);
+  expect(listUnreadableParameterRegions({ published })).toEqual([outside]);
+  expect(updateKnownHosts(undefined, { published })).toEqual([endpointOf(east)]);
   const known = ['a', 'b', endpointOf(east), 'c', 'd', 'e', 'f'];
-  expect(rememberHosts(known, { published })).toEqual(['b', 'c', 'd', 'e', 'f', endpointOf(east)]);
+  expect(updateKnownHosts(known, { published })).toEqual(['b', 'c', 'd', 'e', 'f', endpointOf(east)]);
   expect([getTargetHost(record), getTargetHost(bare)]).toEqual([endpointOf(west), 'no known endpoint']);
 });
 
 test('a switchover keeps the cooldown of the last failover', () => {
   const promotedAt = instant(ago(60));
-  expect(promotionTime({ ...promotedIntent, kind: 'switchover' }, published(east, 1, { promotedAt }))).toBe(promotedAt);
+  expect(getPromotionTime({ ...promotedIntent, kind: 'switchover' }, published(east, 1, { promotedAt }))).toBe(
+    promotedAt,
+  );
 });

@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { assess } from '../../../functions/decision/assess.ts';
-import { preferredTarget } from '../../../functions/decision/candidate.ts';
+import { assessEvidence } from '../../../functions/decision/assess.ts';
+import { findPreferredTarget } from '../../../functions/decision/candidate.ts';
 import { decide } from '../../../functions/decision/decide.ts';
 import type { CompetitorReport } from '../../../functions/decision/recheck.ts';
-import { checkOvertaken, listCompetingRegions } from '../../../functions/decision/recheck.ts';
+import { checkCompetingRegion, listCompetingRegions } from '../../../functions/decision/recheck.ts';
 import type { CallResult, GroupView } from '../../../functions/ports.ts';
-import { unjournaledEpoch } from '../../../functions/state/journal-behind.ts';
+import { findEpochMissingFromJournal } from '../../../functions/state/journal-behind.ts';
 import type { Observation } from '../../../functions/state/observation.ts';
 import { assessRoles, describeAgreedMismatch } from '../../../functions/state/roles.ts';
 import { answered, failed, primaryLost, probeMemory, recordOf, witnessAnswer } from '../../support/readings.ts';
@@ -89,14 +89,14 @@ test.each<[found: number | undefined, what: string, parts: Partial<Observation>]
   [undefined, 'another Region published a higher one', { ...publishedAt(9, east), ...journal(1, west) }],
   [undefined, 'an operator published the local one', { published: new Map([[west, byHand]]) }],
 ])('the journal is missing epoch %s if %s', (found, _, parts) => {
-  expect(unjournaledEpoch(primaryLost(parts))).toEqual(found && epoch(found, west));
+  expect(findEpochMissingFromJournal(primaryLost(parts))).toEqual(found && epoch(found, west));
 });
 
 const { policy } = threeSessions;
 const turn = policy.persistence + policy.grace + policy.promotion;
 const judge = (parts: Partial<Observation>, badFor = 60) => {
   const observation = lostForThird({ probe: probeMemory({ badSince: ago(badFor) }), ...parts });
-  return decide(assess(observation, { trigger: 'automatic', override: [] }), policy, now).action;
+  return decide(assessEvidence(observation, { trigger: 'automatic', override: [] }), policy, now).action;
 };
 const groups = (region: string, look: CallResult<GroupView>) => ({
   groups: new Map([...lostForThird().groups, [region, look]]),
@@ -143,10 +143,10 @@ test.each<[first: string, later: string, what: string, parts: Partial<Observatio
 test('if Regions see different members, only one Region may promote itself', () => {
   const members = threeView(east).members.filter(({ region }) => region !== west);
   const split = lostForThird(groups(third, answered({ ...threeView(east), members })));
-  expect(preferredTarget(split)).toBe(west);
+  expect(findPreferredTarget(split)).toBe(west);
   const alone = { ...split, groups: new Map([...split.groups, [west, failed('dark')]]) };
-  expect(preferredTarget(alone)).toBe(third);
-  expect(preferredTarget({ ...split, groups: new Map() })).toBeUndefined();
+  expect(findPreferredTarget(alone)).toBe(third);
+  expect(findPreferredTarget({ ...split, groups: new Map() })).toBeUndefined();
 });
 
 const view = (of: string, status = 'available') => answered(threeView(of, { status }));
@@ -177,8 +177,8 @@ test.each<
   ['2 us-west-2', 'it published a higher epoch', { group: failed('dark'), ...publishes(2, west) }],
 ])('right before a promotion, the other Region stops it with "%s": %s', (stopped, _, report, before = view(east)) => {
   const known = before === 'none' ? { groups: new Map() } : groups(west, before);
-  const found = checkOvertaken(lostForThird(known), {
-    rival: west,
+  const found = checkCompetingRegion(lostForThird(known), {
+    competingRegion: west,
     from: east,
     group: failed('unknown'),
     published: failed('unknown'),

@@ -1,8 +1,8 @@
 import type { Config, ConfigInput } from '../../../functions/contract/config.ts';
 import { defineConfig } from '../../../functions/contract/define-config.ts';
 import type { Policy, Profile } from '../../../functions/contract/policy.ts';
-import { idPrefix, type NamedCluster } from '../../../sandbox/aws/services/elasticache/names.ts';
-import { secretArn } from '../../../sandbox/aws/services/secretsmanager.ts';
+import { type ClusterNaming, getGlobalIdPrefix } from '../../../sandbox/aws/services/elasticache/names.ts';
+import { buildSandboxSecretArn } from '../../../sandbox/aws/services/secretsmanager.ts';
 import type { Shape } from '../../stage/stage.ts';
 
 const account = '111122223333';
@@ -66,7 +66,7 @@ const countOf: Readonly<Partial<Record<Shape, number>>> = { many: 13, most: 39 }
  * The layout of every cache in a world. Our configuration does not contain it, because the functions read it from
  * ElastiCache.
  */
-export type Layout = Pick<NamedCluster, 'clusterEnabled' | 'shards'>;
+export type Layout = Pick<ClusterNaming, 'clusterEnabled' | 'shards'>;
 
 /** One shard without cluster mode, unless the shape is about shards, or serverless. */
 export const layoutOf = (shape: Shape): Layout => {
@@ -82,7 +82,7 @@ export const secretName = (datastore: string): string => `caches/${datastore}`;
 /** The credentials for a cache with a password. */
 export const secretsOf = (datastore: string, regions: readonly string[]) => ({
   secret: Object.fromEntries(
-    regions.map((region) => [region, secretArn({ region, account, name: secretName(datastore) })]),
+    regions.map((region) => [region, buildSandboxSecretArn({ region, account, name: secretName(datastore) })]),
   ),
 });
 
@@ -260,7 +260,7 @@ const datastoreOf = (
   const members = membersOf[shape];
   const regions = members.map(({ region }) => region);
   return {
-    globalReplicationGroupId: `${idPrefix(home.region)}-${name}`,
+    globalReplicationGroupId: `${getGlobalIdPrefix(home.region)}-${name}`,
     replicationGroups: Object.fromEntries(members.map(({ region, suffix }) => [region, `${name}-${suffix}`])),
     access: { tls: false, auth: shape === 'secret' ? secretsOf(name, regions) : ('none' as const) },
     network: Object.fromEntries(

@@ -1,5 +1,5 @@
-import { automaticPromotions, type Promotion } from '../../../sandbox/checkers/reading/roles.ts';
-import { trueStatesDuring } from '../../../sandbox/checkers/reading/true-state.ts';
+import { listAutomaticPromotions, type Promotion } from '../../../sandbox/checkers/reading/roles.ts';
+import { listTrueStatesDuring } from '../../../sandbox/checkers/reading/true-state.ts';
 import type { GuaranteeId, RunRecord, Violation } from '../../../sandbox/checkers.ts';
 
 /** The three ways in which a failover can do harm, counted separately. */
@@ -21,7 +21,7 @@ const LATEST_LOOK_MS = 15_000;
  */
 export const tallyOf = (record: RunRecord, violations: readonly Violation[]): Tally => {
   const found = (...ids: readonly GuaranteeId[]) => violations.filter(({ id }) => ids.includes(id));
-  const untrue = automaticPromotions(record).filter((promotion) => wasHealthy(record, promotion));
+  const untrue = listAutomaticPromotions(record).filter((promotion) => wasHealthy(record, promotion));
   return {
     falsePromotions: new Set([...found('N1', 'N2'), ...untrue].map(({ at }) => at)).size,
     duplicatePromotions: found('N8', 'N11', 'N12').length,
@@ -35,10 +35,10 @@ export const tallyOf = (record: RunRecord, violations: readonly Violation[]): Ta
  */
 const wasHealthy = (record: RunRecord, { at, from, named: { name } }: Promotion): boolean =>
   from !== undefined &&
-  trueStatesDuring(record, { from: at - LATEST_LOOK_MS, to: at }).every(
+  listTrueStatesDuring(record, { from: at - LATEST_LOOK_MS, to: at }).every(
     (trueState) =>
       !trueState.isUnreachable(from) &&
       trueState.serves(from, name) &&
       trueState.reaches('outside', from, 'clients') &&
-      !trueState.clientsFail(name),
+      !trueState.areClientsFailing(name),
   );

@@ -1,7 +1,7 @@
 import type { Config } from '../../../functions/contract/config.ts';
 import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
 import type { Deadlines } from '../../../functions/middleware/transport.ts';
-import type { Front } from '../../../sandbox/aws/front.ts';
+import type { Gateway } from '../../../sandbox/aws/front.ts';
 import type { Clock } from '../../../sandbox/clock.ts';
 import type { PlannedCall } from '../../../sandbox/faults.ts';
 import type { FunctionSpec, RoleCredentials } from '../../../sandbox/lambda.ts';
@@ -19,12 +19,12 @@ export interface FleetPorts {
   readonly clock: Clock;
   /** The clock error of a Region's functions, in milliseconds. */
   readonly skewOf: (region: string) => number;
-  readonly front: () => Front;
+  readonly front: () => Gateway;
   /** The network between a function and the caches. */
   readonly networkOf: (sender: Sender) => CacheNetwork;
   readonly quiet: (key: () => string) => Promise<void>;
   readonly onPage: Surroundings['onPage'];
-  readonly credentialsFor: (roleArn: string, functionName: string) => RoleCredentials;
+  readonly getRoleCredentials: (roleArn: string, functionName: string) => RoleCredentials;
   readonly coldStartMs: () => number;
   /** Whether a handler's calls may bypass the SDK now (see `SimulationOptions`). */
   readonly bypassesSdk: (handler: string) => boolean;
@@ -89,9 +89,9 @@ export class Fleet {
   }
 
   #take(spec: FunctionSpec): Container {
-    const { ownerOf, handlers, credentialsFor } = this.#ports;
+    const { ownerOf, handlers, getRoleCredentials } = this.#ports;
     // Needed in every run, because it makes the access key known to the front of this run.
-    const credentials = credentialsFor(spec.roleArn, spec.name);
+    const credentials = getRoleCredentials(spec.roleArn, spec.name);
     const other = this.#ports.codeIn?.(spec.region);
     const free = other ? undefined : this.#idle(spec).pop();
     if (free) return free;

@@ -4,7 +4,7 @@ import type { Clock, Dimensions, Log, Meter } from '../../../functions/ports.ts'
 
 type Say = (line: string) => void;
 
-/** Writes the same lines as `structuredLog`, but without the Logger. */
+/** Writes the same lines as `createStructuredLog`, but without the Logger. */
 export const logLines = (service: string, { clock, say }: { clock: Clock; say: Say }): Log => {
   const write = (level: 'INFO' | 'WARN', message: string, fields: Readonly<Record<string, unknown>> = {}): void => {
     const timestamp = clock.now().toISOString();
@@ -16,7 +16,7 @@ export const logLines = (service: string, { clock, say }: { clock: Clock; say: S
   };
 };
 
-/** Writes the same as `embeddedMeter`: metrics in CloudWatch's embedded format, with exactly the given dimensions. */
+/** Writes the same as `createEmbeddedMeter`: metrics in CloudWatch's embedded format, with exactly the given dimensions. */
 export const meterLines = ({ clock, say }: { clock: Clock; say: Say }): Meter => {
   const write = (Metrics: readonly object[], dimensions: Dimensions, values: Readonly<Record<string, number>>) => {
     const directive = { Namespace: metrics.namespace, Dimensions: [Object.keys(dimensions)], Metrics };

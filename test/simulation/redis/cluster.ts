@@ -1,4 +1,4 @@
-import { endpointNames } from '../../../sandbox/aws/services/elasticache/names.ts';
+import { getEndpointNames } from '../../../sandbox/aws/services/elasticache/names.ts';
 import type { ModelCluster } from './model-redis.ts';
 import { Node } from './node.ts';
 import type { Surroundings } from './surroundings.ts';
@@ -39,7 +39,7 @@ export class Cluster {
     this.region = spec.region;
     this.port = spec.port ?? 6379;
     this.password = spec.password;
-    const names = Map.groupBy(endpointNames(spec).nodes, ({ shard }) => shard);
+    const names = Map.groupBy(getEndpointNames(spec).nodes, ({ shard }) => shard);
     this.shards = [...names.values()].map((members, index) => {
       const nodes = members.map(
         ({ id, host }, n) =>
@@ -123,7 +123,7 @@ export class Cluster {
 }
 
 const doorsOf = (cluster: Cluster): ReadonlyMap<string, () => Node> => {
-  const { primary, reader, configuration } = endpointNames(cluster.spec);
+  const { primary, reader, configuration } = getEndpointNames(cluster.spec);
   const doors = new Map<string, () => Node>();
   for (const node of cluster.nodes) doors.set(node.host, () => node).set(node.ip, () => node);
   const [shard] = cluster.shards;

@@ -1,5 +1,5 @@
-import { endpointNames } from '../../../sandbox/aws/services/elasticache/names.ts';
-import { serverlessInfo } from '../../../sandbox/redis/serverless-info.ts';
+import { getEndpointNames } from '../../../sandbox/aws/services/elasticache/names.ts';
+import { buildServerlessInfo } from '../../../sandbox/redis/serverless-info.ts';
 import type { Node } from './node.ts';
 import { refusals, replyError } from './refusals.ts';
 import {
@@ -52,7 +52,7 @@ const info = ({ node, args, now, random, backlogBytes }: Running): string => {
   if (node.ailments.has('garbled-info')) return garbage(random);
   const [section = 'default'] = args;
   const { spec } = node.cluster;
-  if (spec.kind === 'serverless') return serverlessInfo(String(endpointNames(spec).configuration), section);
+  if (spec.kind === 'serverless') return buildServerlessInfo(String(getEndpointNames(spec).configuration), section);
   if (section.toLowerCase() === 'server') return serverSection(node);
   if (section.toLowerCase() === 'persistence') return persistenceSection(node);
   if (section.toLowerCase() === 'keyspace') return keyspaceSection(node, now);

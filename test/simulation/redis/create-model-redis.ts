@@ -1,5 +1,5 @@
 import type { ClusterRef } from '../../../sandbox/aws/services/elasticache/model.ts';
-import { endpointNames } from '../../../sandbox/aws/services/elasticache/names.ts';
+import { getEndpointNames } from '../../../sandbox/aws/services/elasticache/names.ts';
 import { dumpOf, loaded, split } from './backup.ts';
 import { clientFrom } from './client.ts';
 import { Cluster, slotOfKey } from './cluster.ts';
@@ -74,7 +74,7 @@ export const createModelRedis = (options: ModelOptions): ModelRedis => {
     truth: truthOf(lookUp, around),
     nemesis,
     behaviour: around.behaviour,
-    endpoints: (ref) => ({ ...endpointNames(find(ref).spec), port: find(ref).port }),
+    endpoints: (ref) => ({ ...getEndpointNames(find(ref).spec), port: find(ref).port }),
     close: keepTime(clusters, around),
   };
 };

@@ -1,14 +1,14 @@
 import type { CacheNetwork } from '../../../functions/middleware/cache-network.ts';
 import type { Place } from '../../../sandbox/aws/service.ts';
 import type { CacheDataPlane, ClusterRef } from '../../../sandbox/aws/services/elasticache/model.ts';
-import type { EndpointNames, NamedCluster } from '../../../sandbox/aws/services/elasticache/names.ts';
+import type { ClusterNaming, EndpointNames } from '../../../sandbox/aws/services/elasticache/names.ts';
 import type { Clock } from '../../../sandbox/clock.ts';
 import type { History } from '../../../sandbox/history.ts';
 import type { Names, Paths, Traffic } from './paths.ts';
 import type { EngineBehaviour, SendOut } from './surroundings.ts';
 
 /** One replication group of the model. The defaults are those of ElastiCache: one shard, two nodes, port 6379. */
-export interface ModelCluster extends NamedCluster {
+export interface ModelCluster extends ClusterNaming {
   readonly port?: number;
   /** With `tls`: it accepts clients without TLS too. */
   readonly isTlsOptional?: boolean;

@@ -1,7 +1,7 @@
 import type { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
 import type { AcknowledgedWrite } from '../../../sandbox/checkers.ts';
 import { sleep } from '../../../sandbox/clock.ts';
-import { administratorCall } from '../../../sandbox/world/administrator.ts';
+import { callAsAdministrator } from '../../../sandbox/world/administrator.ts';
 import { clientErrors } from '../../../sandbox/world/datastores.ts';
 import type { SimulatedWorld } from '../../simulation/world.ts';
 import type { Pace } from '../stage.ts';
@@ -72,7 +72,7 @@ export const createClients = (
       const result = await client.write(tag, target);
       if (result.outcome === 'acknowledged') {
         const { cluster, shard } = result;
-        acknowledged.set(tag, { datastore, at: clock.now(), from: region, takenBy: cluster.region, shard });
+        acknowledged.set(tag, { datastore, at: clock.now(), from: region, acceptedBy: cluster.region, shard });
         servedAt.set(region, clock.now());
       } else failed.set(region, (failed.get(region) ?? 0) + 1);
     });
@@ -110,7 +110,7 @@ const countErrors = async (
 ): Promise<void> => {
   const { Namespace, ...metric } = clientErrors(datastore);
   const input = { Namespace, MetricData: [{ ...metric, Value: errors, Unit: 'Count', StorageResolution: 1 }] };
-  await administratorCall(services.cloudwatch.service, 'PutMetricData', { input, region, account: config.account });
+  await callAsAdministrator(services.cloudwatch.service, 'PutMetricData', { input, region, account: config.account });
 };
 
 interface Source {

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { HttpHandler } from '@smithy/core/protocols';
 import type { Session } from '../../../cli/session.ts';
-import { clientOptions } from '../../../functions/aws/clients.ts';
+import { buildClientOptions } from '../../../functions/aws/clients.ts';
 import type { Transport } from '../../../functions/middleware/transport.ts';
 
 /** A session that stops like a process: after the signal, no call begins, and no call or pause returns. */
@@ -18,7 +18,7 @@ export const endingAt = (signal: AbortSignal, session: Session): Session => {
   return {
     ...session,
     link,
-    connect: (Client, region) => new Client(clientOptions(link, region, 'here')),
+    connect: (Client, region) => new Client(buildClientOptions(link, region, 'here')),
     withTimeout: (who, call) => whileAlive(() => session.withTimeout(who, call)),
     world: (...where) => {
       const { clock, ...runtime } = session.world(...where);

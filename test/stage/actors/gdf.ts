@@ -6,7 +6,7 @@ import { withCommandFirst } from '../../../cli/arguments.ts';
 import { program } from '../../../cli/program.ts';
 import type { Session } from '../../../cli/session.ts';
 import { terminal } from '../../../cli/terminal.ts';
-import { jsonText, type Line, renderLine, splitLines } from '../../../cli/text.ts';
+import { type Line, renderLine, splitLines, toEscapedJson } from '../../../cli/text.ts';
 import { UsageError } from '../../../cli/usage-error.ts';
 import { wrapLine } from '../../../cli/wrap-line.ts';
 import type { AvailabilityVerdict } from '../../../functions/contract/availability.ts';
@@ -64,7 +64,7 @@ export const openGdf = (stage: Stage, columns?: number): Gdf => {
     screens.getStore()?.result.push(...lines);
   };
   const original = { ...terminal };
-  Object.assign(terminal, { say, print, printData: (value: unknown) => print(...splitLines(jsonText(value))) });
+  Object.assign(terminal, { say, print, printData: (value: unknown) => print(...splitLines(toEscapedJson(value))) });
   const closed = Promise.withResolvers<never>();
   // The rejection reaches each command that sleeps. Without such a command, it must not end the process.
   closed.promise.catch(() => {});

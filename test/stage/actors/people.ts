@@ -3,7 +3,7 @@ import { names } from '../../../functions/contract/names.ts';
 import type { Service } from '../../../sandbox/aws/service.ts';
 import { normaliseName } from '../../../sandbox/aws/services/route53/record-set.ts';
 import { route53Place } from '../../../sandbox/network.ts';
-import { administratorCall } from '../../../sandbox/world/administrator.ts';
+import { callAsAdministrator } from '../../../sandbox/world/administrator.ts';
 import { secretName } from '../../simulation/assembly/shapes.ts';
 import type { SimulatedWorld } from '../../simulation/world.ts';
 import { clustersIn } from '../clusters.ts';
@@ -23,7 +23,7 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
     if (!paths.reaches('outside', place, 'api')) throw new Error(`people cannot reach ${place} now`);
     const detail = { by: 'people', region, operation };
     world.history.append({ kind: 'client', region, name: 'people:Acted', detail });
-    return Object(await administratorCall(service, operation, { ...where, account }));
+    return Object(await callAsAdministrator(service, operation, { ...where, account }));
   };
 
   /** The text of the latest page that requests approval in a Region. */

@@ -1,6 +1,6 @@
 import type { Session } from '../../../cli/session.ts';
 import { formatSessionFlags } from '../../../cli/session.ts';
-import { clientOptions } from '../../../functions/aws/clients.ts';
+import { buildClientOptions } from '../../../functions/aws/clients.ts';
 import { sleep } from '../../../sandbox/clock.ts';
 import type { SimulatedWorld } from '../../simulation/world.ts';
 import { directTransport } from '../../support/direct-transport.ts';
@@ -22,7 +22,7 @@ export const sessionIn = ({ config, clock, front }: SimulatedWorld): Session => 
     flags: formatSessionFlags({ deployment: config.name }),
     awsFlags: '',
     output: 'text',
-    connect: (Client, region) => new Client(clientOptions(link, region, 'here')),
+    connect: (Client, region) => new Client(buildClientOptions(link, region, 'here')),
     withTimeout: (who, look) =>
       Promise.race([
         look,

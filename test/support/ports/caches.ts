@@ -1,4 +1,11 @@
-import type { CallResult, Functions, GroupView, MemberView, Separation, Topology } from '../../../functions/ports.ts';
+import type {
+  CallResult,
+  Functions,
+  GroupView,
+  MemberView,
+  SeparationApi,
+  Topology,
+} from '../../../functions/ports.ts';
 import { shardLook, witnessAnswer } from '../readings.ts';
 import { aloneView, endpointOf, groupView, memberView } from '../sessions.ts';
 import type { Hooks } from './hooks.ts';
@@ -61,7 +68,7 @@ const groupSeenIn = (region: string, { views, primary, status, separated }: Real
   return { ...view, members: view.members.filter((member) => member.region !== separated) };
 };
 
-export const separationTwin = (hooks: Hooks, reality: Reality): Separation => ({
+export const separationTwin = (hooks: Hooks, reality: Reality): SeparationApi => ({
   separate: ({ replicationGroupId }) =>
     hooks.around('separation.separate', () => {
       hooks.changes.push(`separate ${replicationGroupId}`);
@@ -141,11 +148,12 @@ export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTw
       ),
     concurrency: () => hooks.around('functions.concurrency', () => 1000),
     listFailoverBlockers: (region) => hooks.around(`functions.obstaclesIn ${region}`, () => []),
-    pauseIn: (region) => hooks.around(`functions.pauseIn ${region}`, () => undefined),
+    getGameDayPause: (region) => hooks.around(`functions.pauseIn ${region}`, () => undefined),
     getIneligibilityReason: (region) => hooks.around(`functions.inabilityIn ${region}`, () => undefined),
-    announcesPrimaryIn: (region) => hooks.around(`functions.isAnnouncingIn ${region}`, () => true),
-    usesClockEpochsIn: (region) => hooks.around(`functions.isDatingIn ${region}`, () => true),
+    isAnnouncingPrimary: (region) => hooks.around(`functions.isAnnouncingIn ${region}`, () => true),
+    usesClockEpochs: (region) => hooks.around(`functions.isDatingIn ${region}`, () => true),
     getDeploymentId: (region) => hooks.around(`functions.deploymentIn ${region}`, () => 'one/one'),
-    nudge: (region) => hooks.around(`functions.nudge ${region}`, () => void hooks.changes.push(`nudge ${region}`)),
+    triggerReconcile: (region) =>
+      hooks.around(`functions.nudge ${region}`, () => void hooks.changes.push(`nudge ${region}`)),
   };
 };

@@ -49,8 +49,8 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
           found.yielding === from.yielding;
         return !found || found.owner === claim.owner || same ? { ...before, claim } : undefined;
       }),
-    setYielding: (datastore, owner, yielding) =>
-      change('setYielding', datastore, (before) =>
+    setPreemptible: (datastore, owner, yielding) =>
+      change('setPreemptible', datastore, (before) =>
         before.claim?.owner === owner ? { ...before, claim: { ...before.claim, yielding } } : undefined,
       ),
     recordObsoleteRequest: (datastore, owner, mootAt) =>
@@ -77,8 +77,8 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
         const used = approval && request ? { approval: { ...request, usedAt: intent.calledAt } } : {};
         return { ...before, intent, epoch: intent.epoch, ...used };
       }),
-    changeOutage: (datastore, { from, to }) =>
-      change('changeOutage', datastore, ({ outage, ...before }) =>
+    updateOutage: (datastore, { from, to }) =>
+      change('updateOutage', datastore, ({ outage, ...before }) =>
         outage?.revision === from?.revision ? { ...before, ...(to && { outage: to }) } : undefined,
       ),
     ask: (datastore, request) =>
@@ -118,10 +118,8 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
           ? { ...before, intent: { ...before.intent, ...progress } satisfies Intent }
           : undefined,
       ),
-    rememberEpoch: async (datastore, epoch) => {
-      await change('rememberEpoch', datastore, (before) =>
-        isHigher(epoch, before) ? { ...before, epoch } : undefined,
-      );
+    storeEpoch: async (datastore, epoch) => {
+      await change('storeEpoch', datastore, (before) => (isHigher(epoch, before) ? { ...before, epoch } : undefined));
     },
     readAddress: (datastore, region) =>
       hooks.around('journal.readAddress', () => addresses.get(`${datastore} ${region}`)),

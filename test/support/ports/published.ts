@@ -1,6 +1,6 @@
 import { deploymentNames, unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { RecordConflict } from '../../../functions/contract/errors.ts';
-import type { Parameter, Parameters, RecordSet, Records } from '../../../functions/ports.ts';
+import type { DnsRecords, Parameter, Parameters, RecordSet } from '../../../functions/ports.ts';
 import type { Hooks } from './hooks.ts';
 
 /** Parameter Store in memory: every version of every parameter, per Region, read as `name` or `name:version`. */
@@ -50,7 +50,7 @@ export const parametersTwin = (hooks: Hooks, facts: { here: string; dark: Readon
 const text = (set: RecordSet): string => `${set.name} ${set.type} ${set.ttl} ${[...set.values].sort().join(' ')}`;
 
 /** Route 53 in memory: a batch is all or nothing, a DELETE must match exactly, a CREATE must find its name free. */
-export interface RecordsTwin extends Records {
+export interface RecordsTwin extends DnsRecords {
   readonly sets: RecordSet[];
 }
 

@@ -1,4 +1,4 @@
-import { createFront } from '../../../sandbox/aws/front.ts';
+import { createGateway } from '../../../sandbox/aws/front.ts';
 import { type ClusterRef, createElasticache } from '../../../sandbox/aws/services/elasticache.ts';
 import { createS3 } from '../../../sandbox/aws/services/s3.ts';
 import { realClock } from '../../../sandbox/clock.ts';
@@ -28,7 +28,7 @@ export const startAccount = async (deny: unknown) => {
   const world = { clock, history, network, account, authorize: iam.authorize };
   const elasticache = createElasticache({ ...world, random: () => 0, s3: createS3(world) });
   const operations = { ...elasticache.service.operations, ListTagsForResource: () => ({ TagList: [] }) };
-  const { url, close } = await createFront({
+  const { url, close } = await createGateway({
     ...world,
     clock: realClock,
     services: [{ id: 'elasticache', operations }],

@@ -52,10 +52,10 @@ const toEventState = ({ value, reason, reasonData, updatedAt }: AlarmState): Clo
   value,
   reason,
   ...(reasonData !== undefined && { reasonData }),
-  timestamp: eventTime(updatedAt),
+  timestamp: formatEventTime(updatedAt),
 });
 
-const alarmData = ({ alarm, previous }: Transition): CloudWatchAlarmData => ({
+const toAlarmData = ({ alarm, previous }: Transition): CloudWatchAlarmData => ({
   alarmName: alarm.name,
   state: toEventState(alarm.state),
   previousState: toEventState(previous),
@@ -63,22 +63,22 @@ const alarmData = ({ alarm, previous }: Transition): CloudWatchAlarmData => ({
 });
 
 /** Builds the event for a direct Lambda alarm action ("Invoke a Lambda function from an alarm"). */
-export const lambdaEvent = (transition: Transition): CloudWatchAlarmEvent => ({
+export const buildLambdaAlarmEvent = (transition: Transition): CloudWatchAlarmEvent => ({
   source: 'aws.cloudwatch',
   alarmArn: transition.alarm.arn,
   accountId: transition.account,
-  time: eventTime(transition.alarm.state.updatedAt),
+  time: formatEventTime(transition.alarm.state.updatedAt),
   region: transition.region,
-  alarmData: alarmData(transition),
+  alarmData: toAlarmData(transition),
 });
 
 /** `2026-11-23T07:53:12.345+0000`, as CloudWatch writes times in events, messages and reason data. */
-export const eventTime = (ms: number): string => new Date(ms).toISOString().replace('Z', '+0000');
+export const formatEventTime = (ms: number): string => new Date(ms).toISOString().replace('Z', '+0000');
 
 const padTwoDigits = (value: number): string => String(value).padStart(2, '0');
 
 /** `23/11/26 07:52:00`, as datapoints appear in a StateReason. */
-export const reasonTime = (ms: number): string => {
+export const formatReasonTime = (ms: number): string => {
   const date = new Date(ms);
   const day = [date.getUTCDate(), date.getUTCMonth() + 1, date.getUTCFullYear() % 100].map(padTwoDigits).join('/');
   return `${day} ${[date.getUTCHours(), date.getUTCMinutes(), date.getUTCSeconds()].map(padTwoDigits).join(':')}`;
@@ -91,13 +91,13 @@ const months = [
 ].flat();
 
 /** `Friday 04 August, 2023 12:54:46 UTC`, as in a composite alarm's reason. */
-export const longTime = (ms: number): string => {
+export const formatLongTime = (ms: number): string => {
   const date = new Date(ms);
   const day = `${weekdays[date.getUTCDay()]} ${padTwoDigits(date.getUTCDate())} ${months[date.getUTCMonth()]}`;
   return `${day}, ${date.getUTCFullYear()} ${date.toISOString().slice(11, 19)} UTC`;
 };
 
 /** Formats a number as CloudWatch does: whole numbers keep their `.0`. */
-export const decimal = (value: number): string => (Number.isInteger(value) ? value.toFixed(1) : String(value));
+export const formatDecimal = (value: number): string => (Number.isInteger(value) ? value.toFixed(1) : String(value));
 
 export const pluraliseCount = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

@@ -1,18 +1,20 @@
 import type { Alarm, CompositeAlarm, MetricAlarm } from './alarm.ts';
-import { eventTime, type Transition } from './alarm-event.ts';
+import { formatEventTime, type Transition } from './alarm-event.ts';
 
 /** SNS subjects must be shorter than 100 characters, so CloudWatch truncates the alarm name to fit. */
 const MAX_SUBJECT = 99;
 
 /** `ALARM: "name" in US West (Oregon)`. */
-export const alarmSubject = ({ alarm, region }: Transition): string => {
+export const formatAlarmSubject = ({ alarm, region }: Transition): string => {
   const start = `${alarm.state.value}: "`;
-  const end = `" in ${regionName(region)}`;
-  const room = MAX_SUBJECT - start.length - end.length;
-  return start + (alarm.name.length > room ? `${alarm.name.slice(0, room - 3)}...` : alarm.name) + end;
+  const end = `" in ${getRegionDisplayName(region)}`;
+  const maxNameLength = MAX_SUBJECT - start.length - end.length;
+  return (
+    start + (alarm.name.length > maxNameLength ? `${alarm.name.slice(0, maxNameLength - 3)}...` : alarm.name) + end
+  );
 };
 
-const metricFields = ({ settings: { MetricName, Namespace, Statistic, Unit, Dimensions = [] } }: MetricAlarm) => ({
+const getMetricFields = ({ settings: { MetricName, Namespace, Statistic, Unit, Dimensions = [] } }: MetricAlarm) => ({
   MetricName,
   Namespace,
   StatisticType: 'Statistic',
@@ -24,7 +26,7 @@ const metricFields = ({ settings: { MetricName, Namespace, Statistic, Unit, Dime
 const buildTrigger = (alarm: MetricAlarm) => {
   const { settings, plan } = alarm;
   return {
-    ...metricFields(alarm),
+    ...getMetricFields(alarm),
     Period: plan.periodMs / 1000,
     EvaluationPeriods: plan.n,
     ...(settings.DatapointsToAlarm !== undefined && { DatapointsToAlarm: settings.DatapointsToAlarm }),
@@ -35,20 +37,20 @@ const buildTrigger = (alarm: MetricAlarm) => {
   };
 };
 
-const triggeringChildren = ({ state }: CompositeAlarm) =>
+const listTriggeringChildren = ({ state }: CompositeAlarm) =>
   (state.triggering ?? []).map(({ arn, value, at }) => ({
     Arn: arn,
-    State: { Value: value, Timestamp: eventTime(at) },
+    State: { Value: value, Timestamp: formatEventTime(at) },
   }));
 
-const commonFields = ({ alarm, previous, account, region }: Transition) => ({
+const getCommonFields = ({ alarm, previous, account, region }: Transition) => ({
   AlarmName: alarm.name,
   AlarmDescription: alarm.settings.AlarmDescription ?? null,
   AWSAccountId: account,
   NewStateValue: alarm.state.value,
   NewStateReason: alarm.state.reason,
-  StateChangeTime: eventTime(alarm.state.updatedAt),
-  Region: regionName(region),
+  StateChangeTime: formatEventTime(alarm.state.updatedAt),
+  Region: getRegionDisplayName(region),
   AlarmArn: alarm.arn,
   OldStateValue: previous.value,
   OKActions: alarm.settings.OKActions ?? [],
@@ -56,19 +58,19 @@ const commonFields = ({ alarm, previous, account, region }: Transition) => ({
   InsufficientDataActions: alarm.settings.InsufficientDataActions ?? [],
 });
 
-const typeSpecificFields = (alarm: Alarm) =>
+const getTypeSpecificFields = (alarm: Alarm) =>
   alarm.kind === 'composite'
-    ? { AlarmRule: alarm.settings.AlarmRule, TriggeringChildren: triggeringChildren(alarm) }
-    : { AlarmConfigurationUpdatedTimestamp: eventTime(alarm.configuredAt), Trigger: buildTrigger(alarm) };
+    ? { AlarmRule: alarm.settings.AlarmRule, TriggeringChildren: listTriggeringChildren(alarm) }
+    : { AlarmConfigurationUpdatedTimestamp: formatEventTime(alarm.configuredAt), Trigger: buildTrigger(alarm) };
 
 /**
  * Builds the JSON message for SNS, following the schemas in "Notifying users on alarm changes" (CloudWatch user guide).
  */
-export const alarmMessage = (transition: Transition): string =>
-  JSON.stringify({ ...commonFields(transition), ...typeSpecificFields(transition.alarm) });
+export const buildAlarmMessage = (transition: Transition): string =>
+  JSON.stringify({ ...getCommonFields(transition), ...getTypeSpecificFields(transition.alarm) });
 
 /** Region display names, as used in alarm messages (AWS regional endpoints page). */
-const names: Readonly<Record<string, string>> = {
+const displayNames: Readonly<Record<string, string>> = {
   'us-east-1': 'US East (N. Virginia)',
   'us-east-2': 'US East (Ohio)',
   'us-west-1': 'US West (N. California)',
@@ -87,4 +89,4 @@ const names: Readonly<Record<string, string>> = {
   'sa-east-1': 'South America (Sao Paulo)',
 };
 
-const regionName = (region: string): string => names[region] ?? region;
+const getRegionDisplayName = (region: string): string => displayNames[region] ?? region;

@@ -36,21 +36,21 @@ const collectChildren = (rule: AlarmRule): readonly string[] => {
 export const listRuleAlarms = (rule: AlarmRule): string[] => [...new Set(collectChildren(rule))];
 
 /** Evaluates the rule, given the state of each alarm that it refers to. */
-export const evaluateAlarmRule = (rule: AlarmRule, stateOf: (alarm: string) => StateValue | undefined): boolean => {
+export const evaluateAlarmRule = (rule: AlarmRule, getState: (alarm: string) => StateValue | undefined): boolean => {
   switch (rule.kind) {
     case 'constant':
       return rule.value;
     case 'state':
-      return stateOf(rule.alarm) === rule.state;
+      return getState(rule.alarm) === rule.state;
     case 'not':
-      return !evaluateAlarmRule(rule.rule, stateOf);
+      return !evaluateAlarmRule(rule.rule, getState);
     case 'and':
-      return rule.rules.every((part) => evaluateAlarmRule(part, stateOf));
+      return rule.rules.every((part) => evaluateAlarmRule(part, getState));
     case 'or':
-      return rule.rules.some((part) => evaluateAlarmRule(part, stateOf));
+      return rule.rules.some((part) => evaluateAlarmRule(part, getState));
     case 'at-least': {
-      const matching = rule.alarms.filter((alarm) => (stateOf(alarm) === rule.state) !== rule.negated).length;
-      return rule.percent ? matching * 100 >= rule.count * rule.alarms.length : matching >= rule.count;
+      const matchCount = rule.alarms.filter((alarm) => (getState(alarm) === rule.state) !== rule.negated).length;
+      return rule.percent ? matchCount * 100 >= rule.count * rule.alarms.length : matchCount >= rule.count;
     }
   }
 };
@@ -68,25 +68,25 @@ interface Token {
 type Tokens = Token[];
 
 const tokenise = (text: string): Tokens => {
-  const found: Token[] = [];
+  const tokens: Token[] = [];
   TOKEN.lastIndex = 0;
   const end = text.trimEnd().length;
   while (TOKEN.lastIndex < end) {
     const match = TOKEN.exec(text);
     if (!match?.groups) throw new SyntaxError('unterminated quotation mark');
-    const { quoted, sign, word } = match.groups;
-    found.push({ text: quoted ?? sign ?? word ?? '', quoted: quoted !== undefined });
+    const { quoted, sign: symbol, word } = match.groups;
+    tokens.push({ text: quoted ?? symbol ?? word ?? '', quoted: quoted !== undefined });
   }
-  return found;
+  return tokens;
 };
 
 const isNext = ([next]: Tokens, word: string): boolean => !next?.quoted && next?.text.toUpperCase() === word;
 
 /** Removes the next token if it is this word. */
-const skip = (tokens: Tokens, word: string): boolean => isNext(tokens, word) && tokens.shift() !== undefined;
+const accept = (tokens: Tokens, word: string): boolean => isNext(tokens, word) && tokens.shift() !== undefined;
 
-const expect = (tokens: Tokens, sign: string): void => {
-  if (!skip(tokens, sign)) throw new SyntaxError(`expected "${sign}" before "${tokens[0]?.text ?? 'the end'}"`);
+const expect = (tokens: Tokens, symbol: string): void => {
+  if (!accept(tokens, symbol)) throw new SyntaxError(`expected "${symbol}" before "${tokens[0]?.text ?? 'the end'}"`);
 };
 
 const parseAlarmName = (tokens: Tokens): string => {
@@ -103,12 +103,12 @@ const parseState = (tokens: Tokens): StateValue => {
   return word;
 };
 
-const chainParser =
-  (kind: 'and' | 'or', operand: (tokens: Tokens) => AlarmRule) =>
+const createChainParser =
+  (kind: 'and' | 'or', parseOperand: (tokens: Tokens) => AlarmRule) =>
   (tokens: Tokens): AlarmRule => {
-    const first = operand(tokens);
+    const first = parseOperand(tokens);
     const rules = [first];
-    while (skip(tokens, kind.toUpperCase())) rules.push(operand(tokens));
+    while (accept(tokens, kind.toUpperCase())) rules.push(parseOperand(tokens));
     return rules.length === 1 ? first : { kind, rules };
   };
 
@@ -116,14 +116,14 @@ const chainParser =
 const parseAtLeast = (tokens: Tokens): AtLeast => {
   expect(tokens, '(');
   const count = Number(tokens.shift()?.text);
-  const percent = skip(tokens, '%');
+  const percent = accept(tokens, '%');
   expect(tokens, ',');
-  const negated = skip(tokens, 'NOT');
+  const negated = accept(tokens, 'NOT');
   const state = parseState(tokens);
   expect(tokens, ',');
   expect(tokens, '(');
   const alarms = [parseAlarmName(tokens)];
-  while (skip(tokens, ',')) alarms.push(parseAlarmName(tokens));
+  while (accept(tokens, ',')) alarms.push(parseAlarmName(tokens));
   expect(tokens, ')');
   expect(tokens, ')');
   const max = percent ? 100 : alarms.length;
@@ -133,11 +133,11 @@ const parseAtLeast = (tokens: Tokens): AtLeast => {
 };
 
 const parseUnary = (tokens: Tokens): AlarmRule => {
-  if (skip(tokens, 'NOT')) return { kind: 'not', rule: parseUnary(tokens) };
-  if (skip(tokens, 'TRUE')) return { kind: 'constant', value: true };
-  if (skip(tokens, 'FALSE')) return { kind: 'constant', value: false };
-  if (skip(tokens, 'AT_LEAST')) return parseAtLeast(tokens);
-  if (skip(tokens, '(')) {
+  if (accept(tokens, 'NOT')) return { kind: 'not', rule: parseUnary(tokens) };
+  if (accept(tokens, 'TRUE')) return { kind: 'constant', value: true };
+  if (accept(tokens, 'FALSE')) return { kind: 'constant', value: false };
+  if (accept(tokens, 'AT_LEAST')) return parseAtLeast(tokens);
+  if (accept(tokens, '(')) {
     const inner = parseExpression(tokens);
     expect(tokens, ')');
     return inner;
@@ -149,7 +149,7 @@ const parseUnary = (tokens: Tokens): AlarmRule => {
   return { kind: 'state', state, alarm };
 };
 
-const parseExpression: (tokens: Tokens) => AlarmRule = chainParser('or', chainParser('and', parseUnary));
+const parseExpression: (tokens: Tokens) => AlarmRule = createChainParser('or', createChainParser('and', parseUnary));
 
 /**
  * Parses an AlarmRule (PutCompositeAlarm, with AT_LEAST as CDK writes it). NOT binds tighter than AND, and AND binds

@@ -41,7 +41,7 @@ export interface MetricAlarm extends BaseAlarm {
   settings: PutMetricAlarmCommandInput;
   plan: MetricAlarmPlan;
   /** The latest time at which a new alarm's warm-up ends. Undefined once the alarm has been evaluated. */
-  warmsUpUntil: number | undefined;
+  warmUpDeadline: number | undefined;
 }
 
 export interface CompositeAlarm extends BaseAlarm {
@@ -69,7 +69,7 @@ export interface RegionState {
 }
 
 /** "When this operation creates an alarm, the alarm state is immediately set to INSUFFICIENT_DATA" (PutMetricAlarm). */
-export const initialState = (now: number): AlarmState => ({
+export const createInitialAlarmState = (now: number): AlarmState => ({
   value: 'INSUFFICIENT_DATA',
   reason: 'Unchecked: Initial alarm creation',
   updatedAt: now,
@@ -77,7 +77,7 @@ export const initialState = (now: number): AlarmState => ({
 });
 
 /** Returns the actions to run on a transition to this state. */
-export const actionsFor = ({ settings }: Alarm, state: StateValue): readonly string[] =>
+export const getAlarmActions = ({ settings }: Alarm, state: StateValue): readonly string[] =>
   ({
     ALARM: settings.AlarmActions,
     OK: settings.OKActions,

@@ -5,12 +5,19 @@ import type {
   MetricAlarm as MetricAlarmOutput,
 } from '@aws-sdk/client-cloudwatch';
 import { AwsError } from '../../service.ts';
-import { type Alarm, actionsFor, type CompositeAlarm, checkEnum, type MetricAlarm, type RegionState } from './alarm.ts';
+import {
+  type Alarm,
+  type CompositeAlarm,
+  checkEnum,
+  getAlarmActions,
+  type MetricAlarm,
+  type RegionState,
+} from './alarm.ts';
 import { listRuleAlarms } from './alarm-rule.ts';
 import { validationError } from './ports.ts';
 import { findAlarmByReference, listParentAlarms } from './transitions.ts';
 
-const commonFields = ({ name, arn, configuredAt, actionsEnabled, state, settings }: Alarm) => ({
+const getCommonFields = ({ name, arn, configuredAt, actionsEnabled, state, settings }: Alarm) => ({
   AlarmName: name,
   AlarmArn: arn,
   ...(settings.AlarmDescription !== undefined && { AlarmDescription: settings.AlarmDescription }),
@@ -26,28 +33,28 @@ const commonFields = ({ name, arn, configuredAt, actionsEnabled, state, settings
   StateTransitionedTimestamp: new Date(state.transitionedAt),
 });
 
-const metricAlarm = (alarm: MetricAlarm): MetricAlarmOutput => {
+const toMetricAlarmOutput = (alarm: MetricAlarm): MetricAlarmOutput => {
   const { Tags: _, ...settings } = alarm.settings;
-  return { ...settings, ...commonFields(alarm), Dimensions: settings.Dimensions ?? [] };
+  return { ...settings, ...getCommonFields(alarm), Dimensions: settings.Dimensions ?? [] };
 };
 
-const compositeAlarm = (alarm: CompositeAlarm): CompositeAlarmOutput => ({
-  ...commonFields(alarm),
+const toCompositeAlarmOutput = (alarm: CompositeAlarm): CompositeAlarmOutput => ({
+  ...getCommonFields(alarm),
   AlarmRule: alarm.settings.AlarmRule,
 });
 
-const findRelatedAlarms = (home: RegionState, input: DescribeAlarmsCommandInput): readonly Alarm[] => {
+const findRelatedAlarms = (regionState: RegionState, input: DescribeAlarmsCommandInput): readonly Alarm[] => {
   const { ChildrenOfAlarmName: parentName, ParentsOfAlarmName: childName } = input;
   if (parentName !== undefined) {
-    const composite = home.alarms.get(parentName);
+    const composite = regionState.alarms.get(parentName);
     if (composite?.kind !== 'composite') return [];
-    return listRuleAlarms(composite.rule).flatMap((name) => findAlarmByReference(home, name) ?? []);
+    return listRuleAlarms(composite.rule).flatMap((name) => findAlarmByReference(regionState, name) ?? []);
   }
   if (childName !== undefined) {
-    const child = home.alarms.get(childName);
-    return child ? listParentAlarms(home, child) : [];
+    const child = regionState.alarms.get(childName);
+    return child ? listParentAlarms(regionState, child) : [];
   }
-  return [...home.alarms.values()];
+  return [...regionState.alarms.values()];
 };
 
 const buildFilter = (input: DescribeAlarmsCommandInput) => {
@@ -64,7 +71,7 @@ const buildFilter = (input: DescribeAlarmsCommandInput) => {
     (StateValue === undefined || alarm.state.value === StateValue) &&
     (ActionPrefix === undefined ||
       (['OK', 'ALARM', 'INSUFFICIENT_DATA'] as const).some((state) =>
-        actionsFor(alarm, state).some((arn) => arn.startsWith(ActionPrefix)),
+        getAlarmActions(alarm, state).some((arn) => arn.startsWith(ActionPrefix)),
       ));
 };
 
@@ -75,7 +82,7 @@ const buildFilter = (input: DescribeAlarmsCommandInput) => {
  */
 export const describeAlarms = (
   input: DescribeAlarmsCommandInput,
-  { home, canReadComposites }: { readonly home: RegionState; readonly canReadComposites: boolean },
+  { home: regionState, canReadComposites }: { readonly home: RegionState; readonly canReadComposites: boolean },
 ): DescribeAlarmsOutput => {
   const { AlarmTypes = [], MaxRecords = 50, NextToken } = input;
   for (const type of AlarmTypes)
@@ -86,14 +93,14 @@ export const describeAlarms = (
     alarm.kind === 'composite'
       ? AlarmTypes.includes('CompositeAlarm') && canReadComposites
       : AlarmTypes.length === 0 || AlarmTypes.includes('MetricAlarm');
-  const found = findRelatedAlarms(home, input)
+  const alarms = findRelatedAlarms(regionState, input)
     .filter(buildFilter(input))
     .filter(isRequestedType)
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
-  const { page, nextToken } = paginateMetricsApi(found, { token: NextToken, size: MaxRecords });
+  const { page, nextToken } = paginateMetricsApi(alarms, { token: NextToken, size: MaxRecords });
   return {
-    CompositeAlarms: page.filter((alarm) => alarm.kind === 'composite').map(compositeAlarm),
-    MetricAlarms: page.filter((alarm) => alarm.kind === 'metric').map(metricAlarm),
+    CompositeAlarms: page.filter((alarm) => alarm.kind === 'composite').map(toCompositeAlarmOutput),
+    MetricAlarms: page.filter((alarm) => alarm.kind === 'metric').map(toMetricAlarmOutput),
     ...(nextToken && { NextToken: nextToken }),
   };
 };

@@ -1,6 +1,6 @@
 import { type AlarmState, comparisons, type MetricAlarm, type RegionState } from './alarm.ts';
 import { buildStateReasonData, formatStateReason } from './metric-alarm-plan.ts';
-import { datapoints } from './metric-store.ts';
+import { aggregateDatapoints } from './metric-store.ts';
 import type { CloudwatchDelays, CloudwatchDependencies } from './ports.ts';
 import type { Transitions } from './transitions.ts';
 
@@ -26,45 +26,46 @@ export const createEvaluation = ({
   regions,
   transitions,
 }: EvaluationDependencies): Evaluation => {
-  const cancels = new Set<() => void>();
+  const cancelTimers = new Set<() => void>();
 
-  const evaluate = (home: RegionState, due: (alarm: MetricAlarm) => boolean): void => {
-    if (isUnreachable(home.region)) return;
-    for (const alarm of [...home.alarms.values()]) {
+  const evaluate = (regionState: RegionState, isDue: (alarm: MetricAlarm) => boolean): void => {
+    if (isUnreachable(regionState.region)) return;
+    for (const alarm of [...regionState.alarms.values()]) {
       // An earlier alarm's action may have deleted or replaced this alarm.
-      if (home.alarms.get(alarm.name) !== alarm) continue;
-      if (alarm.kind === 'composite') transitions.release(home, alarm);
-      if (alarm.kind !== 'metric' || !due(alarm)) continue;
-      const context = { metrics: home.metrics, now: clock.now(), delays };
+      if (regionState.alarms.get(alarm.name) !== alarm) continue;
+      if (alarm.kind === 'composite') transitions.release(regionState, alarm);
+      if (alarm.kind !== 'metric' || !isDue(alarm)) continue;
+      const context = { metrics: regionState.metrics, now: clock.now(), delays };
       if (isWarmingUp(alarm, context)) continue;
-      alarm.warmsUpUntil = undefined;
+      alarm.warmUpDeadline = undefined;
       const newState = evaluateMetricAlarm(alarm, context);
-      if (newState) transitions.enter(home, alarm, newState);
+      if (newState) transitions.enter(regionState, alarm, newState);
     }
   };
 
-  const every = (ms: number, due: (alarm: MetricAlarm) => boolean): void => {
+  const scheduleEvery = (ms: number, isDue: (alarm: MetricAlarm) => boolean): void => {
     if (ms <= 0) return;
     const cancel = clock.after(ms - (clock.now() % ms), () => {
-      cancels.delete(cancel);
-      every(ms, due);
-      for (const home of regions()) evaluate(home, due);
+      cancelTimers.delete(cancel);
+      scheduleEvery(ms, isDue);
+      for (const regionState of regions()) evaluate(regionState, isDue);
     });
-    cancels.add(cancel);
+    cancelTimers.add(cancel);
   };
 
   return {
     start: () => {
-      if (cancels.size > 0) return;
-      every(delays.standardEvaluationMs, (alarm) => !isHighResolution(alarm));
-      every(delays.highResolutionEvaluationMs, isHighResolution);
+      if (cancelTimers.size > 0) return;
+      scheduleEvery(delays.standardEvaluationMs, (alarm) => !isHighResolution(alarm));
+      scheduleEvery(delays.highResolutionEvaluationMs, isHighResolution);
     },
     stop: () => {
-      for (const cancel of cancels) cancel();
-      cancels.clear();
+      for (const cancel of cancelTimers) cancel();
+      cancelTimers.clear();
     },
     evaluateNow: (region) => {
-      for (const home of regions()) if (region === undefined || home.region === region) evaluate(home, () => true);
+      for (const regionState of regions())
+        if (region === undefined || regionState.region === region) evaluate(regionState, () => true);
     },
   };
 };
@@ -91,7 +92,7 @@ const listPeriods = (alarm: MetricAlarm, { now, delays }: EvaluationContext): nu
 const getSeries = ({ plan }: MetricAlarm, periods: readonly number[], { metrics, now }: EvaluationContext) => {
   const from = periods[0] ?? 0;
   const window = { from, to: from + periods.length * plan.periodMs, seenAt: now };
-  return datapoints(metrics, { ...plan.watched, window });
+  return aggregateDatapoints(metrics, { ...plan.watched, window });
 };
 
 /**
@@ -99,7 +100,7 @@ const getSeries = ({ plan }: MetricAlarm, periods: readonly number[], { metrics,
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarm-warm-up.html
  */
 const isWarmingUp = (alarm: MetricAlarm, context: EvaluationContext): boolean => {
-  if (context.now >= (alarm.warmsUpUntil ?? 0)) return false;
+  if (context.now >= (alarm.warmUpDeadline ?? 0)) return false;
   const mayEndEarly = !alarm.settings.WarmUpConfiguration?.OnlyStartEvaluatingAfterWarmUpPeriodEnds;
   return !mayEndEarly || getSeries(alarm, listPeriods(alarm, context), context).size < alarm.plan.n;
 };
@@ -112,11 +113,11 @@ const evaluateMetricAlarm = (alarm: MetricAlarm, context: EvaluationContext): Ne
   const periods = listPeriods(alarm, context);
   const series = getSeries(alarm, periods, context);
 
-  const breaches = (at: number): boolean | undefined => {
+  const isBreaching = (at: number): boolean | undefined => {
     const point = series.get(at);
     return point && comparisons[plan.comparison].breaches(point.value, plan.threshold);
   };
-  const { state, filled } = evaluateRange(periods.map(breaches), plan);
+  const { state, filled: filledCount } = evaluateRange(periods.map(isBreaching), plan);
   if (state === 'keep' || state === alarm.state.value) return undefined;
 
   const points = periods
@@ -125,7 +126,7 @@ const evaluateMetricAlarm = (alarm: MetricAlarm, context: EvaluationContext): Ne
       return point ? [{ at, value: point.value }] : [];
     })
     .slice(-plan.n);
-  const facts = { state, points, filled, now: context.now };
+  const facts = { state, points, filled: filledCount, now: context.now };
   return { value: state, reason: formatStateReason(plan, facts), reasonData: buildStateReasonData(plan, facts) };
 };
 
@@ -161,21 +162,21 @@ export const evaluateRange = (
   range: readonly (boolean | undefined)[],
   { m, n, treatMissingData }: Rule,
 ): RangeResult => {
-  const real = range.filter((point) => point !== undefined);
-  const breaching = real.slice(-n).filter(Boolean).length;
-  const filled = Math.max(0, n - real.length);
-  const threshold = (count: number): RangeResult => ({ state: count >= m ? 'ALARM' : 'OK', filled });
+  const realPoints = range.filter((point) => point !== undefined);
+  const breachingCount = realPoints.slice(-n).filter(Boolean).length;
+  const filledCount = Math.max(0, n - realPoints.length);
+  const toResult = (count: number): RangeResult => ({ state: count >= m ? 'ALARM' : 'OK', filled: filledCount });
 
-  if (filled === 0) return threshold(breaching);
-  if (treatMissingData === 'breaching') return threshold(breaching + filled);
-  if (treatMissingData === 'notBreaching') return threshold(breaching);
+  if (filledCount === 0) return toResult(breachingCount);
+  if (treatMissingData === 'breaching') return toResult(breachingCount + filledCount);
+  if (treatMissingData === 'notBreaching') return toResult(breachingCount);
 
-  if (breaching >= m) return { state: 'ALARM', filled };
-  if (real.includes(false)) return { state: 'OK', filled };
-  if (treatMissingData === 'ignore') return { state: 'keep', filled };
+  if (breachingCount >= m) return { state: 'ALARM', filled: filledCount };
+  if (realPoints.includes(false)) return { state: 'OK', filled: filledCount };
+  if (treatMissingData === 'ignore') return { state: 'keep', filled: filledCount };
 
   // "Avoiding premature transitions": all real datapoints are breaching, and the oldest is at least `m` periods old.
-  const oldest = range.indexOf(true);
-  const age = range.length - oldest;
-  return { state: oldest >= 0 && age >= m ? 'ALARM' : 'INSUFFICIENT_DATA', filled };
+  const oldestIndex = range.indexOf(true);
+  const age = range.length - oldestIndex;
+  return { state: oldestIndex >= 0 && age >= m ? 'ALARM' : 'INSUFFICIENT_DATA', filled: filledCount };
 };

@@ -1,6 +1,6 @@
 import type { PutMetricAlarmCommandInput } from '@aws-sdk/client-cloudwatch';
 import { checkEnum, comparisons, isComparison, type MetricAlarmPlan } from './alarm.ts';
-import { decimal, eventTime, pluraliseCount, reasonTime } from './alarm-event.ts';
+import { formatDecimal, formatEventTime, formatReasonTime, pluraliseCount } from './alarm-event.ts';
 import type { StateValue, TreatMissingData } from './evaluation.ts';
 import { parseMetricStat } from './metric-data.ts';
 import type { Statistic } from './metric-store.ts';
@@ -51,11 +51,11 @@ export const buildMetricAlarmPlan = (input: PutMetricAlarmCommandInput): MetricA
   if (!Number.isInteger(m) || m < 1 || m > n)
     throw validationError('DatapointsToAlarm must be at least 1 and at most EvaluationPeriods.');
 
-  const watched = parseWatchedStatistic(input);
-  checkSpan(watched.periodMs, n);
+  const statistic = parseWatchedStatistic(input);
+  checkSpan(statistic.periodMs, n);
   return {
-    watched,
-    periodMs: watched.periodMs,
+    watched: statistic,
+    periodMs: statistic.periodMs,
     n,
     m,
     threshold: Threshold,
@@ -73,30 +73,35 @@ interface ReasonInput {
   readonly now: number;
 }
 
-const describeFilledPoints = ({ treatMissingData }: MetricAlarmPlan, filled: number): string => {
-  if (filled === 0 || treatMissingData === 'missing' || treatMissingData === 'ignore') return '';
-  const as = treatMissingData === 'breaching' ? 'Breaching' : 'NonBreaching';
-  return ` and ${pluraliseCount(filled, 'missing datapoint')} ${filled === 1 ? 'was' : 'were'} treated as [${as}]`;
+const describeFilledPoints = ({ treatMissingData }: MetricAlarmPlan, filledCount: number): string => {
+  if (filledCount === 0 || treatMissingData === 'missing' || treatMissingData === 'ignore') return '';
+  const treatment = treatMissingData === 'breaching' ? 'Breaching' : 'NonBreaching';
+  return ` and ${pluraliseCount(filledCount, 'missing datapoint')} ${filledCount === 1 ? 'was' : 'were'} treated as [${treatment}]`;
 };
 
 /** Formats a StateReason as CloudWatch does, with the latest datapoint first. */
-export const formatStateReason = (plan: MetricAlarmPlan, { state, points, filled }: ReasonInput): string => {
+export const formatStateReason = (
+  plan: MetricAlarmPlan,
+  { state, points, filled: filledCount }: ReasonInput,
+): string => {
   const { n, m, threshold, comparison } = plan;
   if (state === 'INSUFFICIENT_DATA')
     return `Insufficient Data: ${pluraliseCount(n, 'datapoint')} ${n === 1 ? 'was' : 'were'} unknown.`;
   if (points.length === 0)
-    return `Threshold Crossed: no datapoints were received for ${pluraliseCount(n, 'period')}${describeFilledPoints(plan, filled)}.`;
+    return `Threshold Crossed: no datapoints were received for ${pluraliseCount(n, 'period')}${describeFilledPoints(plan, filledCount)}.`;
 
-  const { words, breaches } = comparisons[comparison];
-  const alarm = state === 'ALARM';
-  const relevantPoints = points.filter(({ value }) => breaches(value, threshold) === alarm).toReversed();
-  const pointList = relevantPoints.map(({ at, value }) => `${decimal(value)} (${reasonTime(at)})`).join(', ');
-  const verb = `${relevantPoints.length === 1 ? 'was' : 'were'}${alarm ? '' : ' not'}`;
-  const minimum = alarm ? m : n - m + 1;
-  const change = alarm ? 'OK -> ALARM' : 'ALARM -> OK';
+  const { words: operatorText, breaches } = comparisons[comparison];
+  const isAlarm = state === 'ALARM';
+  const relevantPoints = points.filter(({ value }) => breaches(value, threshold) === isAlarm).toReversed();
+  const pointList = relevantPoints
+    .map(({ at, value }) => `${formatDecimal(value)} (${formatReasonTime(at)})`)
+    .join(', ');
+  const verb = `${relevantPoints.length === 1 ? 'was' : 'were'}${isAlarm ? '' : ' not'}`;
+  const minimum = isAlarm ? m : n - m + 1;
+  const change = isAlarm ? 'OK -> ALARM' : 'ALARM -> OK';
   return (
-    `Threshold Crossed: ${relevantPoints.length} out of the last ${n} datapoints [${pointList}] ${verb} ${words} ` +
-    `the threshold (${decimal(threshold)})${describeFilledPoints(plan, filled)} ` +
+    `Threshold Crossed: ${relevantPoints.length} out of the last ${n} datapoints [${pointList}] ${verb} ${operatorText} ` +
+    `the threshold (${formatDecimal(threshold)})${describeFilledPoints(plan, filledCount)} ` +
     `(minimum ${pluraliseCount(minimum, 'datapoint')} for ${change} transition).`
   );
 };
@@ -106,14 +111,14 @@ export const buildStateReasonData = (plan: MetricAlarmPlan, { points, now }: Rea
   const [oldest] = points;
   return JSON.stringify({
     version: '1.0',
-    queryDate: eventTime(now),
-    ...(oldest && { startDate: eventTime(oldest.at) }),
+    queryDate: formatEventTime(now),
+    ...(oldest && { startDate: formatEventTime(oldest.at) }),
     statistic: plan.watched.name,
     period: plan.periodMs / 1000,
     recentDatapoints: points.map(({ value }) => value),
     threshold: plan.threshold,
     evaluatedDatapoints: points.toReversed().map(({ at, value, sampleCount }) => ({
-      timestamp: eventTime(at),
+      timestamp: formatEventTime(at),
       ...(sampleCount !== undefined && { sampleCount }),
       value,
     })),

@@ -4,7 +4,7 @@ import type {
   MetricDataQuery,
   MetricStat,
 } from '@aws-sdk/client-cloudwatch';
-import { datapoints, isStatistic, type MetricStore, type Statistic } from './metric-store.ts';
+import { aggregateDatapoints, isStatistic, type MetricStore, type Statistic } from './metric-store.ts';
 import { missingParameterError, validationError } from './ports.ts';
 
 export interface MetricSource {
@@ -29,7 +29,7 @@ export const getMetricData = (
   const MetricDataResults = queries
     .filter(({ returnData }) => returnData)
     .map((query) => {
-      const points = [...datapoints(store, { ...query.source, window })];
+      const points = [...aggregateDatapoints(store, { ...query.source, window })];
       if (ScanBy !== 'TimestampAscending') points.reverse();
       return {
         Id: query.id,

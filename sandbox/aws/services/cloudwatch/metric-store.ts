@@ -68,8 +68,8 @@ const aggregators: Readonly<Record<string, (samples: readonly Sample[]) => numbe
   Sum: sum,
   SampleCount: count,
   Average: (samples) => sum(samples) / count(samples),
-  Minimum: (samples) => samples.reduce((least, { minimum }) => Math.min(least, minimum), Number.POSITIVE_INFINITY),
-  Maximum: (samples) => samples.reduce((most, { maximum }) => Math.max(most, maximum), Number.NEGATIVE_INFINITY),
+  Minimum: (samples) => samples.reduce((min, { minimum }) => Math.min(min, minimum), Number.POSITIVE_INFINITY),
+  Maximum: (samples) => samples.reduce((max, { maximum }) => Math.max(max, maximum), Number.NEGATIVE_INFINITY),
 };
 
 /** Whether the sandbox supports this statistic. Percentiles are not supported. */
@@ -89,16 +89,16 @@ export interface Statistic {
 }
 
 /** One datapoint per period that has data, keyed by the period's start. Periods are aligned to their own length. */
-export const datapoints = (
+export const aggregateDatapoints = (
   store: MetricStore,
   { metric, name, periodMs, unit, window }: Statistic & { readonly window: Window },
 ): Map<number, Datapoint> => {
   const samples = store.samples(metric, window).filter((sample) => unit === undefined || sample.unit === unit);
   const periods = Map.groupBy(samples, ({ at }) => Math.floor(at / periodMs) * periodMs);
   const points = new Map<number, Datapoint>();
-  for (const [start, members] of [...periods].sort(([a], [b]) => a - b)) {
-    const value = aggregators[name]?.(members);
-    if (value !== undefined) points.set(start, { value, sampleCount: count(members) });
+  for (const [start, periodSamples] of [...periods].sort(([a], [b]) => a - b)) {
+    const value = aggregators[name]?.(periodSamples);
+    if (value !== undefined) points.set(start, { value, sampleCount: count(periodSamples) });
   }
   return points;
 };

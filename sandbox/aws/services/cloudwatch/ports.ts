@@ -69,15 +69,16 @@ export interface CloudwatchDependencies {
 /** Errors with CloudWatch's codes for the query protocol (model 2010-08-01). */
 export const validationError = (message: string): AwsError => new AwsError('ValidationError', message);
 
-const badValue = (message: string): AwsError => new AwsError('InvalidParameterValue', message);
+const parameterValueError = (message: string): AwsError => new AwsError('InvalidParameterValue', message);
 
-export const invalidValue = (value: unknown, parameter: string): AwsError =>
-  badValue(`The value ${String(value)} for parameter ${parameter} is invalid.`);
+export const invalidValueError = (value: unknown, parameter: string): AwsError =>
+  parameterValueError(`The value ${String(value)} for parameter ${parameter} is invalid.`);
 
 export const missingParameterError = (parameter: string): AwsError =>
   new AwsError('MissingParameter', `The parameter ${parameter} is required.`);
 
-export const badCombination = (message: string): AwsError => new AwsError('InvalidParameterCombination', message);
+export const invalidCombinationError = (message: string): AwsError =>
+  new AwsError('InvalidParameterCombination', message);
 
-export const resourceNotFound = (message: string): AwsError =>
+export const resourceNotFoundError = (message: string): AwsError =>
   new AwsError('ResourceNotFound', message, { status: 404 });

@@ -1,6 +1,6 @@
 import type { MetricDatum, PutMetricDataCommandInput } from '@aws-sdk/client-cloudwatch';
 import type { MetricId, Sample } from './metric-store.ts';
-import { invalidValue, missingParameterError } from './ports.ts';
+import { invalidValueError, missingParameterError } from './ports.ts';
 
 interface IngestionTiming {
   readonly now: number;
@@ -21,7 +21,7 @@ const computeStatistics = (
   const values = Values ?? (Value === undefined ? [] : [Value]);
   if (values.length === 0) throw missingParameterError(`${fieldPath}.Value`);
   const nonFiniteValue = values.find((value) => !Number.isFinite(value));
-  if (nonFiniteValue !== undefined) throw invalidValue(nonFiniteValue, `${fieldPath}.Value`);
+  if (nonFiniteValue !== undefined) throw invalidValueError(nonFiniteValue, `${fieldPath}.Value`);
   const counts = values.map((_, index) => Counts[index] ?? 1);
   return {
     count: counts.reduce((total, count) => total + count, 0),
@@ -44,12 +44,12 @@ export const toMetricSamples = (
     const fieldPath = `MetricData.member.${index + 1}`;
     const { MetricName, Unit = 'None', StorageResolution: resolution = 60 } = datum;
     if (!MetricName) throw missingParameterError(`${fieldPath}.MetricName`);
-    if (resolution !== 1 && resolution !== 60) throw invalidValue(resolution, `${fieldPath}.StorageResolution`);
+    if (resolution !== 1 && resolution !== 60) throw invalidValueError(resolution, `${fieldPath}.StorageResolution`);
     const at = datum.Timestamp?.getTime() ?? now;
-    const stored = Math.floor(at / (resolution * 1000)) * resolution * 1000;
+    const roundedTime = Math.floor(at / (resolution * 1000)) * resolution * 1000;
     return {
       id: { namespace: Namespace, name: MetricName, dimensions: datum.Dimensions ?? [] },
-      sample: { at: stored, visibleAt: now + visibilityMs, unit: Unit, ...computeStatistics(datum, fieldPath) },
+      sample: { at: roundedTime, visibleAt: now + visibilityMs, unit: Unit, ...computeStatistics(datum, fieldPath) },
     };
   });
 };
@@ -63,7 +63,7 @@ interface EmbeddedMetrics {
  * Extracts the metrics from a log line in CloudWatch embedded metric format. Returns an empty list for any other line.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/CloudWatch_Embedded_Metric_Format_Specification.html
  */
-export const embeddedMetrics = (line: string): EmbeddedMetrics[] => {
+export const parseEmbeddedMetrics = (line: string): EmbeddedMetrics[] => {
   const root = tryParseJson(line);
   const directives = asArray(getProperty(getProperty(root, '_aws'), 'CloudWatchMetrics'));
   const at = getProperty(getProperty(root, '_aws'), 'Timestamp');

@@ -1,6 +1,6 @@
-import { type Alarm, type AlarmState, actionsFor, type CompositeAlarm, type RegionState } from './alarm.ts';
-import { eventTime, lambdaEvent, longTime, type Transition } from './alarm-event.ts';
-import { alarmMessage, alarmSubject } from './alarm-message.ts';
+import { type Alarm, type AlarmState, type CompositeAlarm, getAlarmActions, type RegionState } from './alarm.ts';
+import { buildLambdaAlarmEvent, formatEventTime, formatLongTime, type Transition } from './alarm-event.ts';
+import { buildAlarmMessage, formatAlarmSubject } from './alarm-message.ts';
 import { evaluateAlarmRule, listRuleAlarms } from './alarm-rule.ts';
 import type { CloudwatchDependencies } from './ports.ts';
 
@@ -11,14 +11,18 @@ export interface Transitions {
    * Sets the state. If the value changes, records the change, runs the actions once and evaluates the parent composite
    * alarms.
    */
-  readonly enter: (home: RegionState, alarm: Alarm, next: NewState & { readonly forced?: boolean }) => void;
+  readonly enter: (regionState: RegionState, alarm: Alarm, next: NewState & { readonly forced?: boolean }) => void;
   /**
    * Evaluates a composite alarm's rule. `cause` appears in the new state reason: either a change to the composite
    * alarm, or a child.
    */
-  readonly evaluate: (home: RegionState, composite: CompositeAlarm, cause: Alarm | 'created' | 'updated') => void;
+  readonly evaluate: (
+    regionState: RegionState,
+    composite: CompositeAlarm,
+    cause: Alarm | 'created' | 'updated',
+  ) => void;
   /** Runs the actions of a composite whose suppression has ended. */
-  readonly release: (home: RegionState, composite: CompositeAlarm) => void;
+  readonly release: (regionState: RegionState, composite: CompositeAlarm) => void;
 }
 
 /** Finds an alarm by name or ARN. */
@@ -26,34 +30,44 @@ export const findAlarmByReference = ({ alarms }: RegionState, reference: string)
   alarms.get(reference) ?? [...alarms.values()].find(({ arn }) => arn === reference);
 
 /** Lists the composite alarms whose rules refer to this alarm. */
-export const listParentAlarms = (home: RegionState, alarm: Alarm): CompositeAlarm[] =>
-  [...home.alarms.values()].filter(
+export const listParentAlarms = (regionState: RegionState, alarm: Alarm): CompositeAlarm[] =>
+  [...regionState.alarms.values()].filter(
     (other): other is CompositeAlarm =>
       other.kind === 'composite' &&
-      listRuleAlarms(other.rule).some((name) => findAlarmByReference(home, name) === alarm),
+      listRuleAlarms(other.rule).some((name) => findAlarmByReference(regionState, name) === alarm),
   );
 
-const findSuppressor = (home: RegionState, { settings: { ActionsSuppressor } }: CompositeAlarm): Alarm | undefined =>
-  ActionsSuppressor === undefined ? undefined : findAlarmByReference(home, ActionsSuppressor);
+const findSuppressor = (
+  regionState: RegionState,
+  { settings: { ActionsSuppressor } }: CompositeAlarm,
+): Alarm | undefined =>
+  ActionsSuppressor === undefined ? undefined : findAlarmByReference(regionState, ActionsSuppressor);
 
 /**
  * Actions are suppressed while the suppressor is in ALARM. They are also delayed by the wait period before it enters
  * ALARM, and by the extension period after it leaves.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/Create_Composite_Alarm_Suppression.html
  */
-const suppressedUntil = (
-  home: RegionState,
+const getSuppressionEnd = (
+  regionState: RegionState,
   composite: CompositeAlarm,
   { now, period }: { readonly now: number; readonly period: 'Wait' | 'Extension' },
 ): number =>
-  findSuppressor(home, composite)?.state.value === 'ALARM'
+  findSuppressor(regionState, composite)?.state.value === 'ALARM'
     ? Number.POSITIVE_INFINITY
     : now + (composite.settings[`ActionsSuppressor${period}Period`] ?? 0) * 1000;
 
-const updateSuppressions = (home: RegionState, suppressor: Alarm, now: number): void => {
-  for (const each of home.alarms.values())
-    if (each.kind === 'composite' && each.suppression && findSuppressor(home, each) === suppressor)
-      each.suppression = { ...each.suppression, until: suppressedUntil(home, each, { now, period: 'Extension' }) };
+const updateSuppressions = (regionState: RegionState, suppressor: Alarm, now: number): void => {
+  for (const candidate of regionState.alarms.values())
+    if (
+      candidate.kind === 'composite' &&
+      candidate.suppression &&
+      findSuppressor(regionState, candidate) === suppressor
+    )
+      candidate.suppression = {
+        ...candidate.suppression,
+        until: getSuppressionEnd(regionState, candidate, { now, period: 'Extension' }),
+      };
 };
 
 const isLambda = (arn: string): boolean => arn.startsWith('arn:aws:lambda:');
@@ -63,17 +77,21 @@ const runActions = (transition: Transition, actions: CloudwatchDependencies['act
   const { alarm, region } = transition;
   if (!alarm.actionsEnabled) return;
 
-  for (const arn of actionsFor(alarm, alarm.state.value)) {
+  for (const arn of getAlarmActions(alarm, alarm.state.value)) {
     if (isLambda(arn))
-      actions.lambda({ region, functionArn: arn, alarmArn: alarm.arn, event: lambdaEvent(transition) });
+      actions.lambda({ region, functionArn: arn, alarmArn: alarm.arn, event: buildLambdaAlarmEvent(transition) });
     if (isSns(arn)) {
-      const subject = alarmSubject(transition);
-      actions.sns({ region, topicArn: arn, alarmArn: alarm.arn, subject, message: alarmMessage(transition) });
+      const subject = formatAlarmSubject(transition);
+      actions.sns({ region, topicArn: arn, alarmArn: alarm.arn, subject, message: buildAlarmMessage(transition) });
     }
   }
 };
 
-const compositeState = (composite: CompositeAlarm, cause: Alarm | 'created' | 'updated', value: 'ALARM' | 'OK') => {
+const buildCompositeState = (
+  composite: CompositeAlarm,
+  cause: Alarm | 'created' | 'updated',
+  value: 'ALARM' | 'OK',
+) => {
   if (typeof cause === 'string')
     return {
       value,
@@ -85,9 +103,9 @@ const compositeState = (composite: CompositeAlarm, cause: Alarm | 'created' | 'u
   const triggering = [{ arn, value: state.value, at }];
   return {
     value,
-    reason: `${arn} transitioned to ${state.value} at ${longTime(at)}`,
+    reason: `${arn} transitioned to ${state.value} at ${formatLongTime(at)}`,
     reasonData: JSON.stringify({
-      triggeringAlarms: [{ arn, state: { value: state.value, timestamp: eventTime(at) } }],
+      triggeringAlarms: [{ arn, state: { value: state.value, timestamp: formatEventTime(at) } }],
     }),
     triggering,
   };
@@ -100,47 +118,47 @@ const compositeState = (composite: CompositeAlarm, cause: Alarm | 'created' | 'u
 export const createTransitions = (dependencies: CloudwatchDependencies): Transitions => {
   const { clock, history, account, actions, isUnreachable = () => false } = dependencies;
   // "The evaluation of composite alarms stops if CloudWatch detects a cycle in the evaluation path."
-  const path = new Set<CompositeAlarm>();
+  const evaluationPath = new Set<CompositeAlarm>();
 
-  const enter: Transitions['enter'] = (home, alarm, { forced = false, ...next }) => {
+  const enter: Transitions['enter'] = (regionState, alarm, { forced = false, ...next }) => {
     const now = clock.now();
     const previous = alarm.state;
-    const changed = previous.value !== next.value;
-    alarm.state = { ...next, updatedAt: now, transitionedAt: changed ? now : previous.transitionedAt };
-    if (!changed) return;
+    const hasChanged = previous.value !== next.value;
+    alarm.state = { ...next, updatedAt: now, transitionedAt: hasChanged ? now : previous.transitionedAt };
+    if (!hasChanged) return;
 
     history.append({
       kind: 'alarm',
-      region: home.region,
+      region: regionState.region,
       name: alarm.name,
       detail: { type: alarm.kind, from: previous.value, to: next.value, reason: next.reason, forced },
     });
     // A state change discards the pending wait from the previous change.
-    if (alarm.kind === 'composite' && findSuppressor(home, alarm))
-      alarm.suppression = { previous, until: suppressedUntil(home, alarm, { now, period: 'Wait' }) };
-    else runActions({ region: home.region, account, alarm, previous }, actions);
-    if (previous.value === 'ALARM' || next.value === 'ALARM') updateSuppressions(home, alarm, now);
-    for (const parent of listParentAlarms(home, alarm)) evaluate(home, parent, alarm);
+    if (alarm.kind === 'composite' && findSuppressor(regionState, alarm))
+      alarm.suppression = { previous, until: getSuppressionEnd(regionState, alarm, { now, period: 'Wait' }) };
+    else runActions({ region: regionState.region, account, alarm, previous }, actions);
+    if (previous.value === 'ALARM' || next.value === 'ALARM') updateSuppressions(regionState, alarm, now);
+    for (const parent of listParentAlarms(regionState, alarm)) evaluate(regionState, parent, alarm);
   };
 
-  const evaluate: Transitions['evaluate'] = (home, composite, cause) => {
-    if (isUnreachable(home.region) || path.has(composite)) return;
-    path.add(composite);
+  const evaluate: Transitions['evaluate'] = (regionState, composite, cause) => {
+    if (isUnreachable(regionState.region) || evaluationPath.has(composite)) return;
+    evaluationPath.add(composite);
     try {
-      const value = evaluateAlarmRule(composite.rule, (name) => findAlarmByReference(home, name)?.state.value)
+      const value = evaluateAlarmRule(composite.rule, (name) => findAlarmByReference(regionState, name)?.state.value)
         ? 'ALARM'
         : 'OK';
-      if (value !== composite.state.value) enter(home, composite, compositeState(composite, cause, value));
+      if (value !== composite.state.value) enter(regionState, composite, buildCompositeState(composite, cause, value));
     } finally {
-      path.delete(composite);
+      evaluationPath.delete(composite);
     }
   };
 
-  const release: Transitions['release'] = (home, composite) => {
+  const release: Transitions['release'] = (regionState, composite) => {
     const { suppression } = composite;
     if (!suppression || suppression.until > clock.now()) return;
     composite.suppression = undefined;
-    runActions({ region: home.region, account, alarm: composite, previous: suppression.previous }, actions);
+    runActions({ region: regionState.region, account, alarm: composite, previous: suppression.previous }, actions);
   };
 
   return { enter, evaluate, release };

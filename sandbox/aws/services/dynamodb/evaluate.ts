@@ -14,20 +14,20 @@ export const isObject = (value: unknown): value is DynamoJson =>
  * Converts typed attribute values to plain values, which are shorter in the history and easier for checkers to read.
  */
 export const toPlainItem = (item: Item): Record<string, unknown> =>
-  Object.fromEntries(Object.entries(item).map(([name, value]) => [name, plainValue(value)]));
+  Object.fromEntries(Object.entries(item).map(([name, value]) => [name, toPlainValue(value)]));
 
-const plainValue = (typedValue: unknown): unknown => {
+const toPlainValue = (typedValue: unknown): unknown => {
   if (!isObject(typedValue)) return typedValue;
   const [[type, value] = []] = Object.entries(typedValue);
   if (type === 'N') return Number(value);
   if (type === 'NULL') return null;
   if (type === 'NS' && Array.isArray(value)) return value.map(Number);
-  if (type === 'L' && Array.isArray(value)) return value.map(plainValue);
+  if (type === 'L' && Array.isArray(value)) return value.map(toPlainValue);
   if (type === 'M' && isObject(value)) return toPlainItem(value);
   return type === 'B' || type === 'BS' ? '(binary)' : value;
 };
 
-export const bindings = (input: DynamoJson): Bindings => ({
+export const getExpressionBindings = (input: DynamoJson): Bindings => ({
   names: isObject(input.ExpressionAttributeNames) ? input.ExpressionAttributeNames : {},
   values: isObject(input.ExpressionAttributeValues) ? input.ExpressionAttributeValues : {},
 });
@@ -47,12 +47,13 @@ const SUPPORTED_MEMBERS = new Set([
 
 /** Rejects members that the sandbox does not support. Like DynamoDB, also rejects unused placeholders. */
 export const rejectUnsupportedInput = (input: DynamoJson): void => {
-  const unknown = Object.keys(input).find((member) => !SUPPORTED_MEMBERS.has(member));
-  if (unknown) throw new AwsError('ValidationException', `The sandbox's DynamoDB does not support ${unknown}`);
-  const used = new Set(EXPRESSIONS.flatMap((name) => String(input[name]).match(/[#:]\w+/g) ?? []));
-  const { names, values } = bindings(input);
-  for (const [kind, given] of Object.entries({ Names: names, Values: values })) {
-    const unused = Object.keys(given).filter((placeholder) => !used.has(placeholder));
+  const unsupportedMember = Object.keys(input).find((member) => !SUPPORTED_MEMBERS.has(member));
+  if (unsupportedMember)
+    throw new AwsError('ValidationException', `The sandbox's DynamoDB does not support ${unsupportedMember}`);
+  const usedPlaceholders = new Set(EXPRESSIONS.flatMap((name) => String(input[name]).match(/[#:]\w+/g) ?? []));
+  const { names, values } = getExpressionBindings(input);
+  for (const [kind, placeholders] of Object.entries({ Names: names, Values: values })) {
+    const unused = Object.keys(placeholders).filter((placeholder) => !usedPlaceholders.has(placeholder));
     if (unused.length === 0) continue;
     const keys = `keys: {${unused.join(', ')}}`;
     throw new AwsError(
@@ -73,10 +74,10 @@ const memoise = <T>(parse: (text: string) => T): ((text: string) => T) => {
 };
 const parseConditionCached = memoise(parseCondition);
 const parseUpdateCached = memoise(parseUpdate);
-export const condition = (input: DynamoJson): Condition => parseConditionCached(String(input.ConditionExpression));
-export const keyCondition = (input: DynamoJson): Condition =>
+export const itemCondition = (input: DynamoJson): Condition => parseConditionCached(String(input.ConditionExpression));
+export const getKeyCondition = (input: DynamoJson): Condition =>
   parseConditionCached(String(input.KeyConditionExpression));
-export const update = (input: DynamoJson): Update => parseUpdateCached(String(input.UpdateExpression));
+export const itemUpdate = (input: DynamoJson): Update => parseUpdateCached(String(input.UpdateExpression));
 
 /** The placeholders (`#name` and `:value`) of one request. */
 interface Bindings {
@@ -84,19 +85,22 @@ interface Bindings {
   readonly values: DynamoJson;
 }
 
-export const evaluateItemCondition = (condition: Condition, item: Item, bound: Bindings): boolean => {
-  switch (condition.kind) {
+export const evaluateItemCondition = (itemCondition: Condition, item: Item, placeholderBindings: Bindings): boolean => {
+  switch (itemCondition.kind) {
     case 'and':
-      return condition.parts.every((part) => evaluateItemCondition(part, item, bound));
+      return itemCondition.parts.every((part) => evaluateItemCondition(part, item, placeholderBindings));
     case 'or':
-      return condition.parts.some((part) => evaluateItemCondition(part, item, bound));
+      return itemCondition.parts.some((part) => evaluateItemCondition(part, item, placeholderBindings));
     case 'not':
-      return !evaluateItemCondition(condition.part, item, bound);
+      return !evaluateItemCondition(itemCondition.part, item, placeholderBindings);
     case 'exists':
-      return (getAtPath(item, condition.path, bound) !== undefined) === condition.wanted;
+      return (getAtPath(item, itemCondition.path, placeholderBindings) !== undefined) === itemCondition.wanted;
     case 'compare': {
-      const [left, right] = [resolveOperand(condition.left, item, bound), resolveOperand(condition.right, item, bound)];
-      return compareValues(condition.operator, left, right);
+      const [left, right] = [
+        resolveOperand(itemCondition.left, item, placeholderBindings),
+        resolveOperand(itemCondition.right, item, placeholderBindings),
+      ];
+      return compareValues(itemCondition.operator, left, right);
     }
   }
 };
@@ -105,19 +109,19 @@ export const evaluateItemCondition = (condition: Condition, item: Item, bound: B
  * Returns the item after an update. Every SET reads the original item. Throws if an expression reads a missing
  * attribute or modifies a map that does not exist.
  */
-export const applyItemUpdate = (update: Update, item: Item, bound: Bindings): Item => {
-  const values = update.set.map(({ path, value }) => {
-    const found = resolveOperand(value, item, bound);
-    if (found === undefined)
-      throw invalid('The provided expression refers to an attribute that does not exist in the item');
-    return { path: path.map((name) => resolveName(name, bound)), found };
+export const applyItemUpdate = (itemUpdate: Update, item: Item, placeholderBindings: Bindings): Item => {
+  const values = itemUpdate.set.map(({ path, value }) => {
+    const resolvedValue = resolveOperand(value, item, placeholderBindings);
+    if (resolvedValue === undefined)
+      throw validationError('The provided expression refers to an attribute that does not exist in the item');
+    return { path: path.map((name) => resolveName(name, placeholderBindings)), found: resolvedValue };
   });
   let next = item;
-  for (const { path, found } of values) next = withValue(next, path, found);
-  for (const path of update.remove)
+  for (const { path, found: resolvedValue } of values) next = withValue(next, path, resolvedValue);
+  for (const path of itemUpdate.remove)
     next = withValue(
       next,
-      path.map((name) => resolveName(name, bound)),
+      path.map((name) => resolveName(name, placeholderBindings)),
       undefined,
     );
   return next;
@@ -127,7 +131,7 @@ const withValue = (item: Item, [name = '', ...rest]: readonly string[], value: u
   if (rest.length > 0) {
     const child = item[name];
     if (!isObject(child) || !isObject(child.M))
-      throw invalid('The document path provided in the update expression is invalid for update');
+      throw validationError('The document path provided in the update expression is invalid for update');
     return { ...item, [name]: { M: withValue(child.M, rest, value) } };
   }
   if (value !== undefined) return { ...item, [name]: value };
@@ -135,25 +139,27 @@ const withValue = (item: Item, [name = '', ...rest]: readonly string[], value: u
   return others;
 };
 
-const resolveOperand = (operand: Operand, item: Item, bound: Bindings): unknown =>
-  'value' in operand ? resolveValue(operand.value, bound) : getAtPath(item, operand.path, bound);
+const resolveOperand = (operand: Operand, item: Item, placeholderBindings: Bindings): unknown =>
+  'value' in operand
+    ? resolveValue(operand.value, placeholderBindings)
+    : getAtPath(item, operand.path, placeholderBindings);
 
 const resolveValue = (placeholder: string, { values }: Bindings): unknown => {
   if (placeholder in values) return values[placeholder];
-  throw invalid(
+  throw validationError(
     `Invalid ConditionExpression: An expression attribute value used in expression is not defined; attribute value: ${placeholder}`,
   );
 };
 
 const resolveName = (name: string, { names }: Bindings): string => (name.startsWith('#') ? String(names[name]) : name);
 
-const getAtPath = (item: Item, path: readonly string[], bound: Bindings): unknown => {
-  let found: unknown = { M: item };
+const getAtPath = (item: Item, path: readonly string[], placeholderBindings: Bindings): unknown => {
+  let resolvedValue: unknown = { M: item };
   for (const name of path) {
-    const members = isObject(found) ? found.M : undefined;
-    found = isObject(members) ? members[resolveName(name, bound)] : undefined;
+    const members = isObject(resolvedValue) ? resolvedValue.M : undefined;
+    resolvedValue = isObject(members) ? members[resolveName(name, placeholderBindings)] : undefined;
   }
-  return found;
+  return resolvedValue;
 };
 
 /**
@@ -162,12 +168,12 @@ const getAtPath = (item: Item, path: readonly string[], bound: Bindings): unknow
 const compareValues = (operator: string, left: unknown, right: unknown): boolean => {
   const [leftType, leftValue] = splitTypedValue(left);
   const [rightType, rightValue] = splitTypedValue(right);
-  const same = leftType !== undefined && leftType === rightType;
-  const equal =
-    same && (leftType === 'N' ? Number(leftValue) === Number(rightValue) : deepEqual(leftValue, rightValue));
-  if (operator === '=') return equal;
-  if (operator === '<>') return !equal;
-  if (!same || (leftType !== 'N' && leftType !== 'S')) return false;
+  const isSameType = leftType !== undefined && leftType === rightType;
+  const isEqual =
+    isSameType && (leftType === 'N' ? Number(leftValue) === Number(rightValue) : deepEqual(leftValue, rightValue));
+  if (operator === '=') return isEqual;
+  if (operator === '<>') return !isEqual;
+  if (!isSameType || (leftType !== 'N' && leftType !== 'S')) return false;
   const order =
     leftType === 'N'
       ? Math.sign(Number(leftValue) - Number(rightValue))
@@ -180,10 +186,11 @@ const splitTypedValue = (value: unknown): readonly [string?, unknown?] =>
 
 const deepEqual = (a: unknown, b: unknown): boolean => {
   if (a === b) return true;
-  if (Array.isArray(a) && Array.isArray(b)) return a.length === b.length && a.every((each, n) => deepEqual(each, b[n]));
+  if (Array.isArray(a) && Array.isArray(b))
+    return a.length === b.length && a.every((element, n) => deepEqual(element, b[n]));
   if (!isObject(a) || !isObject(b)) return false;
   const keys = Object.keys(a);
   return keys.length === Object.keys(b).length && keys.every((key) => key in b && deepEqual(a[key], b[key]));
 };
 
-const invalid = (message: string): AwsError => new AwsError('ValidationException', message);
+const validationError = (message: string): AwsError => new AwsError('ValidationException', message);

@@ -47,11 +47,15 @@ export const parseUpdate = (text: string): Update => {
 const readOr = (tokens: TokenStream): Condition => readChain(tokens, 'or', readAnd);
 const readAnd = (tokens: TokenStream): Condition => readChain(tokens, 'and', readNot);
 
-const readChain = (tokens: TokenStream, kind: 'and' | 'or', next: (tokens: TokenStream) => Condition): Condition => {
-  const parts = [next(tokens)];
-  while (tokens.accept(kind)) parts.push(next(tokens));
-  const [only] = parts;
-  return parts.length === 1 && only ? only : { kind, parts };
+const readChain = (
+  tokens: TokenStream,
+  kind: 'and' | 'or',
+  readPart: (tokens: TokenStream) => Condition,
+): Condition => {
+  const parts = [readPart(tokens)];
+  while (tokens.accept(kind)) parts.push(readPart(tokens));
+  const [firstPart] = parts;
+  return parts.length === 1 && firstPart ? firstPart : { kind, parts };
 };
 
 const readNot = (tokens: TokenStream): Condition => {
@@ -61,12 +65,12 @@ const readNot = (tokens: TokenStream): Condition => {
     tokens.expect(')');
     return inner;
   }
-  for (const wanted of [true, false])
-    if (tokens.accept(wanted ? 'attribute_exists' : 'attribute_not_exists')) {
+  for (const shouldExist of [true, false])
+    if (tokens.accept(shouldExist ? 'attribute_exists' : 'attribute_not_exists')) {
       tokens.expect('(');
       const path = readPath(tokens);
       tokens.expect(')');
-      return { kind: 'exists', path, wanted };
+      return { kind: 'exists', path, wanted: shouldExist };
     }
   const left = readOperand(tokens);
   const operator = tokens.take();

@@ -12,20 +12,23 @@ interface SchedulerInput {
  * stopped if `minimumHealthyPercent` of the desired count, rounded up, remains healthy.
  * https://docs.aws.amazon.com/AmazonECS/latest/APIReference/API_DeploymentConfiguration.html
  */
-export const tasksToStop = ({ settings, primary, tasks }: SchedulerInput): readonly Task[] => {
+export const selectTasksToStop = ({ settings, primary, tasks }: SchedulerInput): readonly Task[] => {
   const { desiredCount, deploymentConfiguration } = settings;
   const activeTasks = tasks.filter(({ state }) => state !== 'draining');
-  const unwanted = [
+  const surplusTasks = [
     ...activeTasks.filter(({ deployment }) => deployment !== primary),
     ...activeTasks.filter(({ deployment }) => deployment === primary).slice(desiredCount),
   ];
   const minHealthy = Math.ceil((desiredCount * (deploymentConfiguration.minimumHealthyPercent ?? 100)) / 100);
   const stoppableCount = Math.max(0, activeTasks.filter(isHealthy).length - minHealthy);
-  return [...unwanted.filter((task) => !isHealthy(task)), ...unwanted.filter(isHealthy).slice(0, stoppableCount)];
+  return [
+    ...surplusTasks.filter((task) => !isHealthy(task)),
+    ...surplusTasks.filter(isHealthy).slice(0, stoppableCount),
+  ];
 };
 
 /** Returns the number of tasks to launch next. The total stays within `maximumPercent`, rounded down. */
-export const countToLaunch = ({ settings, primary, tasks }: SchedulerInput): number => {
+export const countTasksToLaunch = ({ settings, primary, tasks }: SchedulerInput): number => {
   const { desiredCount, deploymentConfiguration } = settings;
   const maxTasks = Math.floor((desiredCount * (deploymentConfiguration.maximumPercent ?? 200)) / 100);
   const primaryTasks = tasks.filter(({ deployment, state }) => deployment === primary && state !== 'draining');
@@ -40,7 +43,7 @@ export const isSteady = ({ settings, primary, tasks }: SchedulerInput): boolean 
  * The number of failed tasks that trips the circuit breaker: half the desired count, clamped to between 3 and 200.
  * https://docs.aws.amazon.com/AmazonECS/latest/developerguide/deployment-circuit-breaker.html
  */
-export const failureThreshold = (desiredCount: number): number =>
+export const getFailureThreshold = (desiredCount: number): number =>
   Math.min(200, Math.max(3, Math.ceil(desiredCount / 2)));
 
 const isHealthy = ({ state }: Task): boolean => state === 'healthy';

@@ -16,9 +16,9 @@ import { AwsError, type Call, describeEffectCause, type Service } from '../../se
 import type { Scheduler } from './scheduler.ts';
 import type { EcsServiceContext } from './tasks.ts';
 import {
+  buildEcsServiceArn,
+  buildTaskDefinitionArn,
   type ServiceLocation,
-  serviceArn,
-  taskDefinitionArn,
   toService,
   toServiceDeployments,
   toTaskDefinition,
@@ -33,7 +33,7 @@ export interface RegisteredService {
 /** The services of each cluster, by cluster key and name. A cluster outlives its services. */
 export type Clusters = Map<string, Map<string, RegisteredService>>;
 
-export const clusterKey = (region: string, cluster: string): string => `${region} ${cluster}`;
+export const toEcsClusterKey = (region: string, cluster: string): string => `${region} ${cluster}`;
 
 export const createEcsOperations = (clusters: Clusters): Service['operations'] => ({
   DescribeServices: (request: DescribeServicesRequest, call: Call) => describeServices(clusters, request, call),
@@ -42,8 +42,9 @@ export const createEcsOperations = (clusters: Clusters): Service['operations'] =
   ListClusters: (request: ListClustersRequest, call: Call) => listClusters(clusters, request, call),
   ListServices: (request: ListServicesRequest, call: Call) => listServices(clusters, request, call),
   ListServiceDeployments: (request: ListServiceDeploymentsRequest, call: Call) =>
-    listDeployments(find(clusters, request, call), request),
-  UpdateService: (request: UpdateServiceRequest, call: Call) => update(find(clusters, request, call), request, call),
+    listDeployments(getService(clusters, request, call), request),
+  UpdateService: (request: UpdateServiceRequest, call: Call) =>
+    updateService(getService(clusters, request, call), request, call),
 });
 
 /** A missing service is listed under `failures` and does not fail the request. */
@@ -53,16 +54,16 @@ const describeServices = (
   call: Call,
 ): DescribeServicesResponse => {
   const names = (request.services ?? []).map(extractName);
-  if (names.length < 1 || names.length > 10) throw invalid('services must have from 1 to 10 items.');
+  if (names.length < 1 || names.length > 10) throw invalidParameterError('services must have from 1 to 10 items.');
   const services = getClusterServices(clusters, request, call);
   const location = { region: call.region, account: call.account, cluster: extractName(request.cluster) };
   return {
     services: names
       .flatMap((name) => services.get(name) ?? [])
-      .map(({ at, scheduler }) => toService(at, scheduler.visibleState)),
+      .map(({ at: serviceLocation, scheduler }) => toService(serviceLocation, scheduler.visibleState)),
     failures: names
       .filter((name) => !services.has(name))
-      .map((service) => ({ arn: serviceArn({ ...location, service }), reason: 'MISSING' })),
+      .map((service) => ({ arn: buildEcsServiceArn({ ...location, service }), reason: 'MISSING' })),
   };
 };
 
@@ -71,19 +72,22 @@ const describeTaskDefinition = (
   { taskDefinition }: DescribeTaskDefinitionRequest,
   { region }: Call,
 ): DescribeTaskDefinitionResponse => {
-  const all = [...clusters.values()].flatMap((services) => [...services.values()]);
-  const found = all
-    .flatMap(({ at, scheduler }) => [scheduler.state, scheduler.visibleState].map((state) => ({ at, state })))
+  const allItems = [...clusters.values()].flatMap((services) => [...services.values()]);
+  const match = allItems
+    .flatMap(({ at: serviceLocation, scheduler }) =>
+      [scheduler.state, scheduler.visibleState].map((state) => ({ at: serviceLocation, state })),
+    )
     .find(
-      ({ at, state }) =>
-        at.region === region && extractName(taskDefinitionArn(at, state.settings)) === extractName(taskDefinition),
+      ({ at: serviceLocation, state }) =>
+        serviceLocation.region === region &&
+        extractName(buildTaskDefinitionArn(serviceLocation, state.settings)) === extractName(taskDefinition),
     );
-  if (!found) throw new AwsError('ClientException', 'Unable to describe task definition.');
-  return { taskDefinition: toTaskDefinition(found.at, found.state) };
+  if (!match) throw new AwsError('ClientException', 'Unable to describe task definition.');
+  return { taskDefinition: toTaskDefinition(match.at, match.state) };
 };
 
 const listClusters = (clusters: Clusters, request: ListClustersRequest, call: Call): ListClustersResponse => {
-  const prefix = clusterKey(call.region, '');
+  const prefix = toEcsClusterKey(call.region, '');
   const arns = [...clusters.keys()]
     .filter((key) => key.startsWith(prefix))
     .map((key) => `arn:aws:ecs:${call.region}:${call.account}:cluster/${key.slice(prefix.length)}`);
@@ -92,53 +96,57 @@ const listClusters = (clusters: Clusters, request: ListClustersRequest, call: Ca
 };
 
 const listServices = (clusters: Clusters, request: ListServicesRequest, call: Call): ListServicesResponse => {
-  const arns = [...getClusterServices(clusters, request, call).values()].map(({ at }) => serviceArn(at));
+  const arns = [...getClusterServices(clusters, request, call).values()].map(({ at: serviceLocation }) =>
+    buildEcsServiceArn(serviceLocation),
+  );
   const { items: serviceArns, ...next } = paginate(arns, request, 10);
   return { serviceArns, ...next };
 };
 
 const paginate = <Item>(
-  all: readonly Item[],
+  allItems: readonly Item[],
   { maxResults, nextToken = '0' }: ListClustersRequest,
   defaultSize: number,
 ) => {
   const size = maxResults ?? defaultSize;
-  if (size < 1 || size > 100) throw invalid('maxResults must be from 1 to 100.');
+  if (size < 1 || size > 100) throw invalidParameterError('maxResults must be from 1 to 100.');
   const end = Number(nextToken) + size;
-  return { items: all.slice(Number(nextToken), end), ...(end < all.length && { nextToken: String(end) }) };
+  return { items: allItems.slice(Number(nextToken), end), ...(end < allItems.length && { nextToken: String(end) }) };
 };
 
 const listDeployments = (
-  { at, scheduler }: RegisteredService,
+  { at: serviceLocation, scheduler }: RegisteredService,
   { createdAt: { after, before } = {}, status, ...paging }: ListServiceDeploymentsRequest,
 ): ListServiceDeploymentsResponse => {
-  const all = toServiceDeployments(at, scheduler.visibleState)
+  const allItems = toServiceDeployments(serviceLocation, scheduler.visibleState)
     .filter(({ createdAt = new Date(0) }) => (!after || createdAt > after) && (!before || createdAt < before))
-    .filter((each) => !status || status.some((wanted) => wanted === each.status));
-  const { items: serviceDeployments, ...next } = paginate(all, paging, 20);
+    .filter((deployment) => !status || status.some((requestedStatus) => requestedStatus === deployment.status));
+  const { items: serviceDeployments, ...next } = paginate(allItems, paging, 20);
   return { serviceDeployments, ...next };
 };
 
-const update = (
-  { at, scheduler, note }: RegisteredService,
-  { cluster: _, service: __, forceNewDeployment, desiredCount, ...others }: UpdateServiceRequest,
+const updateService = (
+  { at: serviceLocation, scheduler, note: recordEffect }: RegisteredService,
+  { cluster: _, service: __, forceNewDeployment, desiredCount, ...otherFields }: UpdateServiceRequest,
   call: Call,
 ): UpdateServiceResponse => {
-  const [unsupported] = Object.keys(others);
-  if (unsupported) throw invalid(`The sandbox does not support changing ${unsupported}.`);
+  const [unsupported] = Object.keys(otherFields);
+  if (unsupported) throw invalidParameterError(`The sandbox does not support changing ${unsupported}.`);
   const { controller } = scheduler.state.settings;
   if (forceNewDeployment && controller !== 'ECS')
-    throw invalid(`Unable to force a new deployment on services with a ${controller} deployment controller.`);
+    throw invalidParameterError(
+      `Unable to force a new deployment on services with a ${controller} deployment controller.`,
+    );
   if (desiredCount !== undefined) scheduler.change({ desiredCount });
   const deployment = forceNewDeployment ? scheduler.deploy() : undefined;
-  note('ecs:UpdateService', { deployment, desiredCount, ...describeEffectCause(call) });
-  return { service: toService(at, scheduler.state) };
+  recordEffect('ecs:UpdateService', { deployment, desiredCount, ...describeEffectCause(call) });
+  return { service: toService(serviceLocation, scheduler.state) };
 };
 
-const find = (clusters: Clusters, request: Pick<UpdateServiceRequest, 'cluster' | 'service'>, call: Call) => {
-  const found = getClusterServices(clusters, request, call).get(extractName(request.service));
-  if (!found) throw new AwsError('ServiceNotFoundException', 'Service not found.');
-  return found;
+const getService = (clusters: Clusters, request: Pick<UpdateServiceRequest, 'cluster' | 'service'>, call: Call) => {
+  const match = getClusterServices(clusters, request, call).get(extractName(request.service));
+  if (!match) throw new AwsError('ServiceNotFoundException', 'Service not found.');
+  return match;
 };
 
 const getClusterServices = (
@@ -146,7 +154,7 @@ const getClusterServices = (
   { cluster }: Pick<UpdateServiceRequest, 'cluster'>,
   { region }: Call,
 ) => {
-  const services = clusters.get(clusterKey(region, extractName(cluster)));
+  const services = clusters.get(toEcsClusterKey(region, extractName(cluster)));
   if (!services) throw new AwsError('ClusterNotFoundException', 'Cluster not found.');
   return services;
 };
@@ -154,4 +162,4 @@ const getClusterServices = (
 /** Requests specify a name or an ARN. Only the cluster is optional. */
 const extractName = (reference = 'default'): string => reference.slice(reference.lastIndexOf('/') + 1);
 
-const invalid = (message: string): AwsError => new AwsError('InvalidParameterException', message);
+const invalidParameterError = (message: string): AwsError => new AwsError('InvalidParameterException', message);

@@ -1,5 +1,5 @@
 import type { Deployment, Revision, Rollout, ServiceSettings, ServiceState, Task } from './model.ts';
-import { countToLaunch, failureThreshold, isSteady, tasksToStop } from './next-steps.ts';
+import { countTasksToLaunch, getFailureThreshold, isSteady, selectTasksToStop } from './next-steps.ts';
 import { type EcsServiceContext, resolveTaskSecrets, Tasks } from './tasks.ts';
 
 /** How often a new service checks whether its parameters exist. */
@@ -36,7 +36,7 @@ export class Scheduler {
 
   get state(): ServiceState {
     const { runTask: _, ...settings } = this.#settings;
-    const copy = <T>(each: T): T => ({ ...each });
+    const copy = <T>(item: T): T => ({ ...item });
     const deployments = [this.#primary, ...this.#replaced].map(copy);
     return { settings, deployments, rollouts: this.#rollouts.map(copy), tasks: this.#tasks.all.map(copy) };
   }
@@ -73,16 +73,19 @@ export class Scheduler {
    * Fails the deployment in progress. With `rollback`, reactivates the last completed deployment under its original id.
    */
   fail(reason: string, { rollback }: { readonly rollback: boolean }): void {
-    const [failed, earlier, [rollout]] = [this.#primary, this.#lastCompleted, this.#rollouts];
-    if (failed.rolloutState !== 'IN_PROGRESS') return;
+    const [failedDeployment, lastCompleted, [rollout]] = [this.#primary, this.#lastCompleted, this.#rollouts];
+    if (failedDeployment.rolloutState !== 'IN_PROGRESS') return;
     this.#setState('FAILED', reason);
-    if (rollback && earlier && rollout?.status === 'IN_PROGRESS') {
+    if (rollback && lastCompleted && rollout?.status === 'IN_PROGRESS') {
       rollout.status = 'ROLLBACK_IN_PROGRESS';
-      this.#replaced = [failed, ...this.#replaced.filter((each) => each !== earlier)];
-      this.#primary = earlier;
+      this.#replaced = [failedDeployment, ...this.#replaced.filter((item) => item !== lastCompleted)];
+      this.#primary = lastCompleted;
       this.#settings = { ...this.#settings, ...this.#lastRevision };
-      if (this.#settings.rollbackRenewsDate) earlier.createdAt = this.#context.now();
-      this.#setState('IN_PROGRESS', `ECS deployment circuit breaker: rolling back to deploymentId ${earlier.id}.`);
+      if (this.#settings.rollbackRenewsDate) lastCompleted.createdAt = this.#context.now();
+      this.#setState(
+        'IN_PROGRESS',
+        `ECS deployment circuit breaker: rolling back to deploymentId ${lastCompleted.id}.`,
+      );
     } else this.#finishRollout(rollout?.status === 'ROLLBACK_IN_PROGRESS' ? 'ROLLBACK_FAILED' : 'STOPPED');
     this.#step();
   }
@@ -117,7 +120,7 @@ export class Scheduler {
     if (this.#launching === 'yes') this.#pause();
     const { desiredCount, deploymentConfiguration } = this.#settings;
     const { enable, rollback = false } = deploymentConfiguration.deploymentCircuitBreaker ?? {};
-    if (enable && this.#primary.failedTasks >= failureThreshold(desiredCount))
+    if (enable && this.#primary.failedTasks >= getFailureThreshold(desiredCount))
       this.fail('ECS deployment circuit breaker: tasks failed to start.', { rollback });
   }
 
@@ -132,10 +135,12 @@ export class Scheduler {
   #step(): void {
     const { id, rolloutState } = this.#primary;
     const getInput = () => ({ settings: this.#settings, primary: id, tasks: this.#tasks.all });
-    if (rolloutState !== 'FAILED') for (const task of tasksToStop(getInput())) this.#tasks.retire(task);
+    if (rolloutState !== 'FAILED') for (const task of selectTasksToStop(getInput())) this.#tasks.retire(task);
     if (rolloutState !== 'FAILED' && this.#launching === 'yes')
-      for (let left = countToLaunch(getInput()); left > 0; left--) this.#tasks.launch(id);
-    this.#replaced = this.#replaced.filter((old) => this.#tasks.all.some(({ deployment }) => deployment === old.id));
+      for (let remaining = countTasksToLaunch(getInput()); remaining > 0; remaining--) this.#tasks.launch(id);
+    this.#replaced = this.#replaced.filter((oldDeployment) =>
+      this.#tasks.all.some(({ deployment }) => deployment === oldDeployment.id),
+    );
     if (rolloutState === 'IN_PROGRESS' && isSteady(getInput())) this.#complete();
     this.#states.push({ at: this.#context.now(), state: this.state });
     if (this.#states.length > maxStoredStates) this.#states.shift();

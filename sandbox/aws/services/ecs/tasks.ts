@@ -15,7 +15,7 @@ export interface EcsServiceContext {
   readonly note: (name: string, detail: Readonly<Record<string, unknown>>) => void;
 }
 
-interface Owner {
+interface TaskOwner {
   readonly settings: () => ServiceSettings;
   /** Called whenever a task changes state on its own. */
   readonly onChange: (task: Task, change: 'running' | 'healthy' | 'failed' | 'stopped') => void;
@@ -24,11 +24,11 @@ interface Owner {
 /** Manages a service's tasks from launch until they stop. */
 export class Tasks {
   readonly #context: EcsServiceContext;
-  readonly #owner: Owner;
+  readonly #owner: TaskOwner;
   /** Maps each task to the function that stops its workload. */
   readonly #tasks = new Map<Task, () => void | Promise<void>>();
 
-  constructor(context: EcsServiceContext, owner: Owner) {
+  constructor(context: EcsServiceContext, owner: TaskOwner) {
     this.#context = context;
     this.#owner = owner;
   }
@@ -61,18 +61,18 @@ export class Tasks {
 
   #run(task: Task): void {
     if (!this.#tasks.has(task)) return;
-    const { ref, delays, later, note, parameter } = this.#context;
-    const { secrets, environment: plain, runTask } = this.#owner.settings();
-    const pulled = resolveTaskSecrets(secrets, parameter);
-    if (!pulled) return void this.#fail(task, 'ResourceInitializationError: unable to pull secrets');
-    const environment = { ...plain, ...pulled };
+    const { ref, delays, later: schedule, note: recordEffect, parameter: getParameter } = this.#context;
+    const { secrets, environment: plainVariables, runTask } = this.#owner.settings();
+    const secretVariables = resolveTaskSecrets(secrets, getParameter);
+    if (!secretVariables) return void this.#fail(task, 'ResourceInitializationError: unable to pull secrets');
+    const environment = { ...plainVariables, ...secretVariables };
     Object.assign(task, { state: 'running', environment });
-    note('ecs:TaskStarted', { task: task.id, deployment: task.deployment, environment });
+    recordEffect('ecs:TaskStarted', { task: task.id, deployment: task.deployment, environment });
     const stop = runTask(
       { ...ref, id: task.id, environment },
       {
-        healthy: () => later(delays.healthCheck, () => this.#markHealthy(task)),
-        exited: (reason) => later(0, () => this.#fail(task, reason)),
+        healthy: () => schedule(delays.healthCheck, () => this.#markHealthy(task)),
+        exited: (reason) => schedule(0, () => this.#fail(task, reason)),
       },
     );
     this.#tasks.set(task, stop);
@@ -102,11 +102,11 @@ export class Tasks {
 /** Resolves the variables for a task that is starting. Undefined if any of the parameters does not exist. */
 export const resolveTaskSecrets = (
   secrets: ServiceSettings['secrets'],
-  parameter: EcsServiceContext['parameter'],
+  getParameter: EcsServiceContext['parameter'],
 ): Environment | undefined => {
   const environment: Record<string, string> = {};
   for (const [name, reference] of Object.entries(secrets)) {
-    const value = parameter(reference);
+    const value = getParameter(reference);
     if (value === undefined) return undefined;
     environment[name] = value;
   }

@@ -9,7 +9,7 @@ export type ServiceLocation = ServiceRef & { readonly account: string };
 const buildArn = ({ region, account }: ServiceLocation, resource: string): string =>
   `arn:aws:ecs:${region}:${account}:${resource}`;
 
-export const serviceArn = (location: ServiceLocation): string =>
+export const buildEcsServiceArn = (location: ServiceLocation): string =>
   buildArn(location, `service/${location.cluster}/${location.service}`);
 
 /** Callers rely on revisions being immutable, so the revision number is derived from the contents. */
@@ -17,13 +17,13 @@ const getRevisionNumber = ({ image, secrets, environment }: Revision): number =>
   crc32(JSON.stringify([image, secrets, environment])) >>> 8;
 
 /** Each service has its own task definition family. */
-export const taskDefinitionArn = (location: ServiceLocation, settings: ServiceState['settings']): string =>
+export const buildTaskDefinitionArn = (location: ServiceLocation, settings: ServiceState['settings']): string =>
   buildArn(location, `task-definition/${location.cluster}-${location.service}:${getRevisionNumber(settings)}`);
 
 export const toService = (location: ServiceLocation, state: ServiceState): Service => {
   const { desiredCount, controller, schedulingStrategy, deploymentConfiguration } = state.settings;
   return {
-    serviceArn: serviceArn(location),
+    serviceArn: buildEcsServiceArn(location),
     serviceName: location.service,
     clusterArn: buildArn(location, `cluster/${location.cluster}`),
     status: 'ACTIVE',
@@ -32,7 +32,7 @@ export const toService = (location: ServiceLocation, state: ServiceState): Servi
     schedulingStrategy,
     deploymentController: { type: controller },
     deploymentConfiguration,
-    taskDefinition: taskDefinitionArn(location, state.settings),
+    taskDefinition: buildTaskDefinitionArn(location, state.settings),
     // Other controllers use task sets instead of deployments.
     ...(controller === 'ECS' && { deployments: toDeployments(location, state) }),
   };
@@ -47,7 +47,7 @@ const toDeployments = (
     return {
       ...deployment,
       status: index === 0 ? 'PRIMARY' : deployment.rolloutState === 'FAILED' ? 'DRAINING' : 'ACTIVE',
-      taskDefinition: taskDefinitionArn(location, settings),
+      taskDefinition: buildTaskDefinitionArn(location, settings),
       createdAt: new Date(createdAt),
       desiredCount:
         index === 0 ? settings.desiredCount : deploymentTasks.filter(({ state }) => state !== 'draining').length,
@@ -62,7 +62,7 @@ const countTasks = (tasks: readonly Task[]) => ({
 });
 
 export const toTaskDefinition = (location: ServiceLocation, { settings }: ServiceState): TaskDefinition => ({
-  taskDefinitionArn: taskDefinitionArn(location, settings),
+  taskDefinitionArn: buildTaskDefinitionArn(location, settings),
   family: `${location.cluster}-${location.service}`,
   revision: getRevisionNumber(settings),
   status: 'ACTIVE',
@@ -81,7 +81,7 @@ export const toServiceDeployments = (location: ServiceLocation, { rollouts }: Se
     const path = `${location.cluster}/${location.service}/${deployment.replace('ecs-svc/', '')}`;
     return {
       serviceDeploymentArn: buildArn(location, `service-deployment/${path}`),
-      serviceArn: serviceArn(location),
+      serviceArn: buildEcsServiceArn(location),
       clusterArn: buildArn(location, `cluster/${location.cluster}`),
       targetServiceRevisionArn: buildArn(location, `service-revision/${path}`),
       createdAt: new Date(createdAt),

@@ -55,7 +55,7 @@ export const listNodeBasedClusters = ({ clusters }: AccountState, region: string
   clusters.filter((cluster) => cluster.region === region && cluster.kind !== 'serverless');
 
 /** Lists the Global Datastores that are visible in a Region, each with that Region's view of its state. */
-export const visibleGroups = (
+export const listVisibleGroups = (
   { datastores }: AccountState,
   region: string,
 ): { datastore: GlobalDatastore; view: Group }[] =>
@@ -64,14 +64,14 @@ export const visibleGroups = (
     return view ? [{ datastore, view }] : [];
   });
 
-export const visibleGroup = (
+export const getVisibleGroup = (
   state: AccountState,
   region: string,
   id: string,
 ): { datastore: GlobalDatastore; view: Group } => {
-  const found = visibleGroups(state, region).find(({ view }) => view.id === id);
-  if (!found) throw elasticacheErrors.groupNotFound(id);
-  return found;
+  const match = listVisibleGroups(state, region).find(({ view }) => view.id === id);
+  if (!match) throw elasticacheErrors.groupNotFound(id);
+  return match;
 };
 
 /** Finds the Global Datastore that a cluster belongs to, according to the cluster's Region. */
@@ -79,8 +79,8 @@ export const findMembership = (
   state: AccountState,
   { region, id }: ClusterSpec,
 ): { view: Group; member: Member } | undefined => {
-  for (const { view } of visibleGroups(state, region)) {
-    const member = view.members.find((each) => each.region === region && each.id === id);
+  for (const { view } of listVisibleGroups(state, region)) {
+    const member = view.members.find((candidate) => candidate.region === region && candidate.id === id);
     if (member) return { view, member };
   }
   return undefined;

@@ -4,9 +4,9 @@ import type {
   FailoverGlobalReplicationGroupResult,
 } from '@aws-sdk/client-elasticache';
 import type { Call } from '../../service.ts';
-import { type AccountState, visibleGroup } from './account-state.ts';
+import { type AccountState, getVisibleGroup } from './account-state.ts';
 import { toGlobalReplicationGroup } from './describe-global.ts';
-import { elasticacheErrors, required } from './errors.ts';
+import { elasticacheErrors, requireParameter } from './errors.ts';
 import type { Group, Member, ModelContext } from './model.ts';
 import { startPromotion } from './promotion.ts';
 import { startSeparation } from './topology.ts';
@@ -15,32 +15,36 @@ import { startSeparation } from './topology.ts';
 export const failoverGlobalReplicationGroup =
   (state: AccountState) =>
   (input: FailoverGlobalReplicationGroupCommandInput, call: Call): FailoverGlobalReplicationGroupResult => {
-    const { core } = state;
-    const { datastore, view } = visibleGroup(
+    const { core: context } = state;
+    const { datastore, view } = getVisibleGroup(
       state,
       call.region,
-      required(input.GlobalReplicationGroupId, 'GlobalReplicationGroupId'),
+      requireParameter(input.GlobalReplicationGroupId, 'GlobalReplicationGroupId'),
     );
-    const region = required(input.PrimaryRegion, 'PrimaryRegion');
-    const target = getMember(view, region, required(input.PrimaryReplicationGroupId, 'PrimaryReplicationGroupId'));
+    const region = requireParameter(input.PrimaryRegion, 'PrimaryRegion');
+    const target = getMember(
+      view,
+      region,
+      requireParameter(input.PrimaryReplicationGroupId, 'PrimaryReplicationGroupId'),
+    );
     // The user guide allows a promotion while another change is in progress. A change that has swapped the roles must
     // settle first.
     const isSettling = datastore.settlingFrom !== undefined && view.version >= datastore.settlingFrom;
-    if (isSettling || (view.status !== 'available' && view.status !== 'modifying')) throw notAvailable(view);
+    if (isSettling || (view.status !== 'available' && view.status !== 'modifying')) throw notAvailableError(view);
     if (target.status !== 'associated')
       throw elasticacheErrors.groupState(
         `Replication group ${target.id} is ${target.status} in Global Replication Group ${view.id}.`,
       );
     if (target.role === 'PRIMARY') {
-      if (core.behaviour.failoverToPrimary === 'noop')
-        return { GlobalReplicationGroup: toGlobalReplicationGroup(core, view, true) };
+      if (context.behaviour.failoverToPrimary === 'noop')
+        return { GlobalReplicationGroup: toGlobalReplicationGroup(context, view, true) };
       throw elasticacheErrors.value(
         `Replication group ${target.id} is already the primary of Global Replication Group ${view.id}.`,
       );
     }
-    rejectIfPrimaryUnreachable(core, view, { call, setting: core.behaviour.failoverWhilePrimaryDark });
+    rejectIfPrimaryUnreachable(context, view, { call, setting: context.behaviour.failoverWhilePrimaryDark });
     startPromotion(datastore, target, call);
-    return { GlobalReplicationGroup: toGlobalReplicationGroup(core, datastore.group, true) };
+    return { GlobalReplicationGroup: toGlobalReplicationGroup(context, datastore.group, true) };
   };
 
 /**
@@ -49,38 +53,39 @@ export const failoverGlobalReplicationGroup =
 export const disassociateGlobalReplicationGroup =
   (state: AccountState) =>
   (input: DisassociateGlobalReplicationGroupCommandInput, call: Call): FailoverGlobalReplicationGroupResult => {
-    const { core } = state;
-    const { datastore, view } = visibleGroup(
+    const { core: context } = state;
+    const { datastore, view } = getVisibleGroup(
       state,
       call.region,
-      required(input.GlobalReplicationGroupId, 'GlobalReplicationGroupId'),
+      requireParameter(input.GlobalReplicationGroupId, 'GlobalReplicationGroupId'),
     );
-    const id = required(input.ReplicationGroupId, 'ReplicationGroupId');
-    const member = getMember(view, required(input.ReplicationGroupRegion, 'ReplicationGroupRegion'), id);
+    const id = requireParameter(input.ReplicationGroupId, 'ReplicationGroupId');
+    const member = getMember(view, requireParameter(input.ReplicationGroupRegion, 'ReplicationGroupRegion'), id);
     if (member.role === 'PRIMARY')
       throw elasticacheErrors.value(
         `Replication group ${id} is the primary of Global Replication Group ${view.id} and cannot be disassociated.`,
       );
-    const allowed = view.status === 'modifying' && core.behaviour.disassociateWhileModifying === 'allowed';
-    if (view.status !== 'available' && !allowed) throw notAvailable(view);
+    const isAllowedWhileModifying =
+      view.status === 'modifying' && context.behaviour.disassociateWhileModifying === 'allowed';
+    if (view.status !== 'available' && !isAllowedWhileModifying) throw notAvailableError(view);
     if (member.status !== 'associated')
       throw elasticacheErrors.groupState(
         `Replication group ${id} is ${member.status} in Global Replication Group ${view.id}.`,
       );
-    rejectIfPrimaryUnreachable(core, view, { call, setting: core.behaviour.disassociateWhilePrimaryDark });
+    rejectIfPrimaryUnreachable(context, view, { call, setting: context.behaviour.disassociateWhilePrimaryDark });
     startSeparation(datastore, member, call);
-    return { GlobalReplicationGroup: toGlobalReplicationGroup(core, datastore.group, true) };
+    return { GlobalReplicationGroup: toGlobalReplicationGroup(context, datastore.group, true) };
   };
 
 const getMember = (view: Group, region: string, id: string): Member => {
-  const member = view.members.find((each) => each.region === region && each.id === id);
+  const member = view.members.find((candidate) => candidate.region === region && candidate.id === id);
   if (member) return member;
   throw elasticacheErrors.value(
     `Replication group ${id} in ${region} is not associated with Global Replication Group ${view.id}.`,
   );
 };
 
-const notAvailable = ({ id, status }: Group): Error =>
+const notAvailableError = ({ id, status }: Group): Error =>
   elasticacheErrors.groupState(`Global Replication Group ${id} is in ${status} state. Request rejected.`);
 
 const rejectIfPrimaryUnreachable = (

@@ -2,7 +2,7 @@ import type { CopySnapshotMessage, CreateSnapshotResult } from '@aws-sdk/client-
 import type { Call } from '../../service.ts';
 import type { ObjectContent } from '../s3.ts';
 import type { AccountState, Snapshot } from './account-state.ts';
-import { elasticacheErrors, required } from './errors.ts';
+import { elasticacheErrors, requireParameter } from './errors.ts';
 import type { ModelContext } from './model.ts';
 import { scheduleInRegion } from './scheduling.ts';
 import { findSnapshot, toApiSnapshot } from './snapshots.ts';
@@ -23,9 +23,9 @@ export const buildShardFileKey = (name: string, index: number): string =>
 export const copySnapshot =
   (state: AccountState) =>
   (input: CopySnapshotMessage, call: Call): CreateSnapshotResult => {
-    const { core } = state;
-    const snapshot = findSnapshot(state, call.region, required(input.SourceSnapshotName, 'SourceSnapshotName'));
-    const name = required(input.TargetSnapshotName, 'TargetSnapshotName');
+    const { core: context } = state;
+    const snapshot = findSnapshot(state, call.region, requireParameter(input.SourceSnapshotName, 'SourceSnapshotName'));
+    const name = requireParameter(input.TargetSnapshotName, 'TargetSnapshotName');
     const bucket = input.TargetBucket;
     if (!bucket) throw elasticacheErrors.value('The sandbox only copies snapshots to S3: TargetBucket is missing.');
     if (name.length > 1000)
@@ -33,7 +33,7 @@ export const copySnapshot =
     if (snapshot.status !== 'available')
       throw elasticacheErrors.snapshotState(`Snapshot ${snapshot.name} is in ${snapshot.status} state.`);
     const files = snapshot.contents.map((content, index) => ({ content, key: buildShardFileKey(name, index) }));
-    startExport(core, { snapshot, bucket, files, gapMs: 0, call });
+    startExport(context, { snapshot, bucket, files, gapMs: 0, call });
     return { Snapshot: { ...toApiSnapshot(state, snapshot), SnapshotName: name } };
   };
 
@@ -52,22 +52,22 @@ interface Export {
 }
 
 /** The snapshot is `exporting` until its last file is written. Changes nothing if the bucket fails validation. */
-export const startExport = (core: ModelContext, { snapshot, bucket, files, gapMs, call }: Export): void => {
+export const startExport = (context: ModelContext, { snapshot, bucket, files, gapMs, call }: Export): void => {
   const { region } = call;
-  for (const { key } of files) checkTarget(core, { bucket, key }, call);
-  const write = ([file, ...rest]: readonly ExportedFile[]): void => {
-    if (file) core.s3.write({ bucket, key: file.key }, file.content);
-    if (rest.length === 0) end();
-    else if (gapMs === 0) write(rest);
-    else scheduleInRegion(core, { region, ms: gapMs }, () => write(rest));
+  for (const { key } of files) checkTarget(context, { bucket, key }, call);
+  const writeFiles = ([file, ...rest]: readonly ExportedFile[]): void => {
+    if (file) context.s3.write({ bucket, key: file.key }, file.content);
+    if (rest.length === 0) finish();
+    else if (gapMs === 0) writeFiles(rest);
+    else scheduleInRegion(context, { region, ms: gapMs }, () => writeFiles(rest));
   };
-  const end = (): void => {
+  const finish = (): void => {
     snapshot.status = 'available';
     const detail = { snapshot: snapshot.name, cluster: snapshot.cluster.id, bucket };
-    core.history.append({ kind: 'effect', region, name: 'elasticache:exported', detail });
+    context.history.append({ kind: 'effect', region, name: 'elasticache:exported', detail });
   };
   snapshot.status = 'exporting';
-  scheduleInRegion(core, { region, ms: core.delays.exportSnapshot }, () => write(files));
+  scheduleInRegion(context, { region, ms: context.delays.exportSnapshot }, () => writeFiles(files));
 };
 
 /** The actions that the bucket policy must allow, keyed by the permission that ElastiCache reports as missing. */

@@ -5,10 +5,10 @@ import { type AccountState, type Condition, findCluster, findGroup } from './acc
 import { getSnapshotPrincipal } from './copy-snapshot.ts';
 import { parseCreateRequest } from './create-request.ts';
 import { toReplicationGroup } from './describe-clusters.ts';
-import { elasticacheErrors, identifier, required } from './errors.ts';
+import { elasticacheErrors, requireParameter, validateIdentifier } from './errors.ts';
 import { recordCreationFailure } from './events.ts';
 import type { ModelContext, NewCluster } from './model.ts';
-import { endpointNames } from './names.ts';
+import { getEndpointNames } from './names.ts';
 import { rejectUnusableResources } from './prerequisites.ts';
 import { scheduleInRegion } from './scheduling.ts';
 import { parseTagsAndLogs } from './tags-and-logs.ts';
@@ -20,15 +20,18 @@ import { parseTagsAndLogs } from './tags-and-logs.ts';
 export const createReplicationGroup =
   (state: AccountState) =>
   (input: CreateReplicationGroupMessage, call: Call): CreateReplicationGroupResult => {
-    const { core } = state;
-    const id = identifier(required(input.ReplicationGroupId, 'ReplicationGroupId'), 'ReplicationGroupId');
-    required(input.ReplicationGroupDescription, 'ReplicationGroupDescription');
-    rejectIfCreationDeferred(core);
+    const { core: context } = state;
+    const id = validateIdentifier(
+      requireParameter(input.ReplicationGroupId, 'ReplicationGroupId'),
+      'ReplicationGroupId',
+    );
+    requireParameter(input.ReplicationGroupDescription, 'ReplicationGroupDescription');
+    rejectIfCreationDeferred(context);
     if (findGroup(state, call.region, id)) throw elasticacheErrors.clusterExists(id);
-    const cluster = { ...parseCreateRequest(input), ...parseTagsAndLogs(core, input), id, region: call.region };
-    rejectUnusableResources(core, input);
-    const contents = (input.SnapshotArns ?? []).map((arn) => readSeedFile(core, arn, call));
-    if (core.behaviour.soldOut.includes(cluster.nodeType ?? ''))
+    const cluster = { ...parseCreateRequest(input), ...parseTagsAndLogs(context, input), id, region: call.region };
+    rejectUnusableResources(context, input);
+    const contents = (input.SnapshotArns ?? []).map((arn) => readSeedFile(context, arn, call));
+    if (context.behaviour.soldOut.includes(cluster.nodeType ?? ''))
       throw new AwsError(
         'InsufficientCacheClusterCapacity',
         `The requested cache node type ${cluster.nodeType} is not available in ${call.region}.`,
@@ -52,39 +55,42 @@ interface Creation {
 }
 
 export const startCreation = (state: AccountState, creation: Creation): void => {
-  const { core, clusters, conditions } = state;
+  const { core: context, clusters, conditions } = state;
   const { cluster } = creation;
   if (findCluster(state, cluster.region, cluster.id))
     throw elasticacheErrors.value(`In the sandbox, caches of different kinds cannot share the id ${cluster.id}.`);
   clusters.push(cluster);
   conditions.set(cluster, 'creating');
   scheduleInRegion(
-    core,
-    { region: cluster.region, ms: core.delays.createCluster },
+    context,
+    { region: cluster.region, ms: context.delays.createCluster },
     () => void finishCreation(state, creation),
   );
 };
 
-const finishCreation = async (state: AccountState, { cluster, contents, fails }: Creation): Promise<void> => {
-  const { core, conditions } = state;
-  const end = (condition: Condition | undefined, extra: object = {}): void => {
+const finishCreation = async (
+  state: AccountState,
+  { cluster, contents, fails: shouldFail }: Creation,
+): Promise<void> => {
+  const { core: context, conditions } = state;
+  const finish = (condition: Condition | undefined, extraDetail: object = {}): void => {
     if (condition) conditions.set(cluster, condition);
     else conditions.delete(cluster);
     if (condition) recordCreationFailure(state, cluster, condition);
-    const detail = { cluster: cluster.id, status: condition ?? 'available', ...extra };
-    core.history.append({ kind: 'effect', region: cluster.region, name: 'elasticache:created', detail });
+    const detail = { cluster: cluster.id, status: condition ?? 'available', ...extraDetail };
+    context.history.append({ kind: 'effect', region: cluster.region, name: 'elasticache:created', detail });
   };
-  const creation = fails ? 'create-failed' : core.behaviour.creation;
+  const creation = shouldFail ? 'create-failed' : context.behaviour.creation;
   if (creation !== 'completes') {
-    end(creation);
+    finish(creation);
     return;
   }
   try {
-    await core.backing.create(cluster, contents);
-    const { nodes: _, ...hosts } = endpointNames(cluster);
-    end(undefined, { hosts: Object.values(hosts) });
+    await context.backing.create(cluster, contents);
+    const { nodes: _, ...hosts } = getEndpointNames(cluster);
+    finish(undefined, { hosts: Object.values(hosts) });
   } catch (error) {
-    end(contents.length > 0 ? 'restore-failed' : 'create-failed', { reason: String(error) });
+    finish(contents.length > 0 ? 'restore-failed' : 'create-failed', { reason: String(error) });
   }
 };
 

@@ -1,11 +1,11 @@
 import type { CreateSnapshotMessage, CreateSnapshotResult } from '@aws-sdk/client-elasticache';
 import { AwsError, type Call } from '../../service.ts';
 import { type AccountState, listNodeBasedClusters, type Snapshot } from './account-state.ts';
-import { elasticacheErrors, identifier, required } from './errors.ts';
+import { elasticacheErrors, requireParameter, validateIdentifier } from './errors.ts';
 import type { ClusterSpec } from './model.ts';
-import { endpointNames } from './names.ts';
+import { getEndpointNames } from './names.ts';
 import { scheduleInRegion } from './scheduling.ts';
-import { liveSnapshots, toApiSnapshot } from './snapshots.ts';
+import { listLiveSnapshots, toApiSnapshot } from './snapshots.ts';
 
 /**
  * The number of manual backups allowed per 24 hours (user guide, "Backup constraints"), and the prefix of the error
@@ -22,7 +22,7 @@ const dayMs = 86_400_000;
 export const createSnapshot =
   (state: AccountState) =>
   (input: CreateSnapshotMessage, call: Call): CreateSnapshotResult => {
-    const name = identifier(required(input.SnapshotName, 'SnapshotName'), 'SnapshotName');
+    const name = validateIdentifier(requireParameter(input.SnapshotName, 'SnapshotName'), 'SnapshotName');
     const { cluster, node } = findSnapshotSource(state, input, call);
     return { Snapshot: toApiSnapshot(state, startManualSnapshot(state, { name, cluster, node, call })) };
   };
@@ -41,40 +41,40 @@ export const startManualSnapshot = (state: AccountState, request: Omit<SnapshotR
 
 /** Starts a manual or final snapshot. Changes nothing if ElastiCache rejects it. */
 export const startSnapshot = (state: AccountState, { name, cluster, node, call, onEnd }: SnapshotRequest): Snapshot => {
-  const { core, snapshots } = state;
+  const { core: context, snapshots } = state;
   const { region } = call;
   // AWS creates a grant for each backup (user guide, "At-Rest Encryption"), but does not document whose permissions it
   // uses.
   if (cluster.kmsKey !== undefined && !call.allows(cluster.kmsKey, 'kms:CreateGrant'))
     throw elasticacheErrors.value(`Access to the KMS key ${cluster.kmsKey} is denied.`);
   const { backups, fault } = cluster.kind === 'serverless' ? serverlessQuota : nodeQuota;
-  if (liveSnapshots(state, region, cluster.kind).some((other) => other.name === name))
+  if (listLiveSnapshots(state, region, cluster.kind).some((other) => other.name === name))
     throw new AwsError(`${fault}AlreadyExistsFault`, `Snapshot ${name} already exists.`);
-  const now = core.clock.now();
-  const recent = snapshots.filter(
+  const now = context.clock.now();
+  const recentSnapshots = snapshots.filter(
     (other) => other.cluster === cluster && other.node === node && other.takenAt > now - dayMs,
   );
-  if (recent.length >= backups)
+  if (recentSnapshots.length >= backups)
     throw new AwsError(`${fault}QuotaExceededFault`, 'You have reached the maximum number of snapshots.');
   const snapshot: Snapshot = { name, region, cluster, node, takenAt: now, status: 'creating', contents: [] };
   snapshots.push(snapshot);
-  scheduleInRegion(core, { region, ms: 0 }, () => void takeSnapshot(state, snapshot, onEnd));
+  scheduleInRegion(context, { region, ms: 0 }, () => void takeSnapshot(state, snapshot, onEnd));
   return snapshot;
 };
 
-const takeSnapshot = async ({ core }: AccountState, snapshot: Snapshot, onEnd: () => void): Promise<void> => {
+const takeSnapshot = async ({ core: context }: AccountState, snapshot: Snapshot, onEnd: () => void): Promise<void> => {
   const { region, cluster, node, name } = snapshot;
-  const end = (status: Snapshot['status'], extra: object = {}): void => {
+  const finish = (status: Snapshot['status'], extraDetail: object = {}): void => {
     snapshot.status = status;
     onEnd();
-    const detail = { snapshot: name, cluster: cluster.id, status, ...extra };
-    core.history.append({ kind: 'effect', region, name: 'elasticache:snapshot', detail });
+    const detail = { snapshot: name, cluster: cluster.id, status, ...extraDetail };
+    context.history.append({ kind: 'effect', region, name: 'elasticache:snapshot', detail });
   };
   try {
-    snapshot.contents = await core.backing.dump(cluster, node);
-    scheduleInRegion(core, { region, ms: core.delays.snapshot }, () => end('available'));
+    snapshot.contents = await context.backing.dump(cluster, node);
+    scheduleInRegion(context, { region, ms: context.delays.snapshot }, () => finish('available'));
   } catch (error) {
-    end('failed', { reason: String(error) });
+    finish('failed', { reason: String(error) });
   }
 };
 
@@ -91,7 +91,7 @@ const findSnapshotSource = (
     throw elasticacheErrors.combination('Exactly one of CacheClusterId and ReplicationGroupId must be given.');
   const isSource = (candidate: ClusterSpec): boolean =>
     (candidate.kind === undefined && candidate.id === ReplicationGroupId) ||
-    endpointNames(candidate).nodes.some(({ id }) => id === CacheClusterId);
+    getEndpointNames(candidate).nodes.some(({ id }) => id === CacheClusterId);
   const cluster = listNodeBasedClusters(state, region).find(isSource);
   if (!cluster)
     throw CacheClusterId

@@ -9,15 +9,15 @@ import { type AccountState, findGroup, findMembership, listNodeBasedClusters } f
 import { startSnapshot } from './create-snapshot.ts';
 import { toReplicationGroup } from './describe-clusters.ts';
 import { toCacheClusters } from './describe-nodes.ts';
-import { elasticacheErrors, identifier, required } from './errors.ts';
+import { elasticacheErrors, requireParameter, validateIdentifier } from './errors.ts';
 import type { ClusterSpec } from './model.ts';
-import { endpointNames } from './names.ts';
+import { getEndpointNames } from './names.ts';
 import { scheduleInRegion } from './scheduling.ts';
 
 export const deleteReplicationGroup =
   (state: AccountState) =>
   (input: DeleteReplicationGroupMessage, call: Call): DeleteReplicationGroupResult => {
-    const id = required(input.ReplicationGroupId, 'ReplicationGroupId').toLowerCase();
+    const id = requireParameter(input.ReplicationGroupId, 'ReplicationGroupId').toLowerCase();
     const cluster = findGroup(state, call.region, id);
     if (!cluster) throw elasticacheErrors.clusterNotFound(id);
     if (input.RetainPrimaryCluster) throw elasticacheErrors.value('The sandbox does not support RetainPrimaryCluster.');
@@ -34,9 +34,9 @@ export const deleteReplicationGroup =
 export const deleteCacheCluster =
   (state: AccountState) =>
   (input: DeleteCacheClusterMessage, call: Call): DeleteCacheClusterResult => {
-    const id = required(input.CacheClusterId, 'CacheClusterId').toLowerCase();
+    const id = requireParameter(input.CacheClusterId, 'CacheClusterId').toLowerCase();
     const cluster = listNodeBasedClusters(state, call.region).find((candidate) =>
-      endpointNames(candidate).nodes.some((node) => node.id === id),
+      getEndpointNames(candidate).nodes.some((node) => node.id === id),
     );
     if (!cluster) throw elasticacheErrors.nodeNotFound(id);
     if (cluster.kind !== 'node')
@@ -53,7 +53,7 @@ export const deleteCacheCluster =
 const parseFinalSnapshotName = (
   input: Pick<DeleteCacheClusterMessage, 'FinalSnapshotIdentifier'>,
 ): string | undefined =>
-  input.FinalSnapshotIdentifier && identifier(input.FinalSnapshotIdentifier, 'FinalSnapshotIdentifier');
+  input.FinalSnapshotIdentifier && validateIdentifier(input.FinalSnapshotIdentifier, 'FinalSnapshotIdentifier');
 
 interface Deletion {
   readonly cluster: ClusterSpec;
@@ -68,24 +68,31 @@ interface Deletion {
  * it after a failed creation. Any final snapshot is taken from the primary nodes first. The cluster is deleted even if
  * that snapshot fails, which is why the user guide ("Snapshot and restore") recommends a manual snapshot.
  */
-export const startDeletion = (state: AccountState, { cluster, finalSnapshot: name, call, refuse }: Deletion): void => {
-  const { core, conditions } = state;
+export const startDeletion = (
+  state: AccountState,
+  { cluster, finalSnapshot: name, call, refuse: createStateError }: Deletion,
+): void => {
+  const { core: context, conditions } = state;
   const condition = conditions.get(cluster);
   const resourceType = cluster.kind === undefined ? 'Replication group' : 'Cache';
   if (condition && (name || !condition.endsWith('failed')))
-    throw refuse(`${resourceType} ${cluster.id} has status ${condition} which is not valid for deletion.`);
-  const removeLater = (): void =>
-    scheduleInRegion(core, { region: call.region, ms: core.delays.deleteCluster }, () => void remove(state, cluster));
-  const node = cluster.clusterEnabled ? undefined : endpointNames(cluster).nodes[0]?.id;
-  if (name) startSnapshot(state, { name, cluster, node, call, onEnd: removeLater });
-  else removeLater();
+    throw createStateError(`${resourceType} ${cluster.id} has status ${condition} which is not valid for deletion.`);
+  const scheduleRemoval = (): void =>
+    scheduleInRegion(
+      context,
+      { region: call.region, ms: context.delays.deleteCluster },
+      () => void remove(state, cluster),
+    );
+  const node = cluster.clusterEnabled ? undefined : getEndpointNames(cluster).nodes[0]?.id;
+  if (name) startSnapshot(state, { name, cluster, node, call, onEnd: scheduleRemoval });
+  else scheduleRemoval();
   conditions.set(cluster, 'deleting');
 };
 
-const remove = async ({ core, clusters, conditions }: AccountState, cluster: ClusterSpec): Promise<void> => {
+const remove = async ({ core: context, clusters, conditions }: AccountState, cluster: ClusterSpec): Promise<void> => {
   const { region, id } = cluster;
-  await core.backing.remove?.(cluster);
+  await context.backing.remove?.(cluster);
   clusters.splice(clusters.indexOf(cluster), 1);
   conditions.delete(cluster);
-  core.history.append({ kind: 'effect', region, name: 'elasticache:cluster-deleted', detail: { cluster: id } });
+  context.history.append({ kind: 'effect', region, name: 'elasticache:cluster-deleted', detail: { cluster: id } });
 };

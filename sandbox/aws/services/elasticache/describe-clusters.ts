@@ -9,7 +9,7 @@ import { type AccountState, type Condition, findGroup, findMembership, listClust
 import { getSlotRange, paginateByMarker } from './describe-global.ts';
 import { elasticacheErrors } from './errors.ts';
 import type { ClusterSpec } from './model.ts';
-import { type EndpointNames, endpointNames, regionalArn } from './names.ts';
+import { buildRegionalArn, type EndpointNames, getEndpointNames } from './names.ts';
 
 export const getSpecPort = ({ port = 6379 }: ClusterSpec): number => port;
 
@@ -17,15 +17,15 @@ export const describeReplicationGroups =
   (state: AccountState) =>
   (input: DescribeReplicationGroupsCommandInput, call: Call): ReplicationGroupMessage => {
     const id = input.ReplicationGroupId;
-    const requested = id ? findGroup(state, call.region, id) : undefined;
-    if (id && !requested) throw elasticacheErrors.clusterNotFound(id);
-    const clusters = requested ? [requested] : listClustersByKind(state, undefined, call.region);
+    const requestedGroup = id ? findGroup(state, call.region, id) : undefined;
+    if (id && !requestedGroup) throw elasticacheErrors.clusterNotFound(id);
+    const clusters = requestedGroup ? [requestedGroup] : listClustersByKind(state, undefined, call.region);
     const { items, Marker } = paginateByMarker(clusters, input);
     return { ...(Marker && { Marker }), ReplicationGroups: items.map((cluster) => toReplicationGroup(state, cluster)) };
   };
 
 export const toReplicationGroup = (state: AccountState, cluster: ClusterSpec): ReplicationGroup => {
-  const names = endpointNames(cluster);
+  const names = getEndpointNames(cluster);
   const membership = findMembership(state, cluster);
   const failover = cluster.automaticFailover ?? 'enabled';
   const status = getGroupStatus(state, cluster);
@@ -37,10 +37,10 @@ export const toReplicationGroup = (state: AccountState, cluster: ClusterSpec): R
       : {},
     Status: status === 'restore-failed' ? 'create-failed' : status,
     MemberClusters: names.nodes.map(({ id }) => id),
-    ...(clusterExists(status) && { NodeGroups: nodeGroups(cluster, names, status) }),
+    ...(hasEndpoints(status) && { NodeGroups: toNodeGroups(cluster, names, status) }),
     AutomaticFailover: failover,
     MultiAZ: failover,
-    ...(clusterExists(status) &&
+    ...(hasEndpoints(status) &&
       names.configuration && { ConfigurationEndpoint: { Address: names.configuration, Port: getSpecPort(cluster) } }),
     ClusterEnabled: cluster.clusterEnabled ?? false,
     ClusterMode: cluster.clusterEnabled ? 'enabled' : 'disabled',
@@ -53,7 +53,7 @@ export const toReplicationGroup = (state: AccountState, cluster: ClusterSpec): R
     ...(cluster.durability && { Durability: cluster.durability, EffectiveDurability: cluster.durability }),
     ...(cluster.userGroups && { UserGroupIds: [...cluster.userGroups] }),
     ...(cluster.logs && { LogDeliveryConfigurations: [...cluster.logs] }),
-    ARN: regionalArn(state.core.account, cluster.region, `replicationgroup:${cluster.id}`),
+    ARN: buildRegionalArn(state.core.account, cluster.region, `replicationgroup:${cluster.id}`),
   };
 };
 
@@ -77,25 +77,25 @@ const getGroupStatus = (state: AccountState, cluster: ClusterSpec): Status => {
 };
 
 /** Whether the cluster was created successfully and therefore has endpoints. */
-export const clusterExists = (status: Status): boolean =>
+export const hasEndpoints = (status: Status): boolean =>
   !['creating', 'create-failed', 'restore-failed'].includes(status);
 
 /** With cluster mode enabled, shards have no endpoints and nodes have no roles (NodeGroup service model). */
-const nodeGroups = (cluster: ClusterSpec, names: EndpointNames, status: string): NodeGroup[] => {
+const toNodeGroups = (cluster: ClusterSpec, names: EndpointNames, status: string): NodeGroup[] => {
   const shards = [...new Set(names.nodes.map(({ shard }) => shard))];
-  const endpoint = (Address: string): { Address: string; Port: number } => ({ Address, Port: getSpecPort(cluster) });
+  const toEndpoint = (Address: string): { Address: string; Port: number } => ({ Address, Port: getSpecPort(cluster) });
   return shards.map((shard, index) => ({
     NodeGroupId: shard,
     Status: status,
-    ...(names.primary && { PrimaryEndpoint: endpoint(names.primary) }),
-    ...(names.reader && { ReaderEndpoint: endpoint(names.reader) }),
+    ...(names.primary && { PrimaryEndpoint: toEndpoint(names.primary) }),
+    ...(names.reader && { ReaderEndpoint: toEndpoint(names.reader) }),
     ...(cluster.clusterEnabled && { Slots: getSlotRange(index, shards.length) }),
     NodeGroupMembers: names.nodes
       .filter((node) => node.shard === shard)
       .map(({ id, host }, position) => ({
         CacheClusterId: id,
         CacheNodeId: '0001',
-        ...(!cluster.clusterEnabled && { ReadEndpoint: endpoint(host) }),
+        ...(!cluster.clusterEnabled && { ReadEndpoint: toEndpoint(host) }),
         PreferredAvailabilityZone: getNodeZone(cluster, position),
         ...(!cluster.clusterEnabled && { CurrentRole: position === 0 ? 'primary' : 'replica' }),
       })),

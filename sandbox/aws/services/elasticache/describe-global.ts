@@ -4,17 +4,17 @@ import type {
   GlobalReplicationGroup,
 } from '@aws-sdk/client-elasticache';
 import type { Call } from '../../service.ts';
-import { type AccountState, visibleGroup, visibleGroups } from './account-state.ts';
+import { type AccountState, getVisibleGroup, listVisibleGroups } from './account-state.ts';
 import { elasticacheErrors } from './errors.ts';
 import type { Group, ModelContext } from './model.ts';
-import { globalArn } from './names.ts';
+import { buildGlobalArn } from './names.ts';
 
 const slotCount = 16_384;
 
 /** Returns a shard's slot range, such as `0-8191`. Slots are distributed evenly, as in ElastiCache. */
 export const getSlotRange = (index: number, shards: number): string => {
-  const start = (n: number): number => Math.round((n * slotCount) / shards);
-  return `${start(index)}-${start(index + 1) - 1}`;
+  const getFirstSlot = (n: number): number => Math.round((n * slotCount) / shards);
+  return `${getFirstSlot(index)}-${getFirstSlot(index + 1) - 1}`;
 };
 
 export const describeGlobalReplicationGroups =
@@ -22,8 +22,8 @@ export const describeGlobalReplicationGroups =
   (input: DescribeGlobalReplicationGroupsCommandInput, call: Call): DescribeGlobalReplicationGroupsResult => {
     const id = input.GlobalReplicationGroupId;
     const views = id
-      ? [visibleGroup(state, call.region, id).view]
-      : visibleGroups(state, call.region).map(({ view }) => view);
+      ? [getVisibleGroup(state, call.region, id).view]
+      : listVisibleGroups(state, call.region).map(({ view }) => view);
     const { items, Marker } = paginateByMarker(views, input);
     return {
       ...(Marker && { Marker }),
@@ -38,29 +38,29 @@ export const describeGlobalReplicationGroups =
  * `behaviour` hides.
  */
 export const toGlobalReplicationGroup = (
-  core: ModelContext,
+  context: ModelContext,
   group: Group,
   showMembers: boolean,
 ): GlobalReplicationGroup => {
-  const { pattern } = group;
-  const shards = pattern.clusterEnabled ? (pattern.shards ?? 1) : 1;
+  const { pattern: templateCluster } = group;
+  const shards = templateCluster.clusterEnabled ? (templateCluster.shards ?? 1) : 1;
   return {
     GlobalReplicationGroupId: group.id,
     GlobalReplicationGroupDescription: group.description,
-    Status: core.behaviour.shownStatus ?? group.status,
-    CacheNodeType: pattern.nodeType ?? 'cache.r7g.large',
-    Engine: pattern.engine ?? 'valkey',
-    EngineVersion: pattern.engineVersion ?? '8.0.1',
-    ...(showMembers && { Members: toGroupMembers(core, group) }),
-    ClusterEnabled: pattern.clusterEnabled ?? false,
+    Status: context.behaviour.shownStatus ?? group.status,
+    CacheNodeType: templateCluster.nodeType ?? 'cache.r7g.large',
+    Engine: templateCluster.engine ?? 'valkey',
+    EngineVersion: templateCluster.engineVersion ?? '8.0.1',
+    ...(showMembers && { Members: toGroupMembers(context, group) }),
+    ClusterEnabled: templateCluster.clusterEnabled ?? false,
     GlobalNodeGroups: Array.from({ length: shards }, (_, index) => ({
       GlobalNodeGroupId: `${group.id}-${String(index + 1).padStart(4, '0')}`,
       Slots: getSlotRange(index, shards),
     })),
-    AuthTokenEnabled: pattern.authToken ?? false,
-    TransitEncryptionEnabled: pattern.tls ?? false,
+    AuthTokenEnabled: templateCluster.authToken ?? false,
+    TransitEncryptionEnabled: templateCluster.tls ?? false,
     AtRestEncryptionEnabled: true,
-    ARN: globalArn(core.account, group.id),
+    ARN: buildGlobalArn(context.account, group.id),
   };
 };
 
@@ -90,9 +90,9 @@ export const paginateByMarker = <T>(
 ): { items: T[]; Marker?: string } => {
   if (!Number.isInteger(MaxRecords) || MaxRecords < 20 || MaxRecords > 100)
     throw elasticacheErrors.value(`Invalid value ${MaxRecords} for MaxRecords. Must be between 20 and 100`);
-  const start = Marker === undefined || Marker === '' ? 0 : decodeMarker(Marker);
-  const end = start + MaxRecords;
-  return { items: items.slice(start, end), ...(end < items.length && { Marker: encodeMarker(end) }) };
+  const getFirstSlot = Marker === undefined || Marker === '' ? 0 : decodeMarker(Marker);
+  const end = getFirstSlot + MaxRecords;
+  return { items: items.slice(getFirstSlot, end), ...(end < items.length && { Marker: encodeMarker(end) }) };
 };
 
 const encodeMarker = (offset: number): string => Buffer.from(`offset:${offset}`).toString('base64url');

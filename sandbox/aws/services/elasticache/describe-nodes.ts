@@ -7,12 +7,12 @@ import type {
 } from '@aws-sdk/client-elasticache';
 import { AwsError, type Call } from '../../service.ts';
 import { type AccountState, listNodeBasedClusters } from './account-state.ts';
-import { clusterExists, getClusterStatus, getNodeZone, getSpecPort } from './describe-clusters.ts';
+import { getClusterStatus, getNodeZone, getSpecPort, hasEndpoints } from './describe-clusters.ts';
 import { paginateByMarker } from './describe-global.ts';
 import { defaultClusterNetwork } from './describe-networks.ts';
 import { elasticacheErrors } from './errors.ts';
 import type { ClusterSpec } from './model.ts';
-import { endpointNames, regionalArn } from './names.ts';
+import { buildRegionalArn, getEndpointNames } from './names.ts';
 
 export const describeCacheClusters =
   (state: AccountState) =>
@@ -24,10 +24,10 @@ export const describeCacheClusters =
       ),
     );
     if (id && nodes.length === 0) throw elasticacheErrors.nodeNotFound(id);
-    const requested = nodes.filter(
+    const requestedNodes = nodes.filter(
       (node) => !(input.ShowCacheClustersNotInReplicationGroups && node.ReplicationGroupId),
     );
-    const { items, Marker } = paginateByMarker(requested, input);
+    const { items, Marker } = paginateByMarker(requestedNodes, input);
     return { ...(Marker && { Marker }), CacheClusters: items };
   };
 
@@ -35,7 +35,9 @@ export const describeCacheClusters =
 export const describeCacheParameters =
   (state: AccountState) =>
   ({ CacheParameterGroupName: name }: DescribeCacheParametersCommandInput, call: Call): CacheParameterGroupDetails => {
-    const cluster = listNodeBasedClusters(state, call.region).find((each) => getParameterGroupName(each) === name);
+    const cluster = listNodeBasedClusters(state, call.region).find(
+      (candidate) => getParameterGroupName(candidate) === name,
+    );
     if (!cluster) throw new AwsError('CacheParameterGroupNotFound', `${name} not found.`, { status: 404 });
     const values = { 'min-replicas-max-lag': '10', 'min-replicas-to-write': '0', ...cluster.parameters };
     return {
@@ -49,7 +51,7 @@ const getParameterGroupName = ({ id }: ClusterSpec): string => `${id}-parameters
 export const toCacheClusters = (state: AccountState, cluster: ClusterSpec, showEndpoints: boolean): CacheCluster[] => {
   const status = getClusterStatus(state, cluster);
   const { nodesPerShard = 2 } = cluster;
-  return endpointNames(cluster).nodes.map(({ id, host }, index) => ({
+  return getEndpointNames(cluster).nodes.map(({ id, host }, index) => ({
     CacheClusterId: id,
     ...(cluster.kind === undefined && { ReplicationGroupId: cluster.id }),
     CacheClusterStatus: status,
@@ -61,7 +63,7 @@ export const toCacheClusters = (state: AccountState, cluster: ClusterSpec, showE
     ...defaultClusterNetwork,
     PreferredAvailabilityZone: getNodeZone(cluster, index % nodesPerShard),
     ...(showEndpoints &&
-      clusterExists(status) && {
+      hasEndpoints(status) && {
         CacheNodes: [
           { CacheNodeId: '0001', CacheNodeStatus: status, Endpoint: { Address: host, Port: getSpecPort(cluster) } },
         ],
@@ -69,6 +71,6 @@ export const toCacheClusters = (state: AccountState, cluster: ClusterSpec, showE
     AuthTokenEnabled: cluster.authToken ?? false,
     TransitEncryptionEnabled: cluster.tls ?? false,
     AtRestEncryptionEnabled: true,
-    ARN: regionalArn(state.core.account, cluster.region, `cluster:${id}`),
+    ARN: buildRegionalArn(state.core.account, cluster.region, `cluster:${id}`),
   }));
 };

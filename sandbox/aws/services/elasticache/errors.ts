@@ -27,13 +27,13 @@ export const elasticacheErrors = {
 };
 
 /** Returns the parameter, or throws AWS's error for a missing required parameter. */
-export const required = (value: string | undefined, name: string): string => {
+export const requireParameter = (value: string | undefined, name: string): string => {
   if (!value) throw new AwsError('MissingParameter', `The request must contain the parameter ${name}`);
   return value;
 };
 
 /** https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateReplicationGroup.html */
-export const identifier = (name: string, parameter: string, maxLength = 40): string => {
+export const validateIdentifier = (name: string, parameter: string, maxLength = 40): string => {
   if (/^[a-z](-?[a-z0-9])*$/i.test(name) && name.length <= maxLength) return name.toLowerCase();
   throw elasticacheErrors.value(
     `The parameter ${parameter} is not a valid identifier. Identifiers must begin with a letter; must contain only ASCII letters, digits, and hyphens; and must not end with a hyphen or contain two consecutive hyphens.`,

@@ -11,7 +11,7 @@ export interface Promotion {
   writable: boolean;
   visible: boolean;
   /** The Region of an old primary that was demoted before the target was promoted. */
-  steppedDown?: string;
+  demotedRegion?: string;
 }
 
 export interface Change {
@@ -68,21 +68,21 @@ export class GlobalDatastore {
   }
 
   /** Returns the group's status for these members: `modifying` while a promotion or a separation is in progress. */
-  statusWith(members: readonly Member[]): GroupStatus {
-    const promoting = this.promotion !== undefined && !this.promotion.visible;
-    if (promoting || this.settlingFrom !== undefined || this.leaving.size > 0) return 'modifying';
+  computeStatus(members: readonly Member[]): GroupStatus {
+    const isPromoting = this.promotion !== undefined && !this.promotion.visible;
+    if (isPromoting || this.settlingFrom !== undefined || this.leaving.size > 0) return 'modifying';
     return members.length > 1 ? 'available' : 'primary-only';
   }
 
   /** Clears the `modifying` status if no change is still in progress. */
   rest(region: string, effect: string): void {
-    const status = this.statusWith(this.group.members);
+    const status = this.computeStatus(this.group.members);
     if (this.group.status === 'modifying' && status !== 'modifying') this.change({ region, effect, set: { status } });
   }
 
   /** Runs data plane operations one at a time. A failure is recorded and has no other effect. */
-  drive(cluster: ClusterRef, work: () => Promise<void>, done: () => void): void {
-    this.#queue = this.#queue.then(work).then(done, (error: unknown) => {
+  drive(cluster: ClusterRef, operation: () => Promise<void>, onDone: () => void): void {
+    this.#queue = this.#queue.then(operation).then(onDone, (error: unknown) => {
       this.note(cluster.region, 'data-plane-failed', {
         group: this.group.id,
         cluster: cluster.id,

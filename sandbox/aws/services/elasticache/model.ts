@@ -3,7 +3,7 @@ import type { Clock } from '../../../clock.ts';
 import type { History } from '../../../history.ts';
 import type { Network } from '../../../network.ts';
 import { contentFromBytes, type ObjectContent, type S3 } from '../s3.ts';
-import type { NamedCluster } from './names.ts';
+import type { ClusterNaming } from './names.ts';
 import type { Behaviour, Delays } from './settings.ts';
 
 export interface ElastiCacheOptions {
@@ -39,7 +39,7 @@ export interface ModelContext {
  * The creation settings of a replication group, a standalone node or a serverless cache. The role is not included,
  * because the Global Datastore assigns it.
  */
-export interface ClusterSpec extends NamedCluster {
+export interface ClusterSpec extends ClusterNaming {
   readonly port?: number;
   readonly description?: string;
   /** The creation time of a serverless cache that was created through the API, in Unix milliseconds. */

@@ -1,7 +1,7 @@
 import type { Kind } from '../../../../functions/contract/backups.ts';
 
 /** The cluster properties that determine its AWS-generated names. */
-export interface NamedCluster {
+export interface ClusterNaming {
   readonly region: string;
   readonly id: string;
   /** Undefined for a replication group. */
@@ -15,7 +15,7 @@ export interface NamedCluster {
   readonly nodesPerShard?: number;
 }
 
-export type Layout = Pick<NamedCluster, 'kind' | 'clusterEnabled' | 'shards' | 'nodesPerShard'>;
+export type Layout = Pick<ClusterNaming, 'kind' | 'clusterEnabled' | 'shards' | 'nodesPerShard'>;
 
 /**
  * Both kinds are simulated by a single node. To clients, a serverless cache looks like one shard with cluster mode
@@ -43,28 +43,28 @@ export interface EndpointNames {
 }
 
 const domain = 'cache.amazonaws.com';
-const fourDigits = (n: number): string => String(n).padStart(4, '0');
-const threeDigits = (n: number): string => String(n).padStart(3, '0');
+const padFourDigits = (n: number): string => String(n).padStart(4, '0');
+const padThreeDigits = (n: number): string => String(n).padStart(3, '0');
 
 /** `us-east-1` → `use1`, `ap-northeast-2` → `apne2`: the Region as it appears in endpoint names. */
-const regionCode = (region: string): string => {
+const toRegionCode = (region: string): string => {
   const [area = '', ...rest] = region.split('-');
-  const compass = rest.map((word) =>
+  const directions = rest.map((word) =>
     word.replace(/^(north|south)(east|west)$/, (_, a, b) => a.charAt(0) + b.charAt(0)),
   );
-  return area + compass.map((word) => (word.length === 2 ? word : word.charAt(0))).join('');
+  return area + directions.map((word) => (word.length === 2 ? word : word.charAt(0))).join('');
 };
 
 /** Whether an ElastiCache host name belongs to this Region. */
-export const isHostIn = (host: string, region: string): boolean => host.endsWith(`.${regionCode(region)}.${domain}`);
+export const isHostIn = (host: string, region: string): boolean => host.endsWith(`.${toRegionCode(region)}.${domain}`);
 
 /**
  * Returns all host names of a cluster. With cluster mode enabled, only the configuration endpoint and the nodes have
  * names. Standalone nodes and serverless caches use a single name for everything.
  */
-export const endpointNames = (cluster: NamedCluster): EndpointNames => {
+export const getEndpointNames = (cluster: ClusterNaming): EndpointNames => {
   const { id, region, hash = 'sbx001', tls = false } = cluster;
-  const code = regionCode(region);
+  const code = toRegionCode(region);
   if (cluster.kind === 'node') {
     const host = `${id}.${hash}.0001.${code}.${domain}`;
     return { primary: host, reader: host, nodes: [{ id, shard: '0001', host }] };
@@ -73,7 +73,7 @@ export const endpointNames = (cluster: NamedCluster): EndpointNames => {
     const host = `${id}-${hash}.serverless.${code}.${domain}`;
     return { configuration: host, nodes: [{ id, shard: '0001', host }] };
   }
-  const nodes = nodeNames(cluster);
+  const nodes = listNodeNames(cluster);
   if (cluster.clusterEnabled)
     return {
       configuration: tls ? `clustercfg.${id}.${hash}.${code}.${domain}` : `${id}.${hash}.clustercfg.${code}.${domain}`,
@@ -92,12 +92,14 @@ export const endpointNames = (cluster: NamedCluster): EndpointNames => {
   };
 };
 
-const nodeNames = (cluster: NamedCluster): NodeName[] => {
+const listNodeNames = (cluster: ClusterNaming): NodeName[] => {
   const { id, hash = 'sbx001', shards = 1, nodesPerShard = 2 } = cluster;
-  const code = regionCode(cluster.region);
-  return Array.from({ length: shards }, (_, s) => fourDigits(s + 1)).flatMap((shard) =>
+  const code = toRegionCode(cluster.region);
+  return Array.from({ length: shards }, (_, s) => padFourDigits(s + 1)).flatMap((shard) =>
     Array.from({ length: nodesPerShard }, (_, n) => {
-      const node = cluster.clusterEnabled ? `${id}-${shard}-${threeDigits(n + 1)}` : `${id}-${threeDigits(n + 1)}`;
+      const node = cluster.clusterEnabled
+        ? `${id}-${shard}-${padThreeDigits(n + 1)}`
+        : `${id}-${padThreeDigits(n + 1)}`;
       const host =
         cluster.tls || cluster.clusterEnabled
           ? `${node}.${id}.${hash}.${code}.${domain}`
@@ -111,7 +113,7 @@ const nodeNames = (cluster: NamedCluster): NodeName[] => {
  * Returns the Global Datastore id prefix for the Region that created it (user guide, "Using Global datastores with the
  * CLI").
  */
-export const idPrefix = (region: string): string => prefixes[region] ?? 'sandb';
+export const getGlobalIdPrefix = (region: string): string => prefixes[region] ?? 'sandb';
 
 const prefixes: Readonly<Record<string, string>> = {
   'us-east-1': 'ldgnf',
@@ -137,10 +139,10 @@ const prefixes: Readonly<Record<string, string>> = {
 };
 
 /** A Global Datastore's ARN has no Region (Service Authorization Reference, ElastiCache). */
-export const globalArn = (account: string, id: string): string =>
+export const buildGlobalArn = (account: string, id: string): string =>
   `arn:aws:elasticache::${account}:globalreplicationgroup:${id}`;
 
-export const regionalArn = (
+export const buildRegionalArn = (
   account: string,
   region: string,
   resource: `${'replicationgroup' | 'cluster' | 'snapshot' | 'serverlesscache' | 'serverlesscachesnapshot'}:${string}`,

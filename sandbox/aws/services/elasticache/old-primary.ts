@@ -15,13 +15,18 @@ interface PromotionContext {
  * Sends health check writes to the old primary until it is replaced. If it does not respond, replicas in the same
  * Region take over.
  */
-export const checkHealth = (datastore: GlobalDatastore, { promotion, from }: PromotionContext, failures = 0): void => {
+export const checkHealth = (
+  datastore: GlobalDatastore,
+  { promotion, from: oldPrimary }: PromotionContext,
+  failures = 0,
+): void => {
   const { backing, behaviour } = datastore.core;
   scheduleAfter(datastore.core, healthChecks.everyMs, () => {
-    if (!promotion.live || datastore.writer !== from || behaviour.healthChecks !== 'write' || !backing.inRegion) return;
-    const failed = backing.inRegion.respondsToWrites(from) ? 0 : failures + 1;
-    if (failed === healthChecks.failures) backing.inRegion.failover(from);
-    checkHealth(datastore, { promotion, from }, failed % healthChecks.failures);
+    if (!promotion.live || datastore.writer !== oldPrimary || behaviour.healthChecks !== 'write' || !backing.inRegion)
+      return;
+    const failureCount = backing.inRegion.respondsToWrites(oldPrimary) ? 0 : failures + 1;
+    if (failureCount === healthChecks.failures) backing.inRegion.failover(oldPrimary);
+    checkHealth(datastore, { promotion, from: oldPrimary }, failureCount % healthChecks.failures);
   });
 };
 
@@ -29,16 +34,16 @@ export const checkHealth = (datastore: GlobalDatastore, { promotion, from }: Pro
  * Makes the old primary replicate from the target while the target is still replicating from it. No member accepts
  * writes until the target is promoted.
  */
-export const stepDown = (datastore: GlobalDatastore, { promotion, from }: PromotionContext): void => {
-  const { core, group } = datastore;
+export const stepDown = (datastore: GlobalDatastore, { promotion, from: oldPrimary }: PromotionContext): void => {
+  const { core: context, group } = datastore;
   const { target } = promotion;
-  if (!core.network.reaches(target.region, from.region)) return;
-  promotion.steppedDown = from.region;
+  if (!context.network.reaches(target.region, oldPrimary.region)) return;
+  promotion.demotedRegion = oldPrimary.region;
   datastore.writer = target;
   datastore.drive(
-    from,
-    () => core.backing.demote(from, target),
-    () => datastore.note(from.region, 'demoted', { group: group.id, cluster: from.id, primary: target.id }),
+    oldPrimary,
+    () => context.backing.demote(oldPrimary, target),
+    () => datastore.note(oldPrimary.region, 'demoted', { group: group.id, cluster: oldPrimary.id, primary: target.id }),
   );
 };
 
@@ -47,11 +52,11 @@ export const stepDown = (datastore: GlobalDatastore, { promotion, from }: Promot
  * that it was replaced and keeps accepting writes. The resync discards those writes.
  */
 export const resyncWithWriter = (datastore: GlobalDatastore, member: ClusterRef): void => {
-  const { core, writer } = datastore;
-  const isReachable = (): boolean => core.network.reaches(writer.region, member.region);
+  const { core: context, writer } = datastore;
+  const isReachable = (): boolean => context.network.reaches(writer.region, member.region);
   const isObsolete = (): boolean => datastore.writer.region !== writer.region || !datastore.member(member.region);
   const demote = async (): Promise<void> => {
-    if (!isObsolete()) await core.backing.demote(member, writer);
+    if (!isObsolete()) await context.backing.demote(member, writer);
   };
   const recordDemotion = (): void => {
     const detail = { group: datastore.group.id, cluster: member.id, primary: writer.id };
@@ -62,8 +67,8 @@ export const resyncWithWriter = (datastore: GlobalDatastore, member: ClusterRef)
     else resyncWithWriter(datastore, member);
   };
   onNetworkCondition(
-    core,
+    context,
     () => isObsolete() || isReachable(),
-    () => scheduleAfter(core, core.delays.resync, resync),
+    () => scheduleAfter(context, context.delays.resync, resync),
   );
 };

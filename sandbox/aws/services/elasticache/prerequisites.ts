@@ -17,8 +17,8 @@ const versions: Readonly<Record<string, readonly string[]>> = {
 };
 
 export const describePrerequisites = ({ behaviour }: BehaviourSource): Readonly<Record<string, Operation>> => {
-  const isUnusable = (name: string, notFound: string): boolean => {
-    if (behaviour.flaws[name] === 'absent') throw new AwsError(notFound, `${name} not found.`, { status: 404 });
+  const isUnusable = (name: string, notFoundCode: string): boolean => {
+    if (behaviour.flaws[name] === 'absent') throw new AwsError(notFoundCode, `${name} not found.`, { status: 404 });
     return behaviour.flaws[name] === 'unfit';
   };
   return {
@@ -64,9 +64,16 @@ export const createSupportingServices = ({ behaviour }: BehaviourSource): readon
 /** AWS returns a different error for each of these. The sandbox uses the same error for all of them. */
 export const rejectUnusableResources = ({ behaviour }: BehaviourSource, input: CreateReplicationGroupMessage): void => {
   const { CacheSubnetGroupName, SecurityGroupIds = [], UserGroupIds = [], CacheParameterGroupName, KmsKeyId } = input;
-  const referenced = [CacheSubnetGroupName, ...SecurityGroupIds, ...UserGroupIds, CacheParameterGroupName, KmsKeyId];
-  const unusable = [...referenced, `${input.Engine} ${input.EngineVersion}`].find(
+  const referencedResources = [
+    CacheSubnetGroupName,
+    ...SecurityGroupIds,
+    ...UserGroupIds,
+    CacheParameterGroupName,
+    KmsKeyId,
+  ];
+  const unusableResource = [...referencedResources, `${input.Engine} ${input.EngineVersion}`].find(
     (name) => name && behaviour.flaws[name],
   );
-  if (unusable) throw elasticacheErrors.value(`${unusable} does not exist or cannot be used for this cluster.`);
+  if (unusableResource)
+    throw elasticacheErrors.value(`${unusableResource} does not exist or cannot be used for this cluster.`);
 };

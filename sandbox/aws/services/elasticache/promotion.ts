@@ -15,7 +15,7 @@ export const startPromotion = (
   target: ClusterRef,
   call: Pick<Call, 'region'> & Partial<Pick<Call, 'principal' | 'requestId'>>,
 ): void => {
-  const { core } = datastore;
+  const { core: context } = datastore;
   const { region } = call;
   const promotionDetail = { target: target.id, to: target.region, from: datastore.primary?.region };
   datastore.change({
@@ -25,20 +25,20 @@ export const startPromotion = (
     detail: { ...promotionDetail, ...describeEffectCause(call) },
   });
   // A Region with a stale view accepts promotions that are no longer possible.
-  const possible = datastore.member(target.region) && !datastore.leaving.has(target.region);
-  if (!possible || core.behaviour.promotion === 'does-nothing') {
-    scheduleAfter(core, core.delays.promotionVisible, () => datastore.rest(region, 'promotion-forgotten'));
+  const isPossible = datastore.member(target.region) && !datastore.leaving.has(target.region);
+  if (!isPossible || context.behaviour.promotion === 'does-nothing') {
+    scheduleAfter(context, context.delays.promotionVisible, () => datastore.rest(region, 'promotion-forgotten'));
     return;
   }
-  const competing = datastore.promotion;
-  if (competing?.target.region === target.region) return;
-  if (competing && core.random() < 0.5) {
-    recordLostPromotion(datastore, target, competing.target);
+  const competingPromotion = datastore.promotion;
+  if (competingPromotion?.target.region === target.region) return;
+  if (competingPromotion && context.random() < 0.5) {
+    recordLostPromotion(datastore, target, competingPromotion.target);
     return;
   }
-  if (competing) {
-    competing.live = false;
-    recordLostPromotion(datastore, competing.target, target);
+  if (competingPromotion) {
+    competingPromotion.live = false;
+    recordLostPromotion(datastore, competingPromotion.target, target);
   }
   runPromotion(datastore, target);
 };
@@ -47,27 +47,27 @@ const recordLostPromotion = (datastore: GlobalDatastore, { region, id }: Cluster
   datastore.note(region, 'promotion-lost', { group: datastore.group.id, target: id, winner: winner.id });
 
 const runPromotion = (datastore: GlobalDatastore, target: ClusterRef): void => {
-  const { core } = datastore;
-  const from = datastore.writer;
+  const { core: context } = datastore;
+  const oldPrimary = datastore.writer;
   const promotion: Promotion = { target, live: true, writable: false, visible: false };
   datastore.promotion = promotion;
-  checkHealth(datastore, { promotion, from });
-  const step = (ms: number, action: () => void): void => {
-    scheduleAfter(core, ms, () =>
+  checkHealth(datastore, { promotion, from: oldPrimary });
+  const scheduleStep = (ms: number, action: () => void): void => {
+    scheduleAfter(context, ms, () =>
       onNetworkCondition(
-        core,
-        () => !promotion.live || canProceed(datastore, { target, from }),
+        context,
+        () => !promotion.live || canProceed(datastore, { target, from: oldPrimary }),
         () => promotion.live && action(),
       ),
     );
   };
-  const { promotionWritable, resync } = core.delays;
-  if (core.behaviour.promotionOrder === 'primary-first')
-    step(Math.max(0, promotionWritable - resync), () => stepDown(datastore, { promotion, from }));
-  step(promotionWritable, () => makeWritable(datastore, promotion));
-  const isReverted = core.behaviour.promotion === 'taken-back';
-  step(core.delays.promotionVisible, () =>
-    isReverted ? revertPromotion(datastore, { promotion, from }) : reportNewRoles(datastore, promotion),
+  const { promotionWritable, resync } = context.delays;
+  if (context.behaviour.promotionOrder === 'primary-first')
+    scheduleStep(Math.max(0, promotionWritable - resync), () => stepDown(datastore, { promotion, from: oldPrimary }));
+  scheduleStep(promotionWritable, () => makeWritable(datastore, promotion));
+  const isReverted = context.behaviour.promotion === 'taken-back';
+  scheduleStep(context.delays.promotionVisible, () =>
+    isReverted ? revertPromotion(datastore, { promotion, from: oldPrimary }) : reportNewRoles(datastore, promotion),
   );
 };
 
@@ -75,9 +75,13 @@ const runPromotion = (datastore: GlobalDatastore, target: ClusterRef): void => {
  * An unreachable target cannot be promoted. An unreachable old primary only delays the promotion if
  * `failoverWhilePrimaryDark` is `sticks`.
  */
-const canProceed = ({ core }: GlobalDatastore, { target, from }: { target: ClusterRef; from: ClusterRef }): boolean =>
-  !core.network.isUnreachable(target.region) &&
-  (core.behaviour.failoverWhilePrimaryDark !== 'sticks' || core.network.reaches(from.region, target.region));
+const canProceed = (
+  { core: context }: GlobalDatastore,
+  { target, from: oldPrimary }: { target: ClusterRef; from: ClusterRef },
+): boolean =>
+  !context.network.isUnreachable(target.region) &&
+  (context.behaviour.failoverWhilePrimaryDark !== 'sticks' ||
+    context.network.reaches(oldPrimary.region, target.region));
 
 const makeWritable = (datastore: GlobalDatastore, promotion: Promotion): void => {
   const { target } = promotion;
@@ -89,20 +93,20 @@ const makeWritable = (datastore: GlobalDatastore, promotion: Promotion): void =>
       datastore.note(target.region, 'writable', { group: datastore.group.id, cluster: target.id });
       promotion.writable = true;
       finish(datastore, promotion);
-      const settled = [target.region, promotion.steppedDown];
+      const upToDateRegions = [target.region, promotion.demotedRegion];
       for (const member of datastore.group.members)
-        if (!settled.includes(member.region)) resyncWithWriter(datastore, member);
+        if (!upToDateRegions.includes(member.region)) resyncWithWriter(datastore, member);
     },
   );
 };
 
 const revertPromotion = (
   datastore: GlobalDatastore,
-  { promotion, from }: { promotion: Promotion; from: ClusterRef },
+  { promotion, from: oldPrimary }: { promotion: Promotion; from: ClusterRef },
 ): void => {
   promotion.live = false;
   datastore.promotion = undefined;
-  makeWritable(datastore, { target: from, live: true, writable: false, visible: false });
+  makeWritable(datastore, { target: oldPrimary, live: true, writable: false, visible: false });
   datastore.rest(promotion.target.region, 'promotion-forgotten');
 };
 
@@ -114,8 +118,8 @@ const reportNewRoles = (datastore: GlobalDatastore, promotion: Promotion): void 
   }));
   promotion.visible = true;
   const isStuck = datastore.core.behaviour.promotion === 'stays-modifying';
-  settleLater(datastore, { target, isStuck });
-  const status = isStuck ? 'modifying' : datastore.statusWith(members);
+  scheduleSettling(datastore, { target, isStuck });
+  const status = isStuck ? 'modifying' : datastore.computeStatus(members);
   datastore.change({
     region: target.region,
     effect: 'promoted',
@@ -126,19 +130,20 @@ const reportNewRoles = (datastore: GlobalDatastore, promotion: Promotion): void 
 };
 
 /** The group settles on schedule, even if the new primary's Region goes down in the meantime. */
-const settleLater = (
+const scheduleSettling = (
   datastore: GlobalDatastore,
   { target, isStuck }: { target: ClusterRef; isStuck: boolean },
 ): void => {
-  const { core } = datastore;
-  if (core.delays.promotionSettled === 0) return;
+  const { core: context } = datastore;
+  if (context.delays.promotionSettled === 0) return;
   const version = datastore.group.version + 1;
   datastore.settlingFrom = version;
-  scheduleAfter(core, core.delays.promotionSettled, () => {
+  scheduleAfter(context, context.delays.promotionSettled, () => {
     if (datastore.settlingFrom !== version) return;
     datastore.settlingFrom = undefined;
     const { region } =
-      [target, ...datastore.group.members].find((each) => !core.network.isUnreachable(each.region)) ?? target;
+      [target, ...datastore.group.members].find((candidate) => !context.network.isUnreachable(candidate.region)) ??
+      target;
     if (!isStuck) datastore.rest(region, 'settled');
   });
 };

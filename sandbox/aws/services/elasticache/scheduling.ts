@@ -10,8 +10,10 @@ export const scheduleAfter = ({ clock }: Pick<ModelContext, 'clock'>, ms: number
  * recovers.
  */
 export const scheduleInRegion = (
-  core: ModelContext,
+  context: ModelContext,
   { region, ms }: { region: string; ms: number },
   action: () => void,
 ): void =>
-  void scheduleAfter(core, ms, () => onNetworkCondition(core, () => !core.network.isUnreachable(region), action));
+  void scheduleAfter(context, ms, () =>
+    onNetworkCondition(context, () => !context.network.isUnreachable(region), action),
+  );

@@ -1,29 +1,29 @@
 import type {
+  Snapshot as ApiSnapshot,
   CreateSnapshotResult,
   DeleteSnapshotMessage,
   DescribeSnapshotsListMessage,
   DescribeSnapshotsMessage,
   NodeSnapshot,
-  Snapshot as ShownSnapshot,
 } from '@aws-sdk/client-elasticache';
 import type { Kind } from '../../../../functions/contract/backups.ts';
 import type { Call } from '../../service.ts';
 import type { AccountState, Snapshot } from './account-state.ts';
 import { getSlotRange, paginateByMarker } from './describe-global.ts';
-import { elasticacheErrors, required } from './errors.ts';
-import { endpointNames, regionalArn } from './names.ts';
+import { elasticacheErrors, requireParameter } from './errors.ts';
+import { buildRegionalArn, getEndpointNames } from './names.ts';
 
 /**
  * Omits deleted snapshots, which still count towards the quota. Serverless snapshots have separate operations and a
  * separate namespace.
  */
-export const liveSnapshots = ({ snapshots }: AccountState, region: string, kind?: Kind): readonly Snapshot[] =>
+export const listLiveSnapshots = ({ snapshots }: AccountState, region: string, kind?: Kind): readonly Snapshot[] =>
   snapshots
     .filter((candidate) => candidate.region === region && candidate.status !== 'deleted')
     .filter(({ cluster }) => (cluster.kind === 'serverless') === (kind === 'serverless'));
 
 export const findSnapshot = (state: AccountState, region: string, name: string): Snapshot => {
-  const snapshot = liveSnapshots(state, region).find((candidate) => candidate.name === name.toLowerCase());
+  const snapshot = listLiveSnapshots(state, region).find((candidate) => candidate.name === name.toLowerCase());
   if (snapshot) return snapshot;
   throw elasticacheErrors.snapshotNotFound(name);
 };
@@ -33,17 +33,17 @@ export const describeSnapshots =
   (state: AccountState) =>
   (input: DescribeSnapshotsMessage, call: Call): DescribeSnapshotsListMessage => {
     const { SnapshotName, ReplicationGroupId, CacheClusterId, SnapshotSource, ShowNodeGroupConfig } = input;
-    const found = SnapshotName
-      ? liveSnapshots(state, call.region).filter(({ name }) => name === SnapshotName.toLowerCase())
-      : liveSnapshots(state, call.region).filter(
+    const matchingSnapshots = SnapshotName
+      ? listLiveSnapshots(state, call.region).filter(({ name }) => name === SnapshotName.toLowerCase())
+      : listLiveSnapshots(state, call.region).filter(
           ({ cluster, node }) =>
             SnapshotSource !== 'system' &&
             (ReplicationGroupId === undefined || cluster.id === ReplicationGroupId) &&
             (CacheClusterId === undefined || node === CacheClusterId),
         );
-    if (SnapshotName && found.length === 0 && state.core.behaviour.unknownSnapshot === 'not-found')
+    if (SnapshotName && matchingSnapshots.length === 0 && state.core.behaviour.unknownSnapshot === 'not-found')
       throw elasticacheErrors.snapshotNotFound(SnapshotName);
-    const { items, Marker } = paginateByMarker(found, input);
+    const { items, Marker } = paginateByMarker(matchingSnapshots, input);
     const showSlots = ShowNodeGroupConfig === true;
     return {
       ...(Marker && { Marker }),
@@ -54,7 +54,7 @@ export const describeSnapshots =
 export const deleteSnapshot =
   (state: AccountState) =>
   (input: DeleteSnapshotMessage, call: Call): CreateSnapshotResult => {
-    const snapshot = findSnapshot(state, call.region, required(input.SnapshotName, 'SnapshotName'));
+    const snapshot = findSnapshot(state, call.region, requireParameter(input.SnapshotName, 'SnapshotName'));
     if (snapshot.status !== 'available' && snapshot.status !== 'failed')
       throw elasticacheErrors.snapshotState(`Snapshot ${snapshot.name} is in ${snapshot.status} state.`);
     const description = toApiSnapshot(state, snapshot);
@@ -63,7 +63,7 @@ export const deleteSnapshot =
     return { Snapshot: { ...description, SnapshotStatus: 'deleting' } };
   };
 
-export const toApiSnapshot = ({ core }: AccountState, snapshot: Snapshot, showSlots = false): ShownSnapshot => {
+export const toApiSnapshot = ({ core: context }: AccountState, snapshot: Snapshot, showSlots = false): ApiSnapshot => {
   const { name, region, cluster, node } = snapshot;
   const shards = cluster.clusterEnabled ? (cluster.shards ?? 1) : 1;
   return {
@@ -79,17 +79,17 @@ export const toApiSnapshot = ({ core }: AccountState, snapshot: Snapshot, showSl
     NumCacheNodes: 1,
     NumNodeGroups: shards,
     Port: cluster.port ?? 6379,
-    NodeSnapshots: Array.from({ length: shards }, (_, index) => nodeSnapshot(snapshot, { index, shards, showSlots })),
-    ARN: regionalArn(core.account, region, `snapshot:${name}`),
+    NodeSnapshots: Array.from({ length: shards }, (_, index) => toNodeSnapshot(snapshot, { index, shards, showSlots })),
+    ARN: buildRegionalArn(context.account, region, `snapshot:${name}`),
   };
 };
 
-const nodeSnapshot = (
+const toNodeSnapshot = (
   { cluster, node, takenAt, contents }: Snapshot,
   { index, shards, showSlots }: { index: number; shards: number; showSlots: boolean },
 ): NodeSnapshot => {
   const shard = String(index + 1).padStart(4, '0');
-  const source = node ?? endpointNames(cluster).nodes.find((candidate) => candidate.shard === shard)?.id;
+  const source = node ?? getEndpointNames(cluster).nodes.find((candidate) => candidate.shard === shard)?.id;
   const size = contents[index]?.size;
   return {
     CacheClusterId: source,

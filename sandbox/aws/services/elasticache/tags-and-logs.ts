@@ -6,7 +6,7 @@ import type {
 import { AwsError, type Call } from '../../service.ts';
 import { type AccountState, findClusterByKind } from './account-state.ts';
 import { toReplicationGroup } from './describe-clusters.ts';
-import { elasticacheErrors, required } from './errors.ts';
+import { elasticacheErrors, requireParameter } from './errors.ts';
 import type { ClusterRef, ClusterSpec, ModelContext } from './model.ts';
 import { findCache } from './serverless/caches.ts';
 
@@ -16,10 +16,11 @@ const maxTags = 50;
 export const listTagsForResource =
   (state: AccountState) =>
   (input: ListTagsForResourceMessage, call: Call): TagListMessage => {
-    const [, type = '', id = ''] = /:([a-z]+):([^:]+)$/.exec(required(input.ResourceName, 'ResourceName')) ?? [];
-    const { cluster, refuse } = findTaggedResource(state, type, { region: call.region, id });
+    const [, type = '', id = ''] =
+      /:([a-z]+):([^:]+)$/.exec(requireParameter(input.ResourceName, 'ResourceName')) ?? [];
+    const { cluster, refuse: createStateError } = findTaggedResource(state, type, { region: call.region, id });
     if (toReplicationGroup(state, cluster).Status !== 'available')
-      throw refuse(`Cluster ${id} is not in available state to perform tagging operations.`);
+      throw createStateError(`Cluster ${id} is not in available state to perform tagging operations.`);
     return { TagList: Object.entries(cluster.tags ?? {}).map(([Key, Value]) => ({ Key, Value })) };
   };
 
@@ -51,8 +52,8 @@ export const parseTagsAndLogs = (
   if (Tags.length > maxTags) throw new AwsError('TagQuotaPerResourceExceeded', `At most ${maxTags} tags are allowed.`);
   const invalidTag = Tags.find(({ Key = '' }) => /^aws:/i.test(Key) || behaviour.flaws[Key]);
   if (invalidTag) throw elasticacheErrors.value(`The tag ${invalidTag.Key} cannot be set.`);
-  for (const { LogType, DestinationDetails: to } of logs) {
-    const name = to?.CloudWatchLogsDetails?.LogGroup ?? to?.KinesisFirehoseDetails?.DeliveryStream;
+  for (const { LogType, DestinationDetails: destination } of logs) {
+    const name = destination?.CloudWatchLogsDetails?.LogGroup ?? destination?.KinesisFirehoseDetails?.DeliveryStream;
     if (name === undefined || behaviour.flaws[name])
       throw elasticacheErrors.value(`Failed to enable log delivery for log type ${LogType}: ${name} does not exist.`);
   }

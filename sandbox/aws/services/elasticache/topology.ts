@@ -5,12 +5,12 @@ import type {
 } from '@aws-sdk/client-elasticache';
 import { onNetworkCondition } from '../../on-network-condition.ts';
 import { type Call, describeEffectCause } from '../../service.ts';
-import { type AccountState, findGroup, findMembership, visibleGroup } from './account-state.ts';
+import { type AccountState, findGroup, findMembership, getVisibleGroup } from './account-state.ts';
 import { toGlobalReplicationGroup } from './describe-global.ts';
-import { elasticacheErrors, required } from './errors.ts';
+import { elasticacheErrors, requireParameter } from './errors.ts';
 import { GlobalDatastore } from './global-datastore.ts';
 import type { Member } from './model.ts';
-import { idPrefix } from './names.ts';
+import { getGlobalIdPrefix } from './names.ts';
 import { resyncWithWriter } from './old-primary.ts';
 import { scheduleAfter } from './scheduling.ts';
 
@@ -21,40 +21,47 @@ import { scheduleAfter } from './scheduling.ts';
 export const createGlobalReplicationGroup =
   (state: AccountState) =>
   (input: CreateGlobalReplicationGroupCommandInput, call: Call): CreateGlobalReplicationGroupResult => {
-    const { core, datastores } = state;
-    const suffix = required(input.GlobalReplicationGroupIdSuffix, 'GlobalReplicationGroupIdSuffix');
-    const pattern = findGroup(
+    const { core: context, datastores } = state;
+    const suffix = requireParameter(input.GlobalReplicationGroupIdSuffix, 'GlobalReplicationGroupIdSuffix');
+    const primaryCluster = findGroup(
       state,
       call.region,
-      required(input.PrimaryReplicationGroupId, 'PrimaryReplicationGroupId'),
+      requireParameter(input.PrimaryReplicationGroupId, 'PrimaryReplicationGroupId'),
     );
-    if (!pattern) throw elasticacheErrors.clusterNotFound(input.PrimaryReplicationGroupId ?? '');
-    const owner = findMembership(state, pattern);
-    if (owner)
+    if (!primaryCluster) throw elasticacheErrors.clusterNotFound(input.PrimaryReplicationGroupId ?? '');
+    const membership = findMembership(state, primaryCluster);
+    if (membership)
       throw elasticacheErrors.clusterState(
-        `Cluster [${pattern.id}] is part of a global cluster [${owner.view.id}]. Request rejected.`,
+        `Cluster [${primaryCluster.id}] is part of a global cluster [${membership.view.id}]. Request rejected.`,
       );
-    const id = `${idPrefix(call.region)}-${suffix}`;
-    const former = datastores.get(id);
-    if (former && former.group.status !== 'deleted') throw elasticacheErrors.groupExists(id);
-    former?.views.close();
+    const id = `${getGlobalIdPrefix(call.region)}-${suffix}`;
+    const existingDatastore = datastores.get(id);
+    if (existingDatastore && existingDatastore.group.status !== 'deleted') throw elasticacheErrors.groupExists(id);
+    existingDatastore?.views.close();
     const member: Member = {
       region: call.region,
-      id: pattern.id,
+      id: primaryCluster.id,
       role: 'PRIMARY',
       status: 'associating',
-      automaticFailover: pattern.automaticFailover ?? 'enabled',
+      automaticFailover: primaryCluster.automaticFailover ?? 'enabled',
     };
     const description = input.GlobalReplicationGroupDescription ?? ' ';
-    const group = { version: 1, id, description, status: 'creating' as const, members: [member], pattern };
-    const datastore = new GlobalDatastore(core, group, member);
+    const group = {
+      version: 1,
+      id,
+      description,
+      status: 'creating' as const,
+      members: [member],
+      pattern: primaryCluster,
+    };
+    const datastore = new GlobalDatastore(context, group, member);
     datastores.set(id, datastore);
     datastore.note(call.region, 'group-creating', { group: id });
-    scheduleAfter(core, core.delays.create, () => {
+    scheduleAfter(context, context.delays.create, () => {
       const members = [{ ...member, status: 'associated' as const }];
       datastore.change({ region: call.region, effect: 'group-created', set: { status: 'primary-only', members } });
     });
-    return { GlobalReplicationGroup: toGlobalReplicationGroup(core, group, true) };
+    return { GlobalReplicationGroup: toGlobalReplicationGroup(context, group, true) };
   };
 
 /**
@@ -64,20 +71,20 @@ export const createGlobalReplicationGroup =
 export const deleteGlobalReplicationGroup =
   (state: AccountState) =>
   (input: DeleteGlobalReplicationGroupCommandInput, call: Call): CreateGlobalReplicationGroupResult => {
-    const { core } = state;
-    const { datastore, view } = visibleGroup(
+    const { core: context } = state;
+    const { datastore, view } = getVisibleGroup(
       state,
       call.region,
-      required(input.GlobalReplicationGroupId, 'GlobalReplicationGroupId'),
+      requireParameter(input.GlobalReplicationGroupId, 'GlobalReplicationGroupId'),
     );
-    required(input.RetainPrimaryReplicationGroup === undefined ? '' : 'given', 'RetainPrimaryReplicationGroup');
+    requireParameter(input.RetainPrimaryReplicationGroup === undefined ? '' : 'given', 'RetainPrimaryReplicationGroup');
     if (view.status !== 'primary-only')
       throw elasticacheErrors.groupState(`Cannot delete a global replication group in ${view.status} state`);
     datastore.change({ region: call.region, effect: 'group-deleting', set: { status: 'deleting' } });
-    scheduleAfter(core, core.delays.delete, () =>
+    scheduleAfter(context, context.delays.delete, () =>
       datastore.change({ region: call.region, effect: 'group-deleted', set: { status: 'deleted' } }),
     );
-    return { GlobalReplicationGroup: toGlobalReplicationGroup(core, datastore.group, true) };
+    return { GlobalReplicationGroup: toGlobalReplicationGroup(context, datastore.group, true) };
   };
 
 /**
@@ -90,7 +97,7 @@ export const startSeparation = (
   member: Member,
   call: Pick<Call, 'region'> & Partial<Pick<Call, 'principal' | 'requestId'>>,
 ): void => {
-  const { core } = datastore;
+  const { core: context } = datastore;
   const { region } = call;
   datastore.change({
     region,
@@ -100,7 +107,7 @@ export const startSeparation = (
   });
   // A Region with a stale view accepts separations that are no longer possible.
   if (datastore.member(member.region)?.role !== 'SECONDARY') {
-    scheduleAfter(core, core.delays.disassociate, () => datastore.rest(region, 'separation-forgotten'));
+    scheduleAfter(context, context.delays.disassociate, () => datastore.rest(region, 'separation-forgotten'));
     return;
   }
   if (datastore.leaving.has(member.region)) return;
@@ -109,18 +116,19 @@ export const startSeparation = (
     datastore.promotion.live = false;
     datastore.promotion = undefined;
   }
-  scheduleAfter(core, 0, () => {
-    const members = datastore.group.members.map((each) =>
-      each.region === member.region ? { ...each, status: 'disassociating' as const } : each,
+  scheduleAfter(context, 0, () => {
+    const members = datastore.group.members.map((candidate) =>
+      candidate.region === member.region ? { ...candidate, status: 'disassociating' as const } : candidate,
     );
     datastore.change({ region, effect: 'separating', set: { members }, detail: { cluster: member.id } });
   });
-  const from = datastore.writer.region;
+  const writerRegion = datastore.writer.region;
   const canProceed = (): boolean =>
-    !core.network.isUnreachable(member.region) &&
-    (core.behaviour.disassociateWhilePrimaryDark !== 'sticks' || core.network.reaches(from, member.region));
-  scheduleAfter(core, core.delays.disassociate, () =>
-    onNetworkCondition(core, canProceed, () => separate(datastore, member)),
+    !context.network.isUnreachable(member.region) &&
+    (context.behaviour.disassociateWhilePrimaryDark !== 'sticks' ||
+      context.network.reaches(writerRegion, member.region));
+  scheduleAfter(context, context.delays.disassociate, () =>
+    onNetworkCondition(context, canProceed, () => separate(datastore, member)),
   );
 };
 
@@ -131,7 +139,7 @@ const separate = (datastore: GlobalDatastore, member: Member): void =>
     () => {
       const members = datastore.group.members.filter(({ region }) => region !== member.region);
       settle(datastore, member);
-      const status = datastore.statusWith(members);
+      const status = datastore.computeStatus(members);
       datastore.change({
         region: member.region,
         effect: 'separated',
@@ -144,10 +152,10 @@ const separate = (datastore: GlobalDatastore, member: Member): void =>
 
 /** The group stays `modifying` for as long as the member is in `leaving`. */
 const settle = (datastore: GlobalDatastore, { region }: Member): void => {
-  const { core, leaving } = datastore;
-  if (core.delays.disassociateSettled === 0) leaving.delete(region);
+  const { core: context, leaving } = datastore;
+  if (context.delays.disassociateSettled === 0) leaving.delete(region);
   else
-    scheduleAfter(core, core.delays.disassociateSettled, () => {
+    scheduleAfter(context, context.delays.disassociateSettled, () => {
       leaving.delete(region);
       datastore.rest(region, 'separation-settled');
     });
@@ -157,18 +165,18 @@ const settle = (datastore: GlobalDatastore, { region }: Member): void => {
  * The removed member may already have taken over writes, in a promotion that never completed. In that case, the primary
  * becomes writable again.
  */
-const restorePrimaryAsWriter = (datastore: GlobalDatastore, removed: Member): void => {
-  const { core, primary } = datastore;
-  if (datastore.writer.region !== removed.region || !primary) return;
+const restorePrimaryAsWriter = (datastore: GlobalDatastore, removedMember: Member): void => {
+  const { core: context, primary } = datastore;
+  if (datastore.writer.region !== removedMember.region || !primary) return;
   datastore.writer = primary;
   const promote = async (): Promise<void> => {
-    if (datastore.writer === primary) await core.backing.promote(primary);
+    if (datastore.writer === primary) await context.backing.promote(primary);
   };
   const recordWritable = (): void =>
     datastore.note(primary.region, 'writable', { group: datastore.group.id, cluster: primary.id });
   onNetworkCondition(
-    core,
-    () => !core.network.isUnreachable(primary.region),
+    context,
+    () => !context.network.isUnreachable(primary.region),
     () => datastore.drive(primary, promote, recordWritable),
   );
   for (const member of datastore.group.members)

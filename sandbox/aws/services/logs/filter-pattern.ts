@@ -12,7 +12,7 @@ const TERM = /\s*(?<sign>[-?]?)(?:"(?<quoted>[^"]*)"|(?<bare>[^\s"]+))/y;
  * one of the `?` terms.
  */
 const compileTerms = (pattern: string): Matcher => {
-  const found: { sign: string; text: string }[] = [];
+  const terms: { sign: string; text: string }[] = [];
   TERM.lastIndex = 0;
   while (TERM.lastIndex < pattern.trimEnd().length) {
     const groups = TERM.exec(pattern)?.groups;
@@ -20,14 +20,14 @@ const compileTerms = (pattern: string): Matcher => {
     const text = groups.quoted ?? groups.bare ?? '';
     if (groups.bare !== undefined && !/^[\w.:/@-]+$/.test(text))
       throw invalidPatternError(pattern, `put "${text}" in quotation marks`);
-    found.push({ sign: groups.sign ?? '', text });
+    terms.push({ sign: groups.sign ?? '', text });
   }
-  const termsWithSign = (sign: string) => found.filter((term) => term.sign === sign).map(({ text }) => text);
-  const [plain, optional, excluded] = [termsWithSign(''), termsWithSign('?'), termsWithSign('-')];
+  const listTerms = (sign: string) => terms.filter((term) => term.sign === sign).map(({ text }) => text);
+  const [requiredTerms, optionalTerms, excludedTerms] = [listTerms(''), listTerms('?'), listTerms('-')];
   return (message) =>
-    !excluded.some((text) => message.includes(text)) &&
-    plain.every((text) => message.includes(text)) &&
-    (plain.length > 0 || optional.length === 0 || optional.some((text) => message.includes(text)));
+    !excludedTerms.some((text) => message.includes(text)) &&
+    requiredTerms.every((text) => message.includes(text)) &&
+    (requiredTerms.length > 0 || optionalTerms.length === 0 || optionalTerms.some((text) => message.includes(text)));
 };
 
 /** Compiles a filter pattern made up of terms: words, quoted phrases, `?a ?b` and `-a`. Other patterns are rejected. */

@@ -5,35 +5,35 @@ import {
   findZoneConflicts,
   formatRecordSet,
   getRecordSetKey,
-  invalidBatch,
+  invalidBatchError,
   isInZone,
   isSameSet,
-  nameProblem,
-  noSuchChange,
+  noSuchChangeError,
   type RecordSet,
+  validateRecordName,
 } from './record-set.ts';
-import { valueProblems, type WellFormedChange } from './request.ts';
+import { listRecordValueProblems, type WellFormedChange } from './request.ts';
 import type { Zone } from './zone.ts';
 
 /** A zone's record sets by their key. */
-export type Sets = ReadonlyMap<string, RecordSet>;
+export type RecordSets = ReadonlyMap<string, RecordSet>;
 
 /**
  * Returns a zone's record sets after a batch. If the batch is invalid, throws an error that lists the problems. Does
  * not modify `sets`, so a rejected batch leaves the zone unchanged.
  * https://docs.aws.amazon.com/Route53/latest/APIReference/API_ChangeResourceRecordSets.html
  */
-export const applyBatch = (zone: string, sets: Sets, changes: readonly WellFormedChange[]): Sets => {
-  const problems = [...changes.flatMap(({ set }) => nameProblems(zone, set)), ...invalidSetsOfChanges(changes)];
-  if (problems.length > 0) throw invalidBatch(unique(problems));
+export const applyBatch = (zone: string, sets: RecordSets, changes: readonly WellFormedChange[]): RecordSets => {
+  const problems = [...changes.flatMap(({ set }) => listNameProblems(zone, set)), ...listConflictingChanges(changes)];
+  if (problems.length > 0) throw invalidBatchError(deduplicate(problems));
 
-  const after = new Map(sets);
-  for (const change of changes) problems.push(...applyChange(after, change));
-  if (problems.length > 0) throw invalidBatch(unique(problems));
+  const updatedSets = new Map(sets);
+  for (const change of changes) problems.push(...applyChange(updatedSets, change));
+  if (problems.length > 0) throw invalidBatchError(deduplicate(problems));
 
-  const conflicts = findZoneConflicts(zone, after, changes);
-  if (conflicts.length > 0) throw invalidBatch(unique(conflicts));
-  return after;
+  const conflicts = findZoneConflicts(zone, updatedSets, changes);
+  if (conflicts.length > 0) throw invalidBatchError(deduplicate(conflicts));
+  return updatedSets;
 };
 
 const applyChange = (sets: Map<string, RecordSet>, { action, set }: WellFormedChange): string[] => {
@@ -51,17 +51,17 @@ const applyChange = (sets: Map<string, RecordSet>, { action, set }: WellFormedCh
   if (action === 'CREATE' && current)
     return [`Tried to create resource record set ${formatRecordSet(set)} but it already exists`];
   sets.set(key, set);
-  return valueProblems(set);
+  return listRecordValueProblems(set);
 };
 
-const nameProblems = (zone: string, { Name }: RecordSet): string[] => {
-  const malformed = nameProblem(Name);
-  if (malformed) return [malformed];
+const listNameProblems = (zone: string, { Name }: RecordSet): string[] => {
+  const nameError = validateRecordName(Name);
+  if (nameError) return [nameError];
   return isInZone(Name, zone) ? [] : [`RRSet with DNS name ${Name} is not permitted in zone ${zone}`];
 };
 
 /** A batch may change a record set once, or delete it and then create it again. */
-const invalidSetsOfChanges = (changes: readonly WellFormedChange[]): string[] => {
+const listConflictingChanges = (changes: readonly WellFormedChange[]): string[] => {
   const bySet = Map.groupBy(changes, ({ set }) => getRecordSetKey(set));
   return [...bySet.values()].flatMap((setChanges) => {
     const actions = setChanges.map(({ action }) => action).join();
@@ -71,7 +71,7 @@ const invalidSetsOfChanges = (changes: readonly WellFormedChange[]): string[] =>
   });
 };
 
-const unique = (messages: readonly string[]): string[] => [...new Set(messages)];
+const deduplicate = (messages: readonly string[]): string[] => [...new Set(messages)];
 
 /**
  * The delays of the real service, which tests set to 0. They are read for each batch, so a scenario can change them
@@ -90,7 +90,7 @@ export interface Route53Delays {
 }
 
 /** The changes that ChangeResourceRecordSets accepted, and the status of each. */
-export class Changes {
+export class ChangeTracker {
   readonly #clock: Clock;
   readonly #history: History;
   readonly #delays: Route53Delays;
@@ -126,7 +126,7 @@ export class Changes {
 
   get(id: string): ChangeInfo {
     const change = this.#changes.get(id.replace(/^\/?change\//, ''));
-    if (!change) throw noSuchChange(id);
+    if (!change) throw noSuchChangeError(id);
     return change;
   }
 

@@ -23,7 +23,7 @@ export interface HealthCheckDependencies {
 interface Check extends HealthCheckSpec {
   /** Whether the endpoint currently passes, and the last result that reached the DNS servers. */
   passes: boolean;
-  isKnownToPass: boolean;
+  isPassingInDns: boolean;
 }
 
 /** An address in the AWS `ROUTE53_HEALTHCHECKS` range. */
@@ -38,9 +38,9 @@ export class HealthChecks {
   readonly #checks = new Map<string, Check>();
   readonly #world: HealthCheckDependencies;
 
-  constructor(world: HealthCheckDependencies) {
-    this.#world = world;
-    world.web?.onChange(() => {
+  constructor(dependencies: HealthCheckDependencies) {
+    this.#world = dependencies;
+    dependencies.web?.onChange(() => {
       for (const check of this.#checks.values()) this.#probe(check);
     });
   }
@@ -51,7 +51,7 @@ export class HealthChecks {
    */
   ensure(spec: HealthCheckSpec): void {
     if (this.#checks.has(spec.id)) return;
-    const check = { ...spec, passes: true, isKnownToPass: true };
+    const check = { ...spec, passes: true, isPassingInDns: true };
     this.#checks.set(spec.id, check);
     this.#probe(check);
   }
@@ -63,28 +63,30 @@ export class HealthChecks {
   answering(sets: readonly RecordSet[]): readonly RecordSet[] {
     return sets.filter((set) => {
       if (set.Failover === undefined) return true;
-      const other = sets.find((each) => each !== set && each.Name === set.Name && each.Type === set.Type);
-      if (!other) return true;
-      const [primary, secondary] = set.Failover === 'PRIMARY' ? [set, other] : [other, set];
+      const counterpart = sets.find(
+        (candidate) => candidate !== set && candidate.Name === set.Name && candidate.Type === set.Type,
+      );
+      if (!counterpart) return true;
+      const [primary, secondary] = set.Failover === 'PRIMARY' ? [set, counterpart] : [counterpart, set];
       return set === (!this.#isHealthy(primary) && this.#isHealthy(secondary) ? secondary : primary);
     });
   }
 
   #isHealthy({ HealthCheckId = '' }: RecordSet): boolean {
     const check = this.#checks.get(HealthCheckId);
-    return !check || check.isKnownToPass !== check.isInverted;
+    return !check || check.isPassingInDns !== check.isInverted;
   }
 
   #probe(check: Check): void {
     const { clock, history, delays, web } = this.#world;
     const { host, path, isInverted } = check;
     const status = web?.get({ host, path, address: checkerAddress }) ?? 0;
-    const passes = status >= 200 && status < 400;
-    if (passes === check.passes) return;
-    check.passes = passes;
+    const isPassing = status >= 200 && status < 400;
+    if (isPassing === check.passes) return;
+    check.passes = isPassing;
     const propagate = (): void => {
-      check.isKnownToPass = passes;
-      const detail = { host, path, isHealthy: passes !== isInverted };
+      check.isPassingInDns = isPassing;
+      const detail = { host, path, isHealthy: isPassing !== isInverted };
       history.append({ kind: 'effect', name: 'route53:HealthChanged', detail });
     };
     if (delays.healthCheck) clock.after(delays.healthCheck, propagate);

@@ -33,12 +33,14 @@ const splitLabels = (name: string): string[] => {
 export const isInZone = (name: string, zone: string): boolean => name === zone || name.endsWith(`.${zone}`);
 
 /** Returns Route 53's error message if a name is malformed. */
-export const nameProblem = (name: string): string | undefined => {
+export const validateRecordName = (name: string): string | undefined => {
   const labels = splitLabels(name);
-  const fatal = (code: string, text: string) => `FATAL problem: ${code} (${text}) encountered with '${name}'`;
-  if (labels.length === 0 || labels.includes('')) return fatal('DomainLabelEmpty', 'Domain label is empty');
-  if (labels.some((label) => label.length > 63)) return fatal('DomainLabelTooLong', 'Domain label is too long');
-  if (labels.join('.').length > 254) return fatal('DomainNameTooLong', 'Domain name is too long');
+  const formatFatalError = (code: string, text: string) =>
+    `FATAL problem: ${code} (${text}) encountered with '${name}'`;
+  if (labels.length === 0 || labels.includes('')) return formatFatalError('DomainLabelEmpty', 'Domain label is empty');
+  if (labels.some((label) => label.length > 63))
+    return formatFatalError('DomainLabelTooLong', 'Domain label is too long');
+  if (labels.join('.').length > 254) return formatFatalError('DomainNameTooLong', 'Domain name is too long');
   return undefined;
 };
 
@@ -87,9 +89,9 @@ export const formatRecordSet = ({ Name, Type, SetIdentifier }: RecordSet): strin
   `[name='${Name}', type='${Type}'${SetIdentifier === undefined ? '' : `, set-identifier='${SetIdentifier}'`}]`;
 
 /** Whether two record sets are identical, as a DELETE requires. The order of values does not matter. */
-export const isSameSet = (a: RecordSet, b: RecordSet): boolean => canonical(a) === canonical(b);
+export const isSameSet = (a: RecordSet, b: RecordSet): boolean => toCanonicalForm(a) === toCanonicalForm(b);
 
-const canonical = (set: RecordSet): string => {
+const toCanonicalForm = (set: RecordSet): string => {
   const { ResourceRecords: _, AliasTarget: alias, ...rest } = set;
   const target = alias && { ...alias, DNSName: normaliseName(alias.DNSName ?? '') };
   const members = Object.entries({ ...rest, target, values: getRecordValues(set).sort() }).filter(
@@ -104,20 +106,20 @@ const canonical = (set: RecordSet): string => {
  */
 export const findZoneConflicts = (
   zone: string,
-  after: ReadonlyMap<string, RecordSet>,
+  updatedSets: ReadonlyMap<string, RecordSet>,
   changes: readonly WellFormedChange[],
 ): string[] => {
-  const added = changes.filter(({ action }) => action !== 'DELETE').map(({ set }) => set);
-  const byName = Map.groupBy(after.values(), ({ Name }) => Name);
-  const atApex = (type: string) => (byName.get(zone) ?? []).some(({ Type }) => Type === type);
+  const addedSets = changes.filter(({ action }) => action !== 'DELETE').map(({ set }) => set);
+  const byName = Map.groupBy(updatedSets.values(), ({ Name }) => Name);
+  const hasApexRecord = (type: string) => (byName.get(zone) ?? []).some(({ Type }) => Type === type);
   return [
-    ...added.flatMap((set) => [...cnameConflicts(zone, set, byName.get(set.Name) ?? [])]),
-    ...(atApex('SOA') ? [] : ['A HostedZone must contain exactly one SOA record.']),
-    ...(atApex('NS') ? [] : ['A HostedZone must contain at least one NS record for the zone itself.']),
+    ...addedSets.flatMap((set) => [...listCnameConflicts(zone, set, byName.get(set.Name) ?? [])]),
+    ...(hasApexRecord('SOA') ? [] : ['A HostedZone must contain exactly one SOA record.']),
+    ...(hasApexRecord('NS') ? [] : ['A HostedZone must contain at least one NS record for the zone itself.']),
   ];
 };
 
-const cnameConflicts = (zone: string, { Name, Type }: RecordSet, sameNameSets: readonly RecordSet[]): string[] => {
+const listCnameConflicts = (zone: string, { Name, Type }: RecordSet, sameNameSets: readonly RecordSet[]): string[] => {
   const prefix = `RRSet of type ${Type} with DNS name ${Name} is not permitted`;
   if (Type === 'CNAME' && Name === zone) return [`${prefix} at apex in zone ${zone}`];
   if (Type === 'CNAME' && sameNameSets.some((other) => other.Type !== 'CNAME'))
@@ -133,24 +135,24 @@ const cnameConflicts = (zone: string, { Name, Type }: RecordSet, sameNameSets: r
  * The error for a rejected batch. The service returns a list of messages, which clients show comma-separated in
  * brackets.
  */
-export const invalidBatch = (messages: readonly string[]): AwsError =>
+export const invalidBatchError = (messages: readonly string[]): AwsError =>
   new AwsError('InvalidChangeBatch', `[${messages.join(', ')}]`, { members: { messages } });
 
 /**
  * The same error in AWS's alternative format (see `restXmlCodec`). The sandbox uses this format for protected records.
  */
-export const protectedSets = (messages: readonly string[]): AwsError =>
+export const protectedSetsError = (messages: readonly string[]): AwsError =>
   new AwsError('InvalidChangeBatch', `[${messages.join(', ')}]`, { members: { messages, isBare: true } });
 
-export const invalidInput = (message: string): AwsError => new AwsError('InvalidInput', message);
+export const invalidInputError = (message: string): AwsError => new AwsError('InvalidInput', message);
 
-export const noSuchZone = (id: string): AwsError =>
+export const noSuchZoneError = (id: string): AwsError =>
   new AwsError('NoSuchHostedZone', `No hosted zone found with ID: ${id}`, { status: 404 });
 
-export const noSuchChange = (id: string): AwsError =>
+export const noSuchChangeError = (id: string): AwsError =>
   new AwsError('NoSuchChange', `Could not find resource with ID: ${id}`, { status: 404 });
 
-export const priorRequest = (): AwsError =>
+export const priorRequestError = (): AwsError =>
   new AwsError(
     'PriorRequestNotComplete',
     'The request was rejected because Route 53 was still processing a prior request.',

@@ -7,15 +7,15 @@ import type {
   ResourceRecordSetProtection,
   ResourceRecordSetProtectionKey,
 } from '@aws-sdk/client-route-53';
-import { applyBatch, type Sets } from './changes.ts';
+import { applyBatch, type RecordSets } from './changes.ts';
 import {
   compareSets,
   formatRecordSet,
   getRecordSetKey,
-  invalidInput,
+  invalidInputError,
   normaliseName,
   type Position,
-  protectedSets,
+  protectedSetsError,
   type RecordSet,
 } from './record-set.ts';
 import type { WellFormedChange } from './request.ts';
@@ -50,8 +50,8 @@ export class Zone {
   readonly private: boolean;
   /** True while a batch is being applied. Other batches are rejected in the meantime. */
   busy = false;
-  #sets: Sets;
-  #published: { readonly sets: Sets; readonly serial: number };
+  #sets: RecordSets;
+  #published: { readonly sets: RecordSets; readonly serial: number };
   #serial = 0;
   /** Protections by record name and type. A protected record set cannot be created, changed or deleted. */
   readonly #protections = new Map<string, ResourceRecordSetProtection>();
@@ -60,17 +60,17 @@ export class Zone {
     this.id = properties.id;
     this.name = normaliseName(properties.name);
     this.private = properties.private;
-    this.#sets = new Map(apexSets(this.name).map((set) => [getRecordSetKey(set), set]));
+    this.#sets = new Map(buildApexSets(this.name).map((set) => [getRecordSetKey(set), set]));
     this.#published = { sets: this.#sets, serial: 0 };
   }
 
   /** Adds or removes protections. https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/rrset-protection.html */
-  protect(added: readonly ResourceRecordSetProtection[]): void {
-    for (const protection of added) this.#protections.set(protectionKey(protection), protection);
+  protect(protections: readonly ResourceRecordSetProtection[]): void {
+    for (const protection of protections) this.#protections.set(toProtectionKey(protection), protection);
   }
 
-  unprotect(removed: readonly ResourceRecordSetProtectionKey[]): void {
-    for (const key of removed) this.#protections.delete(protectionKey(key));
+  unprotect(keys: readonly ResourceRecordSetProtectionKey[]): void {
+    for (const key of keys) this.#protections.delete(toProtectionKey(key));
   }
 
   get protections(): ResourceRecordSetProtection[] {
@@ -82,12 +82,12 @@ export class Zone {
    * servers, where an older state never replaces a newer one.
    */
   change(changes: readonly WellFormedChange[]): () => void {
-    const blocked = changes.filter(({ set }) =>
-      this.#protections.has(protectionKey({ RecordName: set.Name, RecordType: set.Type })),
+    const protectedChanges = changes.filter(({ set }) =>
+      this.#protections.has(toProtectionKey({ RecordName: set.Name, RecordType: set.Type })),
     );
-    if (blocked.length > 0)
-      throw protectedSets(
-        blocked.map(({ set }) => `Resource record set ${formatRecordSet(set)} is protected from changes`),
+    if (protectedChanges.length > 0)
+      throw protectedSetsError(
+        protectedChanges.map(({ set }) => `Resource record set ${formatRecordSet(set)} is protected from changes`),
       );
     const sets = applyBatch(this.name, this.#sets, changes);
     this.#serial += 1;
@@ -122,13 +122,13 @@ export class Zone {
   }
 }
 
-const protectionKey = ({ RecordName = '', RecordType }: ResourceRecordSetProtectionKey): string =>
+const toProtectionKey = ({ RecordName = '', RecordType }: ResourceRecordSetProtectionKey): string =>
   `${normaliseName(RecordName)} ${RecordType}`;
 
 /**
  * The two record sets of every new zone: https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/SOA-NSrecords.html
  */
-const apexSets = (name: string): RecordSet[] => [
+const buildApexSets = (name: string): RecordSet[] => [
   { Name: name, Type: 'NS', TTL: 172_800, ResourceRecords: NAME_SERVERS.map((Value) => ({ Value })) },
   {
     Name: name,
@@ -146,10 +146,10 @@ const ZONES_MAX = 100;
 export const listSets = (zone: Zone, request: ListResourceRecordSetsRequest): ListResourceRecordSetsResponse => {
   const { StartRecordName, StartRecordType, StartRecordIdentifier } = request;
   if (StartRecordType !== undefined && StartRecordName === undefined)
-    throw invalidInput('The input is not valid: a record type was given to start from, but no record name.');
+    throw invalidInputError('The input is not valid: a record type was given to start from, but no record name.');
   if (StartRecordIdentifier !== undefined && StartRecordType === undefined)
-    throw invalidInput('The input is not valid: a set identifier was given to start from, but no record type.');
-  const max = pageSize(request.MaxItems, SETS_MAX);
+    throw invalidInputError('The input is not valid: a set identifier was given to start from, but no record type.');
+  const max = getPageSize(request.MaxItems, SETS_MAX);
   const start: Position | undefined =
     StartRecordName === undefined
       ? undefined
@@ -158,10 +158,10 @@ export const listSets = (zone: Zone, request: ListResourceRecordSetsRequest): Li
           Type: StartRecordType,
           SetIdentifier: StartRecordIdentifier,
         };
-  const rest = zone.list().filter((set) => start === undefined || compareSets(set, start) >= 0);
-  const next = rest[max];
+  const remainingSets = zone.list().filter((set) => start === undefined || compareSets(set, start) >= 0);
+  const next = remainingSets[max];
   return {
-    ResourceRecordSets: structuredClone(rest.slice(0, max)),
+    ResourceRecordSets: structuredClone(remainingSets.slice(0, max)),
     IsTruncated: next !== undefined,
     ...(next && { NextRecordName: next.Name, NextRecordType: next.Type }),
     ...(next?.SetIdentifier !== undefined && { NextRecordIdentifier: next.SetIdentifier }),
@@ -171,12 +171,13 @@ export const listSets = (zone: Zone, request: ListResourceRecordSetsRequest): Li
 
 /** Lists one page of zones, in creation order. */
 export const listZones = (zones: readonly Zone[], request: ListHostedZonesRequest): ListHostedZonesResponse => {
-  const max = pageSize(request.MaxItems, ZONES_MAX);
-  const from = request.Marker ? zones.findIndex(({ id }) => id === request.Marker) : 0;
-  if (from < 0) throw invalidInput(`The input is not valid: there is no hosted zone ${request.Marker} to start from.`);
-  const next = zones[from + max];
+  const max = getPageSize(request.MaxItems, ZONES_MAX);
+  const startIndex = request.Marker ? zones.findIndex(({ id }) => id === request.Marker) : 0;
+  if (startIndex < 0)
+    throw invalidInputError(`The input is not valid: there is no hosted zone ${request.Marker} to start from.`);
+  const next = zones[startIndex + max];
   return {
-    HostedZones: zones.slice(from, from + max).map((zone) => zone.describe()),
+    HostedZones: zones.slice(startIndex, startIndex + max).map((zone) => zone.describe()),
     Marker: request.Marker,
     IsTruncated: next !== undefined,
     ...(next && { NextMarker: next.id }),
@@ -185,8 +186,8 @@ export const listZones = (zones: readonly Zone[], request: ListHostedZonesReques
 };
 
 /** A size above the maximum is capped. */
-const pageSize = (requested: number | undefined, max: number): number => {
+const getPageSize = (requested: number | undefined, max: number): number => {
   const size = Number(requested ?? max);
-  if (!Number.isInteger(size) || size < 1) throw invalidInput(`The input is not valid: MaxItems is ${requested}.`);
+  if (!Number.isInteger(size) || size < 1) throw invalidInputError(`The input is not valid: MaxItems is ${requested}.`);
   return Math.min(size, max);
 };

@@ -18,8 +18,8 @@ export interface AnonymousReads {
   readonly fail: (region: string) => () => void;
 }
 
-export const anonymousReads = (buckets: Buckets, { network, history }: S3Options): AnonymousReads => {
-  const failing = new Set<{ readonly region: string }>();
+export const createAnonymousReads = (buckets: Buckets, { network, history }: S3Options): AnonymousReads => {
+  const activeFaults = new Set<{ readonly region: string }>();
   const recordFault = (name: string, region: string): void => {
     history.append({ kind: 'fault', region, name, detail: { region } });
     buckets.changed();
@@ -31,7 +31,7 @@ export const anonymousReads = (buckets: Buckets, { network, history }: S3Options
       if (!bucket) return 404;
       if (network.isUnreachable(bucket.region)) return undefined;
       if (region !== bucket.region) return region === undefined ? 307 : 301;
-      if ([...failing].some((fault) => fault.region === region)) return 503;
+      if ([...activeFaults].some((fault) => fault.region === region)) return 503;
       const key = path.slice(1);
       const access = { action: 's3:GetObject', resource: `arn:aws:s3:::${name}/${key}` };
       // A caller without permission to list the bucket cannot tell that an object is missing.
@@ -43,10 +43,10 @@ export const anonymousReads = (buckets: Buckets, { network, history }: S3Options
     },
     fail: (region) => {
       const fault = { region };
-      failing.add(fault);
+      activeFaults.add(fault);
       recordFault('s3:unserved', region);
       return () => {
-        if (failing.delete(fault)) recordFault('s3:served', region);
+        if (activeFaults.delete(fault)) recordFault('s3:served', region);
       };
     },
   };

@@ -71,8 +71,8 @@ export class Buckets {
   /** Creates the bucket, or updates its settings and keeps its objects. */
   set(name: string, settings: Partial<Bucket> & Pick<Bucket, 'region'>): void {
     const defaults = { versioned: false, replication: [], createdAt: this.#options.clock.now(), policy: [] };
-    const before = this.#buckets.get(name) ?? { ...defaults, objects: new Map() };
-    const bucket = { ...before, ...settings, name };
+    const existing = this.#buckets.get(name) ?? { ...defaults, objects: new Map() };
+    const bucket = { ...existing, ...settings, name };
     for (const rule of bucket.replication)
       if (!bucket.versioned || !this.find(rule.bucket)?.versioned)
         throw new Error(`S3 cannot replicate from ${name} to ${rule.bucket}: both buckets must exist and be versioned`);
@@ -94,10 +94,10 @@ export class Buckets {
   }
 
   /** Adds an object version. In an unversioned bucket, it replaces the previous version. */
-  write(bucket: Bucket, key: string, written: Pick<Version, 'content' | 'contentType'>): Version {
+  write(bucket: Bucket, key: string, contents: Pick<Version, 'content' | 'contentType'>): Version {
     this.#versions += 1;
     const id = bucket.versioned ? String(this.#versions).padStart(32, '0') : 'null';
-    const version = { ...written, id, at: this.#options.clock.now() };
+    const version = { ...contents, id, at: this.#options.clock.now() };
     this.#add(bucket, key, version);
     for (const rule of bucket.replication)
       if (key.startsWith(rule.prefix) && (version.content || rule.deleteMarkers))
@@ -107,13 +107,13 @@ export class Buckets {
 
   /** Backdates every version of the keys with this prefix. */
   backdate({ objects }: Bucket, prefix: string, ms: number): void {
-    const older = (version: Version): Version => ({ ...version, at: version.at - ms });
-    for (const [key, versions] of objects) if (key.startsWith(prefix)) objects.set(key, versions.map(older));
+    const backdateVersion = (version: Version): Version => ({ ...version, at: version.at - ms });
+    for (const [key, versions] of objects) if (key.startsWith(prefix)) objects.set(key, versions.map(backdateVersion));
   }
 
   #add({ objects, versioned }: Bucket, key: string, version: Version): void {
-    const before = versioned ? (objects.get(key) ?? []) : [];
-    if (versioned || version.content) objects.set(key, [...before, version]);
+    const existing = versioned ? (objects.get(key) ?? []) : [];
+    if (versioned || version.content) objects.set(key, [...existing, version]);
     else objects.delete(key);
     this.changed();
   }
@@ -128,14 +128,14 @@ export class Buckets {
     clock.after(this.delays.replication, () => {
       const target = this.#buckets.get(rule.bucket);
       if (!target) return;
-      const arrive = (): void => {
+      const completeReplication = (): void => {
         const isAllowed = isReplicationAllowed(this.#options, copy);
         if (isAllowed) this.#add(target, key, version);
         const detail = { bucket: target.name, key, deleted: version.content === undefined };
         const name = isAllowed ? 's3:replicated' : 's3:replication-failed';
         history.append({ kind: 'effect', region: target.region, name, detail });
       };
-      onNetworkCondition({ network }, () => network.reaches(bucket.region, target.region), arrive);
+      onNetworkCondition({ network }, () => network.reaches(bucket.region, target.region), completeReplication);
     });
   }
 }

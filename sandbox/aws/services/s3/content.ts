@@ -11,11 +11,11 @@ export interface ObjectContent {
   readonly file?: string;
 }
 
-const quoted = (digest: string): string => `"${digest}"`;
+const quote = (digest: string): string => `"${digest}"`;
 
 export const contentFromBytes = (bytes: Uint8Array): ObjectContent => ({
   size: bytes.byteLength,
-  etag: quoted(createHash('md5').update(bytes).digest('hex')),
+  etag: quote(createHash('md5').update(bytes).digest('hex')),
   bytes: () => bytes,
 });
 
@@ -25,7 +25,7 @@ export const contentFromFile = async (file: string): Promise<ObjectContent> => {
   for await (const chunk of createReadStream(file, { highWaterMark: 1024 * 1024 })) digest.update(chunk);
   return {
     size: statSync(file).size,
-    etag: quoted(digest.digest('hex')),
+    etag: quote(digest.digest('hex')),
     bytes: () => readFileSync(file),
     file,
   };

@@ -19,11 +19,11 @@ export const listObjects =
       const end = Delimiter ? key.indexOf(Delimiter, Prefix.length) : -1;
       return end < 0 ? undefined : key.slice(0, end + 1);
     };
-    const after = ContinuationToken ? Buffer.from(ContinuationToken, 'base64url').toString() : StartAfter;
+    const lastKey = ContinuationToken ? Buffer.from(ContinuationToken, 'base64url').toString() : StartAfter;
     const keys = [...bucket.objects.keys()]
       .filter((key) => key.startsWith(Prefix) && buckets.latest(bucket, key)?.content)
       .map((key) => getFolder(key) ?? key);
-    const entries = [...new Set(keys)].filter((key) => key > after).sort();
+    const entries = [...new Set(keys)].filter((key) => key > lastKey).sort();
     const page = entries.slice(0, Math.min(MaxKeys, 1000));
     const isTruncated = page.length < entries.length;
     const contents = page.flatMap((key) => {

@@ -52,7 +52,7 @@ export const putObject =
     const content = contentFromBytes(Body);
     const type = ContentType === undefined ? {} : { contentType: ContentType };
     const { id } = buckets.write(bucket, Key, { content, ...type });
-    return { ETag: content.etag, ServerSideEncryption: 'AES256', ...versionId(bucket, id) };
+    return { ETag: content.etag, ServerSideEncryption: 'AES256', ...toVersionField(bucket, id) };
   };
 
 export const headObject =
@@ -66,7 +66,7 @@ export const headObject =
       ContentType: version.contentType ?? 'binary/octet-stream',
       AcceptRanges: 'bytes',
       ServerSideEncryption: 'AES256',
-      ...versionId(bucket, version.id),
+      ...toVersionField(bucket, version.id),
     };
   };
 
@@ -87,8 +87,8 @@ export const deleteObject =
   ({ Bucket, Key = '', VersionId }: DeleteObjectRequest, call: Call): Partial<DeleteObjectCommandOutput> => {
     const bucket = getRegionalBucket(buckets, Bucket, call);
     if (VersionId !== undefined) {
-      const remaining = (bucket.objects.get(Key) ?? []).filter(({ id }) => id !== VersionId);
-      if (remaining.length > 0) bucket.objects.set(Key, remaining);
+      const remainingVersions = (bucket.objects.get(Key) ?? []).filter(({ id }) => id !== VersionId);
+      if (remainingVersions.length > 0) bucket.objects.set(Key, remainingVersions);
       else bucket.objects.delete(Key);
       return { VersionId };
     }
@@ -96,7 +96,7 @@ export const deleteObject =
     return bucket.versioned ? { DeleteMarker: true, VersionId: id } : {};
   };
 
-const versionId = ({ versioned }: Bucket, VersionId: string) => (versioned ? { VersionId } : {});
+const toVersionField = ({ versioned }: Bucket, VersionId: string) => (versioned ? { VersionId } : {});
 
 /**
  * A caller without permission to list the bucket gets AccessDenied for a missing object, and so cannot tell that it is
@@ -105,11 +105,11 @@ const versionId = ({ versioned }: Bucket, VersionId: string) => (versioned ? { V
 const findObject = (
   buckets: Buckets,
   { Bucket, Key = '', VersionId }: GetObjectRequest,
-  { call, missing }: { readonly call: Call; readonly missing: () => AwsError },
+  { call, missing: createNotFoundError }: { readonly call: Call; readonly missing: () => AwsError },
 ): { bucket: Bucket; version: Version; content: ObjectContent } => {
   const bucket = getRegionalBucket(buckets, Bucket, call);
   const versions = bucket.objects.get(Key) ?? [];
   const version = VersionId === undefined ? versions.at(-1) : versions.find(({ id }) => id === VersionId);
   if (version?.content) return { bucket, version, content: version.content };
-  throw call.allows(`arn:aws:s3:::${bucket.name}`, 's3:ListBucket') ? missing() : s3Errors.denied();
+  throw call.allows(`arn:aws:s3:::${bucket.name}`, 's3:ListBucket') ? createNotFoundError() : s3Errors.denied();
 };

@@ -1,5 +1,5 @@
 import { BlockList } from 'node:net';
-import { conditionsHold } from '../../../iam/conditions.ts';
+import { evaluateIamConditions } from '../../../iam/conditions.ts';
 import { matchesAction, matchesResource, parsePolicyDocument, type Statement } from '../../../iam/policy.ts';
 
 interface BucketGrant extends Statement {
@@ -19,10 +19,15 @@ export type BucketPolicy = readonly BucketGrant[];
  * It ignores a `Deny` for requests without TLS, which never applies in the sandbox. Any other statement throws.
  */
 export const parseBucketPolicy = (document: unknown): BucketPolicy => {
-  const raw = [Object(document).Statement].flat().map((statement): Record<string, unknown> => Object(statement));
-  const statements = parsePolicyDocument({ Statement: raw.map(({ Principal: _, ...rest }) => rest) }, 'bucket policy');
+  const rawStatements = [Object(document).Statement]
+    .flat()
+    .map((statement): Record<string, unknown> => Object(statement));
+  const statements = parsePolicyDocument(
+    { Statement: rawStatements.map(({ Principal: _, ...rest }) => rest) },
+    'bucket policy',
+  );
   return statements.flatMap((statement, index) => {
-    const { Principal } = raw[index] ?? {};
+    const { Principal } = rawStatements[index] ?? {};
     const services = [Object(Principal).Service ?? []].flat().map(String);
     if (statement.effect === 'Deny' && matchesInsecureTransport(statement)) return [];
     const isAnonymous = (Principal === '*' || Object(Principal).AWS === '*') && isRestrictedByIp(statement);
@@ -63,8 +68,8 @@ export const allowsService = (policy: BucketPolicy, service: string, request: Ac
   policy.some(
     (statement) =>
       statement.services.includes(service) &&
-      covers(statement, request) &&
-      conditionsHold(statement.conditions, conditions) === true,
+      matchesRequest(statement, request) &&
+      evaluateIamConditions(statement.conditions, conditions) === true,
   );
 
 /** Whether an unsigned request is allowed from this IPv4 address. */
@@ -72,11 +77,11 @@ export const allowsAnonymous = (policy: BucketPolicy, address: string, request: 
   policy.some(
     (statement) =>
       statement.isAnonymous &&
-      covers(statement, request) &&
+      matchesRequest(statement, request) &&
       statement.conditions.every(({ values }) => isInRanges(address, values)),
   );
 
-const covers = ({ actions, resources }: Statement, { action, resource }: AccessRequest): boolean =>
+const matchesRequest = ({ actions, resources }: Statement, { action, resource }: AccessRequest): boolean =>
   actions.patterns.some((pattern) => matchesAction(pattern, action)) !== actions.negated &&
   resources.patterns.some((pattern) => matchesResource(pattern, resource, conditions)) !== resources.negated;
 

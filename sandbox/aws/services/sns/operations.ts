@@ -8,10 +8,10 @@ import type { History } from '../../../history.ts';
 import { AwsError, type Call, type Service } from '../../service.ts';
 import type { Sns } from '../sns.ts';
 import {
+  buildDefaultTopicPolicy,
   checkPublish,
   checkTopicPolicy,
-  defaultPolicy,
-  invalid,
+  invalidSnsParameterError,
   type MessageContent,
   type Topic,
 } from './publication.ts';
@@ -20,7 +20,7 @@ const PAGE_SIZE = 100;
 
 const paginate = <Item>(items: readonly Item[], token: string | undefined) => {
   const start = token === undefined ? 0 : Number(token);
-  if (!Number.isInteger(start) || start < 0) throw invalid('NextToken');
+  if (!Number.isInteger(start) || start < 0) throw invalidSnsParameterError('NextToken');
   const end = start + PAGE_SIZE;
   return { items: items.slice(start, end), ...(end < items.length && { NextToken: String(end) }) };
 };
@@ -28,7 +28,7 @@ const paginate = <Item>(items: readonly Item[], token: string | undefined) => {
 const getTopicAttributes = ({ arn, policy, subscriptions }: Topic, account: string): Record<string, string> => ({
   TopicArn: arn,
   Owner: account,
-  Policy: JSON.stringify(policy ?? defaultPolicy(arn, account)),
+  Policy: JSON.stringify(policy ?? buildDefaultTopicPolicy(arn, account)),
   // The sandbox confirms subscriptions immediately.
   SubscriptionsConfirmed: String(subscriptions.length),
   SubscriptionsPending: '0',
@@ -44,29 +44,29 @@ interface OperationDependencies {
 /** The SNS operations that the sandbox supports. */
 export const createOperations = ({ account, topics, accept }: OperationDependencies): Service['operations'] => {
   const resolveTopic = (arn: string | undefined, { region }: Call, member = 'TopicArn'): Topic => {
-    if (!arn) throw invalid(`${member} Reason: no value for required parameter`);
+    if (!arn) throw invalidSnsParameterError(`${member} Reason: no value for required parameter`);
     const [prefix, partition, service, topicRegion, owner] = arn.split(':');
     if (`${prefix}:${partition}:${service}` !== 'arn:aws:sns' || topicRegion !== region || !owner)
-      throw invalid(member);
+      throw invalidSnsParameterError(member);
     const topic = topics().find((other) => other.arn === arn);
-    if (!topic) throw noSuchTopic();
+    if (!topic) throw topicNotFoundError();
     return topic;
   };
 
   return {
     Publish: (input: PublishCommandInput, call) => {
-      if (input.PhoneNumber) throw invalid('PhoneNumber Reason: the sandbox only publishes to topics');
+      if (input.PhoneNumber) throw invalidSnsParameterError('PhoneNumber Reason: the sandbox only publishes to topics');
       const content = checkPublish(input);
       const topic = resolveTopic(input.TopicArn ?? input.TargetArn, call, 'TopicArn or TargetArn');
       return { MessageId: accept(topic, content) };
     },
     ListTopics: ({ NextToken }: ListTopicsCommandInput, { region }) => {
       const regionTopics = topics().filter((topic) => topic.region === region);
-      const { items, ...next } = paginate(regionTopics, NextToken);
-      return { Topics: items.map(({ arn }) => ({ TopicArn: arn })), ...next };
+      const { items, ...pagination } = paginate(regionTopics, NextToken);
+      return { Topics: items.map(({ arn }) => ({ TopicArn: arn })), ...pagination };
     },
     ListSubscriptionsByTopic: ({ TopicArn, NextToken }: ListSubscriptionsByTopicCommandInput, call) => {
-      const { items, ...next } = paginate(resolveTopic(TopicArn, call).subscriptions, NextToken);
+      const { items, ...pagination } = paginate(resolveTopic(TopicArn, call).subscriptions, NextToken);
       const Subscriptions = items.map(({ arn, protocol, endpoint }) => ({
         SubscriptionArn: arn,
         Owner: account,
@@ -74,7 +74,7 @@ export const createOperations = ({ account, topics, accept }: OperationDependenc
         Endpoint: endpoint,
         TopicArn,
       }));
-      return { Subscriptions, ...next };
+      return { Subscriptions, ...pagination };
     },
     GetTopicAttributes: ({ TopicArn }: GetTopicAttributesCommandInput, call) => ({
       Attributes: getTopicAttributes(resolveTopic(TopicArn, call), account),
@@ -82,7 +82,7 @@ export const createOperations = ({ account, topics, accept }: OperationDependenc
   };
 };
 
-const noSuchTopic = (): AwsError => new AwsError('NotFound', 'Topic does not exist', { status: 404 });
+const topicNotFoundError = (): AwsError => new AwsError('NotFound', 'Topic does not exist', { status: 404 });
 
 export interface Topics extends Pick<Sns, 'ensureTopic' | 'setTopicPolicy' | 'subscribe'> {
   readonly find: (topicArn: string) => Topic | undefined;
@@ -100,7 +100,7 @@ export const createTopics = ({ history, account, uuid }: TopicDependencies): Top
   const topics = new Map<string, Topic>();
   const getTopic = (arn: string): Topic => {
     const topic = topics.get(arn);
-    if (!topic) throw noSuchTopic();
+    if (!topic) throw topicNotFoundError();
     return topic;
   };
   const update = (topic: Topic, operation: string): void => {
@@ -113,8 +113,8 @@ export const createTopics = ({ history, account, uuid }: TopicDependencies): Top
     all: () => [...topics.values()],
     ensureTopic: (region: string, name: string) => {
       const arn = `arn:aws:sns:${region}:${account}:${name}`;
-      const before = topics.get(arn) ?? { arn, name, region, subscriptions: [] };
-      update(before, 'CreateTopic');
+      const topic = topics.get(arn) ?? { arn, name, region, subscriptions: [] };
+      update(topic, 'CreateTopic');
       return arn;
     },
     setTopicPolicy: (topicArn, policy) => {

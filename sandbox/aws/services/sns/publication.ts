@@ -1,6 +1,6 @@
 import type { PublishCommandInput } from '@aws-sdk/client-sns';
 import * as z from 'zod';
-import { type Conditions, conditionsHold } from '../../../iam/conditions.ts';
+import { type Conditions, evaluateIamConditions } from '../../../iam/conditions.ts';
 import { matchesAction, matchesResource } from '../../../iam/policy.ts';
 import { AwsError } from '../../service.ts';
 import type { PublishPermission } from '../sns.ts';
@@ -12,22 +12,24 @@ export interface MessageContent {
 
 const MAX_BYTES = 262_144;
 
-export const invalid = (detail: string): AwsError => new AwsError('InvalidParameter', `Invalid parameter: ${detail}`);
+export const invalidSnsParameterError = (detail: string): AwsError =>
+  new AwsError('InvalidParameter', `Invalid parameter: ${detail}`);
 
 /** "UTF-8 text with no line breaks or control characters, and less than 100 characters long" (Publish). */
 export const checkSubject = (subject: string | undefined): void => {
   if (subject === undefined) return;
   const characters = [...subject];
   if (characters.length === 0 || characters.length > 100 || /[\p{Cc}\u2028\u2029]/u.test(subject))
-    throw invalid('Subject');
+    throw invalidSnsParameterError('Subject');
 };
 
 /** Validates a Publish request as the service does. Returns the message and the subject. */
 export const checkPublish = (input: PublishCommandInput): MessageContent => {
-  if (!input.Message) throw invalid('Empty message');
-  if (Buffer.byteLength(input.Message) > MAX_BYTES) throw invalid('Message too long');
+  if (!input.Message) throw invalidSnsParameterError('Empty message');
+  if (Buffer.byteLength(input.Message) > MAX_BYTES) throw invalidSnsParameterError('Message too long');
   checkSubject(input.Subject);
-  if (input.MessageStructure) throw invalid('MessageStructure Reason: the sandbox only accepts plain messages');
+  if (input.MessageStructure)
+    throw invalidSnsParameterError('MessageStructure Reason: the sandbox only accepts plain messages');
   return { message: input.Message, ...(input.Subject !== undefined && { subject: input.Subject }) };
 };
 
@@ -51,7 +53,7 @@ export interface Topic {
 }
 
 /** The policy that SNS applies to a topic that was created without one. */
-export const defaultPolicy = (topicArn: string, account: string) => ({
+export const buildDefaultTopicPolicy = (topicArn: string, account: string) => ({
   Version: '2008-10-17',
   Id: '__default_policy_ID',
   Statement: [
@@ -118,18 +120,20 @@ const toConditionKeys = ({ sourceArn, sourceAccount, servicePrincipal }: Publish
  */
 export const allowsPublication = (policy: unknown, permission: PublishPermission): boolean => {
   const request = toConditionKeys(permission);
-  const applicable = Policy.parse(policy).Statement.filter(({ Effect, Principal, Action, Resource, Condition }) => {
-    const { AWS = [], Service = [] } = Principal;
-    const conditions = Object.entries(Condition).flatMap(([operator, block]) =>
-      Object.entries(block).map(([key, values]) => ({ operator, key, values })),
-    );
-    const conditionResult = conditionsHold(conditions, request);
-    return (
-      (AWS.includes('*') || Service.includes(permission.servicePrincipal)) &&
-      Action.some((pattern) => matchesAction(pattern, 'sns:Publish')) &&
-      Resource.some((pattern) => matchesResource(pattern, permission.topicArn, request)) &&
-      (typeof conditionResult === 'boolean' ? conditionResult : Effect === 'Deny')
-    );
-  });
-  return applicable.length > 0 && applicable.every(({ Effect }) => Effect === 'Allow');
+  const matchingStatements = Policy.parse(policy).Statement.filter(
+    ({ Effect, Principal, Action, Resource, Condition }) => {
+      const { AWS = [], Service = [] } = Principal;
+      const conditions = Object.entries(Condition).flatMap(([operator, block]) =>
+        Object.entries(block).map(([key, values]) => ({ operator, key, values })),
+      );
+      const conditionResult = evaluateIamConditions(conditions, request);
+      return (
+        (AWS.includes('*') || Service.includes(permission.servicePrincipal)) &&
+        Action.some((pattern) => matchesAction(pattern, 'sns:Publish')) &&
+        Resource.some((pattern) => matchesResource(pattern, permission.topicArn, request)) &&
+        (typeof conditionResult === 'boolean' ? conditionResult : Effect === 'Deny')
+      );
+    },
+  );
+  return matchingStatements.length > 0 && matchingStatements.every(({ Effect }) => Effect === 'Allow');
 };

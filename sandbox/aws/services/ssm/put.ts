@@ -1,6 +1,6 @@
 import type { ParameterTier, ParameterType, PutParameterRequest } from '@aws-sdk/client-ssm';
 import { AwsError } from '../../service.ts';
-import { currentVersion, type StoredParameter, VERSIONS_KEPT, type Version } from './versions.ts';
+import { getCurrentVersion, MAX_VERSIONS, type StoredParameter, type Version } from './versions.ts';
 
 /** https://docs.aws.amazon.com/systems-manager/latest/userguide/parameter-store-advanced-parameters.html */
 const STANDARD_BYTES = 4096;
@@ -20,45 +20,51 @@ export const putVersion = (
 ): StoredParameter => {
   validateRequest(request);
   validateName(context.name);
-  if (existing && !request.Overwrite) throw alreadyExists();
+  if (existing && !request.Overwrite) throw alreadyExistsError();
 
-  const before = existing && currentVersion(existing);
+  const previousVersion = existing && getCurrentVersion(existing);
   const value = String(request.Value);
-  const type = resolveType(request, before);
+  const type = resolveType(request, previousVersion);
   const version: Version = {
-    number: (before?.number ?? 0) + 1,
+    number: (previousVersion?.number ?? 0) + 1,
     value,
     type,
-    tier: resolveTier(request, before, Buffer.byteLength(value)),
-    dataType: request.DataType ?? before?.dataType ?? 'text',
+    tier: resolveTier(request, previousVersion, Buffer.byteLength(value)),
+    dataType: request.DataType ?? previousVersion?.dataType ?? 'text',
     modifiedAt: context.now,
     modifiedBy: context.by,
-    description: request.Description ?? before?.description,
-    keyId: type === 'SecureString' ? (request.KeyId ?? before?.keyId ?? 'alias/aws/ssm') : undefined,
+    description: request.Description ?? previousVersion?.description,
+    keyId: type === 'SecureString' ? (request.KeyId ?? previousVersion?.keyId ?? 'alias/aws/ssm') : undefined,
   };
-  const kept = (existing?.versions ?? []).slice(-(VERSIONS_KEPT - 1));
-  return { name: context.name, arn: context.arn, versions: [...kept, version] };
+  const retainedVersions = (existing?.versions ?? []).slice(-(MAX_VERSIONS - 1));
+  return { name: context.name, arn: context.arn, versions: [...retainedVersions, version] };
 };
 
 const validateRequest = ({ Value, Type }: PutParameterRequest): void => {
-  if (!Value) throw constraint('value', '', 'have length greater than or equal to 1.');
+  if (!Value) throw constraintError('value', '', 'have length greater than or equal to 1.');
   if (Type !== undefined && !TYPES.includes(Type))
-    throw constraint('type', Type, `satisfy enum value set: [${TYPES.join(', ')}]`);
+    throw constraintError('type', Type, `satisfy enum value set: [${TYPES.join(', ')}]`);
 };
 
-const resolveType = ({ Type }: PutParameterRequest, before: Version | undefined): ParameterType => {
-  if (!before && !Type) throw validation('A parameter type is required when you create a parameter.');
-  if (before && Type && Type !== before.type) throw typeMismatch();
-  return Type ?? before?.type ?? 'String';
+const resolveType = ({ Type }: PutParameterRequest, previousVersion: Version | undefined): ParameterType => {
+  if (!previousVersion && !Type) throw validationError('A parameter type is required when you create a parameter.');
+  if (previousVersion && Type && Type !== previousVersion.type) throw typeMismatchError();
+  return Type ?? previousVersion?.type ?? 'String';
 };
 
-const resolveTier = ({ Tier }: PutParameterRequest, before: Version | undefined, bytes: number): ParameterTier => {
+const resolveTier = (
+  { Tier }: PutParameterRequest,
+  previousVersion: Version | undefined,
+  bytes: number,
+): ParameterTier => {
   if (bytes > ADVANCED_BYTES)
-    throw validation(`Advanced tier parameters support a maximum parameter value of ${ADVANCED_BYTES} characters.`);
+    throw validationError(
+      `Advanced tier parameters support a maximum parameter value of ${ADVANCED_BYTES} characters.`,
+    );
   const needsUpgrade = Tier === 'Intelligent-Tiering' && bytes > STANDARD_BYTES;
-  if (Tier === 'Advanced' || before?.tier === 'Advanced' || needsUpgrade) return 'Advanced';
+  if (Tier === 'Advanced' || previousVersion?.tier === 'Advanced' || needsUpgrade) return 'Advanced';
   if (bytes > STANDARD_BYTES)
-    throw validation(
+    throw validationError(
       `Standard tier parameters support a maximum parameter value of ${STANDARD_BYTES} characters. To create a larger parameter value, upgrade the parameter to use the advanced-parameter tier. For more information, see ${TIERS_PAGE}`,
     );
   return 'Standard';
@@ -72,23 +78,24 @@ const PATH_RULE =
 
 /** Rejects a name that PutParameter would reject, with the same message as Parameter Store. */
 const validateName = (name: string): void => {
-  const bare = name.replace(/^\//, '');
-  if (/^(aws|ssm)/i.test(bare) || !NAME_PATTERN.test(name)) throw validation(NAME_RULE);
-  if (bare.includes('/') && !name.startsWith('/')) throw validation('Parameter name must be a fully qualified name.');
+  const relativeName = name.replace(/^\//, '');
+  if (/^(aws|ssm)/i.test(relativeName) || !NAME_PATTERN.test(name)) throw validationError(NAME_RULE);
+  if (relativeName.includes('/') && !name.startsWith('/'))
+    throw validationError('Parameter name must be a fully qualified name.');
 };
 
 /** Rejects a path that GetParametersByPath would reject. */
 export const validateParameterPath = (path: string): void => {
   if (path === '/') return;
-  if (!path.startsWith('/') || !NAME_PATTERN.test(path.replace(/\/$/, ''))) throw validation(PATH_RULE);
+  if (!path.startsWith('/') || !NAME_PATTERN.test(path.replace(/\/$/, ''))) throw validationError(PATH_RULE);
 };
 
 /** Whether a parameter is directly under a path, or at any depth if `recursive` is set. */
-export const isUnder = (name: string, { path, recursive }: { path: string; recursive: boolean }): boolean => {
+export const isUnderPath = (name: string, { path, recursive }: { path: string; recursive: boolean }): boolean => {
   const prefix = path.endsWith('/') ? path : `${path}/`;
   // A name without a leading slash is at the root.
-  const full = name.startsWith('/') ? name : `/${name}`;
-  return full.startsWith(prefix) && (recursive || !full.slice(prefix.length).includes('/'));
+  const absoluteName = name.startsWith('/') ? name : `/${name}`;
+  return absoluteName.startsWith(prefix) && (recursive || !absoluteName.slice(prefix.length).includes('/'));
 };
 
 /** Parses a parameter reference: `name`, `name:3`, `name:label`, or any of these as an ARN. */
@@ -101,23 +108,23 @@ export const parseReference = (reference: string): { names: readonly string[]; s
 };
 
 /** The error messages come from recorded Parameter Store responses and from its API model. */
-const validation = (message: string): AwsError => new AwsError('ValidationException', message);
+const validationError = (message: string): AwsError => new AwsError('ValidationException', message);
 
-export const constraint = (member: string, value: unknown, rule: string): AwsError =>
-  validation(
+export const constraintError = (member: string, value: unknown, rule: string): AwsError =>
+  validationError(
     `1 validation error detected: Value '${value}' at '${member}' failed to satisfy constraint: Member must ${rule}`,
   );
 
 /** The service sends this error without a message. */
-export const notFound = (): AwsError => new AwsError('ParameterNotFound', '');
+export const parameterNotFoundError = (): AwsError => new AwsError('ParameterNotFound', '');
 
-const alreadyExists = (): AwsError =>
+const alreadyExistsError = (): AwsError =>
   new AwsError(
     'ParameterAlreadyExists',
     'The parameter already exists. To overwrite this value, set the overwrite option in the request to true.',
   );
 
-export const versionNotFound = (name: string, selector: string): AwsError =>
+export const versionNotFoundError = (name: string, selector: string): AwsError =>
   new AwsError(
     'ParameterVersionNotFound',
     /^\d+$/.test(selector)
@@ -125,7 +132,7 @@ export const versionNotFound = (name: string, selector: string): AwsError =>
       : `Systems Manager could not find label ${selector} for parameter ${name}. Verify the label and try again.`,
   );
 
-const typeMismatch = (): AwsError =>
+const typeMismatchError = (): AwsError =>
   new AwsError(
     'HierarchyTypeMismatchException',
     "Parameter Store does not support changing a parameter type in a hierarchy. For example, you can't change a parameter from a String type to a SecureString type. You must create a new, unique parameter.",

@@ -4,11 +4,11 @@ import type { Clock } from '../../../clock.ts';
 import type { History } from '../../../history.ts';
 import { type Call, describeEffectCause } from '../../service.ts';
 import type { Events } from '../events.ts';
-import { notFound, parseReference, putVersion, versionNotFound } from './put.ts';
-import { currentVersion, type StoredParameter, type Version } from './versions.ts';
+import { parameterNotFoundError, parseReference, putVersion, versionNotFoundError } from './put.ts';
+import { getCurrentVersion, type StoredParameter, type Version } from './versions.ts';
 
 /** `arn:aws:ssm:<region>:<account>:parameter/<name>`, with a single slash whether or not the name starts with one. */
-const parameterArn = (name: string, scope: { region: string; account: string }): string =>
+const buildParameterArn = (name: string, scope: { region: string; account: string }): string =>
   `arn:aws:ssm:${scope.region}:${scope.account}:parameter${name.startsWith('/') ? '' : '/'}${name}`;
 
 /** A parameter as the Get operations return it. A SecureString stays encrypted unless decryption was requested. */
@@ -29,7 +29,7 @@ export const toParameter = (
 
 /** A parameter as DescribeParameters returns it: everything but its value. */
 export const toMetadata = (parameter: StoredParameter): ParameterMetadata => ({
-  ...getVersionMetadata(parameter, currentVersion(parameter)),
+  ...getVersionMetadata(parameter, getCurrentVersion(parameter)),
   ARN: parameter.arn,
 });
 
@@ -90,19 +90,25 @@ export class ParameterStore {
   ): Version {
     const { region, principal } = call;
     const name = (request.Name ?? '').trim();
-    const by = principal.kind === 'role' ? principal.roleArn : `arn:aws:iam::${this.#account}:root`;
-    const arn = parameterArn(name, { region, account: this.#account });
+    const modifiedBy = principal.kind === 'role' ? principal.roleArn : `arn:aws:iam::${this.#account}:root`;
+    const arn = buildParameterArn(name, { region, account: this.#account });
     const parameters = this.#inRegion(region);
     const existing = parameters.get(name);
-    const stored = putVersion(existing, request, { name, arn, now: this.#clock.now(), by });
-    parameters.set(name, stored);
-    const version = currentVersion(stored);
+    const storedParameter = putVersion(existing, request, { name, arn, now: this.#clock.now(), by: modifiedBy });
+    parameters.set(name, storedParameter);
+    const version = getCurrentVersion(storedParameter);
     const { value } = redactVersion(version);
-    const before = existing && redactVersion(currentVersion(existing));
-    const change = { parameter: name, version: version.number, type: version.type, value, ...(before && { before }) };
+    const previousVersion = existing && redactVersion(getCurrentVersion(existing));
+    const change = {
+      parameter: name,
+      version: version.number,
+      type: version.type,
+      value,
+      ...(previousVersion && { before: previousVersion }),
+    };
     const detail = { ...change, ...describeEffectCause(call) };
     this.#history.append({ kind: 'effect', region, name: 'ssm:PutParameter', detail });
-    this.#emitChange(stored, { region, operation: existing ? 'Update' : 'Create' });
+    this.#emitChange(storedParameter, { region, operation: existing ? 'Update' : 'Create' });
     return version;
   }
 
@@ -112,22 +118,24 @@ export class ParameterStore {
    */
   find(reference: string, { region, decrypt }: { region: string; decrypt: boolean }): Parameter | undefined {
     const { names, selector } = parseReference(reference);
-    const stored = names.map((name) => this.#inRegion(region).get(name)).find((each) => each !== undefined);
-    if (!stored) return undefined;
-    if (selector === undefined) return toParameter(stored, currentVersion(stored), { decrypt });
-    const version = stored.versions.find(({ number }) => String(number) === selector);
-    if (!version) throw versionNotFound(stored.name, selector);
-    return toParameter(stored, version, { decrypt, selector });
+    const storedParameter = names
+      .map((name) => this.#inRegion(region).get(name))
+      .find((candidate) => candidate !== undefined);
+    if (!storedParameter) return undefined;
+    if (selector === undefined) return toParameter(storedParameter, getCurrentVersion(storedParameter), { decrypt });
+    const version = storedParameter.versions.find(({ number }) => String(number) === selector);
+    if (!version) throw versionNotFoundError(storedParameter.name, selector);
+    return toParameter(storedParameter, version, { decrypt, selector });
   }
 
   remove(name: string, call: Pick<Call, 'region'> & Partial<Pick<Call, 'principal' | 'requestId'>>): void {
     const { region } = call;
-    const stored = this.#inRegion(region).get(name);
-    if (!stored) throw notFound();
+    const storedParameter = this.#inRegion(region).get(name);
+    if (!storedParameter) throw parameterNotFoundError();
     this.#inRegion(region).delete(name);
     const detail = { parameter: name, ...describeEffectCause(call) };
     this.#history.append({ kind: 'effect', region, name: 'ssm:DeleteParameter', detail });
-    this.#emitChange(stored, { region, operation: 'Delete' });
+    this.#emitChange(storedParameter, { region, operation: 'Delete' });
   }
 
   /** One Region's parameters, sorted by name. */
@@ -136,7 +144,7 @@ export class ParameterStore {
   }
 
   /** The event does not include the value, and is emitted even if the value is unchanged. */
-  #emitChange(stored: StoredParameter, { region, operation }: { region: string; operation: string }): void {
+  #emitChange(storedParameter: StoredParameter, { region, operation }: { region: string; operation: string }): void {
     this.#emit?.(region, {
       version: '0',
       'detail-type': 'Parameter Store Change',
@@ -144,8 +152,8 @@ export class ParameterStore {
       account: this.#account,
       time: `${new Date(this.#clock.now()).toISOString().slice(0, 19)}Z`,
       region,
-      resources: [stored.arn],
-      detail: { operation, name: stored.name, type: currentVersion(stored).type },
+      resources: [storedParameter.arn],
+      detail: { operation, name: storedParameter.name, type: getCurrentVersion(storedParameter).type },
     });
   }
 

@@ -24,9 +24,9 @@ export interface StoredParameter {
  * The number of versions that are retained:
  * https://docs.aws.amazon.com/systems-manager/latest/userguide/sysman-paramstore-versions.html
  */
-export const VERSIONS_KEPT = 100;
+export const MAX_VERSIONS = 100;
 
-export const currentVersion = ({ versions }: StoredParameter): Version => {
+export const getCurrentVersion = ({ versions }: StoredParameter): Version => {
   const last = versions.at(-1);
   if (!last) throw new Error('a stored parameter has at least one version');
   return last;

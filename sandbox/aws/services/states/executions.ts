@@ -55,10 +55,10 @@ export class Executions {
     this.#record('RUNNING', machine, { execution: name, input });
     const startedAt = this.#ports.clock.now();
     const run = this.#run(machine, { arn, name, input }, tokens);
-    const started: ExecutionRecord = { arn, name, machine, input, startedAt, run, redrives: 0, redriveTokens: [] };
-    this.#executions.set(arn, started);
-    started.run.settled.then((outcome) => this.#settle(started, outcome));
-    return started;
+    const record: ExecutionRecord = { arn, name, machine, input, startedAt, run, redrives: 0, redriveTokens: [] };
+    this.#executions.set(arn, record);
+    record.run.settled.then((outcome) => this.#settle(record, outcome));
+    return record;
   }
 
   /**
@@ -67,8 +67,10 @@ export class Executions {
    */
   redrive(execution: ExecutionRecord, token: string | undefined): number {
     const now = this.#ports.clock.now();
-    const used = execution.redriveTokens.find((other) => other.token === token && now - other.at <= tokenLifeMs);
-    if (token !== undefined && used) return used.at;
+    const previousRedrive = execution.redriveTokens.find(
+      (other) => other.token === token && now - other.at <= tokenLifetimeMs,
+    );
+    if (token !== undefined && previousRedrive) return previousRedrive.at;
     const blocker = findRedriveBlocker(execution, now);
     if (blocker) throw stepFunctionsErrors.notRedrivable(execution.arn, blocker);
 
@@ -119,10 +121,10 @@ export class Executions {
     });
   }
 
-  #settle(started: ExecutionRecord, outcome: ExecutionOutcome): void {
-    started.outcome = outcome;
-    started.stoppedAt = this.#ports.clock.now();
-    this.#record(outcome.status, started.machine, { execution: started.name, ...outcome });
+  #settle(record: ExecutionRecord, outcome: ExecutionOutcome): void {
+    record.outcome = outcome;
+    record.stoppedAt = this.#ports.clock.now();
+    this.#record(outcome.status, record.machine, { execution: record.name, ...outcome });
   }
 
   #record(
@@ -168,7 +170,7 @@ export class Executions {
 }
 
 /** "These client tokens are valid for up to 15 minutes after they are first used" (RedriveExecution). */
-const tokenLifeMs = 15 * 60_000;
+const tokenLifetimeMs = 15 * 60_000;
 /**
  * "The redrivable period of 14 days … starts from the day a state machine completes its execution" (RedriveExecution).
  */

@@ -10,9 +10,10 @@ import type { Machine } from './machines.ts';
 
 const getStatus = ({ outcome }: ExecutionRecord) => outcome?.status ?? 'RUNNING';
 
-const stopDate = ({ stoppedAt }: ExecutionRecord) => (stoppedAt === undefined ? {} : { stopDate: new Date(stoppedAt) });
+const toStopDate = ({ stoppedAt }: ExecutionRecord) =>
+  stoppedAt === undefined ? {} : { stopDate: new Date(stoppedAt) };
 
-const redriveDate = ({ redrivenAt }: ExecutionRecord) =>
+const toRedriveDate = ({ redrivenAt }: ExecutionRecord) =>
   redrivenAt === undefined ? {} : { redriveDate: new Date(redrivenAt) };
 
 export const describeExecution = (execution: ExecutionRecord, now: number): DescribeExecutionOutput => {
@@ -24,29 +25,29 @@ export const describeExecution = (execution: ExecutionRecord, now: number): Desc
     name,
     status: getStatus(execution),
     startDate: new Date(startedAt),
-    ...stopDate(execution),
+    ...toStopDate(execution),
     input,
     inputDetails: { included: true },
     ...(outcome?.status === 'SUCCEEDED'
       ? { output: outcome.output, outputDetails: { included: true } }
       : { error: outcome?.error, cause: outcome?.cause }),
     redriveCount: redrives,
-    ...redriveDate(execution),
+    ...toRedriveDate(execution),
     ...(blocker
       ? { redriveStatus: 'NOT_REDRIVABLE', redriveStatusReason: `${blocker}.` }
       : { redriveStatus: 'REDRIVABLE' }),
   };
 };
 
-export const listExecution = (execution: ExecutionRecord): ExecutionListItem => ({
+export const toExecutionListItem = (execution: ExecutionRecord): ExecutionListItem => ({
   executionArn: execution.arn,
   stateMachineArn: execution.machine.arn,
   name: execution.name,
   status: getStatus(execution),
   startDate: new Date(execution.startedAt),
-  ...stopDate(execution),
+  ...toStopDate(execution),
   redriveCount: execution.redrives,
-  ...redriveDate(execution),
+  ...toRedriveDate(execution),
 });
 
 export const describeMachine = (machine: Machine): DescribeStateMachineOutput => ({
@@ -64,8 +65,8 @@ export const describeMachine = (machine: Machine): DescribeStateMachineOutput =>
 export const withoutData = (event: HistoryEvent): HistoryEvent => {
   const strip = (value: unknown): unknown => {
     if (typeof value !== 'object' || value === null || value instanceof Date) return value;
-    const kept = Object.entries(value).filter(([key]) => !['input', 'output', 'parameters'].includes(key));
-    return Object.fromEntries(kept.map(([key, item]) => [key, strip(item)]));
+    const remainingEntries = Object.entries(value).filter(([key]) => !['input', 'output', 'parameters'].includes(key));
+    return Object.fromEntries(remainingEntries.map(([key, item]) => [key, strip(item)]));
   };
   return { ...event, ...Object(strip(event)), id: event.id };
 };
@@ -87,7 +88,7 @@ export const paginateStatesApi = <T>(
 const writeToken = (start: number): string => Buffer.from(`from:${start}`).toString('base64');
 
 const readToken = (token: string): number => {
-  const found = /^from:(\d+)$/.exec(Buffer.from(token, 'base64').toString());
-  if (!found) throw stepFunctionsErrors.token();
-  return Number(found[1]);
+  const match = /^from:(\d+)$/.exec(Buffer.from(token, 'base64').toString());
+  if (!match) throw stepFunctionsErrors.token();
+  return Number(match[1]);
 };

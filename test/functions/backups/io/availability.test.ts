@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../../failover.config.ts';
-import { cacheAvailability } from '../../../../functions/backups/io/availability.ts';
+import { checkCacheAvailability } from '../../../../functions/backups/io/availability.ts';
 import type { CallResult, MemberView } from '../../../../functions/ports.ts';
 
 const { catalog } = config.backups ?? {};
@@ -59,7 +59,7 @@ const seenFrom = async (
     topology: { readMember: async () => api },
   };
   return (
-    await cacheAvailability(ports as never, { here, name: 'catalog', cache, parameter: { ...parameter, primary } })
+    await checkCacheAvailability(ports as never, { here, name: 'catalog', cache, parameter: { ...parameter, primary } })
   ).state;
 };
 const answers: CallResult<MemberView> = { outcome: 'answered', value: member };

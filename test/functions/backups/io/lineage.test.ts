@@ -1,8 +1,12 @@
 import { expect, test } from '@jest/globals';
 import config from '../../../../failover.config.ts';
 import { parseBackupName } from '../../../../functions/backups/catalog.ts';
-import { recordClientArrival, recordClusterCreation, shareRestore } from '../../../../functions/backups/io/lineage.ts';
-import { restoresKey } from '../../../../functions/contract/lineage.ts';
+import {
+  archiveRestoreRecords,
+  recordClusterCreation,
+  recordRestoreCutover,
+} from '../../../../functions/backups/io/lineage.ts';
+import { getRestoresKey } from '../../../../functions/contract/lineage.ts';
 import { aRestoration, away, manifest, now } from '../a-backup.ts';
 
 const settings = { config, region: away } as never;
@@ -16,33 +20,33 @@ const aRegion = () => {
   const all = { clock: { now: () => now }, journal: { readNote: read, keep: write }, objects: { list, read, write } };
   return {
     ports: (failing = {}) => ({ ...all, ...failing }) as never,
-    shared: () => JSON.parse(stored.get(restoresKey('catalog')) ?? '[]'),
+    shared: () => JSON.parse(stored.get(getRestoresKey('catalog')) ?? '[]'),
   };
 };
 
 test('a restore is shared only once it has clients, even if S3 fails at first', async () => {
   const { ports, shared } = aRegion();
   await recordClusterCreation(ports(), settings, aRestoration());
-  await shareRestore(ports(), settings, 'catalog');
+  await archiveRestoreRecords(ports(), settings, 'catalog');
   expect(shared()).toEqual([]);
   const move = aRestoration({ existing: true, manifest: undefined });
-  await expect(recordClientArrival(ports({ objects: { list: refuse } }), settings, { restore: move })).rejects.toThrow(
+  await expect(recordRestoreCutover(ports({ objects: { list: refuse } }), settings, { restore: move })).rejects.toThrow(
     'down',
   );
-  await shareRestore(ports(), settings, 'catalog');
+  await archiveRestoreRecords(ports(), settings, 'catalog');
   expect(shared()).toMatchObject([{ backup: manifest.backup }]);
 });
 
 test('a restore is shared without the journal, and only once', async () => {
   const { ports, shared } = aRegion();
   await expect(
-    recordClientArrival(ports({ journal: { readNote: refuse } }), settings, { restore: aRestoration() }),
+    recordRestoreCutover(ports({ journal: { readNote: refuse } }), settings, { restore: aRestoration() }),
   ).rejects.toThrow('down');
   expect(shared()).toHaveLength(1);
-  await recordClientArrival(ports(), settings, { restore: aRestoration() });
+  await recordRestoreCutover(ports(), settings, { restore: aRestoration() });
   expect(shared()).toHaveLength(1);
 });
 
 test('the file that lists the restores is not a backup', () => {
-  expect(parseBackupName('catalog', restoresKey('catalog'))).toBeUndefined();
+  expect(parseBackupName('catalog', getRestoresKey('catalog'))).toBeUndefined();
 });

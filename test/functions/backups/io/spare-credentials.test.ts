@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { cacheAvailability } from '../../../../functions/backups/io/availability.ts';
+import { checkCacheAvailability } from '../../../../functions/backups/io/availability.ts';
 import { countKeys } from '../../../../functions/backups/io/count-keys.ts';
 import { aDoubt, answered, away, home, spare, withSpare } from '../a-backup.ts';
 
@@ -19,7 +19,7 @@ test.each([home, away])('%s signs the IAM token for the spare that it connects t
     secrets: { credentials: async (_: string, region: string, id?: string) => ({ password: `${id} in ${region}` }) },
     functions: { touch },
   } as never;
-  await cacheAvailability(ports, { here, name: 'catalog', cache, parameter });
+  await checkCacheAvailability(ports, { here, name: 'catalog', cache, parameter });
   await countKeys(ports, { here, name: 'catalog', cache }, spare);
   expect(passwords).toEqual(Array(2).fill({ password: 'catalog-use1-b in us-east-1' }));
 });

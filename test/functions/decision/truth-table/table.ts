@@ -2,7 +2,7 @@ import type { Decision, Evidence } from '../../../../functions/contract/evidence
 import type { Automation } from '../../../../functions/contract/policy.ts';
 import type { Guard } from '../../../../functions/contract/request.ts';
 import { guards } from '../../../../functions/contract/request.ts';
-import { assess } from '../../../../functions/decision/assess.ts';
+import { assessEvidence } from '../../../../functions/decision/assess.ts';
 import { decide } from '../../../../functions/decision/decide.ts';
 import type { Observation } from '../../../../functions/state/observation.ts';
 import { answered, failed, primaryLost, recordOf } from '../../../support/readings.ts';
@@ -108,7 +108,7 @@ const readingsOf = (sources: Sources): Observation => {
 
 /** Returns the evidence for a combination and an initiator. */
 export const evidenceOf = (sources: Sources, asked: Initiator): Evidence =>
-  assess(readingsOf(sources), {
+  assessEvidence(readingsOf(sources), {
     trigger: asked === 'automatic' ? 'automatic' : 'manual',
     override: asked === 'automatic' ? [] : [...asked],
     changeSince: timing[sources.timing].changeSince,

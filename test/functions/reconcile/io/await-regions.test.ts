@@ -49,8 +49,8 @@ test('a failed nudge is logged and repeated', async () => {
   it.reality.dark.clear();
   publishedAs(recordOf(east, 1), east)(it);
   let sent = 0;
-  const nudge = () => (++sent === 1 ? Promise.reject(new Error('not yet')) : Promise.resolve());
-  Object.assign(it.ports.functions, { nudge });
+  const triggerReconcile = () => (++sent === 1 ? Promise.reject(new Error('not yet')) : Promise.resolve());
+  Object.assign(it.ports.functions, { triggerReconcile });
   await awaitReplacedRegion(it.ports, replaced());
   expect(sent).toBe(2);
   expect(it.lines).toEqual([{ message: 'nudge failed', fields: { region: east, reason: 'not yet' } }]);

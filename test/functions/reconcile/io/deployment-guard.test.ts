@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { stopIfConfigurationDiffers } from '../../../../functions/reconcile/io/deployment-guard.ts';
+import { throwIfConfigurationDiffers } from '../../../../functions/reconcile/io/deployment-guard.ts';
 import { judged } from '../../../support/edits.ts';
 import { answered, recordOf } from '../../../support/readings.ts';
 import { east, memberView, sessions, west } from '../../../support/sessions.ts';
@@ -12,7 +12,7 @@ const publish = (host: string | undefined, deployment: string): Promise<void> =>
   };
   const turn = { settings: { deployment: 'new/1' }, datastore: sessions };
   const theirs = recordOf(west, 7, host === undefined ? {} : { primary: host });
-  return stopIfConfigurationDiffers(ports as never, turn as never, judged({ here: east, theirs }));
+  return throwIfConfigurationDiffers(ports as never, turn as never, judged({ here: east, theirs }));
 };
 
 test('a Region waits while another one publishes the cluster of another configuration', async () => {

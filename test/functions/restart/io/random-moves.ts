@@ -3,7 +3,7 @@ import { names } from '../../../../functions/contract/names.ts';
 import type { PublishedEndpoint } from '../../../../functions/contract/published-endpoint.ts';
 import { restart } from '../../../../functions/handlers/restart.ts';
 import { publishParameter } from '../../../../functions/publication/io/parameter.ts';
-import { serviceState } from '../../../../functions/restart/service-state.ts';
+import { evaluateServiceState } from '../../../../functions/restart/service-state.ts';
 import { failingTask, idleTask } from '../../../../sandbox/aws/services/ecs/model.ts';
 import { createEcs, type Ecs } from '../../../../sandbox/aws/services/ecs.ts';
 import { History } from '../../../../sandbox/history.ts';
@@ -114,7 +114,7 @@ const settled = async (rollbackRenewsDate: boolean) => {
   const publish = (parameter: PublishedEndpoint) => publishParameter(used, { here: west, datastore, parameter });
   const follows = async (published: PublishedEndpoint): Promise<boolean> => {
     const { note } = { ...(await used.restartJournal.read()) };
-    return serviceState(note, { service: listed, published, now: time.now() }).state === 'follows';
+    return evaluateServiceState(note, { service: listed, published, now: time.now() }).state === 'follows';
   };
   await publish(recordOf(east, 1));
   ecs.putService(web, { ...reading, rollbackRenewsDate });

@@ -1,5 +1,9 @@
 import { expect, test } from '@jest/globals';
-import { type Host, type RestartRecord, restartRecordRequest } from '../../../../functions/contract/restarts.ts';
+import {
+  type PublishedHost,
+  type RestartRecord,
+  restartRecordRequest,
+} from '../../../../functions/contract/restarts.ts';
 import { restart } from '../../../../functions/handlers/restart.ts';
 import type { CallResult, Pager, Parameters } from '../../../../functions/ports.ts';
 import { publishParameter } from '../../../../functions/publication/io/parameter.ts';
@@ -321,7 +325,7 @@ test('a record of release 0.5.0 is completed by the next pass, which restarts no
   await publish(east, 2);
   await minutes(1);
   const { note, revision } = (await restartJournal.read()) as { note: RestartRecord; revision: string };
-  const { region, members, ...released } = note.hosts.sessions as Host;
+  const { region, members, ...released } = note.hosts.sessions as PublishedHost;
   await restartJournal.replace({ ...note, hosts: { sessions: released }, services: {} }, revision);
   await minutes(1);
   expect([region, members]).toEqual([east, expect.arrayContaining(['primary'])]);

@@ -5,14 +5,14 @@ import type { PublishedEndpoint } from '../../../../functions/contract/published
 import type { Target, TouchRequest, TouchResponse } from '../../../../functions/contract/touch.ts';
 import type { Ports } from '../../../../functions/ports.ts';
 import { type TouchOptions, touchCaches } from '../../../../functions/state/io/touch-caches.ts';
-import { asReported } from '../../../../functions/state/targets.ts';
+import { markVerified } from '../../../../functions/state/targets.ts';
 import { createSecretsManager } from '../../../../sandbox/aws/services/secretsmanager.ts';
 import { realClock } from '../../../../sandbox/clock.ts';
 import { shardLook } from '../../../support/readings.ts';
 import { configWith, east, endpointOf, memberView, now, sessions, west } from '../../../support/sessions.ts';
 import { account, frontWorld } from '../../aws/front-world.ts';
 
-const parameter = asReported({ primaryRegion: east, primary: endpointOf(east), port: 6379 } as PublishedEndpoint);
+const parameter = markVerified({ primaryRegion: east, primary: endpointOf(east), port: 6379 } as PublishedEndpoint);
 
 /**
  * Runs checks from us-west-2 with the real adapter, starting on a five-minute boundary. Both caches and the secret

@@ -8,15 +8,15 @@ import type {
 import { AwsError, type Call } from '../../../service.ts';
 import { type AccountState, findClusterByKind, listClustersByKind } from '../account-state.ts';
 import { startDeletion } from '../delete-cluster.ts';
-import { clusterExists, getClusterStatus, getSpecPort } from '../describe-clusters.ts';
+import { getClusterStatus, getSpecPort, hasEndpoints } from '../describe-clusters.ts';
 import { paginateByMarker } from '../describe-global.ts';
 import { defaultClusterNetwork, subnetIds } from '../describe-networks.ts';
-import { elasticacheErrors, identifier, required } from '../errors.ts';
+import { elasticacheErrors, requireParameter, validateIdentifier } from '../errors.ts';
 import type { ClusterSpec, ModelContext } from '../model.ts';
-import { endpointNames, regionalArn } from '../names.ts';
+import { buildRegionalArn, getEndpointNames } from '../names.ts';
 
 export const findCache = (state: AccountState, region: string, name: string | undefined): ClusterSpec => {
-  const id = required(name, 'ServerlessCacheName').toLowerCase();
+  const id = requireParameter(name, 'ServerlessCacheName').toLowerCase();
   const cache = findClusterByKind(state, 'serverless', { region, id });
   if (cache) return cache;
   throw new AwsError('ServerlessCacheNotFoundFault', `Serverless cache ${id} not found.`, { status: 404 });
@@ -35,20 +35,20 @@ export const deleteServerlessCache =
   (state: AccountState) =>
   (input: DeleteServerlessCacheRequest, call: Call): DeleteServerlessCacheResponse => {
     const cluster = findCache(state, call.region, input.ServerlessCacheName);
-    const finalSnapshot = input.FinalSnapshotName && snapshotName(input.FinalSnapshotName, 'FinalSnapshotName');
+    const finalSnapshot = input.FinalSnapshotName && validateSnapshotName(input.FinalSnapshotName, 'FinalSnapshotName');
     startDeletion(state, { cluster, finalSnapshot, call, refuse: elasticacheErrors.serverlessState });
     return { ServerlessCache: toServerlessCache(state, cluster) };
   };
 
-export const snapshotName = (name: string | undefined, parameter: string): string =>
-  identifier(required(name, parameter), parameter, 255);
+export const validateSnapshotName = (name: string | undefined, parameter: string): string =>
+  validateIdentifier(requireParameter(name, parameter), parameter, 255);
 
 /** The serverless operations use different pagination members and return 50 items per page. */
 export const paginateServerless = <T>(
-  all: readonly T[],
+  allItems: readonly T[],
   { NextToken }: { readonly NextToken?: string | undefined },
 ): { items: T[]; NextToken?: string } => {
-  const { items, Marker } = paginateByMarker(all, { MaxRecords: 50, Marker: NextToken });
+  const { items, Marker } = paginateByMarker(allItems, { MaxRecords: 50, Marker: NextToken });
   return { items, ...(Marker && { NextToken: Marker }) };
 };
 
@@ -65,7 +65,7 @@ const statusOverrides: Readonly<Record<string, string>> = {
 export const toServerlessCache = (state: AccountState, cache: ClusterSpec): ServerlessCache => {
   const status = getClusterStatus(state, cache);
   const [major = '8', minor = '0'] = cache.engineVersion?.split('.') ?? [];
-  const Address = endpointNames(cache).configuration;
+  const Address = getEndpointNames(cache).configuration;
   return {
     ServerlessCacheName: cache.id,
     Description: cache.description ?? '',
@@ -76,7 +76,7 @@ export const toServerlessCache = (state: AccountState, cache: ClusterSpec): Serv
     FullEngineVersion: `${major}.${minor}`,
     ...(cache.kmsKey && { KmsKeyId: cache.kmsKey }),
     ...(cache.userGroups && { UserGroupId: cache.userGroups[0] }),
-    ...(clusterExists(status) && {
+    ...(hasEndpoints(status) && {
       Endpoint: { Address, Port: getSpecPort(cache) },
       // A real server only has one port.
       ReaderEndpoint: { Address, Port: state.core.backing.serverlessPort ? getSpecPort(cache) : 6380 },
@@ -86,6 +86,6 @@ export const toServerlessCache = (state: AccountState, cache: ClusterSpec): Serv
     SnapshotRetentionLimit: 0,
     NetworkType: 'ipv4',
     ...cache.serverless,
-    ARN: regionalArn(state.core.account, cache.region, `serverlesscache:${cache.id}`),
+    ARN: buildRegionalArn(state.core.account, cache.region, `serverlesscache:${cache.id}`),
   };
 };

@@ -3,7 +3,7 @@ import { AwsError, type Call } from '../../../service.ts';
 import type { ObjectContent } from '../../s3.ts';
 import { type AccountState, findClusterByKind, listClustersByKind } from '../account-state.ts';
 import { readSeedFile, rejectIfCreationDeferred, startCreation } from '../create-cluster.ts';
-import { elasticacheErrors, identifier, required } from '../errors.ts';
+import { elasticacheErrors, requireParameter, validateIdentifier } from '../errors.ts';
 import type { ModelContext, NewCluster, ServerlessSettings } from '../model.ts';
 import { getLayoutForKind } from '../names.ts';
 import { parseTagsAndLogs } from '../tags-and-logs.ts';
@@ -21,51 +21,54 @@ const majorVersions: Readonly<Record<string, readonly string[]>> = { valkey: ['7
 export const createServerlessCache =
   (state: AccountState) =>
   (input: CreateServerlessCacheRequest, call: Call): CreateServerlessCacheResponse => {
-    const { core } = state;
+    const { core: context } = state;
     const { region } = call;
-    const id = identifier(required(input.ServerlessCacheName, 'ServerlessCacheName'), 'ServerlessCacheName');
-    rejectIfCreationDeferred(core);
+    const id = validateIdentifier(
+      requireParameter(input.ServerlessCacheName, 'ServerlessCacheName'),
+      'ServerlessCacheName',
+    );
+    rejectIfCreationDeferred(context);
     if (findClusterByKind(state, 'serverless', { region, id }))
       throw new AwsError('ServerlessCacheAlreadyExistsFault', `Serverless cache ${id} already exists.`);
     if (listClustersByKind(state, 'serverless', region).length >= cachesPerRegion)
       throw new AwsError('ServerlessCacheQuotaForCustomerExceededFault', `${region} has ${cachesPerRegion} caches.`);
-    rejectUnusableResources(core, input);
-    const port = core.backing.serverlessPort?.({ region, id });
-    const cache = { ...parseCreateRequest(core, input), ...(port !== undefined && { port }), region, id };
+    rejectUnusableResources(context, input);
+    const port = context.backing.serverlessPort?.({ region, id });
+    const cache = { ...parseCreateRequest(context, input), ...(port !== undefined && { port }), region, id };
     const files = input.SnapshotArnsToRestore ?? [];
-    const fails = files.length > 0 && core.behaviour.serverlessFromS3 === 'create-failed';
-    startCreation(state, { cluster: cache, contents: readSeedFiles(core, files, call), fails });
+    const shouldFail = files.length > 0 && context.behaviour.serverlessFromS3 === 'create-failed';
+    startCreation(state, { cluster: cache, contents: readSeedFiles(context, files, call), fails: shouldFail });
     return { ServerlessCache: toServerlessCache(state, cache) };
   };
 
-const readSeedFiles = (core: ModelContext, arns: readonly string[], call: Call): readonly ObjectContent[] => {
-  const { serverlessFromS3 } = core.behaviour;
+const readSeedFiles = (context: ModelContext, arns: readonly string[], call: Call): readonly ObjectContent[] => {
+  const { serverlessFromS3 } = context.behaviour;
   if (arns.length > 0 && serverlessFromS3 === 'refused')
     throw elasticacheErrors.value(`${arns[0]} is not the ARN of a snapshot.`);
-  const contents = arns.map((arn) => readSeedFile(core, arn, call));
+  const contents = arns.map((arn) => readSeedFile(context, arn, call));
   if (serverlessFromS3 === 'empty') return [];
   return serverlessFromS3 === 'first-file' ? contents.slice(0, 1) : contents;
 };
 
 const parseCreateRequest = (
-  core: ModelContext,
+  context: ModelContext,
   input: CreateServerlessCacheRequest,
 ): Omit<NewCluster, 'id' | 'region'> => {
   const { Description: description = '', UserGroupId, KmsKeyId } = input;
-  const engine = required(input.Engine, 'Engine').toLowerCase();
-  const offered = majorVersions[engine] ?? [];
-  const major = input.MajorEngineVersion ?? offered.at(-1) ?? '';
-  if (!offered.includes(major) || core.behaviour.flaws[`${engine} ${major}`])
+  const engine = requireParameter(input.Engine, 'Engine').toLowerCase();
+  const supportedVersions = majorVersions[engine] ?? [];
+  const major = input.MajorEngineVersion ?? supportedVersions.at(-1) ?? '';
+  if (!supportedVersions.includes(major) || context.behaviour.flaws[`${engine} ${major}`])
     throw elasticacheErrors.value(`${engine} has no major version ${major} for serverless caches.`);
   if (description.length > 255) throw elasticacheErrors.value('The Description may have at most 255 characters.');
   return {
     ...getLayoutForKind('serverless'),
     tls: true,
     description,
-    createdAt: core.clock.now(),
+    createdAt: context.clock.now(),
     engine,
     engineVersion: `${major}.1`,
-    tags: parseTagsAndLogs(core, input).tags ?? {},
+    tags: parseTagsAndLogs(context, input).tags ?? {},
     ...(UserGroupId !== undefined && { userGroups: [UserGroupId] }),
     ...(KmsKeyId !== undefined && { kmsKey: KmsKeyId }),
     serverless: parseSettings(input),
@@ -95,6 +98,7 @@ const rejectUnusableResources = ({ behaviour: { flaws } }: ModelContext, input: 
   if (flaws[UserGroupId] === 'absent')
     throw new AwsError('UserGroupNotFound', `User group ${UserGroupId} not found.`, { status: 404 });
   if (flaws[UserGroupId]) throw new AwsError('InvalidUserGroupState', `User group ${UserGroupId} is not active.`);
-  const unusable = [...SubnetIds, ...SecurityGroupIds, KmsKeyId].find((name) => flaws[name]);
-  if (unusable) throw elasticacheErrors.value(`${unusable} does not exist or cannot be used for this cache.`);
+  const unusableResource = [...SubnetIds, ...SecurityGroupIds, KmsKeyId].find((name) => flaws[name]);
+  if (unusableResource)
+    throw elasticacheErrors.value(`${unusableResource} does not exist or cannot be used for this cache.`);
 };

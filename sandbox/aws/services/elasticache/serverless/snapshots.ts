@@ -11,12 +11,12 @@ import { AwsError, type Call } from '../../../service.ts';
 import type { AccountState, Snapshot } from '../account-state.ts';
 import { buildShardFileKey, type ExportedFile, startExport } from '../copy-snapshot.ts';
 import { startManualSnapshot } from '../create-snapshot.ts';
-import { elasticacheErrors, required } from '../errors.ts';
+import { elasticacheErrors, requireParameter } from '../errors.ts';
 import type { ModelContext } from '../model.ts';
-import { regionalArn } from '../names.ts';
+import { buildRegionalArn } from '../names.ts';
 import type { Behaviour } from '../settings.ts';
-import { liveSnapshots } from '../snapshots.ts';
-import { applyStatusCase, findCache, paginateServerless, snapshotName, toServerlessCache } from './caches.ts';
+import { listLiveSnapshots } from '../snapshots.ts';
+import { applyStatusCase, findCache, paginateServerless, toServerlessCache, validateSnapshotName } from './caches.ts';
 
 /** Every operation except Describe returns a single snapshot. */
 type SnapshotResponse = CreateServerlessCacheSnapshotResponse;
@@ -24,7 +24,7 @@ type SnapshotResponse = CreateServerlessCacheSnapshotResponse;
 export const createServerlessCacheSnapshot =
   (state: AccountState) =>
   (input: CreateServerlessCacheSnapshotRequest, call: Call): SnapshotResponse => {
-    const name = snapshotName(input.ServerlessCacheSnapshotName, 'ServerlessCacheSnapshotName');
+    const name = validateSnapshotName(input.ServerlessCacheSnapshotName, 'ServerlessCacheSnapshotName');
     const cluster = findCache(state, call.region, input.ServerlessCacheName);
     const condition = state.conditions.get(cluster);
     if (condition) throw elasticacheErrors.serverlessState(`${cluster.id} is not in available state: ${condition}.`);
@@ -35,13 +35,15 @@ export const createServerlessCacheSnapshot =
 export const describeServerlessCacheSnapshots =
   (state: AccountState) =>
   (input: DescribeServerlessCacheSnapshotsRequest, { region }: Call): DescribeServerlessCacheSnapshotsResponse => {
-    const [name, cache] = [input.ServerlessCacheSnapshotName, input.ServerlessCacheName].map((it) => it?.toLowerCase());
-    if (name && state.core.behaviour.unknownServerlessSnapshot === 'not-found') find(state, region, name);
-    const found = liveSnapshots(state, region, 'serverless').filter(
+    const [name, cache] = [input.ServerlessCacheSnapshotName, input.ServerlessCacheName].map((value) =>
+      value?.toLowerCase(),
+    );
+    if (name && state.core.behaviour.unknownServerlessSnapshot === 'not-found') getSnapshot(state, region, name);
+    const snapshots = listLiveSnapshots(state, region, 'serverless').filter(
       (candidate) =>
         candidate.name === (name ?? candidate.name) && candidate.cluster.id === (cache ?? candidate.cluster.id),
     );
-    const { items, ...pagination } = paginateServerless(input.SnapshotType === 'automated' ? [] : found, input);
+    const { items, ...pagination } = paginateServerless(input.SnapshotType === 'automated' ? [] : snapshots, input);
     return {
       ...pagination,
       ServerlessCacheSnapshots: items.map((candidate) => toServerlessSnapshot(state, candidate)),
@@ -51,8 +53,8 @@ export const describeServerlessCacheSnapshots =
 export const exportServerlessCacheSnapshot =
   (state: AccountState) =>
   (input: ExportServerlessCacheSnapshotRequest, call: Call): SnapshotResponse => {
-    const snapshot = find(state, call.region, input.ServerlessCacheSnapshotName);
-    const bucket = required(input.S3BucketName, 'S3BucketName');
+    const snapshot = getSnapshot(state, call.region, input.ServerlessCacheSnapshotName);
+    const bucket = requireParameter(input.S3BucketName, 'S3BucketName');
     if (snapshot.status !== 'available') throw invalidStateError(snapshot);
     const files = buildExportFiles(state.core, snapshot);
     startExport(state.core, { snapshot, bucket, files, gapMs: state.core.delays.nextExportedFile, call });
@@ -62,17 +64,17 @@ export const exportServerlessCacheSnapshot =
 export const deleteServerlessCacheSnapshot =
   (state: AccountState) =>
   (input: DeleteServerlessCacheSnapshotRequest, { region }: Call): SnapshotResponse => {
-    const snapshot = find(state, region, input.ServerlessCacheSnapshotName);
+    const snapshot = getSnapshot(state, region, input.ServerlessCacheSnapshotName);
     if (snapshot.status !== 'available' && snapshot.status !== 'failed') throw invalidStateError(snapshot);
-    const last = toServerlessSnapshot(state, snapshot);
+    const description = toServerlessSnapshot(state, snapshot);
     snapshot.status = 'deleted';
     snapshot.contents = [];
-    return { ServerlessCacheSnapshot: { ...last, Status: applyStatusCase(state.core, 'deleting') } };
+    return { ServerlessCacheSnapshot: { ...description, Status: applyStatusCase(state.core, 'deleting') } };
   };
 
-const find = (state: AccountState, region: string, requestedName: string | undefined): Snapshot => {
-  const name = required(requestedName, 'ServerlessCacheSnapshotName').toLowerCase();
-  const snapshot = liveSnapshots(state, region, 'serverless').find((candidate) => candidate.name === name);
+const getSnapshot = (state: AccountState, region: string, requestedName: string | undefined): Snapshot => {
+  const name = requireParameter(requestedName, 'ServerlessCacheSnapshotName').toLowerCase();
+  const snapshot = listLiveSnapshots(state, region, 'serverless').find((candidate) => candidate.name === name);
   if (snapshot) return snapshot;
   throw new AwsError('ServerlessCacheSnapshotNotFoundFault', `Snapshot ${name} not found.`, { status: 404 });
 };
@@ -97,18 +99,21 @@ const buildExportFiles = (
     .map((content, index) => ({ content, key: layouts[serverlessExport](snapshot.name, index) }));
 
 const toServerlessSnapshot = (state: AccountState, snapshot: Snapshot): ServerlessCacheSnapshot => {
-  const { core } = state;
+  const { core: context } = state;
   const { name, region, cluster, status, contents } = snapshot;
   const { ServerlessCacheName, Engine, MajorEngineVersion } = toServerlessCache(state, cluster);
   return {
     ServerlessCacheSnapshotName: name,
     SnapshotType: 'manual',
-    Status: applyStatusCase(core, status === 'exporting' && !core.behaviour.showsExporting ? 'available' : status),
+    Status: applyStatusCase(
+      context,
+      status === 'exporting' && !context.behaviour.showsExporting ? 'available' : status,
+    ),
     ...(status !== 'creating' && {
       CreateTime: new Date(snapshot.takenAt),
       BytesUsedForCache: String(contents.reduce((sum, { size }) => sum + size, 0)),
     }),
     ServerlessCacheConfiguration: { ServerlessCacheName, Engine, MajorEngineVersion },
-    ARN: regionalArn(core.account, region, `serverlesscachesnapshot:${name}`),
+    ARN: buildRegionalArn(context.account, region, `serverlesscachesnapshot:${name}`),
   };
 };

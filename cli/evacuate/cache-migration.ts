@@ -1,0 +1,50 @@
+import { isDeepStrictEqual } from 'node:util';
+import { isClusterDown } from '../../functions/backups/advice/condition.ts';
+import { listRecoveryClusters } from '../../functions/backups/advice/restore-targets.ts';
+import { getRecoveryRegion } from '../../functions/backups/checks/recovery-region.ts';
+import type { Advice } from '../../functions/contract/advice.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { evaluateActiveCluster } from '../caches/cache-clients.ts';
+import { pickRestoreTarget, withUsableSpares } from '../caches/cache-clusters.ts';
+import type { CacheState } from '../caches/read-cache.ts';
+import { buildRestoreCommand, getRowNames } from '../restore/batch.ts';
+
+/** The options for `gdf restore`, or `status` if the next step is not a restore. */
+export type CacheMigration = { readonly fresh?: true; readonly region: Region } | 'status';
+
+/** A backed-up cache that an evacuation does not move. */
+export interface RemainingCache {
+  readonly name: string;
+  readonly way: CacheMigration;
+}
+
+/**
+ * Builds one command for each group of caches that need the same options. The command lists the caches by name, because
+ * `--all` might include others. Pure.
+ */
+export const buildCacheMigrationCommands = (caches: readonly RemainingCache[]): readonly Advice[] =>
+  caches.flatMap(({ name, way: migration }) => {
+    if (migration === 'status') return gdfCommand('status', name);
+    const names = getRowNames(caches.filter((candidate) => isDeepStrictEqual(candidate.way, migration)));
+    return name === names[0] ? buildRestoreCommand(names, migration) : [];
+  });
+
+/**
+ * Decides how to move a cache's clients out of a Region. A cache that may still have its data is migrated with that
+ * data. If a run or a cluster blocks the restore, `gdf status` shows the next step. Pure.
+ */
+export const planCacheMigration = (cacheState: CacheState, from: Region): CacheMigration => {
+  const { cache, run } = cacheState;
+  if (run) return 'status';
+  const region = getRecoveryRegion(cache, from);
+  const sourceRegion = cacheState.regions.find((candidate) => candidate.region === from);
+  // For the first few minutes of a Region outage, no outage is recorded yet, but the cluster cannot be read.
+  const isSourceDown =
+    isClusterDown(evaluateActiveCluster(cacheState)?.condition ?? 'unknown') ||
+    !valueOrUndefined(sourceRegion?.cluster);
+  if (!isSourceDown) return { fresh: true, region };
+  const { found } = pickRestoreTarget(cacheState, listRecoveryClusters(withUsableSpares(cacheState), { region: from }));
+  return valueOrUndefined(found) ? 'status' : { region };
+};

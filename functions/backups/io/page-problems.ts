@@ -1,0 +1,91 @@
+import type { ReconcileMemory } from '../../contract/journal.ts';
+import type { Settings } from '../../contract/settings.ts';
+import { createAlertStore, notifyProblems } from '../../paging/io/notify-problems.ts';
+import { escalateStandbyLoss } from '../../paging/io/standby-loss.ts';
+import { buildProblemPage } from '../../paging/pages/problem-pages.ts';
+import { buildProblemsResolvedPage } from '../../paging/pages/problems-resolved.ts';
+import type { Ports } from '../../ports.ts';
+import { markPaged } from '../../problems/active-alerts.ts';
+import { listEditProblems } from '../../publication/edits.ts';
+import {
+  buildCacheReplacedPage,
+  buildCacheUnconfirmedPage,
+  buildCacheUnpublishedPage,
+  buildSpareRemovedPage,
+} from '../watch/cache-pages.ts';
+import type { CompletedCachePass } from '../watch/plan-problems.ts';
+import {
+  findParameterEdits,
+  getRemovedSpare,
+  hasUnconfirmedParameter,
+  listCacheProblems,
+  markUnconfirmed,
+} from '../watch/plan-problems.ts';
+
+type PagingPorts = Pick<Ports, 'clock' | 'journal' | 'pager'>;
+
+export type WithConfig = Pick<Settings, 'config'>;
+
+const unusedFields = { sawItselfSecondary: false, attempts: 0 };
+
+/** Sends a pass's problems to the notifier. Returns whether a parameter is unverified. */
+export const pageCacheProblems = async (
+  ports: PagingPorts,
+  pass: CompletedCachePass & WithConfig,
+): Promise<boolean> => {
+  const { here: region, name: datastore, unconfirmed, followed } = pass;
+  const { availability = { state: 'unknown', detail: 'no parameter is published in this Region' } } = pass;
+  const defaultState: ReconcileMemory = { datastore, ...unusedFields };
+  const storedState = (await ports.journal.readReconcile(datastore)) ?? defaultState;
+  const hasUnconfirmed = hasUnconfirmedParameter(pass, storedState);
+  const context = { datastore, region, availability: hasUnconfirmed ? markUnconfirmed(availability) : availability };
+  const resolvedPage = buildProblemsResolvedPage(
+    {
+      datastore,
+      region,
+      clients: context.availability,
+      move: { stage: 'past', to: pass.parameter?.primaryRegion ?? pass.cache.home },
+      about: ['Differences'],
+    },
+    (name) => (name === 'Unconfirmed' ? 'DIFFERENCE' : `DIFFERENCE/${name}`),
+  );
+  const problems = [
+    ...listCacheProblems(pass),
+    ...listEditProblems(findParameterEdits(pass), { cache: pass.cache, standing: storedState.standing }),
+  ];
+  const pagingContext = { config: pass.config, name: datastore, found: problems, standing: storedState.standing };
+  const mayHaveMoved = region !== pass.cache.home || pass.config.fewerWakes === 'grouped';
+  const movedAt = mayHaveMoved ? pass.parameter?.promotedAt : undefined;
+  await notifyProblems(ports, {
+    found: await escalateStandbyLoss(ports, { ...pagingContext, movedAt }),
+    standing: storedState.standing?.filter(({ reason }) => !(followed.hasFollowed && reason === 'RecordNotChanged')),
+    remember: createAlertStore(ports.journal, { stored: storedState, rest: defaultState }),
+    buildPage: (problem) => {
+      if (problem.reason !== 'Unconfirmed') return { ...buildProblemPage(context, problem), commands: [] };
+      const spare = getRemovedSpare(pass);
+      if (spare !== undefined) return buildSpareRemovedPage(pass, spare);
+      if (followed.replaced !== undefined) return buildCacheReplacedPage(pass, followed.replaced);
+      return unconfirmed
+        ? buildCacheUnconfirmedPage({ ...pass, ...unconfirmed })
+        : buildCacheUnpublishedPage(pass, problem.detail);
+    },
+    endOf: context.availability.state === 'served' ? resolvedPage : undefined,
+  });
+  return hasUnconfirmed;
+};
+
+/**
+ * Records that a restore has sent a page about a failed DNS update. `WatchCaches` repeats that page and reports its
+ * resolution.
+ */
+export const recordDnsPage = async (
+  { clock, journal }: Omit<PagingPorts, 'pager'>,
+  datastore: string,
+): Promise<void> => {
+  const { standing = [] } = { ...(await journal.readReconcile(datastore)) };
+  await journal.writeReconcile({
+    datastore,
+    ...unusedFields,
+    standing: markPaged(standing, 'RecordNotChanged', clock.now()),
+  });
+};

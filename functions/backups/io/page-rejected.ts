@@ -1,0 +1,48 @@
+import { advice } from '../../contract/advice.ts';
+import { isGdfDryRun, parseExecutionName } from '../../contract/execution-name.ts';
+import type { PageMove } from '../../contract/page.ts';
+import type { Region } from '../../contract/region.ts';
+import type { CaughtError } from '../../contract/run-state.ts';
+import type { Ports } from '../../ports.ts';
+import { describeCaughtError, getRemedy } from '../../shared/errors.ts';
+import { otherErrorSection } from '../../shared/runbook-link.ts';
+
+interface RejectedRun {
+  /** The name of the state machine. */
+  readonly workflow: string;
+  readonly cache: string;
+  readonly region: Region;
+  readonly execution: string;
+  readonly error: CaughtError | undefined;
+  /** The rest of the request, apart from the cache. */
+  readonly asked?: Readonly<Record<string, unknown>>;
+  /** The cutover that the run would have made. */
+  readonly move?: PageMove | undefined;
+}
+
+/** Pages a run that failed in its first step, and returns the execution's output. */
+export const pageRejectedRun = async (
+  { pager }: Pick<Ports, 'pager'>,
+  { workflow, cache, region, execution, error, asked, move }: RejectedRun,
+) => {
+  const reason = error ? describeCaughtError(error) : 'no error was reported';
+  if (!isGdfDryRun(parseExecutionName(execution)))
+    await pager.page({
+      kind: 'failed',
+      datastore: cache,
+      region,
+      execution,
+      headline: `${workflow} did not start`,
+      clients: { state: 'unchecked' },
+      move,
+      todo: advice`Nothing was changed. ${getRemedy(error?.Error ?? '') ?? 'Start it again.'}`,
+      facts: [reason],
+      requests: [
+        { why: 'To start it again', purpose: 'EndOutage', region, machine: workflow, input: { cache, ...asked } },
+      ],
+      about: [otherErrorSection],
+    });
+  return { cache, outcome: 'failed' as const, reason, region };
+};
+
+export type RejectedRunOutput = Awaited<ReturnType<typeof pageRejectedRun>>;

@@ -1,0 +1,49 @@
+import * as z from 'zod';
+import { FailoverBlocker, GameDayPause } from './journal.ts';
+import { DatastoreName } from './region.ts';
+
+/*
+ * The requests that a Region sends to `Reconcile` in another Region, and the responses. Calls to the other functions
+ * are defined in `touch.ts`, `fence.ts` and `witness.ts`.
+ *
+ * Either side may run any release that CHANGELOG.md lists under "Releases side by side". Both sides ignore unknown
+ * members, so a member may be added if its absence correctly describes the older releases. Never rename a member or add
+ * a value to `about`.
+ */
+
+/** Starts a pass immediately. A scheduled invocation sets none of the members. */
+export const ReconcileTrigger = z.object({
+  /** Limits the pass to this datastore. */
+  datastore: DatastoreName.optional(),
+  /** The sender has already waited for a promotion, a successor or this Region, so this pass does not wait again. */
+  follow: z.boolean().optional(),
+});
+export type ReconcileTrigger = z.infer<typeof ReconcileTrigger>;
+
+export const ReconcileRequest = ReconcileTrigger.extend({
+  /**
+   * Requests an action instead of a pass. `deployment` returns `RegionInfo`. `paging` sends a test page and returns
+   * `PagingTest`.
+   */
+  about: z.enum(['deployment', 'paging']).optional(),
+  /** The user who requested the test page. */
+  by: z.string().max(200).optional(),
+});
+export type ReconcileRequest = z.infer<typeof ReconcileRequest>;
+
+/** The information that a Region reports about itself. */
+export const RegionInfo = z.object({
+  /** Identifies what is deployed in the Region, as `<configuration>/<code>`. */
+  deployment: z.string().optional(),
+  /** The datastores with `announcePrimary`. Absent before 0.3.0. */
+  announces: z.array(z.string()).optional(),
+  /** The Region derives the epoch of a cutover from the clock. Absent up to 0.3.0. */
+  datesMoves: z.boolean().optional(),
+  /** The failover blockers that the Region's `Reconcile` last found for the requested datastore. */
+  obstacles: z.array(FailoverBlocker).optional(),
+  /** The reason why the Region cannot take over the requested datastore. */
+  inability: z.string().optional(),
+  /** The latest game day pause that this Region has recorded for the requested datastore. Absent up to 0.4.0. */
+  gameDayPause: GameDayPause.optional(),
+});
+export type RegionInfo = z.infer<typeof RegionInfo>;

@@ -1,0 +1,156 @@
+import { buildFactsFromAvailability } from '../../advice/facts-from-availability.ts';
+import { getNextStep } from '../../advice/next-step.ts';
+import { describeStep, describeStepIfAny } from '../../advice/step-text.ts';
+import { type Advice, advice, getStatements, joinAdvice } from '../../contract/advice.ts';
+import { type Availability, type AvailabilityVerdict, isObserved } from '../../contract/availability.ts';
+import { hasServices } from '../../contract/ecs-services.ts';
+import type { Page } from '../../contract/page.ts';
+import { gdfCommand } from '../pages/gdf-command.ts';
+import { buildRestartClientsAdvice, buildResumeAdvice, listCutoverNotes } from './after-move.ts';
+import { buildFirstLine } from './first-line.ts';
+import { describeGameDayPause, isGameDayPausing } from './game-day.ts';
+import { type Cache, getOverallState, listClientGroups } from './groups.ts';
+import { describeServicesWithoutPath, getPathWarning, getServiceWarning } from './reachability.ts';
+
+/** The facts that a page builder or a gdf command has collected. */
+export interface HeadlineInput
+  extends Partial<Pick<Page, 'kind' | 'datastore' | 'outage' | 'summary' | 'open' | 'move' | 'gameDay' | 'requests'>> {
+  readonly clients: AvailabilityVerdict;
+  /** Sorted by urgency, most urgent first. */
+  readonly actions?: readonly Advice[];
+  /**
+   * Set by `gdf status`, which reads the problems of every function in every Region. A page covers only its sender's
+   * problems.
+   */
+  readonly hasReadAllProblems?: boolean;
+}
+
+/** The opening statements of a page or a status report. */
+export interface Headline {
+  /** `served` only if every group of clients is known to reach a cache that accepts writes. */
+  readonly state: Availability['state'];
+  /** The verdict that `line` states. */
+  readonly clients: AvailabilityVerdict;
+  readonly line: string;
+  /** The second line: the next action. */
+  readonly todo: Advice;
+  readonly isIdle: boolean;
+  /** Additional tasks, followed by the warnings. Both are printed before the facts. */
+  readonly moreActions: readonly Advice[];
+  readonly warnings: readonly Advice[];
+  /** Printed after the facts. */
+  readonly notes: readonly Advice[];
+}
+
+/**
+ * Builds the first two lines and the caveats of every page and of `gdf status`. Pure and total.
+ *
+ * Invariants, checked by test/functions/paging/headline.test.ts:
+ *
+ * 1. "Clients can write" requires that every configured client group was checked.
+ * 2. "Nothing to do" also requires that all problems were read.
+ */
+export const buildHeadline = (input: HeadlineInput, cache: Cache | undefined): Headline => {
+  const { datastore: name = '', summary, move, outage, gameDay, requests = [] } = input;
+  const clients = isStillPaused(input) ? pausedByGameDay : input.clients;
+  const groups = listClientGroups(clients, cache);
+  const state = getOverallState(clients, groups);
+  const reachQuery = move && {
+    ...move,
+    services: clients.services,
+    alternatives: requests.map(({ region }) => region),
+  };
+  const [serviceWarningText, pathWarningText] =
+    cache && reachQuery ? [getServiceWarning(cache, reachQuery), getPathWarning(cache, reachQuery)] : [];
+  const isCaveatInFirstLine = clients.state === 'served' && move?.stage !== 'offered';
+  const serviceCaveat =
+    isCaveatInFirstLine && cache && reachQuery
+      ? (serviceWarningText ?? describeServicesWithoutPath(cache, reachQuery))
+      : undefined;
+  const tasks = listTasks(input, {
+    clients,
+    cache,
+    check: getManualCheck(input, { cache, unused: serviceWarningText, path: pathWarningText }),
+  });
+  const [nextAction, ...moreActions] = tasks.urgent.length > 0 ? tasks.urgent : tasks.later;
+  // gdf does not check clients for a cache that is only a backup copy of a datastore.
+  const isIdle =
+    nextAction === undefined && input.hasReadAllProblems === true && (state === 'served' || !isObserved(clients));
+  return {
+    state,
+    clients,
+    line: buildFirstLine({ verdict: clients, groups, cache, summary, move, outage, serviceCaveat }),
+    todo: nextAction ?? (isIdle ? nothingToDo : buildNoActionAdvice(name)),
+    isIdle,
+    moreActions,
+    warnings: [
+      ...(gameDay ? describeGameDayPause(gameDay.pause, gameDay.now) : []),
+      isCaveatInFirstLine ? undefined : serviceWarningText,
+      pathWarningText,
+    ].filter((item) => item !== undefined),
+    notes: [...(tasks.urgent.length > 0 ? tasks.later : []), ...(move ? listCutoverNotes(move, { name, cache }) : [])],
+  };
+};
+
+/** Returns only the first line, for callers that do not have the configuration. */
+export const formatClientsLine = (clients: AvailabilityVerdict): string => buildHeadline({ clients }, undefined).line;
+
+/** Replication resumes as soon as a game day releases the secondary, but the primary is released later. */
+export const isStillPaused = ({ kind, gameDay }: HeadlineInput): boolean =>
+  kind === 'over' && gameDay !== undefined && isGameDayPausing(gameDay.pause, gameDay.now);
+
+const pausedByGameDay: AvailabilityVerdict = { state: 'unserved', detail: 'a game day is still pausing writes' };
+
+interface TaskContext {
+  readonly clients: AvailabilityVerdict;
+  readonly cache: Cache | undefined;
+  readonly check: Advice | undefined;
+}
+
+const listTasks = (
+  input: HeadlineInput,
+  { clients, cache, check: manualCheck }: TaskContext,
+): Record<'urgent' | 'later', readonly Advice[]> => {
+  const { datastore: name = '', actions = [], open = [], move } = input;
+  const isCutoverDone = move?.stage === 'done';
+  const verdictTask =
+    actions.length + open.length === 0 &&
+    isObserved(clients) &&
+    describeStepIfAny(getNextStep(buildFactsFromAvailability(clients, undefined)));
+  const allTasks = [
+    isStillPaused(input) ? describeStep({ code: 'FollowGameDay' }) : verdictTask,
+    ...actions,
+    open.length > 0 &&
+      `Still open: ${open.join(', ')}. See the earlier ${open.length > 1 ? 'pages' : 'page'} for instructions.`,
+    isCutoverDone && move.isPaused && buildResumeAdvice(name),
+  ].flatMap((item) => item || []);
+  const mustCheck =
+    manualCheck !== undefined && (isCutoverDone || (allTasks.length === 0 && !input.hasReadAllProblems));
+  const urgentTasks = mustCheck
+    ? [joinAdvice([manualCheck, ...allTasks.slice(0, 1)], ' '), ...allTasks.slice(1)]
+    : allTasks;
+  const hasRestartAdvice = actions.flatMap(getStatements).some(({ code }) => code === 'RestartClients');
+  return { urgent: urgentTasks, later: isCutoverDone && !hasRestartAdvice ? [buildRestartClientsAdvice(cache)] : [] };
+};
+
+/** Returns the check that the operator must make manually, because a test write cannot cover it. */
+const getManualCheck = (
+  { datastore: name = '', kind, outage, move }: HeadlineInput,
+  {
+    cache,
+    unused: serviceWarningText,
+    path: pathWarningText,
+  }: Pick<TaskContext, 'cache'> & Record<'unused' | 'path', Advice | undefined>,
+): Advice | undefined => {
+  const manualCheck = 'Check that your application can write.';
+  if (move && serviceWarningText) return `${manualCheck} If it cannot, run it in ${move.to}.`;
+  if (pathWarningText) return manualCheck;
+  return kind === 'over' && outage !== undefined && move?.stage !== 'done' && cache && hasServices(cache)
+    ? advice`${manualCheck} To see the listed ECS services, run: ${gdfCommand('status', name)}`
+    : undefined;
+};
+
+export const nothingToDo = 'Nothing to do.';
+
+const buildNoActionAdvice = (name: string): Advice =>
+  advice`No action is needed. To check for other problems, run: ${gdfCommand('status', name)}`;

@@ -1,0 +1,60 @@
+import { getReplicationGroupId } from '../../contract/config-regions.ts';
+import { AnotherRegionPromoted, PublicationFailed } from '../../contract/errors.ts';
+import type { Intent } from '../../contract/journal.ts';
+import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
+import type { Region } from '../../contract/region.ts';
+import { withActualRoles } from '../../decision/promoted.ts';
+import type { CallResult, GroupView, Ports } from '../../ports.ts';
+import type { DatastoreContext } from '../../state/observation.ts';
+import { buildPublishedEndpoint, getPromotionTime, type PreviousPublication } from '../../state/published-parameter.ts';
+import { getSinglePrimary, isStandalone } from '../../state/roles.ts';
+
+interface Publication extends DatastoreContext {
+  readonly intent: Intent;
+  /** The current publication, as far as it could be read. */
+  readonly previous: PreviousPublication | undefined;
+}
+
+/**
+ * Builds the parameter that this Region publishes under an intent's epoch, with endpoints freshly read from
+ * ElastiCache. Only the actual state is published, so this throws unless this Region is the only PRIMARY in its own
+ * view or is ahead of that view. A cluster that has left its Global Datastore is published as separated, but only if
+ * the separation was requested under this intent or is already published.
+ */
+export const buildPrimaryParameter = async (
+  { clock, topology }: Pick<Ports, 'clock' | 'topology'>,
+  { here, name, datastore, intent, previous }: Publication,
+): Promise<PublishedEndpoint> => {
+  const [group, member] = await Promise.all([
+    topology.readGroup(here, datastore.globalReplicationGroupId),
+    topology.readMember(here, getReplicationGroupId(datastore, here)),
+  ]);
+  if (member.outcome !== 'answered') throw new PublicationFailed(`the endpoints could not be read: ${member.detail}`);
+  const wasSeparated =
+    intent.separateCalledAt !== undefined || (previous?.primaryRegion === here && previous.separated);
+  const separated = isStandalone(member.value) && wasSeparated === true;
+  const roles = withActualRoles(group, { intent, acceptsWrites: false, now: clock.now().getTime() });
+  if (!separated) assertPrimary(here, roles, intent);
+  const promotedAt = getPromotionTime(intent, previous);
+  return buildPublishedEndpoint(member.value, {
+    datastore: name,
+    region: here,
+    epoch: intent.epoch,
+    tls: datastore.access.tls,
+    promotedAt,
+    separated,
+  });
+};
+
+/**
+ * A view that reports the old primary, or no primary, may be stale, so `PublicationFailed` lets the caller read it
+ * again. A view that reports a third Region is not stale.
+ */
+const assertPrimary = (here: Region, group: CallResult<GroupView>, { from }: Pick<Intent, 'from'>): void => {
+  if (group.outcome !== 'answered') throw new PublicationFailed(`the roles could not be read: ${group.detail}`);
+  const primary = getSinglePrimary(group.value);
+  if (primary === here) return;
+  if (primary === undefined || primary === from)
+    throw new PublicationFailed(`${here} currently reports ${primary ?? 'no single Region'} as PRIMARY`);
+  throw new AnotherRegionPromoted(`${primary} is now the primary`);
+};

@@ -1,0 +1,40 @@
+import type { RegionInfo } from '../contract/cross-region.ts';
+import type { ReconcileMemory } from '../contract/journal.ts';
+import type { Settings } from '../contract/settings.ts';
+import { findPersistentIneligibility } from '../decision/candidate.ts';
+import { isCheckOverdue, listFailoverBlockers } from '../problems/active-alerts.ts';
+import { formatDateTime } from '../shared/time.ts';
+import { listDatastoresInRegion } from '../state/observation.ts';
+
+/** Requires every member of `RegionInfo`, so that renaming one on only one side is a compile error. */
+type RegionInfoResponse = { readonly [Member in keyof Required<RegionInfo>]: RegionInfo[Member] };
+
+/** The journal data for the requested datastore, if the request specifies one. */
+interface StoredState extends Pick<RegionInfo, 'gameDayPause'> {
+  readonly memory: ReconcileMemory | undefined;
+  readonly now: number;
+}
+
+/** Builds the status that this Region reports to another Region. */
+export const buildRegionInfo = (
+  { config, region, deployment = 'unknown' }: Pick<Settings, 'config' | 'region' | 'deployment'>,
+  { memory: state, gameDayPause, now }: StoredState,
+): RegionInfoResponse => {
+  const blockers = listFailoverBlockers(state);
+  // `Probe` may have stopped too, in which case this Region cannot page. The primary Region pages instead.
+  if (state?.checkedAheadAt && isCheckOverdue(state.checkedAheadAt, now)) {
+    const detail = `Reconcile in ${region} has not run its checks since ${formatDateTime(state.checkedAheadAt)}`;
+    blockers.push({ reason: 'StandbySilent', detail });
+  }
+  const announces = listDatastoresInRegion(config, region).flatMap(([name, { announcePrimary }]) =>
+    announcePrimary ? name : [],
+  );
+  return {
+    deployment,
+    datesMoves: true,
+    announces: announces.length > 0 ? announces : undefined,
+    obstacles: blockers.length > 0 ? blockers : undefined,
+    inability: findPersistentIneligibility(state, { region, now }),
+    gameDayPause,
+  };
+};

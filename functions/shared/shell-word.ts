@@ -1,3 +1,0 @@
-/** Formats text as a single shell word, quoting it if necessary. */
-export const shellWord = (text: string): string =>
-  /^[\w.,:/-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;

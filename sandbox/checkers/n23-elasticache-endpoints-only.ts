@@ -1,0 +1,91 @@
+import { addressMembers, hostMembers, names } from '../../functions/contract/names.ts';
+import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
+import type { Checker, RunRecord, Violation } from './checker.ts';
+import {
+  formatRunTime,
+  getDetailString,
+  getDnsRecordNames,
+  getEntries,
+  isFromOrchestrator,
+  listDatastoreEntries,
+  normaliseHostName,
+} from './reading/entries.ts';
+import { extractParameterHost, listClusterHosts } from './reading/hosts.ts';
+import {
+  findHostRegions,
+  getWriteHost,
+  listCacheWrites,
+  listDatastoreWrites,
+  listDnsBatches,
+  listRecordedCaches,
+} from './reading/publications.ts';
+
+const listHosts = ({ primary, reader, configuration }: PublishedEndpoint): readonly string[] =>
+  [primary, reader, configuration].filter((host) => host !== undefined);
+
+const checkEndpointParameters = (record: RunRecord): readonly Violation[] =>
+  [...listDatastoreWrites(record), ...listCacheWrites(record)].flatMap(
+    ({ at, region, named: datastoreEntry, ours: isOrchestratorWrite, record: published, entry }) => {
+      if (!isOrchestratorWrite || !published) return [];
+      const clusters = listClusterHosts(record, datastoreEntry.name).filter(
+        (cluster) => cluster.region === published.primaryRegion,
+      );
+      // All hosts must belong to the same cluster, even though a Region can have two.
+      const { hosts = [] } =
+        clusters.find((cluster) => cluster.hosts.includes(normaliseHostName(getWriteHost(published)))) ??
+        clusters[0] ??
+        {};
+      const unknownHosts = listHosts(published).filter((host) => !hosts.includes(normaliseHostName(host)));
+      const message = `${region} published ${unknownHosts.join(', ')} for ${datastoreEntry.name} at ${formatRunTime(record, at)}; ElastiCache does not report that endpoint in ${published.primaryRegion}`;
+      return unknownHosts.length > 0 ? [{ id: 'N23', at, what: message, entries: [entry] }] : [];
+    },
+  );
+
+/**
+ * ECS tasks get their host from these parameters. They do not specify a Region, so any of the cache's clusters is
+ * valid.
+ */
+const checkPlainParameters = (record: RunRecord): readonly Violation[] => {
+  const owners = new Map(
+    [...listDatastoreEntries(record), ...listRecordedCaches(record)].flatMap((datastoreEntry) =>
+      [...hostMembers, ...addressMembers].map(
+        (member) => [names.plainParameter(datastoreEntry.name, member), datastoreEntry] as const,
+      ),
+    ),
+  );
+  return getEntries(record, 'effect', 'ssm:PutParameter').flatMap((entry) => {
+    const [parameter, value] = [getDetailString(entry, 'parameter'), getDetailString(entry, 'value')];
+    const datastoreEntry = owners.get(parameter);
+    if (
+      !datastoreEntry ||
+      !isFromOrchestrator(entry) ||
+      findHostRegions(record, datastoreEntry, extractParameterHost(value)).length > 0
+    )
+      return [];
+    const message = `${entry.region} wrote ${value} to ${parameter} at ${formatRunTime(record, entry.at)}; ElastiCache does not report that endpoint`;
+    return [{ id: 'N23', at: entry.at, what: message, entries: [entry] }];
+  });
+};
+
+const checkDnsRecords = (record: RunRecord): readonly Violation[] =>
+  listDnsBatches(record).flatMap(({ at, ours: isOrchestratorWrite, zone, changes, entry }) =>
+    [...listDatastoreEntries(record), ...listRecordedCaches(record)].flatMap((datastoreEntry) => {
+      const dnsNames = getDnsRecordNames(datastoreEntry);
+      if (!isOrchestratorWrite || !dnsNames || zone !== dnsNames.zone) return [];
+      const createdRecords = changes.filter(
+        ({ action, type, name }) => action !== 'DELETE' && type === 'CNAME' && name === dnsNames.cname,
+      );
+      const unknownHosts = createdRecords.flatMap(({ values }) =>
+        values.filter((value) => findHostRegions(record, datastoreEntry, normaliseHostName(value)).length === 0),
+      );
+      const message = `the DNS record of ${datastoreEntry.name} was pointed to ${unknownHosts.join(', ')} at ${formatRunTime(record, at)}; ElastiCache does not report that endpoint`;
+      return unknownHosts.length > 0 ? [{ id: 'N23' as const, at, what: message, entries: [entry] }] : [];
+    }),
+  );
+
+export const n23: Checker = {
+  id: 'N23',
+  promise:
+    'Every host that a function writes to a parameter or to DNS was reported by the ElastiCache API for that cache.',
+  check: (record) => [...checkEndpointParameters(record), ...checkPlainParameters(record), ...checkDnsRecords(record)],
+};

@@ -1,0 +1,27 @@
+import { expect, test } from '@jest/globals';
+import { pageCacheProblems } from '../../../../functions/backups/io/page-problems.ts';
+import { stage } from '../../../support/ports.ts';
+import { away, home, withSpare } from '../a-backup.ts';
+
+test.each([
+  [away, home, true, false],
+  [home, away, true, true],
+  [home, away, 'grouped', false],
+])(
+  'after a move to %s, the absence of %s opens an incident with fewerWakes %s: %s',
+  async (here, lost, fewerWakes, wakes) => {
+    const it = stage();
+    const ago = (seconds: number) => new Date(it.ports.clock.now().getTime() - seconds * 1000).toISOString();
+    const standing = [{ reason: `StandbyAway (${lost})`, detail: 'd', firstSeenAt: ago(630), lastSeenAt: ago(30) }];
+    await it.ports.journal.writeReconcile({ datastore: 'catalog', sawItselfSecondary: false, attempts: 0, standing });
+    await pageCacheProblems(it.ports, {
+      ...{ here, name: 'catalog', cache: withSpare, followed: {}, isInUse: true, isServing: true },
+      config: { datastores: {}, backups: { catalog: withSpare }, fewerWakes },
+      parameter: { primaryRegion: here, promotedAt: ago(660) },
+      published: new Map([[lost, { outcome: 'dark' }]]),
+      ...{ stored: new Map(), evaluations: [], noted: { outcome: 'answered' }, copies: { differ: false } },
+      availability: { state: 'served', detail: 'd' },
+    } as never);
+    expect(it.pages.map(({ pager }) => pager.opens !== undefined)).toEqual([wakes]);
+  },
+);

@@ -1,0 +1,84 @@
+import { expect, test } from '@jest/globals';
+import example from '../../../failover.config.ts';
+import { buildDataLossPage } from '../../../functions/paging/pages/outage.ts';
+import {
+  findNewKeyLoss,
+  getReplicatedLoss,
+  listAffectedBackups,
+  listRecentKeyLosses,
+} from '../../../functions/reconcile/key-loss.ts';
+import { updateRoleState } from '../../../functions/reconcile/pass-state.ts';
+import { messageOf } from '../../support/printed.ts';
+import { primaryLost, probeMemory } from '../../support/readings.ts';
+import { ago } from '../../support/sessions.ts';
+import { memory } from '../../support/standing.ts';
+import { away, catalog, home } from '../backups/a-backup.ts';
+
+test.each([
+  ['nothing was recorded', undefined, { at: ago(10), shards: ['0', '1'] }],
+  ['the first loss was recorded', ago(600), { at: ago(10), shards: ['1'] }],
+  ['Reconcile saw the last loss before Probe', ago(130), undefined],
+])('a loss of keys is reported once: %s', (_, emptiedNotedAt, emptied) => {
+  const shards = [ago(600), ago(10), ago(86_400), undefined].map((emptiedAt, at) => ({ shard: `${at}`, emptiedAt }));
+  const look = primaryLost({ probe: probeMemory({ shards }) });
+  expect(findNewKeyLoss({ observation: look, memory: { ...memory(1), emptiedNotedAt } })).toEqual(
+    emptied && { ...emptied, isFlush: false, notedAt: look.readAt },
+  );
+});
+
+test('a flush is reported once, and does not hide a restart immediately after it', () => {
+  const newsOf = (shard: object, emptiedNotedAt?: number) =>
+    findNewKeyLoss({
+      observation: primaryLost({ probe: probeMemory({ shards: [{ shard: '0', flushedAt: ago(30), ...shard }] }) }),
+      memory: { ...memory(1), emptiedNotedAt },
+    });
+  const flush = newsOf({});
+  expect(flush).toMatchObject({ isFlush: true, at: ago(30) });
+  expect(newsOf({}, flush?.notedAt)).toBeUndefined();
+  expect(newsOf({ emptiedAt: ago(10) }, flush?.notedAt)).toMatchObject({ isFlush: false, at: ago(10) });
+});
+
+test("a secondary records its primary's loss, but an old primary does not record its own", () => {
+  const at = ago(10);
+  const observation = primaryLost({ probe: probeMemory({ shards: [{ shard: '0', emptiedAt: at, flushedAt: at }] }) });
+  const secondary = { ...memory(1), ...updateRoleState(undefined, observation) };
+  expect(getReplicatedLoss({ observation, memory: secondary }, { at })).toMatchObject({ isFlush: true });
+  const replaced = { ...secondary, secondaryAtEpoch: { counter: 0, region: home } };
+  expect(getReplicatedLoss({ observation, memory: replaced }, { at })).toBeUndefined();
+});
+
+const atStake = (region: string, flushedOnPurpose = false) => {
+  const replicationGroups = { ...catalog.replicationGroups, [home]: 'sessions-use1' };
+  const config = { ...example, backups: { catalog, copy: { ...catalog, replicationGroups, flushedOnPurpose } } };
+  return listAffectedBackups({ config, region }, { datastore: 'sessions', isFlush: true });
+};
+
+test('a flush concerns the backups of its datastore, unless it is on purpose', () => {
+  const without = { config: { ...example, backups: undefined }, region: home };
+  expect(listAffectedBackups(without, { datastore: 'sessions', isFlush: false })).toEqual([]);
+  expect([atStake(away), atStake('eu-west-1'), atStake(away, true)]).toMatchObject([
+    [{ name: 'copy', backupRegion: away }],
+    [{ name: 'copy', backupRegion: home }],
+    [],
+  ]);
+});
+
+test.each([
+  ['sessions', /copy them from an earlier backup.*gdf backups copy(?!.*gdf restore)/s],
+  ['copy', /roll back.*gdf backups copy.*how to roll back, .* in us-west-2/s],
+])('the DATA LOST page for %s shows how to roll back and how to accept the loss', (datastore, way) => {
+  const availability = { state: 'served', detail: 'a test write succeeded' } as const;
+  const facts = { datastore, region: away, availability, at: 0, shards: ['0'], of: 1, isFlush: true };
+  const { body } = messageOf(buildDataLossPage({ ...facts, backups: atStake(away)[0] }));
+  expect(body).toMatch(way);
+  expect(body).toContain('gdf backup copy --region us-west-2 --accept');
+});
+
+test('a backup learns from Probe only what the primary has just lost', () => {
+  const shards = [
+    { shard: '0', emptiedAt: ago(600) },
+    { shard: '1', flushedAt: ago(10) },
+  ];
+  expect(listRecentKeyLosses(probeMemory({ role: 'PRIMARY', shards }))).toMatchObject([{ isFlush: true }]);
+  expect(listRecentKeyLosses(probeMemory({ role: 'SECONDARY', shards }))).toEqual([]);
+});
