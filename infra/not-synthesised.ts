@@ -7,8 +7,8 @@ export class NotSynthesised extends Error {
 }
 
 /**
- * The marker for a failed validation of the IAM limits. It is part of the message, because the CDK propagates only
- * text.
+ * Identifies a validation error caused by IAM policy size limits. It is part of the message, because the CDK propagates
+ * only text.
  */
 export const policyTooLong = 'PolicyTooLong';
 
@@ -59,8 +59,8 @@ export const explainSizeError = (error: unknown, config: SizedConfig = {}): stri
 };
 
 /**
- * Finds the settings that fill the stack mentioned in the message. If the stack name does not include a Region, all
- * settings are returned.
+ * Finds the settings that contribute resources to the stack named in the message. If the stack name does not include a
+ * Region, all settings are returned.
  */
 const findResponsibleSettings = (message: string, config: SizedConfig): readonly Setting[] => {
   const getRegions = (setting: Setting): readonly string[] =>

@@ -1,4 +1,6 @@
-/** The sandbox's only time source: real time in a world with real servers, and virtual time in a simulation. */
+/**
+ * The sandbox's only time source: wall-clock time when running against real servers, and virtual time in a simulation.
+ */
 export interface Clock {
   /** Milliseconds since the epoch. */
   readonly now: () => number;
@@ -24,7 +26,8 @@ export const sleep = (clock: Clock, ms: number): Promise<void> =>
 
 /**
  * A system clock that can be advanced. Callbacks that become due run immediately, in order. `lead` is the offset from
- * system time, in milliseconds. It is in shared memory so that `Date` matches in the functions' worker threads.
+ * system time, in milliseconds. It is stored in shared memory so that `Date` returns the same time in the functions'
+ * worker threads.
  */
 export class AdjustableClock implements Clock {
   readonly lead = new Float64Array(new SharedArrayBuffer(Float64Array.BYTES_PER_ELEMENT));

@@ -54,8 +54,8 @@ export interface Faults {
 }
 
 /**
- * Selects the calls that a fault applies to. An absent member matches anything, except that `redis` and `dns` calls
- * only match if `service` specifies them. `nth` counts matching calls from 1.
+ * Selects the calls that a fault applies to. An absent field matches anything, except that `redis` and `dns` calls only
+ * match if `service` specifies them. `nth` counts matching calls from 1.
  */
 export interface CallSite {
   readonly service?: ServiceId | NonAwsService;

@@ -2,7 +2,7 @@ import type { Clock } from './clock.ts';
 
 /**
  * A recorded event. Entries are written by the sandbox, never by the code under test. Checkers rely on the following
- * `detail` members, by kind:
+ * `detail` fields, by kind:
  *
  * `call`: a signed request got a response, or never will. `from`: the caller's location. `principal`: a role ARN or
  * `administrator`. `function` and `invocation`: the name and request id of the calling function, if any. `requestId`:

@@ -5,8 +5,8 @@ import type { Availability } from '../health/availability.ts';
  * The facts about a datastore that determine the next step. Pages and runs derive them from their evidence, and gdf
  * derives them from the state stored in each Region.
  *
- * Invariant: a member is only set for something that was actually read. `undefined`, `false` and an empty list mean
- * "not observed", never "not the case". No member is optional, so the compiler catches a source that omits a fact.
+ * Invariant: a field is only set for something that was actually read. `undefined`, `false` and an empty list mean "not
+ * observed", never "not the case". No field is optional, so the compiler catches a source that omits a fact.
  */
 export interface Facts {
   /** Whether clients can write. */

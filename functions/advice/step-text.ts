@@ -36,7 +36,7 @@ const stepTexts: { readonly [Code in ActionableStepCode]: (step: Step<Code>) => 
   ChooseRequest: () =>
     'Runs in several Regions are waiting for approval. Choose the Region that received data most recently.',
   FollowRun: ({ region }) => `A run is in progress in ${region}.`,
-  FollowGameDay: () => 'A game day is in progress. Do not repair anything.',
+  FollowGameDay: () => 'A game day is in progress. Do not take corrective action.',
   FollowTakeover: () => 'Do not fail over: a promotion is in progress and data is arriving.',
   AwaitChecks: ({ region }) => `${region} has just become the primary, but its health checks do not reflect that yet.`,
   AwaitChange: () => 'Wait a few minutes: the Global Datastore is being modified.',

@@ -15,8 +15,8 @@ import { ignoreError, requireField } from './responses.ts';
 import { singleAttemptTopology } from './topology.ts';
 
 /**
- * Each call makes a single short attempt, because an operator may be waiting for a dry run. All datastores make these
- * calls in the same second.
+ * Each call makes a single short attempt, because an operator may be waiting for a dry run. These calls are made for
+ * all datastores at the same time.
  */
 export const clusterSettings: Adapter<ClusterSettings> = (runtime) => {
   const clients = createClientCache(runtime, (options) => new ElastiCacheClient(options));

@@ -1,6 +1,6 @@
 import type { AttributeValue } from '@aws-sdk/client-dynamodb';
 
-/** Converts a JSON value to DynamoDB's format, omitting undefined members. */
+/** Converts a JSON value to DynamoDB's format, omitting undefined fields. */
 export const toAttribute = (value: unknown): AttributeValue => {
   if (value === null) return { NULL: true };
   if (typeof value === 'string') return { S: value };
@@ -18,7 +18,7 @@ export const toItem = (value: object): Record<string, AttributeValue> =>
 
 /** Converts an attribute to a JSON value. Throws on types that `toAttribute` never writes. */
 const fromAttribute = (attribute: AttributeValue | undefined): unknown => {
-  // A member named `__proto__` is returned without its value.
+  // A field named `__proto__` is returned without its value.
   if (attribute === undefined) throw new Error('the journal contains an attribute of an unexpected type');
   if (attribute.NULL !== undefined) return null;
   if (attribute.S !== undefined) return attribute.S;

@@ -14,7 +14,7 @@ interface Key {
   readonly item: string;
 }
 
-/** A conditional update. `#name` refers to an attribute, and `:name` to a member of `values`. */
+/** A conditional update. `#name` refers to an attribute, and `:name` to a field of `values`. */
 interface ConditionalUpdate {
   readonly set?: string;
   readonly remove?: string;

@@ -25,7 +25,7 @@ export const resolutionNotes = {
   person: 'This incident will not be resolved automatically. Resolve it yourself when you are done.',
 };
 
-/** The Region and time from which a page is sent. */
+/** The Region that sends a page, and the time at which it is sent. */
 interface SendContext {
   /** The ARN of any topic in the sending Region. */
   readonly topicArn: string;
@@ -102,8 +102,8 @@ export const formatCompositeTest = (context: SendContext): SnsMessage => {
 };
 
 /**
- * The remaining members of a CloudWatch notification. The alarm does not exist, but some pagers drop a message if any
- * member is missing.
+ * The remaining fields of a CloudWatch notification. The alarm does not exist, but some pagers drop a message if any
+ * field is missing.
  */
 const buildAlarmFields = ({ name, subject }: { name: string; subject: string }, { topicArn, now }: SendContext) => {
   const [, partition, , region, account] = topicArn.split(':');
@@ -194,6 +194,6 @@ const escapeStyling = (text: string): string =>
 /** SNS accepts a subject of at most 100 printable ASCII characters. */
 const formatSubject = (subject: string): string => subject.replace(/[^\x21-\x7e]+/g, ' ').slice(0, 100);
 
-/** Truncates text to `max` code units, marks it as cut, and never splits a surrogate pair. */
+/** Truncates text to `max` code units and appends a truncation marker, without splitting a surrogate pair. */
 const truncate = (text: string, max: number): string =>
   text.length <= max ? text : `${text.slice(0, max - '… (cut)'.length).replace(/\p{Cs}$/u, '')}… (cut)`;

@@ -1,4 +1,4 @@
-/** Returns a member that AWS always sends. Throws if it is missing, because an incomplete response must not be used. */
+/** Returns a field that AWS always sends. Throws if it is missing, because an incomplete response must not be used. */
 export const requireField = <T>(value: T | null | undefined, description: string): T => {
   if (value === undefined || value === null) throw new Error(`the AWS response is missing ${description}`);
   return value;

@@ -48,7 +48,7 @@ export const parseBackupName = (cache: string, key: string): string | undefined 
 };
 
 /**
- * Returns the configured cache with the given name. The name is external input, so inherited members such as
+ * Returns the configured cache with the given name. The name is external input, so inherited fields such as
  * `constructor` must not match.
  */
 export const getBackedUpCache = ({ backups = {} }: Config, name: string): BackedUpCache => {

@@ -24,8 +24,9 @@ export type ConfigInput = {
    */
   regions: string[];
   /**
-   * A Region without members that checks whether the API in the primary Region is responding. This provides one
-   * confirmation of an outage. A witness is recommended: it does not need a VPC and costs nothing while idle.
+   * A Region with no datastore members that is used to check whether the ElastiCache API in the primary Region is
+   * responding. This counts as one of the signals that confirm an outage. A witness is recommended: it does not need a
+   * VPC and costs nothing while idle.
    */
   witness?: string | undefined;
   /**
@@ -139,8 +140,8 @@ type DatastoreInput = {
   /** The DNS record that clients use, or `'none'` if clients only read the parameter. */
   dns: 'none' | DnsInput;
   /**
-   * Your application's CloudWatch alarms, which provide one confirmation of an outage. They must never fire while
-   * clients in any Region can write. Create them in a Region without members.
+   * Your application's CloudWatch alarms, which count as one of the signals that confirm an outage. They must fire only
+   * when clients in every Region are unable to write. Create them in a Region without members.
    * @default []
    */
   clientAlarms?: ClientAlarmInput[] | undefined;
@@ -199,7 +200,7 @@ type PolicyInput = {
   automation?: 'auto' | 'approve' | 'observe' | 'off' | undefined;
   /**
    * How long an outage must last before a promotion, in seconds. Allow more time than ElastiCache needs to replace a
-   * failed primary node. Clients wait this long in every real outage.
+   * failed primary node. This adds directly to the downtime in every real outage.
    * @default 120
    */
   persistence?: number | undefined;
@@ -235,8 +236,8 @@ type PolicyInput = {
    */
   promotion?: number | undefined;
   /**
-   * How long a switchover may pause writes, in seconds. If the primary has not moved by then, it accepts writes again,
-   * and those writes may be lost. Allow more time than a promotion takes.
+   * How long a switchover may pause writes, in seconds. If the switchover has not completed by then, the old primary
+   * resumes accepting writes, which may be lost. Allow more time than a promotion takes.
    * @default 180
    */
   freeze?: number | undefined;
@@ -307,15 +308,15 @@ type NetworkInput = {
   securityGroups?: string[] | undefined;
   /**
    * Whether this network can also reach the caches in the other Regions, through VPC peering or a transit gateway. A
-   * failed test write only confirms an outage if this is `true`. Otherwise, the test write is sent from the primary
-   * Region. This setting does not create any routes.
+   * failed test write only confirms an outage if this is `true`. If it is `false`, the test write is sent from the
+   * primary Region. This setting does not create any routes.
    * @default false
    */
   reachesOthers?: boolean | undefined;
   /**
-   * With `reachesOthers`, a TCP service that is used to distinguish a broken route from a failed primary, such as a
-   * host in a third Region behind the same transit gateway. It must not be in another member Region. While it is
-   * unreachable, a failed test write does not confirm an outage.
+   * A TCP endpoint, such as a host in a third Region behind the same transit gateway, that is used to tell a routing
+   * failure from a primary failure. Applies only with `reachesOthers`. It must not be in another member Region. While
+   * it is unreachable, a failed test write does not confirm an outage.
    */
   control?: ControlInput | undefined;
 };
@@ -337,14 +338,14 @@ type DnsInput = {
    */
   record: string;
   /**
-   * The TTL for a new record, in seconds. Clients may take this much longer to follow a failover. An existing record
-   * keeps its TTL, up to 300 s, so lower it in Route 53.
+   * The TTL for a new record, in seconds. Clients may keep using the old endpoint for this long after a failover. An
+   * existing record keeps its current TTL (capped at 300 s). To reduce it, edit the record in Route 53.
    * @default 5
    */
   ttl?: number | undefined;
   /**
-   * A second name for clients that follows a failover even while the Route 53 control plane is down. Set this if a
-   * member is in us-east-1. Not supported for `backups`.
+   * An additional DNS name that fails over even while the Route 53 control plane is down. Set this if a member is in
+   * us-east-1. Not supported for `backups`.
    */
   takeover?: TakeoverInput | undefined;
 };
@@ -357,8 +358,7 @@ type TakeoverInput = {
    */
   name: string;
   /**
-   * The takeover Region: the member Region that can point `name` to itself. Use the first Region in `preference`, but
-   * never us-east-1.
+   * The member Region that `takeover.name` fails over to. Use the first Region in `preference`, but never us-east-1.
    */
   region: string;
   /**
@@ -395,9 +395,9 @@ type GameDaysInput = {
    */
   soak?: number | undefined;
   /**
-   * Enables game days with an outage, and sets how long writes may be paused before the promotion is requested, in
-   * seconds. Requires a datastore with two members. Use `persistence` plus at least 180 s for your approval, which is
-   * 300 or more with the default policy.
+   * Enables simulated outages in game days. The value is the maximum time, in seconds, that writes are paused before
+   * the promotion is requested. Requires a datastore with two members. Set it to at least `persistence` plus 180 s to
+   * allow time for approval (300 with the default policy).
    */
   outageLimit?: number | undefined;
   /**
@@ -447,15 +447,15 @@ type BackedUpCacheInput = {
    */
   at?: string | undefined;
   /**
-   * The minimum number of complete backups to retain. A backup is never deleted before it is `keep` × `every` old,
-   * which is two days by default. Retain enough to recover from damage that you notice late.
+   * The minimum number of complete backups to retain. Backups are retained for at least `keep` × `every` (two days by
+   * default). Retain enough backups to recover from data corruption that is not detected right away.
    * @default 2
    */
   keep?: number | undefined;
   /**
    * Set this if your application flushes the cache. By default, a backup that follows a flush or a sharp drop in the
    * key count is marked as suspect. With `true` it is not marked, even if the flush was a mistake. A backup taken after
-   * a node restarted empty is still marked.
+   * a node restarts with no data is still marked as suspect.
    * @default false
    */
   flushedOnPurpose?: boolean | undefined;

@@ -77,7 +77,7 @@ const toProblems = (issue: z.core.$ZodIssue, input: unknown): readonly ConfigPro
 
 /**
  * Reports only the union branch that the user most likely intended: the one that accepts this kind of value, has no
- * unknown members if possible, and has the fewest problems.
+ * unknown fields if possible, and has the fewest problems.
  */
 const toUnionProblems = (issue: z.core.$ZodIssueInvalidUnion, input: unknown): readonly ConfigProblem[] => {
   const isRoot = (inner: z.core.$ZodIssue) => inner.path.length === 0;

@@ -21,8 +21,8 @@ export const Execution = z.object({
 export type Execution = z.infer<typeof Execution>;
 
 /**
- * The Step Functions `$$.Execution` object. AWS documents `RedriveCount` as optional, and a JSONPath to a missing
- * member fails the run, so the workflow passes the whole context.
+ * The Step Functions `$$.Execution` object. AWS documents `RedriveCount` as optional, and a JSONPath to a missing field
+ * fails the run, so the workflow passes the whole context.
  */
 export const ExecutionContext = z.object({ RedriveCount: z.number().int().min(0).optional() });
 

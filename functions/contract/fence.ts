@@ -34,7 +34,7 @@ export const FenceRequest = z.strictObject({
    */
   count: z.literal(true).optional(),
   /**
-   * Has no effect. Earlier versions treat any request with this member as a warm-up, which keeps them from failing on
+   * Has no effect. Earlier versions treat any request with this field as a warm-up, which keeps them from failing on
    * `count`.
    */
   warmUp: z.literal(false).optional(),

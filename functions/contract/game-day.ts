@@ -128,9 +128,7 @@ export const GameDayMove = z.strictObject({
   /** How long clients could not write, in milliseconds. */
   outageMs: z.number().optional(),
   detail: z.string().optional(),
-  /**
-   * The remaining members are only set by `HoldOutage`, except that `MoveHome` can also end with `PromotedByOthers`.
-   */
+  /** The remaining fields are only set by `HoldOutage`, except that `MoveHome` can also end with `PromotedByOthers`. */
   held: SimulatedOutage.optional(),
   end: OutageEnd.optional(),
   /** Whether a test write succeeded at the end of an outage that is not followed by a soak. */

@@ -9,12 +9,12 @@ import { DatastoreName, Instant, Region } from './region.ts';
 
 /**
  * The journal's items. An item may have been written by this version or, during a deployment, by the next one. Unknown
- * members are therefore ignored: if they made an item unreadable, every run would stop.
+ * fields are therefore ignored: if they made an item unreadable, every run would stop.
  *
- * As a consequence, ignoring a new member must never permit a change. If an older version must not act on an item, the
- * item has to be invalid for that version, for example through a new value for `kind` or another required member. The
+ * As a consequence, ignoring a new field must never permit a change. If an older version must not act on an item, the
+ * item has to be invalid for that version, for example through a new value for `kind` or another required field. The
  * older version then holds the run. In contrast, published endpoints and operator requests are parsed strictly, because
- * their readers act on every member.
+ * their readers act on every field.
  */
 
 /**
@@ -40,7 +40,7 @@ export const DatastoreLock = z.object({
 });
 export type DatastoreLock = z.infer<typeof DatastoreLock>;
 
-/** The data loss that is reported to operators for a promotion. An absent member is unknown. */
+/** The data loss that is reported to operators for a promotion. An absent field is unknown. */
 export const ExpectedLoss = z.object({
   /** How long after the recovery point the old primary may have accepted writes. */
   boundMs: z.number().optional(),
@@ -73,7 +73,7 @@ export const Intent = z.object({
    */
   fence: Fence.optional().catch(undefined),
   /**
-   * The fence's `changes`, stored separately because earlier versions would drop a fence with this member instead of
+   * The fence's `changes`, stored separately because earlier versions would drop a fence with this field instead of
    * renewing it.
    */
   fenceChanges: FenceChanges.optional().catch(undefined),
@@ -130,11 +130,11 @@ export const isPromotion = ({ kind }: Pick<Intent, 'kind'>): boolean => kind ===
  */
 export const Outage = z.object({
   since: Instant,
-  /** The time since which there has been no proof that clients can write. Later than `since` after a relapse. */
+  /** The time since which there has been no proof that clients can write. Later than `since` after a recurrence. */
   downSince: Instant.optional(),
   /** The time since which clients have been able to write again. */
   servedSince: Instant.optional(),
-  /** The value of `servedSince` before the current relapse. It is restored if the relapse ends without a page. */
+  /** The value of `servedSince` before the current recurrence. It is restored if the recurrence ends without a page. */
   servedBefore: Instant.optional(),
   /** The notifications that were sent, oldest first. `isQuiet`: the page did not open an incident. */
   told: z.array(z.object({ topic: z.string().max(500), at: Instant, isQuiet: z.boolean().optional() })),

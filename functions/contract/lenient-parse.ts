@@ -1,7 +1,7 @@
 import type * as z from 'zod';
 
 /**
- * Parses a value that a deployed function wrote, dropping any unknown members that a newer version may have added.
+ * Parses a value that a deployed function wrote, dropping any unknown fields that a newer version may have added.
  * Undefined if the remainder is invalid too.
  */
 export const parseLenient = <Schema extends z.ZodType>(schema: Schema, value: unknown): z.infer<Schema> | undefined => {

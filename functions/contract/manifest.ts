@@ -63,7 +63,7 @@ export const ClusterSettings = InheritedSettings.extend({
   notificationTopic: z.string().optional(),
   /** `ipv6` or `dual_stack`. Absent for IPv4. */
   networkType: z.string().optional(),
-  /** Older releases do not support `logs`, and use this member to report that log delivery was not restored. */
+  /** Older releases do not support `logs`, and use this field to report that log delivery was not restored. */
   deliversLogs: z.boolean().optional(),
   /** The `logs` that the cache last had in its other Region. They are reapplied when it moves back there. */
   logsElsewhere: InheritedSettings.shape.logs,

@@ -64,7 +64,7 @@ export interface Page {
   readonly clients: AvailabilityVerdict;
   /** A description of what happened, for line 1. It never says whether clients can write. */
   readonly summary?: string | undefined;
-  /** The single next step. If absent, line 2 is derived from the other members. */
+  /** The single next step. If absent, line 2 is derived from the other fields. */
   readonly todo?: Advice | undefined;
   /** The sender's other problems that have been paged and are still ongoing. */
   readonly open?: readonly string[];

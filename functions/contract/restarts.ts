@@ -4,7 +4,7 @@ import { Instant } from './region.ts';
 
 /**
  * The state that `Restart` keeps, as one journal item in each Region with `ecsServices`. gdf and other Regions also
- * read it, so unknown members are ignored.
+ * read it, so unknown fields are ignored.
  */
 
 /** The reason why a service is not picking up the new host. A reader from an earlier release only prints the reason. */

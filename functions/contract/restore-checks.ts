@@ -4,7 +4,7 @@ import { Instant } from './region.ts';
 
 /**
  * Restore readiness information that is collected in advance. These items are stored in the recovery Region's journal.
- * As with all journal items, unknown members are ignored.
+ * As with all journal items, unknown fields are ignored.
  */
 
 /** A problem that should be fixed before a restore is needed. The runbook has a section for each `reason`. */

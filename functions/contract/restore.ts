@@ -40,7 +40,7 @@ export const RestoreRequest = z.strictObject({
 });
 export type RestoreRequest = z.infer<typeof RestoreRequest>;
 
-/** The request members that a page includes when it suggests running the request again. */
+/** The request fields that a page includes when it suggests running the request again. */
 export const RestoreOptions = z.object(
   RestoreRequest.pick({
     backup: true,

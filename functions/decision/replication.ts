@@ -131,7 +131,7 @@ const findMissingProof = (
   facts: Pick<Observation, 'datastore' | 'readAt'> & { readonly probe: ProbeMemory },
 ): string | undefined => {
   const shardState = findShardState(facts.probe, shard);
-  if (!shard.heartbeat || !shardState) return `no heartbeat can be read on shard ${shard.shard}`;
+  if (!shard.heartbeat || !shardState) return `cannot read the heartbeat on shard ${shard.shard}`;
   if (!isWithinDay(shardState.heartbeatMovedAt, facts))
     return `the heartbeat on shard ${shard.shard} has not advanced in the last day`;
   return isOffsetKnown(shard, facts.probe)

@@ -13,7 +13,7 @@ import { findLocalMember, getSinglePrimary, isStandalone } from '../state/roles.
 
 interface FailedPromotion {
   readonly failure: Error;
-  /** The code from the promotion's progress. */
+  /** The error code from the last promotion status check. */
   readonly code?: ErrorCode | undefined;
   readonly state: RunState;
   readonly intent: Intent;
@@ -24,13 +24,13 @@ interface FailedPromotion {
 /**
  * Whether to request approval for a separation after a failed promotion. The policy must allow it, and this run must
  * not have requested it before. The promotion must have timed out, or have been rejected while the primary Region was
- * unreachable. Finally, this Region's cluster must be a SECONDARY that can leave and does not accept writes yet.
+ * unreachable. Finally, this Region's cluster must be a SECONDARY that can be disassociated and is still read-only.
  */
 export const mayRequestSeparation = ({ failure, code, state, intent, datastore, group }: FailedPromotion): boolean => {
   if (datastore.policy.separation !== 'approve' || intent.kind !== 'promote' || code === 'TakesWrites') return false;
   if (intent.separateCalledAt || state.separation || state.separationError) return false;
-  // Only our role is missing a permission. An operator can still promote the Region, which keeps the Global Datastore
-  // intact.
+  // The failure only means that our IAM role lacks a permission. An operator can still promote the Region, which keeps
+  // the Global Datastore intact.
   if (isDenial(state.promotionError?.Error)) return false;
   const isStuck =
     failure instanceof PromotionTimedOut || (failure instanceof PromotionRefused && wasPrimaryUnreachable(state));

@@ -37,7 +37,7 @@ export const buildOutageStartPage = (day: GameDay, { gameDays, policy }: Datasto
     todo: `Respond to pages from ${targetRegion} as you would in a real outage.`,
     facts: [
       ...describeWritePause(day, { limit: gameDays?.outageLimit ?? 0, freeze: policy.freeze }),
-      `Pages and alarms from ${home} will not mention the game day. Do not repair anything there until you have the game day result.`,
+      `Pages and alarms from ${home} will not mention the game day. Do not take corrective action there until you have the game day result.`,
       quoted(withFullStop(`The game day was started${requesterSuffix}${reason === undefined ? '' : `: ${reason}`}`)),
     ],
     execution: day.execution.id,

@@ -114,7 +114,7 @@ const getClientsVerdict = (
   if (soak && soak.failed === 0) return { state: 'earlier', when: 'Before the failback', writer: day.away };
   if (soak) return toUnknown(`${soak.failed} of ${soak.writes} writes failed while ${day.away} was the primary`);
   if (mayStillMoveAway(state)) return toUnchecked(`a run may still move the primary to ${day.away}`);
-  if (movedAway?.isMoved) return toUnchecked(`no test write was made after the move to ${day.away}`);
+  if (movedAway?.isMoved) return toUnchecked(`no test write was attempted after the move to ${day.away}`);
   return toUnchecked(
     movedAway ? `the move to ${day.away} did not succeed` : 'the primary was not moved, and nothing was changed',
   );

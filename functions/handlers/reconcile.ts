@@ -68,7 +68,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
         now,
       });
       failures.set(name, streak);
-      // A pass that saw that clients can write has nothing to page, so it does not need a second observation.
+      // If this pass found the cache writable, there is nothing to page about, so skip the second check.
       if (!wasAvailable)
         await pageReconcileFailure(ports, pass, streak).then(
           (pagedStreak) => failures.set(name, pagedStreak),
@@ -87,8 +87,8 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
     if (about === 'paging') return sendTestPage(ports, { deployment: settings.config, region: settings.region, by });
     if (about) {
       const { journal } = ports;
-      // The pause only affects a page's wording. The rest of the response decides which standby takes over, and must
-      // not fail because of it.
+      // The game day pause only affects the wording of a page. The rest of the response determines which standby takes
+      // over, so a failure to read the incident must not fail the request.
       const [state, incident] = requestedDatastore
         ? await Promise.all([
             journal.readReconcile(requestedDatastore),
@@ -109,8 +109,8 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
 };
 
 /**
- * While every pass fails, this Region cannot promote or publish. Pages if there is also no evidence that clients can
- * write. Otherwise the `reconcile-failing` alarm is enough.
+ * As long as reconciliation keeps failing, this Region cannot promote its cluster or publish an endpoint. Pages if
+ * there is also no evidence that clients can write. Otherwise the `reconcile-failing` alarm is enough.
  */
 const pageReconcileFailure = async (
   ports: ReconcilePorts,
@@ -150,7 +150,7 @@ const pageReconcileFailure = async (
   return { ...failureStreak, pagedAt: now };
 };
 
-/** An empty journal, for observing while the real journal may be failing. */
+/** A stub journal, used to check the datastore when the real journal may be unavailable. */
 const createEmptyJournal = ({ journal }: ReconcilePorts): ReconcilePorts['journal'] => ({
   ...journal,
   readIncident: async (datastore): Promise<Incident> => ({ datastore }),

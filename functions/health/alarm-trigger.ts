@@ -9,7 +9,7 @@ const state = z.object({ value: z.string(), timestamp: z.string() });
 
 /**
  * The event that CloudWatch sends to a Lambda alarm action. It is only a hint: everything in it is read back from
- * CloudWatch. Unknown members are allowed, because AWS may add more.
+ * CloudWatch. Unknown fields are allowed, because AWS may add more.
  * https://docs.aws.amazon.com/AmazonCloudWatch/latest/monitoring/alarms-and-actions-Lambda.html
  */
 const AlarmEvent = z.object({

@@ -8,8 +8,8 @@ export interface Node {
 }
 
 /**
- * A connection to one node. It is unusable after its first failure: nothing is queued, retried or reconnected. A value
- * that is too large to be ours does not cause a failure, and may be read as an empty string.
+ * A connection to one node. It is unusable after its first failure: nothing is queued, retried or reconnected. An
+ * oversized value (larger than anything we write) does not fail the connection, and may be returned as an empty string.
  */
 export interface CacheConnection {
   /** Sends one command. Rejects with the server's error reply, or with the cause of the connection failure. */
@@ -26,11 +26,11 @@ export interface Thread {
 }
 
 /**
- * All network access by `TouchCache` and `FenceCache`, so that a model can replace the real servers. Every method times
- * out after 1 s.
+ * Abstracts all network access for `TouchCache` and `FenceCache`, so that a fake can replace the real servers. Every
+ * method times out after 1 s.
  */
 export interface CacheNetwork {
-  /** Absent in a model, where work takes no time. */
+  /** Undefined in the simulator, which does not track CPU time. */
   readonly thread?: Thread;
   /** Connects with the TLS settings and credentials in `target`. Resolves once the node accepts commands. */
   readonly open: (node: Node, target: Target) => Promise<CacheConnection>;

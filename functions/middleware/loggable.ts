@@ -23,7 +23,7 @@ export const toLoggable = (value: unknown, depth = 0): unknown => {
   return toLoggableObject(value, depth);
 };
 
-/** Limits the number of members, because an object with a huge number of members would produce a very long line. */
+/** Limits the number of fields, because an object with a huge number of fields would produce a very long line. */
 const toLoggableObject = (value: object, depth: number): object => {
   const members = Object.entries(value);
   const head = members

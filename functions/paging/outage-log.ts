@@ -3,7 +3,7 @@ import { getProblemDefinition } from '../problems/problem.ts';
 import { minuteMs } from '../shared/time.ts';
 
 /** A failure within this time after recovery counts as the same outage. */
-export const relapseWindowMs = 10 * minuteMs;
+export const recurrenceWindowMs = 10 * minuteMs;
 const maxPages = 8;
 
 /** The topic of an outage page. The text after the colon adds details, such as the guards that block a run. */
@@ -21,7 +21,7 @@ interface OutageCheck {
   /** When the checks began to fail. */
   readonly since: number;
   readonly now: number;
-  /** This Region is a secondary again, so it no longer waits for the Region that it replaced. */
+  /** This Region has been demoted, so it no longer waits for the old primary to rejoin. */
   readonly isReplaced?: boolean;
 }
 
@@ -32,15 +32,15 @@ export const trackOutage = (
 ): Outage | undefined => {
   if (!isAvailable)
     return previous?.downSince && !previous.servedSince ? previous : beginOutage(previous, { since, now });
-  // If the outage was never paged, its end does not need a page either.
+  // If no page was sent for the outage, no resolution page is needed.
   if (!previous || wasNeverPaged(previous)) return undefined;
-  if (!previous.servedSince) return markRecovered(previous, getEndBeforeRelapse(previous) ?? toIsoString(now));
+  if (!previous.servedSince) return markRecovered(previous, getEndBeforeRecurrence(previous) ?? toIsoString(now));
   return hasEnded(previous, now) && wasEndPaged(previous) && (isReplaced || !isAwaitingReplacedRegion(previous))
     ? undefined
     : previous;
 };
 
-/** If the end of an earlier outage was never paged, the next outage inherits its incidents. */
+/** If no resolution page was sent for an earlier outage, the next outage inherits its incidents. */
 const wasNeverPaged = ({ told: pagesSent, incidents = [] }: Outage): boolean =>
   pagesSent.length + incidents.length === 0;
 
@@ -48,30 +48,30 @@ const markRecovered = (outage: Outage, servedSince: string): Outage =>
   updateOutage(outage, { downSince: undefined, servedBefore: undefined, servedSince });
 
 /**
- * Returns the end time that was already paged, if the relapse after it was never paged. Such a relapse does not change
- * the end time.
+ * Returns the recovery time that was already reported, if no page was sent for the recurrence that followed. An
+ * unreported recurrence does not change the recovery time.
  */
-const getEndBeforeRelapse = (outage: Outage): string | undefined =>
+const getEndBeforeRecurrence = (outage: Outage): string | undefined =>
   wasEndPaged(outage) ? outage.servedBefore : undefined;
 
 /**
- * Returns the outage record during a switchover. The write pause is neither an outage nor a relapse, so a failure that
- * began after `movingSince` is removed, unless it was already paged.
+ * Returns the outage record during a switchover. The write pause is not an outage or a recurrence, so a failure that
+ * began after the switchover started is discarded, unless a page was already sent.
  */
 export const excludeSwitchoverPause = (previous: Outage | undefined, movingSince: number): Outage | undefined => {
   if (previous?.downSince === undefined || Date.parse(previous.downSince) < movingSince) return previous;
   if (wasNeverPaged(previous)) return undefined;
-  const servedSince = getEndBeforeRelapse(previous);
+  const servedSince = getEndBeforeRecurrence(previous);
   return servedSince === undefined ? previous : markRecovered(previous, servedSince);
 };
 
-/** Whether the end of the outage was paged but the replaced Region has not returned yet. */
+/** Whether the resolution page was sent but the old primary Region has not rejoined yet. */
 export const isAwaitingReplacedRegion = ({ replaced, told: pagesSent }: Outage): boolean =>
   replaced !== undefined && pagesSent.at(-1)?.topic === 'over';
 
 /** Whether clients have been able to write for long enough that a new failure counts as a new outage. */
 export const hasEnded = ({ servedSince }: Outage, now: number): boolean =>
-  servedSince !== undefined && now - Date.parse(servedSince) > relapseWindowMs;
+  servedSince !== undefined && now - Date.parse(servedSince) > recurrenceWindowMs;
 
 /** Returns the error name if the outage was recorded only because a run failed, without any failed check. */
 export const findOpeningError = ({ since, told: pagesSent }: Outage): string | undefined => {
@@ -90,8 +90,8 @@ export const listPagesSinceEnd = ({ told: pagesSent }: Outage): Outage['told'] =
 export const wasEndPaged = ({ told: pagesSent }: Outage): boolean => isEndTopic(pagesSent.at(-1)?.topic);
 
 /**
- * The longest that other pages wait for the end-of-outage page, which a Region that has not picked up the new primary
- * can delay.
+ * How long other pages wait for the resolution page, which can be delayed if a Region has not picked up the new
+ * primary.
  */
 const maxEndPageDelayMs = 5 * minuteMs;
 
@@ -101,7 +101,7 @@ export const isEndPending = (outage: Outage, now: number): boolean =>
 
 const beginOutage = (previous: Outage | undefined, { since, now }: { since: number; now: number }): Outage => {
   const availableMs = previous?.servedSince === undefined ? 0 : now - Date.parse(previous.servedSince);
-  if (previous && availableMs <= relapseWindowMs)
+  if (previous && availableMs <= recurrenceWindowMs)
     return updateOutage(previous, {
       downSince: toIsoString(since),
       servedBefore: previous.servedSince,
@@ -110,7 +110,7 @@ const beginOutage = (previous: Outage | undefined, { since, now }: { since: numb
   return {
     since: toIsoString(since),
     downSince: toIsoString(since),
-    // The new outage keeps waiting for a replaced Region that has not returned.
+    // If the old primary has not rejoined yet, carry that state over to the new outage.
     ...(previous && isAwaitingReplacedRegion(previous)
       ? { replaced: previous.replaced, told: previous.told.slice(-1) }
       : { told: [] }),
@@ -131,14 +131,17 @@ const updateOutage = (outage: Outage, changes: Partial<Outage>): Outage => {
   };
 };
 
-/** Whether a series of failed checks began after the outage ended, which makes it a new outage or a relapse. */
+/** Whether the checks started failing after the outage ended, which indicates a new outage or a recurrence. */
 export const beganAfterRecovery = (outage: Outage | undefined, since: number | undefined): boolean =>
   outage?.servedSince !== undefined && since !== undefined && since > Date.parse(outage.servedSince);
 
 interface NewPage {
   readonly topic: Topic;
   readonly now: number;
-  /** When the checks began to fail. If undefined, the page belongs to the recorded outage, unless a run failed. */
+  /**
+   * When the checks began to fail. If undefined, the page is attributed to the current outage, except for pages about a
+   * failed run.
+   */
   readonly since?: number | undefined;
   readonly replaced?: string | undefined;
   readonly incidents?: Outage['incidents'];
@@ -158,7 +161,8 @@ export const recordOutagePage = (
       : beginOutage(previous, { since: beganAt ?? now, now });
   const pagesSent = [...outage.told, { topic, at: toIsoString(now), ...(isQuiet && { isQuiet }) }].slice(-maxPages);
   const isResolution = topic === 'over';
-  // The old Region's return is paged only once. If the same outage ends again later, it does not wait for that Region.
+  // Only one page is sent when the old primary rejoins. If the outage recurs and is resolved again, do not wait for
+  // that Region a second time.
   const hasRejoined = outage.told.findLast((page) => isEndTopic(page.topic))?.topic === 'follows';
   return updateOutage(outage, {
     told: pagesSent,
@@ -171,8 +175,8 @@ export const recordOutagePage = (
 };
 
 /**
- * Records a difference page in the outage if no other page has reported it. Only an outage with a recorded page gets a
- * final page with its duration and data loss.
+ * Adds a drift page to the outage record if no other page has reported the outage. Only an outage with a recorded page
+ * gets a final page with its duration and data loss.
  */
 export const recordDifferencePage = (outage: Outage, differences: ReconcileMemory['standing'] = []): Outage => {
   const { downSince } = outage;

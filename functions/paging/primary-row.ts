@@ -9,7 +9,7 @@ import { formatClientsLine } from './lead/headline.ts';
 
 /** One check's observation of a datastore or cache. Only a datastore has `groups` and a `successor`. */
 interface RowInput extends Pick<Observation, 'here' | 'name' | 'published'>, Partial<Pick<Observation, 'groups'>> {
-  /** Undefined if nothing is published, in which case no test write was made. */
+  /** Undefined if nothing is published, in which case no test write was attempted. */
   readonly availability: Availability | undefined;
   readonly successor?: Successor | undefined;
 }

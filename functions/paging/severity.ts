@@ -1,7 +1,7 @@
 import type { Outage } from '../contract/journal.ts';
 import type { Availability } from '../health/availability.ts';
 import { minuteMs } from '../shared/time.ts';
-import { listPagesSinceEnd, relapseWindowMs } from './outage-log.ts';
+import { listPagesSinceEnd, recurrenceWindowMs } from './outage-log.ts';
 
 /**
  * An outage that gets worse always opens a new incident. An operator may acknowledge a page that says "unknown" and
@@ -37,7 +37,7 @@ export const trackOutageSeverity = (
   if (severity === worst.gravity)
     return worst.easedSince ? withSeverity({ gravity: severity, since: worst.since }) : outage;
   if (!worst.easedSince) return withSeverity({ ...worst, easedSince: at });
-  return now - Date.parse(worst.easedSince) > relapseWindowMs
+  return now - Date.parse(worst.easedSince) > recurrenceWindowMs
     ? withSeverity({ gravity: severity, since: outage.since })
     : outage;
 };

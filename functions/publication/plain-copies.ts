@@ -34,8 +34,8 @@ export const listPlainCopies = (source: CopySource): PlainParameter[] =>
   filterCopies(source, (member) => !isAddress(member));
 
 /**
- * Lists `url` and `address`. A publication from 0.5.0 does not have them, and a user may have a SecureString with
- * either name, so they are written before the others and nothing waits for them.
+ * Lists `url` and `address`. Version 0.5.0 did not publish these, and a user may already have a SecureString with
+ * either name, so they are written first, on a best-effort basis.
  */
 export const listAddressCopies = (source: CopySource): PlainParameter[] => filterCopies(source, isAddress);
 

@@ -1,6 +1,6 @@
 import { getLastGapEnd, isFlapping, sumGapMs } from '../health/gaps.ts';
 import { isIsolated } from '../health/standby.ts';
-import { relapseWindowMs } from '../paging/outage-log.ts';
+import { recurrenceWindowMs } from '../paging/outage-log.ts';
 import { getLastPagedAt } from '../problems/active-alerts.ts';
 import type { Problem } from '../problems/problem.ts';
 import { formatDuration, formatTime } from '../shared/time.ts';
@@ -14,7 +14,7 @@ import type { PlannedPass } from './pass.ts';
 export const detectFlappingPrimary = (pass: PlannedPass): readonly Problem[] => {
   const { here, probe, incident, readAt } = pass.observation;
   const gaps = probe?.gaps;
-  if (!gaps || readAt - getLastGapEnd(gaps) >= relapseWindowMs) return [];
+  if (!gaps || readAt - getLastGapEnd(gaps) >= recurrenceWindowMs) return [];
   const { primary, times } = gaps;
   const alertedAt = incident.outage?.told.findLast(({ isQuiet }) => !isQuiet)?.at;
   const unreportedGaps = times.filter(({ from }) => alertedAt === undefined || from > Date.parse(alertedAt));

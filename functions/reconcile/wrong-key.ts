@@ -14,7 +14,7 @@ import type { PlanInput } from './action.ts';
 import { isUndisputed } from './plan-primary.ts';
 
 /**
- * Whether this Region, whose endpoint is published and accepts writes, may overwrite a key that points to another
+ * Whether this Region (the published, writable primary) may overwrite a `failover:primary` key that points to another
  * Region.
  */
 export const mayOverwriteKey = (input: PlanInput): boolean =>
@@ -23,8 +23,8 @@ export const mayOverwriteKey = (input: PlanInput): boolean =>
   (isUndisputed(input) || isLastMember(input));
 
 /**
- * A Region that has left the Global Datastore may no longer be able to describe it. Its parameter shows whether it is
- * published.
+ * A Region that has left the Global Datastore may no longer be able to describe it. Use that Region's parameter to tell
+ * whether it is the published primary.
  */
 const doMembersRespond = (observation: Observation): boolean =>
   [...observation.groups].every(([region, { outcome }]) =>
@@ -33,7 +33,7 @@ const doMembersRespond = (observation: Observation): boolean =>
       : outcome === 'answered',
   );
 
-/** The `primary-only` status is permanent and cannot hide a promotion. */
+/** `primary-only` is a steady state, so no promotion can be in progress. */
 const isLastMember = ({ observation, assessed }: PlanInput): boolean => {
   const { change, roles, separated } = assessed.evidence;
   return change?.status === 'primary-only' && roles.primary === observation.here && separated === undefined;

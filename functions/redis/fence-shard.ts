@@ -52,7 +52,7 @@ export const fenceShard = async (
   };
 };
 
-/** Resolves to any response members in addition to the node's state. */
+/** Resolves to any response fields in addition to the node's state. */
 type FenceAction = (
   node: CacheConnection,
   tag: string,

@@ -156,7 +156,7 @@ const describeUpdate = (context: ServicePageContext): Pick<Page, 'headline' | 's
     ? ' A task definition also has a hard-coded host (see below).'
     : '';
   return {
-    headline: `ECS services have the new endpoint${unreachableRegion === undefined ? '' : ', but may not reach it'}`,
+    headline: `ECS services have the new endpoint${unreachableRegion === undefined ? '' : ', but may be unable to reach it'}`,
     summary: `${serviceList} have picked up the new endpoint, and no old tasks remain.${fixedHostNote}`,
     todo: `Check that your application can write. ${otherServices}`,
   };

@@ -94,7 +94,7 @@ export const buildPublishedEndpoint = (
   );
 };
 
-/** The members that a new publication inherits from the previous one. */
+/** The fields that a new publication inherits from the previous one. */
 export type PreviousPublication = Pick<PublishedEndpoint, 'primaryRegion' | 'promotedAt' | 'separated' | 'byHand'>;
 
 /**
@@ -190,11 +190,11 @@ export const findHighestEpochValue = (
     undefined,
   );
 
-/** Whether two published values are equal, regardless of member order. */
+/** Whether two published values are equal, regardless of field order. */
 export const isSamePublishedValue = (a: PublishedEndpoint, b: PublishedEndpoint): boolean =>
   canonicalJson(a) === canonicalJson(b);
 
-/** Serialises to JSON with sorted members, so that equal values produce equal text. */
+/** Serialises to JSON with sorted fields, so that equal values produce equal text. */
 export const canonicalJson = (value: unknown): string =>
   JSON.stringify(value, (_, member) =>
     member !== null && typeof member === 'object' && !Array.isArray(member)

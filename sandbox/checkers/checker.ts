@@ -28,7 +28,7 @@ export interface Checker {
 
 /**
  * A run as observed by the sandbox. The sandbox writes the entries, not the code under test. The exceptions are the
- * `log`, `page` and `decision` entries, which contain that code's output. `sandbox/history.ts` documents the members of
+ * `log`, `page` and `decision` entries, which contain that code's output. `sandbox/history.ts` documents the fields of
  * each kind.
  */
 export interface RunRecord {

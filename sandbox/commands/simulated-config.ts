@@ -64,8 +64,8 @@ const adaptForSandbox = (config: Config, { tls, clusterMode, cacheKind }: Config
 type Cache = Pick<BackedUpCache, 'access' | 'kind' | 'network' | 'replicationGroups'>;
 
 /**
- * A serverless cache has TLS, subnets instead of a subnet group, and a user group if it uses authentication. The
- * members stay in schema order, because the configuration hash depends on the order.
+ * A serverless cache has TLS, subnets instead of a subnet group, and a user group if it uses authentication. The fields
+ * stay in schema order, because the configuration hash depends on the order.
  */
 const withKind = ({ home, ...cache }: BackedUpCache, kind: Kind | undefined): BackedUpCache => {
   if (kind !== 'serverless') return { home, ...(kind && { kind }), ...cache };

@@ -77,7 +77,7 @@ export interface FunctionSpec {
   readonly asyncConfig?: AsyncConfig;
 }
 
-/** An `AWS::Lambda::EventInvokeConfig`. Missing members have Lambda's defaults: 2 retries, 6 hours. */
+/** An `AWS::Lambda::EventInvokeConfig`. Missing fields have Lambda's defaults: 2 retries, 6 hours. */
 export interface AsyncConfig {
   readonly maximumRetryAttempts?: number;
   readonly maximumEventAgeSeconds?: number;

@@ -7,7 +7,7 @@ import { StateFailure } from './failure.ts';
 type Perform = (input: Json) => Promise<Json>;
 
 /**
- * The member that contains the sandbox's context object. The library overwrites `$$.Execution` but leaves other members
+ * The field that contains the sandbox's context object. The library overwrites `$$.Execution` but leaves other fields
  * alone.
  */
 const contextName = 'Object';

@@ -6,7 +6,7 @@ import type { Route53Delays } from '../aws/services/route53.ts';
 import type { S3Delays } from '../aws/services/s3.ts';
 import type { WorldRedis } from './redis-servers.ts';
 
-/** The simulated AWS delays. Omitted members use the service's defaults. */
+/** The simulated AWS delays. Omitted fields use the service's defaults. */
 export interface WorldDelays {
   readonly elasticache?: Partial<Delays>;
   readonly cloudwatch?: Partial<CloudwatchDelays>;

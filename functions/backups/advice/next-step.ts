@@ -5,7 +5,7 @@ import { isUsableStatus } from '../catalog.ts';
 import type { Condition } from './condition.ts';
 
 /**
- * The known facts about a cache that does not accept writes. `refuge` is the restore target. No member is optional, so
+ * The known facts about a cache that does not accept writes. `refuge` is the restore target. No field is optional, so
  * the compiler catches a caller that omits a fact.
  */
 export interface CacheOutage {

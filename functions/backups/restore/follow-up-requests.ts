@@ -94,7 +94,7 @@ export const listFollowUpCommands = (result: RestoreResult, config: Config): rea
     return [];
   const label = follows
     ? 'When the copy is no longer needed, delete it'
-    : 'If clients stay where they are, delete the restored cluster';
+    : 'If you do not move clients to it, delete the restored cluster';
   return [
     { why: label, condition: follows ? 'once' : 'if', command: buildDeleteCommand({ region, id, kind: result.kind }) },
   ];

@@ -63,8 +63,8 @@ export const mayHaveBeenPaged = (outage: Outage, now: number): boolean =>
   listPagesSinceEnd(outage).length === 0;
 
 /**
- * A record that only marks a cutover is not an outage. A failure soon after it is therefore not a relapse, and gets its
- * own start time.
+ * A record that only marks a cutover is not an outage. A failure soon after it is therefore not a recurrence, and gets
+ * its own start time.
  */
 const withoutCutoverMarker = (outage: Outage | undefined, now: number): Outage | undefined =>
   outage?.told[0]?.topic === 'follows' && outage.told.length === 1

@@ -116,7 +116,7 @@ const listManualFailoverCommands = ({ run, assessment, region }: ApprovalPageInp
   if (mayOverrideLoseData(input)) return [];
   return [
     {
-      why: advice`If you have no shell, you can fail over from the console with operator permissions. Start an execution of "${machineName(names.stateMachine)}" in ${region} with`,
+      why: advice`If you do not have CLI access, you can fail over from the console with operator permissions. Start an execution of "${machineName(names.stateMachine)}" in ${region} with`,
       command: JSON.stringify(input),
       link: buildWorkflowLink(names.stateMachine, run.execution.id),
     },
@@ -184,7 +184,7 @@ const buildSeparationFacts = (facts: ApprovalPageInput): Pick<Page, 'facts' | 'd
     ],
     details: [
       `The promotion was requested. ${toSentence(detail)}`,
-      'The check before the promotion found:',
+      'Results of the pre-promotion checks:',
       ...formatEvidence(assessment.evidence),
     ],
   };

@@ -18,7 +18,7 @@ export const buildTestPage = ({ deployment, region, by, now }: TestPageInput): P
   datastore: 'paging',
   region,
   clients: { state: 'unchecked' },
-  summary: 'This is only a test. It does not report on client availability.',
+  summary: 'This is only a test. It does not indicate whether the cache is available.',
   todo: `Let ${by ?? 'the sender'} know that you received this page.`,
   facts: [
     advice`It was sent at ${formatTime(now.getTime())} with ${gdf('ready --page')}.`,

@@ -11,15 +11,15 @@ import { getSinglePrimary, isStandalone } from '../../state/roles.ts';
 
 interface Publication extends DatastoreContext {
   readonly intent: Intent;
-  /** The current publication, as far as it could be read. */
+  /** The currently published endpoint, if it could be read. */
   readonly previous: PreviousPublication | undefined;
 }
 
 /**
- * Builds the parameter that this Region publishes under an intent's epoch, with endpoints freshly read from
- * ElastiCache. Only the actual state is published, so this throws unless this Region is the only PRIMARY in its own
- * view or is ahead of that view. A cluster that has left its Global Datastore is published as separated, but only if
- * the separation was requested under this intent or is already published.
+ * Builds this Region's endpoint parameter for the intent's epoch, using the current endpoints from ElastiCache.
+ * Publishes only the actual state: throws unless the local API reports this Region as the sole PRIMARY, or the
+ * promotion is complete and the API has not caught up. A cluster that has left its Global Datastore is published as
+ * separated, but only if the separation was requested under this intent or is already published.
  */
 export const buildPrimaryParameter = async (
   { clock, topology }: Pick<Ports, 'clock' | 'topology'>,

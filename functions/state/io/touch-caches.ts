@@ -110,7 +110,7 @@ export const hasNetworkPath = (
 
 /**
  * Delegates a test write to another Region. A missing response says nothing about its cache. That Region may run an
- * earlier release, which rejects any unknown request member.
+ * earlier release, which rejects any unknown request field.
  */
 const delegateWrite = async (
   functions: Ports['functions'],

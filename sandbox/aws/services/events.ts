@@ -9,7 +9,7 @@ import type { History } from '../../history.ts';
 import { AwsError, type Call, type Service } from '../service.ts';
 
 /**
- * An event pattern. Each member in the pattern must match one of the listed values. If the event has a list, one item
+ * An event pattern. Each field in the pattern must match one of the listed values. If the event has a list, one item
  * must match.
  */
 export interface Pattern {

@@ -31,7 +31,7 @@ export const getEntries = (record: RunRecord, kind: Entry['kind'], name?: string
 export const getInvocationCalls = (record: RunRecord, invocation: string): readonly Entry[] =>
   groupByInvocation(record).get(invocation) ?? [];
 
-/** Returns a detail member as a string, or an empty string if it is absent. */
+/** Returns a detail field as a string, or an empty string if it is absent. */
 export const getDetailString = (entry: Entry, member: string): string => String(entry.detail?.[member] ?? '');
 
 /** Returns the value if it is an object, or else an empty object. */

@@ -76,12 +76,12 @@ const findMissingIncidents = (story: Story): readonly Finding[] => {
         const isNewFault = latest.some(({ by }) => by === 'fault');
         const isNew = look.at - lastAt > (isNewFault ? 15_000 : 30_000);
         // Clients may have been able to write for only a few seconds between two snapshots.
-        const isRelapse = latest.some(
+        const isRecurrence = latest.some(
           (event) =>
             (event.by === 'fault' || (group === 'the key' && isA(event, 'keyEdited'))) &&
             own.some(({ resolvedAt }) => resolvedAt <= event.at && resolvedAt > event.at - snapshotEveryMs),
         );
-        if (isNew || isRelapse || isExcused(story, look)) dueAt = look.at + withinMs;
+        if (isNew || isRecurrence || isExcused(story, look)) dueAt = look.at + withinMs;
         // After a cutover, monitoring of a cache starts afresh. Another Region's parameter is updated once the API
         // reports the roles.
         const movedAt = moves.findLast(({ at }) => at <= look.at)?.at ?? 0;

@@ -286,7 +286,7 @@ test.each([
 test.each([
   [undefined, 'during the pass', 10_000],
   [ago(0), 'before the pass', 30_000],
-])('a failed check records a relapse at %s, if a restore ended the outage %s', (downSince, _, endedMs) => {
+])('a failed check records a recurrence at %s, if a restore ended the outage %s', (downSince, _, endedMs) => {
   const over = {
     since: ago(600_000),
     servedSince: ago(endedMs),

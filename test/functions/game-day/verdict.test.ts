@@ -93,7 +93,7 @@ test.each<[string, Partial<GameDayState>, string, RegExp]>([
     'nothing was checked after the first move',
     {},
     west,
-    /not checked: no test write was made after the move to us-west-2/,
+    /not checked: no test write was attempted after the move to us-west-2/,
   ],
   [
     'the failback has not finished',

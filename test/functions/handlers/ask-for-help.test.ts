@@ -142,7 +142,7 @@ test('the page has the remedy of each error', async () => {
 });
 
 test.each([
-  ['HELP: ', 'before the last check, which saw a relapse', -10],
+  ['HELP: ', 'before the last check, which saw a recurrence', -10],
   ['OK: ', 'after the last check of the run', 10],
 ])('the subject begins with "%s" if clients were able to write again %s', async (begins, _, seconds) => {
   const it = stage();

@@ -42,7 +42,7 @@ export const inOutage = { ...at, outage: instant(ago(120)), beside: nothingBesid
 const execution = arnOf('run-1');
 export const served: Availability = { state: 'served', detail: 'a test write succeeded on every shard in us-west-2' };
 const unserved: Availability = { state: 'unserved', detail: 'us-west-2 cannot reach us-east-1' };
-const unclear = assessmentOf({ dataArriving: { verdict: 'unknown', detail: 'no heartbeat can be read on shard 0' } });
+const unclear = assessmentOf({ dataArriving: { verdict: 'unknown', detail: 'cannot read the heartbeat on shard 0' } });
 
 /** Returns the page as `pageOnce` sends it. */
 export const withIncidentKeys = (topic: Topic, page: Page): Page => ({

@@ -65,7 +65,7 @@ test('a Region that was replaced stays awaited through a later outage of its suc
 test.each<[awaited: string | undefined, when: string, before: Topic[], replaced?: string]>([
   [east, 'it has not followed yet', ['began']],
   [undefined, 'it has followed', ['follows']],
-  [undefined, 'it followed before a relapse', ['follows', 'began']],
+  [undefined, 'it followed before a recurrence', ['follows', 'began']],
   [east, 'it has followed and is replaced again', ['follows', 'began'], east],
 ])('a second end of an outage awaits the replaced Region (%s) if %s', (...[awaited, , before, replaced]) => {
   const outage = before.reduce(
@@ -80,26 +80,26 @@ const ended = recordOutagePage(recordOutagePage(undefined, { topic: 'began', now
   now: 3 * minuteMs,
 });
 const down = { isServed: false, since: 9 * minuteMs, now: 9 * minuteMs };
-const relapse = trackOutage(ended, down);
-const pagedRelapse = recordOutagePage(relapse, { topic: 'held:', now: 10 * minuteMs });
+const recurrence = trackOutage(ended, down);
+const pagedRecurrence = recordOutagePage(recurrence, { topic: 'held:', now: 10 * minuteMs });
 
-test('a relapse moves the end of an outage only if it was paged', () => {
+test('a recurrence moves the end of an outage only if it was paged', () => {
   const served = { isServed: true, since: 0, now: 12 * minuteMs };
-  const ends = [relapse, pagedRelapse].map((outage) => trackOutage(outage, served)?.servedSince);
+  const ends = [recurrence, pagedRecurrence].map((outage) => trackOutage(outage, served)?.servedSince);
   expect(ends).toEqual([instant(3 * minuteMs), instant(12 * minuteMs)]);
 });
 
 test('a planned move removes the record of its pause, but nothing that is older or was paged', () => {
   const unpaged = trackOutage(undefined, down);
   expect(excludeSwitchoverPause(unpaged, 8 * minuteMs)).toBeUndefined();
-  expect(excludeSwitchoverPause(relapse, 8 * minuteMs)).toEqual({ ...ended, revision: expect.any(Number) });
+  expect(excludeSwitchoverPause(recurrence, 8 * minuteMs)).toEqual({ ...ended, revision: expect.any(Number) });
   expect(excludeSwitchoverPause(unpaged, 10 * minuteMs)).toBe(unpaged);
-  for (const outage of [undefined, ended, pagedRelapse])
+  for (const outage of [undefined, ended, pagedRecurrence])
     expect(excludeSwitchoverPause(outage, 8 * minuteMs)).toBe(outage);
 });
 
 test('another failed check does not change an ongoing outage', () => {
-  expect(trackOutage(pagedRelapse, { ...down, now: 11 * minuteMs })).toBe(pagedRelapse);
+  expect(trackOutage(pagedRecurrence, { ...down, now: 11 * minuteMs })).toBe(pagedRecurrence);
 });
 
 test.each<[error: string | undefined, pages: [Topic, ...Topic[]]]>([

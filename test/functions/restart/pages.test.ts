@@ -91,6 +91,6 @@ test('both rollout pages mention the network path that is missing from the confi
   ).toEqual([expect.stringMatching(path)]);
   expect(followBody(followed, { unreachableRegion: east })).toMatch(path);
   expect(followBody(followed, { unreachableRegion: east })).toMatch(
-    /have the new endpoint, but may not reach it\n.*no old tasks remain\.\nCheck that your application can write.*\n\nApplications in us-west-2/,
+    /have the new endpoint, but may be unable to reach it\n.*no old tasks remain\.\nCheck that your application can write.*\n\nApplications in us-west-2/,
   );
 });
