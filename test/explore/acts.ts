@@ -108,7 +108,7 @@ const storedValues: readonly Act[] = [
     return first && people.putParameter(region, parameter, String(first.detail?.value));
   }),
   person(1, 'the automation switch for @ says nothing that is known', ({ people }, region) =>
-    people.turnSwitch(region, 'maintenance'),
+    people.setAutomationSwitch(region, 'maintenance'),
   ),
   person(1, 'the acknowledgement for @ is no JSON', ({ people, datastore, config }, region) =>
     people.putParameter(region, deploymentNames(config).acknowledgedParameter(datastore), 'yes'),
@@ -209,14 +209,18 @@ export const acts: readonly Act[] = [
   person(4, 'two people move the primary to @', (stage, region) => startAndApprove(stage, region, rehearsal)),
   person(2, 'somebody approves in @', ({ people }, region) => people.approve(region, 'bob')),
   person(2, 'somebody declines in @', ({ people }, region) => people.decline(region, 'bob')),
-  person(3, 'the automation switch for @ is turned off', ({ people }, region) => people.turnSwitch(region, 'off')),
+  person(3, 'the automation switch for @ is turned off', ({ people }, region) =>
+    people.setAutomationSwitch(region, 'off'),
+  ),
   person(2, 'every switch is turned off', async ({ people, regions }) => {
-    for (const region of regions) await people.turnSwitch(region, 'off');
+    for (const region of regions) await people.setAutomationSwitch(region, 'off');
   }),
   person(1, 'the automation switch for @ is turned to observe', ({ people }, region) =>
-    people.turnSwitch(region, 'observe'),
+    people.setAutomationSwitch(region, 'observe'),
   ),
-  person(2, 'the automation switch for @ is removed', ({ people }, region) => people.turnSwitch(region, undefined)),
+  person(2, 'the automation switch for @ is removed', ({ people }, region) =>
+    people.setAutomationSwitch(region, undefined),
+  ),
   person(1, 'the parameter in @ is deleted', ({ people, datastore }, region) =>
     people.putParameter(region, names.endpointParameter(datastore), undefined),
   ),

@@ -90,7 +90,7 @@ export const byHand: readonly Scenario[] = [
     about:
       'The automation switch is set to `observe` when the primary Region goes down and an operator promotes manually: nothing is published, and a page is sent.',
     play: async (stage) => {
-      for (const region of stage.regions) await stage.people.turnSwitch(region, 'observe');
+      for (const region of stage.regions) await stage.people.setAutomationSwitch(region, 'observe');
       losePrimary(stage);
       await stage.advance(5 * minute);
       await stage.people.promote(stage.preferred);

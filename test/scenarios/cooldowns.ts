@@ -77,10 +77,10 @@ export const cooldowns: readonly Scenario[] = [
     about:
       'The automation switch blocks a failover for more than an hour: the page is repeated, and the secondary is promoted once the switch allows it.',
     play: async (stage) => {
-      await stage.people.turnSwitch(stage.preferred, 'observe');
+      await stage.people.setAutomationSwitch(stage.preferred, 'observe');
       stage.network.blackout(stage.primary);
       await staysFor(stage, hour + 10 * minute);
-      await stage.people.turnSwitch(stage.preferred, undefined);
+      await stage.people.setAutomationSwitch(stage.preferred, undefined);
       await untilPublished(stage);
     },
     expect: { promotions: 1, primary: 'us-west-2', pages: ['AutomationOff'] },

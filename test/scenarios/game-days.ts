@@ -102,7 +102,7 @@ export const gameDays: readonly Scenario[] = [
   held(
     'by-the-switch',
     'while the switch at home is off',
-    ({ people }) => people.turnSwitch(home, 'off'),
+    ({ people }) => people.setAutomationSwitch(home, 'off'),
     `The automation switch in ${home} is`,
   ),
 ];

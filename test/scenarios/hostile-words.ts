@@ -58,7 +58,7 @@ export const hostileWords: readonly Scenario[] = [
       "A run's reason contains escape sequences and line breaks: the secondary is promoted, and pages show the reason as one harmless line.",
     hostile,
     play: async (stage) => {
-      await stage.people.turnSwitch(stage.preferred, 'off');
+      await stage.people.setAutomationSwitch(stage.preferred, 'off');
       losePrimary(stage);
       await stage.advance(2 * minute);
       await stage.people.start(stage.preferred, { requestedBy: 'ann', reason: hostile.join('\n') });
@@ -90,11 +90,11 @@ export const hostileWords: readonly Scenario[] = [
     hostile,
     play: async (stage) => {
       const switched = { automation: 'observe', reason: hostile.join('\n').slice(0, 200), by: terminal };
-      await stage.people.turnSwitch(stage.preferred, JSON.stringify(switched));
+      await stage.people.setAutomationSwitch(stage.preferred, JSON.stringify(switched));
       losePrimary(stage);
       await staysFor(stage, 6 * minute);
       stage.network.heal(stage.primary);
-      await stage.people.turnSwitch(stage.preferred, undefined);
+      await stage.people.setAutomationSwitch(stage.preferred, undefined);
     },
     expect: { promotions: 0, primary: 'us-east-1', pages: ['AutomationOff', 'FAILED OVER: all is well'] },
   },

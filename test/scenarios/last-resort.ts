@@ -78,7 +78,7 @@ export const lastResort: readonly Scenario[] = [
     policy,
     play: async (stage) => {
       await untilAsked(stage);
-      await stage.people.turnSwitch(stage.preferred, 'off');
+      await stage.people.setAutomationSwitch(stage.preferred, 'off');
       await stage.advance(minute);
       await stage.people.approve(stage.preferred, 'ann');
       await untilPaged(stage, 'HELP');

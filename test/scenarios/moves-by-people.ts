@@ -66,13 +66,13 @@ export const movesByPeople: readonly Scenario[] = [
     about:
       'With every automation switch off, an operator moves the primary and promotes the home Region an hour later: automation catches up once it is turned on.',
     play: async (stage) => {
-      for (const region of stage.regions) await stage.people.turnSwitch(region, 'off');
+      for (const region of stage.regions) await stage.people.setAutomationSwitch(region, 'off');
       await moveTo(stage, stage.preferred);
       await stage.advance(60 * minute);
       await stage.people.promote(stage.primary);
       await stage.advance(3 * minute);
       await untilSettled(stage);
-      for (const region of stage.regions) await stage.people.turnSwitch(region, undefined);
+      for (const region of stage.regions) await stage.people.setAutomationSwitch(region, undefined);
       await untilWriterIsPublished(stage, 2 * minute);
     },
     expect: { promotions: 1, primary: 'us-east-1' },

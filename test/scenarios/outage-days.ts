@@ -137,7 +137,7 @@ export const outageDays: readonly Scenario[] = [
   day('-paused', 'People give up with gdf pause.', {
     during: async (stage) => {
       await untilPaused(stage);
-      await stage.people.turnSwitch(away, 'off');
+      await stage.people.setAutomationSwitch(away, 'off');
     },
     ends: unmoved,
     pages: ['Someone set the automation switch to off.'],

@@ -163,7 +163,7 @@ export const replacedPrimaries: readonly Scenario[] = [
     play: async (stage) => {
       const { primary, preferred, people, see } = stage;
       stage.network.route53('down');
-      await people.turnSwitch(primary, 'off');
+      await people.setAutomationSwitch(primary, 'off');
       await people.promote(preferred);
       await untilPublished(stage);
       await untilSettled(stage);
@@ -171,7 +171,7 @@ export const replacedPrimaries: readonly Scenario[] = [
       stage.network.blackout(preferred);
       await stage.advance(2 * minute);
       await people.promote(primary);
-      await people.turnSwitch(primary, undefined);
+      await people.setAutomationSwitch(primary, undefined);
       await stage.until('a higher epoch', () => (see.published(primary)?.epoch.counter ?? 0) > lost, {
         within: 5 * minute,
       });

@@ -10,7 +10,7 @@ export const requests: readonly Scenario[] = [
     play: async (stage) => {
       await stage.people.start(stage.preferred, { mode: 'dry-run' });
       await stage.advance(minute);
-      await stage.people.turnSwitch(stage.preferred, 'observe');
+      await stage.people.setAutomationSwitch(stage.preferred, 'observe');
       losePrimary(stage);
       await stage.advance(2 * minute);
       await stage.people.start(stage.preferred, { mode: 'dry-run' });
@@ -55,7 +55,7 @@ export const requests: readonly Scenario[] = [
     about:
       'The automation switch is off, the primary Region is lost, and an operator starts a run: the secondary is promoted and published.',
     play: async (stage) => {
-      await stage.people.turnSwitch(stage.preferred, 'off');
+      await stage.people.setAutomationSwitch(stage.preferred, 'off');
       losePrimary(stage);
       await stage.advance(2 * minute);
       await stage.people.start(stage.preferred, { requestedBy: 'ann' });
@@ -81,7 +81,7 @@ export const requests: readonly Scenario[] = [
     about: 'An operator starts a run that expects a different primary: it is held.',
     play: async (stage) => {
       losePrimary(stage);
-      await stage.people.turnSwitch(stage.preferred, 'observe');
+      await stage.people.setAutomationSwitch(stage.preferred, 'observe');
       await stage.advance(2 * minute);
       await stage.people.start(stage.preferred, { requestedBy: 'ann', expectedPrimary: stage.preferred });
       await staysFor(stage, 5 * minute);

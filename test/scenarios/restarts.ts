@@ -103,11 +103,11 @@ const moves: readonly Scenario[] = [
     about:
       'A paused Region does not copy the new host, so its service is not restarted. Once the Region is resumed, the service picks up the new endpoint.',
     play: async (stage) => {
-      await stage.people.turnSwitch(stage.primary, 'off');
+      await stage.people.setAutomationSwitch(stage.primary, 'off');
       await switchOver(stage);
       await untilFollowing(stage, stage.preferred);
       expectRestarts(stage, 0, 1);
-      await stage.people.turnSwitch(stage.primary, undefined);
+      await stage.people.setAutomationSwitch(stage.primary, undefined);
       await untilFollowing(stage, stage.primary);
       expectRestarts(stage, 1, 1);
     },

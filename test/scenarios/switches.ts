@@ -19,7 +19,7 @@ const offAfter = (step: AutomaticStep): Scenario => ({
   play: async (stage) => {
     let isOff = false;
     afterStep(stage, { step }, async () => {
-      await stage.people.turnSwitch(stage.preferred, 'off');
+      await stage.people.setAutomationSwitch(stage.preferred, 'off');
       isOff = true;
     });
     losePrimary(stage);
@@ -27,14 +27,14 @@ const offAfter = (step: AutomaticStep): Scenario => ({
     stage.network.route53('up');
     await stage.until(`${step} has ended`, () => isOff, { within: hour });
     await stage.advance(5 * minute);
-    await stage.people.turnSwitch(stage.preferred, undefined);
+    await stage.people.setAutomationSwitch(stage.preferred, undefined);
     await untilPublished(stage);
   },
   expect: { promotions: 1, primary: 'us-west-2' },
 });
 
 const whileSwitch = async (stage: Stage, value: string, lasts = 6 * minute): Promise<void> => {
-  await stage.people.turnSwitch(stage.preferred, value);
+  await stage.people.setAutomationSwitch(stage.preferred, value);
   losePrimary(stage);
   await staysFor(stage, lasts);
 };
@@ -47,7 +47,7 @@ export const switches: readonly Scenario[] = [
       'The automation switch is off when the primary Region is lost: nothing is promoted, a page is sent, and the secondary is promoted once it is on.',
     play: async (stage) => {
       await whileSwitch(stage, 'off');
-      await stage.people.turnSwitch(stage.preferred, undefined);
+      await stage.people.setAutomationSwitch(stage.preferred, undefined);
       await untilPublished(stage);
     },
     expect: { promotions: 1, primary: 'us-west-2', pages: ['OutageIgnored'] },
@@ -57,7 +57,7 @@ export const switches: readonly Scenario[] = [
     about:
       'The primary cache is down while the automation switch is off, and comes back empty: the last page reports the loss.',
     play: async (stage) => {
-      await stage.people.turnSwitch(stage.preferred, 'off');
+      await stage.people.setAutomationSwitch(stage.preferred, 'off');
       await stage.advance(5 * minute);
       stage.caches.kill(stage.primary);
       await untilPaged(stage, 'OutageIgnored');
@@ -113,7 +113,7 @@ export const switches: readonly Scenario[] = [
     play: async (stage) => {
       const until = new Date(stage.now() + 10 * minute).toISOString();
       const value = JSON.stringify({ automation: 'off', reason: 'maintenance', by: 'ann', until });
-      await stage.people.turnSwitch(stage.preferred, value);
+      await stage.people.setAutomationSwitch(stage.preferred, value);
       losePrimary(stage);
       await staysFor(stage, 10 * minute - second);
       await untilPublished(stage);
@@ -125,7 +125,7 @@ export const switches: readonly Scenario[] = [
     about:
       'The automation switch of the lost primary Region is off: the secondary Region reads its own switch only, and is promoted.',
     play: async (stage) => {
-      await stage.people.turnSwitch(stage.primary, 'off');
+      await stage.people.setAutomationSwitch(stage.primary, 'off');
       losePrimary(stage);
       await untilPublished(stage);
     },
@@ -138,10 +138,10 @@ export const switches: readonly Scenario[] = [
     play: async (stage) => {
       losePrimary(stage);
       for (let times = 0; times < 30; times += 1) {
-        await stage.people.turnSwitch(stage.preferred, times % 2 === 0 ? 'off' : 'auto');
+        await stage.people.setAutomationSwitch(stage.preferred, times % 2 === 0 ? 'off' : 'auto');
         await stage.advance(10 * second);
       }
-      await stage.people.turnSwitch(stage.preferred, undefined);
+      await stage.people.setAutomationSwitch(stage.preferred, undefined);
       await untilPublished(stage);
     },
     expect: { promotions: 1, primary: 'us-west-2' },

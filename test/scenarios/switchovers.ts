@@ -200,7 +200,9 @@ export const switchovers: readonly Scenario[] = [
     expect: { promotions: 0, primary: home, pages: ['DRY RUN, nothing changed: sessions in us-west-2'] },
   },
   held('AlreadyPrimary', 'start it where the primary is already', () => {}, { to: home }),
-  held('AutomationOff', 'the automation switch is off', ({ people, preferred }) => people.turnSwitch(preferred, 'off')),
+  held('AutomationOff', 'the automation switch is off', ({ people, preferred }) =>
+    people.setAutomationSwitch(preferred, 'off'),
+  ),
   withCacheFault('FenceForbidden', 'the cache user does not have permission to pause clients', 'no-pause'),
   withCacheFault('EngineTooOld', 'the engine is older than 6.2.6', 'old-engine'),
   withCacheFault('CacheFull', 'the cache is full', 'oom'),
@@ -299,6 +301,6 @@ export const switchovers: readonly Scenario[] = [
     network.blackout(standby),
   ),
   ...interrupted('switched-off', 'the automation switch is turned off', ({ people, preferred }) =>
-    people.turnSwitch(preferred, 'off'),
+    people.setAutomationSwitch(preferred, 'off'),
   ),
 ];

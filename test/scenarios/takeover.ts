@@ -187,7 +187,7 @@ const rows: readonly Scenario[] = [
     about: 'An operator separates and publishes the takeover Region while the control plane is down: the name follows.',
     play: async (stage) => {
       stage.network.route53('down');
-      await stage.people.turnSwitch(refuge, 'approve');
+      await stage.people.setAutomationSwitch(refuge, 'approve');
       losePrimary(stage);
       await stage.people.disassociate(refuge);
       await stage.until('the refuge takes writes', () => stage.see.acceptsWrites(refuge), { within: 10 * minute });
@@ -239,12 +239,12 @@ const rows: readonly Scenario[] = [
     play: async (stage) => {
       await stage.flag.raise();
       await stage.until('the flag is gone', () => !stage.flag.isRaised(), { within: 2 * minute });
-      await stage.people.turnSwitch(refuge, 'off');
+      await stage.people.setAutomationSwitch(refuge, 'off');
       await stage.flag.raise();
       await untilPaged(stage, `aws s3api delete-object --region ${refuge} --bucket failover-flags-`, 6 * minute);
       await stage.flag.remove();
       await untilPaged(stage, 'NameLeadsElsewhere resolved', 6 * minute);
-      await stage.people.turnSwitch(refuge, undefined);
+      await stage.people.setAutomationSwitch(refuge, undefined);
     },
     expect: { promotions: 0, primary: home, pages: ['the takeover flag still points them to the takeover Region'] },
   },

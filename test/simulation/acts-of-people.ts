@@ -12,8 +12,8 @@ export interface Act {
 
 const switchAt = (word: string): Act => ({
   name: `turns-the-switch-to-${word}`,
-  begin: ({ people, preferred }) => people.turnSwitch(preferred, word),
-  end: ({ people, preferred }) => people.turnSwitch(preferred, undefined),
+  begin: ({ people, preferred }) => people.setAutomationSwitch(preferred, word),
+  end: ({ people, preferred }) => people.setAutomationSwitch(preferred, undefined),
 });
 
 /** The operator is outside every Region and unaware of other events. Each act happens at most once per run. */

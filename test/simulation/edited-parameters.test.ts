@@ -104,7 +104,7 @@ test('a foreign host does not cause a manual separation to be announced in the k
   runWithGuarantees({ shape: 'two' }, async (stage) => {
     await stage.people.disassociate(west);
     await stage.advance(6 * minuteMs);
-    await stage.people.turnSwitch(east, 'off');
+    await stage.people.setAutomationSwitch(east, 'off');
     await edit(stage, west, [host, separated, naming(west)]);
     await stage.advance(3 * minuteMs);
     expect(stage.see.announced(west)).toBe(`1 ${east}`);
@@ -160,7 +160,7 @@ test('an edit in the standby Region does not block a failover to it', () =>
 
 test('gdf status does not trust an edit, even while automation is off', () =>
   told({ shape: 'two', ecsServices: true }, async (stage, gdf) => {
-    await stage.people.turnSwitch(east, 'off');
+    await stage.people.setAutomationSwitch(east, 'off');
     await edit(stage, east, [host, separated]);
     const before = await gdf('gdf status sessions');
     expect(before).toEqual(expect.objectContaining(saying(1, /parameter in us-east-1 cannot reach the primary/)));
@@ -172,7 +172,7 @@ test('gdf status does not trust an edit, even while automation is off', () =>
 
 test('gdf failover does not mistake an edit for a takeover by the standby', () =>
   told('two', async (stage, gdf) => {
-    for (const region of stage.regions) await stage.people.turnSwitch(region, 'off');
+    for (const region of stage.regions) await stage.people.setAutomationSwitch(region, 'off');
     await edit(stage, west, [host, separated, naming(west)]);
     expect((await gdf(`gdf failover sessions --region ${east} --dry-run`)).text).not.toContain('has taken over');
   }));
@@ -335,7 +335,7 @@ describe("while ElastiCache's API is down", () => {
 
   test('a break-glass value stays, and the next pass writes its plain parameters', () =>
     runWithGuarantees({ shape: 'three' }, async (stage) => {
-      for (const region of stage.regions) await stage.people.turnSwitch(region, 'off');
+      for (const region of stage.regions) await stage.people.setAutomationSwitch(region, 'off');
       await stage.people.promote(west);
       await stage.advance(5 * minuteMs);
       failApi(stage, west);
@@ -343,7 +343,7 @@ describe("while ElastiCache's API is down", () => {
       const reader = primary.replace('.', '-ro.');
       for (const region of [west, europe])
         await edit(stage, region, [naming(west), byHand, () => ({ primary, reader })]);
-      await stage.people.turnSwitch(europe, undefined);
+      await stage.people.setAutomationSwitch(europe, undefined);
       await stage.advance(1.2 * minuteMs);
       expect(stage.see.published(europe)).toMatchObject({ byHand: true, primary });
       expect([plainHosts(stage, europe), regionsWithIncident(stage)]).toEqual([[primary, reader], []]);

@@ -135,11 +135,11 @@ test("a service that reads a user's SecureString named url does not follow a mov
 
 test('while automation is off, the upgrade writes nothing and does not page', () =>
   runWithGuarantees({}, async (stage) => {
-    await stage.people.turnSwitch(west, 'off');
+    await stage.people.setAutomationSwitch(west, 'off');
     await stage.advance(3 * minuteMs);
     const from = await staysQuiet(stage, () => asBeforeUpgrade(stage));
     expect(writes(stage, west, from)).toEqual([]);
-    await stage.people.turnSwitch(west, undefined);
+    await stage.people.setAutomationSwitch(west, undefined);
     await stage.advance(2 * minuteMs);
     expect(writes(stage, west, from)).toHaveLength(2);
   }));

@@ -127,7 +127,7 @@ export interface People {
   /** An alias of `decline`, for scenarios that use this name. */
   readonly refuse: (region: string, by?: string) => Promise<void>;
   /** Writes the switch parameter of a Region; undefined removes it. */
-  readonly turnSwitch: (region: string, value: string | undefined) => Promise<void>;
+  readonly setAutomationSwitch: (region: string, value: string | undefined) => Promise<void>;
   /** Replaces the record by a CNAME to any host. */
   readonly editRecord: (host: string) => Promise<void>;
   readonly deleteRecord: () => Promise<void>;

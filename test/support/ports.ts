@@ -156,7 +156,7 @@ const smallPorts = ({ hooks, reality, ...stage }: Omit<Stage, 'ports'>) =>
     clusterSettings: {
       memberOf: (region) => hooks.around('clusterSettings.memberOf', () => memberView(region, 'PRIMARY')),
       parametersOf: () => hooks.around('clusterSettings.parametersOf', () => ({ name: 'usual', values: new Map() })),
-      listUsers: () => hooks.around('clusterSettings.usersOf', () => []),
+      listUsers: () => hooks.around('clusterSettings.listUsers', () => []),
     },
     subscribers: { count: () => hooks.around('subscribers.count', () => 1) },
     rehearsal: {

@@ -64,7 +64,7 @@ export const afterCall = (it: Stage, parts: Partial<Intent> = {}): Stage => {
 /** A change to a stage, for the rows of a `test.each` table. */
 export type Change = (it: Stage) => unknown;
 
-export const turnSwitch =
+export const setAutomationSwitch =
   (word: string): Change =>
   ({ ports, settings }) =>
     ports.parameters.set(settings.region, switchParameter, word);

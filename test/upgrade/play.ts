@@ -44,7 +44,7 @@ const approveAfterUpgrade =
   async (stage, upgrade) => {
     const questions = (): number =>
       stage.see.pages().filter(({ detail }) => String(detail?.subject).startsWith('APPROVE?')).length;
-    await stage.people.turnSwitch(stage.preferred, 'approve');
+    await stage.people.setAutomationSwitch(stage.preferred, 'approve');
     loseHome(stage);
     for (let question = 1; question <= times; question += 1) {
       await stage.until('a question', () => questions() >= question, { within: 10 * minute });

@@ -126,7 +126,7 @@ export const getChangeHeadline = ({ change }: Evidence): string | undefined => {
   return change?.status === 'modifying' ? 'change in progress' : undefined;
 };
 
-export const repopulateAdvice = 'The cache restarted with no data. Repopulate it.';
+export const repopulateAdvice = 'The cache came back empty. Repopulate it.';
 
 export const ignoreApprovalAdvice = 'Ignore any open approval request.';
 

@@ -74,7 +74,7 @@ test.each<[string, string, CompletedCachePass]>([
   ['the spare in use was removed', 'unconfirmed', seeing([first, 'refuted'], undefined, { removedSpare: 'b' })],
   [
     'clients have come, and no run has recorded it',
-    'note, arrivedFrom',
+    'note, previousCluster',
     seeing([to(home, 3)], [moved], { noted: answered(moved) }),
   ],
   ['clients may have left', 'unpublished', seeing(undefined, undefined, { cutoverHistory: { doubt: 'why' } })],

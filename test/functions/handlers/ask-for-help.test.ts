@@ -31,7 +31,7 @@ test('AskForHelp sends a page, sends an event, writes a record and releases the 
     'journal.readIncident',
     'journal.readIncident',
     'pager.page',
-    'journal.changeOutage',
+    'journal.updateOutage',
     'bus.emit',
     'journal.note',
     'journal.release',

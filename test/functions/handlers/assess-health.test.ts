@@ -21,8 +21,8 @@ import {
   incidentOf,
   publishedAs,
   really,
+  setAutomationSwitch,
   setIncident,
-  turnSwitch,
 } from '../../support/run.ts';
 import { ago, east, endpointOf, instant, now, west } from '../../support/sessions.ts';
 
@@ -47,11 +47,11 @@ test.each<[next: string, yielding: boolean, why: string, happen: Change]>([
     'seconds are missing until approval is requested',
     (it) => {
       badFor(12)(it);
-      turnSwitch('approve')(it);
+      setAutomationSwitch('approve')(it);
     },
   ],
-  ['ask', true, 'the automation switch requests approval', turnSwitch('approve')],
-  ['close', false, 'the automation switch is off', turnSwitch('off')],
+  ['ask', true, 'the automation switch requests approval', setAutomationSwitch('approve')],
+  ['close', false, 'the automation switch is off', setAutomationSwitch('off')],
   ['close', false, 'data arrives', dataArrives],
 ])('the next step is %s, and the claim yields: %s, if %s', async (next, yielding, _, happen) => {
   const it = stage();
@@ -69,7 +69,7 @@ test('a run stops if another run took its claim while it waited', async () => {
 
 test.each<[next: string, owner: string, yielding: boolean, what: string, happen: Change]>([
   ['promote', arnOf('run-1'), true, 'it would promote', () => {}],
-  ['close', arnOf('other'), true, 'it would only ask', turnSwitch('approve')],
+  ['close', arnOf('other'), true, 'it would only ask', setAutomationSwitch('approve')],
   ['ClaimLost', arnOf('other'), false, 'the other run stopped waiting', () => {}],
 ])(
   'while one run is waiting, another run results in %s, and %s has the claim',
@@ -123,7 +123,7 @@ test('a dry run plans each call with the value before and after, and changes not
       after: endpointOf(west),
     },
   ]);
-  expect(it.hooks.calls.filter((call) => /claim|setYielding|accept/.test(call))).toEqual([]);
+  expect(it.hooks.calls.filter((call) => /claim|setPreemptible|accept/.test(call))).toEqual([]);
 });
 
 test('AssessHealth fails without the journal', async () => {
@@ -135,7 +135,7 @@ test('AssessHealth fails without the journal', async () => {
 
 test('after a decline, the same approval is not requested again immediately, and the evidence is logged', async () => {
   const it = stage();
-  turnSwitch('{"automation": "approve", "reason": "a drill", "by": "ada"}')(it);
+  setAutomationSwitch('{"automation": "approve", "reason": "a drill", "by": "ada"}')(it);
   const asks = proposePromotion('sessions', await assess(it));
   const request = buildApprovalRequest(asks, { owner: arnOf('run-0'), now: new Date(now), seconds: 900 });
   setIncident(it.ports.journal.incidents, {

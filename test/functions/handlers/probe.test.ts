@@ -5,7 +5,7 @@ import type { Stage } from '../../support/ports.ts';
 import { stage } from '../../support/ports.ts';
 import { probeMemory, recordOf } from '../../support/readings.ts';
 import type { Change } from '../../support/run.ts';
-import { dataArrives, fails, publishedAs, really, turnSwitch } from '../../support/run.ts';
+import { dataArrives, fails, publishedAs, really, setAutomationSwitch } from '../../support/run.ts';
 import { ago, config, configWith, east, endpointOf, instant, now, outside, west } from '../../support/sessions.ts';
 
 type Input = Parameters<ReturnType<typeof probe>>[0];
@@ -125,8 +125,8 @@ const longAgo: Change = ({ ports }) => ports.journal.probes.set('sessions', prob
 test.each<[runs: number, what: string, happen: readonly Change[]]>([
   [1, 'a failed check is followed by another one', [lately]],
   [0, 'the outage is a minute old: other runs were started for it', [longAgo]],
-  [0, 'the automation switch is off', [lately, turnSwitch('off')]],
-  [0, 'the automation switch is unreadable', [lately, turnSwitch('?')]],
+  [0, 'the automation switch is off', [lately, setAutomationSwitch('off')]],
+  [0, 'the automation switch is unreadable', [lately, setAutomationSwitch('?')]],
   [0, 'data arrives', [lately, dataArrives]],
 ])('Probe starts %d runs if %s', async (runs, _, happen) => {
   const it = stage();

@@ -22,8 +22,8 @@ import {
   promotedIntent,
   publishedAs,
   really,
+  setAutomationSwitch,
   setIncident,
-  turnSwitch,
 } from '../../support/run.ts';
 import { ago, east, endpointOf, instant, metricAlarm, now, outside, west } from '../../support/sessions.ts';
 import { memory } from '../../support/standing.ts';
@@ -97,7 +97,7 @@ test('if PromoteRegion is invoked twice concurrently, it makes only one call', a
   const ends: Promise<unknown>[] = [];
   const start = () => ends.push(promote(it, state).catch((error: Error) => error.name));
   // The second call begins a moment later, between the readings of the first call and its acceptance of the epoch.
-  it.hooks.before('journal.setYielding', () => {
+  it.hooks.before('journal.setPreemptible', () => {
     later(1)(it);
     if (ends.length === 1) start();
   });
@@ -110,10 +110,10 @@ test('if PromoteRegion is invoked twice concurrently, it makes only one call', a
 test.each<[error: string, what: string, happen: Change]>([
   ['PlanChanged', 'data arrives again', dataArrives],
   ['PlanChanged', 'the primary accepts a write again', ({ reality }) => reality.dark.delete(east)],
-  ['PlanChanged', 'the automation switch is off', turnSwitch('off')],
-  ['PlanChanged', 'the automation switch is at observe', turnSwitch('observe')],
-  ['PlanChanged', 'the automation switch requests approval first', turnSwitch('approve')],
-  ['PlanChanged', 'the automation switch is unreadable', turnSwitch('perhaps')],
+  ['PlanChanged', 'the automation switch is off', setAutomationSwitch('off')],
+  ['PlanChanged', 'the automation switch is at observe', setAutomationSwitch('observe')],
+  ['PlanChanged', 'the automation switch requests approval first', setAutomationSwitch('approve')],
+  ['PlanChanged', 'the automation switch is unreadable', setAutomationSwitch('perhaps')],
   ['PlanChanged', 'someone promoted this Region', really({ primary: west })],
   ['PlanChanged', 'Probe saw the primary once more', remember({ badSince: undefined })],
   [
@@ -138,7 +138,7 @@ test.each<[error: string, what: string, happen: Change]>([
   [
     'PlanChanged',
     'its readings are more than 20 s old by the time of the call',
-    (it) => it.hooks.before('journal.setYielding', () => later(20_001)(it)),
+    (it) => it.hooks.before('journal.setPreemptible', () => later(20_001)(it)),
   ],
   [
     'PlanChanged',
@@ -156,7 +156,7 @@ test.each<[error: string, what: string, happen: Change]>([
 
 test('evidence that is 20 s old is accepted, but evidence that gets older before the call blocks it', async () => {
   const it = stage();
-  it.hooks.before('journal.setYielding', () => later(20_000)(it));
+  it.hooks.before('journal.setPreemptible', () => later(20_000)(it));
   expect(await promote(it)).toMatchObject({ outcome: 'requested' });
 
   const slow = stage();
@@ -200,7 +200,7 @@ test('a separation that ElastiCache rejected does not block other runs', async (
 
 /** Approval was requested as in the workflow. `answer` is the approval that the page tells the operator to send. */
 const asked = async (it: Stage = stage(), run: Run = aRun(), ports: Stage['ports'] = it.ports) => {
-  if (run.trigger === 'automatic') turnSwitch('approve')(it);
+  if (run.trigger === 'automatic') setAutomationSwitch('approve')(it);
   const assessment = await assessHealth(ports, it.settings)({ state: holding(it, run) });
   expect(assessment.next).toBe('ask');
   await requestApproval(ports, it.settings)({ state: { run, assessment }, token: 'AQC+token==' });
@@ -346,7 +346,7 @@ describe('with three Regions', () => {
     ['is the primary', west, aRun(), ({ reality }) => reality.views.set(third, threeView(third))],
   ])('a promotion stops if the other secondary %s after the readings, in %s', async (_, here, run, happen) => {
     const it = threeStage(here);
-    it.hooks.before('journal.setYielding', () => happen(it));
+    it.hooks.before('journal.setPreemptible', () => happen(it));
     await expect(promote(it, holding(it, run))).rejects.toMatchObject({
       name: 'PlanChanged',
       message: expect.stringContaining('another Region was faster'),

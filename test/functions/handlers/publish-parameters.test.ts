@@ -6,7 +6,16 @@ import type { Stage } from '../../support/ports.ts';
 import { endpointParameter, stage, switchParameter } from '../../support/ports.ts';
 import { recordOf } from '../../support/readings.ts';
 import type { Change } from '../../support/run.ts';
-import { afterCall, aRun, claimedBy, fails, incidentOf, publishedAs, really, turnSwitch } from '../../support/run.ts';
+import {
+  afterCall,
+  aRun,
+  claimedBy,
+  fails,
+  incidentOf,
+  publishedAs,
+  really,
+  setAutomationSwitch,
+} from '../../support/run.ts';
 import { ago, east, instant, now, west } from '../../support/sessions.ts';
 import { third, threeView } from '../../support/three-regions.ts';
 
@@ -39,8 +48,8 @@ test.each<[error: string, what: string, happen: Change]>([
     'the recorded call is of another run',
     (it) => claimedBy(aRun().execution.id)(afterCall(it, { owner: 'another' })),
   ],
-  ['SwitchedOff', 'the automation switch was turned off', turnSwitch('off')],
-  ['SwitchedOff', 'the automation switch has an unknown value', turnSwitch('?')],
+  ['SwitchedOff', 'the automation switch was turned off', setAutomationSwitch('off')],
+  ['SwitchedOff', 'the automation switch has an unknown value', setAutomationSwitch('?')],
   ['Superseded', 'a higher epoch is published here', publishedAs(recordOf(east, 3))],
   ['PublicationFailed', 'this Region still reports the previous primary', really({ primary: east })],
   [
@@ -60,7 +69,7 @@ test.each<[error: string, what: string, happen: Change]>([
 
 test('a manual run publishes even if the automation switch is off', async () => {
   const it = promoted();
-  turnSwitch('off')(it);
+  setAutomationSwitch('off')(it);
   expect(await publish(it, aRun({ trigger: 'manual' }))).toMatchObject({ version: 2 });
 });
 
@@ -100,6 +109,6 @@ test('PublishParameters does not wait for an unreachable Region or a failed nudg
   const assessment = assessmentOf({ roles: { primary: east, here: 'SECONDARY', disagree: [] }, confirmations: [dark] });
   const state = { run: aRun(), assessment };
   expect(await publishParameters(it.ports, it.settings)({ state })).toMatchObject({ nudged: [] });
-  fails(`functions.nudge ${east}`)(it);
+  fails(`functions.triggerReconcile ${east}`)(it);
   expect(await publish(it)).toMatchObject({ nudged: [] });
 });

@@ -4,7 +4,7 @@ import type { Stage } from '../../support/ports.ts';
 import { stage } from '../../support/ports.ts';
 import { recordOf } from '../../support/readings.ts';
 import type { Change } from '../../support/run.ts';
-import { fails, publishedAs, turnSwitch } from '../../support/run.ts';
+import { fails, publishedAs, setAutomationSwitch } from '../../support/run.ts';
 import { ago, metricAlarm, west } from '../../support/sessions.ts';
 
 const name = 'failover-sessions-primary-down';
@@ -48,7 +48,7 @@ const alarmsAre =
 test.each<[reason: string, datastore: string, given: unknown, happen: Change]>([
   ['Unparsable', 'none', { hello: 'world' }, () => {}],
   ['OtherAccount', 'none', event({ accountId: '999999999999' }), () => {}],
-  ['SwitchedOff', 'sessions', event(), turnSwitch('off')],
+  ['SwitchedOff', 'sessions', event(), setAutomationSwitch('off')],
   ['NotConfirmed', 'sessions', event(), alarmsAre()],
   ['NotConfirmed', 'sessions', event(), alarmsAre('primary-reachable')],
   ['NotConfirmed', 'sessions', event(), ({ alarms }) => alarms.clear()],
@@ -69,7 +69,7 @@ test.each(['observe', 'approve', 'nonsense'])(
   'an alarm starts the workflow while the automation switch says %s',
   async (word) => {
     const it = stage();
-    turnSwitch(word)(it);
+    setAutomationSwitch(word)(it);
     expect(await receive(it)).toMatchObject({ started: expect.any(String) });
   },
 );

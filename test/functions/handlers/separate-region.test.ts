@@ -14,8 +14,8 @@ import {
   incidentOf,
   publishedAs,
   really,
+  setAutomationSwitch,
   setIncident,
-  turnSwitch,
 } from '../../support/run.ts';
 import { config, configWith, east, groupView, instant, now, sessions, west } from '../../support/sessions.ts';
 
@@ -112,12 +112,12 @@ test.each<[error: string, what: string, happen: Change]>([
   ],
   ['PlanChanged', 'someone separated it manually', really({ separated: west })],
   ['PlanChanged', 'a higher epoch is published', publishedAs(recordOf(east, 3))],
-  ['SwitchedOff', 'the automation switch was turned off', turnSwitch('off')],
+  ['SwitchedOff', 'the automation switch was turned off', setAutomationSwitch('off')],
   ['ClaimLost', 'another run took over', claimedBy(arnOf('other'))],
   [
     'ClaimLost',
     'another run takes over at the last moment',
-    (it) => it.hooks.before('journal.setYielding', () => claimedBy(arnOf('other'))(it)),
+    (it) => it.hooks.before('journal.setPreemptible', () => claimedBy(arnOf('other'))(it)),
   ],
   [
     'PlanChanged',

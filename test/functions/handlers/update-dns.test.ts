@@ -3,7 +3,7 @@ import { updateDns } from '../../../functions/handlers/update-dns.ts';
 import type { Stage } from '../../support/ports.ts';
 import { epochRecord, record, stage } from '../../support/ports.ts';
 import type { Change } from '../../support/run.ts';
-import { afterCall, aRun, claimedBy, fails, really, turnSwitch } from '../../support/run.ts';
+import { afterCall, aRun, claimedBy, fails, really, setAutomationSwitch } from '../../support/run.ts';
 import { configWith, east, endpointOf, west } from '../../support/sessions.ts';
 import { takeover, withTakeover } from '../../support/takeover.ts';
 import { third, threeView } from '../../support/three-regions.ts';
@@ -59,7 +59,7 @@ const editedBy =
   };
 test.each<[error: string, what: string, happen: Change]>([
   ['ClaimLost', 'another run holds the lock', claimedBy('another')],
-  ['SwitchedOff', 'the automation switch was turned off', turnSwitch('off')],
+  ['SwitchedOff', 'the automation switch was turned off', setAutomationSwitch('off')],
   ['PublicationFailed', 'this Region still reports the previous primary', really({ primary: east })],
   ['AnotherRegionPromoted', 'a third Region is primary', ({ reality }) => reality.views.set(west, threeView(third))],
   ['Superseded', 'the zone has a higher epoch', editedBy(epochRecord, `"3 ${east}"`)],
@@ -98,7 +98,7 @@ test.each<[what: string, Stage, Change]>([
     'the automation switch was turned off meanwhile',
     refuge(),
     (it) => {
-      it.hooks.before('records.read', () => turnSwitch('off')(it));
+      it.hooks.before('records.read', () => setAutomationSwitch('off')(it));
       fails('records.change')(it);
     },
   ],

@@ -119,12 +119,12 @@ test.each<Row>([
   [
     'an emptied cache',
     over({ emptied: 'the cache' }),
-    { subject: /^OK: .* but the cache is empty$/, todo: 'The cache restarted with no data. Repopulate it' },
+    { subject: /^OK: .* but the cache is empty$/, todo: 'The cache came back empty. Repopulate it' },
   ],
   [
     'the same, with DNS elsewhere',
     over({ emptied: 'the cache', availability: stranded }),
-    { todo: 'The cache restarted with no data', has: forDns },
+    { todo: 'The cache came back empty', has: forDns },
   ],
   ['a separation', over({ remaining: ['Separated'] }), { todo: 'Keep clients off', has: '2. Create a new Global' }],
   [

@@ -97,7 +97,8 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
     approve,
     decline,
     refuse: decline,
-    turnSwitch: (region, value) => putParameter(region, deploymentNames(config).switchParameter(datastore), value),
+    setAutomationSwitch: (region, value) =>
+      putParameter(region, deploymentNames(config).switchParameter(datastore), value),
     putParameter,
     putSecret: (region, text) => {
       services.secretsmanager.putSecret(region, secretName(datastore), text);

@@ -147,13 +147,13 @@ export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTw
         ),
       ),
     concurrency: () => hooks.around('functions.concurrency', () => 1000),
-    listFailoverBlockers: (region) => hooks.around(`functions.obstaclesIn ${region}`, () => []),
-    getGameDayPause: (region) => hooks.around(`functions.pauseIn ${region}`, () => undefined),
-    getIneligibilityReason: (region) => hooks.around(`functions.inabilityIn ${region}`, () => undefined),
-    isAnnouncingPrimary: (region) => hooks.around(`functions.isAnnouncingIn ${region}`, () => true),
-    usesClockEpochs: (region) => hooks.around(`functions.isDatingIn ${region}`, () => true),
-    getDeploymentId: (region) => hooks.around(`functions.deploymentIn ${region}`, () => 'one/one'),
+    listFailoverBlockers: (region) => hooks.around(`functions.listFailoverBlockers ${region}`, () => []),
+    getGameDayPause: (region) => hooks.around(`functions.getGameDayPause ${region}`, () => undefined),
+    getIneligibilityReason: (region) => hooks.around(`functions.getIneligibilityReason ${region}`, () => undefined),
+    isAnnouncingPrimary: (region) => hooks.around(`functions.isAnnouncingPrimary ${region}`, () => true),
+    usesClockEpochs: (region) => hooks.around(`functions.usesClockEpochs ${region}`, () => true),
+    getDeploymentId: (region) => hooks.around(`functions.getDeploymentId ${region}`, () => 'one/one'),
     triggerReconcile: (region) =>
-      hooks.around(`functions.nudge ${region}`, () => void hooks.changes.push(`nudge ${region}`)),
+      hooks.around(`functions.triggerReconcile ${region}`, () => void hooks.changes.push(`nudge ${region}`)),
   };
 };

@@ -10,7 +10,7 @@ import {
   fails,
   publishedAs,
   really,
-  turnSwitch,
+  setAutomationSwitch,
   unclaimed,
 } from '../../../support/run.ts';
 import { ago, configWith, east, endpointOf, instant, now, outside, sessions, west } from '../../../support/sessions.ts';
@@ -52,7 +52,7 @@ test('a page that SNS rejects is sent again in the next minute, and the memory i
 
 test('a difference that may resolve on its own is paged once, in its third minute', async () => {
   const it = calm();
-  turnSwitch('{"automation": "auto", "untill": "tomorrow"}')(it);
+  setAutomationSwitch('{"automation": "auto", "untill": "tomorrow"}')(it);
   for (const pages of [0, 0, 1, 1]) {
     await minutes(it, 1);
     expect(it.pages).toHaveLength(pages);
@@ -82,7 +82,7 @@ test.each(['OFF', 'maintenance'])(
   'an outage is paged every hour while the automation switch has the invalid value %s',
   async (word) => {
     const it = stage();
-    turnSwitch(word)(it);
+    setAutomationSwitch(word)(it);
     await minutes(it, 65);
     expect(it.pages).toHaveLength(2);
     for (const { body } of it.pages) expect(body).toMatch(/cannot reach us-east-1/);
@@ -145,7 +145,7 @@ test('a new primary that cannot read its parameter pages about it, because nothi
 
 test('while the automation switch is off, no failover is offered to a cache that does not respond', async () => {
   const it = stage();
-  turnSwitch('off')(it);
+  setAutomationSwitch('off')(it);
   const { touch } = it.ports.functions;
   const local = { reach: 'unreachable', shards: [] };
   Object.assign(it.ports.functions, {
@@ -157,7 +157,7 @@ test('while the automation switch is off, no failover is offered to a cache that
 
 test('the page about an ignored outage offers no failover to a cluster that is being separated', async () => {
   const it = stage();
-  turnSwitch('off')(it);
+  setAutomationSwitch('off')(it);
   const { readGroup } = it.ports.topology;
   Object.assign(it.ports.topology, {
     readGroup: async (...call: Parameters<typeof readGroup>) => {
@@ -176,14 +176,14 @@ test('the page about an ignored outage offers no failover to a cluster that is b
 test('while automation is off, an outage is paged immediately and every hour, with the name of the operator who turned it off', async () => {
   const it = stage();
   const until = instant(now + 86_400_000);
-  turnSwitch(JSON.stringify({ automation: 'off', by: 'ada', until, reason: 'maintenance' }))(it);
+  setAutomationSwitch(JSON.stringify({ automation: 'off', by: 'ada', until, reason: 'maintenance' }))(it);
   await minutes(it, 60);
   expect(subjects(it)).toEqual(['OutageIgnored']);
   expect(it.pages[0]?.body).toContain(
     'but the automation switch is off (by ada, until 2026-11-24 12:00:00 UTC, maintenance)',
   );
   // An invalid value does not count as a decision to turn automation off, so an operator is asked to decide.
-  turnSwitch('on')(it);
+  setAutomationSwitch('on')(it);
   await minutes(it, 3);
   expect(subjects(it)).toEqual(['OutageIgnored', expect.stringContaining('outage at')]);
   expect(it.pages[1]?.body).toContain('AutomationOff: the switch cannot be read, which counts as off');
@@ -195,21 +195,21 @@ test('while automation is off, an outage is paged immediately and every hour, wi
 
 test('the page about an ignored outage offers a plain failover, unless a guard would hold it', async () => {
   const plain = stage();
-  turnSwitch('off')(plain);
+  setAutomationSwitch('off')(plain);
   await runReconcilePass(plain);
   expect(plain.pages[0]?.body).toMatch(/\nExpected loss: .*with:\n\{"datastore":"sessions"\}\n/s);
 
   const unread = stage();
-  turnSwitch('off')(unread);
+  setAutomationSwitch('off')(unread);
   fails('functions.touch')(unread);
   await runReconcilePass(unread);
   expect(unread.pages[0]?.body).toMatch(/\nTargetUnfit: its cache could not be read\.\n.*"override":\["TargetUnfit"/s);
 });
 
-const off = turnSwitch('off');
+const off = setAutomationSwitch('off');
 test.each<[string, readonly Change[]]>([
   ['automation acts', []],
-  ['the automation switch is at observe', [turnSwitch('observe')]],
+  ['the automation switch is at observe', [setAutomationSwitch('observe')]],
   ['a manual run is in progress', [off, claimedBy(arnOf('run-1'))]],
   ['the primary is healthy', [off, ({ reality }) => reality.dark.clear()]],
 ])('an outage is not reported as ignored if %s', async (_, happen) => {
@@ -256,9 +256,9 @@ test('if the only record is lost with the primary Region, no page directs the op
 
 test('the end of an outage is reported once, even if a difference was resolved before it', async () => {
   const it = stage();
-  turnSwitch('off')(it);
+  setAutomationSwitch('off')(it);
   await minutes(it, 2);
-  turnSwitch('observe')(it);
+  setAutomationSwitch('observe')(it);
   await minutes(it, 4);
   it.reality.dark.clear();
   await minutes(it, 8);

@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import type { Stage } from '../../../support/ports.ts';
 import { stage } from '../../../support/ports.ts';
 import { recordOf } from '../../../support/readings.ts';
-import { afterCall, publishedAs, turnSwitch, unclaimed } from '../../../support/run.ts';
+import { afterCall, publishedAs, setAutomationSwitch, unclaimed } from '../../../support/run.ts';
 import { configWith, east, endpointOf, instant, now, outside, west } from '../../../support/sessions.ts';
 import { advanceOneMinute, calm, runReconcilePass } from './a-pass.ts';
 
@@ -56,9 +56,9 @@ test('a DNS record that points to a member that was never published is not a con
 test("an active warning does not open an incident or keep another difference's incident open", async () => {
   const it = calm();
   it.alarms.set(outside, []);
-  turnSwitch('nonsense')(it);
+  setAutomationSwitch('nonsense')(it);
   await pagesSentIn(it, 4);
-  turnSwitch('auto')(it);
+  setAutomationSwitch('auto')(it);
   await pagesSentIn(it, 5);
   const key = 'failover/sessions/us-west-2/DIFFERENCE/SwitchUnreadable';
   expect(it.pages.map(({ pager }) => pager)).toEqual([

@@ -13,8 +13,8 @@ import {
   incidentOf,
   promotedIntent,
   publishedAs,
+  setAutomationSwitch,
   setIncident,
-  turnSwitch,
   unclaimed,
 } from '../../../support/run.ts';
 import { ago, configWith, east, endpointOf, instant, now, west } from '../../../support/sessions.ts';
@@ -193,7 +193,7 @@ test('after a separation, the page lists the remaining steps, even if the DNS re
 });
 
 test.each([
-  [3, 7, 'The cache restarted with no data. Repopulate it'],
+  [3, 7, 'The cache came back empty. Repopulate it'],
   [500, 7, 'No action is needed'],
   [3, 0, 'No action is needed'],
 ])(
@@ -266,7 +266,7 @@ test.each<[word: string, what: string, moment: string, changes: readonly string[
 ])('setting the automation switch to %s before Reconcile %s stops it until automation is back on', async (...row) => {
   const [word, , moment, changes, of] = row;
   const it = of();
-  it.hooks.after(moment, () => turnSwitch(word)(it));
+  it.hooks.after(moment, () => setAutomationSwitch(word)(it));
   expect(await runReconcilePass(it)).toBe('AutomationOff');
   expect(it.hooks.changes).toEqual(changes);
   expect(incidentOf(it)).not.toHaveProperty('claim');

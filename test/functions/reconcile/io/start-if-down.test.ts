@@ -4,7 +4,7 @@ import type { Stage } from '../../../support/ports.ts';
 import { stage, switchParameter } from '../../../support/ports.ts';
 import { probeMemory } from '../../../support/readings.ts';
 import type { Change } from '../../../support/run.ts';
-import { arnOf, claimedBy, dataArrives, fails, really, turnSwitch } from '../../../support/run.ts';
+import { arnOf, claimedBy, dataArrives, fails, really, setAutomationSwitch } from '../../../support/run.ts';
 import { ago, instant, now, west } from '../../../support/sessions.ts';
 import { advanceOneMinute, runReconcilePass } from './a-pass.ts';
 
@@ -36,9 +36,9 @@ test.each<[runs: number, what: string, happen: Change]>([
     claimedBy(arnOf('run-1'), { yielding: true }),
   ],
   [1, 'the run that has the claim is dead', (it) => [claimedBy(arnOf('run-1')), ended].map((happen) => happen(it))],
-  [0, 'the automation switch is off', turnSwitch('off')],
-  [0, 'the automation switch is unreadable', turnSwitch('?')],
-  [1, 'the automation switch is at observe: the run decides and reports', turnSwitch('observe')],
+  [0, 'the automation switch is off', setAutomationSwitch('off')],
+  [0, 'the automation switch is unreadable', setAutomationSwitch('?')],
+  [1, 'the automation switch is at observe: the run decides and reports', setAutomationSwitch('observe')],
   [0, 'data arrives', dataArrives],
   [0, 'the primary accepts writes', ({ reality }) => reality.dark.clear()],
   [0, 'this Region is the primary', really({ primary: west })],
@@ -58,7 +58,7 @@ test.each<[runs: number, what: string, happen: Change]>([
 test('a run starts as soon as the automation switch allows it, and the outage counts from its first check', async () => {
   for (const word of ['off', JSON.stringify({ automation: 'off', until: instant(now + 60_000), by: 'ada' })]) {
     const it = stage();
-    turnSwitch(word)(it);
+    setAutomationSwitch(word)(it);
     await runReconcilePass(it);
     expect(startedBy(it)).toEqual([]);
     if (word === 'off') it.ports.parameters.remove(west, switchParameter);
