@@ -10,7 +10,7 @@ const root = path.join(import.meta.dirname, '..');
 /** The entry points: gdf, the drill, the sandbox, and the threads and programs that they start. */
 const programs = [
   'cli/main.ts',
-  ...['drill', 'main', 'redis/silent-listener', 'world/synthesiser', 'drill/application/program'].map(
+  ...['drill', 'main', 'redis/unresponsive-listener', 'world/synthesiser', 'drill/application/program'].map(
     (name) => `sandbox/${name}.ts`,
   ),
   ...['main', 'preload'].map((name) => `sandbox/lambda/worker/${name}.ts`),

@@ -24,9 +24,9 @@ export type ConfigInput = {
    */
   regions: string[];
   /**
-   * A Region with no datastore members that is used to check whether the ElastiCache API in the primary Region is
-   * responding. This counts as one of the signals that confirm an outage. A witness is recommended: it does not need a
-   * VPC and costs nothing while idle.
+   * A Region outside `regions` that is used to check whether the ElastiCache API in the primary Region is responding.
+   * This counts as one of the signals that confirm an outage. A witness is recommended: it does not need a VPC and
+   * costs nothing while idle.
    */
   witness?: string | undefined;
   /**
@@ -236,7 +236,7 @@ type PolicyInput = {
    */
   promotion?: number | undefined;
   /**
-   * How long a switchover may pause writes, in seconds. If the switchover has not completed by then, the old primary
+   * How long a switchover may pause writes, in seconds. If the secondary has not been promoted by then, the old primary
    * resumes accepting writes, which may be lost. Allow more time than a promotion takes.
    * @default 180
    */
