@@ -232,7 +232,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'a restore before the first backup after a move back',
     place: 'docs/safety.md#backups-and-restores',
-    words: 'loses the older writes that the move had brought back',
+    words: 'loses the older data that the move had brought back',
     kinds: /^cache, loss is told: not that of a move/,
     applies: ({ moves, pages, commands }, at) => {
       const [left, back] = moves.filter((move) => move.at < at).slice(-2);
@@ -376,7 +376,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'a promotion of an old primary that was never demoted',
     place: 'docs/safety.md#failovers',
-    words: 'If you promote an old primary again before it has been demoted, it is published immediately',
+    words: 'If you promote an old primary again before it has been demoted, its endpoint is published immediately',
     kinds: /^true: "can write", to a replaced primary/,
     applies: (story, at) => {
       const { region } = story.pages.find((page) => page.at === at) ?? {};
@@ -387,7 +387,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'a publication that the switch forbids',
     place: 'docs/safety.md#failovers',
-    words: 'While automation is paused, only you can publish a new primary',
+    words: 'While automation is paused, only a manual run publishes a new primary',
     kinds: /^clients follow: not those of the (key|parameter)$/,
     applies: (story, at) => {
       const { writer } = snapshotsBetween(story, 0, at).at(-1) ?? {};
