@@ -29,12 +29,13 @@ interface SwitchChange {
   readonly to: Switch | undefined;
 }
 
+/** `gdf pause` and `gdf resume` print this with `--json`, so the field names must not change. */
 interface SwitchResult {
   readonly region: Region;
   /** In a dry run, this means that there are no known blockers. */
   readonly isDone: boolean;
   readonly says: string;
-  readonly effectiveAutomation: DisplayedAutomation | undefined;
+  readonly inForce: DisplayedAutomation | undefined;
   /** The previous switch setting. */
   readonly replaces?: string | undefined;
 }
@@ -153,7 +154,7 @@ const applyInRegion = async (
     region,
     isDone: false,
     says: message,
-    effectiveAutomation: undefined,
+    inForce: undefined,
   });
   const describeFailure = ({ outcome, detail }: { readonly outcome: string; readonly detail: string }): string =>
     outcome === 'dark' ? 'no response' : explainFailure(detail, session.place(region));
@@ -164,9 +165,9 @@ const applyInRegion = async (
   const read = dryRun ? simulateWrite(setting) : await writeAndRead(session, switchRead, setting);
   if (read.outcome !== 'answered') return toFailure(`the change could not be confirmed: ${describeFailure(read)}`);
   const now = Date.now();
-  const effectiveAutomation = getDisplayedAutomation({ configured: await switchRead.configured, read }, now);
+  const inForce = getDisplayedAutomation({ configured: await switchRead.configured, read }, now);
   if (read.value?.value !== (setting && JSON.stringify(setting)))
-    return { ...toFailure(`someone else changed the switch at the same time`), effectiveAutomation };
+    return { ...toFailure(`someone else changed the switch at the same time`), inForce };
   const previousSwitch = valueOrUndefined(previousRead);
   const replacedSetting =
     previousRead.outcome === 'answered'
@@ -175,8 +176,8 @@ const applyInRegion = async (
   return {
     region,
     isDone: true,
-    says: describeAutomation(effectiveAutomation, { to: setting, dryRun, now }),
-    effectiveAutomation,
+    says: describeAutomation(inForce, { to: setting, dryRun, now }),
+    inForce,
     replaces: replacedSetting,
   };
 };

@@ -48,6 +48,8 @@ test('gdf status reports an unreachable Region as not responding, and still show
 test('gdf pause turns automation off in every Region, and gdf resume turns it back on', async () => {
   const paused = await gdf('pause', 'sessions', '--until', '2h', '--by', 'ada');
   expect(paused).toMatchObject({ status: 0, out: expect.stringMatching(/us-east-1 .*off.*ada.*\nus-west-2 .*off/) });
+  const planned = await gdf('resume', 'sessions', '--dry-run', '--json');
+  expect(JSON.parse(planned.out)[0]).toMatchObject({ region: 'us-east-1', inForce: { automation: 'auto' } });
   const shorter = await gdf('pause', 'sessions', '--until', '1h', '--by', 'bob');
   expect(shorter).toMatchObject({ status: 2, err: expect.stringMatching(/us-west-2 +off, set by ada/) });
   expect((await gdf('resume', 'sessions', '--dry-run')).out).toContain('would delete the switch: off, set by ada');
