@@ -69,7 +69,7 @@ const seeded = { seed: parseNumber('--seed', seed), minutes: parseNumber('--minu
 const available = Object.keys(measurements);
 const unknown = requested.filter((name) => !available.includes(name));
 if (unknown.length > 0)
-  exitWithUsageError(`bench: unknown measurement ${unknown.join(', ')}; expected one of ${available.join(', ')}`);
+  exitWithUsageError(`bench: there is no measurement called ${unknown.join(', ')}; there are ${available.join(', ')}`);
 
 for (const [name, load] of Object.entries(measurements)) {
   if (requested.length > 0 && !requested.includes(name)) continue;

@@ -27,8 +27,8 @@ interface Stage {
 }
 
 /**
- * Runs a switchover, a switchover back and a Region outage on a production-like setup: cluster mode, TLS, a secret, and
- * the access string from docs/deploy.md. The process exits with status 1 if any of them has an unexpected result.
+ * Runs a switchover, a switchover back and a Regional outage on a production-like setup: cluster mode, TLS, a secret,
+ * and the access string from docs/deploy.md. The process exits with status 1 if any of them has an unexpected result.
  */
 export const production = async (): Promise<void> => {
   const secured = await loadSimulatedConfig({ tls: true });

@@ -12,7 +12,7 @@ interface OnCallScenario extends Omit<Scenario, 'name'> {
 
 const scenarios: readonly OnCallScenario[] = [
   { about: 'a 35 s node failover and a 60 s resync', play: night.maintenance },
-  { about: 'a Region outage, the approval, the recovery and the failback', play: night.failoverAndBack('up') },
+  { about: 'a Regional outage, the approval, the recovery and the failback', play: night.failoverAndBack('up') },
   {
     about: 'the same with three datastores, two of which request approval',
     play: night.failoverAndBack('up'),

@@ -82,7 +82,7 @@ export interface Metric {
  * milliseconds.
  */
 export interface DrillObservations {
-  /** The start of the drill, which is either a Region outage or a request. */
+  /** The start of the drill, which is either a Regional outage or a request. */
   readonly origin: { readonly at: number; readonly what: string };
   readonly happenings: readonly TimelineEvent[];
   readonly clients: readonly ObservedClient[];

@@ -105,7 +105,7 @@ const deadlines = { connectionTimeout: 3000, requestTimeout: 10_000, maxAttempts
 
 /**
  * Resolves credentials as the AWS CLI would, for all Regions. A role is assumed in the first of `regions` where STS
- * responds, so that a Region outage does not lock operators out.
+ * responds, so that a Regional outage does not lock operators out.
  */
 const createCredentialProvider = (transport: Transport, regions: readonly Region[]): (() => Promise<Credentials>) => {
   const buildClientConfig = () => ({ requestHandler: transport(deadlines), maxAttempts: deadlines.maxAttempts });

@@ -1,7 +1,7 @@
 import { createPassthroughCommand } from '../options.ts';
 
 export const drill = createPassthroughCommand('drill', {
-  summary: 'simulate a Region outage and watch the failover',
+  summary: 'simulate a Regional outage and watch the failover',
   examples: [
     'gdf drill --seed 1',
     'gdf drill --switchover',

@@ -40,7 +40,7 @@ export const planCacheMigration = (cacheState: CacheState, from: Region): CacheM
   if (run) return 'status';
   const region = getRecoveryRegion(cache, from);
   const sourceRegion = cacheState.regions.find((candidate) => candidate.region === from);
-  // For the first few minutes of a Region outage, no outage is recorded yet, but the cluster cannot be read.
+  // For the first few minutes of a Regional outage, no outage is recorded yet, but the cluster cannot be read.
   const isSourceDown =
     isClusterDown(evaluateActiveCluster(cacheState)?.condition ?? 'unknown') ||
     !valueOrUndefined(sourceRegion?.cluster);

@@ -56,7 +56,7 @@ export const acknowledgePromotion = async (
   if (promotedAt === undefined)
     throw new UsageError(`the primary of ${datastore} was not promoted by a failover: there is nothing to acknowledge`);
   const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, ...acknowledgement });
-  const failover = `the failover at ${formatCompactTime(promotedAt, Date.now())}`;
+  const failover = `the failover that took place at ${formatCompactTime(promotedAt, Date.now())}`;
   // Write first to the Regions that might take over next.
   const targets = regions.toSorted((a, b) => Number(a === primaryRegion) - Number(b === primaryRegion));
   if (connection.dryRun) {

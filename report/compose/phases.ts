@@ -71,7 +71,7 @@ export const phases: Readonly<Record<string, Phase>> = {
   UpdateDns: workPhase('updates the DNS record', 'cannot update the DNS record'),
   CheckRoles: roleCheckPhase,
   WaitForRoles: roleCheckPhase,
-  NudgeRegions: workPhase('notifies the other Region to copy the parameter', 'cannot reach the other Region'),
+  NudgeRegions: workPhase('tells the other Region to copy the parameter', 'cannot reach the other Region'),
   VerifyCutover: workPhase('verifies the endpoint with test writes', 'cannot verify the endpoint'),
   CloseIncident: closePhase,
   AskForHelp: pagingPhase,

@@ -71,14 +71,14 @@ const listSpans = (facts: RunFacts, { requests, others }: Context): readonly Spa
       to: forever,
     },
     ...toApprovalSpans(requests.filter((request) => request.run === record)),
-    { what: `AWS making ${record.region} the primary`, kind: 'change', from: calledAt, to: forever },
+    { what: `Promoting ${record.region}`, kind: 'change', from: calledAt, to: forever },
   ];
   const outage = getOutageStart(facts);
   if (!outage) {
     const label = run.mode === 'switchover' ? 'Copying the last writes' : 'Checking before the move';
     return [...move, { what: label, kind: 'work', from: 0, to: forever }];
   }
-  const confirmationStage = { what: 'Making sure that the outage is real', kind: 'work' } as const;
+  const confirmationStage = { what: 'Confirming the outage', kind: 'work' } as const;
   const firstRunAt = Math.min(
     ...[facts, ...others].map((candidate) =>
       candidate.run?.trigger === 'automatic' ? candidate.record.startedAt : forever,
@@ -88,7 +88,7 @@ const listSpans = (facts: RunFacts, { requests, others }: Context): readonly Spa
   const idleStage =
     run.trigger === 'automatic'
       ? ({ what: 'Until the automation started this failover', kind: 'trouble' } as const)
-      : ({ what: 'Until a person started the failover', kind: 'people' } as const);
+      : ({ what: 'Until an operator started the failover', kind: 'people' } as const);
   return [
     ...move,
     { ...confirmationStage, from: record.startedAt, to: forever },
@@ -98,7 +98,7 @@ const listSpans = (facts: RunFacts, { requests, others }: Context): readonly Spa
         .slice(0, 1)
         .map(({ from: to }) => ({ ...confirmationStage, from: other.record.startedAt, to })),
     ),
-    { what: 'Noticing the outage', kind: 'work', from: 0, to: detectedAt },
+    { what: 'Detecting the outage', kind: 'work', from: 0, to: detectedAt },
     { ...idleStage, from: 0, to: forever },
   ];
 };

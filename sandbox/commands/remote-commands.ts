@@ -48,7 +48,7 @@ export const remoteCommands: Readonly<Record<ActionName, Command>> = {
   heal: createRemoteCommand({
     action: 'heal',
     takes: ['region'],
-    summary: 'ends a blackout and restores all its links',
+    summary: "ends a blackout and restores all of the Region's links",
   }),
   cut: createRemoteCommand({
     action: 'cut',

@@ -95,7 +95,7 @@ export const runDrillChecks = (observation: Observation): readonly DrillCheckRes
   return [...results, ...(application ? evaluateApplication(application, getDurabilityCutoff(observation)) : [])];
 };
 
-/** Writes may only be lost in a Region outage, and only after the recovery point that the run reported. */
+/** Writes may only be lost in a Regional outage, and only after the recovery point that the run reported. */
 const getDurabilityCutoff = (observation: Observation): number => {
   const { recoveryPoint } = getFailoverOutput(observation);
   return observation.scene.kind === 'loss' && recoveryPoint ? Date.parse(recoveryPoint) : Number.POSITIVE_INFINITY;

@@ -6,7 +6,7 @@ import { route53Region } from '../../functions/contract/takeover.ts';
 import { listPlannedDatastores, type PlannedDatastore } from '../world/datastores.ts';
 import { SandboxError } from '../world.ts';
 
-/** The drill scenario: a Region outage, a planned switchover, or a game day that switches over and back. */
+/** The drill scenario: a Regional outage, a planned switchover, or a game day that switches over and back. */
 export type DrillKind = 'loss' | 'switchover' | 'game-day';
 
 /** The setup of a drill: its datastore and the role of each Region. */

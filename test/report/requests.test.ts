@@ -51,11 +51,11 @@ test('a request that could not be sent is not blamed on the operators', () => {
 
 test('the stages add up to the 46 s of write downtime', () => {
   expect(reportAfter({ to: at(20), error: declined }).json.stages?.map(({ what, ms }) => [what, ms / 1000])).toEqual([
-    ['Noticing the outage', 12],
-    ['Making sure that the outage is real', 9],
+    ['Detecting the outage', 12],
+    ['Confirming the outage', 9],
     ['Waiting for approval', 8],
-    ['Until a person started the failover', 5],
-    ['AWS making us-west-2 the primary', 10],
+    ['Until an operator started the failover', 5],
+    ['Promoting us-west-2', 10],
     ['Directing clients to the new primary', 2],
   ]);
 });

@@ -17,7 +17,7 @@ local reasons = {
   abandoned = 'this process was told to stop, and could miss a new address',
 }
 
-function sentences.ending(region, why) return ('is closing all connections to %s, because %s'):format(region, reasons[why]) end
+function sentences.ending(region, why) return ('closing all connections to %s, because %s'):format(region, reasons[why]) end
 
 local function is_in_a_key(members, highest)
   return facts.any(members, function(member) return member.epoch and member.epoch.text == highest.text end)

@@ -53,7 +53,7 @@ export type DirectCallResult =
 /** The simulated AWS gateway, which serves every service and Region on a single port. */
 export interface Gateway {
   /**
-   * Handles one request. If AWS would never respond (a Region outage, a network partition, a `timeout` fault), the
+   * Handles one request. If AWS would never respond (a Regional outage, a network partition, a `timeout` fault), the
    * promise stays pending until `signal` aborts, and then rejects. If the connection is lost, it rejects with code
    * ECONNRESET.
    */
