@@ -53,7 +53,7 @@ const printStall = (seconds: number): void => {
 
 const printLosses = (evidence: ClientResults, built: readonly Client[]): void => {
   const buildRow = (client: Client): Row => {
-    const { acknowledged, lost, afterKey, twice } = countClientLosses(evidence, client);
+    const { acknowledged, lost, afterKey, duplicated } = countClientLosses(evidence, client);
     return {
       library: `${client.library} ${client.version}`,
       client: client.kind,
@@ -61,7 +61,7 @@ const printLosses = (evidence: ClientResults, built: readonly Client[]): void =>
       lost,
       'after the key changed: running process': afterKey.running,
       'new processes': afterKey.fresh,
-      'executed twice': twice,
+      'executed twice': duplicated,
     };
   };
   printTable('Acknowledged writes that were lost', built.map(buildRow), [
@@ -69,12 +69,12 @@ const printLosses = (evidence: ClientResults, built: readonly Client[]): void =>
   ]);
 };
 
-const printWaits = ({ running, acts }: ClientResults, built: readonly Client[]): void => {
+const printWaits = ({ running, phases }: ClientResults, built: readonly Client[]): void => {
   const buildRow = (client: Client): Row => {
     const old = running.get(client)?.written;
     const seconds = (act: ClientPhase, written = act.fresh.get(client)?.written): string => {
       const ms = getRecoveryMs(act, written);
-      return ms === undefined ? `>${Math.floor((act.endedAt - act.turnedAt) / 1000)}` : (ms / 1000).toFixed(1);
+      return ms === undefined ? `>${Math.floor((act.endedAt - act.recoveredAt) / 1000)}` : (ms / 1000).toFixed(1);
     };
     const both = (act: ClientPhase): string => `${seconds(act, old)} / ${seconds(act)}`;
     const damaged = (act: ClientPhase): string =>
@@ -82,11 +82,11 @@ const printWaits = ({ running, acts }: ClientResults, built: readonly Client[]):
     return {
       library: client.library,
       client: client.kind,
-      outage: both(acts.outage),
-      failover: both(acts.failover),
-      switchover: both(acts.switchover),
-      'deleted key': damaged(acts.deleted),
-      'invalid key': damaged(acts.nonsense),
+      outage: both(phases.outage),
+      failover: both(phases.failover),
+      switchover: both(phases.switchover),
+      'deleted key': damaged(phases.deleted),
+      'invalid key': damaged(phases.nonsense),
     };
   };
   printTable('Seconds until writes resume: running process / new process', built.map(buildRow), [

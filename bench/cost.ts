@@ -15,7 +15,7 @@ import { printTable } from './table.ts';
 import { assumed } from './usage.ts';
 
 interface Bill {
-  readonly what: string;
+  readonly description: string;
   readonly usage: () => Promise<Usage>;
   readonly datastores?: number;
   readonly limitUsd?: number;
@@ -28,7 +28,7 @@ const idleMonths = (['economy', 'fast'] as const).flatMap((profile) =>
   [1, 10, 39].map((datastores): [string, Bill] => [
     datastores === 1 ? profile : `${profile}-${datastores}`,
     {
-      what: `an idle month of ${datastores === 1 ? 'one datastore' : `${datastores} datastores`}, ${profile}`,
+      description: `an idle month of ${datastores === 1 ? 'one datastore' : `${datastores} datastores`}, ${profile}`,
       usage: () => idleDatastores(profile, datastores),
       datastores,
       limitUsd: limitsUsd[profile] * datastores,
@@ -41,14 +41,14 @@ const audits = (['economy', 'fast'] as const).flatMap((profile): [string, Bill][
   [
     `${profile}-guardduty`,
     {
-      what: `GuardDuty for an idle month of one datastore, ${profile}`,
+      description: `GuardDuty for an idle month of one datastore, ${profile}`,
       usage: async () => ({ guardedEvent: await idleEvents(profile) }),
     },
   ],
   [
     `${profile}-trail`,
     {
-      what: `a second trail for an idle month of one datastore, ${profile}`,
+      description: `a second trail for an idle month of one datastore, ${profile}`,
       usage: async () => ({ copiedEvent: await idleEvents(profile) }),
     },
   ],
@@ -57,38 +57,45 @@ const audits = (['economy', 'fast'] as const).flatMap((profile): [string, Bill][
 const bills: Readonly<Record<string, Bill>> = {
   ...Object.fromEntries([...idleMonths, ...audits]),
   cache: {
-    what: 'an idle month of one cache that is backed up daily, excluding storage',
+    description: 'an idle month of one cache that is backed up daily, excluding storage',
     usage: idleCache,
     limitUsd: 1.3,
   },
-  'only-cache': { what: 'an idle month of one such cache, without a datastore', usage: () => idleOnlyCaches(1) },
-  'only-caches-5': { what: 'an idle month of 5 such caches, without a datastore', usage: () => idleOnlyCaches(5) },
-  service: { what: 'an idle month of one ECS service in each of two Regions', usage: idleService, limitUsd: 0.5 },
-  'game-days': { what: 'a month of the alarms for game days', usage: gameDayAlarms },
+  'only-cache': { description: 'an idle month of one such cache, without a datastore', usage: () => idleOnlyCaches(1) },
+  'only-caches-5': {
+    description: 'an idle month of 5 such caches, without a datastore',
+    usage: () => idleOnlyCaches(5),
+  },
+  service: {
+    description: 'an idle month of one ECS service in each of two Regions',
+    usage: idleService,
+    limitUsd: 0.5,
+  },
+  'game-days': { description: 'a month of the alarms for game days', usage: gameDayAlarms },
   takeover: {
-    what: 'a month of dns.takeover for the first datastore in a takeover Region',
+    description: 'a month of dns.takeover for the first datastore in a takeover Region',
     usage: async () => firstTakeover,
   },
   'takeover-more': {
-    what: 'a month of dns.takeover for each additional datastore',
+    description: 'a month of dns.takeover for each additional datastore',
     usage: async () => additionalTakeover,
   },
-  failover: { what: 'one failover, from the start of the outage until the run completes', usage: failover },
+  failover: { description: 'one failover, from the start of the outage until the run completes', usage: failover },
 };
 
 /** Prints the itemised AWS charges for each row, followed by the totals. */
 export const cost = async (wanted?: readonly string[]): Promise<void> => {
   const totals = [];
-  for (const [row, { what, usage, datastores, limitUsd }] of selectRows(bills, wanted)) {
+  for (const [row, { description, usage, datastores, limitUsd }] of selectRows(bills, wanted)) {
     const used = await usage();
-    printItems(`Cost of ${what}`, used);
+    printItems(`Cost of ${description}`, used);
     const total = getTotalCost(used);
     totals.push({
       row,
       US$: dollars(total),
       'per datastore': datastores === undefined ? '' : dollars(total / datastores),
       limit: limitUsd === undefined ? '' : `${limitUsd}: ${total <= limitUsd ? 'ok' : 'ABOVE THE LIMIT'}`,
-      what,
+      what: description,
     });
   }
   printTable('Totals, for two member Regions and a witness', totals, notes());

@@ -10,9 +10,9 @@ const runs = 20;
 const minuteMs = 60_000;
 
 interface Case extends Required<Pick<Scenario, 'shape' | 'profile'>>, Pick<Scenario, 'policy'> {
-  readonly what: string;
+  readonly description: string;
   /** Injects a fault that begins five minutes before the outage. */
-  readonly before?: (stage: Stage) => void;
+  readonly injectEarlyFault?: (stage: Stage) => void;
   /** The limits for the median and the worst case, in seconds. */
   readonly limits?: readonly [number, number];
 }
@@ -21,24 +21,24 @@ const fast = { shape: 'two', profile: 'fast' } as const;
 
 const cases: Readonly<Record<string, Case>> = {
   init: {
-    what: 'gdf init defaults: fast, approve, no peering',
+    description: 'gdf init defaults: fast, approve, no peering',
     shape: 'default',
     profile: 'fast',
     policy: Policy.parse({}),
     limits: [142, 150],
   },
-  economy: { what: 'economy, approve, no peering', shape: 'default', profile: 'economy', limits: [170, 215] },
-  'economy-auto': { what: 'economy, auto, peering', shape: 'two', profile: 'economy' },
-  'fast-auto': { what: 'fast, auto, peering', ...fast, limits: [33, 40] },
+  economy: { description: 'economy, approve, no peering', shape: 'default', profile: 'economy', limits: [170, 215] },
+  'economy-auto': { description: 'economy, auto, peering', shape: 'two', profile: 'economy' },
+  'fast-auto': { description: 'fast, auto, peering', ...fast, limits: [33, 40] },
   'queue-late': {
-    what: 'fast-auto; 30% of messages duplicated, all delayed by up to 5 s',
+    description: 'fast-auto; 30% of messages duplicated, all delayed by up to 5 s',
     ...fast,
-    before: ({ functions }) => Object.assign(functions.queue, { duplicate: 0.3, lateMs: 5_000 }),
+    injectEarlyFault: ({ functions }) => Object.assign(functions.queue, { duplicate: 0.3, lateMs: 5_000 }),
   },
   'queue-dead': {
-    what: 'fast-auto; no messages arrive',
+    description: 'fast-auto; no messages arrive',
     ...fast,
-    before: ({ functions, preferred }) => functions.queue.stalled.add(preferred),
+    injectEarlyFault: ({ functions, preferred }) => functions.queue.stalled.add(preferred),
   },
 };
 
@@ -62,11 +62,11 @@ export const detection = async (wanted?: readonly string[]): Promise<void> => {
     rows.push({
       row,
       'persistence s': Object.values(configOf(each.shape, each).datastores)[0]?.policy.persistence ?? '',
-      asked: outcomes.filter(({ isAsked }) => isAsked).length,
+      asked: outcomes.filter(({ wasApprovalRequested }) => wasApprovalRequested).length,
       'median s': typical,
       'worst s': worst,
       limit: each.limits ? `${each.limits.join(' / ')}: ${isOk ? 'ok' : 'ABOVE THE LIMIT'}` : '',
-      what: each.what,
+      what: each.description,
     });
   }
   if (rows.length > 0)
@@ -84,16 +84,19 @@ const seconds = (ms: number): number => Math.round(ms / 1000);
 
 interface Outcome {
   readonly ms: number;
-  readonly isAsked: boolean;
+  readonly wasApprovalRequested: boolean;
 }
 
 const isApprovalRequest = ({ kind, detail }: Entry): boolean =>
   kind === 'page' && String(detail?.subject).startsWith('APPROVE?');
 
-const measureOutcome = async ({ what, before, limits: _, ...setting }: Case, seed: number): Promise<Outcome> => {
+const measureOutcome = async (
+  { description, injectEarlyFault, limits: _, ...setting }: Case,
+  seed: number,
+): Promise<Outcome> => {
   const outcomes: Outcome[] = [];
   const play = async (stage: Stage): Promise<void> => {
-    before?.(stage);
+    injectEarlyFault?.(stage);
     await stage.advance(5 * minuteMs + Math.floor(stage.random() * minuteMs));
     const lostAt = stage.now();
     stage.network.blackout(stage.primary);
@@ -102,11 +105,11 @@ const measureOutcome = async ({ what, before, limits: _, ...setting }: Case, see
       (entry) => isApprovalRequest(entry) || entry.name === 'elasticache:promotion-accepted',
       { within: 30 * minuteMs },
     );
-    outcomes.push({ ms: end.at - lostAt, isAsked: isApprovalRequest(end) });
+    outcomes.push({ ms: end.at - lostAt, wasApprovalRequested: isApprovalRequest(end) });
   };
-  const scenario = { name: 'detection', about: what, ...setting, play };
+  const scenario = { name: 'detection', about: description, ...setting, play };
   const { failure } = await simulateRun({ seed, scenario, patienceMs: 0 });
   const [outcome] = outcomes;
-  if (!outcome) throw new Error(`${what}, seed ${seed}: ${failure?.message}`);
+  if (!outcome) throw new Error(`${description}, seed ${seed}: ${failure?.message}`);
   return outcome;
 };

@@ -74,7 +74,7 @@ const measure = async (
     const averageMs = latestFirst.reduce((sum, at) => sum + at - now, 0) / keys;
     // The worst case is an age at which a key is about to expire.
     const excess = latestFirst.reduce(
-      (worst, at, index) => Math.max(worst, index + 1 - (getRemainingKeysBound(contents, at - now)?.atMost ?? keys)),
+      (worst, at, index) => Math.max(worst, index + 1 - (getRemainingKeysBound(contents, at - now)?.maxKeys ?? keys)),
       0,
     );
     found.push({ ratio: Number(contents.averageTtlMs) / averageMs, excess: excess / keys });

@@ -54,12 +54,12 @@ const buildExport = async (config: Config): Promise<ExportContents> => {
 
 const countResources = ({ templates, zips }: ExportContents): Row => {
   const resources = templates.flatMap(({ Resources }) => Object.values(Resources));
-  const countOf = (type: string): number => resources.filter(({ Type }) => Type === type).length;
+  const countResources = (type: string): number => resources.filter(({ Type }) => Type === type).length;
   return {
     resources: resources.length,
-    roles: countOf('AWS::IAM::Role'),
+    roles: countResources('AWS::IAM::Role'),
     'IAM statements': resources.filter(({ Type }) => Type.startsWith('AWS::IAM::')).flatMap(listStatements).length,
-    'log groups': countOf('AWS::Logs::LogGroup'),
+    'log groups': countResources('AWS::Logs::LogGroup'),
     zips: zips.length,
     'zip MB': Number((zips.reduce((sum, { length }) => sum + length, 0) / 1e6).toFixed(1)),
   };

@@ -12,7 +12,7 @@ import { listPlannedDatastores } from '../sandbox/world/datastores.ts';
 import { getCloudAssembly, noWorldDelays, startWorld, type World } from '../sandbox/world.ts';
 import { type Cluster, startCluster, waitForReplicaSync } from './production/cluster.ts';
 import { adminCredentials, functionCredentials } from './production/servers.ts';
-import { slotsOf } from './shards/one-server.ts';
+import { getSlots } from './shards/one-server.ts';
 import { getLatestPublished, promotionMs, waitUntil } from './switchover/stage.ts';
 import { largest, printTable } from './table.ts';
 
@@ -20,7 +20,7 @@ const shards = 3;
 
 interface Stage {
   readonly world: World;
-  readonly scene: DrillScenario;
+  readonly scenario: DrillScenario;
   readonly cluster: Cluster;
   /** One client per shard. */
   readonly clients: readonly SessionClient[];
@@ -32,9 +32,9 @@ interface Stage {
  */
 export const production = async (): Promise<void> => {
   const secured = await loadSimulatedConfig({ tls: true });
-  const scene = selectDrillScenario(secured);
+  const scenario = selectDrillScenario(secured);
   // These clients do not publish error metrics, so the witness and the test write confirm the outage.
-  const datastores = Object.entries(secured.datastores).filter(([name]) => name === scene.datastore);
+  const datastores = Object.entries(secured.datastores).filter(([name]) => name === scenario.datastore);
   const config = {
     ...secured,
     backups: {},
@@ -55,9 +55,9 @@ export const production = async (): Promise<void> => {
   });
   for (const { region, arn } of listConfiguredSecrets(config))
     world.services.secretsmanager.putSecret(region, arn, JSON.stringify(functionCredentials));
-  const clients = Array.from({ length: shards }, (_, shard) => writer({ world, scene, cluster }, shard));
+  const clients = Array.from({ length: shards }, (_, shard) => writer({ world, scenario, cluster }, shard));
   try {
-    await runAllMoves({ world, scene, cluster, clients });
+    await runAllMoves({ world, scenario, cluster, clients });
   } finally {
     await Promise.all(clients.map((client) => client.stop()));
     await world.stop();
@@ -66,20 +66,20 @@ export const production = async (): Promise<void> => {
 };
 
 const runAllMoves = async (stage: Stage): Promise<void> => {
-  const { world, scene, cluster } = stage;
-  const { home, standby, datastore } = scene;
-  const nodes = [home, standby].flatMap(cluster.nodesIn);
+  const { world, scenario, cluster } = stage;
+  const { home, standby, datastore } = scenario;
+  const nodes = [home, standby].flatMap(cluster.getNodes);
   const switchOver = (to: string) => () => world.startExecution(to, { datastore, mode: 'switchover' });
   const rows = [
-    await move(stage, { what: 'switchover', to: standby, begin: switchOver(standby) }),
-    await move(stage, { what: 'switchover back', to: home, begin: switchOver(home) }),
-    await move(stage, { what: `${home} is lost`, to: standby, begin: () => takeDownHomeRegion(stage) }),
+    await move(stage, { description: 'switchover', to: standby, begin: switchOver(standby) }),
+    await move(stage, { description: 'switchover back', to: home, begin: switchOver(home) }),
+    await move(stage, { description: `${home} is lost`, to: standby, begin: () => takeDownHomeRegion(stage) }),
   ];
   for (const { signal } of nodes) signal('SIGCONT');
   const refused = await listDenials(nodes);
   const broken = checkAll(
     buildRunRecord(world, { secrets: [functionCredentials.password], hosts: { [datastore]: cluster.hosts } }),
-  ).map(({ id, what }) => `${id}: ${what}`);
+  ).map(({ id, message }) => `${id}: ${message}`);
   const server = (await nodes[0]?.control.info('server'))?.match(/(redis|valkey)_version:\S+/g)?.at(-1);
   printTable(
     `Cluster mode with ${shards} shards, TLS and the access string from docs/deploy.md, on real servers (${server})`,
@@ -93,25 +93,30 @@ const runAllMoves = async (stage: Stage): Promise<void> => {
   if (!isLossless || rows[2]?.outcome !== 'lossy' || refused.length + broken.length > 0) process.exitCode = 1;
 };
 
-const takeDownHomeRegion = ({ world, scene, cluster }: Stage): void => {
+const takeDownHomeRegion = ({ world, scenario, cluster }: Stage): void => {
   world.network.setRoute53('up');
-  world.blackout(scene.home);
-  for (const { signal } of cluster.nodesIn(scene.home)) signal('SIGSTOP');
+  world.blackout(scenario.home);
+  for (const { signal } of cluster.getNodes(scenario.home)) signal('SIGSTOP');
 };
 
 /** Starts a move once the Region `to` is ready, and compares the acknowledged writes with the data afterwards. */
-const move = async (stage: Stage, { what, to, begin }: { what: string; to: string; begin: () => unknown }) => {
+const move = async (
+  stage: Stage,
+  { description, to, begin }: { description: string; to: string; begin: () => unknown },
+) => {
   const { world, cluster, clients } = stage;
   const before = clients.map(({ acknowledged }) => acknowledged.length);
   await untilReady(stage, to);
-  console.error(`${what} …`);
+  console.error(`${description} …`);
   const since = world.clock.now();
   await begin();
   const ended = () =>
-    listOutcomes(world, { region: to, since }).find((it) => what.startsWith('switchover') || it.outcome !== 'held');
-  await waitUntil(`the end of: ${what}`, () => ended() !== undefined);
-  if (ended()?.outcome === 'held') throw new Error(`${what} was held: ${ended()?.reason}`);
-  const nodes = cluster.nodesIn(to);
+    listOutcomes(world, { region: to, since }).find(
+      (it) => description.startsWith('switchover') || it.outcome !== 'held',
+    );
+  await waitUntil(`the end of: ${description}`, () => ended() !== undefined);
+  if (ended()?.outcome === 'held') throw new Error(`${description} was held: ${ended()?.reason}`);
+  const nodes = cluster.getNodes(to);
   await waitUntil('clients to resume writing', () =>
     clients.every(({ last }, shard) => last?.host === nodes[shard]?.ip),
   );
@@ -119,7 +124,7 @@ const move = async (stage: Stage, { what, to, begin }: { what: string; to: strin
   const kept = await Promise.all(writes.map((all, shard) => nodes[shard]?.control.exists(all.map(({ key }) => key))));
   const waitMs = largest(writes.flatMap((all) => all.map(({ at }, index) => at - (all[index - 1]?.at ?? at))));
   return {
-    what,
+    what: description,
     outcome: ended()?.outcome ?? '',
     'clients waited s': Math.round(waitMs / 100) / 10,
     'acknowledged writes': writes.flat().length,
@@ -128,10 +133,10 @@ const move = async (stage: Stage, { what, to, begin }: { what: string; to: strin
 };
 
 /** Waits until all Regions publish the same primary and `Probe` in the Region `to` has received its heartbeats. */
-const untilReady = async ({ world, scene, cluster }: Stage, to: string): Promise<void> => {
-  await waitForReplicaSync(cluster.nodesIn(to));
+const untilReady = async ({ world, scenario, cluster }: Stage, to: string): Promise<void> => {
+  await waitForReplicaSync(cluster.getNodes(to));
   await waitUntil('the primary to be published', () =>
-    Object.values(readPublishedEndpoints(world, scene)).every(
+    Object.values(readPublishedEndpoints(world, scenario)).every(
       (record) => record !== undefined && record.primaryRegion !== to,
     ),
   );
@@ -156,7 +161,7 @@ const listOutcomes = ({ history }: World, { region, since }: { region: string; s
  * Lists what the servers denied for lack of permission. ElastiCache's own key is ignored; docs/deploy.md explains why
  * it can be denied.
  */
-const listDenials = async (nodes: ReturnType<Cluster['nodesIn']>): Promise<readonly string[]> => {
+const listDenials = async (nodes: ReturnType<Cluster['getNodes']>): Promise<readonly string[]> => {
   const logs = await Promise.all(nodes.map(({ control }) => control.acl('LOG', 100)));
   const entries = logs.flat().map((entry) => [entry].flat());
   const refused = entries
@@ -166,10 +171,10 @@ const listDenials = async (nodes: ReturnType<Cluster['nodesIn']>): Promise<reado
 };
 
 /** An application that writes to one shard in the published Region. */
-const writer = ({ world, scene, cluster }: Omit<Stage, 'clients'>, shard: number): SessionClient => {
-  const currentNode = () => cluster.nodesIn(getLatestPublished({ world, scene })?.primaryRegion ?? '')[shard];
+const writer = ({ world, scenario, cluster }: Omit<Stage, 'clients'>, shard: number): SessionClient => {
+  const currentNode = () => cluster.getNodes(getLatestPublished({ world, scenario })?.primaryRegion ?? '')[shard];
   return new SessionClient({
-    name: `{${findTagForRanges([slotsOf(shard, shards)])}}`,
+    name: `{${findTagForRanges([getSlots(shard, shards)])}}`,
     random: Math.random,
     clock: world.clock,
     writesPerSecond: 100,

@@ -6,7 +6,7 @@ const minuteMs = 60_000;
 
 /** One row of the table. */
 export interface Publication {
-  readonly what: string;
+  readonly description: string;
   readonly isPlanned?: boolean;
   /** The time from the call until the API reports the new roles, if it differs from the sandbox default. */
   readonly rolesMs?: number;
@@ -15,13 +15,13 @@ export interface Publication {
 }
 
 export const publications: Readonly<Record<string, Publication>> = {
-  publish: { what: 'from the first possible write until the parameter is updated', limits: [2, 4] },
+  publish: { description: 'from the first possible write until the parameter is updated', limits: [2, 4] },
   'publish-late-roles': {
-    what: 'the same, with the roles reported after 25 minutes',
+    description: 'the same, with the roles reported after 25 minutes',
     rolesMs: 25 * minuteMs,
     limits: [2, 4],
   },
-  switchover: { what: 'the longest client wait during a switchover', isPlanned: true, limits: [45, 50] },
+  switchover: { description: 'the longest client wait during a switchover', isPlanned: true, limits: [45, 50] },
 };
 
 /** Measures a row over several simulation seeds. Each seed gives the promotion a different duration. */
@@ -35,14 +35,14 @@ export const publicationRow = async (row: string, each: Publication, runs: numbe
     'median s': Number(typical.toFixed(1)),
     'worst s': Number(worst.toFixed(1)),
     limit: `${each.limits.join(' / ')}: ${isOk ? 'ok' : 'ABOVE THE LIMIT'}`,
-    what: each.what,
+    what: each.description,
   };
 };
 
 /** The promotion time varies by up to this much in either direction. */
 export const spreadMs = 5000;
 
-const measure = async ({ what, isPlanned, rolesMs }: Publication, seed: number): Promise<number> => {
+const measure = async ({ description, isPlanned, rolesMs }: Publication, seed: number): Promise<number> => {
   const spans: { from: number; to: number }[] = [];
   const play = async (stage: Stage): Promise<void> => {
     const { delays } = stage.elasticache;
@@ -59,11 +59,11 @@ const measure = async ({ what, isPlanned, rolesMs }: Publication, seed: number):
     await stage.advance(minuteMs);
   };
   const pace = { writeEveryMs: isPlanned ? 250 : 2000, lookEveryMs: 1000 };
-  const scenario = { name: 'publication', about: what, shape: 'two', profile: 'fast', pace, play } as const;
+  const scenario = { name: 'publication', about: description, shape: 'two', profile: 'fast', pace, play } as const;
   const { failure, record } = await simulateRun({ seed, scenario, patienceMs: 0 });
   const [span] = spans;
-  if (!span) throw new Error(`${what}, seed ${seed}: ${failure?.message}`);
+  if (!span) throw new Error(`${description}, seed ${seed}: ${failure?.message}`);
   if (!isPlanned) return span.to - span.from;
-  const writes = (record.truth.writes ?? []).map(({ at }) => at).toSorted((a, b) => a - b);
+  const writes = (record.groundTruth.writes ?? []).map(({ at }) => at).toSorted((a, b) => a - b);
   return largest(writes.map((at, index) => at - (writes[index - 1] ?? at)));
 };

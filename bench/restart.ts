@@ -22,7 +22,7 @@ export const restart = async (): Promise<void> => {
 const scenarios: Readonly<Record<string, Scenario['play']>> = {
   'a failover': failOver,
   'a failover whose event is lost': (stage) => {
-    stage.events.set({ lose: 1 });
+    stage.events.set({ dropRate: 1 });
     return failOver(stage);
   },
 };

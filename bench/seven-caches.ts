@@ -26,11 +26,11 @@ export const sevenCaches = async (): Promise<void> => {
   ]);
 };
 
-const measure = async (fewerWakes: Scenario['fewerWakes'], backAfterMs: number): Promise<Row> => {
+const measure = async (fewerWakes: Scenario['fewerWakes'], recoversAfterMs: number): Promise<Row> => {
   let row: Row = {};
   const play = async (stage: Stage): Promise<void> => {
     const gdf = openGdf(stage, columns);
-    row = await simulateOutage(stage, { gdf: gdf.run, backAfterMs }).finally(gdf.close);
+    row = await simulateOutage(stage, { gdf: gdf.run, recoversAfterMs }).finally(gdf.close);
   };
   const pace = { writeEveryMs: minuteMs, lookEveryMs: minuteMs };
   const scenario: Scenario = { name: 'seven', about: '', ...initDefaults, shape: 'seven', fewerWakes, pace, play };
@@ -41,20 +41,20 @@ const measure = async (fewerWakes: Scenario['fewerWakes'], backAfterMs: number):
 
 const simulateOutage = async (
   stage: Stage,
-  { gdf, backAfterMs }: { gdf: Gdf['run']; backAfterMs: number },
+  { gdf, recoversAfterMs }: { gdf: Gdf['run']; recoversAfterMs: number },
 ): Promise<Row> => {
   const { network, primary, advance } = stage;
   const statusLines = async (): Promise<number> => (await gdf('gdf status')).text.split('\n').length;
   await backUpAll(stage, gdf);
   // `backup-age` takes two hours to leave its initial state, which only matters for a long outage.
-  await advance(backAfterMs > hourMs ? 2.2 * hourMs : 10 * minuteMs);
+  await advance(recoversAfterMs > hourMs ? 2.2 * hourMs : 10 * minuteMs);
   const row: Record<string, string | number> = { 'lines of gdf status, healthy': await statusLines() };
   const lostAt = stage.now();
   const outageIncidents = await collectIncidents(stage, async () => {
     network.blackout(primary);
     await advance(5 * minuteMs);
     Object.assign(row, { 'lines of gdf status, during the outage': await statusLines() }, await recover(stage, gdf));
-    await advance(backAfterMs);
+    await advance(recoversAfterMs);
   });
   const recoveryIncidents = await collectIncidents(stage, () => {
     network.heal(primary);

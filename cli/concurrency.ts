@@ -6,7 +6,7 @@ export const pause = (session: Pick<Session, 'config' | 'world'>, ms: number): P
   session.world(session.config.regions[0] ?? '').clock.sleep(ms);
 
 /** Starts one item every `ms` to stay within an AWS quota. Results are returned in item order. */
-export const mapPaced = <Item, Result>(
+export const mapThrottled = <Item, Result>(
   session: Pick<Session, 'config' | 'world'>,
   { items, ms }: { readonly items: readonly Item[]; readonly ms: number },
   processItem: (item: Item) => Promise<Result>,

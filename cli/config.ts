@@ -43,7 +43,7 @@ export class UnusableConfig extends UsageError {
 type DuplicateKeyHandler = (line: string, file: string) => void;
 
 const warnAboutDuplicateKey: DuplicateKeyHandler = (line, file) =>
-  terminal.say({ text: `${file}: ${line}`, style: 'warn' });
+  terminal.printMessage({ text: `${file}: ${line}`, style: 'warn' });
 
 /**
  * Reads the selected configuration. Throws `UsageError` if it is invalid or does not belong to the specified

@@ -67,7 +67,7 @@ export const describeConfigDrift = (regions: readonly Region[]): string =>
  */
 export const warnOnConfigDrift = async (session: Session, region: Region): Promise<void> => {
   if (valueOrUndefined(await readDeployed(session, region, ''))?.isOther)
-    terminal.say({
+    terminal.printMessage({
       text: `${describeConfigDrift([region])} The run will use the deployed configuration.`,
       style: 'warn',
     });

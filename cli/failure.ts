@@ -147,14 +147,14 @@ export const isCredentialFailure = (text: string): boolean => credentialRules.so
  * but not in others.
  */
 export const assertValidCredentials = (
-  session: { readonly place: (region: string) => CallTarget },
+  session: { readonly target: (region: string) => CallTarget },
   results: Iterable<readonly [region: string, result: CallResult<unknown>]>,
 ): void => {
   const entries = [...results];
   if (entries.some(([, { outcome }]) => outcome === 'answered')) return;
   for (const [region, result] of entries)
     if (result.outcome !== 'answered' && isCredentialFailure(result.detail))
-      throw new UsageError(explainFailure(result.detail, session.place(region)));
+      throw new UsageError(explainFailure(result.detail, session.target(region)));
 };
 
 /** Whether a failure is caused by this machine's proxy or certificates. */

@@ -8,7 +8,7 @@ import { UsageError } from './usage-error.ts';
 
 const args = withCommandFirst(process.argv.slice(2), commands);
 const printError = (message: string): void =>
-  terminal.say(...splitLines(`gdf: ${truncateEchoedArguments(message, args)}`));
+  terminal.printMessage(...splitLines(`gdf: ${truncateEchoedArguments(message, args)}`));
 
 // Node and SDK warnings are meant for developers, not for the on-call engineer.
 process.removeAllListeners('warning');
@@ -34,7 +34,10 @@ try {
     printError(error.message);
     process.exitCode = error.status;
   } else {
-    terminal.say('gdf: this is a bug in gdf. Please report it:', ...splitLines(String(Object(error).stack ?? error)));
+    terminal.printMessage(
+      'gdf: this is a bug in gdf. Please report it:',
+      ...splitLines(String(Object(error).stack ?? error)),
+    );
     process.exitCode = 3;
   }
 }

@@ -3,10 +3,10 @@ import { Command, Help, InvalidArgumentError, Option } from '@commander-js/extra
 interface HelpTexts {
   readonly summary: string;
   /** A longer description, in full sentences. */
-  readonly about?: string;
+  readonly description?: string;
   /** The condition for exit status 1, phrased to follow "The exit status is 1 if". */
   readonly failsIf?: string;
-  /** The manual page that explains the task. docs/cli.md links to it instead of repeating `about`. */
+  /** The manual page that explains the task. docs/cli.md links to it instead of repeating `description`. */
   readonly task?: string;
   /** Complete command lines. */
   readonly examples: readonly [string, ...string[]];
@@ -16,8 +16,10 @@ interface HelpTexts {
 export const helpTexts = new WeakMap<object, HelpTexts>();
 
 const createCommand = (name: string, texts: HelpTexts) => {
-  const { summary, about = `${capitaliseFirst(summary)}.`, examples } = texts;
-  const command = new Command(name).summary(summary).description([about, ...formatExitStatusNote(texts)].join('\n\n'));
+  const { summary, description = `${capitaliseFirst(summary)}.`, examples } = texts;
+  const command = new Command(name)
+    .summary(summary)
+    .description([description, ...formatExitStatusNote(texts)].join('\n\n'));
   helpTexts.set(command, texts);
   return command.addHelpText('after', `\nExamples:\n${examples.map((example) => `  ${example}`).join('\n')}`);
 };
@@ -119,7 +121,7 @@ const parseSeconds = (text: string): number => {
 
 /** Creates a parser for an integer within the given range. */
 export const createIntegerParser =
-  ({ least: min, most: max }: { readonly least: number; readonly most: number }) =>
+  ({ min, max }: { readonly min: number; readonly max: number }) =>
   (text: string): number => {
     const number = Number(text);
     if (/^\d+$/.test(text) && number >= min && number <= max) return number;

@@ -35,7 +35,7 @@ export interface ChangeOptions extends Connection {
 export interface Session extends Aws {
   readonly config: Config;
   readonly world: (region: Region, overrides?: Partial<Runtime['settings']>) => Runtime;
-  readonly place: (region: Region) => CallTarget;
+  readonly target: (region: Region) => CallTarget;
   /** The options that suggested commands must repeat to target the same environment, such as ` --sandbox`. */
   readonly flags: string;
   /** The equivalent options for AWS CLI commands. They are inserted after `aws`. */
@@ -62,12 +62,12 @@ export const openSession = async (connection: Connection): Promise<Session> => {
   const aws = await connectToAws(connection, regions);
   if (!sandbox) assertExpectedAccount(await readAccount(aws, regions), { account: config.account, profile });
   const notice = formatDeploymentNotice(config, connection);
-  terminal.say(...notice);
+  terminal.printMessage(...notice);
   return {
     ...aws,
     notices: [...aws.notices, ...notice],
     config,
-    place: getCallTarget,
+    target: getCallTarget,
     // Hints from a sandbox rehearsal must specify the deployment, because users later repeat them without `--sandbox`.
     flags: formatSessionFlags({ ...connection, deployment: config.name }),
     // `connectToAws` has already set the sandbox endpoint.

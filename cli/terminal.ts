@@ -56,7 +56,7 @@ export const terminal = {
   printData: (value: unknown): void => {
     process.stdout.write(`${toEscapedJson(value)}\n`);
   },
-  say: createLineWriter(process.stderr),
+  printMessage: createLineWriter(process.stderr),
   /** Erases a line from the terminal, unless something was written after it. Returns whether the line was erased. */
   eraseLine: (line: Line): boolean => {
     if (lastLine?.line !== line) return false;
@@ -69,14 +69,14 @@ export const terminal = {
   clear: (...retainedLines: readonly Line[]): void => {
     if (!process.stdout.isTTY) return;
     process.stdout.write('\x1b[H\x1b[2J\x1b[3J');
-    terminal.say(...retainedLines);
+    terminal.printMessage(...retainedLines);
   },
 };
 
 /** Performs or follows a change. On Ctrl-C, prints the warning, because the change may still take effect. */
 export const withInterruptWarning = async <T>(warning: string, change: () => Promise<T>): Promise<T> => {
   const onInterrupt = (): void => {
-    terminal.say('', warning);
+    terminal.printMessage('', warning);
     process.exit(130);
   };
   process.once('SIGINT', onInterrupt);

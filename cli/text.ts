@@ -14,7 +14,7 @@ interface StyledText {
   readonly text: string;
   readonly style: Style | undefined;
   /** The page that begins with this piece, or the availability result that the piece describes. */
-  readonly of?: Page | AvailabilityVerdict | undefined;
+  readonly source?: Page | AvailabilityVerdict | undefined;
 }
 
 /**
@@ -26,7 +26,7 @@ export interface HangingIndent {
   readonly style: undefined;
   readonly hangs: true;
   /** Returns the lines that replace this one at the given width, or undefined if the line fits. */
-  readonly within?: (availableWidth: number) => readonly Line[] | undefined;
+  readonly fitTo?: (availableWidth: number) => readonly Line[] | undefined;
   /** For a table row, its cells and their column titles. */
   readonly row?: { readonly titles: readonly string[]; readonly cells: readonly Piece[] };
 }
@@ -42,7 +42,7 @@ export const danger = (text: string): StyledText => ({ text, style: 'bad' });
 /** A line that wraps only if it is too wide, and not just to put a command on its own line. */
 export const compact = (piece: Piece): Line => [
   piece,
-  { ...hang, within: (availableWidth) => (getDisplayLength(piece) > availableWidth ? [piece] : undefined) },
+  { ...hang, fitTo: (availableWidth) => (getDisplayLength(piece) > availableWidth ? [piece] : undefined) },
 ];
 
 export const indented = (line: Line): Line => ['  ', ...[line].flat()];
@@ -133,7 +133,7 @@ export const table = (titles: readonly string[], rows: readonly Row[]): readonly
       ...(row === headers ? [] : columns(overflowCells).map(indented)),
     ];
   };
-  return allRows.map((row) => alignRow(row, widths, { ...hang, within: fitToWidth(row), row: { titles, cells: row } }));
+  return allRows.map((row) => alignRow(row, widths, { ...hang, fitTo: fitToWidth(row), row: { titles, cells: row } }));
 };
 
 /** The table cell for each write availability state. */

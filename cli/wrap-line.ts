@@ -40,7 +40,7 @@ export const wrapLine = (line: Line, width: number): readonly Line[] => {
   const text = renderLine(line, false);
   const marker = pieces.findLast(isHangingIndent);
   const margin = /^ */.exec(text)?.[0] ?? '';
-  const parts = marker?.within?.(width - margin.length);
+  const parts = marker?.fitTo?.(width - margin.length);
   if (parts) return parts.flatMap((part) => wrapLine([margin, ...[part].flat()], width));
   const start = marker ? renderLine(pieces.slice(0, pieces.lastIndexOf(marker)), false).length : margin.length;
   const minIndent = Math.min(margin.length + 2, 4);

@@ -11,7 +11,7 @@ const name = process.env.POWERTOOLS_SERVICE_NAME ?? '';
 /** The handler's bundle. For `PromoteRegion`, it is built from `handlers/promote-region.ts`. */
 const file = new URL(`handlers/${name.replace(/(?<=[a-z0-9])[A-Z]/g, '-$&').toLowerCase()}.mjs`, import.meta.url);
 
-/** Fails the invocation rather than the import, for the same reason as `deployed`. */
+/** Fails the invocation rather than the import, for the same reason as `toLambdaHandler`. */
 const unknownHandler: LambdaHandler = async () => {
   throw new SettingMissing(
     `environment variable POWERTOOLS_SERVICE_NAME: expected the name of a handler, such as PromoteRegion, got ${JSON.stringify(name)}`,

@@ -56,9 +56,9 @@ export interface Topology {
  */
 export interface ClusterSettings {
   /** Reads a member's cluster. Undefined if its Region does not respond. */
-  readonly memberOf: (region: Region, replicationGroupId: string) => Promise<MemberView | undefined>;
+  readonly getMember: (region: Region, replicationGroupId: string) => Promise<MemberView | undefined>;
   /** Reads the parameter group of a node in this Region. */
-  readonly parametersOf: (node: string) => Promise<ParameterGroup>;
+  readonly getParameters: (node: string) => Promise<ParameterGroup>;
   /** Lists the names of the users in a user group. */
   readonly listUsers: (region: Region, userGroup: string) => Promise<readonly string[]>;
 }
@@ -117,7 +117,7 @@ export interface ApprovalRequests {
    */
   readonly read: (arn: string) => Promise<{ readonly state: unknown; readonly token: string } | undefined>;
   /** Rejects if the token has already been used or has expired. */
-  readonly answer: (token: string, response: TaskResponse) => Promise<void>;
+  readonly respond: (token: string, response: TaskResponse) => Promise<void>;
 }
 
 /** Only used by game days, to force alarms in this Region and to start the failover workflow in any member Region. */
@@ -129,7 +129,7 @@ export interface Rehearsal {
   /** Starts an execution and returns its ARN. If the name has been used before, a second execution is not started. */
   readonly start: (region: Region, name: string, input: string) => Promise<string>;
   /** Returns the output of a finished execution, or undefined while it is running. A failed execution has no output. */
-  readonly endOf: (arn: string) => Promise<{ readonly output: string | undefined } | undefined>;
+  readonly getResult: (arn: string) => Promise<{ readonly output: string | undefined } | undefined>;
 }
 
 /** Parameter Store. Reads can go to any Region, but writes only go to this Region. */
@@ -175,7 +175,7 @@ export interface TakeoverFlags {
 /** Calls to the other Lambda functions. */
 export interface Functions {
   /** Invokes `TouchCache` in the given Region, which defaults to this Region. */
-  readonly touch: (datastore: DatastoreName, request: TouchRequest, region?: Region) => Promise<TouchResponse>;
+  readonly touchCache: (datastore: DatastoreName, request: TouchRequest, region?: Region) => Promise<TouchResponse>;
   readonly witness: (request: WitnessRequest) => Promise<WitnessResponse>;
   /** Invokes `FenceCache` in a Region, to pause writes to the cache there or to look for a fence's marker. */
   readonly fence: (region: Region, request: FenceRequest) => Promise<FenceResponse>;
@@ -233,7 +233,7 @@ export interface Secrets {
    * Returns the cached result of the last `credentials` call for a secret, if it has not expired. Only available to the
    * periodic checks.
    */
-  readonly kept?: (datastore: DatastoreName) => Credentials | undefined;
+  readonly getCached?: (datastore: DatastoreName) => Credentials | undefined;
 }
 
 /** Sends pages to operators through SNS. */
@@ -273,9 +273,9 @@ export interface Bus {
 export interface Journal {
   readonly readIncident: (datastore: DatastoreName) => Promise<Incident>;
   /** Acquires the lock if it is free, renews it for its owner, or takes it over if it still matches `from`. */
-  readonly claim: (
+  readonly acquireLock: (
     datastore: DatastoreName,
-    change: { readonly claim: DatastoreLock; readonly from: DatastoreLock | undefined },
+    change: { readonly lock: DatastoreLock; readonly from: DatastoreLock | undefined },
   ) => Promise<boolean>;
   /**
    * Sets whether the owner's lock can be preempted. A preemptible lock can be taken over by a run that is about to
@@ -292,7 +292,7 @@ export interface Journal {
    */
   readonly accept: (datastore: DatastoreName, intent: Intent, approval?: ApprovalRequest) => Promise<boolean>;
   /** Stores an approval request, replacing any earlier one, and marks its owner's lock as preemptible. */
-  readonly ask: (datastore: DatastoreName, request: ApprovalRequest) => Promise<boolean>;
+  readonly requestApproval: (datastore: DatastoreName, request: ApprovalRequest) => Promise<boolean>;
   /** Makes the request from `owner` expire at the given time, unless it has already expired. */
   readonly withdraw: (datastore: DatastoreName, owner: string, at: string) => Promise<boolean>;
   /** Records that the request from `owner` was declined. Does nothing if the request has already been used. */

@@ -92,7 +92,7 @@ export interface AlarmView {
   /** The alarm's data cannot be checked against a fixed threshold, as with an anomaly band, PromQL or a log query. */
   readonly isUnverifiable?: true;
   /** The alarm's actions are disabled. */
-  readonly isSilenced?: true;
+  readonly areActionsDisabled?: true;
   /** The names of the alarms in a composite alarm's rule. They are in the same Region. */
   readonly children: readonly string[];
 }

@@ -35,7 +35,7 @@ export class GlobalDatastoreWitness extends Construct {
       functionName: deploymentNames(context.config).witness,
       description: 'Reports whether the ElastiCache API of a member Region is reachable from this Region.',
       timeout: Duration.seconds(5),
-      may: [describeMembers(context)],
+      grants: [describeMembers(context)],
     });
   }
 }

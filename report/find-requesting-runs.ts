@@ -17,7 +17,7 @@ const maxRunsToRead = 30;
 /** Finds a Region's other runs that requested approval during the outage of `main`, with their steps. */
 export const findRequestingRuns = async (
   datastoreRegion: DatastoreRegion,
-  { main, past: pastRuns, now }: { readonly main: RunRecord; readonly past: readonly PastRun[]; readonly now: number },
+  { main, pastRuns, now }: { readonly main: RunRecord; readonly pastRuns: readonly PastRun[]; readonly now: number },
 ): Promise<readonly RunRecord[]> => {
   const { deployment, region } = datastoreRegion;
   const machine = deploymentNames(deployment).machine(names.stateMachine);
@@ -55,6 +55,6 @@ const getSearchStart = (main: RunRecord): number | undefined => {
 };
 
 /** A run that was blocked by a guard or by another run's lock did not request approval. */
-const mayHaveRequestedApproval = ({ workflow, outcome, kept: journalRecord }: PastRun): boolean =>
+const mayHaveRequestedApproval = ({ workflow, outcome, rawRecord: journalRecord }: PastRun): boolean =>
   workflow === 'failover' &&
   (outcome === 'failed' || ![undefined, 'ClaimRefused'].includes(Object(journalRecord).heldBy));

@@ -92,7 +92,7 @@ export const toRunRecordFromJournal = ({
   workflow,
   endedAt,
   outcome,
-  kept: journalEntry,
+  rawRecord: journalEntry,
 }: PastRun): RunRecord => {
   const { state, ...output } = Object(journalEntry);
   const startedAt = Date.parse(Object(Object(state).run).openedAt ?? output.openedAt);

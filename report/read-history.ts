@@ -21,14 +21,14 @@ export interface PastRun {
   /** Whether the run made a change or evaluated a game day. */
   readonly counts: boolean;
   /** The full content of the journal record. */
-  readonly kept: unknown;
+  readonly rawRecord: unknown;
 }
 
 interface PastRuns {
   /** Most recent first. */
   readonly runs: readonly PastRun[];
   /** The journals that could not be read, with the reason. */
-  readonly unread: readonly string[];
+  readonly readErrors: readonly string[];
 }
 
 /** Reads the runs from the journals of all Regions that respond. If none responds, rejects with the first failure. */
@@ -52,7 +52,7 @@ export const readHistory = async ({
   if (failures.length === regions.length) throw failures[0]?.error;
   return {
     runs: results.flatMap(({ runs }) => runs).sort((a, b) => b.endedAt - a.endedAt),
-    unread: results.flatMap(({ unread }) => unread),
+    readErrors: results.flatMap(({ unread }) => unread),
   };
 };
 
@@ -76,7 +76,7 @@ const toPastRun = ({ run, workflow, text, expiresAt = 0 }: Note, region: Region)
     region,
     workflow,
     outcome,
-    kept: journalRecord,
+    rawRecord: journalRecord,
     endedAt: result ? Date.parse(result.closedAt) : expiresAt * 1000 - retentionMs,
     reason: result?.reason ?? text.split('\n', 1).join(),
     counts: significantOutcomes.includes(outcome),

@@ -25,12 +25,12 @@ export const readSource = async (
 ): Promise<Source> => {
   const { connect, deployment, datastore, regions } = target;
   const history = await readHistory(target);
-  const unread = [...history.unread];
+  const readErrors = [...history.readErrors];
   const readOrFallback = async <T>(description: string, fallback: T, regionResults: () => Promise<T>): Promise<T> => {
     try {
       return await regionResults();
     } catch (error) {
-      unread.push(`${description}: ${describeReadError(error)}`);
+      readErrors.push(`${description}: ${describeReadError(error)}`);
       return fallback;
     }
   };
@@ -47,7 +47,7 @@ export const readSource = async (
         readOrFallback(`the parameter in ${region}`, [], () => readPublishedVersions(datastoreRegion)),
         readOrFallback(`the alarms in ${region}`, [], () => readAlarms(datastoreRegion, window)),
         readOrFallback(`the approval requests in ${region}`, [], () =>
-          findRequestingRuns(datastoreRegion, { main, past: history.runs, now }),
+          findRequestingRuns(datastoreRegion, { main, pastRuns: history.runs, now }),
         ),
         services.length > 0
           ? readOrFallback(`the restarts in ${region}`, undefined, () => readRestarts(datastoreRegion))
@@ -71,13 +71,13 @@ export const readSource = async (
   return {
     datastore,
     run: main,
-    others: mergeRequestingRuns(
+    otherRuns: mergeRequestingRuns(
       recordedRuns,
       regionResults.flatMap(({ askers: requestingRuns }) => requestingRuns),
     ),
     published,
     services: regionResults.flatMap(({ services }) => services),
-    unread,
+    readErrors,
     readAt: now,
     alarms: regionResults.flatMap(({ alarms }) => alarms),
     metrics: regionResults.flatMap(({ metrics }) => metrics),

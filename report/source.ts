@@ -13,7 +13,7 @@ export interface Source {
    * For a game day, the runs that it started, oldest first. Otherwise, the other runs during the same outage, most
    * recent first.
    */
-  readonly others: readonly RunRecord[];
+  readonly otherRuns: readonly RunRecord[];
   /** All stored versions of the endpoint parameter, by Region, oldest first. */
   readonly published: Readonly<Record<Region, readonly PublishedVersion[]>>;
   /** The host that the DNS record currently points to. It is read only if the run could not update the record. */
@@ -23,7 +23,7 @@ export interface Source {
   readonly alarms: readonly AlarmChange[];
   readonly metrics: readonly Metric[];
   /** The data that could not be read, with the reasons. */
-  readonly unread: readonly string[];
+  readonly readErrors: readonly string[];
   readonly readAt: number;
   /** The sandbox endpoint, if the data does not come from AWS. */
   readonly endpoint?: string | undefined;
@@ -83,8 +83,8 @@ export interface Metric {
  */
 export interface DrillObservations {
   /** The start of the drill, which is either a Regional outage or a request. */
-  readonly origin: { readonly at: number; readonly what: string };
-  readonly happenings: readonly TimelineEvent[];
+  readonly origin: { readonly at: number; readonly description: string };
+  readonly events: readonly TimelineEvent[];
   readonly clients: readonly ObservedClient[];
   /** The age of the primary's latest heartbeat in the Region that takes over, at each check. */
   readonly heartbeats: readonly { readonly at: number; readonly ageMs: number }[];

@@ -78,7 +78,7 @@ export class Application {
   isSteady(regions?: readonly string[]): boolean {
     return this.#plan.services
       .filter(({ region }) => regions?.includes(region) ?? true)
-      .every((ref) => this.#world.services.ecs.stateOf(ref)?.deployments[0]?.rolloutState === 'COMPLETED');
+      .every((ref) => this.#world.services.ecs.getState(ref)?.deployments[0]?.rolloutState === 'COMPLETED');
   }
 
   /** Stops every process and leaves the ECS services unchanged. Idempotent. */

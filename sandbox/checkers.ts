@@ -105,4 +105,4 @@ export const checkAll = (record: RunRecord): readonly Violation[] =>
   checkers.flatMap(({ check }) => check(record)).toSorted((a, b) => a.at - b.at);
 
 /** Formats a violation for a report or a failing test. */
-export const describeViolation = ({ id, what: message }: Violation): string => `${id}: ${message}`;
+export const describeViolation = ({ id, message }: Violation): string => `${id}: ${message}`;

@@ -36,7 +36,7 @@ export class AdjustableClock implements Clock {
   readonly now = (): number => realClock.now() + (this.lead[0] ?? 0);
 
   readonly after = (ms: number, callback: () => void): (() => void) => {
-    const timer: Timer = { due: this.now() + ms, callback, disarm: () => {} };
+    const timer: Timer = { dueAt: this.now() + ms, callback, disarm: () => {} };
     this.#timers.add(timer);
     this.#arm(timer);
     return () => this.#cancel(timer);
@@ -45,7 +45,7 @@ export class AdjustableClock implements Clock {
   /** Returns the time when the next callback is due, or undefined if there is none. */
   nextDue(): number | undefined {
     let next: number | undefined;
-    for (const { due: dueAt } of this.#timers) if (next === undefined || dueAt < next) next = dueAt;
+    for (const { dueAt } of this.#timers) if (next === undefined || dueAt < next) next = dueAt;
     return next;
   }
 
@@ -53,16 +53,16 @@ export class AdjustableClock implements Clock {
   advance(ms: number): void {
     this.lead[0] = (this.lead[0] ?? 0) + ms;
     const now = this.now();
-    const dueTimers = [...this.#timers].filter((timer) => timer.due <= now).sort((a, b) => a.due - b.due);
+    const dueTimers = [...this.#timers].filter((timer) => timer.dueAt <= now).sort((a, b) => a.dueAt - b.dueAt);
     for (const timer of this.#timers) this.#arm(timer);
     for (const timer of dueTimers) this.#fire(timer);
   }
 
   #arm(timer: Timer): void {
     timer.disarm();
-    const waitMs = Math.max(0, timer.due - this.now());
+    const waitMs = Math.max(0, timer.dueAt - this.now());
     // Node timers can fire a millisecond before `Date` reaches the due time.
-    const fireIfDue = (): void => (this.now() < timer.due ? this.#arm(timer) : this.#fire(timer));
+    const fireIfDue = (): void => (this.now() < timer.dueAt ? this.#arm(timer) : this.#fire(timer));
     timer.disarm = realClock.after(Math.min(waitMs, maxTimeoutMs), fireIfDue);
   }
 
@@ -82,7 +82,7 @@ export class AdjustableClock implements Clock {
 const maxTimeoutMs = 2 ** 31 - 1;
 
 interface Timer {
-  readonly due: number;
+  readonly dueAt: number;
   readonly callback: () => void;
   disarm: () => void;
 }

@@ -61,7 +61,7 @@ await runProgram(drillProgram, async () => {
   else terminal.print(...summary, reportLine);
   if (flags.keep && world) {
     cleanupSteps.push(await registerSandbox(world));
-    const print = flags.json ? terminal.say : terminal.print;
+    const print = flags.json ? terminal.printMessage : terminal.print;
     print(
       '',
       ...formatConnectionInfo(getConnectionInfo(world)),

@@ -77,7 +77,7 @@ export interface CallSite {
   /** The maximum number of matching calls that fail. */
   readonly times?: number;
   /** A rate limit: only calls beyond this number per second fail. */
-  readonly above?: number;
+  readonly maxCallsPerSecond?: number;
 }
 
 /**
@@ -116,7 +116,7 @@ export class FaultPlan implements Faults {
     for (const rule of this.#rules) {
       if (!matches(rule.site, call)) continue;
       rule.seen += 1;
-      if (rule.site.above !== undefined && !this.#isOverLimit(rule, rule.site.above)) continue;
+      if (rule.site.maxCallsPerSecond !== undefined && !this.#isOverLimit(rule, rule.site.maxCallsPerSecond)) continue;
       if (chosenFault || !this.#shouldInject(rule)) continue;
       rule.injectedCount += 1;
       chosenFault = rule.fault;

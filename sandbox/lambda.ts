@@ -46,7 +46,7 @@ export interface LambdaRuntime {
   /** Makes a function inactive. Its next invocation fails and reactivates it. */
   readonly deactivate: (name: string, region: string) => void;
   /** Lists the physical names and Regions of the running functions. Functions in an unreachable Region are omitted. */
-  readonly working: () => readonly string[];
+  readonly listRunning: () => readonly string[];
   /** Resolves once no asynchronous invocation is queued, running or waiting for a retry. */
   readonly drained: () => Promise<void>;
   /** Stops every worker. Running and waiting invocations are rejected. */
@@ -68,7 +68,7 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
   const start = (spec: FunctionSpec) => environment(spec, formatLogStreamName(clock.now(), uuid()));
   const pool = createPool(start, ports.maxWorkers ?? MAX_WORKERS);
   const activeAttempts = new Set<Attempt>();
-  const invocationDependencies = { ports, pool, blackouts, working: activeAttempts };
+  const invocationDependencies = { ports, pool, blackouts, running: activeAttempts };
   const events = new Set<Promise<void>>();
   let isStopped = false;
 
@@ -119,7 +119,7 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
       if (!spec) throw functionNotFoundError({ region, account, name });
       inactivityTracker.deactivate(spec);
     },
-    working: () =>
+    listRunning: () =>
       [...activeAttempts].flatMap(({ spec: { region, name } }) =>
         ports.network.isUnreachable(region) ? [] : [`${name} in ${region}`],
       ),

@@ -19,7 +19,7 @@ export interface LinkFault {
   readonly to: Place;
   /** @default all traffic */
   readonly traffic?: readonly Traffic[];
-  readonly way: Exclude<LinkState, 'open'>;
+  readonly state: Exclude<LinkState, 'open'>;
 }
 
 /**
@@ -69,8 +69,8 @@ export class Network {
     let combinedState: Exclude<LinkState, 'cut'> = 'open';
     for (const fault of this.#impairments) {
       if (fault.from !== from || fault.to !== to || fault.traffic?.includes(traffic) === false) continue;
-      if (fault.way === 'cut') return 'cut';
-      combinedState = combinedState === 'open' ? fault.way : combineImpairments(combinedState, fault.way);
+      if (fault.state === 'cut') return 'cut';
+      combinedState = combinedState === 'open' ? fault.state : combineImpairments(combinedState, fault.state);
     }
     return combinedState;
   }
@@ -151,7 +151,7 @@ export class Network {
   /** Updates the table first, then the history, then the listeners. */
   #update(record: () => void): void {
     const cutDirections = new Set<string>();
-    for (const { from, to, traffic, way: state } of this.#impairments)
+    for (const { from, to, traffic, state } of this.#impairments)
       if (state === 'cut' && traffic === undefined) cutDirections.add(`${from}>${to}`);
     for (const from of this.places)
       for (const to of this.places) {
@@ -187,12 +187,12 @@ const combineImpairments = (
 
 type FaultEntry = [name: string, detail: Record<string, unknown>];
 
-const toImpairmentEntry = ({ from, to, traffic, way: state }: LinkFault): FaultEntry =>
+const toImpairmentEntry = ({ from, to, traffic, state }: LinkFault): FaultEntry =>
   state === 'cut' && traffic === undefined
     ? ['cut-one-way', { from, to }]
     : ['impaired', { from, to, traffic: traffic ?? 'all', way: state }];
 
-const toRepairEntry = ({ from, to, traffic, way: state }: LinkFault): FaultEntry =>
+const toRepairEntry = ({ from, to, traffic, state }: LinkFault): FaultEntry =>
   state === 'cut' && traffic === undefined
     ? ['mend-one-way', { from, to }]
     : ['repaired', { from, to, traffic: traffic ?? 'all', way: state }];

@@ -103,8 +103,8 @@ export const startRedis = async (options: RedisOptions): Promise<RedisServers> =
     const tlsTerminators = certificate && (await openTlsTerminators(fleet, certificate, serverlessCluster));
     processCleanup.add(() => tlsTerminators?.close());
     const sockets = {
-      socketOf: (node: string) => fleet.node(node).socket,
-      getClientSocketPath: tlsTerminators?.socketOf,
+      getSocketPath: (node: string) => fleet.node(node).socket,
+      getClientSocketPath: tlsTerminators?.getSocketPath,
     };
     const routes = isClusterMode ? new ClusterRoutes({ endpoints, fleet, network }) : undefined;
     const relays = await openRelays({ network, port, endpoints, ...sockets, routeOverrides: routes });

@@ -24,7 +24,7 @@ interface RelayOptions extends Route {
   /** Port 0 selects any free port. */
   readonly listen: Address;
   /** Overrides the route for a single connection. */
-  readonly detour?: (client: Socket) => Route | undefined;
+  readonly overrideRoute?: (client: Socket) => Route | undefined;
 }
 
 export interface Relay {
@@ -54,7 +54,7 @@ export const startRelay = async (options: RelayOptions): Promise<Relay> => {
     return socket;
   };
   const server = createServer({ allowHalfOpen: true, pauseOnConnect: true, noDelay: true }, (client) => {
-    const { gate, target } = options.detour?.(client) ?? options;
+    const { gate, target } = options.overrideRoute?.(client) ?? options;
     forwardConnection(track(client), {
       gate,
       connect: () => track(createConnection({ ...target(), allowHalfOpen: true, noDelay: true })),
@@ -109,7 +109,7 @@ interface Forwarding {
 /** Forwards an accepted, paused connection to its target until either end closes. */
 export const forwardConnection = (client: Socket, { gate, connect }: Forwarding): void => {
   client.on('error', () => client.destroy());
-  if (gate.open()) pipeBothWays(client, connect(), { gate, held: [] });
+  if (gate.open()) pipeBothWays(client, connect(), { gate, buffered: [] });
   else bufferUntilOpen(client, { gate, connect });
 };
 
@@ -130,7 +130,7 @@ const bufferUntilOpen = (client: Socket, { gate, connect }: Forwarding): void =>
     stop();
     client.pause();
     client.off('data', bufferChunk).off('end', disconnect).off('close', stop);
-    pipeBothWays(client, connect(), { gate, held: bufferedChunks });
+    pipeBothWays(client, connect(), { gate, buffered: bufferedChunks });
   });
   client.on('data', bufferChunk).once('end', disconnect).once('close', stop).resume();
 };
@@ -142,7 +142,7 @@ const bufferUntilOpen = (client: Socket, { gate, connect }: Forwarding): void =>
 const pipeBothWays = (
   client: Socket,
   target: Socket,
-  { gate, held: bufferedChunks }: { gate: Gate; held: readonly Buffer[] },
+  { gate, buffered: bufferedChunks }: { gate: Gate; buffered: readonly Buffer[] },
 ): void => {
   for (const chunk of bufferedChunks) target.write(chunk);
   const directions = [

@@ -75,7 +75,7 @@ const start = async (options: WorldOptions, cleanup: Cleanup): Promise<World> =>
     authorize,
     credentials: components.credentials.byAccessKey,
     faults: new FaultPlan(random, clock.now),
-    stateMachineOf: services.states.stateMachineOf,
+    findStateMachine: services.states.findStateMachine,
   });
   const documents = new Map<string, unknown>([
     [simulatedConfigPath, { config, written: options.written ?? hashConfiguration(config) }],
@@ -137,7 +137,7 @@ const startRedisServers = async ({
     onStep,
     onStarted,
     userGroupCredentials,
-    cacheOf: (cluster) => findBackupCacheName(config, cluster),
+    getCacheName: (cluster) => findBackupCacheName(config, cluster),
   });
 };
 

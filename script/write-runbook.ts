@@ -85,8 +85,8 @@ const describeAction = (name: string): string | undefined => {
   const error = Object.values(errors)
     .map((Failure) => new Failure(''))
     .find((each) => each.name === name);
-  const todo = isProblemName(name) ? getProblemDefinition({ reason: name }).todo : error?.remedy;
-  return todo && `**Do:** ${toMarkdown(todo)}`;
+  const action = isProblemName(name) ? getProblemDefinition({ reason: name }).action : error?.remedy;
+  return action && `**Do:** ${toMarkdown(action)}`;
 };
 
 /** The switchover guards all behave the same way, so the chapter on holds covers them. */

@@ -59,8 +59,8 @@ await runProgram('explore', async () => {
     ...(values.takeover && { takeover: true }),
     ...(values.services && { ecsServices: true }),
   };
-  const number = (name: 'runs' | 'seed' | 'jobs' | 'minutes' | 'shrinks', least: number, otherwise: number): number =>
-    parseWholeNumber(`--${name}`, values[name], { least, most: 2 ** 31 }) ?? otherwise;
+  const number = (name: 'runs' | 'seed' | 'jobs' | 'minutes' | 'shrinks', min: number, otherwise: number): number =>
+    parseWholeNumber(`--${name}`, values[name], { min, max: 2 ** 31 }) ?? otherwise;
   const seed = number('seed', 0, Math.floor(Math.random() * 1e9));
   const world = { ...setting, shape: chosen[values.replay ? seed % chosen.length : 0] ?? 'default' };
   if (values.sequence !== undefined) return replay(sequenceIn(values.sequence), world);

@@ -50,8 +50,8 @@ const options = {
 await runProgram('npm run faults', async () => {
   const { values } = parseCommandLine({ options }, 'npm run faults -- --help');
   if (values.help) return say(help);
-  const seed = parseWholeNumber('--seed', values.seed, { least: 0, most: 2 ** 31 }) ?? 1;
-  const jobs = parseWholeNumber('--jobs', values.jobs, { least: 1, most: 256 }) ?? availableParallelism();
+  const seed = parseWholeNumber('--seed', values.seed, { min: 0, max: 2 ** 31 }) ?? 1;
+  const jobs = parseWholeNumber('--jobs', values.jobs, { min: 1, max: 256 }) ?? availableParallelism();
   if (values.pairs || values.triples !== undefined) console.error('only single faults are played now: this plays them');
   const all = await cellsOf();
   const { cell: wanted } = values;
@@ -59,7 +59,7 @@ await runProgram('npm run faults', async () => {
   if (matching.length === 0) throw new UsageError(`no cell's line contains '${wanted}': --list shows them`);
   const mine = values.part === undefined ? matching : partOf(matching, values.part);
   if (!mine) throw new UsageError(`--part takes K/N with K from 1 to N, for example 2/4, not '${values.part}'`);
-  const most = parseWholeNumber('--sample', values.sample, { least: 1, most: 10_000_000 }) ?? mine.length;
+  const most = parseWholeNumber('--sample', values.sample, { min: 1, max: 10_000_000 }) ?? mine.length;
   const cells = sampleOf(mine, { most, seed });
   if (values.list) return say(cells.map(describeCell).join('\n'));
   return await play(cells, { seed, jobs });

@@ -60,8 +60,8 @@ await runProgram('npm run fuzz', async () => {
     console.log(help);
     return 0;
   }
-  const inputs = parseWholeNumber('--inputs', values.inputs, { least: 1, most: 100_000_000 }) ?? 100_000;
-  const seed = parseWholeNumber('--seed', values.seed, { least: 0, most: 4_294_967_295 }) ?? randomInt(2 ** 31);
+  const inputs = parseWholeNumber('--inputs', values.inputs, { min: 1, max: 100_000_000 }) ?? 100_000;
+  const seed = parseWholeNumber('--seed', values.seed, { min: 0, max: 4_294_967_295 }) ?? randomInt(2 ** 31);
   const ingress = oneOf('--ingress', currentName(values.ingress), Object.keys(fuzzEntryPoints));
   const generator = oneOf('--generator', values.generator, generators);
   const directory = mkdtempSync(join(tmpdir(), 'fuzz-'));

@@ -55,16 +55,16 @@ await runProgram('simulate', async () => {
   if (values.help) return say(help);
   if (values.list) return say([...all.values()].map(({ name, about }) => `${name}\n    ${about}`).join('\n'));
 
-  const failovers = parseWholeNumber('--failovers', values.failovers, { least: 1, most: 10_000_000 });
+  const failovers = parseWholeNumber('--failovers', values.failovers, { min: 1, max: 10_000_000 });
   if (failovers !== undefined && values.runs !== undefined)
     throw new UsageError('--runs and --failovers cannot both be kept: give one of them');
   if (values.all && (values.runs ?? values.failovers ?? values.scenario) !== undefined)
     throw new UsageError('--all plays every scenario once: leave out --runs, --failovers and --scenario');
   const runs =
-    (values.all ? all.size : parseWholeNumber('--runs', values.runs, { least: 1, most: 10_000_000 })) ??
+    (values.all ? all.size : parseWholeNumber('--runs', values.runs, { min: 1, max: 10_000_000 })) ??
     (failovers === undefined ? 1 : failovers * RUNS_PER_FAILOVER);
-  const seed = parseWholeNumber('--seed', values.seed, { least: 0, most: 2 ** 31 }) ?? Math.floor(Math.random() * 1e9);
-  const jobs = parseWholeNumber('--jobs', values.jobs, { least: 1, most: 256 }) ?? availableParallelism();
+  const seed = parseWholeNumber('--seed', values.seed, { min: 0, max: 2 ** 31 }) ?? Math.floor(Math.random() * 1e9);
+  const jobs = parseWholeNumber('--jobs', values.jobs, { min: 1, max: 256 }) ?? availableParallelism();
   // A scenario with many datastores takes as long as ten others, so it runs only by name, or with `--all`.
   const usual = [...all.values()].filter(({ shape }) => values.all || shape !== 'many').map(({ name }) => name);
   const scenarios = values.scenario === undefined ? usual : scenariosCalled(values.scenario, { all, usual });

@@ -31,7 +31,7 @@ export const startCluster = async (servers: Servers): Promise<ClusterNodes> => {
       ip: '127.0.0.1',
       port: firstPort + index,
       tls: true,
-      cluster: { host, busPort: busPortOf(index) },
+      cluster: { host, busPort: getBusPort(index) },
     });
   const [primary, standby, otherShard] = [await start(0), await start(1), await start(2)];
   const nodes = [primary, standby, otherShard];
@@ -39,7 +39,7 @@ export const startCluster = async (servers: Servers): Promise<ClusterNodes> => {
   await primary.control.cluster('ADDSLOTSRANGE', 1, 16383);
   await otherShard.control.cluster('ADDSLOTS', 0);
   for (const [index, { control }] of nodes.entries())
-    await control.cluster('MEET', '127.0.0.1', firstPort + ((index + 1) % 3), busPortOf((index + 1) % 3));
+    await control.cluster('MEET', '127.0.0.1', firstPort + ((index + 1) % 3), getBusPort((index + 1) % 3));
   await waitForAllNodes(nodes, new RegExp(`(,${host}.*){3}`, 's'));
   await standby.control.cluster('REPLICATE', await getNodeId(primary));
   await waitForAllNodes(nodes, /slave/);
@@ -49,7 +49,7 @@ export const startCluster = async (servers: Servers): Promise<ClusterNodes> => {
 
 export const getNodeId = ({ control }: Server): Promise<string> => control.cluster('MYID');
 
-const busPortOf = (index: number): number => firstPort + 10 + index;
+const getBusPort = (index: number): number => firstPort + 10 + index;
 
 const waitForAllNodes = async (nodes: readonly Server[], pattern: RegExp): Promise<void> => {
   for (const { control } of nodes) await eventually(async () => pattern.test(String(await control.cluster('NODES'))));

@@ -27,11 +27,11 @@ interface RunningScenario extends Datastore {
 
 const waitAtMost = (ms: number, condition: () => boolean | Promise<boolean>): Promise<boolean> => {
   const end = Date.now() + ms;
-  return pollUntil(condition, { isOver: () => Date.now() > end });
+  return pollUntil(condition, { isFinished: () => Date.now() > end });
 };
 
-const waitFor = async (what: string, condition: () => boolean | Promise<boolean>): Promise<void> => {
-  if (!(await waitAtMost(timeoutMs, condition))) throw new SandboxError(`timed out waiting for ${what}`);
+const waitFor = async (description: string, condition: () => boolean | Promise<boolean>): Promise<void> => {
+  if (!(await waitAtMost(timeoutMs, condition))) throw new SandboxError(`timed out waiting for ${description}`);
 };
 
 const allWrite = (since: number, ...groups: readonly Writers[]): boolean =>
@@ -39,7 +39,7 @@ const allWrite = (since: number, ...groups: readonly Writers[]): boolean =>
     .flatMap((group) => [...group.values()])
     .every(({ written }) => findSteadyWritesStart(written, since) !== undefined);
 
-const programsOf = (writers: Writers): Writers => new Map([...writers].filter(([{ kind }]) => kind === 'program'));
+const filterPrograms = (writers: Writers): Writers => new Map([...writers].filter(([{ kind }]) => kind === 'program'));
 
 /**
  * Starts one process per second, beginning with the programs. On two cores, they would starve each other if they all
@@ -79,98 +79,103 @@ const acceptsConnections = ({ options: { host, port = 0 } }: Redis): Promise<boo
     .finally(() => socket.destroy());
 };
 
-const outage = async (cast: RunningScenario): Promise<ClientPhase> => {
-  const { world, running, firstShown } = cast;
-  const begunAt = Date.now();
+const outage = async (scenario: RunningScenario): Promise<ClientPhase> => {
+  const { world, running, firstShown } = scenario;
+  const startedAt = Date.now();
   world.blackout(east);
-  const [fresh] = await Promise.all([startAll(cast, running.keys()), wait(outageMs)]);
+  const [fresh] = await Promise.all([startAll(scenario, running.keys()), wait(outageMs)]);
   world.heal(east);
   // The sandbox takes a moment to start listening again, which must not count against the clients.
-  await waitFor(`${east} to accept connections`, () => acceptsConnections(cast.eastRedis));
-  const turnedAt = Date.now();
-  await waitAtMost(afterOutageMs, () => allWrite(turnedAt, running, fresh));
+  await waitFor(`${east} to accept connections`, () => acceptsConnections(scenario.eastRedis));
+  const recoveredAt = Date.now();
+  await waitAtMost(afterOutageMs, () => allWrite(recoveredAt, running, fresh));
   stopAll(fresh);
   if (firstShown.size > 1) throw new SandboxError('the short outage caused a failover: run this on an idle machine');
   // The functions must detect that replication has resumed, or they would block the next failover.
-  await wait(Math.max(0, turnedAt + 30_000 - Date.now()));
-  return { begunAt, turnedAt, endedAt: Date.now(), fresh };
+  await wait(Math.max(0, recoveredAt + 30_000 - Date.now()));
+  return { startedAt, recoveredAt, endedAt: Date.now(), fresh };
 };
 
 /** Waits for the writers to follow a move to `region` that is just starting. */
-const move = async (cast: RunningScenario, region: string): Promise<ClientPhase> => {
-  const begunAt = Date.now();
-  const fresh = await startAll(cast, cast.running.keys());
-  const turnedAt = await waitForKey(cast, region, begunAt);
-  await waitAtMost(afterChangeMs, () => allWrite(turnedAt, cast.running, fresh));
+const move = async (scenario: RunningScenario, region: string): Promise<ClientPhase> => {
+  const startedAt = Date.now();
+  const fresh = await startAll(scenario, scenario.running.keys());
+  const recoveredAt = await waitForKey(scenario, region, startedAt);
+  await waitAtMost(afterChangeMs, () => allWrite(recoveredAt, scenario.running, fresh));
   stopAll(fresh);
-  return { begunAt, turnedAt, endedAt: Date.now(), fresh };
+  return { startedAt, recoveredAt, endedAt: Date.now(), fresh };
 };
 
-const failover = (cast: RunningScenario): Promise<ClientPhase> => {
-  cast.world.blackout(east);
-  return move(cast, west);
+const failover = (scenario: RunningScenario): Promise<ClientPhase> => {
+  scenario.world.blackout(east);
+  return move(scenario, west);
 };
 
 /**
  * Clients can reach the old primary again. It cannot reach the new primary, so it still accepts writes and its key
  * points to itself.
  */
-const stalePrimary = async (cast: RunningScenario): Promise<ClientPhase> => {
-  const begunAt = Date.now();
-  cast.world.heal(east);
-  cast.world.cut(east, west);
-  await cast.eastRedis.ping();
-  const [fresh] = await Promise.all([startAll(cast, cast.running.keys()), wait(stalePrimaryMs)]);
+const stalePrimary = async (scenario: RunningScenario): Promise<ClientPhase> => {
+  const startedAt = Date.now();
+  scenario.world.heal(east);
+  scenario.world.cut(east, west);
+  await scenario.eastRedis.ping();
+  const [fresh] = await Promise.all([startAll(scenario, scenario.running.keys()), wait(stalePrimaryMs)]);
   stopAll(fresh);
-  return { begunAt, turnedAt: begunAt, endedAt: Date.now(), fresh };
+  return { startedAt, recoveredAt: startedAt, endedAt: Date.now(), fresh };
 };
 
 /** Fails back to the home Region. A run that starts too soon after the Region recovers is held, so it is retried. */
-const switchover = async (cast: RunningScenario): Promise<ClientPhase> => {
-  const { world, eastRedis } = cast;
+const switchover = async (scenario: RunningScenario): Promise<ClientPhase> => {
+  const { world, eastRedis } = scenario;
   await waitFor(`${east} to replicate from ${west}`, () => isLinked(eastRedis));
   const input = { datastore, mode: 'switchover' };
   const hasMoved = async (): Promise<boolean> => {
     const { output = '{}' } = await world.execution(await world.startExecution(east, input));
     return JSON.parse(output).outcome !== 'held' || wait(5_000, false);
   };
-  const [act] = await Promise.all([move(cast, east), waitFor('a switchover', hasMoved)]);
+  const [act] = await Promise.all([move(scenario, east), waitFor('a switchover', hasMoved)]);
   return act;
 };
 
 /** Damages the key on the primary and waits until the functions have repaired it. Only the programs read the key. */
-const damage = async (cast: RunningScenario, corrupt: (redis: Redis) => Promise<unknown>): Promise<ClientPhase> => {
-  const { eastRedis } = cast;
+const damage = async (scenario: RunningScenario, corrupt: (redis: Redis) => Promise<unknown>): Promise<ClientPhase> => {
+  const { eastRedis } = scenario;
   const before = await eastRedis.get(key);
-  const begunAt = Date.now();
+  const startedAt = Date.now();
   await corrupt(eastRedis);
   const repair = waitFor('the key to be repaired', async () => (await eastRedis.get(key)) === before).then(Date.now);
-  const [fresh, turnedAt] = await Promise.all([startAll(cast, programsOf(cast.running).keys()), repair]);
-  await waitAtMost(afterChangeMs, () => allWrite(turnedAt, fresh));
+  const [fresh, recoveredAt] = await Promise.all([startAll(scenario, filterPrograms(scenario.running).keys()), repair]);
+  await waitAtMost(afterChangeMs, () => allWrite(recoveredAt, fresh));
   stopAll(fresh);
-  return { begunAt, turnedAt, endedAt: Date.now(), fresh };
+  return { startedAt, recoveredAt, endedAt: Date.now(), fresh };
 };
 
 /** Runs every phase in real time. Each phase starts and stops its own new processes. */
 export const runClientScenario = async (stage: Datastore, clients: readonly Client[]): Promise<ClientResults> => {
   const { world, eastRedis, westRedis } = stage;
   const startedAt = await waitForKey(stage, east, 0);
-  const cast = { ...stage, running: await startAll(stage, clients) };
-  await waitFor('every client to write', () => allWrite(0, cast.running));
+  const scenario = { ...stage, running: await startAll(stage, clients) };
+  await waitFor('every client to write', () => allWrite(0, scenario.running));
   // `Probe` must observe the heartbeat advancing before it can detect that replication has stopped.
   await wait(Math.max(0, startedAt + 25_000 - Date.now()));
   const acts = {
-    outage: await outage(cast),
-    failover: await failover(cast),
-    untold: await stalePrimary(cast),
+    outage: await outage(scenario),
+    failover: await failover(scenario),
+    untold: await stalePrimary(scenario),
   };
-  const apart = { east: await countersIn(eastRedis), west: await countersIn(westRedis) };
+  const countersBeforeDemotion = { east: await countersIn(eastRedis), west: await countersIn(westRedis) };
   world.mend(east, west);
   const later = {
-    switchover: await switchover(cast),
-    deleted: await damage(cast, (redis) => redis.del(key)),
-    nonsense: await damage(cast, (redis) => redis.set(key, 'nonsense')),
+    switchover: await switchover(scenario),
+    deleted: await damage(scenario, (redis) => redis.del(key)),
+    nonsense: await damage(scenario, (redis) => redis.set(key, 'nonsense')),
   };
-  stopAll(cast.running);
-  return { running: cast.running, acts: { ...acts, ...later }, apart, kept: await countersIn(eastRedis) };
+  stopAll(scenario.running);
+  return {
+    running: scenario.running,
+    phases: { ...acts, ...later },
+    countersBeforeDemotion,
+    finalCounters: await countersIn(eastRedis),
+  };
 };

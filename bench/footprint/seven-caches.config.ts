@@ -34,15 +34,15 @@ const datastore = (name: string, securityGroup: number) => ({
 });
 
 const backedUp = (name: string, securityGroup: number, settingsIn: (region: string) => object) => {
-  const idOf = (region: string) => (region === east ? name : `${name}-usw2`);
+  const getId = (region: string) => (region === east ? name : `${name}-usw2`);
   return {
     ...placement(securityGroup),
     home: east,
-    replicationGroups: inBoth(idOf),
+    replicationGroups: inBoth(getId),
     every: '1d' as const,
     keep: 2,
     restore: inBoth((region) => ({
-      spare: `${idOf(region)}-b`,
+      spare: `${getId(region)}-b`,
       securityGroups: [idIn('sg', region, securityGroup)],
       ...settingsIn(region),
     })),

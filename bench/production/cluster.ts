@@ -4,7 +4,7 @@ import { getEndpointNames } from '../../sandbox/aws/services/elasticache/names.t
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import { freePort } from '../../sandbox/world/datastores.ts';
 import { noRedis, type WorldRedis } from '../../sandbox/world/redis-servers.ts';
-import { slotsOf } from '../shards/one-server.ts';
+import { getSlots } from '../shards/one-server.ts';
 import { waitUntil } from '../switchover/stage.ts';
 import { type Server, Servers } from './servers.ts';
 
@@ -15,7 +15,7 @@ export interface Cluster {
   /** The configuration endpoint of each Region. */
   readonly hosts: Readonly<Record<string, { readonly configuration: string }>>;
   /** Returns a Region's nodes, one per shard. */
-  readonly nodesIn: (region: string) => readonly Server[];
+  readonly getNodes: (region: string) => readonly Server[];
   readonly stop: () => Promise<void>;
 }
 
@@ -40,35 +40,35 @@ export const startCluster = async (members: readonly ClusterRef[], shards: numbe
     const addresses = new Map<string, string>();
     const nodes = new Map<string, readonly Server[]>();
     for (const [index, { configuration = '', nodes: named }] of names.entries()) {
-      const ipOf = (last: number): string => `127.0.${index + 1}.${last}`;
+      const getIp = (last: number): string => `127.0.${index + 1}.${last}`;
       const specs = named.map(({ host }, shard) => ({
-        ip: ipOf(11 + shard),
+        ip: getIp(11 + shard),
         port,
         tls: true,
         cluster: { host, busPort },
       }));
       const regionNodes = await Promise.all(specs.map((spec) => servers.start(spec)));
       nodes.set(members[index]?.region ?? '', regionNodes);
-      addresses.set(configuration, ipOf(1));
+      addresses.set(configuration, getIp(1));
       for (const { cluster, ip } of specs) addresses.set(cluster.host, ip);
-      endpoints.push(configurationEndpoint(regionNodes, servers).listen(port, ipOf(1)));
+      endpoints.push(configurationEndpoint(regionNodes, servers).listen(port, getIp(1)));
     }
     await Promise.all(endpoints.map((each) => each.listening || once(each, 'listening')));
     await join([...nodes.values()]);
-    const nodesIn = (region: string) => nodes.get(region) ?? [];
+    const getNodes = (region: string) => nodes.get(region) ?? [];
     const redis: WorldRedis = {
       ...noRedis,
       layout,
       names: () => addresses,
       addressFor: (_, host) => ({ host: addresses.get(host) ?? host, port }),
-      promote: ({ region }) => takeOver(nodesIn(region)),
+      promote: ({ region }) => takeOver(getNodes(region)),
       // The nodes detect the takeover over the cluster bus.
-      demote: ({ region }) => untilAll(nodesIn(region), 'the old primaries to become replicas', /role:slave/),
+      demote: ({ region }) => untilAll(getNodes(region), 'the old primaries to become replicas', /role:slave/),
     };
     const hosts = Object.fromEntries(
       members.map(({ region }, index) => [region, { configuration: names[index]?.configuration ?? '' }]),
     );
-    return { redis, hosts, ca: servers.certificate.ca, nodesIn, stop };
+    return { redis, hosts, ca: servers.certificate.ca, getNodes, stop };
   } catch (error) {
     await stop();
     throw error;
@@ -78,7 +78,7 @@ export const startCluster = async (members: readonly ClusterRef[], shards: numbe
 const join = async ([primaries = [], ...secondaries]: readonly (readonly Server[])[]): Promise<void> => {
   const all = [primaries, ...secondaries].flat();
   for (const [shard, { control }] of primaries.entries()) {
-    await control.call('CLUSTER', 'ADDSLOTSRANGE', ...slotsOf(shard, primaries.length));
+    await control.call('CLUSTER', 'ADDSLOTSRANGE', ...getSlots(shard, primaries.length));
     await control.call('CLUSTER', 'SET-CONFIG-EPOCH', shard + 1);
   }
   for (const [index, { control }] of all.entries())
@@ -102,8 +102,8 @@ const takeOver = async (nodes: readonly Server[]): Promise<void> => {
 export const waitForReplicaSync = (nodes: readonly Server[]): Promise<void> =>
   untilAll(nodes, 'the replicas to sync', /master_link_status:up/);
 
-const untilAll = (nodes: readonly Server[], what: string, replication: RegExp): Promise<void> =>
-  waitUntil(what, async () =>
+const untilAll = (nodes: readonly Server[], description: string, replication: RegExp): Promise<void> =>
+  waitUntil(description, async () =>
     (await Promise.all(nodes.map(({ control }) => control.info('replication')))).every((info) =>
       replication.test(info),
     ),
@@ -115,7 +115,7 @@ const untilAll = (nodes: readonly Server[], what: string, replication: RegExp): 
  */
 const configurationEndpoint = (nodes: readonly Server[], { certificate: { key, cert, ca } }: Servers): tls.Server => {
   const slots = encodeReply(
-    nodes.map(({ cluster, port }, shard) => [...slotsOf(shard, nodes.length), [cluster?.host ?? '', port]]),
+    nodes.map(({ cluster, port }, shard) => [...getSlots(shard, nodes.length), [cluster?.host ?? '', port]]),
   );
   const [first] = nodes;
   return tls.createServer({ key, cert }, (client) => {

@@ -3,7 +3,7 @@ import { slotCount } from '../../functions/redis/hash-tags.ts';
 import { realNetwork } from '../../functions/redis/real-network.ts';
 
 /** Returns the slot range of the n-th shard when slots are distributed evenly. */
-export const slotsOf = (index: number, shards: number): readonly [first: number, last: number] => [
+export const getSlots = (index: number, shards: number): readonly [first: number, last: number] => [
   Math.floor((index * slotCount) / shards),
   Math.floor(((index + 1) * slotCount) / shards) - 1,
 ];
@@ -17,7 +17,7 @@ export const oneServerAs = (shards: number): CacheNetwork => ({
   open: async (node, target) => {
     const { call, close } = await realNetwork.open({ ...node, host: '127.0.0.1' }, target);
     const list = async () =>
-      Array.from({ length: shards }, (_, index) => [...slotsOf(index, shards), [`node-${index}`, node.port]]);
+      Array.from({ length: shards }, (_, index) => [...getSlots(index, shards), [`node-${index}`, node.port]]);
     return { close, call: (command, ...args) => (command === 'CLUSTER' ? list() : call(command, ...args)) };
   },
 });

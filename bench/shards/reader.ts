@@ -43,7 +43,7 @@ const sleep = async (ms: number): Promise<void> => {
   for (const due = getBusyMs() + ms; getBusyMs() < due; ) await wait(100, 0, { ref: false });
 };
 const network = { ...oneServerAs(shards), thread: { ...realThread, getBusyMs } };
-const surroundings = { network, clock: { now: () => new Date(), sleep } };
+const dependencies = { network, clock: { now: () => new Date(), sleep } };
 
 const measureCost = async (request: () => Promise<boolean>): Promise<Cost> => {
   const before = cpuMs();
@@ -56,14 +56,14 @@ const measureCost = async (request: () => Promise<boolean>): Promise<Cost> => {
 /** The most expensive request: `Probe` in a secondary Region reads both the local cache and the primary. */
 const readCaches = async (): Promise<boolean> => {
   const request = { datastore: 'sessions', local: { target, beat: false, canary: false }, remote: { target } };
-  const touch = touchCache(surroundings, { region: 'us-west-2' } as Settings);
+  const touch = touchCache(dependencies, { region: 'us-west-2' } as Settings);
   const { local, remote } = await touch(request, { requestId: 'bench' } as Parameters<typeof touch>[1]);
   return remote?.wrote === true && local?.shards.filter(({ role }) => role !== 'unknown').length === shards;
 };
 
 /** Only a trial fence, because on a single server, pausing the first shard would block all the others. */
 const fence = async (): Promise<boolean> => {
-  const response = await fenceCache(surroundings)({
+  const response = await fenceCache(dependencies)({
     datastore: 'sessions',
     target,
     act: 'try',

@@ -26,13 +26,13 @@ export const moveOnce = async (
   stage: Stage,
   { isStopped }: { readonly isStopped: boolean },
 ): Promise<SwitchoverResult> => {
-  const { world, scene, clients } = stage;
+  const { world, scenario, clients } = stage;
   const from = clients.map(({ acknowledged }) => acknowledged.length - 1);
-  const region = getLatestPublished(stage)?.primaryRegion === scene.home ? scene.heir : scene.home;
+  const region = getLatestPublished(stage)?.primaryRegion === scenario.home ? scenario.standby : scenario.home;
   const sfn = world.client(SFNClient, region);
-  const begun = world.history.entries.length;
-  const executionArn = await world.startExecution(region, { datastore: scene.datastore, mode: 'switchover' });
-  const fencedMs = isStopped ? await stopAtRandomState(stage, { sfn, executionArn, begun }) : undefined;
+  const historyStart = world.history.entries.length;
+  const executionArn = await world.startExecution(region, { datastore: scenario.datastore, mode: 'switchover' });
+  const fencedMs = isStopped ? await stopAtRandomState(stage, { sfn, executionArn, historyStart }) : undefined;
   const end = async () => sfn.send(new DescribeExecutionCommand({ executionArn }));
   await waitUntil(`the end of ${executionArn}`, async () => (await end()).status !== 'RUNNING');
   const { outcome, reason } = JSON.parse((await end()).output ?? '{}');
@@ -52,17 +52,17 @@ interface Run {
   readonly sfn: SFNClient;
   readonly executionArn: string;
   /** The length of the history before the run. */
-  readonly begun: number;
+  readonly historyStart: number;
 }
 
-const stopAtRandomState = async (stage: Stage, { sfn, executionArn, begun }: Run): Promise<number> => {
+const stopAtRandomState = async (stage: Stage, { sfn, executionArn, historyStart }: Run): Promise<number> => {
   const { world, random } = stage;
   const state = states[Math.floor(random() * states.length)];
   const old = connectToPrimary(stage);
   try {
     const hasBegun = () =>
       world.history.entries
-        .slice(begun)
+        .slice(historyStart)
         .some(({ kind, name, detail }) => (kind === 'state' && name === state) || detail?.at === 'ended');
     await waitUntil(`the state ${state}`, async () => {
       const { status } = await sfn.send(new DescribeExecutionCommand({ executionArn }));

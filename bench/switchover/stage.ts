@@ -19,7 +19,7 @@ const timeoutMs = 300_000;
 /** Real servers in two Regions, and two clients that write continuously. */
 export interface Stage {
   readonly world: World;
-  readonly scene: DrillScenario;
+  readonly scenario: DrillScenario;
   readonly random: () => number;
   readonly clients: readonly SessionClient[];
 }
@@ -38,13 +38,13 @@ export const startStage = async (): Promise<Stage> => {
       elasticache: { promotionWritable: promotionMs, promotionVisible: promotionMs, promotionSettled: 0, resync: 500 },
     },
   });
-  const scene = selectDrillScenario(config, 'switchover');
+  const scenario = selectDrillScenario(config, 'switchover');
   const random = seededRandom(1);
-  const clients = ['first', 'second'].map((name) => writer({ world, scene, random }, name));
-  return { world, scene, random, clients };
+  const clients = ['first', 'second'].map((name) => writer({ world, scenario, random }, name));
+  return { world, scenario, random, clients };
 };
 
-const writer = ({ world, scene, random }: Omit<Stage, 'clients'>, name: string): SessionClient =>
+const writer = ({ world, scenario, random }: Omit<Stage, 'clients'>, name: string): SessionClient =>
   new SessionClient({
     name,
     random,
@@ -54,39 +54,40 @@ const writer = ({ world, scene, random }: Omit<Stage, 'clients'>, name: string):
     deadlineMs: secondMs,
     source: {
       target: () => {
-        const published = getLatestPublished({ world, scene });
+        const published = getLatestPublished({ world, scenario });
         return published?.primary === undefined ? undefined : { host: published.primary, port: published.port };
       },
       stop: () => {},
     },
-    resolveAddress: ({ host, port }) => world.redis.get(scene.datastore)?.addressFor(scene.clientRegion, host, port),
+    resolveAddress: ({ host, port }) =>
+      world.redis.get(scenario.datastore)?.addressFor(scenario.clientRegion, host, port),
     onChange: () => {},
   });
 
 /** Returns the published endpoint that clients follow: the one with the highest epoch across all Regions. */
-export const getLatestPublished = ({ world, scene }: Pick<Stage, 'world' | 'scene'>) =>
-  Object.values(readPublishedEndpoints(world, scene))
+export const getLatestPublished = ({ world, scenario }: Pick<Stage, 'world' | 'scenario'>) =>
+  Object.values(readPublishedEndpoints(world, scenario))
     .filter((record) => record !== undefined)
     .sort((a, b) => b.epoch.counter - a.epoch.counter)[0];
 
 /** Opens a direct connection to the published primary. */
-export const connectToPrimary = ({ world, scene }: Stage): Redis => {
-  const servers = world.redis.get(scene.datastore);
-  const host = servers?.names().get(getLatestPublished({ world, scene })?.primary ?? '');
+export const connectToPrimary = ({ world, scenario }: Stage): Redis => {
+  const servers = world.redis.get(scenario.datastore);
+  const host = servers?.names().get(getLatestPublished({ world, scenario })?.primary ?? '');
   if (!servers || host === undefined) throw new Error('no primary is published');
   return new Redis({ host, port: servers.port });
 };
 
-export const waitUntil = async (what: string, condition: () => boolean | Promise<boolean>): Promise<void> => {
+export const waitUntil = async (description: string, condition: () => boolean | Promise<boolean>): Promise<void> => {
   const end = performance.now() + timeoutMs;
-  if (!(await pollUntil(condition, { isOver: () => performance.now() > end })))
-    throw new Error(`timed out waiting for ${what}`);
+  if (!(await pollUntil(condition, { isFinished: () => performance.now() > end })))
+    throw new Error(`timed out waiting for ${description}`);
 };
 
 /**
  * Waits until no change is in progress, all Regions agree on the primary and publish it, and both clients write to it.
  */
-export const waitUntilSettled = async ({ world, scene, clients }: Stage): Promise<void> => {
+export const waitUntilSettled = async ({ world, scenario, clients }: Stage): Promise<void> => {
   const primaryIn = async (region: string): Promise<string | undefined> => {
     const elasticache = world.client(ElastiCacheClient, region);
     const { GlobalReplicationGroups: [group] = [] } = await elasticache.send(
@@ -95,19 +96,19 @@ export const waitUntilSettled = async ({ world, scene, clients }: Stage): Promis
     const primary = group?.Members?.find(({ Role }) => Role === 'PRIMARY')?.ReplicationGroupRegion;
     return group?.Status === 'available' ? primary : undefined;
   };
-  const servers = world.redis.get(scene.datastore);
+  const servers = world.redis.get(scenario.datastore);
   await waitUntil('every replica to sync', async () => {
     const links = (servers?.nodes ?? []).map((node) => servers?.replication(node, 'master_link_status'));
     return !(await Promise.all(links)).includes('down');
   });
   await waitUntil('the primary to be published', async () => {
-    const seen = await Promise.all([scene.home, scene.heir].map(primaryIn));
-    const published = Object.values(readPublishedEndpoints(world, scene)).map((record) => record?.primaryRegion);
+    const seen = await Promise.all([scenario.home, scenario.standby].map(primaryIn));
+    const published = Object.values(readPublishedEndpoints(world, scenario)).map((record) => record?.primaryRegion);
     return seen[0] !== undefined && [...seen, ...published].every((primary) => primary === seen[0]);
   });
   const since = world.clock.now();
   await waitUntil('clients to resume writing', () => {
-    const published = getLatestPublished({ world, scene });
+    const published = getLatestPublished({ world, scenario });
     return clients.every(
       ({ last }) => last !== undefined && last.at > since + secondMs && last.host === published?.primary,
     );

@@ -37,12 +37,12 @@ export const assertExpectedAccount = (
     // If AWS rejects the credentials, the command itself reports the error.
     if (callerAccount.outcome === 'refused' && isCredentialFailure(callerAccount.detail)) return;
     const reason = explainFailure(callerAccount.detail, { region: 'STS', account, profile });
-    terminal.say({
+    terminal.printMessage({
       text: `Could not verify that the credentials belong to account ${account}: ${reason}`,
       style: 'warn',
     });
     if (callerAccount.outcome === 'dark' && !isLocalNetworkFailure(callerAccount.detail))
-      terminal.say({ text: formatNetworkHint(), style: 'dim' });
+      terminal.printMessage({ text: formatNetworkHint(), style: 'dim' });
   } else if (callerAccount.value !== account) {
     const subject = profile === undefined ? 'the credentials are' : `the profile ${shellQuote(profile)} is`;
     throw new UsageError(

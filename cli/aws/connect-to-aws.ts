@@ -51,7 +51,7 @@ export const connectToAws = async (access: AwsAccessOptions, regions: readonly R
   const { sandbox, port, profile, timeout } = access;
   if (profile !== undefined && !sandbox) await chooseProfile(profile);
   const notices = sandbox ? [await chooseSandbox(port)] : (await describeEndpoints()).map(toWarning);
-  terminal.say(...notices);
+  terminal.printMessage(...notices);
   const transport = createTransport(sandbox ? {} : await readNetwork(), (timeout ?? 0) * 1000);
   const credentials = sandbox ? getSandboxCredentials : createCredentialProvider(transport, regions);
   await callOrExplain({ region: 'STS', account: 'unknown', profile }, credentials);

@@ -47,10 +47,10 @@ export const buildBackupList = (
   regionBackups: readonly RegionBackups[],
 ): BackupList => {
   const allCopies = regionBackups.flatMap(
-    ({ region, found: listResult }) => valueOrUndefined(listResult)?.map((item) => ({ ...item, region })) ?? [],
+    ({ region, backups: listResult }) => valueOrUndefined(listResult)?.map((item) => ({ ...item, region })) ?? [],
   );
   const getEarliestTime = (copies: readonly RegionalBackup[]): number => Math.min(...copies.map(({ at }) => at));
-  const defaultBackups = regionBackups.flatMap(({ region, found: listResult }) =>
+  const defaultBackups = regionBackups.flatMap(({ region, backups: listResult }) =>
     listResult.outcome === 'answered' && cache.restore[region]
       ? [[region, findLatestGoodBackup(listResult.value)?.name ?? null]]
       : [],
@@ -61,7 +61,9 @@ export const buildBackupList = (
       .sort(([, a], [, b]) => getEarliestTime(b) - getEarliestTime(a))
       .map(toBackupEntry),
     restoreTakes: Object.fromEntries(defaultBackups),
-    unread: regionBackups.flatMap(({ region, found: listResult }) => (listResult.outcome === 'answered' ? [] : region)),
+    unread: regionBackups.flatMap(({ region, backups: listResult }) =>
+      listResult.outcome === 'answered' ? [] : region,
+    ),
   };
 };
 
@@ -112,7 +114,7 @@ export const formatExpiryWarning = (
   regionBackups: readonly RegionBackups[],
 ): readonly Line[] => {
   const lastGoodBackup = findLatestGoodBackup(
-    regionBackups.flatMap(({ found: listResult }) => valueOrUndefined(listResult) ?? []),
+    regionBackups.flatMap(({ backups: listResult }) => valueOrUndefined(listResult) ?? []),
   );
   const notes = getExpiryWarning(lastGoodBackup?.manifest, {
     every,

@@ -26,9 +26,9 @@ import {
  * services. Pure.
  */
 export const evaluateCacheClients = (cacheState: CacheState): Pick<HeadlineInput, 'clients' | 'summary'> => {
-  const { cache, regions, follows, now } = cacheState;
-  if (follows !== undefined)
-    return { clients: { state: 'unchecked' }, summary: `Clients use the datastore ${follows}.` };
+  const { cache, regions, sourceDatastore, now } = cacheState;
+  if (sourceDatastore !== undefined)
+    return { clients: { state: 'unchecked' }, summary: `Clients use the datastore ${sourceDatastore}.` };
   const activeCluster = findCurrentCluster({ cache, regions });
   const activeRegion = regions.find(({ region }) => region === activeCluster?.region);
   if (!activeCluster || !activeRegion) {
@@ -42,7 +42,7 @@ export const evaluateCacheClients = (cacheState: CacheState): Pick<HeadlineInput
   return {
     clients: outage
       ? evaluateOutage(outage, activeRegion)
-      : evaluateWithoutOutage(cacheState, { inUse: activeCluster, own: activeRegion }),
+      : evaluateWithoutOutage(cacheState, { inUse: activeCluster, local: activeRegion }),
   };
 };
 
@@ -72,7 +72,7 @@ const evaluateOutage = (
 
 const evaluateWithoutOutage = (
   { cache, regions, now }: CacheState,
-  { inUse: activeCluster, own: activeRegion }: { inUse: Cluster; own: CacheRegion },
+  { inUse: activeCluster, local: activeRegion }: { inUse: Cluster; local: CacheRegion },
 ): AvailabilityVerdict => {
   const editedGroups = regions
     .filter(isParameterEdited)
@@ -89,7 +89,7 @@ const evaluateWithoutOutage = (
   const differences = listCacheDifferences(regions);
   const staleRecordState =
     differences.includes('RecordNotChanged') &&
-    ({ state: 'unserved', why: 'the DNS record could not be updated' } as const);
+    ({ state: 'unserved', reason: 'the DNS record could not be updated' } as const);
   const record =
     cache.dns === 'none'
       ? []
@@ -118,7 +118,7 @@ const buildUnavailableGroup = (name: Region, errorSuffix: string): ClientGroup =
   kind: 'parameter',
   name,
   state: 'unserved',
-  why: errorSuffix,
+  reason: errorSuffix,
 });
 
 const appearsHealthy = ({ notes, cluster }: CacheRegion): boolean => {
@@ -178,13 +178,20 @@ export const findCacheOutage = ({ regions, now }: Pick<CacheState, 'regions' | '
  * Finds a key loss that was paged and still needs an operator's decision. Without a backup, there is nothing to decide.
  * Pure.
  */
-export const findOpenKeyLoss = ({ cache, follows, regions, good: lastGoodBackup }: CacheState): KeyLoss | undefined => {
-  const dataRegions = regions.filter(({ region }) => follows !== undefined || region === findActiveRegionName(regions));
+export const findOpenKeyLoss = ({
+  cache,
+  sourceDatastore,
+  regions,
+  lastGoodBackup,
+}: CacheState): KeyLoss | undefined => {
+  const dataRegions = regions.filter(
+    ({ region }) => sourceDatastore !== undefined || region === findActiveRegionName(regions),
+  );
   return (
     lastGoodBackup &&
     findUnresolvedLoss(
       dataRegions.flatMap(({ notes }) => valueOrUndefined(notes)?.losses ?? []),
-      { cache, good: lastGoodBackup },
+      { cache, lastGood: lastGoodBackup },
     )
   );
 };
@@ -196,4 +203,4 @@ export const listCacheDifferences = (regions: readonly CacheRegion[]): readonly 
 
 /** Used for the exit status. The clients of a datastore's copy are counted with that datastore. */
 export const isCacheWritable = (cacheState: CacheState): boolean =>
-  cacheState.follows !== undefined || describeCacheClients(cacheState).state === 'served';
+  cacheState.sourceDatastore !== undefined || describeCacheClients(cacheState).state === 'served';

@@ -26,12 +26,12 @@ export const findCurrentCluster = ({ cache, regions }: ClusterLookup): Cluster |
 /** Lists every cluster ID of the cache with its ElastiCache description. */
 export const listObservedClusters = ({ cache, regions }: ClusterLookup): readonly DescribedCluster[] =>
   regions.flatMap(
-    ({ region, cluster, both: clusterPair }) => clusterPair ?? [{ ...getFirstCluster(cache, region), found: cluster }],
+    ({ region, cluster, both: clusterPair }) => clusterPair ?? [{ ...getFirstCluster(cache, region), view: cluster }],
   );
 
 /** Undefined if the cluster could not be read or does not exist. */
 export const findClusterView = (cacheState: ClusterLookup, cluster: Cluster): ClusterView | undefined =>
-  valueOrUndefined(listObservedClusters(cacheState).find((candidate) => isSameCluster(candidate, cluster))?.found);
+  valueOrUndefined(listObservedClusters(cacheState).find((candidate) => isSameCluster(candidate, cluster))?.view);
 
 /**
  * Returns the cache with the spares that a run would use. If a Region's journal could not be read, its spare is assumed

@@ -43,7 +43,7 @@ import {
   type CacheState,
   findActiveRegionName,
   isCacheUnmonitored,
-  listUnreadRegions,
+  listUnreadableRegions,
 } from './read-cache.ts';
 
 /** Whether a Region could restore a cache. `checkedAt` is the time of the last `MeasureBackups` check. */
@@ -93,8 +93,8 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
   // A cluster that belongs to a running restore is not a blocker.
   const clusters = listObservedClusters(cacheState)
     .filter((item) => item.region === region)
-    .map(({ id, found }) => ({ id, cluster: cacheState.run?.region === region ? undefined : valueOrUndefined(found) }));
-  const isCopy = cacheState.follows !== undefined;
+    .map(({ id, view }) => ({ id, cluster: cacheState.run?.region === region ? undefined : valueOrUndefined(view) }));
+  const isCopy = cacheState.sourceDatastore !== undefined;
   const context = {
     deployment,
     name,
@@ -118,7 +118,9 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
     testBlocker && hasClusterFinding ? 'A test cannot start while an existing cluster is blocking it.' : testBlocker;
   // A datastore's copy has no clients, so missing settings do not matter.
   const missingSettings =
-    cacheState.follows === undefined ? listMissingSettingFindings(valueOrUndefined(backup), { cache, region }) : [];
+    cacheState.sourceDatastore === undefined
+      ? listMissingSettingFindings(valueOrUndefined(backup), { cache, region })
+      : [];
   const findings = [
     ...targetFindings,
     ...listBackupFindings(source, cacheState),
@@ -165,7 +167,7 @@ const findReadFailure = ({ notes, published, cluster, backup }: CacheRegion): st
 };
 
 const isStateVerified = (cacheState: CacheState): boolean =>
-  isCacheWritable(cacheState) && listUnreadRegions(cacheState.regions).length === 0;
+  isCacheWritable(cacheState) && listUnreadableRegions(cacheState.regions).length === 0;
 
 /**
  * Until gdf has verified the state, assume that clients use the blocking cluster or that it has the only copy of the
@@ -200,8 +202,8 @@ const findLinkFailure = (region: Region, { regions }: CacheState): string | unde
 };
 
 /** Only the recovery Region can report that the active Region is down. */
-const findMonitoringFailure = (source: CacheRegion, { follows, now }: CacheState): string | undefined =>
-  follows === undefined && isCacheUnmonitored(source, now)
+const findMonitoringFailure = (source: CacheRegion, { sourceDatastore, now }: CacheState): string | undefined =>
+  sourceDatastore === undefined && isCacheUnmonitored(source, now)
     ? 'the caches-unwatched alarm is not OK, so this Region might not report an outage. See that alarm in the runbook.'
     : undefined;
 
@@ -220,7 +222,7 @@ const listChangeFindings = (
   const recordedFindings = listChangeWarnings(createRequest, { present: currentState, manifest }).filter(
     ({ subject }) => subject !== 'nodeType',
   );
-  return [...listNodeTypeFindings(manifest, { region, reading: cacheState }), ...recordedFindings].map((finding) => ({
+  return [...listNodeTypeFindings(manifest, { region, state: cacheState }), ...recordedFindings].map((finding) => ({
     ...finding,
     todo: action,
   }));
@@ -229,7 +231,7 @@ const listChangeFindings = (
 /** A restore keeps a larger node type only within the same family, and only after a check has observed it. */
 const listNodeTypeFindings = (
   { nodeType: backupNodeType }: Manifest,
-  { region, reading: cacheState }: { readonly region: Region; readonly reading: CacheState },
+  { region, state: cacheState }: { readonly region: Region; readonly state: CacheState },
 ): readonly Omit<RestoreFinding, 'todo'>[] => {
   const activeCluster = findCurrentCluster(cacheState);
   const currentState = activeCluster && findClusterView(cacheState, activeCluster)?.nodeType;
@@ -278,15 +280,15 @@ export const formatOutageLines = (cacheState: CacheState, flags: string): readon
     : [];
 
 /** A backup can be restored even if its keys expire, so this warning does not affect the result. Pure. */
-export const listExpiryNotes = ({ good: lastGoodBackup, cache, follows }: CacheState): readonly string[] =>
-  getExpiryWarning(lastGoodBackup, { every: cache.every, isCopy: follows !== undefined });
+export const listExpiryNotes = ({ lastGoodBackup, cache, sourceDatastore }: CacheState): readonly string[] =>
+  getExpiryWarning(lastGoodBackup, { every: cache.every, isCopy: sourceDatastore !== undefined });
 
 /**
  * Formats the expiry warnings for one cache. Unknown expiry is reported explicitly, because empty output would suggest
  * that there is no risk. Pure.
  */
 export const formatExpiryLines = (cacheState: CacheState): readonly Line[] => {
-  const { name, good: lastGoodBackup } = cacheState;
+  const { name, lastGoodBackup } = cacheState;
   if (lastGoodBackup && !getRemainingKeysBound(lastGoodBackup, 0))
     return [`${name}: The cache does not report TTLs, so the number of keys that a restore would recover is unknown.`];
   return listExpiryNotes(cacheState).map((note, index) => (index === 0 ? warning(`${name}: ${note}`) : `  ${note}`));

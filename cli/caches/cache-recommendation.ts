@@ -44,7 +44,7 @@ import {
   findActiveRegionName,
   isCacheUnmonitored,
   isParameterEdited,
-  listUnreadRegions,
+  listUnreadableRegions,
 } from './read-cache.ts';
 
 /**
@@ -53,7 +53,7 @@ import {
  */
 export const recommendCacheAction = (cacheState: CacheState, flags: string): Recommendation => {
   const formatCommand = (verb: string): string => `${gdf} ${verb} ${cacheState.name}${flags}`;
-  const readFailureMessage = `Some data in ${listUnreadRegions(cacheState.regions).join(' and ')} could not be read. ${formatRetryHint(`status ${cacheState.name}`, flags)}`;
+  const readFailureMessage = `Some data in ${listUnreadableRegions(cacheState.regions).join(' and ')} could not be read. ${formatRetryHint(`status ${cacheState.name}`, flags)}`;
   const phrases = {
     command: formatCommand,
     unread: readFailureMessage,
@@ -68,7 +68,7 @@ export const recommendCacheAction = (cacheState: CacheState, flags: string): Rec
       ],
     };
   // A cluster may accept writes for several minutes after its deletion has started.
-  const activeCluster = cacheState.follows === undefined ? findCurrentCluster(cacheState) : undefined;
+  const activeCluster = cacheState.sourceDatastore === undefined ? findCurrentCluster(cacheState) : undefined;
   const isDeleting = activeCluster && findClusterView(cacheState, activeCluster)?.status === 'deleting';
   if (isDeleting)
     return { actions: [`${formatDeletionAdvice(activeCluster)} To choose one: ${formatCommand('backups')}`] };
@@ -104,7 +104,7 @@ const recommendForOutage = (cacheState: OutageState, phrases: Phrases): Recommen
     cache,
     inUse,
     target,
-    refusal: activeState.refusal,
+    errorCode: activeState.refusal,
     stoppedIn: stoppedRun?.region,
     isClientRegionUnreachable: isUnreachable,
   };
@@ -117,7 +117,7 @@ const recommendForOutage = (cacheState: OutageState, phrases: Phrases): Recommen
     step,
     condition: formatOutageCondition(facts),
     actions: [
-      [action, describeCommand(step, { reading: cacheState, target }, phrases) ?? []].flat().join(' '),
+      [action, describeCommand(step, { state: cacheState, target }, phrases) ?? []].flat().join(' '),
       ...(isDeleted(outage.used) && !cacheState.run ? [formatReplacedClusterHint(cacheState, inUse)] : []),
       ...(canRestoreInPlace
         ? [
@@ -133,13 +133,13 @@ const recommendForOutage = (cacheState: OutageState, phrases: Phrases): Recommen
 const describeCommand = (
   step: CacheStep,
   {
-    reading: { cache, run, stopped: stoppedRun },
+    state: { cache, run, stopped: stoppedRun },
     target,
-  }: { readonly reading: OutageState; readonly target: DescribedCluster },
+  }: { readonly state: OutageState; readonly target: DescribedCluster },
   { command: formatCommand, unread: readFailureMessage }: Phrases,
 ): string | undefined => {
   const formatRestore = (options = {}): string => [formatCommand('restore'), ...toGdfArguments(options)].join(' ');
-  const { region, id, found } = target;
+  const { region, id, view } = target;
   switch (step) {
     case 'AwaitRun':
       return `${run && formatRunningRestore(run)} To view it: ${formatCommand('history')}`;
@@ -151,14 +151,14 @@ const describeCommand = (
     case 'ResumeRestore':
       return stoppedRun
         ? `It was stopped manually. To resume: ${formatRestore({ region: stoppedRun.region, ...stoppedRun.asked })}`
-        : `ElastiCache is creating its cluster, but no run was found. To resume: ${formatRestore(getResumeOptions(valueOrUndefined(found)))}`;
+        : `ElastiCache is creating its cluster, but no run was found. To resume: ${formatRestore(getResumeOptions(valueOrUndefined(view)))}`;
     case 'CompareClusters':
       return `To check: ${formatRestore({ existing: true, region, clusterId: getIdIfAmbiguous(cache, target), dryRun: true })}`;
     case 'ConfigureRestore':
     case 'CorrectFindings':
       return `For details: ${formatCommand('ready')}`;
     case 'ClearRefuge':
-      return `${formatBlockingCluster(id, valueOrUndefined(found)?.status)} For next steps: ${formatRestore({ region, dryRun: true })}`;
+      return `${formatBlockingCluster(id, valueOrUndefined(view)?.status)} For next steps: ${formatRestore({ region, dryRun: true })}`;
     case 'Restore':
       return `To restore: ${formatRestore()}`;
     default:
@@ -181,21 +181,21 @@ const buildOutage = (
 ): CacheOutage => {
   const [targetState] = regions
     .filter(({ region }) => region === target.region)
-    .map((item) => describeRestoreTarget({ ...item, cluster: target.found }));
+    .map((item) => describeRestoreTarget({ ...item, cluster: target.view }));
   return {
     condition: inUse.condition,
     isRestoring: run !== undefined,
     isStopped: shouldResumeRestore(stoppedRun, {
       published: inUse.region,
-      refuge: { region: target.region, status: targetState?.status },
+      target: { region: target.region, status: targetState?.status },
     }),
     used: regions.find(({ region }) => region === inUse.region)?.cluster,
     isReplaceable: cache.restore[inUse.region] !== undefined,
-    refuge: targetState,
+    target: targetState,
   };
 };
 
-const describeRestoreTarget = ({ cluster, published, backup, notes }: CacheRegion): CacheOutage['refuge'] => {
+const describeRestoreTarget = ({ cluster, published, backup, notes }: CacheRegion): CacheOutage['target'] => {
   // If the parameter could not be read, clients may already have moved to this Region.
   if (cluster.outcome !== 'answered' || published.outcome !== 'answered') return undefined;
   if (!cluster.value && backup && backup.outcome !== 'answered') return undefined;
@@ -217,7 +217,7 @@ const recommendWithoutOutage = (
     ...(regions.some((item) => isCacheUnmonitored(item, now)) ? ['caches-unwatched'] : []),
   ];
   if (problems.length > 0) return [...new Set(problems)].map(explainCacheProblem).join(' ');
-  if (listUnreadRegions(regions).length > 0) return readFailureMessage;
+  if (listUnreadableRegions(regions).length > 0) return readFailureMessage;
   const activeRegion = regions.find(({ region }) => region === findActiveRegionName(regions));
   if (
     describeCacheClients(cacheState).state === 'unserved' &&
@@ -238,7 +238,7 @@ const recommendWithoutOutage = (
   if (!untestedRegion) return undefined;
   const inUse = findCurrentCluster(cacheState);
   const unusedCluster = listObservedClusters(cacheState).find(
-    (item) => item.region === untestedRegion.region && valueOrUndefined(item.found) && !isSameCluster(inUse, item),
+    (item) => item.region === untestedRegion.region && valueOrUndefined(item.view) && !isSameCluster(inUse, item),
   );
   if (unusedCluster)
     return `${unusedCluster.region} has a cluster that the parameter does not point to. Restore tests cannot run while it exists. For next steps: ${formatCommand('ready')}`;

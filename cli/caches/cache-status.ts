@@ -69,7 +69,7 @@ export const listFailbackOptions = (cacheState: CacheState, flags: string): read
     `${gdf} restore ${name} ${mode} --region ${home} --dry-run${flags}`;
   // An application without connectivity has not written to the recovery Region, so its old cluster may have the latest
   // data.
-  const options = homeClusters.some(({ found }) => isUsableStatus(valueOrUndefined(found)?.status))
+  const options = homeClusters.some(({ view }) => isUsableStatus(valueOrUndefined(view)?.status))
     ? [`check what the cluster in ${home} still contains: ${formatRestoreCommand('--existing')}`]
     : homeClusters.some(isClusterIdFree) && cache.restore[home]
       ? [`preview a failback: ${formatRestoreCommand('--fresh')}`]
@@ -90,7 +90,7 @@ export const formatFreshFailbackCommand = (cacheState: CacheState, flags: string
   const isInRecoveryRegion = (findActiveRegionName(regions) ?? home) !== home && !run && isCacheWritable(cacheState);
   return isInRecoveryRegion &&
     homeClusters.some(isClusterIdFree) &&
-    homeClusters.some(({ found }) => isUsableStatus(valueOrUndefined(found)?.status))
+    homeClusters.some(({ view }) => isUsableStatus(valueOrUndefined(view)?.status))
     ? `${gdf} restore ${name} --fresh --region ${home} --dry-run${flags}`
     : undefined;
 };
@@ -128,9 +128,9 @@ const toRow = (source: CacheRegion, { cache, now }: CacheState): readonly Piece[
 };
 
 const formatClusterPairCell = (clusterPair: readonly DescribedCluster[]): Piece => {
-  if (clusterPair.some(({ found }) => found.outcome !== 'answered')) return { text: 'not read', style: 'warn' };
+  if (clusterPair.some(({ view }) => view.outcome !== 'answered')) return { text: 'not read', style: 'warn' };
   const existingClusters = clusterPair.filter((item) => !isClusterIdFree(item));
-  return existingClusters.map(({ id, found }) => `${id} ${valueOrUndefined(found)?.status}`).join(', ') || 'none';
+  return existingClusters.map(({ id, view }) => `${id} ${valueOrUndefined(view)?.status}`).join(', ') || 'none';
 };
 
 const formatCell = <T>(source: CallResult<T>, format: (value: T) => Piece): Piece =>
@@ -151,7 +151,7 @@ export const toCacheStatusJson = (cacheState: CacheState) => ({
     region,
     ...(cluster.outcome !== 'answered' && { failure: { outcome: cluster.outcome, detail: cluster.detail } }),
     status: valueOrUndefined(cluster)?.status,
-    clusters: clusterPair?.map(({ id, found }) => ({ id, status: valueOrUndefined(found)?.status })),
+    clusters: clusterPair?.map(({ id, view }) => ({ id, status: valueOrUndefined(view)?.status })),
     published: valueOrUndefined(published),
     outage: valueOrUndefined(notes)?.outage,
     ...(backup && { newestBackup: toBackupJson(backup, cacheState.now), restoreTests: valueOrUndefined(notes)?.tests }),

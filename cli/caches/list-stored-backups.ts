@@ -13,7 +13,7 @@ import { readParameters } from './read-cache.ts';
 /** The backups of a cache that are stored in one Region. */
 export interface RegionBackups {
   readonly region: Region;
-  readonly found: CallResult<readonly StoredBackup[]>;
+  readonly backups: CallResult<readonly StoredBackup[]>;
 }
 
 /** Lists the backups in both Regions, and marks suspect backups in the same way as a restore. Never rejects. */
@@ -26,9 +26,9 @@ export const listStoredBackups = async (
     Promise.all(Object.keys(cache.replicationGroups).map((region) => listRegionBackups(session, { region, name }))),
   ]);
   const activeEndpoint = findHighestEpochValue(parameters.map(({ published }) => valueOrUndefined(published)));
-  return regionBackups.map(({ region, found: listResult }) => ({
+  return regionBackups.map(({ region, backups: listResult }) => ({
     region,
-    found:
+    backups:
       listResult.outcome === 'answered'
         ? { ...listResult, value: markAbandonedClusterBackups(listResult.value, activeEndpoint) }
         : listResult,
@@ -44,5 +44,5 @@ export const listRegionBackups = async (
   const listResult = await callWithTimeout(session, region, () =>
     readBackups({ objects: objects(world) }, world.settings, name),
   );
-  return { region, found: listResult };
+  return { region, backups: listResult };
 };

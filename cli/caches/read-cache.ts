@@ -90,10 +90,10 @@ export interface CacheState {
   readonly name: string;
   readonly cache: BackedUpCache;
   /** The datastore that the cluster belongs to, if any. */
-  readonly follows: string | undefined;
+  readonly sourceDatastore: string | undefined;
   readonly regions: readonly CacheRegion[];
   /** The last good backup in either Region. */
-  readonly good?: Manifest | undefined;
+  readonly lastGoodBackup?: Manifest | undefined;
   /** The cache requires a restore test, and neither Region has recorded a passing test. */
   readonly isUnproven?: boolean;
   /** The oldest restore that is still running. */
@@ -152,11 +152,11 @@ export const readCache = async (
         listClusterIdsInRegion(cache, region).map(async (id) => ({
           region,
           id,
-          found: await read(() => clusters(world).read(id)),
+          view: await read(() => clusters(world).read(id)),
         })),
       ),
       readParameter(session, { region, name }),
-      read(() => readJournalRecords(session, { here: region, name, cache })),
+      read(() => readJournalRecords(session, { localRegion: region, name, cache })),
       session.withTimeout(
         region,
         monitoring(world).readAlarms(region, [deploymentNames(session.config).operationAlarm('caches-unwatched')]),
@@ -182,17 +182,17 @@ export const readCache = async (
   ]);
   const activeEndpoint = findHighestEpochValue(read.map(({ published }) => valueOrUndefined(published)));
   const stopped = discardIfSuperseded(lastStopped, activeEndpoint?.promotedAt);
-  const findLastGood = (found: readonly StoredBackup[]) =>
-    findLatestGoodBackup(markAbandonedClusterBackups(found, activeEndpoint))?.manifest;
+  const findLastGood = (backups: readonly StoredBackup[]) =>
+    findLatestGoodBackup(markAbandonedClusterBackups(backups, activeEndpoint))?.manifest;
   const lastGoodBackup = findLastGood(read.flatMap(({ backups }) => valueOrUndefined(backups) ?? []));
   const regions = read.map(({ backups, seen: observedClusters, notes, isProven: _, ...regionState }): CacheRegion => {
-    const { id, found } =
+    const { id, view } =
       observedClusters.find((candidate) =>
         isSameCluster(activeEndpoint && getPublishedCluster(cache, activeEndpoint), candidate),
       ) ?? chooseRestoreTarget(observedClusters);
     return {
       ...regionState,
-      cluster: found,
+      cluster: view,
       ...(observedClusters.length > 1 && { both: observedClusters }),
       notes:
         notes.outcome === 'answered'
@@ -210,9 +210,9 @@ export const readCache = async (
     deployment: session.config,
     name,
     cache,
-    follows: datastoreName,
+    sourceDatastore: datastoreName,
     regions,
-    good: lastGoodBackup,
+    lastGoodBackup,
     isUnproven,
     run,
     stopped,
@@ -232,7 +232,7 @@ export const findActiveRegionName = (regions: readonly Pick<CacheRegion, 'publis
   findHighestEpochValue(regions.map(({ published }) => valueOrUndefined(published)))?.primaryRegion;
 
 /** Lists the Regions in which at least one read failed. Pure. */
-export const listUnreadRegions = (regions: readonly CacheRegion[]): readonly Region[] =>
+export const listUnreadableRegions = (regions: readonly CacheRegion[]): readonly Region[] =>
   regions.flatMap(({ region, cluster, published, notes, backup, watchAlarm }) =>
     watchAlarm === 'unread' || [cluster, published, notes, backup].some((read) => read && read.outcome !== 'answered')
       ? region
@@ -287,7 +287,7 @@ const readJournalRecords = async (
   session: Session,
   cacheEntry: LocalCache,
 ): Promise<Omit<JournalRecords, 'losses'> & { readonly losses: ReadonlyMap<string, readonly KeyLoss[]> }> => {
-  const { here: region, name, cache } = cacheEntry;
+  const { localRegion: region, name, cache } = cacheEntry;
   const journal = await openRegionJournal(session, region);
   const [{ outage }, tests, check, reconcileState, spares, confirmedEndpoint, ...lossEntries] = await Promise.all([
     journal.readIncident(name),

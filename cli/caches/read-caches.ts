@@ -9,12 +9,12 @@ import { type CacheSelection, type CacheState, createRestoreLister, readCache } 
 export const readCaches = async (
   session: Session,
   caches: CacheSelection,
-): Promise<{ readonly readings: readonly CacheState[]; readonly failures: readonly string[] }> => {
+): Promise<{ readonly states: readonly CacheState[]; readonly failures: readonly string[] }> => {
   const runs = createRestoreLister(session);
   const cacheStates: readonly CacheState[] = await Promise.all(
     caches.shown.map((entry) => readCache(session, entry, runs)),
   );
-  return { readings: cacheStates, failures: describeRejectedReads(session, cacheStates) };
+  return { states: cacheStates, failures: describeRejectedReads(session, cacheStates) };
 };
 
 /** Describes the reads that AWS rejected, listing each cause once. Throws `UsageError` for invalid credentials. */
@@ -25,7 +25,7 @@ export const describeRejectedReads = (session: Session, cacheStates: readonly Ca
     regions.map(({ region, cluster }) => [region, cluster] as const),
   );
   const failures = regions.flatMap(({ region, cluster, published, notes, backup }) =>
-    explainRejections([cluster, published, notes, backup], session.place(region)),
+    explainRejections([cluster, published, notes, backup], session.target(region)),
   );
   return [...new Set(failures)];
 };

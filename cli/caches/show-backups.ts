@@ -15,7 +15,7 @@ export const showBackups = async (connection: Connection, cacheName: string | un
     caches.map(async (cacheEntry) => ({ named: cacheEntry, stored: await listStoredBackups(session, cacheEntry) })),
   );
   const results = listings.flatMap(({ stored: regionBackups }) =>
-    regionBackups.map(({ region, found: listResult }) => [region, listResult] as const),
+    regionBackups.map(({ region, backups: listResult }) => [region, listResult] as const),
   );
   assertValidCredentials(session, results);
 
@@ -29,8 +29,8 @@ export const showBackups = async (connection: Connection, cacheName: string | un
   const failures = results.flatMap(([region, listResult]) =>
     listResult.outcome === 'answered'
       ? []
-      : `The backups in ${region} could not be read: ${explainFailure(listResult.detail, session.place(region))}`,
+      : `The backups in ${region} could not be read: ${explainFailure(listResult.detail, session.target(region))}`,
   );
-  for (const text of new Set(failures)) terminal.say({ text, style: 'warn' });
+  for (const text of new Set(failures)) terminal.printMessage({ text, style: 'warn' });
   return failures.length > 0 ? 1 : 0;
 };

@@ -2,7 +2,7 @@ import { command, createDryRunOption, createReasonOption } from '../options.ts';
 
 export const acknowledge = command('acknowledge', {
   summary: 'acknowledge the last failover and end its cooldown',
-  about:
+  description:
     'After a failover, no Region promotes itself automatically until the cooldown in the policy expires. This command ends the cooldown early in every Region, and works even while a Region is down. The acknowledgement applies only to the last failover and remains valid after a switchover.',
   task: 'runbook.md#acknowledge-a-promotion',
   examples: ['gdf acknowledge sessions'],

@@ -2,7 +2,7 @@ import { command, createDryRunOption } from '../options.ts';
 
 export const backup = command('backup', {
   summary: 'take an on-demand backup of a cache',
-  about:
+  description:
     'Starts a backup of a cache that is listed under `backups` in the configuration, and shows its progress until it finishes.',
   failsIf: 'the backup does not complete',
   task: 'backups.md#back-up-now',

@@ -2,7 +2,7 @@ import { command } from '../options.ts';
 
 export const backups = command('backups', {
   summary: 'list cache backups',
-  about:
+  description:
     'Lists the backups in both Regions, most recent first, with their snapshot time, key count, size, and the Regions that have a complete copy. The list explains why a backup is suspect and marks the backup that a restore would use.',
   failsIf: 'a Region could not be read',
   task: 'backups.md#list-the-backups',

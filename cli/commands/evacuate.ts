@@ -3,7 +3,7 @@ import { assertInteractive, createPrompter } from '../runs/prompts.ts';
 
 export const evacuate = command('evacuate', {
   summary: 'move all primaries out of a Region',
-  about:
+  description:
     'Performs a dry run for each datastore and shows the results in a table. After you type the Region name to confirm, gdf switches over the first datastore, and then the rest five at a time. If any dry run is blocked, nothing starts. If a switchover is not lossless, no further switchovers start.\n\nWith --failover, gdf starts one failover per second. It skips datastores that a guard would block or that already have a run in progress.\n\nNothing is rolled back. To resume an evacuation, run the same command again.',
   failsIf: 'gdf could not confirm that every primary has left the Region and that its clients can write',
   task: 'operations.md#evacuate-a-region',

@@ -2,7 +2,7 @@ import { command, createDryRunOption } from '../options.ts';
 
 export const exportStacks = command('export', {
   summary: 'export the stacks for Terraform, OpenTofu or the AWS CLI',
-  about:
+  description:
     'Writes the CloudFormation templates, the zipped functions, a Terraform module and a script for the AWS CLI. The command requires the aws-cdk-lib and constructs packages, but not a CDK app, `cdk bootstrap` or credentials. It overwrites or deletes only the files from its previous export, and adds a .gitattributes file if the folder does not have one. The same configuration and versions always produce identical output.',
   examples: ['gdf export --to infra/failover', 'gdf export --to infra/failover --dry-run'],
 })

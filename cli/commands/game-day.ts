@@ -2,7 +2,7 @@ import { command, createDryRunOption, createIntegerParser, createReasonOption, c
 
 export const gameDay = command('game-day', {
   summary: 'rehearse a failover on a healthy datastore',
-  about:
+  description:
     'Tests the alarms, moves the primary to another Region, moves it back, and then checks the result against the criteria in the configuration. Writes pause twice, once during each promotion.\n\nWith --outage, writes pause in both Regions until a real failover moves the primary, with real health checks, pages and approval. gdf shows the approval request (unless you specify --yes) and acknowledges the failover.',
   failsIf: 'the game day does not pass',
   task: 'operations.md#run-a-game-day',
@@ -17,7 +17,7 @@ export const gameDay = command('game-day', {
   .option(
     '--soak <minutes>',
     'how long the primary stays in the other Region',
-    createIntegerParser({ least: 0, most: 10_080 }),
+    createIntegerParser({ min: 0, max: 10_080 }),
   )
   .addOption(createReasonOption())
   .option('--by <name>', 'your name (default with --outage: your user name)')

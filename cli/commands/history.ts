@@ -2,13 +2,13 @@ import { command, createIntegerParser } from '../options.ts';
 
 export const history = command('history', {
   summary: 'list recent runs and their outcomes',
-  about:
+  description:
     "Lists the runs in all Regions, most recent first, excluding gdf's dry runs and game day retries. Only the latest 500 runs of each workflow are searched. For details about a run, pass its name to gdf report --run.",
   failsIf: 'a Region could not be read',
   examples: ['gdf history', 'gdf history sessions --limit 50'],
 })
   .argument('[datastore]', 'show only this datastore or backed-up cache')
-  .option('--limit <number>', 'the maximum number of runs to show', createIntegerParser({ least: 1, most: 100 }), 10)
+  .option('--limit <number>', 'the maximum number of runs to show', createIntegerParser({ min: 1, max: 100 }), 10)
   .option('--all', 'include dry runs and retries; JSON output always includes them')
   .action(async (name, { limit, all, ...options }) => {
     const { showHistory } = await import('../history/show-history.ts');

@@ -2,7 +2,7 @@ import { command, createDryRunOption, createReasonOption } from '../options.ts';
 
 export const pause = command('pause', {
   summary: 'pause automation for a datastore',
-  about:
+  description:
     'Turns off the automation switch for a datastore in every member Region. While automation is paused, automatic runs do not move clients, switchovers do not start, and an outage pages you every hour. You can still start a failover manually. Each Region has only one switch, so gdf shows the setting that it replaces. It rejects --until if the existing setting would restrict automation for longer.',
   task: 'operations.md#pause-automation',
   examples: ["gdf pause sessions --until 2h --reason 'us-east-1 maintenance'", 'gdf pause sessions --region us-west-2'],

@@ -2,7 +2,7 @@ import { command } from '../options.ts';
 
 export const plan = command('plan', {
   summary: 'show what a failover would do now',
-  about:
+  description:
     'Performs a dry run, which does not change anything. Shows each API call that a real run would make and its effect.',
   failsIf: 'a real run would be blocked',
   examples: ['gdf plan sessions', 'gdf plan sessions --switchover', 'gdf plan sessions --region us-west-2 --json'],

@@ -2,7 +2,7 @@ import { command } from '../options.ts';
 
 export const ready = command('ready', {
   summary: 'show whether the next failover would work',
-  about:
+  description:
     'Shows the problems that Reconcile found in its last check and how to fix them. Reconcile checks every hour, or every 5 minutes while there is a problem. For a backed-up cache, gdf shows anything that would cause a restore to fail. If you omit the name and there are several datastores or backed-up caches, gdf prints one row for each and lists each finding once.\n\nWith --page, gdf instead sends a test page and a test alarm through every topic in every Region. This opens an incident in your pager.',
   failsIf:
     'something would block a failover, or a restore of a cache that you specify. It is also 1 during a datastore outage, if a Region cannot be read or has not run a check recently, or if the probe-ran or reconcile-failing alarm is in the ALARM state',

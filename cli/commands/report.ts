@@ -2,7 +2,7 @@ import { command } from '../options.ts';
 
 export const report = command('report', {
   summary: 'write an HTML report of a run',
-  about:
+  description:
     'Writes a self-contained HTML file that shows what the run did, why, and what was lost. The file contains the account ID, host names, and the names and reasons that operators entered, so review it before you share it. With --json, gdf prints the data instead. The report lists any Region that did not respond.',
   task: 'operations.md#generate-a-report',
   examples: ['gdf report sessions', 'gdf report sessions --run sessions-20261222T201120994Z --to incident.html'],

@@ -3,7 +3,7 @@ import { command, createDryRunOption, createReasonOption, createYesOption } from
 
 export const restore = command('restore', {
   summary: 'restore or migrate caches from backups, or test a restore',
-  about:
+  description:
     'Restores caches that are listed under `backups` in the configuration. A dry run first shows the backup, its age, and anything that is missing. After you type the cache name to confirm, gdf restores the cache and moves its clients. All writes since the backup are lost.\n\nWith --empty, gdf creates an empty cluster with the same settings. Use this option if old data must not come back, such as completed jobs in a queue or revoked sessions.\n\nWith --fresh, gdf migrates a cache that still has its data. It takes a backup, restores it in the same Region or the other Region, and moves the clients. Stop all writers first, because writes after the snapshot are lost.\n\nWith --existing, gdf moves the clients to an existing cluster without restoring a backup, after showing the number of keys in each cluster. With --test, it restores to a temporary cluster, without moving clients or prompting.\n\nWith several names or --all, gdf shows one table, prompts once, and processes the caches in parallel. If a cache has a problem, it is skipped and the exit status is 1. If you press Ctrl-C, gdf prints how to resume.',
   task: 'backups.md#restore-a-cache',
   examples: [

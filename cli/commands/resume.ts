@@ -2,7 +2,7 @@ import { command, createDryRunOption } from '../options.ts';
 
 export const resume = command('resume', {
   summary: 'resume automation for a datastore',
-  about:
+  description:
     'Deletes the automation switch for a datastore in every member Region, regardless of who set it. Shows each deleted setting and the automation mode that is now in effect.',
   task: 'operations.md#pause-automation',
   examples: ['gdf resume sessions'],

@@ -2,7 +2,7 @@ import { createPassthroughCommand } from '../options.ts';
 
 export const sandbox = createPassthroughCommand('sandbox', {
   summary: 'run simulated Regions on this machine',
-  about:
+  description:
     'Starts a sandbox or controls a running one. The sandbox simulates the configuration in this folder, or a demo if there is none. Add --sandbox to any other command to use the sandbox and its configuration. The sandbox requires valkey-server or redis-server. To simulate your own configuration, it also requires aws-cdk-lib.',
   examples: [
     'gdf sandbox up',

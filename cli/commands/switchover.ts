@@ -2,7 +2,7 @@ import { command, createDryRunOption, createReasonOption, createYesOption } from
 
 export const switchover = command('switchover', {
   summary: 'move a healthy primary without losing writes',
-  about:
+  description:
     'Shows a dry run first, including how long writes would pause. After you type the datastore name to confirm, gdf starts the run and shows its progress. If a guard blocks the run, nothing changes.',
   task: 'operations.md#perform-a-switchover',
   examples: [

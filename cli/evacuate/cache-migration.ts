@@ -17,7 +17,7 @@ export type CacheMigration = { readonly fresh?: true; readonly region: Region } 
 /** A backed-up cache that an evacuation does not move. */
 export interface RemainingCache {
   readonly name: string;
-  readonly way: CacheMigration;
+  readonly migration: CacheMigration;
 }
 
 /**
@@ -25,9 +25,9 @@ export interface RemainingCache {
  * `--all` might include others. Pure.
  */
 export const buildCacheMigrationCommands = (caches: readonly RemainingCache[]): readonly Advice[] =>
-  caches.flatMap(({ name, way: migration }) => {
+  caches.flatMap(({ name, migration }) => {
     if (migration === 'status') return gdfCommand('status', name);
-    const names = getRowNames(caches.filter((candidate) => isDeepStrictEqual(candidate.way, migration)));
+    const names = getRowNames(caches.filter((candidate) => isDeepStrictEqual(candidate.migration, migration)));
     return name === names[0] ? buildRestoreCommand(names, migration) : [];
   });
 
@@ -45,6 +45,6 @@ export const planCacheMigration = (cacheState: CacheState, from: Region): CacheM
     isClusterDown(evaluateActiveCluster(cacheState)?.condition ?? 'unknown') ||
     !valueOrUndefined(sourceRegion?.cluster);
   if (!isSourceDown) return { fresh: true, region };
-  const { found } = pickRestoreTarget(cacheState, listRecoveryClusters(withUsableSpares(cacheState), { region: from }));
-  return valueOrUndefined(found) ? 'status' : { region };
+  const { view } = pickRestoreTarget(cacheState, listRecoveryClusters(withUsableSpares(cacheState), { region: from }));
+  return valueOrUndefined(view) ? 'status' : { region };
 };

@@ -15,7 +15,7 @@ export interface ActiveRun {
 }
 
 /** The location of a datastore's primary and the runs in progress for it. */
-export interface DatastoreState extends Omit<DatastoreContext, 'here'> {
+export interface DatastoreState extends Omit<DatastoreContext, 'localRegion'> {
   /** The Global Datastore as reported by each Region that was queried. */
   readonly groups: ReadonlyMap<Region, CallResult<GroupView>>;
   readonly runs: readonly ActiveRun[];

@@ -1,5 +1,5 @@
 import { pluralise } from '../../report/format.ts';
-import { mapPaced, mapWithConcurrency } from '../concurrency.ts';
+import { mapThrottled, mapWithConcurrency } from '../concurrency.ts';
 import { assertValidCredentials } from '../failure.ts';
 import { gdf } from '../programs.ts';
 import type { Prompter } from '../runs/prompts.ts';
@@ -34,7 +34,7 @@ export const evacuate = async (session: Session, request: EvacuationRequest, pro
   const hasWork = plans.some(({ step }) => step !== 'hold' && step !== 'fail');
   const shouldProceed = hasWork && !isBlocked && !request.dryRun;
 
-  const show = shouldProceed || output === 'json' ? prompter.say : prompter.print;
+  const show = shouldProceed || output === 'json' ? prompter.printMessage : prompter.print;
   if (plans.length === 0) show(`No datastore has its primary in ${request.from}.`);
   else show('', ...formatPlanLines(plans, request), ...formatRequiredRestarts(plans, session.config));
   show(
@@ -44,32 +44,32 @@ export const evacuate = async (session: Session, request: EvacuationRequest, pro
   if (plans.some(blocksEvacuation)) show(...formatSuggestedCommands(plans, request, flags));
   if (!shouldProceed) {
     if (plans.length > 0) show('', { text: summarisePlans(plans, request), style: 'strong' });
-    if (output === 'json') prompter.printData(toEvacuationJson({ order: request, plans, left: remainingResources }));
+    if (output === 'json') prompter.printData(toEvacuationJson({ request, plans, remaining: remainingResources }));
     return plans.some(blocksEvacuation) ? 1 : 0;
   }
 
   const count = plans.filter(({ step }) => step === 'start').length;
-  prompter.say('');
+  prompter.printMessage('');
   if (count > 0) await prompter.confirm(describeChange(request, count), request.from);
-  const result = await executePlans(session, { order: request, plans }, prompter);
+  const result = await executePlans(session, { request, plans }, prompter);
   if (output === 'json')
-    prompter.printData(toEvacuationJson({ order: request, plans, left: remainingResources, result }));
+    prompter.printData(toEvacuationJson({ request, plans, remaining: remainingResources, result }));
   else prompter.print('', ...formatEvacuationResult(result, request, flags));
   // A failover does not wait for a game day, and a scheduled game day may have started in the meantime.
   const returningNames = listDatastoresReturningTo(request.from, await readGameDays(session, request));
   if (returningNames.length > 0)
-    prompter.say({
+    prompter.printMessage({
       text: `However, a game day may move ${returningNames.join(', ')} to ${request.from}. Run this command again.`,
       style: 'bad',
     });
   return result.finalStates.every(isEvacuated) && returningNames.length === 0 ? 0 : 1;
 };
 
-const planAll = async (session: Session, request: EvacuationRequest, { say }: Prompter) => {
+const planAll = async (session: Session, request: EvacuationRequest, { printMessage }: Prompter) => {
   const { from } = request;
   const members = Object.entries(session.config.datastores).filter(([, item]) => from in item.replicationGroups);
   const [states, caches, gameDays] = await Promise.all([
-    mapPaced(session, { items: members, ms: 100 }, (entry) => readDatastoreState(session, entry)),
+    mapThrottled(session, { items: members, ms: 100 }, (entry) => readDatastoreState(session, entry)),
     listCachesUsingRegion(session, from),
     readGameDays(session, request),
   ]);
@@ -80,7 +80,7 @@ const planAll = async (session: Session, request: EvacuationRequest, { say }: Pr
   const returningNames = listDatastoresReturningTo(from, gameDays);
   const selectedStates = selectDatastoresToMove(states, request, returningNames);
   if (selectedStates.length > 0)
-    say(`Performing ${request.failover ? 'failover' : 'switchover'} dry runs, which do not change anything:`);
+    printMessage(`Performing ${request.failover ? 'failover' : 'switchover'} dry runs, which do not change anything:`);
   const plans = await mapWithConcurrency(maxConcurrentMoves, selectedStates, (state) =>
     planDatastoreMove(session, request, { ...state, isReturning: returningNames.includes(state.name) }),
   );
@@ -110,35 +110,32 @@ const describeChange = ({ from, failover }: EvacuationRequest, count: number): s
 
 const executePlans = (
   session: Session,
-  { order: request, plans }: { readonly order: EvacuationRequest; readonly plans: readonly Plan[] },
-  { say }: Prompter,
+  { request, plans }: { readonly request: EvacuationRequest; readonly plans: readonly Plan[] },
+  { printMessage }: Prompter,
 ) => {
   const names = plans.map(({ name }) => name);
   const width = Math.max(...names.map(({ length }) => length));
   const onProgress = (progress: Progress): void =>
-    say([progress.name.padEnd(width), ...formatProgress(progress, request, session.flags)]);
+    printMessage([progress.name.padEnd(width), ...formatProgress(progress, request, session.flags)]);
   const warning = `No more runs will start, but runs in progress will continue. Run the same command again to resume. To view the runs: ${gdf} status${session.flags}`;
   return withInterruptWarning(warning, async () => {
-    const runResults: ReadonlyMap<string, EvacuationRunResult> = await moveAll(
-      { session, order: request, onProgress },
-      plans,
-    );
+    const runResults: ReadonlyMap<string, EvacuationRunResult> = await moveAll({ session, request, onProgress }, plans);
     const query = { from: request.from, names, moved: [...runResults.keys()] };
-    const finalStates = await readFinalStates(session, query, () => say('Waiting for the next health check.'));
-    return { finalStates, endings: runResults };
+    const finalStates = await readFinalStates(session, query, () => printMessage('Waiting for the next health check.'));
+    return { finalStates, results: runResults };
   });
 };
 
 interface Evacuation {
-  readonly order: EvacuationRequest;
+  readonly request: EvacuationRequest;
   readonly plans: readonly Plan[];
-  readonly left: RemainingResources;
+  readonly remaining: RemainingResources;
   /** Absent if the evacuation stopped after the dry runs. */
   readonly result?: EvacuationResult;
 }
 
 /** Builds the JSON output of an evacuation. Pure. */
-const toEvacuationJson = ({ order: request, plans, left: remainingResources, result }: Evacuation) => ({
+const toEvacuationJson = ({ request, plans, remaining: remainingResources, result }: Evacuation) => ({
   from: request.from,
   mode: request.failover ? 'failover' : 'switchover',
   datastores: plans.map(({ name, ...plan }) => {
@@ -146,7 +143,7 @@ const toEvacuationJson = ({ order: request, plans, left: remainingResources, res
     return {
       datastore: name,
       plan,
-      run: result?.endings.get(name),
+      run: result?.results.get(name),
       ...(finalState && {
         hasLeft: finalState.hasLeft,
         primary: finalState.primaries.length === 1 ? finalState.primaries[0] : undefined,

@@ -1,6 +1,6 @@
 import type { Region } from '../../functions/contract/region.ts';
 import { withCorrectedViews } from '../../functions/health/probe-signals.ts';
-import { mapPaced, pause } from '../concurrency.ts';
+import { mapThrottled, pause } from '../concurrency.ts';
 import { resolveDatastore } from '../datastores.ts';
 import { areAllServicesCurrent } from '../services/service-status.ts';
 import type { Session } from '../session.ts';
@@ -45,7 +45,7 @@ export const readFinalStates = async (
 ): Promise<readonly FinalState[]> => {
   const finalStates = new Map<string, FinalState>();
   const refresh = (items: readonly string[]) =>
-    mapPaced(session, { items, ms: msPerRead }, async (name) => {
+    mapThrottled(session, { items, ms: msPerRead }, async (name) => {
       finalStates.set(name, toFinalState(await readStatus(session, ...resolveDatastore(session.config, name)), from));
     });
   const listPendingNames = () => movedNames.filter((name) => isSettling(finalStates.get(name), from));

@@ -10,7 +10,7 @@ import type { EvacuationRequest } from './request.ts';
 /** The game days of a datastore that move its primary through the Region being evacuated. */
 export interface GameDays {
   readonly name: string;
-  readonly away: Region;
+  readonly standby: Region;
   readonly isScheduled: boolean;
   readonly running: CallResult<RunningGameDay | undefined>;
 }
@@ -28,7 +28,7 @@ export const readGameDays = (
       const isScheduled = datastore.gameDays?.schedule !== undefined;
       return readGameDay(session, [name, datastore]).then((runningGameDay) => ({
         name,
-        away: targetRegion,
+        standby: targetRegion,
         isScheduled,
         running: runningGameDay,
       }));
@@ -49,7 +49,7 @@ export const formatGameDayImpact = (
 ): readonly string[] => {
   // A game day starts only while the primary is in its home Region, so a schedule cannot undo an evacuation of the home
   // Region.
-  const scheduledNames = gameDays.flatMap(({ name, away: targetRegion, isScheduled }) =>
+  const scheduledNames = gameDays.flatMap(({ name, standby: targetRegion, isScheduled }) =>
     isScheduled && targetRegion === from ? name : [],
   );
   const lines = [
@@ -66,11 +66,11 @@ export const formatGameDayImpact = (
 const formatRunningGameDay = (
   session: Session,
   from: Region,
-  { name, away: targetRegion, running: runningGameDay }: GameDays,
+  { name, standby: targetRegion, running: runningGameDay }: GameDays,
 ): readonly string[] => {
   if (runningGameDay.outcome !== 'answered')
     return [
-      `${name}: Could not determine whether a game day will move the primary to ${from}: ${explainFailure(runningGameDay.detail, session.place(targetRegion))}`,
+      `${name}: Could not determine whether a game day will move the primary to ${from}: ${explainFailure(runningGameDay.detail, session.target(targetRegion))}`,
     ];
   const gameDay = runningGameDay.value;
   if (!gameDay) return [];

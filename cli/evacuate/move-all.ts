@@ -1,5 +1,5 @@
 import type { Region } from '../../functions/contract/region.ts';
-import { mapPaced, mapWithConcurrency, pause } from '../concurrency.ts';
+import { mapThrottled, mapWithConcurrency, pause } from '../concurrency.ts';
 import { resolveDatastore } from '../datastores.ts';
 import { formatAsInPage } from '../format-advice.ts';
 import { type CompletedRun, followRun, isApprovalState, type Step } from '../runs/follow-run.ts';
@@ -18,12 +18,12 @@ import { type EvacuationRunResult, isCleanSwitchover, toRunResult } from './run-
 export type Progress = { readonly name: string } & (
   | { readonly kind: 'starts' | 'follows' | 'asks'; readonly to: Region }
   | ({ readonly kind: 'steps' } & StepUpdate)
-  | { readonly kind: 'ends'; readonly ending: EvacuationRunResult }
+  | { readonly kind: 'ends'; readonly result: EvacuationRunResult }
 );
 
 interface Evacuation {
   readonly session: Session;
-  readonly order: EvacuationRequest;
+  readonly request: EvacuationRequest;
   readonly onProgress: (progress: Progress) => void;
 }
 
@@ -38,23 +38,23 @@ export const moveAll = async (
   evacuation: Evacuation,
   plans: readonly Plan[],
 ): Promise<ReadonlyMap<string, EvacuationRunResult>> => {
-  const { session, order: evacuationRequest, onProgress } = evacuation;
+  const { session, request: evacuationRequest, onProgress } = evacuation;
   const inProgressMoves = plans.filter((plan) => plan.step === 'skip');
   const pendingMoves = plans.flatMap((plan) => (plan.step === 'start' ? [plan] : []));
   const pollMs = Math.max(1000, evacuationRequest.failover ? plans.length * msPerRun : 0);
   const move = async (item: Move): Promise<EvacuationRunResult> => {
     const runResult = await (evacuationRequest.failover ? failOver : switchOver)(evacuation, { ...item, pollMs });
-    onProgress({ name: item.name, kind: 'ends', ending: runResult });
+    onProgress({ name: item.name, kind: 'ends', result: runResult });
     return runResult;
   };
   if (!evacuationRequest.failover) {
-    const runResults = await switchOverInBatches<Move>({ atWork: inProgressMoves, waiting: pendingMoves }, move);
+    const runResults = await switchOverInBatches<Move>({ inProgress: inProgressMoves, waiting: pendingMoves }, move);
     return new Map([...runResults].map(([{ name }, runResult]) => [name, runResult]));
   }
   const moveWithName = async (item: Move) => [item.name, await move(item)] as const;
   const [skippedResults, startedResults] = await Promise.all([
     Promise.all(inProgressMoves.map(moveWithName)),
-    mapPaced(session, { items: pendingMoves, ms: 1000 }, moveWithName),
+    mapThrottled(session, { items: pendingMoves, ms: 1000 }, moveWithName),
   ]);
   return new Map([...skippedResults, ...startedResults]);
 };
@@ -99,7 +99,7 @@ const failOver = async (evacuation: Evacuation, move: PolledMove): Promise<Evacu
 
 /** Queries only the target Region, because a call to the failed Region would wait for the timeout. */
 const isStillNeeded = async (
-  { session, order: evacuationRequest }: Evacuation,
+  { session, request: evacuationRequest }: Evacuation,
   { name, to }: Move,
 ): Promise<boolean> => {
   const { groups, runs } = await readDatastoreState(session, resolveDatastore(session.config, name), [to]);
@@ -111,7 +111,7 @@ const isStillNeeded = async (
 
 const startMove = (evacuation: Evacuation, move: PolledMove): Promise<EvacuationRunResult> => {
   const { name, to, pollMs, allowStaleDns } = move;
-  const { session, order: evacuationRequest, onProgress } = evacuation;
+  const { session, request: evacuationRequest, onProgress } = evacuation;
   onProgress({ name, kind: 'starts', to });
   const request = { ...buildEvacuationInput(evacuationRequest, name), allowStaleDns };
   return awaitResult(
@@ -131,7 +131,7 @@ const createStepReporter = ({ session, onProgress }: Evacuation, { name, to }: M
         : failoverWorkflow.describeStep(step, session.flags);
       return detail && formatAsInPage(session, detail);
     },
-    (update) => update.isNews && onProgress({ name, kind: 'steps', ...update }),
+    (update) => update.hasChanged && onProgress({ name, kind: 'steps', ...update }),
   );
   return (step) =>
     step.kind === 'entered' && isApprovalState(step.state) ? onProgress({ name, kind: 'asks', to }) : report(step);
@@ -139,11 +139,11 @@ const createStepReporter = ({ session, onProgress }: Evacuation, { name, to }: M
 
 /** If one run cannot be started or followed, gdf must still follow the others. */
 const awaitResult = (
-  { session: { config }, order: evacuationRequest }: Evacuation,
+  { session: { config }, request: evacuationRequest }: Evacuation,
   run: Promise<CompletedRun>,
 ): Promise<EvacuationRunResult> =>
   run.then(
-    (completedRun) => toRunResult(completedRun, { config, order: evacuationRequest }),
+    (completedRun) => toRunResult(completedRun, { config, request: evacuationRequest }),
     (error: unknown) => {
       if (!(error instanceof UsageError)) throw error;
       return { kind: error instanceof OutcomeUnknown ? 'unknown' : 'failed', failure: error.message };
@@ -161,7 +161,7 @@ export const maxConcurrentMoves = 5;
  * evacuation.
  */
 interface Switchovers<Move> {
-  readonly atWork: readonly Move[];
+  readonly inProgress: readonly Move[];
   readonly waiting: readonly Move[];
 }
 
@@ -170,7 +170,7 @@ interface Switchovers<Move> {
  * time. Stops starting switchovers as soon as one has a problem, because the same problem may affect all of them.
  */
 export const switchOverInBatches = async <Move>(
-  { atWork: inProgressMoves, waiting: pendingMoves }: Switchovers<Move>,
+  { inProgress: inProgressMoves, waiting: pendingMoves }: Switchovers<Move>,
   move: (item: Move) => Promise<EvacuationRunResult>,
 ): Promise<ReadonlyMap<Move, EvacuationRunResult>> => {
   const runResults = new Map<Move, EvacuationRunResult>();

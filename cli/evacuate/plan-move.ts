@@ -106,7 +106,7 @@ const chooseTarget = (
 
 const describeMissingTarget = (session: Session, { datastore, groups }: DatastoreState): string => {
   const readFailures = [...groups].flatMap(([region, group]) =>
-    group.outcome === 'answered' ? [] : explainFailure(group.detail, session.place(region)),
+    group.outcome === 'answered' ? [] : explainFailure(group.detail, session.target(region)),
   );
   const members = Object.keys(datastore.replicationGroups).join(', ');
   return `no Region can take over (${readFailures.join('; ') || `its members are ${members}`})`;

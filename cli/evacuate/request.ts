@@ -43,14 +43,14 @@ export const validateEvacuationRequest = (config: Config, request: EvacuationReq
  * Builds the input for one run. `expectedPrimary` prevents a repeated evacuation from moving a datastore twice. Pure.
  */
 export const buildEvacuationInput = (
-  { from, failover, override, reason, by }: EvacuationRequest,
+  { from, failover, override, reason, by: requestedBy }: EvacuationRequest,
   datastore: string,
 ): Request => ({
   datastore,
   ...(failover ? { override } : { mode: 'switchover' }),
   expectedPrimary: from,
   reason: reason ?? `evacuation of ${from}`,
-  requestedBy: by,
+  requestedBy,
 });
 
 /** Formats a request as a command line. Pure. */

@@ -29,8 +29,8 @@ const formatProgressDetail = (progress: Progress, request: EvacuationRequest, fl
       return progress.detail;
     case 'ends':
       return {
-        text: describeRunResult(progress.ending, request),
-        style: isCleanSwitchover(progress.ending) ? 'good' : 'warn',
+        text: describeRunResult(progress.result, request),
+        style: isCleanSwitchover(progress.result) ? 'good' : 'warn',
       };
   }
 };
@@ -67,7 +67,7 @@ const formatEvacuationOutcome = (
 /** The final location of each datastore and the result of its run. */
 export interface EvacuationResult {
   readonly finalStates: readonly FinalState[];
-  readonly endings: ReadonlyMap<string, EvacuationRunResult>;
+  readonly results: ReadonlyMap<string, EvacuationRunResult>;
 }
 
 /** Formats the final table, the next steps and the summary. Pure. */
@@ -76,7 +76,7 @@ export const formatEvacuationResult = (
   request: EvacuationRequest,
   flags: string,
 ): readonly Line[] => {
-  const { finalStates, endings: runResults } = result;
+  const { finalStates, results: runResults } = result;
   const rows = finalStates.map((finalState): readonly Piece[] => [
     finalState.name,
     { text: finalState.primaries.join(' or ') || 'not read', style: finalState.hasLeft ? undefined : 'bad' },
@@ -115,7 +115,7 @@ const formatClientsCell = ({ clients: { state }, byParameter, byRecord }: FinalS
 });
 
 const listNextSteps = (
-  { finalStates, endings: runResults }: EvacuationResult,
+  { finalStates, results: runResults }: EvacuationResult,
   request: EvacuationRequest,
   flags: string,
 ): (readonly [string, string])[] => {

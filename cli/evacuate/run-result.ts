@@ -28,7 +28,7 @@ export type EvacuationRunResult =
 
 interface Context {
   readonly config: Config;
-  readonly order: EvacuationRequest;
+  readonly request: EvacuationRequest;
 }
 
 export const toRunResult = (run: CompletedRun, context: Context): EvacuationRunResult => {
@@ -46,7 +46,7 @@ export const toRunResult = (run: CompletedRun, context: Context): EvacuationRunR
     : { kind: 'failed', execution: run.arn, failure };
 };
 
-const isStaleDnsAcceptable = (run: CompletedRun, { config, order: request }: Context): boolean => {
+const isStaleDnsAcceptable = (run: CompletedRun, { config, request }: Context): boolean => {
   const state = parseLenient(RunState, run.state);
   if (state?.verification?.differenceCodes?.join() !== 'RecordNotChanged' || request.failover) return false;
   const { record, takeover } = getDnsClientsAfterRun(state, resolveDatastore(config, state.run.datastore)[1]) ?? {};

@@ -13,13 +13,16 @@ type ToPlainText = (text: string) => string;
 interface Context {
   readonly entries: readonly Entry[];
   /** The entries that are printed together. Links between them do not need a command. */
-  readonly found: readonly Entry[];
+  readonly printedEntries: readonly Entry[];
   /** The options to append to each `gdf explain` command. */
   readonly flags: string;
 }
 
 /** Formats an entry for the terminal. Links become numbered footnotes that show what to type or open. Pure. */
-export const formatEntryLines = (entry: Entry, { entries, found: matches, flags }: Context): readonly EntryLine[] => {
+export const formatEntryLines = (
+  entry: Entry,
+  { entries, printedEntries: matches, flags }: Context,
+): readonly EntryLine[] => {
   const formatExplainCommand = (name: string): string => `${gdf} explain ${name}${flags}`;
   /** The footnote label for each command or location. */
   const notes = new Map<string, string>();

@@ -25,7 +25,7 @@ export const explain = (query: string, { output, deployment }: Options): void =>
   }
   const flags = deployment === undefined ? '' : ` --deployment ${deployment}`;
   const formatEntry = (entry: Entry): readonly EntryLine[] =>
-    formatEntryLines(entry, { entries, found: matches, flags });
+    formatEntryLines(entry, { entries, printedEntries: matches, flags });
   if (output === 'json') {
     terminal.printData(matches.map((entry) => ({ ...toJson(entry), text: toPlainText(formatEntry(entry)) })));
     return;

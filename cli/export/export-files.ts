@@ -56,7 +56,7 @@ export const buildExportFiles = (
     const template = `templates/${name}.json`;
     const { exported: exportedTemplate, functions } = withoutBootstrap(readJson(properties.templateFile), {
       bucket: deploymentNames(config).codeBucket(region),
-      keyOf: zipOnce,
+      getObjectKey: zipOnce,
     });
     files.set(template, serialiseTemplate(withRevision(exportedTemplate)));
     return { name, region, template, functions, after: dependencies.filter((id) => artifacts.has(id)) };
@@ -123,7 +123,10 @@ interface Template {
 /** Returns the CDK's template unchanged, except that the function code comes from a bucket specified by a parameter. */
 const withoutBootstrap = (
   { Parameters, Rules, ...template }: Template,
-  { bucket, keyOf: toObjectKey }: { readonly bucket: string; readonly keyOf: (assetKey: string) => string },
+  {
+    bucket,
+    getObjectKey: toObjectKey,
+  }: { readonly bucket: string; readonly getObjectKey: (assetKey: string) => string },
 ): { readonly exported: Template; readonly functions: string[] } => {
   const functions = new Set<string>();
   for (const { Properties } of Object.values(template.Resources)) {

@@ -38,9 +38,9 @@ export const exportStacks = async ({ to, dryRun, output, ...selection }: ExportO
   const { index, files } = buildExportFiles(assembly, config);
   const changes = diffExport(to, files);
   const droppedNames = listDroppedNames(to, config);
-  if (droppedNames.length > 0) terminal.say({ text: formatDroppedWarning(droppedNames), style: 'warn' });
+  if (droppedNames.length > 0) terminal.printMessage({ text: formatDroppedWarning(droppedNames), style: 'warn' });
   const layoutWarning = getLayoutChangeWarning(to, config);
-  if (layoutWarning) terminal.say({ text: layoutWarning, style: 'warn' });
+  if (layoutWarning) terminal.printMessage({ text: layoutWarning, style: 'warn' });
   if (!dryRun) writeExport(to, files, changes);
 
   const stacks = index.stacks.map(({ name }) => name);

@@ -34,9 +34,9 @@ const machines: readonly string[] = [names.stateMachine, names.gameDay, names.re
 interface RunQuery {
   readonly limit: number;
   /** The state machines to search. Defaults to all of them. */
-  readonly wanted?: readonly string[] | undefined;
+  readonly stateMachines?: readonly string[] | undefined;
   /** Omit the runs that `filterRelevantRuns` drops. */
-  readonly isBrief?: boolean;
+  readonly onlyRelevant?: boolean;
 }
 
 /** The number of executions listed per state machine when searching for relevant runs. */
@@ -67,21 +67,24 @@ export const readRuns = async (session: Session, selection: RunQuery) => {
 const readLatestRuns = async (
   session: Session,
   region: Region,
-  { limit, wanted: selection = machines, isBrief }: RunQuery,
+  { limit, stateMachines: selection = machines, onlyRelevant }: RunQuery,
 ): Promise<readonly Run[]> => {
   const listing = await Promise.all(
-    selection.map(async (machine) => {
-      const items = await listExecutions(session, { region, machine }, isBrief ? briefListingSize : limit);
-      return (isBrief ? filterRelevantRuns(items, region) : items).map((item) => ({ item, machine }));
+    selection.map(async (stateMachine) => {
+      const items = await listExecutions(session, { region, stateMachine }, onlyRelevant ? briefListingSize : limit);
+      return (onlyRelevant ? filterRelevantRuns(items, region) : items).map((item) => ({
+        item,
+        machine: stateMachine,
+      }));
     }),
   );
   const sortedExecutions = listing.flat().toSorted((a, b) => getStartTime(b.item) - getStartTime(a.item));
   return Promise.all(
-    sortedExecutions.slice(0, limit).map(async ({ item, machine }) => {
+    sortedExecutions.slice(0, limit).map(async ({ item, machine: stateMachine }) => {
       const { input, output, error } = await createStepFunctionsClient(session, region).send(
         new DescribeExecutionCommand({ executionArn: item.executionArn }),
       );
-      return toRun(item, { region, machine, input: parseJson(input), output: parseJson(output), error });
+      return toRun(item, { region, stateMachine, input: parseJson(input), output: parseJson(output), error });
     }),
   );
 };
@@ -107,12 +110,12 @@ interface ExecutionDetails extends WorkflowRef {
 
 const runKindLabels: Readonly<Record<string, string>> = { [names.gameDay]: 'game day', [names.restore]: 'restore' };
 
-const toRun = (item: ExecutionListItem, { region, machine, input, output, error }: ExecutionDetails): Run => {
+const toRun = (item: ExecutionListItem, { region, stateMachine, input, output, error }: ExecutionDetails): Run => {
   const { datastore, cache, mode = 'failover', dryRun, test } = Object(input);
   const outcome = parseLenient(Outcome, output);
   const gameDay = parseLenient(GameDayReport, output);
   const restoreReport = parseLenient(RestoreReport, output);
-  const kind = test === true ? 'restore test' : (runKindLabels[machine] ?? String(mode));
+  const kind = test === true ? 'restore test' : (runKindLabels[stateMachine] ?? String(mode));
   const targetName = datastore ?? cache;
   return {
     arn: item.executionArn ?? '',

@@ -19,15 +19,15 @@ export const showHistory = async (
   const targetName = name === undefined ? undefined : resolveDatastoreOrCache(session.config, name).name;
   const workflows = targetName === undefined ? undefined : listRelevantWorkflows(session, targetName);
   const isJson = connection.output === 'json';
-  const isBrief = !all && !isJson;
-  const { runs, missing: failedRegions } = await readRuns(session, { limit, wanted: workflows, isBrief });
+  const onlyRelevant = !all && !isJson;
+  const { runs, missing: failedRegions } = await readRuns(session, { limit, stateMachines: workflows, onlyRelevant });
   if (failedRegions.length === session.config.regions.length) assertValidCredentials(session, failedRegions);
   const visibleRuns = runs
     .filter(({ datastore }) => targetName === undefined || datastore === targetName)
     .slice(0, limit);
   if (isJson) terminal.printData(visibleRuns);
   else if (visibleRuns.length > 0) terminal.print(...formatRunTable(visibleRuns, Date.now()), '');
-  if (isBrief && visibleRuns.length > 0) terminal.say(hiddenRunsHint);
+  if (onlyRelevant && visibleRuns.length > 0) terminal.printMessage(hiddenRunsHint);
   if (
     targetName !== undefined &&
     visibleRuns.length > 0 &&
@@ -35,14 +35,14 @@ export const showHistory = async (
     limit < 100 &&
     runs.length >= limit
   )
-    terminal.say(`Older runs of ${targetName} may be missing. To see more, add --limit 100.`);
+    terminal.printMessage(`Older runs of ${targetName} may be missing. To see more, add --limit 100.`);
   for (const [region, { outcome, detail }] of failedRegions)
-    terminal.say(
+    terminal.printMessage(
       outcome === 'dark'
         ? `${region} is not responding, so its runs are not shown`
-        : explainFailure(detail, session.place(region)),
+        : explainFailure(detail, session.target(region)),
     );
-  const listing = { subject: targetName, limit, found: runs.length, missing: failedRegions.length, isBrief };
+  const listing = { subject: targetName, limit, count: runs.length, missing: failedRegions.length, onlyRelevant };
   if (!isJson) terminal.print(formatLatestRunLine(visibleRuns, Date.now()) ?? explainEmptyHistory(session, listing));
   return failedRegions.length === 0 ? 0 : 1;
 };
@@ -83,22 +83,22 @@ const listRelevantWorkflows = ({ config }: Session, targetName: string): readonl
 interface Listing {
   readonly subject: string | undefined;
   readonly limit: number;
-  readonly found: number;
+  readonly count: number;
   readonly missing: number;
-  readonly isBrief?: boolean;
+  readonly onlyRelevant?: boolean;
 }
 
 /** Explains why no runs are shown. Pure. */
 export const explainEmptyHistory = (
   { flags }: Pick<Session, 'flags'>,
-  { subject: targetName, limit, found: runCount, missing: failedRegions, isBrief }: Listing,
+  { subject: targetName, limit, count: runCount, missing: failedRegions, onlyRelevant }: Listing,
 ): string => {
   if (runCount >= limit)
     return `None of the latest runs belong to ${targetName}.${limit < 100 ? ' To see more, add --limit 100.' : ''}`;
   if (failedRegions > 0)
-    return `No runs were found in the Regions that responded.${isBrief ? ` ${hiddenRunsHint}` : ''}`;
+    return `No runs were found in the Regions that responded.${onlyRelevant ? ` ${hiddenRunsHint}` : ''}`;
   const command = [`${gdf} report`, targetName].filter(Boolean).join(' ');
-  return isBrief
+  return onlyRelevant
     ? `No runs were found. ${hiddenRunsHint} For a run older than 90 days: ${command}${flags}`
     : `No runs were started in the last 90 days. For an older run: ${command}${flags}`;
 };

@@ -39,7 +39,7 @@ export const readGameDay = async (
   if (home === undefined || targetRegion === undefined) return { outcome: 'answered', value: undefined };
   return callWithTimeout(session, targetRegion, async () =>
     (await listRunningShared(session, targetRegion))
-      .flatMap((run) => toRunningGameDay(run, { name, home, away: targetRegion }) ?? [])
+      .flatMap((run) => toRunningGameDay(run, { name, home, standby: targetRegion }) ?? [])
       .at(-1),
   );
 };
@@ -74,7 +74,7 @@ interface RunningExecution {
 
 const toRunningGameDay = (
   { execution, state }: RunningExecution,
-  { name, home, away: targetRegion }: { readonly name: string; readonly home: Region; readonly away: Region },
+  { name, home, standby: targetRegion }: { readonly name: string; readonly home: Region; readonly standby: Region },
 ): RunningGameDay | undefined => {
   const { day: gameDay, movedAway, soak, movedHome } = parseLenient(GameDayState, state) ?? {};
   const request = gameDay ?? parseLenient(GameDayRequest, state);
@@ -100,7 +100,7 @@ const listRunningShared = (session: Session, region: Region): Promise<readonly R
 
 const listRunning = async (session: Session, region: Region): Promise<readonly RunningExecution[]> => {
   const client = createStepFunctionsClient(session, region);
-  const stateMachineArn = getStateMachineArn(session, { region, machine: names.gameDay });
+  const stateMachineArn = getStateMachineArn(session, { region, stateMachine: names.gameDay });
   const { executions = [] } = await client.send(
     new ListExecutionsCommand({ stateMachineArn, statusFilter: 'RUNNING', maxResults: 1000 }),
   );

@@ -34,7 +34,7 @@ export interface ParameterReference {
 
 export interface ContainerReferences {
   readonly container: string;
-  readonly fixed: readonly HardCodedHost[];
+  readonly hardCoded: readonly HardCodedHost[];
   readonly reads: readonly ParameterReference[];
 }
 
@@ -70,7 +70,7 @@ export const findCacheReferences = (definition: ContainerDefinition, search: Hos
   );
   return {
     container,
-    fixed: [...variableHosts, ...commandHosts],
+    hardCoded: [...variableHosts, ...commandHosts],
     reads: secrets.flatMap(({ name = '', valueFrom = '' }) => parseParameterReference(name, valueFrom, search) ?? []),
   };
 };

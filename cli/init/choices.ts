@@ -11,7 +11,7 @@ import type { CacheDetails } from './read-settings.ts';
 import { chooseRecoveryNetwork } from './recovery-network.ts';
 
 interface AccountFindings {
-  readonly found: readonly DiscoveredDatastore[];
+  readonly datastores: readonly DiscoveredDatastore[];
   readonly records: readonly DiscoveredRecord[];
   readonly caches?: readonly CacheDetails[];
   readonly inventories?: readonly RegionInventory[];
@@ -21,7 +21,7 @@ interface AccountFindings {
 
 /** Explains each setting that gdf chose instead of reading it from AWS, one per line. Pure. */
 export const explainChoices = (config: ConfigInput, account: AccountFindings): readonly string[] => [
-  ...(config.backups && account.found.length === 0 ? [] : explainDatastoreChoices(config, account)),
+  ...(config.backups && account.datastores.length === 0 ? [] : explainDatastoreChoices(config, account)),
   ...(account.caches ?? []).flatMap((cache) =>
     explainCacheChoices(cache, config, account).map((line) => `${cache.name}.${line}`),
   ),
@@ -41,7 +41,7 @@ export const explainChoices = (config: ConfigInput, account: AccountFindings): r
 
 const explainDatastoreChoices = (
   { regions, witness, datastores, approveInConsole }: ConfigInput,
-  { found: discoveredDatastores, records }: AccountFindings,
+  { datastores: discoveredDatastores, records }: AccountFindings,
 ): readonly string[] => [
   witness === undefined
     ? `witness: none, because ${explainMissingWitness(regions)}`
@@ -72,7 +72,7 @@ const explainCacheChoices = (
   { backups = {} }: ConfigInput,
   { records, inventories = [] }: AccountFindings,
 ): readonly string[] => {
-  const { name, cluster, away: recoveryRegion, abroad: recoverySettings } = cache;
+  const { name, cluster, recoveryRegion, inRecoveryRegion: recoverySettings } = cache;
   const { restore, access, functionMemory } = backups[name] ?? {};
   const spare = restore?.[cluster.region]?.spare ?? '';
   const homeSettings = getHomeSettings(cache);
@@ -144,7 +144,7 @@ const explainRecordChoice = ({
     : ambiguousRecords.length > 0
       ? `'none', because several records point to the primary: ${ambiguousRecords.map(describeRecord).join(', ')}`
       : "'none', because no simple CNAME record that points to the primary was found. Clients must read the parameter",
-  ...excludedRecords.map((record) => `${describeRecord(record)} is not used: ${record.why}`),
+  ...excludedRecords.map((record) => `${describeRecord(record)} is not used: ${record.reason}`),
 ];
 
 /** A failover preserves the TTL of an existing DNS record, unless the TTL is too long. */
@@ -161,7 +161,7 @@ const describeRecord = ({ record, zone }: DiscoveredRecord): string => `${record
 export const listOpenChoices = (
   { datastores }: ConfigInput,
   {
-    found: discoveredDatastores,
+    datastores: discoveredDatastores,
     records,
     caches = [],
     isAllDnsRead,

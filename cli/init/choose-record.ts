@@ -6,7 +6,7 @@ export interface RecordChoice {
   readonly taken: DiscoveredRecord | undefined;
   /** Records that writers might be using. Only the user knows which one is right. */
   readonly ambiguousRecords: readonly DiscoveredRecord[];
-  readonly excluded: readonly (DiscoveredRecord & { readonly why: string })[];
+  readonly excluded: readonly (DiscoveredRecord & { readonly reason: string })[];
 }
 
 /**
@@ -27,7 +27,7 @@ export const chooseRecord = (clusters: readonly Cluster[], records: readonly Dis
     taken: eligibleRecords.length === 1 ? eligibleRecords[0] : undefined,
     ambiguousRecords: eligibleRecords.length > 1 ? eligibleRecords : [],
     excluded: evaluatedRecords.flatMap(({ why: exclusionReason, ...record }) =>
-      exclusionReason === undefined ? [] : [{ ...record, why: exclusionReason }],
+      exclusionReason === undefined ? [] : [{ ...record, reason: exclusionReason }],
     ),
   };
 };

@@ -63,20 +63,20 @@ const hostParameters: readonly string[] = ['endpoint', ...membersWithHost];
 
 const filterByCache = (
   cache: string,
-  { container, fixed: hardCodedHosts, reads }: ContainerReferences,
+  { container, hardCoded: hardCodedHosts, reads }: ContainerReferences,
 ): ContainerReferences => ({
   container,
-  fixed: hardCodedHosts.filter(({ host }) => host.cache === cache),
+  hardCoded: hardCodedHosts.filter(({ host }) => host.cache === cache),
   reads: reads.filter((item) => item.cache === cache),
 });
 
-export const usesHost = ({ fixed: hardCodedHosts, reads }: ContainerReferences): boolean =>
+export const usesHost = ({ hardCoded: hardCodedHosts, reads }: ContainerReferences): boolean =>
   hardCodedHosts.length > 0 || reads.some(({ member }) => hostParameters.includes(member));
 
 const findExclusionReason = (client: CacheClient, regions: readonly string[]): string | undefined => {
   const { region, cluster, service, controller, hasShortArn, containers } = client;
   const writers = containers
-    .flatMap(({ fixed: hardCodedHosts }) => hardCodedHosts)
+    .flatMap(({ hardCoded: hardCodedHosts }) => hardCodedHosts)
     .filter(({ host }) => host.member !== 'reader');
   if (!regions.includes(region))
     return `only ${regions.join(' and ')} publish the endpoint of this cache. Run the service there, or see docs/clients.md`;

@@ -47,9 +47,9 @@ export const composeBackups = (caches: readonly CacheDetails[], { inventories, r
     buildFunctionNetwork({ ...network, vpc: network.vpc || (vpcs?.get(network.subnets[0] ?? '') ?? '') });
   const buildEntry = (cache: CacheDetails): CacheInput => {
     const { cluster } = cache;
-    const [home, recoveryRegion] = [cluster.region, cache.away ?? regionPlaceholder];
+    const [home, recoveryRegion] = [cluster.region, cache.recoveryRegion ?? regionPlaceholder];
     const recoveryNetwork = chooseRecoveryNetwork(cache, inventories);
-    const id = allocateId(recoveryRegion, (ids) => generateRecoveryClusterId(cluster, cache.away, ids));
+    const id = allocateId(recoveryRegion, (ids) => generateRecoveryClusterId(cluster, cache.recoveryRegion, ids));
     const { kind } = cluster;
     const functionMemory = getRequiredFunctionMemory(getShardCount([cluster]));
     return {
@@ -83,7 +83,7 @@ export const composeBackups = (caches: readonly CacheDetails[], { inventories, r
   return Object.fromEntries(caches.map((cache) => [cache.name, buildEntry(cache)]));
 };
 
-type Settings = CacheDetails['abroad'];
+type Settings = CacheDetails['inRecoveryRegion'];
 
 /** The settings that a restored cluster gets only if the configuration specifies them. */
 export const getHomeSettings = ({ cluster: { parameterGroup, group } }: Pick<CacheDetails, 'cluster'>): Settings => ({
@@ -95,7 +95,7 @@ export const getHomeSettings = ({ cluster: { parameterGroup, group } }: Pick<Cac
 const getRecoverySettings = (cache: CacheDetails): Settings => {
   const homeSettings = getHomeSettings(cache);
   const getSettingOrPlaceholder = (setting: keyof Settings) =>
-    homeSettings[setting] && (cache.abroad[setting] ?? initPlaceholder);
+    homeSettings[setting] && (cache.inRecoveryRegion[setting] ?? initPlaceholder);
   return {
     parameterGroup: getSettingOrPlaceholder('parameterGroup'),
     userGroup: getSettingOrPlaceholder('userGroup'),

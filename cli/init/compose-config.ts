@@ -64,13 +64,13 @@ export const shortTtl = 5;
 interface AccountContext {
   readonly name?: string | undefined;
   /** All Global Datastores in the account. Their names must be unique, even across deployments. */
-  readonly all?: readonly DiscoveredDatastore[];
+  readonly allDatastores?: readonly DiscoveredDatastore[];
   readonly account: string;
   readonly records: readonly DiscoveredRecord[];
   /** The users in each member's user group, if they could be read. */
   readonly users?: ReadonlyMap<Cluster, readonly User[] | undefined>;
   /** The Regions whose caches could be listed. Other Regions may be disabled or denied by a policy. */
-  readonly answering?: readonly string[];
+  readonly listedRegions?: readonly string[];
   /** Whether this deployment already exists. */
   readonly isDeployed?: boolean;
   readonly backups?: NonNullable<ConfigInput['backups']>;
@@ -81,11 +81,11 @@ export const composeConfig = (
   selectedDatastores: readonly DiscoveredDatastore[],
   {
     name,
-    all: allDatastores = selectedDatastores,
+    allDatastores = selectedDatastores,
     account,
     records,
     users = new Map(),
-    answering: reachableRegions = [],
+    listedRegions: reachableRegions = [],
     isDeployed = false,
     backups = {},
   }: AccountContext,

@@ -23,7 +23,7 @@ export interface DiscoveredRecord {
 
 interface RecordSearchResult {
   readonly records: readonly DiscoveredRecord[];
-  readonly unread: readonly ReadFailure[];
+  readonly readFailures: readonly ReadFailure[];
 }
 
 type CallRoute53 = <T>(call: (client: Route53Client) => Promise<T>) => Promise<CallResult<T>>;
@@ -43,14 +43,14 @@ export const findRecords = async (aws: Aws, region: string): Promise<RecordSearc
     ),
   );
   if (zones.outcome !== 'answered')
-    return { records: [], unread: [{ what: 'the hosted zones', detail: zones.detail }] };
+    return { records: [], readFailures: [{ resource: 'the hosted zones', detail: zones.detail }] };
   const zoneResults: RecordSearchResult[] = [];
   // Read the zones sequentially to stay within the Route 53 quota.
   for (const { Id = '' } of zones.value.flatMap((page) => page.HostedZones ?? []))
     zoneResults.push(await readZone(callRoute53, Id.replace(/^\/hostedzone\//, '')));
   return {
     records: zoneResults.flatMap(({ records }) => records),
-    unread: zoneResults.flatMap(({ unread: readFailures }) => readFailures),
+    readFailures: zoneResults.flatMap(({ readFailures }) => readFailures),
   };
 };
 
@@ -59,14 +59,14 @@ const readZone = async (callRoute53: CallRoute53, zone: string): Promise<RecordS
   let nextRequest: ListResourceRecordSetsCommandInput = { HostedZoneId: zone };
   const toPartialResult = (detail: string): RecordSearchResult => {
     const rangeSuffix = nextRequest.StartRecordName === undefined ? '' : ` from ${nextRequest.StartRecordName} onwards`;
-    return { records, unread: [{ what: `the zone ${zone}${rangeSuffix}`, detail }] };
+    return { records, readFailures: [{ resource: `the zone ${zone}${rangeSuffix}`, detail }] };
   };
   for (let pages = 0; pages < maxPages; pages++) {
     const page = await callRoute53((client) => client.send(new ListResourceRecordSetsCommand(nextRequest)));
     if (page.outcome !== 'answered') return toPartialResult(page.detail);
     records.push(...extractCnames(zone, page.value));
     const { IsTruncated, NextRecordName, NextRecordType, NextRecordIdentifier } = page.value;
-    if (!IsTruncated) return { records, unread: [] };
+    if (!IsTruncated) return { records, readFailures: [] };
     nextRequest = {
       HostedZoneId: zone,
       StartRecordName: NextRecordName,

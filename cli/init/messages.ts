@@ -6,11 +6,11 @@ import { terminal } from '../terminal.ts';
 import { hang, shellQuote } from '../text.ts';
 
 export const warn = (lines: readonly string[]): void =>
-  terminal.say(...lines.map((text) => ({ text, style: 'warn' as const })));
+  terminal.printMessage(...lines.map((text) => ({ text, style: 'warn' as const })));
 
 export const printList = (heading: string, items: readonly string[]): void => {
   if (items.length > 0)
-    terminal.say('', { text: heading, style: 'strong' }, ...items.map((item) => ['  - ', hang, item]));
+    terminal.printMessage('', { text: heading, style: 'strong' }, ...items.map((item) => ['  - ', hang, item]));
 };
 
 const infrastructureAsCodeWarning =
@@ -32,7 +32,7 @@ export const printRemainingSteps = (
   printList('Fix these problems before you deploy:', problems);
   if (replacementWarnings.length > 0) warn(['', ...replacementWarnings]);
   else if (problems.length === 0 && !dryRun)
-    terminal.say(
+    terminal.printMessage(
       '',
       'Review the configuration and add your email addresses to pageTo.',
       `To rehearse without AWS: ${sandboxProgram} up${formatConfigOption(file)}`,
@@ -52,7 +52,7 @@ export const warnAboutUnprovenCaches = ({ backups = {} }: ConfigInput, file: str
     '',
     'A serverless cache is unproven until a restore test has passed in your account. We are not aware of any confirmed restore of a serverless cache from S3.',
   ]);
-  terminal.say(
+  terminal.printMessage(
     ...names.map(
       (name) => `After the first backup of ${name}: ${gdf} restore ${name} --test${formatConfigOption(file)}`,
     ),

@@ -31,7 +31,7 @@ export const formatProtectionTable = (accountCaches: AccountCaches, selection: S
   const rows = [
     ...buildDatastoreRows(accountCaches, selection),
     ...buildCacheRows(accountCaches, selection),
-    ...accountCaches.excluded.map(({ id, region, why: reason }) => [id, region, '', `nothing: ${reason}`]),
+    ...accountCaches.excluded.map(({ id, region, reason }) => [id, region, '', `nothing: ${reason}`]),
   ];
   if (rows.length === 0) return [];
   const titles = ['CACHE', 'REGION', 'US$/MONTH', 'PROTECTED BY'];
@@ -92,7 +92,7 @@ const buildCacheRows = (
       ? [
           ...idCells,
           formatUsd(monthlyUsd.cache.further),
-          `daily backups in ${plan.away ?? 'a Region to fill in'}, as ${name}`,
+          `daily backups in ${plan.recoveryRegion ?? 'a Region to fill in'}, as ${name}`,
         ]
       : [...idCells, '', explainExclusion(owner, hint)];
   });

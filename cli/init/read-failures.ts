@@ -4,7 +4,7 @@ import { type CallTarget, explainFailure, isUnrecognisedCredentials } from '../f
 
 /** A resource that `gdf init` could not read, and the error. `region` is absent for Route 53. */
 export interface ReadFailure {
-  readonly what: string;
+  readonly resource: string;
   readonly region?: Region;
   readonly detail: string;
 }
@@ -21,7 +21,7 @@ export const describeReadFailures = (
   target: Omit<CallTarget, 'region'>,
   reachableRegions: readonly Region[] = [],
 ): readonly string[] =>
-  [...Map.groupBy(allFailures, ({ what: resource }) => resource)].map(([resource, failures]) => {
+  [...Map.groupBy(allFailures, ({ resource }) => resource)].map(([resource, failures]) => {
     const causes = [...Map.groupBy(failures, (failure) => describeCause(failure, target))];
     const isAbbreviated = causes.some(
       ([cause, { length }]) => length > maxListedRegions && cause !== regionDisabledMessage,

@@ -11,7 +11,7 @@ import type { Connection, Firewall } from './security-rules.ts';
 export const readFirewall = async (
   aws: Aws,
   connections: readonly Connection[],
-): Promise<Firewall & { readonly unread: readonly ReadFailure[] }> => {
+): Promise<Firewall & { readonly readFailures: readonly ReadFailure[] }> => {
   const endpoint = await resolveServiceEndpoint('EC2');
   const readFailures = new Map<string, ReadFailure>();
   const readAll = async <T>(
@@ -28,7 +28,7 @@ export const readFirewall = async (
       const client = aws.connect(ElastiCacheClient, region);
       const result = await callWithTimeout(aws, region, () => retryIfThrottled(() => read(client, id)));
       if (result.outcome !== 'answered')
-        readFailures.set(region, { what: 'the security group rules', region, detail: result.detail });
+        readFailures.set(region, { resource: 'the security group rules', region, detail: result.detail });
       else if (result.value !== undefined) values.set(id, result.value);
     });
     return values;
@@ -45,5 +45,5 @@ export const readFirewall = async (
     ({ from, to, subnets }) => ([...from, ...to].some(hasCidrRule) ? subnets : []),
     async (client, id) => (await readSubnet(client, id, endpoint))?.range,
   );
-  return { groups, ranges, unread: [...readFailures.values()] };
+  return { groups, ranges, readFailures: [...readFailures.values()] };
 };

@@ -21,7 +21,7 @@ import { type ReadFailure, retryIfThrottled } from './read-failures.ts';
 export const readRegionInventory = async (
   aws: Aws,
   region: Region,
-): Promise<{ readonly inventory?: RegionInventory; readonly unread: readonly ReadFailure[] }> => {
+): Promise<{ readonly inventory?: RegionInventory; readonly readFailures: readonly ReadFailure[] }> => {
   const client = aws.connect(ElastiCacheClient, region);
   const list = <Member extends string, Page extends Listing<Member>>(
     member: Member,
@@ -41,7 +41,8 @@ export const readRegionInventory = async (
       return { ...page, Marker: page.NextToken };
     }),
   ]);
-  if (groups.outcome !== 'answered') return { unread: [{ what: 'the caches', region, detail: groups.detail }] };
+  if (groups.outcome !== 'answered')
+    return { readFailures: [{ resource: 'the caches', region, detail: groups.detail }] };
   const caches = normaliseCaches(region, {
     groups: groups.value,
     nodes: valueOrUndefined(nodes),
@@ -55,13 +56,13 @@ export const readRegionInventory = async (
     'the serverless caches': serverless,
   };
   const readFailures = Object.entries(lists).flatMap(([resource, list]) =>
-    list.outcome === 'answered' ? [] : [{ what: resource, region, detail: list.detail }],
+    list.outcome === 'answered' ? [] : [{ resource, region, detail: list.detail }],
   );
-  return { inventory: { region, globals: valueOrUndefined(globals), ...caches }, unread: readFailures };
+  return { inventory: { region, globals: valueOrUndefined(globals), ...caches }, readFailures };
 };
 
 /** Returns a warning for each Global Datastore member whose Region could not be read. Pure. */
-export const describeUnreadMembers = (inventories: readonly RegionInventory[]): readonly string[] => [
+export const describeUnreadableMembers = (inventories: readonly RegionInventory[]): readonly string[] => [
   ...new Set(
     inventories
       .flatMap(({ globals = [] }) => globals)

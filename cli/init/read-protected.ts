@@ -24,7 +24,7 @@ export interface ProtectedCache {
 export const listProtectedCaches = async (
   aws: Aws,
   regions: readonly Region[],
-): Promise<{ readonly deployed: readonly ProtectedCache[]; readonly unread: readonly ReadFailure[] }> => {
+): Promise<{ readonly deployed: readonly ProtectedCache[]; readonly readFailures: readonly ReadFailure[] }> => {
   const results = await Promise.all(
     regions.map(async (region) => ({
       region,
@@ -33,10 +33,10 @@ export const listProtectedCaches = async (
   );
   return {
     deployed: results.flatMap(({ result }) => (result.outcome === 'answered' ? result.value : [])),
-    unread: results.flatMap(({ region, result }) =>
+    readFailures: results.flatMap(({ region, result }) =>
       result.outcome === 'answered'
         ? []
-        : { what: 'whether a configuration is deployed', region, detail: result.detail },
+        : { resource: 'whether a configuration is deployed', region, detail: result.detail },
     ),
   };
 };

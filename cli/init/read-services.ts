@@ -48,14 +48,14 @@ const [maxResults, maxBatchSize] = [100, 10];
 export const readServices = async (
   aws: Pick<Aws, 'connect'>,
   search: Search,
-): Promise<{ readonly services: readonly DiscoveredService[]; readonly unread: readonly ReadFailure[] }> => {
+): Promise<{ readonly services: readonly DiscoveredService[]; readonly readFailures: readonly ReadFailure[] }> => {
   const { region, clock } = search;
   const client = aws.connect(ECSClient, region);
   const awaitSlot = createRateLimiter(clock, callsPerSecond);
   const callEcs: EcsCaller = (call) => retryIfThrottled(() => awaitSlot().then(() => call(client)));
   const clusters = await attempt(() => listClusters(callEcs));
   if (clusters.outcome !== 'answered')
-    return { services: [], unread: [{ what: 'the ECS clusters', region, detail: clusters.detail }] };
+    return { services: [], readFailures: [{ resource: 'the ECS clusters', region, detail: clusters.detail }] };
   const listing = await listServices(callEcs, clusters.value, search);
   const arns = [
     ...new Set(listing.services.flatMap(({ described: description }) => getTaskDefinitionArn(description) ?? [])),
@@ -75,9 +75,9 @@ export const readServices = async (
   const resource = `the ECS services ${abbreviateList(servicesWithoutDefinition.map(({ cluster, described: description }) => `${cluster}/${description.serviceName}`))}`;
   const missingDefinitions =
     servicesWithoutDefinition.length > 0
-      ? [{ what: resource, region, detail: `${region} does not report a task definition for them` }]
+      ? [{ resource, region, detail: `${region} does not report a task definition for them` }]
       : [];
-  return { services, unread: [...listing.unread, ...missingDefinitions, ...readFailures] };
+  return { services, readFailures: [...listing.unread, ...missingDefinitions, ...readFailures] };
 };
 
 /** Sends a call, subject to the rate limit. */
@@ -116,7 +116,7 @@ const listServices = async (callEcs: EcsCaller, clusters: readonly string[], { r
   // A policy may allow some clusters and deny any number of others, so denials do not count as failures.
   const { failed: failedItems, detail } = await readEach(clusters, { read: readCluster, countsDenials: false });
   const resource = `the services of the ECS cluster${failedItems.length > 1 ? 's' : ''} ${abbreviateList(failedItems)}`;
-  return { services, unread: detail === undefined ? [] : [{ what: resource, region, detail }] };
+  return { services, unread: detail === undefined ? [] : [{ resource, region, detail }] };
 };
 
 /**
@@ -141,7 +141,7 @@ const readTaskDefinitions = async (callEcs: EcsCaller, arns: readonly string[], 
   };
   const { failed: failedItems, detail } = await readEach(arns, { read, countsDenials: true });
   const resource = `${failedItems.length < arns.length ? `${failedItems.length} of the ${arns.length}` : 'the'} ECS task definitions`;
-  return { definitions, unread: detail === undefined ? [] : [{ what: resource, region: search.region, detail }] };
+  return { definitions, unread: detail === undefined ? [] : [{ resource, region: search.region, detail }] };
 };
 
 /** A JSON parser's error message quotes the response, which may contain a password. */

@@ -15,7 +15,7 @@ import { type ReadFailure, retryIfThrottled } from './read-failures.ts';
 
 /** A cache to back up, with its recovery Region if the user specified one. */
 export interface CacheToBackUp extends Candidate {
-  readonly away: string | undefined;
+  readonly recoveryRegion: string | undefined;
 }
 
 /** A planned cache, plus related settings from the account. Values that could not be read are absent. */
@@ -23,14 +23,14 @@ export interface CacheDetails extends CacheToBackUp {
   /** The users in the cluster's user group. */
   readonly users?: readonly User[] | undefined;
   /** The equivalent parameter group, user group and KMS key in the recovery Region. */
-  readonly abroad: Readonly<Partial<Record<'parameterGroup' | 'userGroup' | 'kmsKey', string | undefined>>>;
+  readonly inRecoveryRegion: Readonly<Partial<Record<'parameterGroup' | 'userGroup' | 'kmsKey', string | undefined>>>;
 }
 
 interface RelatedSettings {
   readonly caches: readonly CacheDetails[];
   /** The users of each Global Datastore member. */
   readonly users: ReadonlyMap<Cluster, CacheDetails['users']>;
-  readonly unread: readonly ReadFailure[];
+  readonly readFailures: readonly ReadFailure[];
 }
 
 /** Looks up only the resources that these clusters use, fetching each list once. Read-only, and never rejects. */
@@ -53,8 +53,8 @@ export const readRelatedSettings = async (
   const read = async <T>(resource: string, region: string, call: () => Promise<T>): Promise<T | undefined> => {
     const result = await callWithTimeout(aws, region, call);
     if (result.outcome === 'answered') return result.value;
-    if (!readFailures.some((entry) => entry.what === resource && entry.region === region))
-      readFailures.push({ what: resource, region, detail: result.detail });
+    if (!readFailures.some((entry) => entry.resource === resource && entry.region === region))
+      readFailures.push({ resource, region, detail: result.detail });
     return undefined;
   };
   const getUsers = memoiseByRegion('the users', listUsers);
@@ -66,14 +66,14 @@ export const readRelatedSettings = async (
       ? (await getUsers(region))?.filter(({ UserGroupIds = [] }) => UserGroupIds.includes(userGroupId))
       : undefined;
   const readCacheDetails = async (cache: CacheToBackUp): Promise<CacheDetails> => {
-    const { away: recoveryRegion, cluster } = cache;
+    const { recoveryRegion, cluster } = cache;
     const { UserGroupIds: [userGroup] = [], KmsKeyId: key } = cluster.group;
     const findInRecoveryRegion = async (name: string | undefined, list: typeof getUserGroups) =>
       recoveryRegion && name && (await list(recoveryRegion))?.includes(name) ? name : undefined;
     return {
       ...cache,
       users: await readClusterUsers(cluster),
-      abroad: {
+      inRecoveryRegion: {
         parameterGroup: await findInRecoveryRegion(cluster.parameterGroup, getParameterGroups),
         userGroup: await findInRecoveryRegion(userGroup, getUserGroups),
         kmsKey:
@@ -89,7 +89,7 @@ export const readRelatedSettings = async (
   return {
     caches: await Promise.all(plannedCaches.map(readCacheDetails)),
     users: new Map(await Promise.all(members)),
-    unread: readFailures,
+    readFailures,
   };
 };
 

@@ -20,10 +20,10 @@ export const readVpcs = async (
     planned: plannedCaches,
     inventories,
   }: { readonly planned: readonly CacheToBackUp[]; readonly inventories: readonly RegionInventory[] },
-): Promise<{ readonly vpcs: Vpcs; readonly unread: readonly ReadFailure[] }> => {
+): Promise<{ readonly vpcs: Vpcs; readonly readFailures: readonly ReadFailure[] }> => {
   const networks = plannedCaches.flatMap((cache) => [
     cache.cluster,
-    { ...chooseRecoveryNetwork(cache, inventories), region: cache.away },
+    { ...chooseRecoveryNetwork(cache, inventories), region: cache.recoveryRegion },
   ]);
   const unresolvedSubnets = new Map(
     networks.flatMap(({ region, vpc, subnets: [subnet] }) =>
@@ -39,8 +39,8 @@ export const readVpcs = async (
         retryIfThrottled(async () => readSubnet(client, subnet, await resolveServiceEndpoint('EC2'))),
       );
       if (result.outcome === 'answered') vpcs.set(subnet, result.value?.vpc ?? '');
-      else readFailures.set(region, { what: 'the VPCs of serverless caches', region, detail: result.detail });
+      else readFailures.set(region, { resource: 'the VPCs of serverless caches', region, detail: result.detail });
     }),
   );
-  return { vpcs, unread: [...readFailures.values()] };
+  return { vpcs, readFailures: [...readFailures.values()] };
 };

@@ -15,7 +15,7 @@ export interface RecoveryNetwork extends Network {
  * use the same ones. Pure.
  */
 export const chooseRecoveryNetwork = (
-  { cluster: home, away: recoveryRegion }: { readonly cluster: Cluster; readonly away: string | undefined },
+  { cluster: home, recoveryRegion }: { readonly cluster: Cluster; readonly recoveryRegion: string | undefined },
   inventories: readonly RegionInventory[],
 ): RecoveryNetwork => {
   const inventory = inventories.find(({ region }) => region === recoveryRegion);

@@ -21,7 +21,10 @@ export const parseRegionList = (list: string, region: string): readonly string[]
  */
 export const assignRecoveryRegions = async (
   caches: readonly Candidate[],
-  { named: requestedRegions, canPrompt }: { readonly named: readonly string[]; readonly canPrompt: boolean },
+  {
+    specifiedRegions: requestedRegions,
+    canPrompt,
+  }: { readonly specifiedRegions: readonly string[]; readonly canPrompt: boolean },
 ): Promise<readonly CacheToBackUp[]> => {
   const [firstCache] = caches;
   if (!firstCache && requestedRegions.length > 0)
@@ -32,9 +35,9 @@ export const assignRecoveryRegions = async (
       : requestedRegions;
   const plannedCaches = caches.map((cache) => ({
     ...cache,
-    away: regions.find((region) => region !== cache.cluster.region),
+    recoveryRegion: regions.find((region) => region !== cache.cluster.region),
   }));
-  if (regions.length > 0 && plannedCaches.every(({ away: recoveryRegion }) => recoveryRegion === undefined))
+  if (regions.length > 0 && plannedCaches.every(({ recoveryRegion }) => recoveryRegion === undefined))
     throw new UsageError(
       `${formatCaches(caches)} would be lost together with any backups in ${regions[0]}: specify a different Region`,
     );
@@ -42,7 +45,10 @@ export const assignRecoveryRegions = async (
 };
 
 const promptForRegions = async (caches: readonly Candidate[], home: string): Promise<readonly string[]> => {
-  terminal.say('', `Backups of ${formatCaches(caches)} need a second Region in which your application could run.`);
+  terminal.printMessage(
+    '',
+    `Backups of ${formatCaches(caches)} need a second Region in which your application could run.`,
+  );
   const input = await terminal.ask('Type the Region, or press Enter to fill it in later: ');
   return input === '' ? [] : parseRegionList(input, home);
 };

@@ -12,8 +12,8 @@ const clock: Clock = { now: () => new Date(), sleep: async (ms) => setTimeout(ms
 export const searchServices = async (
   aws: Pick<Aws, 'connect'>,
   { regions, ...search }: Omit<HostSearch, 'region'> & { readonly regions: readonly string[] },
-): Promise<{ readonly services: readonly DiscoveredService[]; readonly unread: readonly ReadFailure[] }> => {
-  terminal.say(`Searching the ECS services in ${regions.join(', ')} for these caches.`);
+): Promise<{ readonly services: readonly DiscoveredService[]; readonly readFailures: readonly ReadFailure[] }> => {
+  terminal.printMessage(`Searching the ECS services in ${regions.join(', ')} for these caches.`);
   const progress = createProgressDisplay(terminal, clock);
   const results = await Promise.all(
     regions.map((region) =>
@@ -23,7 +23,7 @@ export const searchServices = async (
   progress.erase();
   return {
     services: results.flatMap(({ services }) => services),
-    unread: results.flatMap(({ unread: readFailures }) => readFailures),
+    readFailures: results.flatMap(({ readFailures }) => readFailures),
   };
 };
 
@@ -35,7 +35,7 @@ const progressIntervalMs = 5000;
  * show progress.
  */
 export const createProgressDisplay = (
-  { say, eraseLine }: Pick<typeof terminal, 'say' | 'eraseLine'>,
+  { printMessage, eraseLine }: Pick<typeof terminal, 'printMessage' | 'eraseLine'>,
   { now }: Pick<Clock, 'now'>,
 ) => {
   const progressByRegion = new Map<string, string>();
@@ -46,7 +46,7 @@ export const createProgressDisplay = (
     if (now().getTime() - lastOutput.at < progressIntervalMs) return;
     erase();
     lastOutput = { line: `  ${[...progressByRegion.values()].join('; ')}`, at: now().getTime() };
-    say(lastOutput.line);
+    printMessage(lastOutput.line);
   };
   return { show, erase };
 };

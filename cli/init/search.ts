@@ -4,7 +4,7 @@ import { assignCacheNames } from './cache-names.ts';
 import { getUniqueDatastoreName, listDiscoveredDatastores, listMemberRegions } from './compose-config.ts';
 import type { RegionInventory } from './inventory.ts';
 import { describeReadFailures } from './read-failures.ts';
-import { describeUnreadMembers, readRegionInventory } from './read-inventory.ts';
+import { describeUnreadableMembers, readRegionInventory } from './read-inventory.ts';
 import { listProtectedCaches } from './read-protected.ts';
 import type { AccountCaches } from './select.ts';
 import { getGlobalDatastoreId, listBackupCandidates, listUnsupportedCaches } from './unsupported-caches.ts';
@@ -18,17 +18,17 @@ interface SearchResult {
 
 interface SearchScope {
   readonly regions: readonly string[];
-  readonly place: CallTarget;
+  readonly target: CallTarget;
 }
 
 /** Finds the account's caches and how they are currently protected. Read-only, and never rejects. */
-export const searchAccount = async (aws: Aws, { regions, place: target }: SearchScope): Promise<SearchResult> => {
+export const searchAccount = async (aws: Aws, { regions, target }: SearchScope): Promise<SearchResult> => {
   const results = await Promise.all(regions.map((entry) => readRegionInventory(aws, entry)));
   const inventories = results.flatMap(({ inventory }) => inventory ?? []);
   const discoveredDatastores = listDiscoveredDatastores(inventories);
   const homeRegions = listBackupCandidates(inventories, []).map(({ region }) => region);
   const regionsWithCaches = [...new Set([...listMemberRegions(discoveredDatastores), ...homeRegions])];
-  const { deployed: protectedCaches, unread: readFailures } = await listProtectedCaches(aws, regionsWithCaches);
+  const { deployed: protectedCaches, readFailures } = await listProtectedCaches(aws, regionsWithCaches);
   const datastores = discoveredDatastores.map((datastore) => getUniqueDatastoreName(datastore, discoveredDatastores));
   const respondingRegions = inventories.map(({ region }) => region);
   return {
@@ -45,11 +45,11 @@ export const searchAccount = async (aws: Aws, { regions, place: target }: Search
     },
     warnings: [
       ...describeReadFailures(
-        results.flatMap((entry) => entry.unread),
+        results.flatMap((entry) => entry.readFailures),
         target,
         respondingRegions,
       ),
-      ...describeUnreadMembers(inventories),
+      ...describeUnreadableMembers(inventories),
       ...describeReadFailures(readFailures, target),
     ],
   };

@@ -22,7 +22,7 @@ export interface AccountCaches {
 
 interface SelectionRequest {
   /** The names and IDs that the user specified. */
-  readonly typed: readonly string[];
+  readonly specifiedNames: readonly string[];
   readonly wantsAll: boolean;
   readonly deployment: string | undefined;
 }
@@ -40,8 +40,8 @@ export const selectCaches = (
     hasDatastore,
     deployed: protectedCaches,
   }: AccountCaches,
-  { typed: requestedNames, wantsAll, deployment }: SelectionRequest,
-): { readonly found: readonly DiscoveredDatastore[]; readonly caches: readonly Candidate[] } => {
+  { specifiedNames: requestedNames, wantsAll, deployment }: SelectionRequest,
+): { readonly datastores: readonly DiscoveredDatastore[]; readonly caches: readonly Candidate[] } => {
   const otherDeploymentCaches = protectedCaches.filter((entry) => entry.deployment !== deployment);
   const isDatastore = (input: string): boolean =>
     allDatastores.some((datastore) => [datastore.id, getUniqueDatastoreName(datastore, allDatastores)].includes(input));
@@ -60,14 +60,14 @@ export const selectCaches = (
 
   const regions = listMemberRegions(allDatastores);
   const selection = {
-    typed: requestedNames.filter(isDatastore),
+    specifiedNames: requestedNames.filter(isDatastore),
     foreign: otherDeploymentCaches.filter(({ region }) => regions.includes(region)),
   };
   const isUnowned = (datastore: DiscoveredDatastore): boolean =>
     !selection.foreign.some(({ name }) => name === getUniqueDatastoreName(datastore, allDatastores));
   const includesDatastores =
     requestedNames.length > 0
-      ? selection.typed.length > 0
+      ? selection.specifiedNames.length > 0
       : allDatastores.some((datastore) => isUnowned(datastore) || caches.length === 0);
   const selectedDatastores = includesDatastores ? selectGlobalDatastores(allDatastores, selection) : [];
   const selectedClusters = [
@@ -78,7 +78,7 @@ export const selectCaches = (
     (entry) => hasIdConflict(entry, selectedClusters) && requestedNames.includes(entry.name),
   );
   if (conflictingCache) throw new UsageError(`${conflictingCache.name}: ${describeIdConflict(conflictingCache)}`);
-  return { found: selectedDatastores, caches: caches.filter((entry) => !hasIdConflict(entry, selectedClusters)) };
+  return { datastores: selectedDatastores, caches: caches.filter((entry) => !hasIdConflict(entry, selectedClusters)) };
 };
 
 /**
@@ -109,7 +109,7 @@ const findCachesByName = (
   const names = candidates.map(({ name }) => name);
   const unsupportedCache = names.includes(input) ? undefined : unsupportedCaches.find(({ id }) => id === input);
   if (unsupportedCache)
-    throw new UsageError(`${input} in ${unsupportedCache.region} cannot be protected: ${unsupportedCache.why}`);
+    throw new UsageError(`${input} in ${unsupportedCache.region} cannot be protected: ${unsupportedCache.reason}`);
   const noun = candidates.length === 0 ? 'datastore' : allDatastores.length === 0 ? 'cache' : 'datastore or cache';
   const ids = candidates.map(({ cluster }) => getClusterId(cluster));
   requireOneOf(noun, input, [
@@ -124,7 +124,7 @@ const findCachesByName = (
 
 interface Selection {
   /** The names that the user specified. If empty, all datastores are selected. */
-  readonly typed: readonly string[];
+  readonly specifiedNames: readonly string[];
   /** The caches that other deployments in the account protect. */
   readonly foreign: readonly ProtectedCache[];
 }
@@ -132,7 +132,7 @@ interface Selection {
 /** Throws `UsageError` if a specified Global Datastore, or every Global Datastore, belongs to another deployment. */
 const selectGlobalDatastores = (
   allDatastores: readonly DiscoveredDatastore[],
-  { typed: requestedNames, foreign: otherDeploymentCaches }: Selection,
+  { specifiedNames: requestedNames, foreign: otherDeploymentCaches }: Selection,
 ): readonly DiscoveredDatastore[] => {
   const getName = (datastore: DiscoveredDatastore): string => getUniqueDatastoreName(datastore, allDatastores);
   const matches = allDatastores.filter(

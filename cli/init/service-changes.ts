@@ -26,7 +26,7 @@ export const listContainerChanges = (
   const isUnaffected = (hardCoded: HardCodedHost): boolean => readsHost(client) && isLocalReader(hardCoded);
   const authMembers = usesIamAuth(config, cache) ? listMissingAuthMembers(client) : [];
   return client.containers
-    .map((item) => ({ ...item, fixed: item.fixed.filter((fixedHost) => !isUnaffected(fixedHost)) }))
+    .map((item) => ({ ...item, hardCoded: item.hardCoded.filter((fixedHost) => !isUnaffected(fixedHost)) }))
     .filter(usesHost)
     .map((item) => ({ container: item.container, change: buildChange(item, { cache, login: authMembers }) }))
     .filter(({ change }) => change.secrets.length + change.notes.length > 0);
@@ -42,7 +42,7 @@ const listMissingAuthMembers = ({ containers }: CacheClient): readonly PlainMemb
 };
 
 const buildChange = (
-  { fixed: hardCoded, reads }: ContainerReferences,
+  { hardCoded, reads }: ContainerReferences,
   { cache, login: authMembers }: { readonly cache: string; readonly login: readonly PlainMember[] },
 ): ContainerChange => {
   const toSecretEntry = (name: string, member: PlainMember) => ({

@@ -8,7 +8,7 @@ import type { ProtectedCache } from './read-protected.ts';
 export interface UnsupportedCache {
   readonly id: string;
   readonly region: string;
-  readonly why: string;
+  readonly reason: string;
 }
 
 /**
@@ -25,10 +25,10 @@ export const listUnsupportedCaches = (
       const globalDatastore = getGlobalDatastoreId(cluster.group);
       const reason = globalDatastore
         ? findFailoverBlocker(globalDatastore, globals)
-        : findBackupBlocker(cluster, { neighbours: clusters, deployed: protectedCaches });
-      return reason === undefined ? [] : { id: getClusterId(cluster), region, why: reason };
+        : findBackupBlocker(cluster, { neighbours: clusters, protectedCaches });
+      return reason === undefined ? [] : { id: getClusterId(cluster), region, reason };
     }),
-    ...memcached.map((id) => ({ id, region, why: memcachedReason })),
+    ...memcached.map((id) => ({ id, region, reason: memcachedReason })),
   ]);
 };
 
@@ -41,7 +41,7 @@ export const listBackupCandidates = (
     regionClusters.filter(
       (candidate) =>
         !getGlobalDatastoreId(candidate.group) &&
-        findBackupBlocker(candidate, { neighbours: regionClusters, deployed: protectedCaches }) === undefined,
+        findBackupBlocker(candidate, { neighbours: regionClusters, protectedCaches }) === undefined,
     ),
   );
 
@@ -63,7 +63,7 @@ const findFailoverBlocker = (id: string, globals: readonly GlobalReplicationGrou
 /** These limits are documented in docs/backup-reference.md. */
 const findBackupBlocker = (
   cluster: Cluster,
-  { neighbours: regionClusters, deployed: protectedCaches }: RegionContext,
+  { neighbours: regionClusters, protectedCaches }: RegionContext,
 ): string | undefined => {
   const { Status = '', Description = '', DataTiering, CacheNodeType, NetworkType, IpDiscovery } = cluster.group;
   const [, cache, isTest] = restoredDescriptionPattern.exec(Description) ?? [];
@@ -94,7 +94,7 @@ const findBackupBlocker = (
 
 interface RegionContext {
   readonly neighbours: readonly Cluster[];
-  readonly deployed: readonly ProtectedCache[];
+  readonly protectedCaches: readonly ProtectedCache[];
 }
 
 /** The states in which a cache has no data or is about to lose it. */

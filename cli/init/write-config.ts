@@ -88,26 +88,26 @@ export const writeConfig = async (
     throw new UsageError(explainFailure(callerAccount.detail, target));
   const accountLabel = callerAccount.outcome === 'answered' ? `account ${callerAccount.value}` : 'the account';
 
-  terminal.say(`Searching ${regions.length} Regions for caches in ${accountLabel}.`);
-  const { inventories, choices: accountCaches, warnings } = await searchAccount(aws, { regions, place: target });
+  terminal.printMessage(`Searching ${regions.length} Regions for caches in ${accountLabel}.`);
+  const { inventories, choices: accountCaches, warnings } = await searchAccount(aws, { regions, target });
   warn(warnings);
-  const { found: selectedDatastores, caches } = selectCaches(accountCaches, {
-    typed: requestedNames,
+  const { datastores: selectedDatastores, caches } = selectCaches(accountCaches, {
+    specifiedNames: requestedNames,
     wantsAll: all === true,
     deployment,
   });
   if (selectedDatastores.length + caches.length === 0) {
-    terminal.say(...formatProtectionTable(accountCaches, { found: selectedDatastores, planned: [] }), '');
+    terminal.printMessage(...formatProtectionTable(accountCaches, { found: selectedDatastores, planned: [] }), '');
     throw new UsageError(formatNothingFoundMessage(accountLabel, { choices: accountCaches, inventories, regions }));
   }
   const canPrompt = process.stdin.isTTY && process.stderr.isTTY && output === 'text';
-  const plannedCaches = await assignRecoveryRegions(caches, { named: backupRegions, canPrompt });
+  const plannedCaches = await assignRecoveryRegions(caches, { specifiedRegions: backupRegions, canPrompt });
   if (callerAccount.outcome !== 'answered')
-    warn(describeReadFailures([{ what: 'the account ID from STS', region, detail: callerAccount.detail }], target));
+    warn(describeReadFailures([{ resource: 'the account ID from STS', region, detail: callerAccount.detail }], target));
   const account = valueOrUndefined(callerAccount) ?? extractAccountId(inventories);
   return generateConfig(
     aws,
-    { inventories, choices: accountCaches, found: selectedDatastores, planned: plannedCaches, account, place: target },
+    { inventories, choices: accountCaches, found: selectedDatastores, planned: plannedCaches, account, target },
     { ...options, to },
   );
 };
@@ -119,7 +119,7 @@ interface InitContext {
   readonly found: readonly DiscoveredDatastore[];
   readonly planned: readonly CacheToBackUp[];
   readonly account: string;
-  readonly place: CallTarget;
+  readonly target: CallTarget;
 }
 
 /** Builds and outputs the configuration, and prints the remaining steps. Returns the exit status. */
@@ -136,10 +136,15 @@ const generateConfig = async (aws: Aws, context: InitContext, options: InitOptio
   outputConfig(config, options, selectedDatastores);
   printList(
     'Settings that gdf chose:',
-    explainChoices(config, { ...discovery, found: selectedDatastores, inventories, areRulesKnown: rules.isComplete }),
+    explainChoices(config, {
+      ...discovery,
+      datastores: selectedDatastores,
+      inventories,
+      areRulesKnown: rules.isComplete,
+    }),
   );
   printList('Consider adding:', listSuggestedSettings(config));
-  terminal.say(...describeDiscoveredServices(clients, config));
+  terminal.printMessage(...describeDiscoveredServices(clients, config));
   printList(
     'Security group rules that the functions need. Add each rule to the definition of its group, or run the command shown:',
     rules.lines,
@@ -147,10 +152,10 @@ const generateConfig = async (aws: Aws, context: InitContext, options: InitOptio
   const problems = [
     ...listConfigProblems(config),
     ...findNameConflicts(nearbyCaches, config),
-    ...listOpenChoices(config, { ...discovery, found: selectedDatastores }),
+    ...listOpenChoices(config, { ...discovery, datastores: selectedDatastores }),
   ];
   printRemainingSteps(problems, describeReplacement(deployedCaches, listNames(config)), { ...options, config });
-  terminal.say(...formatProtectionTable(accountCaches, context));
+  terminal.printMessage(...formatProtectionTable(accountCaches, context));
   warnAboutUnprovenCaches(config, options.to);
   return problems.length > 0 ? 1 : 0;
 };
@@ -163,11 +168,11 @@ const buildDraftConfig = async (aws: Aws, context: InitContext, options: InitOpt
     found: selectedDatastores,
     planned: plannedCaches,
     account,
-    place: target,
+    target,
   } = context;
-  const recoveryRegions = [...new Set(plannedCaches.flatMap(({ away: recoveryRegion }) => recoveryRegion ?? []))];
+  const recoveryRegions = [...new Set(plannedCaches.flatMap(({ recoveryRegion }) => recoveryRegion ?? []))];
   const [
-    { records, unread: readFailures },
+    { records, readFailures },
     { caches, users, ...relatedSettings },
     { vpcs, ...networks },
     recoveryRegionCaches,
@@ -182,7 +187,12 @@ const buildDraftConfig = async (aws: Aws, context: InitContext, options: InitOpt
   ]);
   warn(
     describeReadFailures(
-      [...readFailures, ...relatedSettings.unread, ...networks.unread, ...recoveryRegionCaches.unread],
+      [
+        ...readFailures,
+        ...relatedSettings.readFailures,
+        ...networks.readFailures,
+        ...recoveryRegionCaches.readFailures,
+      ],
       target,
     ),
   );
@@ -197,11 +207,11 @@ const buildDraftConfig = async (aws: Aws, context: InitContext, options: InitOpt
   const deployedCaches = nearbyCaches.filter(({ deployment }) => deployment === options.deployment);
   const draft = composeConfig(selectedDatastores, {
     name: options.deployment,
-    all: accountCaches.all,
+    allDatastores: accountCaches.all,
     account,
     records,
     users,
-    answering: inventories.map(({ region }) => region),
+    listedRegions: inventories.map(({ region }) => region),
     isDeployed: deployedCaches.length > 0,
     backups: composeBackups(caches, { inventories, records, vpcs }),
   });
@@ -221,7 +231,7 @@ const buildDraftConfig = async (aws: Aws, context: InitContext, options: InitOpt
  */
 const readConnections = async (
   aws: Aws,
-  { choices: accountCaches, found: selectedDatastores, planned: plannedCaches, account, place: target }: InitContext,
+  { choices: accountCaches, found: selectedDatastores, planned: plannedCaches, account, target }: InitContext,
   { draft, records }: { readonly draft: ConfigInput; readonly records: readonly DiscoveredRecord[] },
 ) => {
   const caches: readonly NamedCache[] = [
@@ -233,11 +243,11 @@ const readConnections = async (
   ];
   const connections = listCacheConnections(draft, caches);
   const regions = draft.regions.filter((region) => region !== regionPlaceholder);
-  const [{ services, unread: readFailures }, firewall] = await Promise.all([
+  const [{ services, readFailures }, firewall] = await Promise.all([
     searchServices(aws, { regions, account, hosts: buildCacheHostMap(caches, records) }),
     readFirewall(aws, connections),
   ]);
-  warn(describeReadFailures([...readFailures, ...firewall.unread], target));
+  warn(describeReadFailures([...readFailures, ...firewall.readFailures], target));
   return { clients: chooseServices(services, draft), rules: findMissingRules(connections, firewall) };
 };
 
@@ -281,12 +291,12 @@ const outputConfig = (
     ? `${JSON.stringify(config, undefined, 2)}\n`
     : generateConfigFile(config, getImportPath(), buildTakeoverProposals(config, selectedDatastores));
   if (!dryRun) writeNewFile(to, text);
-  terminal.say('');
+  terminal.printMessage('');
   if (output === 'json') terminal.printData(config);
   // Do not wrap source code to the terminal width, because the continuation of a wrapped comment would become code.
   else if (dryRun) for (const line of splitLines(text.trimEnd())) process.stdout.write(`${renderLine(line, false)}\n`);
   else terminal.print(`Wrote ${to} with ${listNames(config).join(', ')}.`);
-  if (dryRun) terminal.say('This was a dry run. No file was written.');
+  if (dryRun) terminal.printMessage('This was a dry run. No file was written.');
 };
 
 /** Extracts the account ID from a cluster ARN. */

@@ -20,9 +20,9 @@ export const backUpNow = async (
   session: Session,
   { name, from, reporter }: Move & { readonly reporter: Reporter },
 ): Promise<FinishedRun> => {
-  const workflow = reporter.following({ ...backupWorkflow, isFresh: true });
+  const workflow = reporter.withProgress({ ...backupWorkflow, isFresh: true });
   const run = { workflow, region: from.region, request: { cache: name } };
-  return warnAboutLag(await runBackup(session, run, reporter.say), reporter);
+  return warnAboutLag(await runBackup(session, run, reporter.printMessage), reporter);
 };
 
 const warnAboutLag = (run: FinishedRun, reporter: Reporter): FinishedRun => {
@@ -46,7 +46,7 @@ const pollMs = 2000;
 
 interface CopyWaitOptions extends Pick<Move, 'name'> {
   readonly to: Pick<Move['to'], 'region'>;
-  readonly reporter: Pick<Reporter, 'say'>;
+  readonly reporter: Pick<Reporter, 'printMessage'>;
 }
 
 /** Waits until S3 has replicated the backup. Returns the reason if gdf gives up, and undefined otherwise. */
@@ -58,7 +58,7 @@ export const waitForCopy = async (
   const startedAt = Date.now();
   let reportedMinutes = 0;
   for (;;) {
-    const { found: listResult } = await listRegionBackups(session, { region: to, name });
+    const { backups: listResult } = await listRegionBackups(session, { region: to, name });
     const copy = listResult.outcome === 'answered' ? chooseBackup(listResult.value, freshBackup.backup) : undefined;
     // Both Regions may have created a backup in the same minute, in which case a restore uses the local one.
     if (copy && 'manifest' in copy)
@@ -68,11 +68,12 @@ export const waitForCopy = async (
     const state =
       listResult.outcome === 'answered'
         ? `${freshBackup.backup} is not complete in ${to}`
-        : explainFailure(listResult.detail, session.place(to));
+        : explainFailure(listResult.detail, session.target(to));
     const waitedMs = Date.now() - startedAt;
     if (waitedMs >= maxWaitMs) return `after ${formatDuration(maxWaitMs)}, ${state}`;
     const minutes = Math.floor(waitedMs / minuteMs);
-    if (minutes > reportedMinutes) reporter.say(`  ${minutes} of at most ${maxWaitMs / minuteMs} min: ${state}`);
+    if (minutes > reportedMinutes)
+      reporter.printMessage(`  ${minutes} of at most ${maxWaitMs / minuteMs} min: ${state}`);
     reportedMinutes = minutes;
     await pause(session, minutes === 0 ? pollMs : 5 * pollMs);
   }

@@ -81,13 +81,13 @@ const listOlderClusters = ({ cache, from, to }: Move, cacheState: CacheState): r
 
 interface CompletedMove extends FreshBackup {
   readonly report: Pick<RestoreReport, 'degraded' | 'endpoint' | 'closedAt'>;
-  readonly reading: CacheState;
+  readonly state: CacheState;
 }
 
 /** Describes a completed move and the remaining steps. Pure. */
 export const describeCompletedMove = (
   move: Move,
-  { backup, dataFrom, report, reading: cacheState }: CompletedMove,
+  { backup, dataFrom, report, state: cacheState }: CompletedMove,
 ): MoveResult => {
   const { degraded, endpoint, closedAt } = report;
   const { name, cache, from, to } = move;

@@ -19,10 +19,10 @@ export interface Move {
 /** Reports the progress of a move, either on its own or as one of several moves. */
 export interface Reporter {
   readonly onStep: (number: 1 | 2 | 3 | 4, title: string) => void;
-  readonly say: (text: string) => void;
+  readonly printMessage: (text: string) => void;
   readonly warn: (text: string) => void;
   /** Controls how a workflow's runs are displayed. */
-  readonly following: (workflow: Workflow) => Workflow;
+  readonly withProgress: (workflow: Workflow) => Workflow;
 }
 
 /** A suggested gdf or AWS CLI command and its purpose. */

@@ -42,9 +42,12 @@ export const findMoveBlocker = (move: Move, cacheState: CacheState): MoveResult 
           'To see why',
           gdfCommand('ready', name),
         ]);
-  const unreadRegion = findUnreadRegion(cacheState);
-  if (unreadRegion)
-    return toBlockedMove(`a move requires both Regions, but ${unreadRegion} could not be read`, suggestStatus(move));
+  const unreadableRegion = findUnreadableRegion(cacheState);
+  if (unreadableRegion)
+    return toBlockedMove(
+      `a move requires both Regions, but ${unreadableRegion} could not be read`,
+      suggestStatus(move),
+    );
   if (activeCluster === undefined)
     return toBlockedMove(`no parameter for ${name} points to a cluster`, suggestStatus(move));
   if (findClusterView(cacheState, activeCluster)?.status === 'deleting')
@@ -81,9 +84,7 @@ const suggestMoveWithoutData = (move: Move, cacheState: CacheState): readonly Su
   const prefix = 'Or, if clients can do without their current keys,';
   const unusedCluster = listObservedClusters(cacheState).find(
     (entry) =>
-      entry.region === to.region &&
-      !isSameCluster(entry, from) &&
-      isUsableStatus(valueOrUndefined(entry.found)?.status),
+      entry.region === to.region && !isSameCluster(entry, from) && isUsableStatus(valueOrUndefined(entry.view)?.status),
   );
   if (unusedCluster)
     return [
@@ -103,10 +104,7 @@ const suggestMoveWithoutData = (move: Move, cacheState: CacheState): readonly Su
  * Checks that a backup would contain the data. Regions on 0.3.0 or earlier do not report why writes fail, but the
  * journal may.
  */
-export const findSourceBlocker = (
-  move: Move,
-  { reading: cacheState, dryRun }: DryRunContext,
-): MoveResult | undefined => {
+export const findSourceBlocker = (move: Move, { state: cacheState, dryRun }: DryRunContext): MoveResult | undefined => {
   const recordedState = evaluateActiveCluster(cacheState);
   const observedState = dryRun.inUse ?? (recordedState?.condition === 'refusing' ? recordedState : undefined);
   const { region } = move.from;
@@ -127,13 +125,13 @@ const suggestStatus = (move: Move): SuggestedCommand => ['For next steps', build
  */
 export const findRestoreBlocker = (
   move: Move,
-  { reading: cacheState, dryRun }: DryRunContext,
+  { state: cacheState, dryRun }: DryRunContext,
 ): MoveResult | undefined => {
   const cluster = findClusterView(cacheState, move.to);
   const { obstacles: blockers, backup, findings = [] } = dryRun;
   const causes = cluster || backup === undefined ? findings.filter(isBlocking).map(formatRestoreFinding) : blockers;
   const facts = causes.map((cause) => parseStoredAdvice(`Cause: ${withFullStop(cause)}`));
-  if (cluster) return { ...blockOnExistingCluster(move, { cluster, reading: cacheState, dryRun }), facts };
+  if (cluster) return { ...blockOnExistingCluster(move, { cluster, state: cacheState, dryRun }), facts };
   if (causes.length === 0) return undefined;
   return {
     ...toBlockedMove(`the restore in ${move.to.region} would be blocked or fail`, [
@@ -145,7 +143,7 @@ export const findRestoreBlocker = (
 };
 
 interface DryRunContext {
-  readonly reading: CacheState;
+  readonly state: CacheState;
   readonly dryRun: Pick<RestoreReport, 'obstacles' | 'backup' | 'findings' | 'servedBy' | 'inUse' | 'dns'>;
 }
 
@@ -185,14 +183,14 @@ const blockOnExistingCluster = (
     backup === undefined ? cause : `${cause}. It was restored ${describeOrigin(backup)}`,
     [
       'When the SetTypeCmds metric stays at zero on each of its primary nodes, delete it',
-      buildDeleteWithSnapshot({ ...move.to, kind }, context.reading.now),
+      buildDeleteWithSnapshot({ ...move.to, kind }, context.state.now),
     ],
     retrySuggestion,
     ['Or, to see what it currently contains', compare],
   );
 };
 
-const mayHaveClients = (cluster: Cluster, { reading: { cache, regions }, dryRun }: DryRunContext): boolean =>
+const mayHaveClients = (cluster: Cluster, { state: { cache, regions }, dryRun }: DryRunContext): boolean =>
   hasStaleDnsClients(dryRun.dns) ||
   listCacheDifferences(regions).includes('RecordNotChanged') ||
   regions.some((entry) => isSameCluster(findCurrentCluster({ cache, regions: [entry] }), cluster));
@@ -205,8 +203,8 @@ export const findConflictingChange = (
   move: Move,
   [plannedState, now]: readonly [CacheState, CacheState],
 ): string | undefined => {
-  const unreadRegion = findUnreadRegion(now);
-  if (unreadRegion) return `${unreadRegion} can no longer be read`;
+  const unreadableRegion = findUnreadableRegion(now);
+  if (unreadableRegion) return `${unreadableRegion} can no longer be read`;
   const [previous, current] = [plannedState, now].map(({ regions }) =>
     findHighestEpochValue(regions.map((entry) => valueOrUndefined(entry.published))),
   );
@@ -220,8 +218,8 @@ export const findConflictingChange = (
 };
 
 /** Finds a Region whose cluster or parameter could not be read. */
-export const findUnreadRegion = (cacheState: CacheState): Region | undefined =>
+export const findUnreadableRegion = (cacheState: CacheState): Region | undefined =>
   (
-    listObservedClusters(cacheState).find(({ found }) => found.outcome !== 'answered') ??
+    listObservedClusters(cacheState).find(({ view }) => view.outcome !== 'answered') ??
     cacheState.regions.find(({ published }) => published.outcome !== 'answered')
   )?.region;

@@ -24,14 +24,14 @@ import {
   toBlockedMove,
 } from './move.ts';
 import { describeCompletedMove, describePlannedMove } from './move-lines.ts';
-import { findConflictingChange, findRestoreBlocker, findSourceBlocker, findUnreadRegion } from './preconditions.ts';
+import { findConflictingChange, findRestoreBlocker, findSourceBlocker, findUnreadableRegion } from './preconditions.ts';
 
 /** A move in progress. It starts regular `backup` and `restore` runs and does not store any state of its own. */
 export interface MoveContext extends Move {
   readonly session: Session;
   readonly reporter: Reporter;
   /** The state of the cache when the move was planned. */
-  readonly reading: CacheState;
+  readonly state: CacheState;
   /** The outputs of the completed runs. */
   readonly runs: Partial<Record<'dryRun' | 'backup' | 'restore' | 'move', unknown>>;
 }
@@ -40,12 +40,10 @@ export interface MoveContext extends Move {
 export const dryRunMove = async (move: MoveContext, backup?: string): Promise<MoveResult> => {
   const { run, report } = await runRestore(move, 'dryRun', { backup, dryRun: true });
   if (report?.outcome !== 'planned') return toMoveResult(run);
-  const check = { reading: move.reading, dryRun: report };
+  const check = { state: move.state, dryRun: report };
   const { restore = {} } = parseLenient(RestoreState.pick({ restore: true }), run.state) ?? {};
   return (
-    findSourceBlocker(move, check) ??
-    findRestoreBlocker(move, check) ??
-    describePlannedMove(move, restore, move.reading)
+    findSourceBlocker(move, check) ?? findRestoreBlocker(move, check) ?? describePlannedMove(move, restore, move.state)
   );
 };
 
@@ -125,15 +123,14 @@ const restore = async (move: MoveContext, freshBackup: FreshBackup): Promise<Mov
   // accept writes.
   const keepClients = parseLenient(RestoreReport, move.runs.dryRun)?.inUse && true;
   const { run, report } = await runRestore(move, 'restore', { backup: freshBackup.backup, keepClients });
-  if (report?.outcome === 'restored')
-    return describeCompletedMove(move, { ...freshBackup, report, reading: move.reading });
+  if (report?.outcome === 'restored') return describeCompletedMove(move, { ...freshBackup, report, state: move.state });
   return report?.outcome === 'held' && report.obstacles.length === 0 ? recheck(move, freshBackup) : toMoveResult(run);
 };
 
 const moveClients = async (move: MoveContext, freshBackup: FreshBackup): Promise<MoveResult> => {
   const { run, report } = await runRestore(move, 'move', { existing: true, nodeType: undefined });
   return report?.outcome === 'published'
-    ? describeCompletedMove(move, { ...freshBackup, report, reading: move.reading })
+    ? describeCompletedMove(move, { ...freshBackup, report, state: move.state })
     : toMoveResult(run);
 };
 
@@ -153,7 +150,7 @@ const recheck = async (move: MoveContext, { backup }: FreshBackup): Promise<Move
   const isRestored = findClusterView(cacheState, to)?.backup === backup;
   const isReplaced = move.runs.restore !== undefined && !isRestored;
   const cause =
-    findConflictingChange(move, [move.reading, cacheState]) ??
+    findConflictingChange(move, [move.state, cacheState]) ??
     (isReplaced ? 'the restored cluster no longer exists' : undefined) ??
     (suspectReason && `${backup} is now suspect: ${suspectReason}`);
   if (cause === undefined) return undefined;
@@ -169,11 +166,11 @@ const recheck = async (move: MoveContext, { backup }: FreshBackup): Promise<Move
 /** Retries the read, so that one slow response does not abort a move while writers are stopped. */
 const readWithRetries = async (move: MoveContext, attempts = 3): Promise<CacheState> => {
   const cacheState = await readCache(move.session, [move.name, move.cache]);
-  return attempts > 1 && findUnreadRegion(cacheState) ? readWithRetries(move, attempts - 1) : cacheState;
+  return attempts > 1 && findUnreadableRegion(cacheState) ? readWithRetries(move, attempts - 1) : cacheState;
 };
 
 const runRestore = async (
-  { session, name, reading: cacheState, to, request, runs, reporter }: MoveContext,
+  { session, name, state: cacheState, to, request, runs, reporter }: MoveContext,
   stage: keyof MoveContext['runs'],
   overrides: Request,
 ) => {
@@ -192,7 +189,11 @@ const runRestore = async (
     clusterId: getIdIfAmbiguous(withUsableSpares(cacheState), to),
     ...overrides,
   };
-  const run = await runWorkflow(session, { workflow: reporter.following(workflow), region: to.region, request: input });
+  const run = await runWorkflow(session, {
+    workflow: reporter.withProgress(workflow),
+    region: to.region,
+    request: input,
+  });
   runs[stage] = run.output;
   return { run, report: parseLenient(RestoreReport, run.output) };
 };

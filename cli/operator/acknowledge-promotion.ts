@@ -38,7 +38,7 @@ export const acknowledgePromotion = async (
   const latestEndpoint = findHighestEpochValue(parameterResults.map(([, read]) => valueOrUndefined(read)));
   if (!latestEndpoint) {
     assertValidCredentials(session, parameterResults);
-    const [rejection] = parameterResults.flatMap(([region, read]) => explainRejections([read], session.place(region)));
+    const [rejection] = parameterResults.flatMap(([region, read]) => explainRejections([read], session.target(region)));
     throw new UsageError(
       parameterResults.every(([, { outcome }]) => outcome === 'answered')
         ? `${datastore} has no parameter yet: there is nothing to acknowledge`
@@ -62,7 +62,7 @@ export const acknowledgePromotion = async (
   if (connection.dryRun) {
     if (connection.output === 'json') terminal.printData(targets.map((region) => ({ region, acknowledged: false })));
     else terminal.print(`This would acknowledge ${failover} and end its cooldown in ${targets.join(' and ')}.`);
-    terminal.say('This was a dry run. Nothing changed.');
+    terminal.printMessage('This was a dry run. Nothing changed.');
     return 0;
   }
   const writeResults = await withInterruptWarning('The cooldown may already have ended.', () =>
@@ -92,12 +92,14 @@ export const acknowledgePromotion = async (
       writeResults.map(({ region, result }) => {
         if (result.outcome === 'answered') return [region, { text: 'the cooldown has ended', style: 'good' }];
         if (isUnreachable(result)) return [region, 'not responding: it will read the acknowledgement when it recovers'];
-        const text = `the change could not be confirmed: ${explainFailure(result.detail, session.place(region))}`;
+        const text = `the change could not be confirmed: ${explainFailure(result.detail, session.target(region))}`;
         return [region, { text, style: 'bad' }];
       }),
     ),
   );
   if (writeResults.some(({ result }) => isUnreachable(result)))
-    terminal.say('If that Region still runs release 0.2.0 or earlier, run this command again when it recovers.');
+    terminal.printMessage(
+      'If that Region still runs release 0.2.0 or earlier, run this command again when it recovers.',
+    );
   return status;
 };

@@ -18,7 +18,7 @@ type SkipReason = 'Separation' | 'SeveralRegions' | 'SamePerson' | 'PrimaryTakes
 
 /** A pending request and, if it will be skipped, the reason. */
 export interface ApprovalListEntry {
-  readonly question: PendingApproval;
+  readonly approval: PendingApproval;
   readonly leftOpen: SkipReason | undefined;
 }
 
@@ -28,18 +28,18 @@ export const buildApprovalList = (
   { by, decline }: { readonly by: string; readonly decline?: true | undefined },
 ): readonly ApprovalListEntry[] =>
   approvals.map((approval) => ({
-    question: approval,
-    leftOpen: decline ? undefined : findSkipReason(approval, { questions: approvals, by }),
+    approval,
+    leftOpen: decline ? undefined : findSkipReason(approval, { approvals, by }),
   }));
 
 const findSkipReason = (
   { request: { asked: details }, state: { run, assessment }, clients }: PendingApproval,
-  { questions: approvals, by }: { readonly questions: readonly PendingApproval[]; readonly by: string },
+  { approvals, by }: { readonly approvals: readonly PendingApproval[]; readonly by: string },
 ): SkipReason | undefined => {
   if (details.action === 'separate') return 'Separation';
   if (approvals.filter(({ request }) => request.asked.datastore === details.datastore).length > 1)
     return 'SeveralRegions';
-  if (checkSecondApprover({ run, asked: details }, { by }) !== undefined) return 'SamePerson';
+  if (checkSecondApprover({ run, requestedTerms: details }, { by }) !== undefined) return 'SamePerson';
   // An operator who overrode DataStillArriving intends to replace a writable primary, so that request is not skipped.
   const isIntentional = assessment?.decision.waived.some(({ guard }) => guard === 'DataStillArriving');
   return clients.state === 'served' && !isIntentional ? 'PrimaryTakesWrites' : undefined;
@@ -53,7 +53,7 @@ export const formatApprovalList = (
   list: readonly ApprovalListEntry[],
   { flags, now }: { readonly flags: string; readonly now: number },
 ): readonly Line[] => {
-  const approvals = list.flatMap(({ question: approval, leftOpen: skipReason }) => (skipReason ? [] : [approval]));
+  const approvals = list.flatMap(({ approval, leftOpen: skipReason }) => (skipReason ? [] : [approval]));
   const risks = Map.groupBy(
     approvals.flatMap((approval) =>
       listRisks(approval, now).map((risk) => ({ risk, name: approval.request.asked.datastore })),
@@ -70,14 +70,14 @@ export const formatApprovalList = (
     'GUARDS TO OVERRIDE',
   ];
   const rows = approvals.map((approval) => toRow(approval, now));
-  const writableWarnings = list.flatMap(({ question: { request, clients } }) =>
+  const writableWarnings = list.flatMap(({ approval: { request, clients } }) =>
     getWritablePrimaryWarning(request.asked, clients),
   );
   return [
     ...(writableWarnings.length > 0 ? [...writableWarnings, ''] : []),
     ...(rows.length > 0 ? [...table(titles, rows), ''] : []),
     ...[...risks].map(([risk, group]) => `${group.map(({ name }) => name).join(', ')}: ${risk}`),
-    ...list.flatMap(({ question: approval, leftOpen: skipReason }) =>
+    ...list.flatMap(({ approval, leftOpen: skipReason }) =>
       skipReason ? [{ text: describeSkip(approval, skipReason, flags), style: 'warn' as const }] : [],
     ),
   ];

@@ -21,6 +21,6 @@ export const followApprovedRun = async (session: Session, { request }: PendingAp
     printRunResult(session, await watchRun(session, { workflow: failoverWorkflow, arn, isFirstStep }));
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    terminal.say({ text: `Your approval was sent, but ${error.message}`, style: 'warn' });
+    terminal.printMessage({ text: `Your approval was sent, but ${error.message}`, style: 'warn' });
   }
 };

@@ -45,12 +45,12 @@ const TaskInput = z.object({ state: RunState, token: z.string() });
 export const listPendingApprovals = async (
   session: Session,
   { name, regions }: { readonly name: string; readonly regions: readonly Region[] },
-): Promise<{ readonly open: readonly PendingApproval[]; readonly unread: readonly string[] }> => {
+): Promise<{ readonly open: readonly PendingApproval[]; readonly readErrors: readonly string[] }> => {
   const readClients = startAvailabilityRead(session, resolveDatastore(session.config, name));
   const source = await readByRegion(regions, (region) => readRegionIncident(session, { name, region }));
   assertValidCredentials(session, source);
   const readFailures = [...source].flatMap(([region, incident]) =>
-    incident.outcome === 'answered' ? [] : [explainFailure(incident.detail, session.place(region))],
+    incident.outcome === 'answered' ? [] : [explainFailure(incident.detail, session.target(region))],
   );
   const openRequests = [...source].flatMap(([region, incident]) => {
     const result = valueOrUndefined(incident);
@@ -59,9 +59,9 @@ export const listPendingApprovals = async (
   });
   const result = await Promise.all(openRequests.map((approval) => attachTaskToken(session, approval)));
   const pending = result.flatMap((approval) => approval ?? []);
-  if (pending.length === 0) return { open: [], unread: readFailures };
+  if (pending.length === 0) return { open: [], readErrors: readFailures };
   const { clients } = await readClients();
-  return { open: pending.map((approval) => ({ ...approval, clients })), unread: readFailures };
+  return { open: pending.map((approval) => ({ ...approval, clients })), readErrors: readFailures };
 };
 
 /** Formats the age of a request, such as `95 s ago`. Pure. */
@@ -75,7 +75,7 @@ const attachTaskToken = async (
 ): Promise<WaitingRun | undefined> => {
   const source = () =>
     createApprovalRequests(createStepFunctionsClient(session, region)).read(getOwnerExecutionArn(request.owner));
-  const pending = await callOrExplain(session.place(region), () => retryWhileThrottled(session.world(region), source));
+  const pending = await callOrExplain(session.target(region), () => retryWhileThrottled(session.world(region), source));
   if (!pending) return undefined;
   const taskInput = parseLenient(TaskInput, pending);
   if (!taskInput)

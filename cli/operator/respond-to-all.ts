@@ -1,6 +1,6 @@
 import type { Region } from '../../functions/contract/region.ts';
 import { pluralise } from '../../report/format.ts';
-import { mapPaced } from '../concurrency.ts';
+import { mapThrottled } from '../concurrency.ts';
 import { selectDatastores } from '../datastores.ts';
 import { gdf } from '../programs.ts';
 import { requireOneOf } from '../require-one-of.ts';
@@ -33,7 +33,7 @@ export const respondToAllRequests = async (
   const items = list.filter(({ leftOpen: skipReason }) => skipReason === undefined);
   const verb = response.decline ? 'decline' : 'approve';
   const shouldProceed = items.length > 0 && !response.dryRun;
-  const show = shouldProceed || session.output === 'json' ? prompter.say : prompter.print;
+  const show = shouldProceed || session.output === 'json' ? prompter.printMessage : prompter.print;
   show(
     ...(list.length > 0
       ? formatApprovalList(list, { ...session, now: Date.now() })
@@ -49,8 +49,8 @@ export const respondToAllRequests = async (
 
   await prompter.confirm(`You will ${verb} ${pluralise(items.length, 'request')} as ${response.by}.`, 'all');
   const failures = new Map<ApprovalListEntry, string>();
-  await mapPaced(session, { items, ms: msPerResponse }, (entry) =>
-    sendApprovalResponse(session, entry.question, response).catch((error: unknown) => {
+  await mapThrottled(session, { items, ms: msPerResponse }, (entry) =>
+    sendApprovalResponse(session, entry.approval, response).catch((error: unknown) => {
       if (!(error instanceof UsageError)) throw error;
       failures.set(entry, error.message);
     }),
@@ -65,7 +65,7 @@ export const respondToAllRequests = async (
     );
   else
     prompter.print(
-      ...[...failures].map(([{ question: approval }, reason]) => `${approval.request.asked.datastore}: ${reason}`),
+      ...[...failures].map(([{ approval }, reason]) => `${approval.request.asked.datastore}: ${reason}`),
       response.decline
         ? `Declined ${respondedEntries.length} of ${pluralise(list.length, 'request')}.`
         : `Approved ${respondedEntries.length} of ${pluralise(list.length, 'request')}. To follow the runs: ${gdf} status --watch${session.flags}`,
@@ -73,22 +73,22 @@ export const respondToAllRequests = async (
   return respondedEntries.length === list.length ? 0 : 1;
 };
 
-const toJson = ({ question: approval, leftOpen: skipReason }: ApprovalListEntry, response: string | null = null) => ({
+const toJson = ({ approval, leftOpen: skipReason }: ApprovalListEntry, response: string | null = null) => ({
   ...toPendingApprovalJson(approval, response),
   leftOpen: skipReason,
 });
 
 /** Warns about unreachable Regions, because they may have pending requests too. */
-const readPendingApprovals = async (session: Session, region: Region | undefined, { say }: Prompter) => {
+const readPendingApprovals = async (session: Session, region: Region | undefined, { printMessage }: Prompter) => {
   if (region !== undefined) requireOneOf('member Region', region, session.config.regions);
   const items = selectDatastores(session.config, undefined);
-  const results = await mapPaced(session, { items, ms: msPerRead }, ([name, { replicationGroups }]) =>
+  const results = await mapThrottled(session, { items, ms: msPerRead }, ([name, { replicationGroups }]) =>
     listPendingApprovals(session, {
       name,
       regions: Object.keys(replicationGroups).filter((memberRegion) => memberRegion === (region ?? memberRegion)),
     }),
   );
-  for (const reason of new Set(results.flatMap(({ unread: readFailures }) => readFailures)))
-    say({ text: `Could not check for requests: ${reason}`, style: 'warn' });
+  for (const reason of new Set(results.flatMap(({ readErrors: readFailures }) => readFailures)))
+    printMessage({ text: `Could not check for requests: ${reason}`, style: 'warn' });
   return results.flatMap(({ open: approvals }) => approvals);
 };

@@ -70,7 +70,7 @@ export const respondToRequest = async (
 
 /** Shows the current state, followed by what the run observed when it requested approval. */
 export const showPendingApproval = (session: Session, approval: PendingApproval): void =>
-  terminal.say(...formatCurrentStateLines(approval), '', ...formatRequestLines(session, approval), '');
+  terminal.printMessage(...formatCurrentStateLines(approval), '', ...formatRequestLines(session, approval), '');
 
 /** Builds the JSON output for an approval request and its response. */
 export const toPendingApprovalJson = (
@@ -89,7 +89,7 @@ const findSingleRequest = async (
   session: Session,
   query: Parameters<typeof listPendingApprovals>[1],
 ): Promise<PendingApproval | undefined> => {
-  const { open: approvals, unread: readFailures } = await listPendingApprovals(session, query);
+  const { open: approvals, readErrors: readFailures } = await listPendingApprovals(session, query);
   if (approvals.length > 1)
     throw new UsageError(
       `several Regions have pending requests (${approvals.map(({ region }) => region).join(', ')}): choose one with --region`,
@@ -118,7 +118,7 @@ const describeConsequence = (
 const formatCurrentStateLines = ({ region, request, clients, gameDayPause }: PendingApproval): readonly Line[] => [
   ...(clients.state === 'served'
     ? getWritablePrimaryWarning(request.asked, clients)
-    : [{ text: `Now: ${formatClientsLine(clients)}`, style: undefined, of: clients }]),
+    : [{ text: `Now: ${formatClientsLine(clients)}`, style: undefined, source: clients }]),
   ...describeGameDayPause(gameDayPause, Date.now()),
   `${region} requested approval ${formatRequestAge(request, Date.now())}, based on these observations:`,
 ];
@@ -131,14 +131,14 @@ const formatRequestLines = (session: Session, { region, request, state, token, g
     ...request,
     expiresAt: getApprovalDeadline(request, gameDayPause, Date.now()),
   });
-  return formatPageForTerminal({ ...page, commands: [], todo: action }, session);
+  return formatPageForTerminal({ ...page, commands: [], action }, session);
 };
 
 const assertSecondApprover = (
   { request: { asked: details }, state: { run } }: PendingApproval,
   response: ApprovalResponse,
 ): void => {
-  const reason = checkSecondApprover({ run, asked: details }, response);
+  const reason = checkSecondApprover({ run, requestedTerms: details }, response);
   if (reason !== undefined) throw new UsageError(`this approval requires a second person. ${reason}`);
 };
 
@@ -153,7 +153,7 @@ export const sendApprovalResponse = async (
 ): Promise<void> => {
   const approvalRequests = createApprovalRequests(createStepFunctionsClient(session, region));
   const warning = `Your response may or may not have been delivered. To check, run: ${gdf} status ${state.run.datastore}${session.flags}`;
-  await mutateOrExplain(session.place(region), warning, () =>
-    approvalRequests.answer(token, toTaskResponse(request.asked, response)),
+  await mutateOrExplain(session.target(region), warning, () =>
+    approvalRequests.respond(token, toTaskResponse(request.asked, response)),
   );
 };

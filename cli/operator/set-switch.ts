@@ -66,9 +66,9 @@ export const setAutomationSwitch = async (options: ChangeOptions, change: Switch
   else terminal.print(...columns(results.flatMap((result) => toRows(result, { ...options, to: setting }))));
   await warnIfUndeployed(session, { readings: switchReads, name });
   const failedRegions = results.flatMap(({ region, isDone }) => (isDone ? [] : region));
-  if (options.dryRun) terminal.say('This was a dry run. Nothing changed.');
+  if (options.dryRun) terminal.printMessage('This was a dry run. Nothing changed.');
   else if (failedRegions.length > 0)
-    terminal.say(`Run the same command again when ${failedRegions.join(' and ')} can be reached.`);
+    terminal.printMessage(`Run the same command again when ${failedRegions.join(' and ')} can be reached.`);
   const status = failedRegions.length === 0 ? 0 : 1;
   const pausedRegions = regions.filter((region) => !failedRegions.includes(region));
   if (!setting || pausedRegions.length === 0) return status;
@@ -78,7 +78,7 @@ export const setAutomationSwitch = async (options: ChangeOptions, change: Switch
     paused: pausedRegions,
     resume: resumeCommand,
   });
-  (options.output === 'text' ? terminal.print : terminal.say)(...lines);
+  (options.output === 'text' ? terminal.print : terminal.printMessage)(...lines);
   if (blocksCutover) return 1;
   if (resumeCommand && setting.until === undefined && options.output === 'text') {
     terminal.print(`To end the pause: ${resumeCommand}`);
@@ -110,7 +110,7 @@ const warnIfUndeployed = async (
 ): Promise<void> => {
   for (const { region, deployed } of switchReads)
     if (isUndeployed(await deployed))
-      terminal.say({
+      terminal.printMessage({
         text: `This switch has no effect in ${region}: ${describeDeployment(config.name)} does not include ${name} there.`,
         style: 'warn',
       });
@@ -157,7 +157,7 @@ const applyInRegion = async (
     inForce: undefined,
   });
   const describeFailure = ({ outcome, detail }: { readonly outcome: string; readonly detail: string }): string =>
-    outcome === 'dark' ? 'no response' : explainFailure(detail, session.place(region));
+    outcome === 'dark' ? 'no response' : explainFailure(detail, session.target(region));
   const previousRead = await switchRead.before;
   // A pause with an end time must not replace a switch that could not be read.
   if (previousRead.outcome !== 'answered' && (dryRun || setting?.until !== undefined))

@@ -53,7 +53,7 @@ export const formatStandbyCell = (status: Status): Piece => {
   if (standby && standby.region !== latestEndpoint?.primaryRegion)
     return standby.isDown ? danger(`${standby.region}, down`) : standby.region;
   const wereAllRead = status.regions.every(
-    ({ group, memory: reconcileState }) => group.outcome === 'answered' && reconcileState.outcome === 'answered',
+    ({ group, state: reconcileState }) => group.outcome === 'answered' && reconcileState.outcome === 'answered',
   );
   return warning(wereAllRead ? 'none' : 'unknown');
 };

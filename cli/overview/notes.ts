@@ -39,7 +39,7 @@ export const formatNoteLines = <Item extends Entry>(
       const names = [...new Set(group.map(({ name }) => name))];
       const text =
         names.length > 1
-          ? removeName(firstNote, (command) => buildArgument(command, { names, all: entries }))
+          ? removeName(firstNote, (command) => buildArgument(command, { names, allEntries: entries }))
           : firstNote.text;
       return compact({
         text: `${buildLabel(names, entries)}${firstNote.where}: ${withRanges(text, group)}`,
@@ -111,7 +111,7 @@ const removeName = (
  */
 const buildArgument = (
   { verb, options }: Command,
-  { names, all: entries }: { readonly names: readonly string[]; readonly all: readonly Entry[] },
+  { names, allEntries: entries }: { readonly names: readonly string[]; readonly allEntries: readonly Entry[] },
 ): string => {
   const hasOption = (...optionNames: readonly string[]): boolean => optionNames.some((item) => options.includes(item));
   if (verb === 'status' || verb === 'ready') return '';

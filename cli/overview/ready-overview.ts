@@ -32,7 +32,7 @@ import { type Entry, formatNoteLines, type Note } from './notes.ts';
 
 const titles = ['NAME', 'READY', 'FALLBACK', 'FALLBACK TEST', 'FINDINGS'] as const;
 
-type PrintSession = Pick<Session, 'config' | 'flags' | 'awsFlags' | 'place'>;
+type PrintSession = Pick<Session, 'config' | 'flags' | 'awsFlags' | 'target'>;
 
 /** The readiness details for one Region. */
 type Check = Row & { readonly region: Region; readonly failure?: string };
@@ -73,7 +73,9 @@ export const formatReadyOverview = (
     ...buildSparseTable(titles, rows),
     '',
     ...formatNoteLines(entries, (entry) =>
-      getVisibleChecks(entry).flatMap((check) => buildNotes(check, { ...session, silent: unreachableRegions })),
+      getVisibleChecks(entry).flatMap((check) =>
+        buildNotes(check, { ...session, unresponsiveRegions: unreachableRegions }),
+      ),
     ),
     ...(isUrgent ? [] : formatExpiryLines(entries)),
     ...formatNoteLines(entries, (entry) => buildSteps(entry, session)),
@@ -161,7 +163,10 @@ const formatFindingsCell = (checks: readonly Check[]): Piece | undefined => {
 
 const buildNotes = (
   { region, state, text, failure, notes = [], findings = [] }: Check,
-  { config, silent: unreachableRegions }: { readonly config: Audience; readonly silent: readonly Region[] },
+  {
+    config,
+    unresponsiveRegions: unreachableRegions,
+  }: { readonly config: Audience; readonly unresponsiveRegions: readonly Region[] },
 ): readonly Note[] => {
   // Without a failure, an `unready` heading only summarises its findings.
   const heading = failure ? [danger(text)] : state === 'unconfirmed' ? [warning(text)] : [];

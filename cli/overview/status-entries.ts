@@ -52,19 +52,19 @@ export interface Action {
   /** The expiry of an approval request, as Unix time in milliseconds. */
   readonly deadline?: number;
   /** The same step as worded in the detailed view. */
-  readonly todo: string | undefined;
+  readonly detailedText: string | undefined;
   /** The condition for taking the step, phrased as the start of a sentence. */
   readonly condition?: string | undefined;
 }
 
 interface Context extends Hints {
-  readonly silent: readonly Region[];
+  readonly unresponsiveRegions: readonly Region[];
 }
 
 export const buildDatastoreStatusEntry = (status: Status, context: Context): StatusEntry => {
   const { regions, readAt: now } = status;
   const headline = buildDatastoreHeadline(status, context);
-  const { asking: requestingRegions, successor, unpublished } = collectStatusFacts(status);
+  const { regionsAwaitingApproval: requestingRegions, successor, unpublished } = collectStatusFacts(status);
   const outage = regions
     .flatMap(({ incident }) => valueOrUndefined(incident)?.outage ?? [])
     .find(({ servedSince }) => servedSince === undefined);
@@ -73,7 +73,7 @@ export const buildDatastoreStatusEntry = (status: Status, context: Context): Sta
     ...status,
     kind: 'datastore',
     cache: status.datastore,
-    lead: omitConnectivityWarning(headline),
+    headline: omitConnectivityWarning(headline),
     isReplaced: (successor ?? unpublished) !== undefined,
     // The roles are unknown during an outage.
     inUse: getHighestPublished(regions)?.primaryRegion,
@@ -91,34 +91,34 @@ export const buildDatastoreStatusEntry = (status: Status, context: Context): Sta
 const getDatastoreAction = (status: Status, hints: Hints): Action | undefined => {
   const { regions, readAt: now } = status;
   const [step, description] = [getNextStep(collectStatusFacts(status)), describeNextStep(status, hints)];
-  if (step.code === 'FollowRun') return { code: 'wait', cell: 'wait', todo: description };
+  if (step.code === 'FollowRun') return { code: 'wait', cell: 'wait', detailedText: description };
   if (step.code !== 'Answer') return undefined;
   const incident = valueOrUndefined(regions.find(({ region }) => region === step.region)?.incident);
   const request = incident && getPendingApproval(incident, now);
   // `gdf approve --all` skips separations.
   if (!request || request.asked.action === 'separate') return undefined;
   const deadline = Date.parse(getApprovalDeadline(request, incident.gameDayPause, now));
-  return { code: 'approve', cell: 'approve', deadline, todo: description };
+  return { code: 'approve', cell: 'approve', deadline, detailedText: description };
 };
 
 export const buildCacheStatusEntry = (cacheState: CacheState, context: Context): StatusEntry => {
-  const { follows, regions, now } = cacheState;
+  const { sourceDatastore, regions, now } = cacheState;
   const headline = buildCacheHeadline(cacheState, context.flags);
   const [outage, activeRegion] = [findCacheOutage(cacheState), findActiveRegionName(regions)];
   const failbackCommand = formatFreshFailbackCommand(cacheState, context.flags);
   const source: EntrySource = {
     ...cacheState,
     kind: 'backed-up cache',
-    lead:
+    headline:
       activeRegion === cacheState.cache.home && !recommendCacheAction(cacheState, '').move
         ? omitConnectivityWarning(headline)
         : headline,
     inUse: activeRegion,
     details: formatCacheDetailLines(cacheState),
     cells:
-      follows === undefined
+      sourceDatastore === undefined
         ? { WRITES: formatWritesCell(headline, { outage, now: now.getTime() }), FALLBACK: formatBackupCell(cacheState) }
-        : { WRITES: `see ${follows}`, REGION: undefined, FALLBACK: formatBackupCell(cacheState) },
+        : { WRITES: `see ${sourceDatastore}`, REGION: undefined, FALLBACK: formatBackupCell(cacheState) },
     action: getCacheAction(cacheState, context),
     lastSteps: [
       ...(failbackCommand ? [`To preview a failback with the current data: ${failbackCommand}`] : []),
@@ -134,9 +134,9 @@ export const buildCacheStatusEntry = (cacheState: CacheState, context: Context):
 const getCacheAction = (cacheState: CacheState, { flags }: Hints): Action | undefined => {
   const { run } = cacheState;
   const { step, actions, condition } = recommendCacheAction(cacheState, flags);
-  if (step === 'Restore') return { code: 'restore', cell: 'restore', todo: actions[0], condition };
+  if (step === 'Restore') return { code: 'restore', cell: 'restore', detailedText: actions[0], condition };
   if (!run || (step !== undefined && step !== 'AwaitRun')) return undefined;
-  return { code: 'wait', cell: 'restoring', todo: actions[0] };
+  return { code: 'wait', cell: 'restoring', detailedText: actions[0] };
 };
 
 /**
@@ -150,7 +150,7 @@ const omitConnectivityWarning = (headline: Headline): Headline => ({
 
 interface EntrySource extends Omit<StatusEntry, 'warnings' | 'steps'> {
   readonly cache: ReachabilityConfig;
-  readonly lead: Headline;
+  readonly headline: Headline;
   readonly inUse: Region | undefined;
   /** Another Region may have taken over from `inUse`. */
   readonly isReplaced?: boolean;
@@ -159,12 +159,12 @@ interface EntrySource extends Omit<StatusEntry, 'warnings' | 'steps'> {
   readonly lastSteps?: readonly string[];
 }
 
-const buildEntry = (source: EntrySource, { config, silent: unreachableRegions }: Context): StatusEntry => {
+const buildEntry = (source: EntrySource, { config, unresponsiveRegions: unreachableRegions }: Context): StatusEntry => {
   const {
     name,
     kind,
     cache,
-    lead: headline,
+    headline,
     inUse: activeRegion,
     details,
     services,
@@ -173,8 +173,8 @@ const buildEntry = (source: EntrySource, { config, silent: unreachableRegions }:
     lastSteps = [],
     isEligibleForAll,
   } = source;
-  const actions = headline.isIdle ? [] : [headline.todo, ...headline.moreActions].map((item) => print(config, item));
-  const steps = [...actions.filter((item) => item !== action?.todo), ...lastSteps];
+  const actions = headline.isIdle ? [] : [headline.action, ...headline.moreActions].map((item) => print(config, item));
+  const steps = [...actions.filter((item) => item !== action?.detailedText), ...lastSteps];
   const isRegionDown = activeRegion !== undefined && unreachableRegions.includes(activeRegion) && !source.isReplaced;
   // There is no need to warn that no service uses a cache in a failed Region.
   const redundantWarning = isRegionDown && getServiceWarning(cache, { stage: 'past', to: activeRegion, services });

@@ -17,7 +17,7 @@ import {
 
 /** Formats `gdf status` for several datastores and caches: one row each, followed by warnings and next steps. Pure. */
 export const formatStatusOverview = (overview: OverviewData, { config, flags }: Hints): readonly Line[] => {
-  const context = { config, flags, silent: listUnreachableRegions(overview) };
+  const context = { config, flags, unresponsiveRegions: listUnreachableRegions(overview) };
   const allEntries = [
     ...overview.datastores.map((entry) => buildDatastoreStatusEntry(entry, context)),
     ...overview.caches.map((entry) => buildCacheStatusEntry(entry, context)),
@@ -35,7 +35,7 @@ export const formatStatusOverview = (overview: OverviewData, { config, flags }: 
       : []),
   ];
   return [
-    formatOverviewHeadline(context.silent),
+    formatOverviewHeadline(context.unresponsiveRegions),
     ...buildSparseTable(statusTitles, rows),
     '',
     ...formatNoteLines(allEntries, ({ warnings }) => warnings),

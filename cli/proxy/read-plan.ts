@@ -37,7 +37,7 @@ const readMember = async (session: Session, [name, datastore]: NamedDatastore, r
   const result = await session.withTimeout(region, singleAttemptTopology(session.world(region)).readMember(region, id));
   const requirement = `the proxy needs the endpoint of ${id} in ${region}`;
   if (result.outcome !== 'answered') {
-    const reason = explainFailure(result.detail, session.place(region));
+    const reason = explainFailure(result.detail, session.target(region));
     if (isCredentialFailure(result.detail)) throw new UsageError(reason);
     const suggestion = result.outcome === 'refused' ? '' : '. Try again later. A failover does not require new files';
     throw new UsageError(`${requirement}: ${reason}${suggestion}`);

@@ -40,13 +40,13 @@ export const writeProxy = async (requestedName: string | undefined, options: Opt
     const startOptions = { folder: to, usesAuth: datastore.access.auth !== 'none', sandbox, environment: process.env };
     const restartLines = hadProxyFiles && write.length > 0 ? [restartNotice, ''] : [];
     terminal.print(...formatResultLines(result, plan), '', ...restartLines, ...formatStartInstructions(startOptions));
-    for (const text of getListenAddressWarning(process.env)) terminal.say({ text, style: 'warn' });
+    for (const text of getListenAddressWarning(process.env)) terminal.printMessage({ text, style: 'warn' });
   }
   const warnings = [
     ...getConnectivityWarnings(datastore),
     ...(sandbox ? [sandboxNotice] : await readDeploymentWarnings(session, plan)),
   ];
-  for (const text of warnings) terminal.say({ text, style: 'warn' });
+  for (const text of warnings) terminal.printMessage({ text, style: 'warn' });
 };
 
 const formatResultLines = (result: string, { members, tls }: ProxyPlan): readonly Line[] => [

@@ -91,7 +91,7 @@ export const readReadiness = async (
  * Returns the readiness of each Region. Checks are suspended during an outage, so their last result does not apply
  * then. Pure.
  */
-export const listRegionReadiness = (session: Pick<Session, 'place'>, status: Status): readonly Readiness[] =>
+export const listRegionReadiness = (session: Pick<Session, 'target'>, status: Status): readonly Readiness[] =>
   status.regions.map((regionState) => ({
     ...buildReadiness(session, { ...regionState, datastore: status.name }),
     findings: listFailoverProblems(regionState, status).map(toFinding),
@@ -129,14 +129,14 @@ export const findAdditionalStep = (status: Status, hints: Hints): string | undef
     : describeNextStep(status, hints);
 
 const buildReadiness = (
-  session: Pick<Session, 'place'>,
-  { datastore, region, memory: read, alarms }: PagingState & Pick<Readiness, 'datastore' | 'region'>,
+  session: Pick<Session, 'target'>,
+  { datastore, region, state: read, alarms }: PagingState & Pick<Readiness, 'datastore' | 'region'>,
 ): Readiness => {
   const reconcileState = valueOrUndefined(read);
   const failure =
     read.outcome === 'dark'
       ? 'not responding'
-      : read.outcome !== 'answered' && explainFailure(read.detail, session.place(region));
+      : read.outcome !== 'answered' && explainFailure(read.detail, session.target(region));
   // If its health checks or Reconcile passes are not running, a Region cannot take over and its findings are stale.
   const monitoringAlarm = valueOrUndefined(alarms)?.find(
     (alarm) => alarm === 'probe-ran' || alarm === 'reconcile-failing',
@@ -148,7 +148,7 @@ const buildReadiness = (
     findings: listFailoverBlockers(reconcileState).map(toFinding),
     ...(failure && { failure }),
     ...(monitoringAlarm && { unwatched: monitoringAlarm }),
-    ...(alarms.outcome !== 'answered' && { unreadAlarms: explainFailure(alarms.detail, session.place(region)) }),
+    ...(alarms.outcome !== 'answered' && { unreadAlarms: explainFailure(alarms.detail, session.target(region)) }),
   };
 };
 

@@ -38,7 +38,7 @@ export const showReadiness = async (connection: Connection, name: string | undef
   const session = await openSession(connection);
   const { datastores, caches } = selectDatastoresAndCaches(session.config, name, connection);
   const reads = datastores.map(([item, datastore]) => readStatus(session, item, datastore));
-  const [statuses, { readings: cacheStates, failures }, services] = await Promise.all([
+  const [statuses, { states: cacheStates, failures }, services] = await Promise.all([
     Promise.all(reads),
     readCaches(session, caches),
     readServiceReadiness(session, [...datastores, ...caches.shown]),
@@ -49,7 +49,7 @@ export const showReadiness = async (connection: Connection, name: string | undef
   const format = isOverview ? formatReadyOverview : formatDetailLines;
   if (isJson) terminal.printData([...datastoreResults, ...cacheResults, ...services]);
   else terminal.print(...format({ datastores: statuses, caches: cacheStates, services }, session));
-  terminal.say(
+  terminal.printMessage(
     ...failures,
     ...cacheStates.flatMap(getCacheSettingWarnings),
     ...statuses.flatMap(getDatastoreSettingWarnings),
@@ -99,9 +99,9 @@ const getDatastoreSettingWarnings = ({ name, datastore: { clusterMode }, regions
 const getCacheSettingWarnings = ({
   name,
   cache: { kind, clusterMode },
-  follows,
+  sourceDatastore,
   regions,
 }: CacheState): readonly string[] =>
-  follows === undefined && kind === undefined
+  sourceDatastore === undefined && kind === undefined
     ? getClusterModeMismatchWarning({ path: `backups.${name}`, clusterMode, regions })
     : [];

@@ -26,10 +26,10 @@ export interface PagingTestResult {
  * Makes each Region send a test page and a test alarm. Returns the exit status, which is 1 if a message was not sent or
  * has no recipients.
  */
-export const testPaging = async (connection: Connection, by: string | undefined): Promise<number> => {
+export const testPaging = async (connection: Connection, requestedBy: string | undefined): Promise<number> => {
   const session = await openSession(connection);
   const tests = session.config.regions.flatMap((region) =>
-    [sendPage, triggerTestAlarm].map((send) => send(session, { region, by })),
+    [sendPage, triggerTestAlarm].map((send) => send(session, { region, requestedBy })),
   );
   const results = (await Promise.all(tests)).flat();
   if (connection.output === 'json') terminal.printData(results);
@@ -42,17 +42,17 @@ const areAllSent = (results: readonly PagingTestResult[]): boolean =>
 
 interface Sender {
   readonly region: Region;
-  readonly by: string | undefined;
+  readonly requestedBy: string | undefined;
 }
 
 /**
  * `Reconcile` sends the page, because only the function's own role can reveal whether a policy or KMS key blocks its
  * pages.
  */
-const sendPage = async (session: Session, { region, by }: Sender): Promise<readonly PagingTestResult[]> => {
+const sendPage = async (session: Session, { region, requestedBy }: Sender): Promise<readonly PagingTestResult[]> => {
   const command = new InvokeCommand({
     FunctionName: deploymentNames(session.config).reconcile,
-    Payload: JSON.stringify({ about: 'paging', by } satisfies ReconcileRequest),
+    Payload: JSON.stringify({ about: 'paging', by: requestedBy } satisfies ReconcileRequest),
   });
   try {
     const { Payload } = await session.connect(LambdaClient, region).send(command);
@@ -66,13 +66,16 @@ const sendPage = async (session: Session, { region, by }: Sender): Promise<reado
       },
     ];
   } catch (error) {
-    return [{ region, way: 'functions', failure: explainFailure(formatErrorSummary(error), session.place(region)) }];
+    return [{ region, way: 'functions', failure: explainFailure(formatErrorSummary(error), session.target(region)) }];
   }
 };
 
 /** CloudWatch resets the forced state at its next evaluation and sends the `OK` notification. */
-const triggerTestAlarm = async (session: Session, { region, by }: Sender): Promise<readonly PagingTestResult[]> => {
-  const StateReason = `TEST by ${by ?? 'an operator'} with gdf ready --page. No action is required. This alarm clears automatically.`;
+const triggerTestAlarm = async (
+  session: Session,
+  { region, requestedBy }: Sender,
+): Promise<readonly PagingTestResult[]> => {
+  const StateReason = `TEST by ${requestedBy ?? 'an operator'} with gdf ready --page. No action is required. This alarm clears automatically.`;
   const command = new SetAlarmStateCommand({
     AlarmName: getTestAlarmName(session.config),
     StateValue: 'ALARM',
@@ -82,7 +85,7 @@ const triggerTestAlarm = async (session: Session, { region, by }: Sender): Promi
     await session.connect(CloudWatchClient, region).send(command);
     return [{ region, way: 'alarms' }];
   } catch (error) {
-    return [{ region, way: 'alarms', failure: explainFailure(formatErrorSummary(error), session.place(region)) }];
+    return [{ region, way: 'alarms', failure: explainFailure(formatErrorSummary(error), session.target(region)) }];
   }
 };
 

@@ -41,7 +41,7 @@ export const writeReport = async (
   const { dns = 'none' } = session.config.datastores[datastore] ?? {};
   // The Route 53 API is unavailable while us-east-1 is down. Start this read early, so that the two timeouts overlap.
   const target = dns === 'none' ? undefined : readDnsTarget(session, dns);
-  const source = await callOrExplain(session.place(regions.join(', ')), () =>
+  const source = await callOrExplain(session.target(regions.join(', ')), () =>
     readSource(reportTarget, query).catch((cause: unknown) => {
       if (!(cause instanceof UnknownRun)) throw cause;
       throw new UsageError(`${cause.message}. To list the runs: ${gdf} history${session.flags}`, { cause });
@@ -65,11 +65,11 @@ export const writeReport = async (
   }
   terminal.print(file);
   if (run === undefined && json.verdict.mark === 'quiet')
-    terminal.say(
+    terminal.printMessage(
       'This is the latest run, because no run that made a change was found. There is no report for a promotion that was made without a run.',
     );
   for (const missingPart of json.unread)
-    terminal.say({ text: `Missing from the report: ${missingPart}`, style: 'warn' });
+    terminal.printMessage({ text: `Missing from the report: ${missingPart}`, style: 'warn' });
   return 0;
 };
 
@@ -82,7 +82,7 @@ const withDnsTarget = async (source: Source, target: ReturnType<typeof readDnsTa
   if (read.outcome === 'answered') return { ...source, dnsTarget: read.value };
   return {
     ...source,
-    unread: [...source.unread, `the DNS record: ${read.outcome === 'dark' ? 'no response' : read.detail}`],
+    readErrors: [...source.readErrors, `the DNS record: ${read.outcome === 'dark' ? 'no response' : read.detail}`],
   };
 };
 

@@ -30,7 +30,7 @@ export const formatBatchLines = (
 ): readonly Line[] => {
   const hasAges = rows.some(({ dataFrom }) => dataFrom !== undefined);
   const toCells = ({ name, page, region = '-', id = '-', dataFrom, ...row }: BatchRow): readonly Piece[] => [
-    { text: name, style: undefined, of: page && composePage(page, session.config) },
+    { text: name, style: undefined, source: page && composePage(page, session.config) },
     region,
     id,
     ...(hasAges ? [dataFrom === undefined ? '-' : formatDuration(now - Date.parse(dataFrom))] : []),

@@ -59,7 +59,7 @@ export type Phase = 'waiting' | 'starting' | 'backingUp' | 'restoring' | 'moving
 
 export interface BatchProgress {
   readonly enter: (phase: Phase) => void;
-  readonly say: (text: string) => void;
+  readonly printMessage: (text: string) => void;
 }
 
 /** Step Functions allows 20 history reads per second. */
@@ -78,11 +78,7 @@ export const buildRestoreCommand = (names: readonly string[], options: Request):
   gdf(['restore', ...names, ...toGdfArguments({ all: names.length === 0, ...options })].join(' '));
 
 /** Rebuilds a batch's command without `--dry-run` and `--yes`. */
-export const rebuildBatchCommand = ({
-  names,
-  fresh,
-  region,
-  request: { requestedBy: by, ...request },
-}: Batch): Advice => buildRestoreCommand(names, { fresh, ...request, region, by });
+export const rebuildBatchCommand = ({ names, fresh, region, request: { requestedBy, ...request } }: Batch): Advice =>
+  buildRestoreCommand(names, { fresh, ...request, region, by: requestedBy });
 
 export const getRowNames = (rows: readonly Pick<BatchRow, 'name'>[]): readonly string[] => rows.map(({ name }) => name);

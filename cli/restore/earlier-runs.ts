@@ -46,7 +46,7 @@ const readReports = async (
   { region, since }: { readonly region: Region; readonly since: number },
 ): Promise<readonly RestoreReport[]> => {
   const client = createStepFunctionsClient(session, region);
-  const stateMachineArn = getStateMachineArn(session, { region, machine: names.restore });
+  const stateMachineArn = getStateMachineArn(session, { region, stateMachine: names.restore });
   const { executions = [] } = await client.send(
     new ListExecutionsCommand({ stateMachineArn, statusFilter: 'SUCCEEDED', maxResults: 1000 }),
   );

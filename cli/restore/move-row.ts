@@ -15,7 +15,7 @@ import {
   type SuggestedCommand,
 } from '../move/move.ts';
 import { withConnectivityWarning } from '../move/move-lines.ts';
-import { findMoveBlocker, findUnreadRegion } from '../move/preconditions.ts';
+import { findMoveBlocker, findUnreadableRegion } from '../move/preconditions.ts';
 import { dryRunMove, executeMove, type MoveContext } from '../move/steps.ts';
 import { resolveRequestedRegion, resolveSourceAndTarget } from '../runs/move-cache.ts';
 import { withoutStepOutput } from '../runs/run-workflow.ts';
@@ -36,7 +36,7 @@ export const planMove = async (
     ...clusters,
     request,
     session,
-    reading: cacheState,
+    state: cacheState,
     runs: {},
     reporter: silentReporter,
   };
@@ -49,9 +49,9 @@ export const planMove = async (
 
 const silentReporter: Reporter = {
   onStep: () => {},
-  say: () => {},
+  printMessage: () => {},
   warn: () => {},
-  following: (workflow) => withoutStepOutput(workflow, pollMs),
+  withProgress: (workflow) => withoutStepOutput(workflow, pollMs),
 };
 
 /**
@@ -59,17 +59,17 @@ const silentReporter: Reporter = {
  * since the backup.
  */
 const findUnfinishedMove = (move: MoveContext): BatchRow | undefined => {
-  const { name, reading: cacheState, from, to } = move;
-  const { good: lastGoodBackup } = cacheState;
-  if (lastGoodBackup?.region !== from.region || findUnreadRegion(cacheState)) return undefined;
-  const target = listObservedClusters(cacheState).find(({ region, found }) => {
-    const { backup, status } = valueOrUndefined(found) ?? {};
+  const { name, state: cacheState, from, to } = move;
+  const { lastGoodBackup } = cacheState;
+  if (lastGoodBackup?.region !== from.region || findUnreadableRegion(cacheState)) return undefined;
+  const target = listObservedClusters(cacheState).find(({ region, view }) => {
+    const { backup, status } = valueOrUndefined(view) ?? {};
     return (
       region === to.region && backup === lastGoodBackup.backup && (status === 'creating' || status === 'available')
     );
   });
   if (!target) return undefined;
-  const state = valueOrUndefined(target.found)?.status === 'creating' ? 'is being restored with' : 'has';
+  const state = valueOrUndefined(target.view)?.status === 'creating' ? 'is being restored with' : 'has';
   const result = withConnectivityWarning(move, {
     outcome: 'held',
     summary: `${target.id} ${state} data as of ${formatDateTime(lastGoodBackup.dataFrom)}. The clients have not moved.`,
@@ -93,12 +93,12 @@ const runMove = async (move: MoveContext, progress: BatchProgress): Promise<Batc
     ...silentReporter,
     onStep: (number, title) => {
       progress.enter(phases[number]);
-      progress.say(title);
+      progress.printMessage(title);
     },
-    say: (text) => progress.say(text.trim()),
+    printMessage: (text) => progress.printMessage(text.trim()),
     warn: (text) => {
       warnings.push(text);
-      progress.say(text);
+      progress.printMessage(text);
     },
   };
   const row = toRow(move, await executeMove({ ...move, reporter }));

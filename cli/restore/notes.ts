@@ -48,10 +48,12 @@ export const listRowNotes = (
   session: BatchPrintOptions,
   { page, notes = [], outcome, ok, needsCutover }: BatchRow,
 ): readonly Advice[] => {
-  const { line, denial = [], todo: action, facts = [], details = [] } = page ? composePage(page, session.config) : {};
+  const { line, denial = [], action, facts = [], details = [] } = page ? composePage(page, session.config) : {};
   // For these outcomes, the batch prints its own next step, unless clients are down in the meantime.
   const isCovered =
-    outcome === 'planned' || (needsCutover && !page?.wakes) || (outcome === 'passed' && page?.todo === undefined);
+    outcome === 'planned' ||
+    (needsCutover && !page?.opensIncident) ||
+    (outcome === 'passed' && page?.action === undefined);
   return [line, ...denial, isCovered ? undefined : action, ...facts, ...details, ...notes]
     .concat(!ok && outcome !== 'skipped' && page?.execution ? `Execution: ${page.execution}` : [])
     .filter((note) => note !== undefined)
@@ -127,8 +129,8 @@ export const listRowSuggestions = (
   rows.flatMap((row) => {
     const { requests = [], commands = [] } = row.page ? composePage(row.page, session.config) : {};
     return [
-      ...requests.map((request) => [request.why, mergeCommands(request, rows)] as const),
-      ...commands.map((item) => [item.why, item.gdf || item.command] as const),
+      ...requests.map((request) => [request.label, mergeCommands(request, rows)] as const),
+      ...commands.map((item) => [item.label, item.gdf || item.command] as const),
       ...(row.suggestions ?? []),
     ].map(([heading, command]): SuggestedCommand => [generaliseNote(session, row, heading), command]);
   });

@@ -1,9 +1,9 @@
 import { readRuns } from '../../functions/backups/io/runs.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import { formatDuration, minuteMs } from '../../functions/shared/time.ts';
-import { createRestoreLister, listUnreadRegions, readCache } from '../caches/read-cache.ts';
+import { createRestoreLister, listUnreadableRegions, readCache } from '../caches/read-cache.ts';
 import { describeRejectedReads } from '../caches/read-caches.ts';
-import { mapPaced, pause } from '../concurrency.ts';
+import { mapThrottled, pause } from '../concurrency.ts';
 import { warnOnConfigDrift } from '../deployed.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
@@ -32,10 +32,10 @@ export const planBatch = async (
     return selection === 'omit' ? [] : { candidate, selection };
   });
   if (items.some(({ selection }) => selection === 'dryRun'))
-    terminal.say('Performing dry runs, which do not change anything:');
-  const rows = await mapPaced(session, { items, ms: 200 }, async ({ candidate, selection }) => {
+    terminal.printMessage('Performing dry runs, which do not change anything:');
+  const rows = await mapThrottled(session, { items, ms: 200 }, async ({ candidate, selection }) => {
     if (selection === 'dryRun') return performDryRun(session, batch, candidate);
-    return 'follow' in selection ? buildFollowPlan(session, selection.follow) : selection;
+    return 'executionToWatch' in selection ? buildFollowPlan(session, selection.executionToWatch) : selection;
   });
   const regions = new Set(rows.flatMap(({ region, runs }) => (runs?.dryRun && region ? region : [])));
   await Promise.all([...regions].map((region) => warnOnConfigDrift(session, region)));
@@ -44,18 +44,18 @@ export const planBatch = async (
 
 const readCandidates = async (session: Session, caches: readonly NamedCache[]): Promise<readonly Candidate[]> => {
   const restores = createRestoreLister(session);
-  const cacheStates = await mapPaced(session, { items: caches, ms: 100 }, (entry) =>
+  const cacheStates = await mapThrottled(session, { items: caches, ms: 100 }, (entry) =>
     readCache(session, entry, restores),
   );
-  terminal.say(...describeRejectedReads(session, cacheStates));
-  for (const region of new Set(cacheStates.flatMap(({ regions }) => listUnreadRegions(regions))))
-    terminal.say({ text: `Some data in ${region} could not be read.`, style: 'warn' });
+  terminal.printMessage(...describeRejectedReads(session, cacheStates));
+  for (const region of new Set(cacheStates.flatMap(({ regions }) => listUnreadableRegions(regions))))
+    terminal.printMessage({ text: `Some data in ${region} could not be read.`, style: 'warn' });
   return Promise.all(
     cacheStates.map(async (cacheState) => {
       const regions = Object.keys(cacheState.cache.replicationGroups);
       return {
-        reading: cacheState,
-        all: cacheStates,
+        state: cacheState,
+        batchStates: cacheStates,
         runs: await readRuns(restores, { name: cacheState.name, regions }),
       };
     }),
@@ -63,10 +63,10 @@ const readCandidates = async (session: Session, caches: readonly NamedCache[]): 
 };
 
 const performDryRun = async (session: Session, batch: Batch, candidate: Candidate): Promise<BatchRow> => {
-  const { name } = candidate.reading;
+  const { name } = candidate.state;
   try {
     return await Promise.race([
-      batch.fresh ? planMove(session, batch, candidate.reading) : planRestore(session, batch, candidate),
+      batch.fresh ? planMove(session, batch, candidate.state) : planRestore(session, batch, candidate),
       pause(session, maxDryRunMs).then(() =>
         buildSkippedRow(name, `the dry run took more than ${formatDuration(maxDryRunMs)}`),
       ),

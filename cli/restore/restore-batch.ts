@@ -29,7 +29,7 @@ export const restoreBatch = async (batch: Batch): Promise<number> => {
   checkBatch(batch);
   const session = await openSession(batch);
   const isJson = session.output === 'json';
-  const print = isJson ? terminal.say : terminal.print;
+  const print = isJson ? terminal.printMessage : terminal.print;
   const formatTable = (rows: readonly BatchRow[], title: 'DRY RUN' | 'RESULT') =>
     rows.length > 0 ? ['', ...formatBatchLines(session, { batch, rows, title, now: Date.now() })] : [];
   const printSummary = (rows: readonly BatchRow[], text: string): number => {
@@ -48,7 +48,7 @@ export const restoreBatch = async (batch: Batch): Promise<number> => {
     );
     return printSummary(plans, summariseBatchPlans(batch, plans));
   }
-  terminal.say(...formatTable(plans, 'DRY RUN'), '');
+  terminal.printMessage(...formatTable(plans, 'DRY RUN'), '');
   const { confirm } = createPrompter(batch.yes || batch.request.test ? { yes: true } : {});
   if (hasPlannedRuns) await confirm(describeBatchChange(batch, plans), 'all');
   const results = await runBatch(session, batch, plans);

@@ -26,7 +26,7 @@ import { buildUnchangedRow, type Candidate, findAlreadyRestoredRow } from './sel
 
 /** Plans the `restore` run for one cache with a dry run. Does not change anything. Throws `UsageError`. */
 export const planRestore = async (session: Session, batch: Batch, candidate: Candidate): Promise<BatchRow> => {
-  const { reading: cacheState } = candidate;
+  const { state: cacheState } = candidate;
   const { name } = cacheState;
   const observation = batch.request.test ? undefined : evaluateActiveCluster(cacheState);
   const restoredRow = observation?.condition === 'served' && isRecovery(batch) && findAlreadyRestoredRow(candidate);
@@ -62,7 +62,7 @@ export const planRestore = async (session: Session, batch: Batch, candidate: Can
       (cacheState.isUnproven && report.backup !== undefined && !batch.request.test) ||
       hasMostlyExpired(cacheState, report) ||
       report.findings?.some(isWarning),
-    run: (progress) => startRestore(session, { batch, reading: cacheState, report }, progress),
+    run: (progress) => startRestore(session, { batch, state: cacheState, report }, progress),
   };
 };
 
@@ -82,20 +82,20 @@ const findRowWithoutRun = (batch: Batch, candidate: Candidate, report: RestoreRe
   if (servedBy === undefined) return undefined;
   if (isRecovery(batch)) return findAlreadyRestoredRow(candidate);
   if (!batch.request.existing || servedBy !== region || blockers.length === 0 || needsAccept) return undefined;
-  const { reading: cacheState } = candidate;
+  const { state: cacheState } = candidate;
   const clusters = listObservedClusters(cacheState).flatMap(
-    (item) => (item.region === region && valueOrUndefined(item.found)) || [],
+    (item) => (item.region === region && valueOrUndefined(item.view)) || [],
   );
   if (clusters.some(({ status }) => status === 'creating')) return undefined;
   return clusters.length === 1 ? buildUnchangedRow(cacheState, 'already there') : findAlreadyRestoredRow(candidate);
 };
 
-const findSkipReason = (batch: Batch, { follows }: CacheState, report: RestoreReport): string | undefined => {
+const findSkipReason = (batch: Batch, { sourceDatastore }: CacheState, report: RestoreReport): string | undefined => {
   const { inUse: activeCluster, servedBy, obstacles: blockers } = report;
   if (isRecovery(batch) && (servedBy !== undefined || stillHasData(activeCluster?.condition)))
     return activeCluster?.condition === 'refusing' ? 'it still has its data' : 'it is accepting writes';
   if (blockers.length > 0) return isBlockedOnlyByFindings(report) ? 'it would probably fail' : 'it cannot start';
-  const result = { ...report, follows, error: undefined, isDown: false, refusal: undefined };
+  const result = { ...report, sourceDatastore, error: undefined, isDown: false, errorCode: undefined };
   return getBatchMode(batch) === 'restore' && !wouldCutOver(result) ? 'it would not move any clients' : undefined;
 };
 
@@ -109,13 +109,13 @@ const getTarget = ({ cache: name, region, replicationGroupId: id, dataFrom, inUs
 
 interface PlannedRestore {
   readonly batch: Batch;
-  readonly reading: CacheState;
+  readonly state: CacheState;
   readonly report: RestoreReport;
 }
 
 const startRestore = async (
   session: Session,
-  { batch, reading: cacheState, report }: PlannedRestore,
+  { batch, state: cacheState, report }: PlannedRestore,
   progress: BatchProgress,
 ): Promise<BatchRow> => {
   const { name, cache } = cacheState;
@@ -129,7 +129,7 @@ const startRestore = async (
     : { backup };
   progress.enter('starting');
   const request = { cache: name, ...batch.request, ...(!test && confirmedOptions) };
-  const arn = await startRun(session, { region, machine: restoreWorkflow.machine }, request);
+  const arn = await startRun(session, { region, stateMachine: restoreWorkflow.stateMachine }, request);
   return followRestore(session, { cache: name, region, arn }, progress);
 };
 
@@ -151,7 +151,7 @@ const followRestore = async (
   progress.enter('restoring');
   const onStep = (step: Step): void => {
     const state = describeState(step);
-    if (state !== undefined) progress.say(state);
+    if (state !== undefined) progress.printMessage(state);
   };
   const finishedRun = await watchRun(session, {
     workflow: { ...withoutStepOutput(restoreWorkflow, pollMs), onStep },

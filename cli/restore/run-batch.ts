@@ -28,9 +28,9 @@ export const runBatch = async (
     let lastText: string | undefined;
     return {
       enter: (phase) => void phases.set(plan, phase),
-      say: (text) => {
+      printMessage: (text) => {
         const time = { text: formatElapsedSeconds(Math.round((Date.now() - startedAt) / 1000)), style: 'dim' } as const;
-        if (text !== lastText) terminal.say([time, `  ${plan.name.padEnd(width)}  `, hang, text]);
+        if (text !== lastText) terminal.printMessage([time, `  ${plan.name.padEnd(width)}  `, hang, text]);
         lastText = text;
       },
     };
@@ -42,13 +42,13 @@ export const runBatch = async (
     const progress = createProgress(plan);
     const result = await plan.run(progress).catch((error: unknown) => buildFailedRow(plan, error));
     progress.enter('ended');
-    progress.say(result.summary);
+    progress.printMessage(result.summary);
     if ([...phases.values()].some((phase) => phase !== 'ended')) reportEarly(session, result, progress);
     return { ...result, runs: { ...plan.runs, ...result.runs } };
   };
   // This listener runs before those of the individual runs, which are unaware of the other caches.
   const onInterrupt = (): void => {
-    terminal.say('', ...formatInterruptedLines(session, batch, phases));
+    terminal.printMessage('', ...formatInterruptedLines(session, batch, phases));
     process.exit(130);
   };
   process.prependOnceListener('SIGINT', onInterrupt);
@@ -58,13 +58,15 @@ export const runBatch = async (
 /** Reports a result immediately, so that the user can act on it while the other caches finish, which can take hours. */
 const reportEarly = (session: Session, row: BatchRow, progress: BatchProgress): void => {
   if (!row.ok)
-    terminal.say(
+    terminal.printMessage(
       ...formatBatchNoteLines(session, [row]),
       ...formatSuggestions(session, listRowSuggestions(session, [row])),
       '',
     );
   else if (row.hasWarnings)
-    progress.say(`for the remaining steps, run: ${formatForTerminal(session, gdfCommand('status', row.name))}`);
+    progress.printMessage(
+      `for the remaining steps, run: ${formatForTerminal(session, gdfCommand('status', row.name))}`,
+    );
 };
 
 const buildFailedRow = ({ name, region, id }: BatchRow, error: unknown): BatchRow => {

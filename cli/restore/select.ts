@@ -18,7 +18,7 @@ import { findClusterView, findCurrentCluster } from '../caches/cache-clusters.ts
 import { recommendCacheAction } from '../caches/cache-recommendation.ts';
 import type { CacheState } from '../caches/read-cache.ts';
 import type { SuggestedCommand } from '../move/move.ts';
-import { findUnreadRegion } from '../move/preconditions.ts';
+import { findUnreadableRegion } from '../move/preconditions.ts';
 import { isRegionUnreachable } from '../status/read-region.ts';
 import { formatCompactTime } from '../text.ts';
 import { type Batch, type BatchRow, buildSkippedRow, getBatchMode, rebuildBatchCommand } from './batch.ts';
@@ -26,26 +26,26 @@ import { type Batch, type BatchRow, buildSkippedRow, getBatchMode, rebuildBatchC
 /** Selects the caches that a batch acts on. Every function in this file is pure. */
 
 export interface Candidate {
-  readonly reading: CacheState;
+  readonly state: CacheState;
   /** The cache's running restores. */
   readonly runs: readonly RestoreExecution[];
   /** The state of every cache in the batch. */
-  readonly all: readonly CacheState[];
+  readonly batchStates: readonly CacheState[];
 }
 
 /** `omit` means that `--all` does not include this cache. A row is a final result that does not need a dry run. */
-export type Selection = 'omit' | 'dryRun' | { readonly follow: RestoreExecution } | BatchRow;
+export type Selection = 'omit' | 'dryRun' | { readonly executionToWatch: RestoreExecution } | BatchRow;
 
 export const selectForBatch = (batch: Batch, candidate: Candidate): Selection => {
-  const { cache, follows } = candidate.reading;
+  const { cache, sourceDatastore } = candidate.state;
   const mode = getBatchMode(batch);
   if (mode === 'test') return batch.all && batch.region && !isTestedInRegion(cache, batch.region) ? 'omit' : 'dryRun';
-  if (follows !== undefined) return batch.all ? 'omit' : 'dryRun';
+  if (sourceDatastore !== undefined) return batch.all ? 'omit' : 'dryRun';
   return mode === 'fresh' ? selectForMove(batch, candidate) : selectForRestore(batch, candidate);
 };
 
 const selectForRestore = (batch: Batch, candidate: Candidate): Selection => {
-  const { reading: cacheState, runs } = candidate;
+  const { state: cacheState, runs } = candidate;
   const isWritable = evaluateActiveCluster(cacheState)?.condition === 'served';
   // During a network partition, only the other Region records an outage. Its page is what prompted the user to run this
   // command.
@@ -55,7 +55,7 @@ const selectForRestore = (batch: Batch, candidate: Candidate): Selection => {
   const runningRestore = runs.find(
     ({ asked: request }) => (keepClients || !request.keepClients) && (request.empty || !empty),
   );
-  if (runningRestore) return { follow: runningRestore };
+  if (runningRestore) return { executionToWatch: runningRestore };
   if (!batch.all || isWritable) return 'dryRun';
   if (!findCacheOutage(cacheState))
     return isRegionDown(cacheState) ? 'dryRun' : buildUnknownStateRow(batch, cacheState);
@@ -86,16 +86,16 @@ const isRegionDown = (cacheState: CacheState): boolean =>
 
 const buildUnknownStateRow = (batch: Batch, cacheState: CacheState): BatchRow => {
   const { name } = cacheState;
-  const unreadRegion = findUnreadRegion(cacheState);
+  const unreadableRegion = findUnreadableRegion(cacheState);
   return buildSkippedRow(name, 'state unknown', {
     notes: [
-      unreadRegion
-        ? `${unreadRegion} could not be read, and no outage has been recorded. A Region outage is recorded within a few minutes.`
+      unreadableRegion
+        ? `${unreadableRegion} could not be read, and no outage has been recorded. A Region outage is recorded within a few minutes.`
         : describeCacheClients(cacheState).detail,
       '--all restores only caches with a detected outage. If you know that a cache is down, specify it by name.',
     ],
     suggestions: [
-      ...(unreadRegion ? [['To try again', rebuildBatchCommand(batch)] as const] : []),
+      ...(unreadableRegion ? [['To try again', rebuildBatchCommand(batch)] as const] : []),
       suggestCacheStatus(cacheState),
     ],
   });
@@ -110,7 +110,10 @@ export const suggestCacheStatus = ({ name }: Pick<BatchRow, 'name'>): SuggestedC
  * Returns the row for a writable cache if a restore recovered it during this outage. The journal drops an outage ten
  * minutes after it ends, so this relies on the cutover time instead.
  */
-export const findAlreadyRestoredRow = ({ reading: cacheState, all: allCaches }: Candidate): BatchRow | undefined => {
+export const findAlreadyRestoredRow = ({
+  state: cacheState,
+  batchStates: allCaches,
+}: Candidate): BatchRow | undefined => {
   const activeCluster = findCurrentCluster(cacheState);
   const movedAt = findHighestEpochValue(
     cacheState.regions.map(({ published }) => valueOrUndefined(published)),
@@ -119,7 +122,7 @@ export const findAlreadyRestoredRow = ({ reading: cacheState, all: allCaches }: 
   if (!activeCluster || !movedAt || origin === undefined || findOpenKeyLoss(cacheState)) return undefined;
   const now = cacheState.now.getTime();
   const outages = allCaches.flatMap((item) => findCacheOutage(item) ?? []).map(({ since }) => Date.parse(since));
-  const since = Math.min(now - (findUnreadRegion(cacheState) ? dayMs : hourMs), ...outages);
+  const since = Math.min(now - (findUnreadableRegion(cacheState) ? dayMs : hourMs), ...outages);
   if (Date.parse(movedAt) < since) return undefined;
   const row = buildUnchangedRow(
     cacheState,
@@ -153,7 +156,7 @@ export const buildUnchangedRow = (cacheState: CacheState, summary: string): Batc
 /** The target is a Region, so repeating the command never moves a cache twice. */
 const selectForMove = (
   { all: isAll, region = '' }: Batch,
-  { reading: cacheState, all: allCaches }: Candidate,
+  { state: cacheState, batchStates: allCaches }: Candidate,
 ): Selection => {
   const { name, cache } = cacheState;
   if (isAll && !(region in cache.replicationGroups)) return 'omit';
@@ -161,13 +164,13 @@ const selectForMove = (
     const suggestions = [suggestCacheStatus(cacheState)];
     if (findCacheOutage(cacheState)) return buildSkippedRow(name, 'it is not accepting writes', { suggestions });
     // The Region that could not be read may have a newer parameter.
-    const unreadRegion = findUnreadRegion(cacheState);
-    return unreadRegion
-      ? buildSkippedRow(name, `${unreadRegion} could not be read`, { suggestions })
+    const unreadableRegion = findUnreadableRegion(cacheState);
+    return unreadableRegion
+      ? buildSkippedRow(name, `${unreadableRegion} could not be read`, { suggestions })
       : buildUnchangedRow(cacheState, 'already there');
   }
   // A user who is failing caches back does not expect other caches to leave their home Region.
-  const isFailback = allCaches.some((item) => item.follows === undefined && item.cache.home === region);
+  const isFailback = allCaches.some((item) => item.sourceDatastore === undefined && item.cache.home === region);
   if (!isAll || !isFailback || cache.home === region) return 'dryRun';
   return {
     ...buildUnchangedRow(cacheState, `not moved: its home Region is ${cache.home}`),

@@ -23,7 +23,7 @@ const BackupProgress = z.object({ snapshot: Progress.optional(), export: Progres
 
 /** The workflow that backs up a cache. */
 export const backupWorkflow: Workflow = {
-  machine: names.backup,
+  stateMachine: names.backup,
   describeStep: ({ kind, state, payload }) => {
     const { snapshot, export: exportProgress } = parseLenient(BackupProgress, payload) ?? {};
     return kind === 'entered' ? undefined : { TakeSnapshot: snapshot, ExportSnapshot: exportProgress }[state]?.detail;
@@ -56,13 +56,13 @@ export const backUpCache = async (
   const region = requireOneOf(`Region of ${cache}`, requestedRegion, Object.keys(replicationGroups));
   const request = { cache, accept: options.accept };
   if (backupRegion !== undefined && backupRegion !== region)
-    terminal.say({ text: `Backups of ${cache} are currently taken only in ${backupRegion}.`, style: 'warn' });
+    terminal.printMessage({ text: `Backups of ${cache} are currently taken only in ${backupRegion}.`, style: 'warn' });
   if (options.dryRun) {
     if (session.output === 'json') terminal.printData({ region, request });
     else terminal.print(`Would back up ${cache} in ${region}${options.accept ? ' and accept its size' : ''}.`);
     return 0;
   }
-  const finishedRun = await runBackup(session, { workflow: backupWorkflow, region, request }, terminal.say);
+  const finishedRun = await runBackup(session, { workflow: backupWorkflow, region, request }, terminal.printMessage);
   const report = parseLenient(BackupReport, finishedRun.output);
   // Only a failed or suspect backup has a page.
   if (session.output === 'json' || !report || ['failed', 'doubtful'].includes(report.outcome))
@@ -118,5 +118,5 @@ const readBackupRegion = async (
   );
   const primary = findActiveRegionName(members);
   const unreachableRegions = members.flatMap(({ region, published }) => (published.outcome === 'dark' ? region : []));
-  return primary && chooseBackupRegion({ cache, datastore, primary, silent: unreachableRegions });
+  return primary && chooseBackupRegion({ cache, datastore, primary, unresponsiveRegions: unreachableRegions });
 };

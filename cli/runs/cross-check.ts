@@ -45,12 +45,12 @@ export const applyCrossCheck = (
       facts: [`Clients that move will lose any data that exists only in ${observedCluster.region}.`, ...page.facts],
     };
   if (request?.keepClients || blockers.length > 0)
-    return { ...page, ...observation, todo: page.todo && withStatement('SeenByGdf', page.todo) };
+    return { ...page, ...observation, action: page.action && withStatement('SeenByGdf', page.action) };
   const purpose = `To create the cluster anyway, if clients cannot reach ${observedCluster.region}`;
   return {
     ...page,
     ...observation,
-    todo:
+    action:
       observedCluster.condition === 'refusing'
         ? describeWriteErrorRemedy(observedCluster.refusal, report)
         : 'Do not restore it while your application can write. There may be a network partition between the Regions.',
@@ -62,7 +62,7 @@ export const applyCrossCheck = (
         : advice`To restore it anyway, start an execution of "${machineName(names.restore)}" in the console.`,
     ],
     requests: activeCluster
-      ? [{ why: purpose, region, machine: names.restore, input: { cache, ...request, keepClients: true } }]
+      ? [{ label: purpose, region, stateMachine: names.restore, input: { cache, ...request, keepClients: true } }]
       : [],
   };
 };
@@ -94,8 +94,8 @@ export const withCrossCheck = (
       const [page, discrepancy] = [await workflow.buildPage(session, run), crossCheck(run)];
       // The JSON is the run's raw output, which cannot explain why gdf stops.
       const displayedPage = discrepancy ? applyCrossCheck(page, discrepancy) : page;
-      const { line, todo: action } = composePage(displayedPage, session.config);
-      if (discrepancy && session.output === 'json') terminal.say(line, formatAsInPage(session, action));
+      const { line, action } = composePage(displayedPage, session.config);
+      if (discrepancy && session.output === 'json') terminal.printMessage(line, formatAsInPage(session, action));
       return displayedPage;
     },
   };

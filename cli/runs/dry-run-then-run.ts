@@ -37,12 +37,17 @@ export const runAndPrint = async (session: Session, plan: Omit<RunPlan, 'name' |
 
 /** Shows what a run would do, and starts it if nothing blocks it and the user confirms. Returns the exit status. */
 export const dryRunThenRun = async (session: Session, plan: RunPlan, yes: true | undefined): Promise<number> => {
-  terminal.say('Starting with a dry run, which does not change anything:');
+  terminal.printMessage('Starting with a dry run, which does not change anything:');
   const firstResult = await performDryRun(session, plan);
   const hasWaited = firstResult.result === 'held' && (await plan.waitForBlocker?.(firstResult.output));
   const dryRunResult = hasWaited ? await performDryRun(session, plan) : firstResult;
   if (dryRunResult.result !== 'done') return printRunResult(session, dryRunResult);
-  terminal.say('', ...formatPageForTerminal(dryRunResult.page, session), '', ...((await plan.warnings?.()) ?? []));
+  terminal.printMessage(
+    '',
+    ...formatPageForTerminal(dryRunResult.page, session),
+    '',
+    ...((await plan.warnings?.()) ?? []),
+  );
   if (!yes) await confirm(plan.change, plan.name);
   return runAndPrint(session, plan);
 };
@@ -64,7 +69,7 @@ export const printRunResult = (
   const isJson = session.output === 'json';
   if (isJson) terminal.printData(output);
   else terminal.print('', ...formatPageForTerminal(page, session), '');
-  terminal.say(...warnings);
+  terminal.printMessage(...warnings);
   if (!isJson) terminal.print(verdict);
   return result === 'done' ? 0 : 1;
 };

@@ -42,7 +42,7 @@ export const buildFailoverRunPage = async (session: Session, { arn, end, state }
     const recentChecks =
       outcome.heldBy === 'ApprovalDeclined' || outcome.heldBy === 'Unanswered' ? await readRecentChecks() : {};
     const availability = evaluateAvailability(
-      getSignalsAtClose(fullState.assessment, { ...recentChecks, servedSince: undefined, now, heldBy: outcome.heldBy }),
+      getSignalsAtClose(fullState.assessment, { ...recentChecks, recoveredAt: undefined, now, heldBy: outcome.heldBy }),
     );
     const [, datastore] = resolveDatastore(session.config, fullState.run.datastore);
     const [dns, cooldownSeconds] = [getDnsClientsAfterRun(fullState, datastore), datastore.policy.cooldown];
@@ -75,7 +75,7 @@ export const buildFailoverRunPage = async (session: Session, { arn, end, state }
     state: partialState,
     later: await readRecentChecks(),
     intent: await readIntent(session, { arn, datastore, region }),
-    byHand: buildPromotionCommand(settings, region),
+    manualPromotion: buildPromotionCommand(settings, region),
     lastResort: buildSeparationCommand(settings, region),
   });
 };

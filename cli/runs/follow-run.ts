@@ -71,7 +71,7 @@ const withRetries = async (
   region: string,
   read: () => Promise<readonly HistoryEvent[]>,
 ): Promise<readonly HistoryEvent[]> => {
-  const target = session.place(region);
+  const target = session.target(region);
   for (let failures = 0; ; failures++) {
     try {
       return await read();
@@ -82,7 +82,7 @@ const withRetries = async (
           cause: error,
         });
       if (failures === 0)
-        terminal.say(`${target.region} is not responding. The run continues in that Region. Retrying.`);
+        terminal.printMessage(`${target.region} is not responding. The run continues in that Region. Retrying.`);
       await pause(session, defaultPollMs);
     }
   }

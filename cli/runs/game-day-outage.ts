@@ -39,7 +39,7 @@ export const readOutageLimit = async (
 };
 
 interface Operator {
-  readonly by: string;
+  readonly requestedBy: string;
   /**
    * `ask` prompts the user at this terminal, `give` approves on the user's behalf, and `leave` leaves the request to
    * others.
@@ -60,7 +60,7 @@ export const handleGameDayOutage = (session: Session, operator: Operator) => {
     pendingResponse = undefined;
     if (failure === undefined || hasWarned || cancellation.signal.aborted) return;
     hasWarned = true;
-    terminal.say({ text: `Could not read the approval request: ${failure}. Retrying.`, style: 'warn' });
+    terminal.printMessage({ text: `Could not read the approval request: ${failure}. Retrying.`, style: 'warn' });
   };
   let pendingAcknowledgement: Promise<void> | undefined;
   const onStep = ({ kind, state, payload }: Step): void => {
@@ -71,9 +71,9 @@ export const handleGameDayOutage = (session: Session, operator: Operator) => {
     if (call ?? givenUp ?? promotingSince) cancellation.abort();
     else if (askedAt && operator.approval !== 'leave')
       pendingResponse ??= listPendingApprovals(session, { name: day.datastore, regions: [day.away] }).then(
-        ({ open: [pendingApproval], unread: [failure] }) =>
+        ({ open: [pendingApproval], readErrors: [failure] }) =>
           pendingApproval
-            ? approve(session, { ...operator, day, question: pendingApproval }, cancellation.signal)
+            ? approve(session, { ...operator, day, request: pendingApproval }, cancellation.signal)
             : scheduleRetry(failure),
         (error: unknown) => scheduleRetry(getErrorMessage(error)),
       );
@@ -90,24 +90,26 @@ export const handleGameDayOutage = (session: Session, operator: Operator) => {
 /** Never rejects, because the game day continues and anyone else can respond. */
 const approve = async (
   session: Session,
-  { by, approval, day, question: pendingApproval }: Operator & { day: GameDay; question: PendingApproval },
+  { requestedBy, approval, day, request: pendingApproval }: Operator & { day: GameDay; request: PendingApproval },
   cancellation: AbortSignal,
 ): Promise<void> => {
   const { datastore: name } = day;
   if (cancellation.aborted) return;
   try {
-    terminal.say('');
+    terminal.printMessage('');
     showPendingApproval(session, pendingApproval);
-    if (approval === 'ask') await confirm(`You will approve as ${by}.`, name, cancellation);
+    if (approval === 'ask') await confirm(`You will approve as ${requestedBy}.`, name, cancellation);
     // Approval that was given in advance does not apply to a failover for a real outage.
     else if (!isGameDayPausing(pendingApproval.gameDayPause, Date.now())) return;
-    await sendApprovalResponse(session, pendingApproval, { by, reason: `game day ${day.execution.name}` });
-    terminal.say(`Approved as ${by}.`);
+    await sendApprovalResponse(session, pendingApproval, { by: requestedBy, reason: `game day ${day.execution.name}` });
+    terminal.printMessage(`Approved as ${requestedBy}.`);
   } catch (error) {
     if (cancellation.aborted) return;
     const command = `${gdf} approve ${name}${session.flags}`;
-    terminal.say({ text: `Not approved: ${getErrorMessage(error)}`, style: 'warn' });
-    terminal.say(`Writes are still paused. Approve in another terminal, or add --decline to give up: ${command}`);
+    terminal.printMessage({ text: `Not approved: ${getErrorMessage(error)}`, style: 'warn' });
+    terminal.printMessage(
+      `Writes are still paused. Approve in another terminal, or add --decline to give up: ${command}`,
+    );
   }
 };
 
@@ -117,11 +119,11 @@ const approve = async (
  */
 const acknowledge = async (
   session: Session,
-  { by, day, call }: Operator & { day: GameDay; call: NonNullable<SimulatedOutage['call']> },
+  { requestedBy, day, call }: Operator & { day: GameDay; call: NonNullable<SimulatedOutage['call']> },
 ): Promise<void> => {
   const { epoch, calledAt: promotedAt } = call;
   const reason = `game day ${day.execution.name}`;
-  const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, by, reason });
+  const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, by: requestedBy, reason });
   const write = (region: Region) =>
     callWithTimeout(session, region, () =>
       parameters(session.world(region)).write(
@@ -131,5 +133,5 @@ const acknowledge = async (
     );
   const writeResults = await Promise.all([day.away, day.home].map(write));
   if (writeResults.some(({ outcome }) => outcome === 'answered'))
-    terminal.say(`Acknowledged the failover as ${by}, which ended its cooldown.`);
+    terminal.printMessage(`Acknowledged the failover as ${requestedBy}, which ended its cooldown.`);
 };

@@ -31,7 +31,7 @@ export const moveCache = async (options: RunOptions, cacheName: string | undefin
     readCache(session, [name, cache]),
     warnOnConfigDrift(session, region ?? getRecoveryRegion(cache)),
   ]);
-  terminal.say(...describeRejectedReads(session, [cacheState]));
+  terminal.printMessage(...describeRejectedReads(session, [cacheState]));
 
   const move: MoveContext = {
     name,
@@ -39,7 +39,7 @@ export const moveCache = async (options: RunOptions, cacheName: string | undefin
     ...resolveSourceAndTarget(cacheState, region),
     request: options.request,
     session,
-    reading: cacheState,
+    state: cacheState,
     runs: {},
     reporter: terminalReporter,
   };
@@ -50,10 +50,10 @@ export const moveCache = async (options: RunOptions, cacheName: string | undefin
 };
 
 const terminalReporter: Reporter = {
-  onStep: (number, title) => terminal.say('', { text: `Step ${number} of 4: ${title}`, style: 'strong' }),
-  say: (text) => terminal.say(text),
-  warn: (text) => terminal.say({ text, style: 'warn' }),
-  following: (workflow) => workflow,
+  onStep: (number, title) => terminal.printMessage('', { text: `Step ${number} of 4: ${title}`, style: 'strong' }),
+  printMessage: (text) => terminal.printMessage(text),
+  warn: (text) => terminal.printMessage({ text, style: 'warn' }),
+  withProgress: (workflow) => workflow,
 };
 
 /** Validates the Region that the user specified, if any. Throws `UsageError` if the cache cannot move there. */
@@ -97,10 +97,10 @@ export const resolveSourceAndTarget = (
 
 const dryRunThenMove = async (move: MoveContext, { dryRun, yes }: RunOptions): Promise<MoveResult> => {
   const { name, to } = move;
-  if (!dryRun) terminal.say('Starting with a dry run, which does not change anything:');
+  if (!dryRun) terminal.printMessage('Starting with a dry run, which does not change anything:');
   const plan = await dryRunMove(move);
   if (dryRun || plan.outcome !== 'planned') return plan;
-  terminal.say(
+  terminal.printMessage(
     '',
     ...(plan.facts ?? []).map((fact) => formatAsInPage(move.session, fact)),
     'Keep gdf running until the move finishes, because gdf starts each step.',
@@ -116,7 +116,7 @@ const dryRunThenMove = async (move: MoveContext, { dryRun, yes }: RunOptions): P
 const reportResult = ({ session, name, to, runs }: MoveContext, result: MoveResult): number => {
   const { outcome, summary } = result;
   const isJson = session.output === 'json';
-  (isJson ? terminal.say : terminal.print)(...formatMoveResult(result, session));
+  (isJson ? terminal.printMessage : terminal.print)(...formatMoveResult(result, session));
   if (isJson) terminal.printData({ summary, cache: name, outcome, region: to.region, runs });
   return isMoveSuccess(outcome) ? 0 : 1;
 };

@@ -135,7 +135,7 @@ const getResult = ({ end, state }: CompletedRun): RunResult => {
 
 /** The workflow for failovers, switchovers and their dry runs. */
 export const failoverWorkflow: Workflow = {
-  machine: names.stateMachine,
+  stateMachine: names.stateMachine,
   describeStep: describeStepDetail,
   getResult,
   getSummary: summariseFailover,

@@ -12,7 +12,7 @@ export const formatPageForTerminal = (
   session: PrintOptions & Pick<Session, 'config'>,
 ): readonly Line[] => {
   const page = composePage(rawPage, session.config);
-  const { line, denial, todo: action, details = [], requests = [], commands, execution } = page;
+  const { line, denial, action, details = [], requests = [], commands, execution } = page;
   // Users also paste commands that appear inside sentences. Without the session's options, a sandbox command would go
   // to AWS.
   const format = (text: Advice): string => formatForTerminal(session, text);
@@ -23,16 +23,16 @@ export const formatPageForTerminal = (
   ];
   const facts = [...page.facts, ...details];
   return [
-    { text: line, style: 'strong', of: page },
+    { text: line, style: 'strong', source: page },
     ...[...denial, action].map((text) => ({ text: format(text), style: 'strong' as const })),
     '',
     ...facts.map(format),
-    ...requests.flatMap((request) => formatSuggestion(request.why, toGdfCommand(request))),
-    ...commands.flatMap(({ why: purpose, gdf, command }) => formatSuggestion(purpose, gdf || command)),
+    ...requests.flatMap((request) => formatSuggestion(request.label, toGdfCommand(request))),
+    ...commands.flatMap(({ label: purpose, gdf, command }) => formatSuggestion(purpose, gdf || command)),
     '',
     ...(execution === undefined ? [] : [{ text: `Execution: ${execution}`, style: 'dim' as const }]),
     {
-      text: `Runbook: ${page.about.map((section) => formatRunbookReference(session.config, section)).join(', ')}`,
+      text: `Runbook: ${page.runbookSections.map((section) => formatRunbookReference(session.config, section)).join(', ')}`,
       style: 'dim',
     },
   ];

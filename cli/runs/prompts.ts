@@ -2,7 +2,7 @@ import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 
 /** The interface through which a bulk command interacts with the user. */
-export interface Prompter extends Pick<typeof terminal, 'say' | 'print' | 'printData'> {
+export interface Prompter extends Pick<typeof terminal, 'printMessage' | 'print' | 'printData'> {
   /** Throws `UsageError` unless the user confirms the change by typing the word. */
   readonly confirm: (change: string, word: string) => Promise<void>;
 }
@@ -12,7 +12,7 @@ export const createPrompter = ({ yes }: { readonly yes?: true }): Prompter => ({
   ...terminal,
   confirm: async (change, word) => {
     assertInteractive(yes);
-    if (yes) terminal.say(change);
+    if (yes) terminal.printMessage(change);
     else await confirm(change, word);
   },
 });
@@ -27,7 +27,7 @@ export const assertInteractive = (yes: true | undefined): void => {
 
 /** Prompts the user to type the name before a change. Throws `UsageError` if the input does not match. */
 export const confirm = async (change: string, name: string, signal?: AbortSignal): Promise<void> => {
-  terminal.say({ text: change, style: 'strong' });
+  terminal.printMessage({ text: change, style: 'strong' });
   const input = await terminal.ask(`Type ${name} to continue: `, signal);
   if (input !== name) throw new UsageError(`you typed '${input}', not ${name}. Nothing changed.`);
 };

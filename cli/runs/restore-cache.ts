@@ -48,13 +48,13 @@ export const restoreCache = async (options: RunOptions, cacheName: string | unde
   if (options.dryRun) return showDryRun(session, plan);
   if (test) {
     if (options.request.backup === undefined) await waitForLatestBackup(session, { name, cache, region });
-    terminal.say(
+    terminal.printMessage(
       `Testing a restore of ${name} in ${region}. Clients are not affected. The test cluster is deleted afterwards.`,
     );
     return runAndPrint(session, plan);
   }
   const change =
-    keepClients || cacheState?.follows
+    keepClients || cacheState?.sourceDatastore
       ? `${name} will be restored in ${region}${empty ? ' without data' : ''}. No clients will be moved.`
       : describeRestoreChange(name, region, options.request);
   return dryRunThenRun(
@@ -190,7 +190,7 @@ const getSummary = ({ end }: CompletedRun): Advice | undefined => {
 
 /** The workflow that restores caches from their backups. */
 export const restoreWorkflow: Workflow = {
-  machine: names.restore,
+  stateMachine: names.restore,
   describeStep: describeStepDetail,
   getResult,
   getSummary,

@@ -73,7 +73,7 @@ const getDefaultCutoverRegion = ({ flags }: Session, location: CacheLocation): R
   const recoveryRegion = getRecoveryRegion(cache);
   if (regions.some(({ region, published }) => region === recoveryRegion && published.outcome === 'dark'))
     throw new UsageError(`${recoveryRegion} is not responding: to fail the clients back, add --region ${cache.home}`);
-  const existingClusters = listObservedClusters(location).filter(({ found }) => valueOrUndefined(found));
+  const existingClusters = listObservedClusters(location).filter(({ view }) => valueOrUndefined(view));
   const homeClusters = existingClusters.filter(({ region }) => region === cache.home);
   if (homeClusters.length < 2) return recoveryRegion;
   if (homeClusters.length === existingClusters.length) return cache.home;

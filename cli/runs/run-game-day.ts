@@ -38,8 +38,8 @@ export const runGameDay = async (options: RunOptions, requestedName: string | un
     const change = `The primary of ${name} will move to ${region} and back. Writes will pause twice.${restartNote}`;
     return dryRunThenRun(session, { ...plan, name, change }, options.yes);
   }
-  const by = String(options.request.requestedBy);
-  const { onStep, finish } = handleGameDayOutage(session, { by, approval: options.yes ? 'leave' : 'ask' });
+  const requestedBy = String(options.request.requestedBy);
+  const { onStep, finish } = handleGameDayOutage(session, { requestedBy, approval: options.yes ? 'leave' : 'ask' });
   const change = `Clients of ${name} will experience an outage, and writes will pause again during the failback.${restartNote}`;
   const limits = { limit, freeze: datastore.policy.freeze };
   const getWarnings = async () =>
@@ -127,14 +127,14 @@ const getSummary = ({ end }: CompletedRun): string | undefined => {
 };
 
 /** Stopping a game day after its first switchover leaves the primary outside its home Region. */
-const buildFailbackAdvice = (day: GameDayState['day']): Pick<Page, 'todo' | 'requests'> => ({
-  todo: `Check where the primary is: it may be in ${day.away}. Nothing will move it back to ${day.home}.`,
+const buildFailbackAdvice = (day: GameDayState['day']): Pick<Page, 'action' | 'requests'> => ({
+  action: `Check where the primary is: it may be in ${day.away}. Nothing will move it back to ${day.home}.`,
   requests: [buildFailbackRequest(day)],
 });
 
 /** The game day workflow, which rehearses a failover in AWS. */
 export const gameDayWorkflow: Workflow = {
-  machine: names.gameDay,
+  stateMachine: names.gameDay,
   describeStep: describeStepDetail,
   getResult,
   getSummary,

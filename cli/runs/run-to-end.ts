@@ -21,7 +21,7 @@ export const runToEnd = async (
   { region, request }: { readonly region: Region; readonly request: Request },
   { pollMs, onStep = () => {} }: FollowOptions = {},
 ): Promise<CompletedRun> => {
-  const executionArn = await startRun(session, { region, machine: names.stateMachine }, request);
+  const executionArn = await startRun(session, { region, stateMachine: names.stateMachine }, request);
   return followRun(session, { executionArn, pollMs }, onStep);
 };
 

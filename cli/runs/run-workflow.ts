@@ -26,7 +26,7 @@ export type RunResult = 'done' | 'held' | 'failed';
 
 /** A workflow and the functions that interpret its runs. */
 export interface Workflow {
-  readonly machine: string;
+  readonly stateMachine: string;
   /** The runs are backups for a move. */
   readonly isFresh?: boolean;
   /** The interval between reads of a run's history. */
@@ -74,8 +74,12 @@ export const runWorkflow = async (
   session: Session,
   { workflow, region, request }: { readonly workflow: Workflow; readonly region: string; readonly request: Request },
 ): Promise<FinishedRun> => {
-  const arn = await startRun(session, { region, machine: workflow.machine, isFresh: workflow.isFresh }, request);
-  return watchRun(session, { workflow, arn, isDry: request.dryRun === true });
+  const arn = await startRun(
+    session,
+    { region, stateMachine: workflow.stateMachine, isFresh: workflow.isFresh },
+    request,
+  );
+  return watchRun(session, { workflow, arn, isDryRun: request.dryRun === true });
 };
 
 /**
@@ -83,7 +87,7 @@ export const runWorkflow = async (
  */
 export const watchRun = async (
   session: Session,
-  { workflow, arn, isDry: isDryRun, isFirstStep }: WatchOptions,
+  { workflow, arn, isDryRun, isFirstStep }: WatchOptions,
 ): Promise<FinishedRun> => {
   const printStep = createStepPrinter((step) => {
     workflow.onStep?.(step);
@@ -119,7 +123,7 @@ export const watchRun = async (
 interface WatchOptions {
   readonly workflow: Workflow;
   readonly arn: string;
-  readonly isDry?: boolean;
+  readonly isDryRun?: boolean;
   readonly isFirstStep?: (step: Step) => boolean;
 }
 
@@ -154,9 +158,9 @@ export const buildFailedRunPage = (
     datastore: undefined,
     region: arn.split(':')[3] ?? '',
     clients: { state: 'unchecked', detail: `\`${gdf} status${flags}\` shows the current state` },
-    todo: getRemedy(error.Error) ?? 'Review the cause below and the execution history.',
+    action: getRemedy(error.Error) ?? 'Review the cause below and the execution history.',
     facts: [parseStoredAdvice(`${error.Error}: ${getCaughtErrorMessage(error)}`)],
     execution: arn,
-    about: [section],
+    runbookSections: [section],
   };
 };

@@ -13,7 +13,7 @@ import { checkRequest } from './check-request.ts';
 /** Identifies a workflow in a Region. `machine` does not include the deployment name prefix. */
 export interface WorkflowRef {
   readonly region: Region;
-  readonly machine: string;
+  readonly stateMachine: string;
   /** The run is a backup for a move. */
   readonly isFresh?: boolean | undefined;
 }
@@ -21,8 +21,11 @@ export interface WorkflowRef {
 export const createStepFunctionsClient = (session: Session, region: Region): SFNClient =>
   session.connect(SFNClient, region);
 
-export const getStateMachineArn = ({ config }: Pick<Session, 'config'>, { region, machine }: WorkflowRef): string =>
-  `arn:${getRegionPartition(region) ?? 'aws'}:states:${region}:${config.account}:stateMachine:${deploymentNames(config).machine(machine)}`;
+export const getStateMachineArn = (
+  { config }: Pick<Session, 'config'>,
+  { region, stateMachine }: WorkflowRef,
+): string =>
+  `arn:${getRegionPartition(region) ?? 'aws'}:states:${region}:${config.account}:stateMachine:${deploymentNames(config).machine(stateMachine)}`;
 
 /**
  * Starts an execution and returns its ARN. The execution name makes SDK retries idempotent. Throws `UsageError`, or
@@ -33,7 +36,7 @@ export const startRun = async (
   workflow: WorkflowRef,
   input: Readonly<Record<string, unknown>>,
 ): Promise<string> => {
-  checkRequest(workflow.machine, input);
+  checkRequest(workflow.stateMachine, input);
   // Every run for a datastore is preceded by a dry run, so only the dry run needs to wait for this read.
   if (input.dryRun === true && typeof input.datastore === 'string')
     await assertDeployed(session, workflow.region, input.datastore);
@@ -42,14 +45,14 @@ export const startRun = async (
     stateMachineArn: getStateMachineArn(session, workflow),
     name: buildGdfExecutionName(`${input.datastore ?? input.cache}`, {
       id,
-      isDry: input.dryRun === true,
+      isDryRun: input.dryRun === true,
       isFresh: workflow.isFresh,
     }),
     input: JSON.stringify(input),
   });
   const kind = input.dryRun === true ? 'dry run' : 'run';
   const warning = `The ${kind} may or may not have started. To check, run: ${gdf} history${input.dryRun === true ? ' --all' : ''}${session.flags}`;
-  const { executionArn = '' } = await mutateOrExplain(session.place(workflow.region), warning, () =>
+  const { executionArn = '' } = await mutateOrExplain(session.target(workflow.region), warning, () =>
     createStepFunctionsClient(session, workflow.region).send(command),
   );
   return executionArn;

@@ -8,7 +8,7 @@ export interface StepUpdate {
   readonly seconds: number;
   readonly detail: string;
   /** False if the previous step had the same state and the same result. */
-  readonly isNews: boolean;
+  readonly hasChanged: boolean;
 }
 
 /** Creates a step handler that reports each step that has a result. */
@@ -24,7 +24,7 @@ export const createStepHandler = (
     const detail = describeStep(step);
     if (detail === undefined) return;
     const hasChanged = state !== previousUpdate?.state || detail !== previousUpdate.detail;
-    previousUpdate = { state, seconds: Math.round((at.getTime() - startedAt) / 1000), detail, isNews: hasChanged };
+    previousUpdate = { state, seconds: Math.round((at.getTime() - startedAt) / 1000), detail, hasChanged };
     report(previousUpdate);
   };
 };
@@ -45,7 +45,7 @@ const pollingStates: readonly string[] = [
  */
 export const createStepPrinter = (describeStep: (step: Step) => string | undefined): ((step: Step) => void) => {
   let lastOutput: { readonly state: string; readonly line: Line } | undefined;
-  return createStepHandler(describeStep, ({ state, seconds, detail, isNews: hasChanged }) => {
+  return createStepHandler(describeStep, ({ state, seconds, detail, hasChanged }) => {
     // A restore reports its own elapsed time. In a recorded terminal session, each redraw would add a line.
     if (state === 'CheckCluster' && !hasChanged) return;
     const isErased =
@@ -55,7 +55,7 @@ export const createStepPrinter = (describeStep: (step: Step) => string | undefin
       state,
       line: [{ text: `${formatElapsedSeconds(seconds)}  ${state.padEnd(18)}`, style: 'dim' }, hang, detail],
     };
-    terminal.say(lastOutput.line);
+    terminal.printMessage(lastOutput.line);
   });
 };
 

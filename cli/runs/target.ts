@@ -33,11 +33,14 @@ export const chooseTargetRegion = async (
       `${primary} is already the primary, and no standby is responding: to try anyway, add --region ${target}`,
     );
   if (target !== preferredRegion)
-    terminal.say({ text: `${preferredRegion} is preferred but is not responding. Using ${target}.`, style: 'warn' });
+    terminal.printMessage({
+      text: `${preferredRegion} is preferred but is not responding. Using ${target}.`,
+      style: 'warn',
+    });
   if (target !== undefined) return target;
   assertValidCredentials(session, groups);
   const responses = [...groups].map(([member, read]) =>
-    read.outcome === 'answered' ? `${member} responded` : explainFailure(read.detail, session.place(member)),
+    read.outcome === 'answered' ? `${member} responded` : explainFailure(read.detail, session.target(member)),
   );
   throw new UsageError(`no SECONDARY was found (${responses.join('; ')}): specify the Region to promote with --region`);
 };

@@ -19,7 +19,7 @@ export const waitForLatestBackup = async (
   if (!getKindTraits(cache).requiresRestoreTest) return;
   const regionBackups = await listStoredBackups(session, [name, cache]);
   const findLatest = (entries: typeof regionBackups) =>
-    findLatestGoodBackup(entries.flatMap(({ found: listResult }) => valueOrUndefined(listResult) ?? []))?.manifest;
+    findLatestGoodBackup(entries.flatMap(({ backups: listResult }) => valueOrUndefined(listResult) ?? []))?.manifest;
   const [latestBackup, localBackup] = [
     findLatest(regionBackups),
     findLatest(regionBackups.filter((entry) => entry.region === region)),
@@ -30,7 +30,8 @@ export const waitForLatestBackup = async (
     Date.now() - Date.parse(latestBackup.dataFrom) > hourMs
   )
     return;
-  terminal.say(`Waiting for S3 to copy ${latestBackup.backup} to ${region}.`);
+  terminal.printMessage(`Waiting for S3 to copy ${latestBackup.backup} to ${region}.`);
   const cause = await waitForCopy(session, { name, to: { region }, reporter: terminal }, latestBackup);
-  if (cause !== undefined) terminal.say({ text: `The test will use an older backup: ${cause}.`, style: 'warn' });
+  if (cause !== undefined)
+    terminal.printMessage({ text: `The test will use an older backup: ${cause}.`, style: 'warn' });
 };

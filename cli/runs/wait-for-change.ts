@@ -33,9 +33,9 @@ interface WaitOptions {
 export const waitForChange = async (session: Session, options: WaitOptions, output: unknown): Promise<boolean> => {
   const change = findTransientBlockers(output).find(({ guard }) => guard === 'ChangeInProgress');
   if (!change) return false;
-  terminal.say('', { text: print(session.config, formatGuardViolation(change)), style: 'warn' });
+  terminal.printMessage('', { text: print(session.config, formatGuardViolation(change)), style: 'warn' });
   if (!(await confirmWait(options))) return false;
-  terminal.say(`Waiting up to ${formatDuration(maxWaitMs)} for the change to finish. Press Ctrl-C to stop.`);
+  terminal.printMessage(`Waiting up to ${formatDuration(maxWaitMs)} for the change to finish. Press Ctrl-C to stop.`);
   await withInterruptWarning('No switchover was started. Nothing changed.', () => repeatDryRun(session, options));
   return true;
 };
@@ -47,7 +47,7 @@ const confirmWait = async ({ wait, yes }: WaitOptions): Promise<boolean> => {
     return /^(y(es)?)?$/i.test(
       await terminal.ask('Wait for the change to finish? You will be asked to confirm afterwards. [Y/n] '),
     );
-  terminal.say('To wait for the change to finish, add --wait.');
+  terminal.printMessage('To wait for the change to finish, add --wait.');
   return false;
 };
 

@@ -38,13 +38,13 @@ export const readServiceReadiness = async (
 
 /** Pure. */
 export const evaluateServiceReadiness = (
-  session: Pick<Session, 'place'>,
+  session: Pick<Session, 'target'>,
   { datastore, region, services, note: read }: RegionServices & { readonly datastore: string },
   now: Date,
 ): ServiceReadiness => {
   const base = { datastore, kind: 'ecsServices', region, checkedAt: undefined, findings: [], isReady: false } as const;
   if (read.outcome === 'dark') return { ...base, failure: 'not responding' };
-  if (read.outcome !== 'answered') return { ...base, failure: explainFailure(read.detail, session.place(region)) };
+  if (read.outcome !== 'answered') return { ...base, failure: explainFailure(read.detail, session.target(region)) };
   const record = read.value;
   const uncheckedServices = services
     .map(formatServiceName)

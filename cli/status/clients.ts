@@ -91,7 +91,7 @@ const evaluateDnsClients = (status: Status): DnsClients | undefined => {
 /** gdf cannot connect to the cache, so only the primary's Region knows the value of the key. */
 const evaluateKey = (regions: readonly RegionStatus[], primary: Region): ClientReachability =>
   listPagedProblems(regions).some(({ region, reason }) => region === primary && reason === 'PrimaryNotAnnounced')
-    ? { state: 'unknown', why: `the key does not point to ${primary}` }
+    ? { state: 'unknown', reason: `the key does not point to ${primary}` }
     : reachable;
 
 const evaluateParameters = (regions: readonly RegionStatus[]): readonly (ClientGroup & { readonly name: Region })[] => {
@@ -130,8 +130,8 @@ const evaluateParameter = (
   }: { readonly lead: Region; readonly original: PublishedEndpoint | undefined },
 ): ClientReachability => {
   if (published.outcome === 'dark') return reachable;
-  if (isInvalidParameter(published)) return { state: 'unserved', why: 'the parameter is invalid' };
-  if (published.outcome !== 'answered') return { state: 'unknown', why: 'the parameter could not be read' };
+  if (isInvalidParameter(published)) return { state: 'unserved', reason: 'the parameter is invalid' };
+  if (published.outcome !== 'answered') return { state: 'unknown', reason: 'the parameter could not be read' };
   const { primaryRegion } = published.value ?? {};
   const [host] = listEndpointHosts(published.value);
   const isEdited =
@@ -140,7 +140,7 @@ const evaluateParameter = (
   if (target === primary) return reachable;
   return {
     state: 'unserved',
-    why: `the parameter ${target === undefined ? 'does not exist yet' : `points to ${target}`}`,
+    reason: `the parameter ${target === undefined ? 'does not exist yet' : `points to ${target}`}`,
   };
 };
 
@@ -153,18 +153,18 @@ export const evaluateDnsRecord = ({ datastore: { dns }, record, regions }: Statu
   if (dns === 'none' || record === undefined || primary === undefined) return undefined;
   // The Route 53 control plane goes down with us-east-1, but the primary's Region can still resolve the DNS record.
   const { standing: activeAlerts = [] } =
-    valueOrUndefined(regions.find(({ region }) => region === primary.primaryRegion)?.memory) ?? {};
+    valueOrUndefined(regions.find(({ region }) => region === primary.primaryRegion)?.state) ?? {};
   if (
     record.outcome !== 'answered' &&
     activeAlerts.some(({ reason, detail }) => reason === 'RecordNotChanged' && detail)
   )
-    return { state: 'unserved', why: 'the DNS record could not be updated' };
-  if (record.outcome !== 'answered') return { state: 'unknown', why: 'Route 53 could not be read' };
+    return { state: 'unserved', reason: 'the DNS record could not be updated' };
+  if (record.outcome !== 'answered') return { state: 'unknown', reason: 'Route 53 could not be read' };
   if (isHostOf(primary, record.value)) return undefined;
   const target = findRegionByHost(record.value, regions) ?? record.value;
   return {
     state: 'unserved',
-    why: target === undefined ? 'the DNS record does not exist' : `the DNS record points to ${target}`,
+    reason: target === undefined ? 'the DNS record does not exist' : `the DNS record points to ${target}`,
   };
 };
 

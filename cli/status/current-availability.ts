@@ -104,5 +104,5 @@ export const getWritablePrimaryWarning = (
   if (primary === undefined) return [];
   const risk =
     primary === target ? '' : ` If ${target} takes over, any writes that have not been replicated to it will be lost.`;
-  return [{ text: `${datastore}: ${formatClientsLine(clients)}${risk}`, style: 'warn', of: clients }];
+  return [{ text: `${datastore}: ${formatClientsLine(clients)}${risk}`, style: 'warn', source: clients }];
 };

@@ -17,7 +17,7 @@ import { findCooldownEnd, findRegionInOutage, listActiveAlarms, listPagedProblem
 import { getReportedRole, type RegionStatus } from './read-region.ts';
 import type { Status } from './read-status.ts';
 import { findStandby } from './standby.ts';
-import { findUnreadSuccessor, isPausedByGameDay } from './stored-availability.ts';
+import { findUnreadableSuccessor, isPausedByGameDay } from './stored-availability.ts';
 
 /** Collects the facts that the Regions have stored, and the list of sources that gdf could not read. Pure. */
 export const collectStatusFacts = (status: Status): Facts => {
@@ -36,22 +36,23 @@ export const collectStatusFacts = (status: Status): Facts => {
   // The break-glass procedure publishes a cluster as soon as it accepts writes. The API may report its role much later.
   const isAheadOfApi =
     currentPrimary?.byHand && regions.some(({ group }) => valueOrUndefined(group)?.status === 'modifying');
-  const { standby, leaving: detachingRegion } = findStandby(status);
+  const { standby, detachingRegion } = findStandby(status);
   return {
     availability: { ...availability, ...findMisroutedClients(status) },
     primary,
     isPrimaryUnresponsive: probes.some(({ badSince }) => badSince !== undefined),
     isAuthRejected: probes.some(({ failedWrite }) => isAuthError(failedWrite?.refusal)),
     standby,
-    leaving: detachingRegion,
-    others: regions.some(({ group }) => valueOrUndefined(group)?.status === 'primary-only') ? 'none' : undefined,
-    // gdf itself does not have a role. Regions whose role it could not read are listed in `unread`.
-    blind: undefined,
+    detachingRegion,
+    otherRegions: regions.some(({ group }) => valueOrUndefined(group)?.status === 'primary-only') ? 'none' : undefined,
+    // gdf itself does not have a role. Regions whose role it could not read are listed in `unreadable`.
+    regionWithUnknownRole: undefined,
     separated: currentPrimary?.separated ? currentPrimary.primaryRegion : undefined,
-    successor: findUnreadSuccessor(regions)?.epoch.region ?? (isContested ? currentPrimary?.primaryRegion : undefined),
+    successor:
+      findUnreadableSuccessor(regions)?.epoch.region ?? (isContested ? currentPrimary?.primaryRegion : undefined),
     isContested,
     unpublished: isReplaced && !isAheadOfApi && primary !== currentPrimary?.primaryRegion ? primary : undefined,
-    asking: filterRegions(
+    regionsAwaitingApproval: filterRegions(
       regions,
       ({ incident }) => incident.outcome === 'answered' && getPendingApproval(incident.value, now),
     ),
@@ -59,8 +60,8 @@ export const collectStatusFacts = (status: Status): Facts => {
     problem: listPagedProblems(regions)[0],
     paused: filterRegions(regions, isPaused)[0],
     caveat: listWarnings(status)[0],
-    deployed: getDeploymentState(regions),
-    unread: listUnreadSources(status),
+    deploymentState: getDeploymentState(regions),
+    unreadable: listUnreadableSources(status),
     stopped: undefined,
   };
 };
@@ -93,7 +94,7 @@ const wasJustPublished = ({ incident }: RegionStatus, now: number): boolean => {
 };
 
 const findChange = (regionState: RegionStatus, now: number): Activity | undefined => {
-  const { region, group, incident, memory: reconcileState } = regionState;
+  const { region, group, incident, state: reconcileState } = regionState;
   if (valueOrUndefined(group)?.status !== 'modifying') return undefined;
   const intent = incident.outcome === 'answered' ? getLatestIntent(incident.value) : undefined;
   const since = valueOrUndefined(reconcileState)?.changingSince ?? now;
@@ -154,7 +155,7 @@ const listUnreachableOldPrimaries = (regions: readonly RegionStatus[]): readonly
 };
 
 const findRecordedWarning = (regionState: RegionStatus, status: Status): StatusCaveat | undefined => {
-  const { region, memory: reconcileState } = regionState;
+  const { region, state: reconcileState } = regionState;
   if (reconcileState.outcome !== 'answered') return undefined;
   const { checkedAheadAt, standing: activeAlerts = [] } = reconcileState.value ?? {};
   if (isCheckOverdue(checkedAheadAt, status.readAt))
@@ -172,22 +173,22 @@ const areChecksSuspended = ({ incident }: RegionStatus, now: number): boolean =>
   return outage !== undefined && !hasEnded(outage, now);
 };
 
-const getDeploymentState = (regions: readonly RegionStatus[]): Facts['deployed'] => {
+const getDeploymentState = (regions: readonly RegionStatus[]): Facts['deploymentState'] => {
   if (regions.every(({ deployed }) => valueOrUndefined(deployed)?.isMissing)) return 'nothing';
   const isUnpublished = regions.every(({ published }) => published.outcome === 'answered' && !published.value);
   return isUnpublished ? 'unpublished' : undefined;
 };
 
-const listUnreadSources = ({ regions, record, flag }: Status): readonly string[] => {
-  const isUnread = (result: { readonly outcome: string } | undefined): boolean =>
+const listUnreadableSources = ({ regions, record, flag }: Status): readonly string[] => {
+  const isUnreadable = (result: { readonly outcome: string } | undefined): boolean =>
     result !== undefined && result.outcome !== 'answered';
-  const unreadRegions = filterRegions(
+  const unreadableRegions = filterRegions(
     regions,
-    ({ region, group, published, probe, incident, memory: reconcileState, alarms }) =>
+    ({ region, group, published, probe, incident, state: reconcileState, alarms }) =>
       group.outcome === 'dark' ||
-      (isUnread(published) && !isInvalidParameter(published)) ||
-      [probe, incident, reconcileState, alarms].some(isUnread) ||
-      (region === flag?.refuge && isUnread(flag.isRaised)),
+      (isUnreadable(published) && !isInvalidParameter(published)) ||
+      [probe, incident, reconcileState, alarms].some(isUnreadable) ||
+      (region === flag?.refuge && isUnreadable(flag.isRaised)),
   );
-  return isUnread(record) ? [...unreadRegions, 'Route 53'] : unreadRegions;
+  return isUnreadable(record) ? [...unreadableRegions, 'Route 53'] : unreadableRegions;
 };

@@ -12,7 +12,7 @@ import type { Status } from './read-status.ts';
  * Lists the problems that would affect the next failover to a Region. Used by both `gdf status` and `gdf ready`. Pure.
  */
 export const listFailoverProblems = (regionState: RegionStatus, status: Status): readonly FailoverBlocker[] => {
-  const storedBlockers = listFailoverBlockers(valueOrUndefined(regionState.memory));
+  const storedBlockers = listFailoverBlockers(valueOrUndefined(regionState.state));
   return storedBlockers.some(isReplicationProblem)
     ? storedBlockers
     : [...detectPartition(regionState, status), ...storedBlockers];

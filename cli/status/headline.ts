@@ -76,10 +76,10 @@ export const buildStatusHeadline = (
 };
 
 export const formatHeadline = (name: string, headline: Headline, config: Audience): readonly Line[] => {
-  const { state, clients, line, todo: action, moreActions: otherActions, warnings, isIdle } = headline;
+  const { state, clients, line, action, moreActions: otherActions, warnings, isIdle } = headline;
   const style = clients.state === 'unchecked' ? undefined : availabilityStyles[state];
   return [
-    [{ text: name, style: 'strong' }, '  ', hang, { text: line, style, of: clients }],
+    [{ text: name, style: 'strong' }, '  ', hang, { text: line, style, source: clients }],
     ...[action, ...otherActions].map((item) =>
       indented({ text: print(config, item), style: isIdle ? undefined : 'strong' }),
     ),

@@ -33,7 +33,7 @@ export const listOpenProblems = (status: Status): readonly OpenProblem[] => [
 ];
 
 export const listPagedProblems = (regions: readonly RegionStatus[]): readonly OpenProblem[] => {
-  const problems = regions.flatMap(({ region, memory: reconcileState }) =>
+  const problems = regions.flatMap(({ region, state: reconcileState }) =>
     listOpenAlerts(valueOrUndefined(reconcileState)?.standing).map((problem) => ({ ...problem, region })),
   );
   return problems
@@ -53,7 +53,7 @@ const getRank = (problem: ActiveAlert, allProblems: readonly ActiveAlert[]): num
   return [
     getProblemDefinition(problem).dataLossFollowUp,
     !isPagedDaily(problem) && !isSymptom,
-    getProblemDefinition(problem).blocks && !isSymptom,
+    getProblemDefinition(problem).blocksFailover && !isSymptom,
     true,
   ].findIndex(Boolean);
 };
@@ -89,6 +89,11 @@ export const findCooldownEnd = ({ regions, datastore, readAt }: Status): number 
   const endsAt = (getLatestPromotionTime({ published }) ?? 0) + datastore.policy.cooldown * 1000;
   const acknowledged = new Map(regions.flatMap(({ region, acknowledged: read }) => (read ? [[region, read]] : [])));
   const recordEpoch = { outcome: 'answered', value: undefined } as const;
-  const assessment = assessAcknowledgement({ here: regions[0]?.region ?? '', acknowledged, published, recordEpoch });
+  const assessment = assessAcknowledgement({
+    localRegion: regions[0]?.region ?? '',
+    acknowledged,
+    published,
+    recordEpoch,
+  });
   return endsAt > readAt && !(assessment && 'by' in assessment) ? endsAt : undefined;
 };

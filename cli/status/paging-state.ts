@@ -10,7 +10,7 @@ import type { Session } from '../session.ts';
 
 /** The pages that a Region has sent through its notifier and its alarms. */
 export interface PagingState {
-  readonly memory: CallResult<ReconcileMemory | undefined>;
+  readonly state: CallResult<ReconcileMemory | undefined>;
   /** The alarms that are in the ALARM state, identified by their runbook sections. */
   readonly alarms: CallResult<readonly PagingAlarm[]>;
 }
@@ -44,8 +44,8 @@ export const readPagingState = async (session: Session, region: Region, name: st
     ),
     session.withTimeout(region, monitoring(session.world(region)).readAlarms(region, alarmNames)),
   ]);
-  if (read.outcome !== 'answered') return { memory: reconcileState, alarms: read };
+  if (read.outcome !== 'answered') return { state: reconcileState, alarms: read };
   const firingNames = read.value.flatMap((alarmView) => (alarmView.state === 'ALARM' ? alarmView.name : []));
   const value = alarms.flatMap(({ alarm, alarmName }) => (firingNames.includes(alarmName) ? alarm : []));
-  return { memory: reconcileState, alarms: { outcome: 'answered', value } };
+  return { state: reconcileState, alarms: { outcome: 'answered', value } };
 };

@@ -78,10 +78,10 @@ const findLastChange = (regions: readonly RegionStatus[]): Status['lastChange'] 
   const published = findHighestEpochValue(regions.map((regionState) => valueOrUndefined(regionState.published)))?.epoch;
   if (published === undefined || (recordedIntent && compareEpochs(recordedIntent.epoch, published) >= 0))
     return recordedIntent;
-  const isUnread = regions.some(
+  const isUnreadable = regions.some(
     ({ region, incident }) => region === published.region && incident.outcome !== 'answered',
   );
-  return isUnread ? { unreadIn: published.region } : recordedIntent;
+  return isUnreadable ? { unreadIn: published.region } : recordedIntent;
 };
 
 /** Finds the Region whose published endpoint has this host. */

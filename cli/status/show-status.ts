@@ -27,7 +27,7 @@ export const showStatus = async (
   const session = await openSession(connection);
   const { datastores, caches } = selectDatastoresAndCaches(session.config, name, connection);
   return async () => {
-    const [statuses, { readings: cacheStates, failures }] = await Promise.all([
+    const [statuses, { states: cacheStates, failures }] = await Promise.all([
       Promise.all(datastores.map(([item, datastore]) => readStatus(session, item, datastore))),
       readCaches(session, caches),
     ]);
@@ -39,7 +39,9 @@ export const showStatus = async (
     if (connection.output === 'json')
       terminal.printData([...statuses.map(toStatusJson), ...cacheStates.map(toCacheStatusJson)]);
     else terminal.print(...formatStatus({ datastores: statuses, caches: cacheStates }, session));
-    terminal.say(...new Set([...statuses.flatMap((status) => describeFailures(session, status)), ...failures]));
+    terminal.printMessage(
+      ...new Set([...statuses.flatMap((status) => describeFailures(session, status)), ...failures]),
+    );
     const areCachesHealthy = cacheStates.every(isCacheHealthy);
     if (!statuses.every(isHealthy) || (caches.affectsExitStatus && !areCachesHealthy)) return 1;
     if (!areCachesHealthy) terminal.print(ignoredCachesWarning);
@@ -58,7 +60,7 @@ const formatStatus = ({ datastores, caches }: OverviewData, session: Session): r
 const isHealthy = (status: Status): boolean => canAllWrite(status) && areAllServicesCurrent(status.services);
 
 /** Explains the failed reads. An unreachable Region is omitted, because its row already shows that. */
-const describeFailures = ({ place: getCallTarget }: Session, { regions, record, flag }: Status): readonly string[] => [
+const describeFailures = ({ target: getCallTarget }: Session, { regions, record, flag }: Status): readonly string[] => [
   ...regions.flatMap(({ region, group, published, deployed, probe, incident, lag, alarms }) =>
     explainRejections([group, published, deployed, probe, incident, lag, alarms], getCallTarget(region)),
   ),

@@ -12,7 +12,7 @@ import type { Status } from './read-status.ts';
  * healthiest secondaries. A Region that is leaving the Global Datastore is considered only if no other secondary could
  * be read. Pure.
  */
-export const findStandby = (status: Status): Pick<Facts, 'standby' | 'leaving'> => {
+export const findStandby = (status: Status): Pick<Facts, 'standby' | 'detachingRegion'> => {
   const { preference } = status.datastore;
   const getRank = ({ region }: RegionStatus): number => [...preference, region].indexOf(region);
   const regions = status.regions.toSorted((a, b) => getRank(a) - getRank(b));
@@ -20,17 +20,17 @@ export const findStandby = (status: Status): Pick<Facts, 'standby' | 'leaving'> 
   const secondaries = regions.filter(
     (candidate) =>
       getReportedRole(candidate) === 'SECONDARY' &&
-      candidate.memory.outcome === 'answered' &&
+      candidate.state.outcome === 'answered' &&
       !detachingRegions.includes(candidate),
   );
   const healthySecondaries = secondaries.filter((candidate) => !hasDetected(candidate, 'StandbyDown'));
   const standby =
     healthySecondaries.find(({ region }) => !cannotTakeOver(region, status)) ?? healthySecondaries[0] ?? secondaries[0];
-  if (!standby) return { standby: undefined, leaving: detachingRegions[0]?.region };
-  const unreadPreferredRegion = findUnreadPreferred(status);
+  if (!standby) return { standby: undefined, detachingRegion: detachingRegions[0]?.region };
+  const unreadPreferredRegion = findUnreadablePreferred(status);
   return {
-    standby: { region: standby.region, isDown: healthySecondaries.length === 0, after: unreadPreferredRegion },
-    leaving: undefined,
+    standby: { region: standby.region, isDown: healthySecondaries.length === 0, precededBy: unreadPreferredRegion },
+    detachingRegion: undefined,
   };
 };
 
@@ -46,10 +46,10 @@ const isDetaching = (regionState: RegionStatus, { datastore, regions }: Status):
   const view = valueOrUndefined(group);
   // After a cluster has left, its Region may no longer be able to find the Global Datastore.
   if (!view) return hasDetected(regionState, 'NotAMember');
-  return (findLocalMember(view, { here: localRegion, datastore })?.status ?? 'disassociating') === 'disassociating';
+  return (findLocalMember(view, { localRegion, datastore })?.status ?? 'disassociating') === 'disassociating';
 };
 
-const hasDetected = ({ memory: reconcileState }: RegionStatus, problem: string): boolean =>
+const hasDetected = ({ state: reconcileState }: RegionStatus, problem: string): boolean =>
   (valueOrUndefined(reconcileState)?.standing ?? []).some(
     ({ reason, firstSeenAt }) => reason === problem && firstSeenAt,
   );
@@ -60,12 +60,12 @@ const hasDetected = ({ memory: reconcileState }: RegionStatus, problem: string):
  */
 const cannotTakeOver = (region: Region, { regions, readAt: now }: Status): boolean =>
   regions.some(
-    ({ memory: reconcileState }) =>
+    ({ state: reconcileState }) =>
       findPersistentIneligibility(valueOrUndefined(reconcileState), { region, now }) !== undefined,
   );
 
 /** Returns the most preferred Region if gdf could not read it and nothing is known to disqualify it. */
-const findUnreadPreferred = (status: Status): Region | undefined => {
+const findUnreadablePreferred = (status: Status): Region | undefined => {
   const { datastore, regions } = status;
   const preferredRegion = findPreferredTarget({
     datastore,
@@ -73,7 +73,7 @@ const findUnreadPreferred = (status: Status): Region | undefined => {
   });
   const regionState = regions.find(({ region }) => region === preferredRegion);
   if (!regionState || regionState.group.outcome === 'dark') return undefined;
-  const isRead = regionState.group.outcome === 'answered' && regionState.memory.outcome === 'answered';
+  const isRead = regionState.group.outcome === 'answered' && regionState.state.outcome === 'answered';
   return isRead || isDetaching(regionState, status) || cannotTakeOver(regionState.region, status)
     ? undefined
     : preferredRegion;

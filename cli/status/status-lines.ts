@@ -129,7 +129,7 @@ const buildRegionRow = (regionState: RegionStatus, status: Status): Row => {
 };
 
 /** The cause of a failure is too long for a cell, so it is explained below the table. */
-const formatUnreadCell = (result: Exclude<CallResult<unknown>, { outcome: 'answered' }>): Piece =>
+const formatUnreadableCell = (result: Exclude<CallResult<unknown>, { outcome: 'answered' }>): Piece =>
   warning(isDenial(result.code) ? 'not read: access denied' : 'not read');
 
 const formatRoleCell = (regionState: RegionStatus, status: Status): Piece => {
@@ -140,12 +140,12 @@ const formatRoleCell = (regionState: RegionStatus, status: Status): Piece => {
   if (role !== undefined) return { text: role, style: role === 'PRIMARY' ? 'strong' : undefined };
   // A cluster that has left its Global Datastore may no longer be able to find it.
   const isStandalone = valueOrUndefined(published)?.separated && valueOrUndefined(published)?.primaryRegion === region;
-  return group.outcome === 'answered' || isStandalone ? warning('not a member') : formatUnreadCell(group);
+  return group.outcome === 'answered' || isStandalone ? warning('not a member') : formatUnreadableCell(group);
 };
 
 const formatParameterCell = ({ published }: RegionStatus, { regions }: Status): Piece => {
   if (published.outcome !== 'answered')
-    return isInvalidParameter(published) ? warning('not valid') : formatUnreadCell(published);
+    return isInvalidParameter(published) ? warning('not valid') : formatUnreadableCell(published);
   if (published.value === undefined) return warning('nothing yet');
   const { primaryRegion, epoch, separated } = published.value;
   const text = `${primaryRegion} (epoch ${epoch.counter}${separated ? ', separated' : ''})`;
@@ -160,7 +160,7 @@ const formatAutomationCell = ({ automation: { automation } }: RegionStatus): Pie
 
 const buildDnsRecordRow = ({ datastore: { dns }, record, regions }: Status): readonly Row[] => {
   if (dns === 'none' || record === undefined) return [];
-  if (record.outcome !== 'answered') return [['DNS record', formatUnreadCell(record)]];
+  if (record.outcome !== 'answered') return [['DNS record', formatUnreadableCell(record)]];
   if (record.value === undefined) return [['DNS record', `${dns.record} does not exist`]];
   const region = findRegionByHost(record.value, regions);
   return [['DNS record', `${dns.record} points to ${record.value}${region ? ` (${region})` : ''}`]];

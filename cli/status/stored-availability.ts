@@ -27,8 +27,8 @@ export const evaluateStoredAvailability = (storedState: StoredState): Availabili
   const { datastore, regions, readAt: now } = storedState;
   if (isPausedByGameDay(storedState)) return { state: 'unserved', detail: 'a game day has paused their writes' };
   const signals = getSignalsFromProbes(regions, { datastore, now });
-  const successor = findUnreadSuccessor(regions);
-  if (successor) return evaluateAvailability({ ...signals, here: signals.primary, successor });
+  const successor = findUnreadableSuccessor(regions);
+  if (successor) return evaluateAvailability({ ...signals, localRegion: signals.primary, successor });
   const probeAvailability = evaluateAvailability(signals);
   if (probeAvailability.state === 'unserved') return probeAvailability;
   const pagedOutages = regions.flatMap(
@@ -81,10 +81,10 @@ export const isPausedByGameDay = ({ regions, readAt }: StoredState): boolean =>
  * Finds a successor that the published primary knows about but that does not appear in any parameter that gdf can read.
  * Pure.
  */
-export const findUnreadSuccessor = (regions: readonly RegionStatus[]): Successor | undefined => {
+export const findUnreadableSuccessor = (regions: readonly RegionStatus[]): Successor | undefined => {
   const latestEndpoint = findHighestEpochValue(regions.map(({ published }) => valueOrUndefined(published)));
   const findRegionState = (name: string | undefined) => regions.find(({ region }) => region === name);
-  const successor = valueOrUndefined(findRegionState(latestEndpoint?.primaryRegion)?.memory)?.successor;
+  const successor = valueOrUndefined(findRegionState(latestEndpoint?.primaryRegion)?.state)?.successor;
   if (!latestEndpoint || !successor || compareEpochs(successor.epoch, latestEndpoint.epoch) <= 0) return undefined;
   return findRegionState(successor.epoch.region)?.published.outcome === 'answered' ? undefined : successor;
 };

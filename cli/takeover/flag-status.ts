@@ -31,7 +31,7 @@ export const readFlag = async (
 
 /** Whether a group of clients can reach the primary. */
 export interface ClientReachability extends Pick<Availability, 'state'> {
-  readonly why?: string;
+  readonly reason?: string;
 }
 
 /**
@@ -47,12 +47,12 @@ export const evaluateTakeoverClients = (
   const { refuge: takeoverRegion, isRaised } = flag;
   if (isRaised.outcome === 'answered' && isRaised.value)
     return takeoverRegion === primaryRegion
-      ? record && { state: 'served', why: 'the takeover flag points them there' }
-      : { state: 'unserved', why: `the takeover flag points them to ${takeoverRegion}` };
+      ? record && { state: 'served', reason: 'the takeover flag points them there' }
+      : { state: 'unserved', reason: `the takeover flag points them to ${takeoverRegion}` };
   if (isRaised.outcome === 'answered' || (isRaised.outcome === 'dark' && takeoverRegion !== primaryRegion))
-    return record && { state: record.state, why: 'they resolve through that DNS record' };
+    return record && { state: record.state, reason: 'they resolve through that DNS record' };
   if (takeoverRegion === primaryRegion && !record) return undefined;
-  return { state: 'unknown', why: 'the takeover flag could not be read' };
+  return { state: 'unknown', reason: 'the takeover flag could not be read' };
 };
 
 /** Describes the takeover flag briefly. Pure. */

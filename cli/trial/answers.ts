@@ -10,7 +10,7 @@ import type { Sample } from './watch-group.ts';
 /** The observations from a trial, even if it did not finish. */
 export interface TrialObservations {
   readonly home: Region;
-  readonly away: Region;
+  readonly standby: Region;
   /** The findings of the dry run. */
   readonly readiness: Outcome['readiness'];
   /** The last state of each run that a game day started or triggered, in order. */
@@ -100,7 +100,7 @@ const maxGapMs = 10_000;
 type Times = Pick<TrialResults, 'rolesShownSeconds' | 'otherRegionSeconds' | 'modifyingSeconds'>;
 
 /** Measures the first promotion as reported by the ElastiCache API. */
-const measureTimes = ({ samples, home, away: targetRegion }: TrialObservations): Times => {
+const measureTimes = ({ samples, home, standby: targetRegion }: TrialObservations): Times => {
   const findFirstTime = (region: Region, predicate: (sample: Sample) => boolean): number | undefined => {
     const regionSamples = samples.filter((failure) => failure.region === region);
     const index = regionSamples.findIndex(predicate);

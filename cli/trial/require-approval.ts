@@ -15,7 +15,7 @@ interface ApprovalModeOptions {
   readonly name: string;
   readonly region: Region;
   readonly configured: Automation;
-  readonly by: string;
+  readonly requestedBy: string;
   /** How long the switch remains in effect if gdf exits before deleting it. */
   readonly ms: number;
 }
@@ -30,17 +30,17 @@ export const withApprovalRequired = async <T>(
   options: ApprovalModeOptions,
   operation: () => Promise<T>,
 ): Promise<T> => {
-  const { name, region, configured: configuredMode, by, ms: durationMs } = options;
+  const { name, region, configured: configuredMode, requestedBy, ms: durationMs } = options;
   const port = parameters(session.world(region));
   const Name = deploymentNames(session.config).switchParameter(name);
   const read = () => session.withTimeout(region, port.read(region, Name));
   if (getEffectiveAutomation(configuredMode, { read: await read(), now: new Date() }).automation !== 'auto')
     return operation();
   const until = new Date(Date.now() + durationMs).toISOString();
-  const value = JSON.stringify({ automation: 'approve', reason: 'a trial', by, until });
+  const value = JSON.stringify({ automation: 'approve', reason: 'a trial', by: requestedBy, until });
   const expiryNotice = `The automation switch in ${region} expires at ${formatCompactTime(until, Date.now())}.`;
-  await mutateOrExplain(session.place(region), expiryNotice, () => port.write(Name, value));
-  terminal.say(`Automation in ${region} is set to approve for this outage. ${expiryNotice}`);
+  await mutateOrExplain(session.target(region), expiryNotice, () => port.write(Name, value));
+  terminal.printMessage(`Automation in ${region} is set to approve for this outage. ${expiryNotice}`);
   try {
     return await operation();
   } finally {

@@ -27,9 +27,9 @@ export const runTrial = async (options: Options, requestedName: string): Promise
   if (!options.dryRun) assertInteractive(options.yes);
   const file = resolveWritableFile(options.to);
   const trial = await openTrial(options, requestedName);
-  const { session, name, datastore, home, away: targetRegion } = trial;
+  const { session, name, datastore, home, standby: targetRegion } = trial;
   const findings: Findings = { runs: [] };
-  terminal.say(...formatWarningLines(trial));
+  terminal.printMessage(...formatWarningLines(trial));
   if (options.dryRun) {
     const isReady = await runPreflightChecks(trial, findings);
     if (options.output === 'json') terminal.printData({ isReady });
@@ -44,7 +44,14 @@ export const runTrial = async (options: Options, requestedName: string): Promise
   } finally {
     await watcher.stop();
     const { readiness, runs, outage, verdicts } = findings;
-    const results = deriveTrialResults({ home, away: targetRegion, readiness, runs, outage, samples: watcher.samples });
+    const results = deriveTrialResults({
+      home,
+      standby: targetRegion,
+      readiness,
+      runs,
+      outage,
+      samples: watcher.samples,
+    });
     reportResults(
       { answers: results, ...verdicts },
       { file, isSandbox: options.sandbox === true, output: options.output },
@@ -62,8 +69,8 @@ const openTrial = async (options: Options, requestedName: string): Promise<Trial
       `${name} does not have gameDays in your configuration file: add the setting with an outageLimit and deploy`,
     );
   const limit = await readOutageLimit(session, { name, datastore, region: targetRegion });
-  const by = options.dryRun ? (options.by ?? '') : await resolveOperatorName(options.by);
-  return { session, name, datastore, home, away: targetRegion, limit, by, yes: options.yes };
+  const requestedBy = options.dryRun ? (options.by ?? '') : await resolveOperatorName(options.by);
+  return { session, name, datastore, home, standby: targetRegion, limit, requestedBy, yes: options.yes };
 };
 
 /** The file is written only after 20 minutes, so an invalid path is rejected up front. */
@@ -84,7 +91,7 @@ const resolveWritableFile = (fileName: string): string => {
 const formatWarningLines = ({
   name,
   home,
-  away: targetRegion,
+  standby: targetRegion,
   limit,
   datastore: { policy },
 }: Trial): readonly Line[] => [
@@ -118,12 +125,12 @@ const reportResults = (
       ...formatTrialResults(results, isSandbox ? 'THIS SANDBOX' : 'THIS ACCOUNT'),
     );
   if (existsSync(file) && Object.values(results).every((value) => value === null))
-    terminal.say('', `The trial did not produce any results, so ${file} was not changed.`);
+    terminal.printMessage('', `The trial did not produce any results, so ${file} was not changed.`);
   else {
     writeFileSync(file, `${JSON.stringify(data, undefined, 2)}\n`);
-    terminal.say('', `Wrote ${file}. It does not contain account IDs, names or hosts. Nothing was uploaded.`);
+    terminal.printMessage('', `Wrote ${file}. It does not contain account IDs, names or hosts. Nothing was uploaded.`);
   }
-  terminal.say(
+  terminal.printMessage(
     gameDayWithOutage === 'passed'
       ? { text: 'The trial passed.', style: 'good' }
       : { text: 'The trial did not pass. It stopped at the last step above.', style: 'warn' },

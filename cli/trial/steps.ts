@@ -25,10 +25,10 @@ export interface Trial {
   readonly name: string;
   readonly datastore: Datastore;
   readonly home: Region;
-  readonly away: Region;
+  readonly standby: Region;
   /** The deployed `outageLimit`. */
   readonly limit: number;
-  readonly by: string;
+  readonly requestedBy: string;
   readonly yes: true | undefined;
 }
 
@@ -47,7 +47,7 @@ export interface Findings {
 type GroupWatcher = ReturnType<typeof watchGroup>;
 
 const printHeading = (step: number, text: string): void =>
-  terminal.say('', { text: `${step} of 4: ${text}`, style: 'strong' });
+  terminal.printMessage('', { text: `${step} of 4: ${text}`, style: 'strong' });
 
 /** The findings that running the trial resolves. */
 const resolvedByTrial: readonly string[] = ['RehearsalOverdue', 'PromotionUntried'];
@@ -58,20 +58,20 @@ const waitForFirstCheck = async (session: Session, namedDatastore: NamedDatastor
   for (let isFirst = true; ; isFirst = false) {
     const readiness = await readReadiness(session, namedDatastore, region);
     if (readiness.checkedAt !== undefined || readiness.failure || Date.now() > deadline) return readiness;
-    if (isFirst) terminal.say(`Waiting for the first check in ${region}.`);
+    if (isFirst) terminal.printMessage(`Waiting for the first check in ${region}.`);
     await pause(session, 5000);
   }
 };
 
 /** Runs the read-only steps. Returns whether a game day can follow. */
 export const runPreflightChecks = async (trial: Trial, findings: Findings): Promise<boolean> => {
-  const { session, name, datastore, home, away: targetRegion } = trial;
+  const { session, name, datastore, home, standby: targetRegion } = trial;
   printHeading(1, 'readiness for a failover');
   const results = await Promise.all(
     [home, targetRegion].map((region) => waitForFirstCheck(session, [name, datastore], region)),
   );
   for (const { findings: regionFindings, ...rest } of results)
-    terminal.say(
+    terminal.printMessage(
       ...formatReadinessLines(session, {
         ...rest,
         findings: regionFindings.filter(({ reason }) => !resolvedByTrial.includes(reason)),
@@ -90,7 +90,7 @@ export const runPreflightChecks = async (trial: Trial, findings: Findings): Prom
   if (result === 'done') return true;
   const isEmpty = parseLenient(RunState, state)?.assessment?.evidence.target.faultCodes?.includes('NoKeys');
   const emptyCacheMessage = `An empty cache is never promoted. Write one key to each shard of ${name} in ${home}, and start the trial again.`;
-  terminal.say('', ...(isEmpty ? [emptyCacheMessage] : formatPageForTerminal(page, session)));
+  terminal.printMessage('', ...(isEmpty ? [emptyCacheMessage] : formatPageForTerminal(page, session)));
   return false;
 };
 
@@ -99,7 +99,7 @@ export const runTrialSteps = async (
   trial: Trial,
   { findings, watch: watcher }: { findings: Findings; watch: GroupWatcher },
 ) => {
-  const { session, name, datastore, away: targetRegion, limit, by, yes } = trial;
+  const { session, name, datastore, standby: targetRegion, limit, requestedBy, yes } = trial;
   await waitUntilAvailable(session, watcher);
   if (!(await runPreflightChecks(trial, findings))) return;
 
@@ -110,12 +110,12 @@ export const runTrialSteps = async (
 
   printHeading(4, 'a game day with an outage');
   await waitUntilAvailable(session, watcher);
-  const { onStep, finish } = handleGameDayOutage(session, { by, approval: yes ? 'give' : 'ask' });
+  const { onStep, finish } = handleGameDayOutage(session, { requestedBy, approval: yes ? 'give' : 'ask' });
   const approvalOptions = {
     name,
     region: targetRegion,
     configured: datastore.policy.automation,
-    by,
+    requestedBy,
     ms: limit * 1000 + 5 * minuteMs,
   };
   const { report, state } = await withApprovalRequired(session, approvalOptions, () =>
@@ -135,17 +135,17 @@ interface GameDayStep {
 
 /** A blocked game day pages the on-call engineer, so a game day starts only after its dry run has passed. */
 const runGameDayStep = async (
-  { session, name, away: region, by }: Trial,
+  { session, name, standby: region, requestedBy }: Trial,
   { findings, workflow, request }: GameDayStep,
 ) => {
   const plan = {
     workflow,
     region,
-    request: { datastore: name, soak: 0, reason: 'a trial', requestedBy: by, ...request },
+    request: { datastore: name, soak: 0, reason: 'a trial', requestedBy, ...request },
   };
   const dryRunResult = await retryDryRun(session, plan);
   const finishedRun = dryRunResult.result === 'done' ? await runWorkflow(session, plan) : dryRunResult;
-  terminal.say('', ...formatPageForTerminal(finishedRun.page, session));
+  terminal.printMessage('', ...formatPageForTerminal(finishedRun.page, session));
   const report = parseLenient(GameDayReport, finishedRun.output);
   for (const executionArn of report?.executions ?? []) {
     const state = parseLenient(RunState, (await followRun(session, { executionArn }, () => {})).state);
@@ -160,7 +160,7 @@ const retryDryRun = async (session: Session, plan: Parameters<typeof runWorkflow
   for (let attempt = 1; ; attempt++) {
     const dryRunResult = await runWorkflow(session, { ...plan, workflow, request: { ...plan.request, dryRun: true } });
     if (dryRunResult.result !== 'held' || attempt === 4) return dryRunResult;
-    if (attempt === 1) terminal.say('The game day cannot start yet. Retrying for one minute.');
+    if (attempt === 1) terminal.printMessage('The game day cannot start yet. Retrying for one minute.');
     await pause(session, 20_000);
   }
 };
@@ -172,6 +172,6 @@ const maxModifyingMs = 15 * minuteMs;
 const waitUntilAvailable = async (session: Session, watcher: GroupWatcher): Promise<void> => {
   const deadline = Date.now() + maxModifyingMs;
   await pause(session, 3000);
-  if (watcher.isModifying()) terminal.say('Waiting for the Global Datastore to become available again.');
+  if (watcher.isModifying()) terminal.printMessage('Waiting for the Global Datastore to become available again.');
   while (watcher.isModifying() && Date.now() < deadline) await pause(session, 1000);
 };

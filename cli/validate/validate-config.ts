@@ -36,8 +36,8 @@ export const validateConfig = async ({
   output,
   ...selection
 }: ConfigSelection & Pick<Connection, 'output'>): Promise<number> => {
-  const { config, mistakes: errors } = await readConfigWithErrors(selection);
-  if (config) terminal.say(...formatDeploymentNotice(config, selection));
+  const { config, errors } = await readConfigWithErrors(selection);
+  if (config) terminal.printMessage(...formatDeploymentNotice(config, selection));
   const findings =
     config && errors.length === 0
       ? await checkStacks(config)
@@ -61,13 +61,13 @@ export const validateConfig = async ({
  */
 const readConfigWithErrors = async (
   selection: ConfigSelection,
-): Promise<{ readonly config?: Config; readonly mistakes: readonly string[] }> => {
+): Promise<{ readonly config?: Config; readonly errors: readonly string[] }> => {
   const duplicates: string[] = [];
   try {
-    return { config: await readSelectedConfig(selection, (line) => duplicates.push(line)), mistakes: duplicates };
+    return { config: await readSelectedConfig(selection, (line) => duplicates.push(line)), errors: duplicates };
   } catch (error) {
     if (!(error instanceof UnusableConfig)) throw error;
-    return { mistakes: [...duplicates, ...error.problems] };
+    return { errors: [...duplicates, ...error.problems] };
   }
 };
 

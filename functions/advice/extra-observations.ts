@@ -21,7 +21,7 @@ export interface ExtraObservations {
 /** Pure. */
 export const getExtraObservations = (
   observation: Observation,
-  { evidence, situation }: PassAssessment,
+  { evidence, health }: PassAssessment,
 ): ExtraObservations => {
   const { roles, preferred } = evidence;
   const isUnreachable = (region: Region | undefined): boolean =>
@@ -29,8 +29,8 @@ export const getExtraObservations = (
   return {
     isAlone: isIsolated(observation),
     isPreferredStandbyUnreachable: isUnreachable(preferred),
-    isAuthRejected: roles.here === 'PRIMARY' && describeLocalAuthFailure(observation.touch) !== undefined,
+    isAuthRejected: roles.here === 'PRIMARY' && describeLocalAuthFailure(observation.touchResult) !== undefined,
     unread: roles.here === 'SECONDARY' ? findUntestedReason(observation) : undefined,
-    unpublished: situation.name === 'unpublished' && !isUnreachable(roles.primary) ? roles.primary : undefined,
+    unpublished: health.name === 'unpublished' && !isUnreachable(roles.primary) ? roles.primary : undefined,
   };
 };

@@ -8,7 +8,7 @@ import type { Activity, Facts, Standby } from './facts.ts';
 interface ReconcileContext {
   readonly availability: Availability;
   /** Undefined for a run, which only stores its evidence. */
-  readonly beside: ExtraObservations | undefined;
+  readonly extraObservations: ExtraObservations | undefined;
 }
 
 /**
@@ -17,9 +17,9 @@ interface ReconcileContext {
  */
 export const buildFactsFromEvidence = (evidence: Evidence, context?: ReconcileContext): Facts => {
   const { here, roles, change, separated, confirmations } = evidence;
-  const { availability, beside: extraObservations } = context ?? {
+  const { availability, extraObservations } = context ?? {
     availability: evaluateAvailability(getSignalsFromEvidence(evidence)),
-    beside: undefined,
+    extraObservations: undefined,
   };
   const { refusal = confirmations.find((confirmation) => confirmation.refusal)?.refusal } = availability;
   const hasNoSecondary = change?.status === 'primary-only';
@@ -29,22 +29,22 @@ export const buildFactsFromEvidence = (evidence: Evidence, context?: ReconcileCo
     isPrimaryUnresponsive: isPrimaryUnresponsive(evidence),
     isAuthRejected: extraObservations?.isAuthRejected || confirmations.some(({ code }) => code === 'LoginRefused'),
     standby: roles.here === 'SECONDARY' ? getStandby(evidence, extraObservations) : undefined,
-    others: hasNoSecondary ? 'none' : extraObservations?.isAlone ? 'silent' : undefined,
-    blind: roles.here === 'unknown' ? here : undefined,
+    otherRegions: hasNoSecondary ? 'none' : extraObservations?.isAlone ? 'silent' : undefined,
+    regionWithUnknownRole: roles.here === 'unknown' ? here : undefined,
     separated,
-    leaving: evidence.isLeaving && roles.expected !== here ? here : undefined,
+    detachingRegion: evidence.isLeaving && roles.expected !== here ? here : undefined,
     successor: roles.here === 'PRIMARY' ? evidence.successor?.epoch.region : undefined,
     isContested: roles.disagree.length > 0,
     // A run's evidence only includes the local parameter, which may simply be lagging.
     unpublished: extraObservations?.unpublished,
     activity: hasNoSecondary ? undefined : getActivity(evidence, refusal),
     // Approval requests, problems and the automation switch are paged separately.
-    asking: [],
+    regionsAwaitingApproval: [],
     problem: undefined,
     paused: undefined,
     caveat: undefined,
-    deployed: undefined,
-    unread: [],
+    deploymentState: undefined,
+    unreadable: [],
     stopped: undefined,
   };
 };
@@ -71,7 +71,7 @@ const getStandby = (evidence: Evidence, extraObservations: ExtraObservations | u
   return {
     region: here,
     isDown: extraObservations?.unread !== undefined || isLockedOut || faultCodes.includes('CacheDown'),
-    after: isSecondChoice && isPreferredEligible ? preferred : undefined,
+    precededBy: isSecondChoice && isPreferredEligible ? preferred : undefined,
   };
 };
 

@@ -23,9 +23,9 @@ export interface Facts {
   /**
    * Set in the primary Region if the Global Datastore has no secondary (`none`) or no other Region responds (`silent`).
    */
-  readonly others: 'none' | 'silent' | undefined;
+  readonly otherRegions: 'none' | 'silent' | undefined;
   /** The observer's Region, if it cannot read its own role. */
-  readonly blind: Region | undefined;
+  readonly regionWithUnknownRole: Region | undefined;
 
   /** The Region that clients are pointed to, if its cluster has left the Global Datastore. */
   readonly separated: Region | undefined;
@@ -33,7 +33,7 @@ export interface Facts {
    * The Region that would take over, if an operator is removing its cluster from the Global Datastore and clients use a
    * different cluster.
    */
-  readonly leaving: Region | undefined;
+  readonly detachingRegion: Region | undefined;
   /** The Region that has replaced, or may have replaced, the published primary. */
   readonly successor: Region | undefined;
   /** The Regions report different primaries. */
@@ -42,7 +42,7 @@ export interface Facts {
   readonly unpublished: Region | undefined;
 
   /** The Regions in which a run is waiting for approval. */
-  readonly asking: readonly Region[];
+  readonly regionsAwaitingApproval: readonly Region[];
   readonly activity: Activity | undefined;
 
   /** The most important open problem. */
@@ -56,9 +56,9 @@ export interface Facts {
    * Set by gdf. `nothing`: the datastore is not deployed in any Region. `unpublished`: no Region has published its
    * endpoint yet.
    */
-  readonly deployed: 'nothing' | 'unpublished' | undefined;
+  readonly deploymentState: 'nothing' | 'unpublished' | undefined;
   /** Set by gdf: the Regions and services that it could not read. */
-  readonly unread: readonly string[];
+  readonly unreadable: readonly string[];
 
   /** Set when building the response to a run that changed nothing. */
   readonly stopped: StoppedRun | undefined;
@@ -69,7 +69,7 @@ export interface Standby {
   /** The standby's cache is not responding, or rejects the failover functions. */
   readonly isDown: boolean;
   /** The Region that takes precedence over this standby. */
-  readonly after: Region | undefined;
+  readonly precededBy: Region | undefined;
 }
 
 /** `takeover`: another Region is being promoted. `checks`: a new primary is waiting for its first health checks. */
@@ -107,5 +107,5 @@ export interface StoppedRun {
    * `overtaken`: the situation changed after the run's check. `slow`: the run's evidence became too old. `people`: the
    * approval request was declined or not answered.
    */
-  readonly by: 'otherRun' | 'overtaken' | 'slow' | 'people' | 'alreadyPrimary' | 'change' | 'arrivingData' | 'guard';
+  readonly cause: 'otherRun' | 'overtaken' | 'slow' | 'people' | 'alreadyPrimary' | 'change' | 'arrivingData' | 'guard';
 }

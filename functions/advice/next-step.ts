@@ -40,7 +40,12 @@ export const getFailoverTarget = (facts: Facts): Region | undefined => {
 const typicalModificationMs = 10 * minuteMs;
 
 /** Returns the step to take if a failover cannot help, or undefined if a failover might help. */
-export const findFailoverAlternative = ({ availability, activity, standby, leaving }: Facts): Step | undefined => {
+export const findFailoverAlternative = ({
+  availability,
+  activity,
+  standby,
+  detachingRegion,
+}: Facts): Step | undefined => {
   if (activity?.kind === 'promotion') {
     const { region, calledAt, ageMs } = activity;
     return ageMs < typicalModificationMs
@@ -50,7 +55,7 @@ export const findFailoverAlternative = ({ availability, activity, standby, leavi
   if (activity?.kind === 'takeover') return { code: 'FollowTakeover' };
   const capacityStep = adviseOnCapacity(availability);
   if (capacityStep) return capacityStep;
-  if (leaving) return { code: 'PublishByHand', region: leaving };
+  if (detachingRegion) return { code: 'PublishByHand', region: detachingRegion };
   return standby?.isDown ? { code: 'RepairStandby', region: standby.region } : undefined;
 };
 
@@ -59,12 +64,15 @@ const adviseOnCapacity = ({ refusal }: Facts['availability']): Step | undefined 
   return refusal === 'MAXCLIENTS' ? { code: 'CloseConnections' } : undefined;
 };
 
-const adviseBeforeFirstUse = ({ deployed, problem }: Facts): Step | undefined => {
-  if (deployed === 'nothing') return { code: 'Deploy' };
-  return deployed && (problem ? { code: 'Correct', ...problem } : { code: 'AwaitPublication' });
+const adviseBeforeFirstUse = ({ deploymentState, problem }: Facts): Step | undefined => {
+  if (deploymentState === 'nothing') return { code: 'Deploy' };
+  return deploymentState && (problem ? { code: 'Correct', ...problem } : { code: 'AwaitPublication' });
 };
 
-const adviseOnApproval = ({ asking: [region, secondRegion], availability }: Facts): Step | undefined => {
+const adviseOnApproval = ({
+  regionsAwaitingApproval: [region, secondRegion],
+  availability,
+}: Facts): Step | undefined => {
   if (secondRegion) return { code: 'ChooseRequest' };
   if (region === undefined) return undefined;
   const canWrite = availability.state === 'served' && !availability.isDoubtful;
@@ -114,24 +122,24 @@ const adviseWhenLockedOut = ({ isAuthRejected, availability }: Facts): Step | un
   isAuthRejected && availability.state === 'unknown' ? { code: 'CorrectLogin' } : undefined;
 
 const adviseOnOutage = (facts: Facts): Step => {
-  const { availability, primary, standby, activity, others, blind } = facts;
+  const { availability, primary, standby, activity, otherRegions, regionWithUnknownRole } = facts;
   const isOutageConfirmed = availability.state === 'unserved';
-  if (blind) return { code: 'AskOtherRegions', region: blind };
+  if (regionWithUnknownRole) return { code: 'AskOtherRegions', region: regionWithUnknownRole };
   const region = getFailoverTarget(facts);
-  if (region && standby?.after) return { code: 'DeferTo', region, preferred: standby.after };
+  if (region && standby?.precededBy) return { code: 'DeferTo', region, preferred: standby.precededBy };
   if (activity?.kind === 'change' && activity.ageMs < typicalModificationMs) return { code: 'AwaitChange' };
   if (facts.isContested) return { code: 'FindPrimary' };
   if (region) return { code: isOutageConfirmed ? 'FailOver' : 'FailOverIfLost', region };
   if (!isOutageConfirmed || primary === undefined) return adviseInvestigation(facts);
-  if (others === undefined) return { code: 'RepairPrimary', region: primary };
-  return { code: others === 'none' ? 'RepairOnlyCluster' : 'RepairUnlessCutOff', region: primary };
+  if (otherRegions === undefined) return { code: 'RepairPrimary', region: primary };
+  return { code: otherRegions === 'none' ? 'RepairOnlyCluster' : 'RepairUnlessCutOff', region: primary };
 };
 
 const adviseInvestigation = (facts: Facts): Step =>
   adviseOnFailedReads(facts) ?? adviseOnKnownCause(facts) ?? { code: 'AskClients' };
 
-const adviseOnFailedReads = ({ unread }: Facts): Step | undefined =>
-  unread.length > 0 ? { code: 'LookAgain', unread } : undefined;
+const adviseOnFailedReads = ({ unreadable }: Facts): Step | undefined =>
+  unreadable.length > 0 ? { code: 'LookAgain', unreadable } : undefined;
 
 /**
  * The primary accepts writes. Checks whether all clients can reach it, and whether the next failover would work for
@@ -148,11 +156,11 @@ const adviseWhenAvailable = (facts: Facts): Step => {
 };
 
 const adviseOnStaleClients = (facts: Facts): Step | undefined => {
-  const { dns, misled, cutOff } = facts.availability;
+  const { dns, misled: misdirectedRegions, cutOff } = facts.availability;
   if (cutOff) return { code: 'RepairLink', region: cutOff };
   const manualStep: Step | undefined = hasStaleDnsClients(dns)
     ? { code: 'PointDnsClients', dns }
-    : misled && { code: 'PointClients', misled };
+    : misdirectedRegions && { code: 'PointClients', misdirectedRegions };
   if (!manualStep) return undefined;
   return adviseOnActivity(facts) ?? (facts.paused ? { code: 'Resume', region: facts.paused } : manualStep);
 };
@@ -161,15 +169,18 @@ const adviseOnStaleClients = (facts: Facts): Step | undefined => {
  * During an outage, a run that changed nothing returns the datastore's next step. Otherwise the step responds to the
  * run's request.
  */
-const adviseAfterStop = ({ region, request, by }: StoppedRun, { step, facts }: { step: Step; facts: Facts }): Step => {
+const adviseAfterStop = (
+  { region, request, cause }: StoppedRun,
+  { step, facts }: { step: Step; facts: Facts },
+): Step => {
   const { state } = facts.availability;
-  if (state === 'served' && (request === 'automatic' || by === 'people')) return step;
-  if (by === 'otherRun') return { code: 'AwaitOtherRun' };
-  if (by === 'overtaken') return { code: 'SeeStatus' };
-  if (by === 'slow') return { code: 'TryAgain' };
-  if (state === 'unserved' || request === 'automatic' || by === 'people') return step;
-  if (by === 'alreadyPrimary') return { code: state === 'served' ? 'SwitchOverElsewhere' : 'Publish', region };
-  if (request === 'switchover') return { code: by === 'change' ? 'SwitchOverLater' : 'RemoveCause' };
+  if (state === 'served' && (request === 'automatic' || cause === 'people')) return step;
+  if (cause === 'otherRun') return { code: 'AwaitOtherRun' };
+  if (cause === 'overtaken') return { code: 'SeeStatus' };
+  if (cause === 'slow') return { code: 'TryAgain' };
+  if (state === 'unserved' || request === 'automatic' || cause === 'people') return step;
+  if (cause === 'alreadyPrimary') return { code: state === 'served' ? 'SwitchOverElsewhere' : 'Publish', region };
+  if (request === 'switchover') return { code: cause === 'change' ? 'SwitchOverLater' : 'RemoveCause' };
   if (state === 'unknown') return step.code === 'AskClients' ? { code: 'OverrideIfWrong' } : step;
-  return findFailoverAlternative(facts) ?? { code: by === 'arrivingData' ? 'SwitchOverInstead' : 'OverrideIfWrong' };
+  return findFailoverAlternative(facts) ?? { code: cause === 'arrivingData' ? 'SwitchOverInstead' : 'OverrideIfWrong' };
 };

@@ -26,7 +26,7 @@ export const formatFirstChecksHint = (region: Region): string =>
   `If ${region} was just deployed or has just recovered, wait ten minutes.`;
 
 const stepTexts: { readonly [Code in ActionableStepCode]: (step: Step<Code>) => Advice } = {
-  LookAgain: ({ unread }) => `${new Intl.ListFormat('en-GB').format(unread)} could not be read from here.`,
+  LookAgain: ({ unreadable }) => `${new Intl.ListFormat('en-GB').format(unreadable)} could not be read from here.`,
   Deploy: () => advice`Deploy this datastore: npx cdk deploy "${stackName('*')}", or apply the export.`,
   AwaitPublication: () => 'After a first deployment, wait for Reconcile, which runs every minute.',
 
@@ -48,8 +48,8 @@ const stepTexts: { readonly [Code in ActionableStepCode]: (step: Step<Code>) => 
   KeepWritersAway: ({ region }) => `If ${region} has taken over, stop all writes to the other Regions.`,
   FindPrimary: () => 'First find out which Region is the primary. Another Region may be accepting writes.',
   Publish: ({ region }) => `If this persists for two minutes, point clients to ${region}, which is the primary.`,
-  PointClients: ({ misled }) =>
-    `If this persists for three minutes, manually point the clients that read the parameter in ${misled.join(' and ')} to the primary.`,
+  PointClients: ({ misdirectedRegions }) =>
+    `If this persists for three minutes, manually point the clients that read the parameter in ${misdirectedRegions.join(' and ')} to the primary.`,
   PointDnsClients: ({ dns }) => getStaleDnsAction(dns),
 
   FailOver: ({ region }) => `Decide whether to fail over to ${region}.`,
@@ -79,7 +79,7 @@ const stepTexts: { readonly [Code in ActionableStepCode]: (step: Step<Code>) => 
   RepairUnlessCutOff: ({ region }) =>
     `First check for a page from another Region: ${region} may be isolated, and another Region may take over. If there is none, repair the cluster in ${region}.`,
 
-  Correct: ({ reason, region }) => advice`${reason} in ${region}: ${getProblemDefinition({ reason }).todo}`,
+  Correct: ({ reason, region }) => advice`${reason} in ${region}: ${getProblemDefinition({ reason }).action}`,
   CheckLink: ({ region }) =>
     `${region} is not receiving data from the primary. If this persists, check the events of both clusters and the AWS Health Dashboard.`,
   CheckClients: ({ reason, region }) =>

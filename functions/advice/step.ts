@@ -9,7 +9,7 @@ interface WithRegion {
 /** Every step that an operator may have to take next, with its arguments. */
 export interface StepArguments {
   Nothing: object;
-  LookAgain: { readonly unread: readonly string[] };
+  LookAgain: { readonly unreadable: readonly string[] };
   Deploy: object;
   AwaitPublication: object;
 
@@ -28,7 +28,7 @@ export interface StepArguments {
   KeepWritersAway: WithRegion;
   FindPrimary: object;
   Publish: WithRegion;
-  PointClients: { readonly misled: readonly Region[] };
+  PointClients: { readonly misdirectedRegions: readonly Region[] };
   PointDnsClients: { readonly dns: DnsClients };
 
   FailOver: WithRegion;

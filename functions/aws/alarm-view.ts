@@ -70,7 +70,7 @@ export const toCompositeAlarmView = (alarm: CompositeAlarm): AlarmView => ({
   state: parseAlarmState(alarm.StateValue),
   kind: 'composite',
   recent: [],
-  ...(alarm.ActionsEnabled === false && { isSilenced: true as const }),
+  ...(alarm.ActionsEnabled === false && { areActionsDisabled: true as const }),
   children: parseChildAlarms(requireField(alarm.AlarmRule, "a composite alarm's rule")),
 });
 

@@ -28,7 +28,7 @@ export const createApprovalRequests = (client: SFNClient): ApprovalRequests => (
     return hasFinished || typeof token !== 'string' ? undefined : { state, token };
   },
 
-  answer: async (taskToken, answer) => {
+  respond: async (taskToken, answer) => {
     if ('output' in answer) await client.send(new SendTaskSuccessCommand({ taskToken, ...answer }));
     else await client.send(new SendTaskFailureCommand({ taskToken, ...answer }));
   },

@@ -22,13 +22,13 @@ export const clusterSettings: Adapter<ClusterSettings> = (runtime) => {
   const clients = createClientCache(runtime, (options) => new ElastiCacheClient(options));
   const { readMember } = singleAttemptTopology(runtime);
   return {
-    memberOf: async (region, id) => {
+    getMember: async (region, id) => {
       const result = await retryReadWhileThrottled(runtime, () => readMember(region, id));
       if (result.outcome === 'refused') throw Object.assign(new Error(result.detail), { name: result.code });
       return valueOrUndefined(result);
     },
 
-    parametersOf: async (CacheClusterId) => {
+    getParameters: async (CacheClusterId) => {
       const client = clients(runtime.settings.region, 'there');
       const { CacheClusters } = await retryWhileThrottled(runtime, () =>
         client.send(new DescribeCacheClustersCommand({ CacheClusterId })),

@@ -39,7 +39,7 @@ export const functions: Adapter<Functions> = (runtime) => {
   };
 
   return {
-    touch: (datastore, request, remoteRegion) => {
+    touchCache: (datastore, request, remoteRegion) => {
       const location =
         remoteRegion === undefined ? { in: region } : ({ in: remoteRegion, profile: 'testWrite' } as const);
       return invoke({ ...location, name: names.touchCache(datastore) }, request, TouchResponse);

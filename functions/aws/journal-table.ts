@@ -18,7 +18,7 @@ interface Key {
 interface ConditionalUpdate {
   readonly set?: string;
   readonly remove?: string;
-  readonly when: string;
+  readonly condition: string;
   readonly values: Readonly<Record<string, unknown>>;
 }
 
@@ -52,7 +52,7 @@ export const journalTable = (runtime: Runtime) => {
     replace: async (
       key: Key,
       members: object,
-      { member, was: expectedValue }: { member: string; was: unknown },
+      { member, expected: expectedValue }: { member: string; expected: unknown },
     ): Promise<void> => {
       const command = new PutItemCommand({
         TableName,
@@ -65,7 +65,7 @@ export const journalTable = (runtime: Runtime) => {
     },
 
     /** An atomic compare-and-set. Returns false if the condition failed and nothing was written. */
-    change: async (key: Key, { set, remove, when: condition, values }: ConditionalUpdate): Promise<boolean> => {
+    change: async (key: Key, { set, remove, condition, values }: ConditionalUpdate): Promise<boolean> => {
       const update = [set && `SET ${set}`, remove && `REMOVE ${remove}`].filter(Boolean).join(' ');
       const definedValues = Object.entries(values).filter(([, value]) => value !== undefined);
       const command = new UpdateItemCommand({

@@ -44,12 +44,12 @@ export const journal: Adapter<Journal> = (runtime) => {
      * there are never two owners (N10). `yielding` is also compared, because the lock cannot be preempted once its
      * owner has stopped waiting.
      */
-    claim: (datastore, { claim: lock, from }) => {
+    acquireLock: (datastore, { lock, from }) => {
       const sameLockCondition =
         '#claim.#owner = :fromOwner AND #claim.#since = :fromSince AND #claim.#yielding = :fromYielding';
       return table.change(getIncidentKey(datastore), {
         set: '#claim = :claim',
-        when: `attribute_not_exists(#claim) OR #claim.#owner = :owner${from === undefined ? '' : ` OR (${sameLockCondition})`}`,
+        condition: `attribute_not_exists(#claim) OR #claim.#owner = :owner${from === undefined ? '' : ` OR (${sameLockCondition})`}`,
         values: {
           claim: lock,
           owner: lock.owner,
@@ -63,14 +63,14 @@ export const journal: Adapter<Journal> = (runtime) => {
     setPreemptible: (datastore, owner, isPreemptible) =>
       table.change(getIncidentKey(datastore), {
         set: '#claim.#yielding = :yielding',
-        when: '#claim.#owner = :owner',
+        condition: '#claim.#owner = :owner',
         values: { owner, yielding: isPreemptible },
       }),
 
     recordObsoleteRequest: (datastore, owner, obsoleteAt) =>
       table.change(getIncidentKey(datastore), {
         set: '#claim.#mootAt = :mootAt',
-        when: '#claim.#owner = :owner',
+        condition: '#claim.#owner = :owner',
         values: { owner, mootAt: obsoleteAt },
       }),
 
@@ -81,7 +81,7 @@ export const journal: Adapter<Journal> = (runtime) => {
     release: (datastore, owner) =>
       table.change(getIncidentKey(datastore), {
         remove: '#claim',
-        when: 'attribute_not_exists(#claim) OR #claim.#owner = :owner',
+        condition: 'attribute_not_exists(#claim) OR #claim.#owner = :owner',
         values: { owner },
       }),
 
@@ -89,7 +89,7 @@ export const journal: Adapter<Journal> = (runtime) => {
     accept: (datastore, intent, approval) =>
       table.change(getIncidentKey(datastore), {
         set: `#intent = :intent, #epoch = :epoch${approval ? ', #approval.#usedAt = :calledAt' : ''}`,
-        when: `#claim.#owner = :owner AND (${higherEpochCondition} OR ${sameAttemptCondition})${approval ? ` AND ${openRequestCondition}` : ''}`,
+        condition: `#claim.#owner = :owner AND (${higherEpochCondition} OR ${sameAttemptCondition})${approval ? ` AND ${openRequestCondition}` : ''}`,
         values: {
           intent,
           epoch: intent.epoch,
@@ -100,24 +100,24 @@ export const journal: Adapter<Journal> = (runtime) => {
         },
       }),
 
-    ask: (datastore, request) =>
+    requestApproval: (datastore, request) =>
       table.change(getIncidentKey(datastore), {
         set: '#approval = :approval, #claim.#yielding = :yielding',
-        when: '#claim.#owner = :owner',
+        condition: '#claim.#owner = :owner',
         values: { owner: request.owner, approval: request, yielding: true },
       }),
 
     withdraw: (datastore, owner, at) =>
       table.change(getIncidentKey(datastore), {
         set: '#approval.#expiresAt = :at',
-        when: '#approval.#owner = :owner AND #approval.#expiresAt > :at',
+        condition: '#approval.#owner = :owner AND #approval.#expiresAt > :at',
         values: { owner, at },
       }),
 
     recordDecline: (datastore, owner, declinedAt) =>
       table.change(getIncidentKey(datastore), {
         set: '#approval.#declinedAt = :declinedAt',
-        when: '#approval.#owner = :owner AND attribute_not_exists(#approval.#usedAt)',
+        condition: '#approval.#owner = :owner AND attribute_not_exists(#approval.#usedAt)',
         values: { owner, declinedAt },
       }),
 
@@ -128,7 +128,7 @@ export const journal: Adapter<Journal> = (runtime) => {
     recordSeparation: (datastore, epoch, { calledAt, approval: { owner, askedAt } }) =>
       table.change(getIncidentKey(datastore), {
         set: '#intent.#separateCalledAt = :calledAt, #approval.#usedAt = :calledAt',
-        when: `#claim.#owner = :owner AND #intent.#owner = :owner AND ${intentEpochCondition} AND ${openRequestCondition}
+        condition: `#claim.#owner = :owner AND #intent.#owner = :owner AND ${intentEpochCondition} AND ${openRequestCondition}
           AND (attribute_not_exists(#intent.#separateCalledAt) OR #intent.#separateCalledAt = :calledAt)`,
         values: { owner, calledAt, askedAt, ...toEpochValues(epoch) },
       }),
@@ -139,7 +139,7 @@ export const journal: Adapter<Journal> = (runtime) => {
       if (entries.length === 0) return true;
       return table.change(getIncidentKey(datastore), {
         set: entries.map(([name]) => `#intent.#${name} = :${name}`).join(', '),
-        when: intentEpochCondition,
+        condition: intentEpochCondition,
         values: { ...Object.fromEntries(entries), ...toEpochValues(epoch) },
       });
     },
@@ -147,7 +147,7 @@ export const journal: Adapter<Journal> = (runtime) => {
     storeEpoch: async (datastore, epoch) => {
       await table.change(getIncidentKey(datastore), {
         set: '#epoch = :epoch',
-        when: higherEpochCondition,
+        condition: higherEpochCondition,
         values: { epoch, ...toEpochValues(epoch) },
       });
     },
@@ -155,14 +155,14 @@ export const journal: Adapter<Journal> = (runtime) => {
     updateOutage: (datastore, { from, to }) =>
       table.change(getIncidentKey(datastore), {
         ...(to ? { set: '#outage = :outage' } : { remove: '#outage' }),
-        when: from ? '#outage.#revision = :revision' : 'attribute_not_exists(#outage)',
+        condition: from ? '#outage.#revision = :revision' : 'attribute_not_exists(#outage)',
         values: { outage: to, revision: from?.revision },
       }),
 
     recordPause: async (datastore, pause) => {
       await table.change(getIncidentKey(datastore), {
         set: '#gameDayPause = :pause',
-        when: 'attribute_not_exists(#gameDayPause) OR #gameDayPause.#since <= :since',
+        condition: 'attribute_not_exists(#gameDayPause) OR #gameDayPause.#since <= :since',
         values: { pause, since: pause.since },
       });
     },
@@ -171,7 +171,7 @@ export const journal: Adapter<Journal> = (runtime) => {
     writeProbe: (state, previousState) =>
       table.replace({ datastore: state.datastore, item: 'probe' }, state, {
         member: 'lookedAt',
-        was: previousState?.lookedAt,
+        expected: previousState?.lookedAt,
       }),
     readAddress: async (datastore, region) =>
       (await table.read({ datastore, item: `address#${region}` }, Address))?.address,

@@ -38,7 +38,7 @@ interface SendContext {
  * http://cetinich.net/content/2022/cloudwatch-pagerduty-sns/
  */
 export const formatForPager = (
-  { subject, body, pager: { opens, resolves } }: Message,
+  { subject, body, pager: { toOpen, toResolve } }: Message,
   context: SendContext,
 ): SnsMessage[] => {
   const [headline = '', ...rest] = body.split('\n\n');
@@ -59,16 +59,16 @@ export const formatForPager = (
     }),
   });
   return [
-    ...(opens
+    ...(toOpen
       ? [
-          buildStateChange(opens.key, 'ALARM', [
+          buildStateChange(toOpen.key, 'ALARM', [
             truncate(headline, maxBodyLength / 2),
-            resolutionNotes[opens.closedBy],
+            resolutionNotes[toOpen.closedBy],
             ...rest,
           ]),
         ]
       : []),
-    ...resolves.map((key) => buildStateChange(key, 'OK', [headline])),
+    ...toResolve.map((key) => buildStateChange(key, 'OK', [headline])),
   ];
 };
 

@@ -41,7 +41,7 @@ export const rehearsal: Adapter<Rehearsal> = (runtime) => {
       return `${prefix}:execution:${machine}:${name}`;
     },
 
-    endOf: async (executionArn) => {
+    getResult: async (executionArn) => {
       const targetRegion = executionArn.split(':')[3] ?? region;
       const { status, output } = await stepFunctions(targetRegion).send(new DescribeExecutionCommand({ executionArn }));
       return hasEnded(status) ? { output } : undefined;

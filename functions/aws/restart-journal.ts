@@ -16,7 +16,7 @@ export const restartJournal: Adapter<RestartJournal> = (runtime) => {
       table.change(restartKey, {
         set: '#note = :note, #revision = :revision',
         // The SDK retries a write whose response was lost. The retry then finds its own revision.
-        when: `${from === undefined ? 'attribute_not_exists(#revision)' : '#revision = :from'} OR #revision = :revision`,
+        condition: `${from === undefined ? 'attribute_not_exists(#revision)' : '#revision = :from'} OR #revision = :revision`,
         values: { note, from, revision: randomUUID() },
       }),
   };

@@ -109,7 +109,7 @@ export const cachingSecrets: Adapter<Secrets> = (runtime) => {
         credentialCache.set(name, { login: cacheCredentials, period: getCachePeriod(clock.now()) });
       return cacheCredentials;
     },
-    kept: (name) => {
+    getCached: (name) => {
       const entry = credentialCache.get(name);
       return entry?.period === getCachePeriod(clock.now()) ? entry.login : undefined;
     },

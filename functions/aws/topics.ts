@@ -61,9 +61,9 @@ export const topics: Adapter<Topics> = (runtime) => {
       const wasAccepted = (channel: Channel): boolean =>
         results.some((result) => result.channel === channel) && !findFailure(results, channel);
       // A chat message does not open an incident.
-      if (!wasAccepted('plain') && !wasAccepted(message.pager.opens ? 'pager' : 'chat'))
+      if (!wasAccepted('plain') && !wasAccepted(message.pager.toOpen ? 'pager' : 'chat'))
         throw findFailure(results, 'plain');
-      const pagerFailure = message.pager.opens && findFailure(results, 'pager');
+      const pagerFailure = message.pager.toOpen && findFailure(results, 'pager');
       if (pagerFailure)
         await send(formatAll(buildNotPagedNotice(message, { config, region, reason: describeError(pagerFailure) })));
       runtime.log.info(pagedLogLine, { subject: message.subject, clients: message.body.split('\n', 1).join() });
@@ -105,7 +105,7 @@ export const buildNotPagedNotice = (
     '',
     print(config, advice`Runbook: ${runbookSection('Test the pages')}`),
   ].join('\n');
-  return { subject: `NOT PAGED: ${subject}`, body, chat: { body, thread }, pager: { resolves: [] } };
+  return { subject: `NOT PAGED: ${subject}`, body, chat: { body, thread }, pager: { toResolve: [] } };
 };
 
 /** The ARNs of this Region's topics. */

@@ -18,14 +18,14 @@ interface DatastoreCopy extends LocalCache {
 }
 
 export const getBackedUpEntry = (
-  { config, region: here }: Pick<Settings, 'config' | 'region'>,
+  { config, region: localRegion }: Pick<Settings, 'config' | 'region'>,
   name: string,
 ): BackedUpEntry => {
   const cache = getBackedUpCache(config, name);
   const datastore = findBackedUpDatastore(config, cache);
   return datastore === undefined
-    ? { kind: 'cache', here, name, cache }
-    : { kind: 'copy', here, name, cache, datastore };
+    ? { kind: 'cache', localRegion, name, cache }
+    : { kind: 'copy', localRegion, name, cache, datastore };
 };
 
 /**

@@ -101,7 +101,7 @@ export const isUsableStatus = (status: string | undefined): boolean =>
 
 /** A cache under `backups`, together with the local Region. */
 export interface LocalCache {
-  readonly here: Region;
+  readonly localRegion: Region;
   readonly name: string;
   readonly cache: BackedUpCache;
 }

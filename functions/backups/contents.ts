@@ -22,10 +22,10 @@ export const sumShardContents = (shards: readonly CacheContents[]): CacheContent
   return { keys, expiring, averageTtlMs, ...(withUnknownTtl > 0 && { withUnknownTtl }) };
 };
 
-/** An upper bound: out of `keys`, at most `atMost` have not expired. */
+/** An upper bound: out of `keys`, at most `maxKeys` have not expired. */
 export interface KeyCountBound {
   readonly keys: number;
-  readonly atMost: number;
+  readonly maxKeys: number;
 }
 
 /**
@@ -42,10 +42,10 @@ export const getRemainingKeysBound = (contents: CacheContents, ageMs: number): K
   const maxSurviving = Math.ceil((expiring * averageTtlMs) / Math.max(1, ageMs));
   const minExpired = Math.max(0, expiring - withUnknownTtl - maxSurviving);
   // `keys` and `expiring` come from separate commands, so `expiring` may be the larger.
-  return { keys, atMost: Math.max(0, keys - minExpired) };
+  return { keys, maxKeys: Math.max(0, keys - minExpired) };
 };
 
-export const isMostlyExpired = ({ keys, atMost }: KeyCountBound): boolean => atMost * 2 < keys;
+export const isMostlyExpired = ({ keys, maxKeys }: KeyCountBound): boolean => maxKeys * 2 < keys;
 
 /** The server estimates the average TTL from samples, so the value lags. */
 const estimateLagMs = minuteMs;

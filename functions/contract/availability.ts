@@ -41,7 +41,7 @@ export interface ClientGroup {
   /** Whether these clients reach the cluster that accepts writes. `following`: the DNS record has just been changed. */
   readonly state: Availability['state'] | 'following';
   /** The observation behind the state. Absent if nothing was read or no explanation is needed. */
-  readonly why?: string;
+  readonly reason?: string;
   /** This parameter may have the highest epoch, in which case it also misdirects clients that read all parameters. */
   readonly mayBeHighest?: true | undefined;
 }
@@ -69,8 +69,13 @@ export type ObservedAvailability = Availability & { readonly isLikelyDown?: true
  */
 export type AvailabilityVerdict = (
   | ObservedAvailability
-  /** The cache in `writer` accepted writes at an earlier time. `when` is phrased as the start of a sentence. */
-  | { readonly state: 'earlier'; readonly when: string; readonly writer: Region; readonly dns?: DnsClients | undefined }
+  /** The cache in `writer` accepted writes at an earlier time. `timeText` is phrased as the start of a sentence. */
+  | {
+      readonly state: 'earlier';
+      readonly timeText: string;
+      readonly writer: Region;
+      readonly dns?: DnsClients | undefined;
+    }
   | { readonly state: 'unchecked'; readonly detail?: string }
   /** The page concerns something that clients do not use, such as a backup. */
   | { readonly state: 'unaffected' }

@@ -12,7 +12,7 @@ type Named<T> = readonly [string, T];
 /** Finds all inconsistencies within each backed-up cache, between the caches, and with the datastores. */
 export const checkBackups = (
   backups: readonly Named<BackedUpCache>[],
-  { surroundings: scope, datastores }: { surroundings: ConfigScope; datastores: readonly Named<Datastore>[] },
+  { scope, datastores }: { scope: ConfigScope; datastores: readonly Named<Datastore>[] },
 ): readonly ConfigProblem[] => [
   ...backups.flatMap(([name, cache]) =>
     [
@@ -39,7 +39,7 @@ const checkBackupSchedule = ({ every, at }: BackedUpCache): readonly ConfigProbl
   if (at === undefined || parseIntervalMs('1d') % parseIntervalMs(every) === 0) return [];
   const expected =
     "'2h', '3h', '4h', '6h', '8h', '12h', '24h' or '1d' together with at, which repeats daily (or remove at)";
-  return [{ path: ['every'], expected, got: formatConfigValue(every) }];
+  return [{ path: ['every'], expected, actual: formatConfigValue(every) }];
 };
 
 const checkTestSchedules = (cache: BackedUpCache): readonly ConfigProblem[] =>
@@ -51,7 +51,7 @@ const checkTestSchedules = (cache: BackedUpCache): readonly ConfigProblem[] =>
           {
             path,
             expected: 'tests only in the recovery Region, unless the home Region has a spare',
-            got: 'a schedule in the home Region',
+            actual: 'a schedule in the home Region',
           },
         ];
   });
@@ -68,7 +68,7 @@ const checkUserGroups = (cache: BackedUpCache): readonly ConfigProblem[] => {
     .map(([region]) => ({
       path: ['restore', region, 'userGroups'],
       expected: 'the user group that contains the IAM user',
-      got: 'nothing',
+      actual: 'nothing',
     }));
 };
 
@@ -86,7 +86,7 @@ const checkCopy = (cache: BackedUpCache, datastores: Caches['datastores']): read
   const sourceDatastore = findSourceDatastore(cache, datastores);
   if (sourceDatastore === undefined || !hasServices(cache)) return [];
   const expected = `the services under datastores.${sourceDatastore}, because this is a copy of that datastore and has no clients`;
-  return [{ path: ['ecsServices'], expected, got: 'services on the copy' }];
+  return [{ path: ['ecsServices'], expected, actual: 'services on the copy' }];
 };
 
 interface Caches {
@@ -107,7 +107,7 @@ const checkSpares = (
   return Object.entries(restore).flatMap(([region, { spare }]) => {
     if (spare === undefined) return [];
     const path = ['restore', region, 'spare'];
-    const reject = (expected: string) => [{ path, expected, got: formatConfigValue(spare) }];
+    const reject = (expected: string) => [{ path, expected, actual: formatConfigValue(spare) }];
     const firstId = replicationGroups[region];
     const [owner] = others.find(([, other]) => listClusterIdsInRegion(other, region).includes(spare)) ?? [];
     if (sourceDatastore !== undefined)
@@ -134,23 +134,23 @@ const checkRegions = (cache: BackedUpCache, scope: ConfigScope): readonly Config
     Object.entries({ warmUp, kmsKey }).flatMap(([key, arn]) =>
       arn === undefined || arn.split(':')[3] === region
         ? []
-        : [{ path: ['restore', region, key], expected: `an ARN in ${region}`, got: formatConfigValue(arn) }],
+        : [{ path: ['restore', region, key], expected: `an ARN in ${region}`, actual: formatConfigValue(arn) }],
     ),
   );
   return [
     ...(hasTwoRegions
       ? []
-      : [{ path: ['replicationGroups'], expected: `${home} and one other Region`, got: listOrNone(regions) }]),
+      : [{ path: ['replicationGroups'], expected: `${home} and one other Region`, actual: listOrNone(regions) }]),
     ...checkUnlistedRegions(regions, scope),
     ...missingRegions.map((region) => ({
       path: ['restore', region],
       expected: `the ${cache.kind === 'serverless' ? 'subnets' : 'subnet group'} and security groups of the restored cluster`,
-      got: 'nothing',
+      actual: 'nothing',
     })),
     ...extraRegions.map((region) => ({
       path: ['restore', region],
       expected: `a Region listed in replicationGroups (${listOrNone(regions)})`,
-      got: formatConfigValue(region),
+      actual: formatConfigValue(region),
     })),
     ...wrongRegionArns,
     ...checkNetwork(cache),
@@ -176,14 +176,14 @@ const checkNames = (
     if (record !== undefined) records.set(record, name);
     return [
       ...(datastoreNames.has(name)
-        ? [{ path: [], expected: 'a name that no datastore uses', got: formatConfigValue(name) }]
+        ? [{ path: [], expected: 'a name that no datastore uses', actual: formatConfigValue(name) }]
         : []),
       ...(prefixCache
         ? [
             {
               path: [],
               expected: `a name that does not begin with ${prefixCache[0]}-, which is the prefix of that cache's backups`,
-              got: formatConfigValue(name),
+              actual: formatConfigValue(name),
             },
           ]
         : []),
@@ -193,7 +193,7 @@ const checkNames = (
             {
               path: ['dns', 'record'],
               expected: 'a record that no other cache uses',
-              got: `${record}, which ${owner} also uses`,
+              actual: `${record}, which ${owner} also uses`,
             },
           ]),
     ].map(withPathPrefix('backups', name));

@@ -34,7 +34,7 @@ const checkMembers: DatastoreCheck = (datastore, scope) => {
           {
             path,
             expected: 'a replication group in 2 or 3 Regions',
-            got: `${configuredRegions.length}: ${listOrNone(configuredRegions)}`,
+            actual: `${configuredRegions.length}: ${listOrNone(configuredRegions)}`,
           },
         ]
       : []),
@@ -45,7 +45,7 @@ const checkMembers: DatastoreCheck = (datastore, scope) => {
 export const checkNetwork = (cache: Pick<Datastore, 'network' | 'replicationGroups'>): readonly ConfigProblem[] =>
   checkSameRegions(['network'], Object.keys(cache.network), {
     members: Object.keys(cache.replicationGroups),
-    what: 'a network in each Region of replicationGroups and no other',
+    description: 'a network in each Region of replicationGroups and no other',
   });
 
 const checkPreference: DatastoreCheck = ({ preference: checkPreference, replicationGroups }) => {
@@ -57,7 +57,7 @@ const checkPreference: DatastoreCheck = ({ preference: checkPreference, replicat
     {
       path: ['preference'],
       expected: `each of ${listOrNone(checkMembers)} once, in failover order`,
-      got: formatConfigValue(checkPreference),
+      actual: formatConfigValue(checkPreference),
     },
   ];
 };
@@ -74,14 +74,14 @@ const checkSecrets = ({ access: { auth }, replicationGroups }: CacheAccessSettin
   return [
     ...checkSameRegions(path, Object.keys(auth.secret), {
       members: Object.keys(replicationGroups),
-      what: 'one secret ARN for each Region of replicationGroups',
+      description: 'one secret ARN for each Region of replicationGroups',
     }),
     ...Object.entries(auth.secret)
       .filter(([region, arn]) => arn.split(':')[3] !== region)
       .map(([region, arn]) => ({
         path: [...path, region],
         expected: `a secret stored in ${region}, because other Regions may be down`,
-        got: formatConfigValue(arn),
+        actual: formatConfigValue(arn),
       })),
   ];
 };
@@ -96,7 +96,7 @@ const checkEncryption = ({ access: { auth, tls } }: CacheAccessSettings): readon
         {
           path: ['access', 'tls'],
           expected: 'true, because ElastiCache only supports IAM authentication over TLS',
-          got: 'false',
+          actual: 'false',
         },
       ]
     : [];
@@ -109,7 +109,7 @@ const checkLossLimit: DatastoreCheck = ({ policy, profile }) => {
     {
       path: ['policy', 'lossLimit'],
       expected: `at least ${min} s, three times the check interval of profile '${profile}'`,
-      got: formatConfigValue(policy.lossLimit),
+      actual: formatConfigValue(policy.lossLimit),
     },
   ];
 };
@@ -122,7 +122,7 @@ const checkRecordLength = ({ dns }: CacheAccessSettings): readonly ConfigProblem
     {
       path: ['dns', 'record'],
       expected: `at most ${max} characters, so that ${names.epochRecord('<record>')} is still a valid DNS name`,
-      got: `${dns.record.length}`,
+      actual: `${dns.record.length}`,
     },
   ];
 };
@@ -149,14 +149,14 @@ const checkConfirmations: DatastoreCheck = (datastore, { witness }) => {
   const requirement = exhaustedPartition
     ? `a third Region to confirm an outage, and the partition ${exhaustedPartition} has none`
     : addition;
-  return [{ path: ['policy', 'automation'], expected: "'approve'", got: `'auto', which needs ${requirement}` }];
+  return [{ path: ['policy', 'automation'], expected: "'approve'", actual: `'auto', which needs ${requirement}` }];
 };
 
 /** A game day moves the primary back to `home`, so `home` must be a member. */
 const checkGameDayHome: DatastoreCheck = ({ gameDays: checkGameDayHome, replicationGroups }) => {
   if (!checkGameDayHome || replicationGroups[checkGameDayHome.home] !== undefined) return [];
   const expected = `one of the Regions in replicationGroups (${listOrNone(Object.keys(replicationGroups))})`;
-  return [{ path: ['gameDays', 'home'], expected, got: formatConfigValue(checkGameDayHome.home) }];
+  return [{ path: ['gameDays', 'home'], expected, actual: formatConfigValue(checkGameDayHome.home) }];
 };
 
 /**
@@ -167,7 +167,7 @@ const outageMarginSeconds = 180;
 /** A third member would keep replicating from the primary, and could also be promoted. */
 const checkOutageLimit: DatastoreCheck = ({ gameDays: checkGameDayHome, policy, replicationGroups }) => {
   if (checkGameDayHome?.outageLimit === undefined) return [];
-  const problem = { path: ['gameDays', 'outageLimit'], got: formatConfigValue(checkGameDayHome.outageLimit) };
+  const problem = { path: ['gameDays', 'outageLimit'], actual: formatConfigValue(checkGameDayHome.outageLimit) };
   if (Object.keys(replicationGroups).length > 2)
     return [{ ...problem, expected: 'nothing, because a game day with an outage needs a datastore with two members' }];
   const minimum = policy.persistence + outageMarginSeconds;
@@ -195,7 +195,10 @@ const checks: readonly DatastoreCheck[] = [
 const checkSameRegions = (
   path: readonly string[],
   configuredRegions: readonly string[],
-  { members: checkMembers, what: expected }: { readonly members: readonly string[]; readonly what: string },
+  {
+    members: checkMembers,
+    description: expected,
+  }: { readonly members: readonly string[]; readonly description: string },
 ): readonly ConfigProblem[] => {
   const missing = checkMembers.filter((region) => !configuredRegions.includes(region));
   const extra = configuredRegions.filter((region) => !checkMembers.includes(region));
@@ -204,7 +207,7 @@ const checkSameRegions = (
     ...(missing.length > 0 ? [`none for ${listOrNone(missing)}`] : []),
     ...(extra.length > 0 ? [`one for ${listOrNone(extra)}`] : []),
   ];
-  return [{ path, expected, got: mismatches.join(' and ') }];
+  return [{ path, expected, actual: mismatches.join(' and ') }];
 };
 
 /**
@@ -220,5 +223,5 @@ export const checkUnlistedRegions = (
     .map((region) => ({
       path: ['replicationGroups', region],
       expected: `one of the Regions listed in regions (${listOrNone(regions)})`,
-      got: formatConfigValue(region),
+      actual: formatConfigValue(region),
     }));

@@ -5,15 +5,15 @@ import { truncateLine } from './sanitise-line.ts';
 export interface ConfigProblem {
   readonly path: readonly PropertyKey[];
   readonly expected: string;
-  readonly got: string;
+  readonly actual: string;
 }
 
 /**
  * Formats a problem as `datastores.sessions.policy.lossLimit: expected …, got …`. The result is always one line,
  * whatever the value contains.
  */
-export const formatConfigProblem = ({ path, expected, got }: ConfigProblem): string =>
-  truncateLine(`${path.length === 0 ? '' : `${formatConfigPath(path)}: `}expected ${expected}, got ${got}`, 2000);
+export const formatConfigProblem = ({ path, expected, actual }: ConfigProblem): string =>
+  truncateLine(`${path.length === 0 ? '' : `${formatConfigPath(path)}: `}expected ${expected}, got ${actual}`, 2000);
 
 /** Lists everything in `input` that the schema rejects. */
 export const listSchemaProblems = (error: z.core.$ZodError, input: unknown): readonly ConfigProblem[] =>
@@ -60,18 +60,18 @@ const toProblems = (issue: z.core.$ZodIssue, input: unknown): readonly ConfigPro
       return issue.keys.map((key) => ({
         path: [...issue.path, key],
         expected: 'no such member (is it misspelt?)',
-        got: formatConfigValue(getValueAtPath(input, [...issue.path, key])),
+        actual: formatConfigValue(getValueAtPath(input, [...issue.path, key])),
       }));
     case 'invalid_key':
       return issue.issues.map((inner) => ({
         path: issue.path,
         expected: `a key that is ${describeExpectation(inner)}`,
-        got: formatConfigValue(issue.path.at(-1)),
+        actual: formatConfigValue(issue.path.at(-1)),
       }));
     case 'invalid_union':
       return toUnionProblems(issue, input);
     default:
-      return [{ path: issue.path, expected: describeExpectation(issue), got: actual }];
+      return [{ path: issue.path, expected: describeExpectation(issue), actual }];
   }
 };
 
@@ -89,7 +89,7 @@ const toUnionProblems = (issue: z.core.$ZodIssueInvalidUnion, input: unknown): r
 
   const choices = [...new Set(issue.errors.flatMap((branch) => branch.filter(isRoot).map(describeExpectation)))];
   return [
-    { path: issue.path, expected: choices.join(' or '), got: formatConfigValue(getValueAtPath(input, issue.path)) },
+    { path: issue.path, expected: choices.join(' or '), actual: formatConfigValue(getValueAtPath(input, issue.path)) },
   ];
 };
 

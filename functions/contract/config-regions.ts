@@ -34,15 +34,15 @@ const checkRegionList = (
   const expected = 'each Region that has a datastore member, listed once';
   return [
     ...(unusedRegions.length > 0
-      ? [{ path: ['regions'], expected, got: `${listOrNone(unusedRegions)}, which has none` }]
+      ? [{ path: ['regions'], expected, actual: `${listOrNone(unusedRegions)}, which has none` }]
       : []),
-    ...(duplicates.length > 0 ? [{ path: ['regions'], expected, got: `${listOrNone(duplicates)} twice` }] : []),
+    ...(duplicates.length > 0 ? [{ path: ['regions'], expected, actual: `${listOrNone(duplicates)} twice` }] : []),
     ...(witness !== undefined && (regions.includes(witness) || inUse.has(witness))
       ? [
           {
             path: ['witness'],
             expected: 'a Region without members, so that it can check them from outside',
-            got: formatConfigValue(witness),
+            actual: formatConfigValue(witness),
           },
         ]
       : []),
@@ -81,7 +81,7 @@ const checkPartition = (references: readonly RegionReference[]): readonly Config
         {
           path,
           expected: 'an AWS Region that this version supports, such as us-west-2',
-          got: formatConfigValue(region),
+          actual: formatConfigValue(region),
         },
       ];
     if (partition === firstPartition) return [];
@@ -89,7 +89,7 @@ const checkPartition = (references: readonly RegionReference[]): readonly Config
       {
         path,
         expected: `a Region in the partition ${firstPartition}, like ${first?.region}`,
-        got: formatConfigValue(region),
+        actual: formatConfigValue(region),
       },
     ];
   });

@@ -9,7 +9,7 @@ export const findCdkTokens = (config: unknown): readonly ConfigProblem[] =>
   findTokenPaths(config, []).map((path) => ({
     path,
     expected: 'a value that is known at synthesis, such as an explicit name that you also assign to the resource',
-    got: 'a CDK token, which is only resolved during deployment',
+    actual: 'a CDK token, which is only resolved during deployment',
   }));
 
 /** Matches the CDK's encodings of a token: as a string, as the only item of a list, and as a number. */

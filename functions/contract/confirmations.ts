@@ -29,13 +29,15 @@ export const canConfirm = (datastore: Datastore, pair: FailoverPair): boolean =>
  */
 export const listConfirmationOptions = (datastore: Datastore, pairs: readonly FailoverPair[]): readonly string[] =>
   additions
-    .filter(({ adds }) => pairs.every((pair) => hasEnoughSources({ ...getSources(datastore, pair), ...adds })))
+    .filter(({ addedSources }) =>
+      pairs.every((pair) => hasEnoughSources({ ...getSources(datastore, pair), ...addedSources })),
+    )
     .map(({ remedy }) => remedy);
 
-const additions: readonly { readonly adds: Partial<Sources>; readonly remedy: string }[] = [
-  { adds: { hasWitness: true }, remedy: 'add a witness' },
-  { adds: { alarm: 'outside' }, remedy: 'add a client alarm in a Region without members' },
-  { adds: { hasNetworkPath: true }, remedy: 'set reachesOthers in each network if the VPCs are peered' },
+const additions: readonly { readonly addedSources: Partial<Sources>; readonly remedy: string }[] = [
+  { addedSources: { hasWitness: true }, remedy: 'add a witness' },
+  { addedSources: { alarm: 'outside' }, remedy: 'add a client alarm in a Region without members' },
+  { addedSources: { hasNetworkPath: true }, remedy: 'set reachesOthers in each network if the VPCs are peered' },
 ];
 
 /** An automatic promotion requires two confirmations, at least one of them from outside the target Region. */

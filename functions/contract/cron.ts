@@ -3,7 +3,7 @@ interface Field {
   readonly min: number;
   readonly max: number;
   /** The keywords that the field accepts in addition to numbers. */
-  readonly words?: RegExp;
+  readonly keywords?: RegExp;
   /** A human-readable description of the keywords. */
   readonly or?: string;
 }
@@ -11,9 +11,9 @@ interface Field {
 const fields: readonly Field[] = [
   { name: 'minutes', min: 0, max: 59 },
   { name: 'hours', min: 0, max: 23 },
-  { name: 'a day of the month', min: 1, max: 31, words: /^(L|W|LW)$/i },
-  { name: 'a month', min: 1, max: 12, words: /^(JAN|FEB|MA[RY]|APR|JU[NL]|AUG|SEP|OCT|NOV|DEC)/i, or: 'JAN to DEC' },
-  { name: 'a day of the week', min: 1, max: 7, words: /^(SUN|MON|TUE|WED|THU|FRI|SAT|L$)/i, or: 'SUN to SAT' },
+  { name: 'a day of the month', min: 1, max: 31, keywords: /^(L|W|LW)$/i },
+  { name: 'a month', min: 1, max: 12, keywords: /^(JAN|FEB|MA[RY]|APR|JU[NL]|AUG|SEP|OCT|NOV|DEC)/i, or: 'JAN to DEC' },
+  { name: 'a day of the week', min: 1, max: 7, keywords: /^(SUN|MON|TUE|WED|THU|FRI|SAT|L$)/i, or: 'SUN to SAT' },
   { name: 'a year', min: 1970, max: 2199 },
 ];
 
@@ -40,7 +40,7 @@ export const validateCron = (expression: string): string | undefined => {
 };
 
 /** The number in `/15`, `#2` or `L-3` is a step or offset, not a value of the field. */
-const isValidField = (text: string, { min, max, words }: Field): boolean =>
+const isValidField = (text: string, { min, max, keywords }: Field): boolean =>
   (text.replace(/(\/|#|(?<=\bL)-)\d+/gi, '').match(/\d+|\p{L}+/gu) ?? []).every((value) =>
-    /\d/.test(value) ? Number(value) >= min && Number(value) <= max : words?.test(value),
+    /\d/.test(value) ? Number(value) >= min && Number(value) <= max : keywords?.test(value),
   );

@@ -66,7 +66,7 @@ const findInconsistencies = (input: unknown, invalid: readonly z.core.$ZodIssue[
   if (countProblems.length > 0) return countProblems;
   const backedUp = backups.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups));
   const cacheProblems = [
-    ...checkBackups(backups, { surroundings: scope, datastores: validDatastores }),
+    ...checkBackups(backups, { scope, datastores: validDatastores }),
     ...validDatastores.flatMap(([name, datastore]) =>
       checkDatastore(datastore, scope).map(withPathPrefix('datastores', name)),
     ),
@@ -119,7 +119,7 @@ const checkCount = (
   return [...new Set(members)]
     .map((region) => ({ region, count: members.filter((memberRegion) => memberRegion === region).length }))
     .filter(({ count }) => count > max)
-    .map(({ region, count }) => ({ path: [setting], expected: expected(region), got: String(count) }));
+    .map(({ region, count }) => ({ path: [setting], expected: expected(region), actual: String(count) }));
 };
 
 /**
@@ -155,7 +155,7 @@ const findDuplicates = (
         {
           path: ['datastores', name, ...path],
           expected: 'a value that no other datastore uses',
-          got: `${key}, which ${owner} also uses`,
+          actual: `${key}, which ${owner} also uses`,
         },
       ];
     }),

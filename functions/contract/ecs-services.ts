@@ -57,12 +57,13 @@ export const checkServices = ({ ecsServices = {}, replicationGroups }: WithServi
         {
           path,
           expected: `a Region listed in replicationGroups (${listOrNone(members)})`,
-          got: formatConfigValue(region),
+          actual: formatConfigValue(region),
         },
       ];
     const seenNames = new Set<string>();
     return services.map(formatServiceName).flatMap((name, index) => {
-      if (seenNames.has(name)) return [{ path: [...path, index], expected: 'each service once', got: `${name} again` }];
+      if (seenNames.has(name))
+        return [{ path: [...path, index], expected: 'each service once', actual: `${name} again` }];
       seenNames.add(name);
       return [];
     });
@@ -73,5 +74,5 @@ export const checkServiceCount = (caches: readonly WithServices[]): readonly Con
   [...new Set(caches.flatMap(listRegionsWithServices))].flatMap((region) => {
     const { size } = new Set(caches.flatMap((cache) => listEcsServices(cache, region).map(formatServiceName)));
     const expected = `at most ${maxServices} ecsServices in ${region}: move the rest to a separate deployment`;
-    return size > maxServices ? [{ path: [], expected, got: String(size) }] : [];
+    return size > maxServices ? [{ path: [], expected, actual: String(size) }] : [];
   });

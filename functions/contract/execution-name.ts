@@ -7,8 +7,8 @@ export const parseExecutionName = (arn: string): string => arn.split(':')[7] ?? 
  */
 export const buildGdfExecutionName = (
   name: string,
-  { id, isDry, isFresh }: { id: string; isDry: boolean; isFresh?: boolean | undefined },
-): string => `${name}-gdf-${id}${isDry ? '-dry' : ''}${isFresh ? '-fresh' : ''}`;
+  { id, isDryRun, isFresh }: { id: string; isDryRun: boolean; isFresh?: boolean | undefined },
+): string => `${name}-gdf-${id}${isDryRun ? '-dry' : ''}${isFresh ? '-fresh' : ''}`;
 
 /** Whether gdf started this backup for a move. This is equivalent to `fromPrimary` in the request. */
 export const isGdfMoveBackup = (executionName: string): boolean => /-gdf-\d{8}T\d+Z-\d+-fresh$/.test(executionName);

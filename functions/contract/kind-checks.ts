@@ -118,5 +118,5 @@ const checkEachRegion = (
 const problem = (path: ConfigProblem['path'], expected: string, got?: unknown): ConfigProblem => ({
   path,
   expected,
-  got: formatConfigValue(got),
+  actual: formatConfigValue(got),
 });

@@ -24,12 +24,12 @@ export interface Message {
 /** The effect of a page on the pager's incidents. Pages with the same dedup key are added to the same incident. */
 export interface IncidentChanges {
   /** The incident to open, and whether a later page or an operator resolves it. */
-  readonly opens?: { readonly key: string; readonly closedBy: 'page' | 'person' } | undefined;
+  readonly toOpen?: { readonly key: string; readonly closedBy: 'page' | 'person' } | undefined;
   /** The dedup keys to resolve. A pager ignores a key that has no open incident. */
-  readonly resolves: readonly string[];
+  readonly toResolve: readonly string[];
 }
 
-/** A machine-readable form of the `why` of a request or command. */
+/** A machine-readable form of the `label` of a request or command. */
 export interface RequestMetadata {
   readonly purpose?: Purpose | undefined;
   /** `if`: the operator must check something first. `once`: the operator must wait for something. */
@@ -58,16 +58,16 @@ export type Purpose =
 
 /** An execution that an operator can start, with its purpose. */
 export interface PageRequest extends RequestMetadata {
-  readonly why: string;
+  readonly label: string;
   readonly region: Region;
   /** The state machine, if it is not `failover`. */
-  readonly machine?: string;
+  readonly stateMachine?: string;
   readonly input: Readonly<Record<string, unknown>>;
 }
 
 /** A command to paste, with its purpose. */
 export interface PageCommand extends RequestMetadata {
-  readonly why: Advice;
+  readonly label: Advice;
   /** The equivalent gdf command, if there is one. */
   readonly gdf?: Advice | undefined;
   /** An AWS CLI command, which may span several lines, or an input for the console. */

@@ -65,7 +65,7 @@ export interface Page {
   /** A description of what happened, for line 1. It never says whether clients can write. */
   readonly summary?: string | undefined;
   /** The single next step. If absent, line 2 is derived from the other fields. */
-  readonly todo?: Advice | undefined;
+  readonly action?: Advice | undefined;
   /** The sender's other problems that have been paged and are still ongoing. */
   readonly open?: readonly string[];
   readonly move?: PageMove | undefined;
@@ -82,14 +82,15 @@ export interface Page {
   readonly commands?: readonly PageCommand[];
   readonly execution?: string | undefined;
   /** The headings of the runbook sections with more details. */
-  readonly about: readonly [string, ...string[]];
+  readonly runbookSections: readonly [string, ...string[]];
   /**
-   * The alert that this page opens, if a later page resolves it through `ends`. `pageOnce` sets both for outage pages.
+   * The alert that this page opens, if a later page resolves it through `resolvesKeys`. `pageOnce` sets both for outage
+   * pages.
    */
-  readonly opens?: AlertKey | undefined;
-  readonly ends?: readonly AlertKey[];
-  /** Whether the page opens an incident. By default, this depends on `opens` and the kind of page. */
-  readonly wakes?: boolean;
+  readonly opensKey?: AlertKey | undefined;
+  readonly resolvesKeys?: readonly AlertKey[];
+  /** Whether the page opens an incident. By default, this depends on `opensKey` and the kind of page. */
+  readonly opensIncident?: boolean;
   /** Makes the dedup key unique for an incident that an operator must resolve. Defaults to the execution name. */
   readonly occasion?: string;
 }

@@ -29,16 +29,16 @@ export const checkTakeovers = (datastores: Caches, backups: Caches): readonly Co
   ...datastores.flatMap(([name, datastore]) => {
     const takeover = getTakeover(datastore);
     if (!takeover) return [];
-    const others = [...datastores, ...backups].filter(([other]) => other !== name);
+    const otherCaches = [...datastores, ...backups].filter(([other]) => other !== name);
     const expectations = {
-      name: validateName(takeover, { datastore, others }),
+      name: validateName(takeover, { datastore, otherCaches }),
       region: validateRegion(takeover, datastore),
       endpoint: validateEndpoint(takeover, datastore),
     };
     return (['name', 'region', 'endpoint'] as const).flatMap((member) => {
       const expected = expectations[member];
       const path = ['datastores', name, 'dns', 'takeover', member];
-      return expected === undefined ? [] : [{ path, expected, got: formatConfigValue(takeover[member]) }];
+      return expected === undefined ? [] : [{ path, expected, actual: formatConfigValue(takeover[member]) }];
     });
   }),
   ...backups
@@ -46,7 +46,7 @@ export const checkTakeovers = (datastores: Caches, backups: Caches): readonly Co
     .map(([name]) => ({
       path: ['backups', name, 'dns', 'takeover'],
       expected: 'none, because the endpoint of a restored cluster is not known in advance',
-      got: 'a takeover',
+      actual: 'a takeover',
     })),
 ];
 
@@ -55,15 +55,16 @@ const maxNameLength = 253 - names.canaryRecord('').length;
 
 const validateName = (
   { name }: Takeover,
-  { datastore: { dns }, others }: { readonly datastore: Cache; readonly others: Caches },
+  { datastore: { dns }, otherCaches }: { readonly datastore: Cache; readonly otherCaches: Caches },
 ): string | undefined => {
   if (name.length > maxNameLength) return `at most ${maxNameLength} characters`;
   const record = dns === 'none' ? '' : dns.record;
   if (name === record) return 'a different name from dns.record, because this name points to that record';
   if (name.split('.').at(-1) !== record.split('.').at(-1)) return `a name in the hosted zone of ${record}`;
   const [owner] =
-    others.find(([, other]) => other.dns !== 'none' && [other.dns.record, other.dns.takeover?.name].includes(name)) ??
-    [];
+    otherCaches.find(
+      ([, other]) => other.dns !== 'none' && [other.dns.record, other.dns.takeover?.name].includes(name),
+    ) ?? [];
   return owner === undefined ? undefined : `a name that ${owner} does not use`;
 };
 

@@ -15,7 +15,7 @@ export const checkValues = (cache: Cache): readonly ConfigProblem[] =>
 /** Reports the problem with the schedule at this path, if any. */
 export const checkSchedule = (path: ConfigProblem['path'], schedule: string | undefined): readonly ConfigProblem[] => {
   const expected = schedule && validateCron(schedule);
-  return expected ? [{ path, expected, got: formatConfigValue(schedule) }] : [];
+  return expected ? [{ path, expected, actual: formatConfigValue(schedule) }] : [];
 };
 
 /**
@@ -24,7 +24,7 @@ export const checkSchedule = (path: ConfigProblem['path'], schedule: string | un
  */
 export const checkGroupId = (path: ConfigProblem['path'], id: string): readonly ConfigProblem[] => {
   const expected = 'an id without consecutive or trailing hyphens, which ElastiCache rejects';
-  return /--|-$/.test(id) ? [{ path, expected, got: formatConfigValue(id) }] : [];
+  return /--|-$/.test(id) ? [{ path, expected, actual: formatConfigValue(id) }] : [];
 };
 
 const checkGroupIds = ({ replicationGroups }: Cache): readonly ConfigProblem[] =>
@@ -38,7 +38,7 @@ const checkNetworkLimits = ({ network }: Cache): readonly ConfigProblem[] =>
     (['subnets', 'securityGroups'] as const).flatMap((setting) => {
       const [count, max] = [ids[setting]?.length ?? 0, lambdaVpcLimits[setting]];
       const expected = `at most ${max} of them, which is the Lambda limit`;
-      return count > max ? [{ path: ['network', region, setting], expected, got: String(count) }] : [];
+      return count > max ? [{ path: ['network', region, setting], expected, actual: String(count) }] : [];
     }),
   );
 
@@ -55,7 +55,7 @@ const checkCertificateAuthority = ({ access: { tls, ca } }: Cache): readonly Con
     {
       path: ['access', 'ca'],
       expected,
-      got: ca.includes('-----') ? 'text without a readable certificate' : formatConfigValue(ca),
+      actual: ca.includes('-----') ? 'text without a readable certificate' : formatConfigValue(ca),
     },
   ];
 };

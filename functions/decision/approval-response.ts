@@ -60,7 +60,10 @@ const describeClosedRequest = ({ usedAt, declinedAt, expiresAt }: ApprovalReques
  * Returns the reason why this person cannot approve. The run would reject the approval, which would use up the request.
  */
 export const checkSecondApprover = (
-  { run, asked: terms }: { readonly run: Pick<Run, 'trigger' | 'requestedBy'>; readonly asked: ApprovalTerms },
+  {
+    run,
+    requestedTerms: terms,
+  }: { readonly run: Pick<Run, 'trigger' | 'requestedBy'>; readonly requestedTerms: ApprovalTerms },
   { by, decline }: OperatorResponse,
 ): string | undefined =>
   !decline && needsSecondApprover(run, terms.action) ? checkTwoPersonRule(run.requestedBy, by) : undefined;

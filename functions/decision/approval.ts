@@ -194,18 +194,18 @@ export const applyRecentDecline = (
   decision: Decision,
   context: {
     request: ApprovalRequest | undefined;
-    asks: ApprovalTerms;
+    terms: ApprovalTerms;
     trigger: Run['trigger'];
-    badSince?: number | undefined;
+    failingSince?: number | undefined;
     seconds: number;
     now: Date;
   },
 ): Decision => {
-  const { request, asks, trigger, badSince = 0, seconds, now } = context;
+  const { request, terms, trigger, failingSince = 0, seconds, now } = context;
   if (decision.action !== 'ask' || trigger === 'manual' || !request?.declinedAt) return decision;
-  if (badSince > Date.parse(request.askedAt)) return decision;
+  if (failingSince > Date.parse(request.askedAt)) return decision;
   const nextRequestAt = new Date(Date.parse(request.declinedAt) + seconds * 1000);
-  const isSameRequest = asks.action === request.asked.action && haveSameGuards(asks, request.asked);
+  const isSameRequest = terms.action === request.asked.action && haveSameGuards(terms, request.asked);
   if (now.getTime() >= nextRequestAt.getTime() || !isSameRequest) return decision;
   const retryNote = `Approval will be requested again after ${formatTime(nextRequestAt.getTime())}, or sooner if the evidence changes`;
   return {

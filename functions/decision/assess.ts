@@ -38,30 +38,37 @@ export type AssessmentContext = Pick<Run, 'trigger' | 'override' | 'expectedPrim
   /** The time at which this run first observed the datastore being modified. */
   readonly changeSince?: number | undefined;
   /** The start of this run's series of failed checks, according to its previous assessment. */
-  readonly badSince?: number | undefined;
+  readonly failingSince?: number | undefined;
 };
 
 /** Turns an observation into the evidence for a decision. Pure and total. */
 export const assessEvidence = (observation: Observation, context: AssessmentContext): Evidence => {
-  const { here, readAt, published } = observation;
-  const parameter = valueOrUndefined(published.get(here));
+  const { localRegion, readAt, published } = observation;
+  const parameter = valueOrUndefined(published.get(localRegion));
   const roles = assessRoles(observation, context.expectedPrimary ?? parameter?.primaryRegion);
   const change = findChangeInProgress(observation, roles.primary);
   const preferred = findPreferredTarget(observation);
   const lastPromotedAt = getLastPromotionTime(observation);
-  const preferredUnable = preferred && preferred !== here ? findIneligibilityReason(observation, preferred) : undefined;
+  const preferredUnable =
+    preferred && preferred !== localRegion ? findIneligibilityReason(observation, preferred) : undefined;
   const unjournaled = findEpochMissingFromJournal(observation);
   const separated = getSeparatedRegion(observation);
   const highestEpoch = getHighestReadEpoch(observation);
   const acknowledgement = assessAcknowledgement(observation);
-  const proposedEpoch = findEpochAbove(getEpochToOutrank(observation), here, listOtherMemberRegions(observation));
-  const outage = assessOutage(observation, { roles, before: context.badSince });
-  const successor = [roles.primary, parameter?.primaryRegion].includes(here) ? findSuccessor(observation) : undefined;
+  const proposedEpoch = findEpochAbove(
+    getEpochToOutrank(observation),
+    localRegion,
+    listOtherMemberRegions(observation),
+  );
+  const outage = assessOutage(observation, { roles, previous: context.failingSince });
+  const successor = [roles.primary, parameter?.primaryRegion].includes(localRegion)
+    ? findSuccessor(observation)
+    : undefined;
   const openPromotion = roles.here === 'SECONDARY' ? findOpenPromotion(observation) : undefined;
   return {
     readFrom: observation.readFrom,
     readAt,
-    here,
+    here: localRegion,
     trigger: context.trigger,
     override: [...context.override],
     automation: observation.automation,
@@ -109,7 +116,7 @@ const getLastPromotionTime = (observation: Observation): number | undefined => {
 const findOpenPromotion = (
   observation: Observation,
 ): { readonly calledAt: number; readonly needsNoCall?: true } | undefined => {
-  const { incident, memory: state, readAt } = observation;
+  const { incident, state, readAt } = observation;
   const intent = getLatestIntent(incident);
   if (!isPromotionCallPending(intent)) return undefined;
   const calledAt = Date.parse(intent.calledAt);
@@ -118,19 +125,19 @@ const findOpenPromotion = (
 };
 
 /**
- * Collects the evidence of an outage and the loss that a promotion would cause. `before` is the start of this run's
+ * Collects the evidence of an outage and the loss that a promotion would cause. `previous` is the start of this run's
  * series of failed checks.
  */
 const assessOutage = (
   observation: Observation,
-  { roles, before }: { readonly roles: Evidence['roles']; readonly before: number | undefined },
+  { roles, previous }: { readonly roles: Evidence['roles']; readonly previous: number | undefined },
 ): Pick<
   Evidence,
   'dataArriving' | 'badSince' | 'confirmations' | 'hasUnwritableShard' | 'isUnconfirmable' | 'target'
 > => {
   const replication = assessDataArrival(observation, roles);
   const clientAlarmVerdict = assessClientAlarms(observation);
-  const write = valueOrUndefined(observation.touch)?.remote;
+  const write = valueOrUndefined(observation.touchResult)?.remote;
   // A write from inside the primary Region succeeds even if nothing outside can reach that Region, so it does not end
   // an outage while clients are failing. However, the loss is then unbounded, and only an operator may decide.
   const hasConflictingEvidence =
@@ -138,7 +145,7 @@ const assessOutage = (
     write.delegatedTo !== undefined &&
     clientAlarmVerdict.verdict === 'down' &&
     replication.verdict === 'stopped';
-  const badSince = hasConflictingEvidence ? replication.lastMovedAt : computeBadSince(observation, before);
+  const badSince = hasConflictingEvidence ? replication.lastMovedAt : computeBadSince(observation, previous);
   return {
     dataArriving: replication,
     ...(badSince !== undefined && { badSince }),
@@ -161,12 +168,12 @@ export const listUnreachableMembers = ({ groups }: Observation): Region[] => {
 };
 
 const assessDataArrival = (observation: Observation, roles: Evidence['roles']): Evidence['dataArriving'] => {
-  if (isLocalStandalone(observation)) return getStandaloneVerdict(observation.here);
+  if (isLocalStandalone(observation)) return getStandaloneVerdict(observation.localRegion);
   const replication = assessReplication(observation);
   const mayBeLocalWrites = roles.here !== 'PRIMARY' && hasWritableNode(observation);
   return (
     assessFullResync(observation) ??
-    (mayBeLocalWrites ? discountLocalWrites(replication, observation.here) : replication)
+    (mayBeLocalWrites ? discountLocalWrites(replication, observation.localRegion) : replication)
   );
 };
 
@@ -174,9 +181,9 @@ const assessDataArrival = (observation: Observation, roles: Evidence['roles']): 
  * A cluster that has left its Global Datastore does not receive data from a primary. Any changes on it are its own
  * writes.
  */
-const getStandaloneVerdict = (here: Region): Evidence['dataArriving'] => ({
+const getStandaloneVerdict = (localRegion: Region): Evidence['dataArriving'] => ({
   verdict: 'unknown',
-  detail: `the cluster in ${here} does not belong to a Global Datastore`,
+  detail: `the cluster in ${localRegion} does not belong to a Global Datastore`,
 });
 
 /**
@@ -188,12 +195,12 @@ const getStandaloneVerdict = (here: Region): Evidence['dataArriving'] => ({
  * gives it time to complete. https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/AutoFailover.html
  */
 const findChangeInProgress = (
-  { here, groups, witness }: Observation,
+  { localRegion, groups, witness }: Observation,
   primary: Region | undefined,
 ): string | undefined => {
   const witnessStatus = primary === undefined ? undefined : valueOrUndefined(witness.get(primary))?.status;
   return [
-    valueOrUndefined(groups.get(here))?.status,
+    valueOrUndefined(groups.get(localRegion))?.status,
     ...[...groups.values()].map((result) => valueOrUndefined(result)?.status),
     witnessStatus === 'snapshotting' ? undefined : witnessStatus,
   ].find((status) => status !== undefined && status !== 'available');

@@ -18,13 +18,13 @@ export const assessCandidate = (observation: Observation): Evidence['target'] =>
   const loss = getLossBound(observation);
   const recoveryTime = getRecoveryPoint(observation);
   const idleMs = getUnwritableMs(observation);
-  const { primaryApiSeenAt } = observation.memory ?? {};
+  const { primaryApiSeenAt } = observation.state ?? {};
   return {
     faults: faults.map(({ detail }) => detail),
     ...(faults.length > 0 && { faultCodes: faults.map(({ code }) => code) }),
     ...(loss && { lossBoundMs: loss.boundMs }),
     ...(loss?.assumedMs && { assumedMs: loss.assumedMs }),
-    ...(loss?.grows && { lossGrows: true }),
+    ...(loss?.isGrowing && { lossGrows: true }),
     ...(recoveryTime !== undefined && { recoveryPoint: recoveryTime }),
     ...(idleMs > 0 && { unwritableMs: idleMs }),
     ...(loss?.untestedMs && { untestedMs: loss.untestedMs }),
@@ -43,11 +43,11 @@ const fault = (code: FaultCode, detail: string): Fault => ({ code, detail });
 const servingStatuses: readonly string[] = ['available', 'modifying', 'snapshotting'];
 
 const findMembershipFaults = (observation: Observation): Fault[] => {
-  const { here, groups, member, datastore } = observation;
-  const groupMember = findLocalMember(valueOrUndefined(groups.get(here)), observation);
+  const { localRegion, groups, member, datastore } = observation;
+  const groupMember = findLocalMember(valueOrUndefined(groups.get(localRegion)), observation);
   const localMember = valueOrUndefined(member);
-  if (!groupMember) return [fault('Membership', `${here} does not report itself as a member`)];
-  if (!localMember) return [fault('Unread', `the replication group in ${here} cannot be read`)];
+  if (!groupMember) return [fault('Membership', `${localRegion} does not report itself as a member`)];
+  if (!localMember) return [fault('Unread', `the replication group in ${localRegion} cannot be read`)];
   const faults: string[] = [];
   if (groupMember.role !== 'SECONDARY') faults.push(`its role is ${groupMember.role}`);
   if (groupMember.status !== 'associated') faults.push(`its membership is ${groupMember.status}`);
@@ -60,12 +60,12 @@ const findMembershipFaults = (observation: Observation): Fault[] => {
   ];
 };
 
-const findShardFaults = ({ member, touch }: Observation): Fault[] => {
+const findShardFaults = ({ member, touchResult }: Observation): Fault[] => {
   const expectedShards = valueOrUndefined(member)?.shards.length;
-  const shards = listLocalShards(touch);
-  if (valueOrUndefined(touch)?.local?.reach === 'unreachable')
+  const shards = listLocalShards(touchResult);
+  if (valueOrUndefined(touchResult)?.local?.reach === 'unreachable')
     return [fault('CacheDown', 'its cache is not responding')];
-  const authFailure = describeLocalAuthFailure(touch);
+  const authFailure = describeLocalAuthFailure(touchResult);
   if (shards.length === 0) return [fault('Unread', `its cache ${authFailure ?? 'could not be read'}`)];
   const faults = shards.flatMap(({ shard, refusal, copying }) => {
     // Until the copy is complete, the shard contains stale data.
@@ -136,9 +136,9 @@ export const findPreferredTarget = ({
  * check.
  */
 export const findIneligibilityReason = (observation: Observation, preferred: Region): string | undefined => {
-  const { here, groups, witness, hasWitness, memory: state, readAt } = observation;
+  const { localRegion, groups, witness, hasWitness, state, readAt } = observation;
   const result = groups.get(preferred);
-  const views = [valueOrUndefined(groups.get(here)), result && valueOrUndefined(result)];
+  const views = [valueOrUndefined(groups.get(localRegion)), result && valueOrUndefined(result)];
   const status = views
     .map((view) => findMember(view, preferred)?.status)
     .find((memberStatus) => memberStatus && memberStatus !== 'associated');

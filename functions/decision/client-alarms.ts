@@ -17,9 +17,9 @@ export const noClientAlarm = 'no client alarm is configured';
  * Evaluates the configured client alarms to determine whether clients are failing. One alarm that is `down` is enough.
  * An alarm in another Region takes priority, because it is a confirmation from outside.
  */
-export const assessClientAlarms = ({ clientAlarms, here, readAt }: Observation): Confirmation => {
+export const assessClientAlarms = ({ clientAlarms, localRegion, readAt }: Observation): Confirmation => {
   const assessments = clientAlarms.map(({ region, alarm, children }) => ({
-    outside: region !== here,
+    outside: region !== localRegion,
     region,
     name: valueOrUndefined(alarm)?.name ?? 'its alarm',
     ...assessAlarm(valueOrUndefined(alarm), readAt, valueOrUndefined(children)),

@@ -14,7 +14,7 @@ export const getSourceVerdict = (
   source: Confirmation['by'],
 ): OutageVerdict | undefined => confirmations.find(({ by }) => by === source)?.verdict;
 
-type TestWriteObservation = Pick<Observation, 'datastore' | 'here' | 'touch' | 'probe' | 'readAt'>;
+type TestWriteObservation = Pick<Observation, 'datastore' | 'localRegion' | 'touchResult' | 'probe' | 'readAt'>;
 
 /**
  * Evaluates whether test writes still reach the published primary. The verdict can be `down` only for a write over this
@@ -22,11 +22,11 @@ type TestWriteObservation = Pick<Observation, 'datastore' | 'here' | 'touch' | '
  * self-test requires a response from the local cache, and from the control target if one is configured.
  */
 export const assessTestWrite = (observation: TestWriteObservation): Confirmation => {
-  const { datastore, here, touch, probe } = observation;
-  const network = datastore.network[here];
-  if (touch.outcome !== 'answered')
-    return toTestWriteResult('unknown', `TouchCache did not return a result: ${touch.detail}`);
-  const response = touch.value;
+  const { datastore, localRegion, touchResult, probe } = observation;
+  const network = datastore.network[localRegion];
+  if (touchResult.outcome !== 'answered')
+    return toTestWriteResult('unknown', `TouchCache did not return a result: ${touchResult.detail}`);
+  const response = touchResult.value;
   const { remote } = response;
   if (remote?.delegatedTo !== undefined) return { ...assessDelegatedWrite(remote, observation), isDelegated: true };
   if (remote?.wrote) return toTestWriteResult('up', 'the published primary accepts writes');
@@ -59,29 +59,37 @@ const assessDelegatedWrite = (write: TestWrite, observation: TestWriteObservatio
  * An observer's report only counts if the same API responds in the observer's own Region.
  */
 export const assessPrimaryApi = (observation: Observation, primary: Region | undefined): Confirmation => {
-  const { groups, witness, hasWitness, witnessRegion, here } = observation;
-  const localResult = primary === undefined || primary === here ? undefined : groups.get(primary);
+  const { groups, witness, hasWitness, witnessRegion, localRegion } = observation;
+  const localResult = primary === undefined || primary === localRegion ? undefined : groups.get(primary);
   const witnessResult = primary === undefined ? undefined : valueOrUndefined(witness.get(primary));
   if (!localResult) return toPrimaryApiResult('unknown', 'there is no other primary Region to check');
   if (localResult.outcome === 'answered' || localResult.outcome === 'refused')
     return toPrimaryApiResult('up', 'it is responding');
   if (witnessResult?.api === 'alive')
     return toPrimaryApiResult('up', `the witness gets a response (${witnessResult.detail})`);
-  if (groups.get(here)?.outcome !== 'answered')
+  if (groups.get(localRegion)?.outcome !== 'answered')
     return toPrimaryApiResult('unknown', "this Region's API is not responding either");
   if (localResult.outcome === 'unknown') return toPrimaryApiResult('unknown', localResult.detail);
   if (witnessResult?.api === 'dark')
     return toPrimaryApiResult(
       'down',
-      `unreachable from ${here} and from ${witnessRegion ?? 'another Region'} (witness)`,
+      `unreachable from ${localRegion} and from ${witnessRegion ?? 'another Region'} (witness)`,
     );
   const witnessReport = hasWitness === false ? noWitness : `the witness reports ${witnessResult?.detail ?? 'nothing'}`;
-  return { ...toPrimaryApiResult('unknown', `unreachable from ${here}, and ${witnessReport}`), code: 'DarkHere' };
+  return {
+    ...toPrimaryApiResult('unknown', `unreachable from ${localRegion}, and ${witnessReport}`),
+    code: 'DarkHere',
+  };
 };
 
 /** Whether the configuration provides too few confirmations for an automatic failover from this primary. */
-export const isUnconfirmable = ({ datastore, here, hasWitness }: Observation, primary: Region | undefined): boolean =>
-  primary !== undefined && hasWitness !== undefined && !canConfirm(datastore, { target: here, primary, hasWitness });
+export const isUnconfirmable = (
+  { datastore, localRegion, hasWitness }: Observation,
+  primary: Region | undefined,
+): boolean =>
+  primary !== undefined &&
+  hasWitness !== undefined &&
+  !canConfirm(datastore, { target: localRegion, primary, hasWitness });
 
 /**
  * Whether every configured source confirms the outage, but there are still too few of them. In that case, the missing

@@ -14,8 +14,8 @@ import { getIdleWindowMs } from './replication.ts';
  * heartbeat has also arrived. A heartbeat with a future timestamp proves nothing.
  */
 export const getRecoveryPoint = (observation: Observation): number | undefined => {
-  const { member, touch, readAt } = observation;
-  const shards = valueOrUndefined(touch)?.local?.shards;
+  const { member, touchResult, readAt } = observation;
+  const shards = valueOrUndefined(touchResult)?.local?.shards;
   const expected = valueOrUndefined(member)?.shards.length;
   if (!shards || expected === undefined || hasLocalHeartbeat(observation)) return undefined;
   const heartbeatTimes = shards.flatMap(({ heartbeat }) => heartbeat?.writtenAt ?? []);
@@ -27,8 +27,8 @@ export const getRecoveryPoint = (observation: Observation): number | undefined =
  * Whether a shard may still contain a heartbeat from when this Region was the primary. That heartbeat was not
  * replicated, so it says nothing about the current primary, which may have been accepting writes at the same time.
  */
-const hasLocalHeartbeat = ({ touch, probe, incident }: Observation): boolean =>
-  listLocalShards(touch).some((shard) => {
+const hasLocalHeartbeat = ({ touchResult, probe, incident }: Observation): boolean =>
+  listLocalShards(touchResult).some((shard) => {
     const { heartbeat } = shard;
     const lastLocalHeartbeatAt = findShardState(probe, shard)?.beatAt ?? Number.NEGATIVE_INFINITY;
     return (
@@ -56,7 +56,7 @@ const isCutoverHeartbeat = (writtenAt: number, intent: Intent | undefined): bool
  */
 export const getUnwritableMs = (observation: Observation): number => {
   const recoveryTime = getRecoveryPoint(observation);
-  const lossStartTimes = listLocalShards(observation.touch).flatMap((shard) =>
+  const lossStartTimes = listLocalShards(observation.touchResult).flatMap((shard) =>
     shard.heartbeat ? shard.heartbeat.writtenAt + getShardUnwritableMs(findShardState(observation.probe, shard)) : [],
   );
   return recoveryTime === undefined ? 0 : Math.min(...lossStartTimes) - recoveryTime;
@@ -73,12 +73,12 @@ const getStallWindowMs = ({ datastore }: Pick<Observation, 'datastore'>): number
   Math.max(datastore.policy.persistence * 1000, getIdleWindowMs(datastore));
 
 /**
- * The possible loss, in milliseconds. `grows` means that the loss increases over time, because clients can still write
- * but nothing is being replicated.
+ * The possible loss, in milliseconds. `isGrowing` means that the loss increases over time, because clients can still
+ * write but nothing is being replicated.
  */
 interface LossBound {
   readonly boundMs: number;
-  readonly grows: boolean;
+  readonly isGrowing: boolean;
   /** The time after the first failed check during which the primary was not monitored. */
   readonly untestedMs?: number;
   /** The part of `boundMs` for which there is no evidence that the primary accepted writes. */
@@ -95,7 +95,7 @@ interface LossBound {
  * recently, or has not attempted a test write for a long time while no client alarm shows the outage.
  */
 export const getLossBound = (observation: Observation): LossBound | undefined => {
-  const { probe, touch, readAt } = observation;
+  const { probe, touchResult, readAt } = observation;
   if (probe?.lastDelayMs === undefined || probe.shards.length === 0 || !probe.shards.every(hasHeartbeat))
     return undefined;
   if (hasLocalHeartbeat(observation)) return undefined;
@@ -113,7 +113,7 @@ export const getLossBound = (observation: Observation): LossBound | undefined =>
   );
   // While some shards were not accepting writes, the other shards were reachable.
   const partlyReachedAt = probe.shards.map(({ unwritable }) => unwritable?.to ?? 0);
-  const wroteAt = valueOrUndefined(touch)?.remote?.wrote ? readAt : (probe.primaryReachedAt ?? movedAt);
+  const wroteAt = valueOrUndefined(touchResult)?.remote?.wrote ? readAt : (probe.primaryReachedAt ?? movedAt);
   const reachedAt = Math.max(wroteAt, ...partlyReachedAt);
   const reachedMs = zeroUnlessAbove(getStallWindowMs(observation), reachedAt - movedAt);
   // If this Region ran no checks for a while, for example because it was down itself, the primary may have served
@@ -136,7 +136,7 @@ export const getLossBound = (observation: Observation): LossBound | undefined =>
   return {
     boundMs: delayMs + Math.max(observedMs, unobservedMs),
     ...(assumedMs > 0 && { assumedMs }),
-    grows: availability.nowMs > 0,
+    isGrowing: availability.nowMs > 0,
     ...(untestedMs > 0 && { untestedMs }),
   };
 };
@@ -145,10 +145,10 @@ export const getLossBound = (observation: Observation): LossBound | undefined =>
  * Returns the age of the heartbeat on the shard that is furthest behind, at the time that it arrived or that the
  * primary went down.
  */
-const getLargestDelayMs = ({ probe, touch }: Observation, outageStartedAt: number): number =>
+const getLargestDelayMs = ({ probe, touchResult }: Observation, outageStartedAt: number): number =>
   Math.max(
     0,
-    ...listLocalShards(touch).map((shard) => {
+    ...listLocalShards(touchResult).map((shard) => {
       const arrivedAt = findShardState(probe, shard)?.heartbeatMovedAt;
       return shard.heartbeat && arrivedAt ? Math.min(arrivedAt, outageStartedAt) - shard.heartbeat.writtenAt : 0;
     }),

@@ -38,13 +38,13 @@ export const applyCheckResult = (
   check: {
     readonly datastore: string;
     readonly role: ProbeMemory['role'];
-    readonly answer: TouchResponse | undefined;
+    readonly response: TouchResponse | undefined;
     readonly at: number;
     /** The check interval, according to the profile. */
     readonly intervalMs: number;
   },
 ): ProbeMemory => {
-  const { datastore, role, answer: response, at, intervalMs } = check;
+  const { datastore, role, response, at, intervalMs } = check;
   const previous = storedState && withRole(storedState, role);
   const shards = response?.local?.shards ?? [];
   const primaryReachedAt = response?.remote?.wrote ? at : previous?.primaryReachedAt;
@@ -116,7 +116,7 @@ const mayBeServingClients = (write: TestWrite | undefined): boolean =>
  */
 const withTestWrite = (
   { unwritable: previous, ...shard }: ShardState,
-  { answer: response, at, intervalMs }: { answer: TouchResponse | undefined; at: number; intervalMs: number },
+  { response, at, intervalMs }: { response: TouchResponse | undefined; at: number; intervalMs: number },
 ): ShardState => {
   const { reach, unwritable = [] } = response?.remote ?? {};
   const openSeries = shard.heartbeatMovedAt === at ? undefined : previous;
@@ -140,7 +140,7 @@ export const hasUnwritableShard = (probe: ProbeMemory | undefined): boolean =>
 
 const classifyCheck = (
   previous: ProbeMemory | undefined,
-  { answer: response, at }: { readonly answer: TouchResponse | undefined; readonly at: number },
+  { response, at }: { readonly response: TouchResponse | undefined; readonly at: number },
 ): 'good' | 'bad' | 'unknown' => {
   if (mayBeServingClients(response?.remote)) return 'good';
   const shards = response?.local?.shards ?? [];
@@ -187,10 +187,10 @@ export const wasPathWorking = (
  * data arrived or that the primary may be serving clients.
  */
 export const computeBadSince = (
-  observation: ProbeReading & Pick<Observation, 'readFrom' | 'touch'>,
+  observation: ProbeReading & Pick<Observation, 'readFrom' | 'touchResult'>,
   previous: number | undefined,
 ): number | undefined => {
-  const checkResult = valueOrUndefined(observation.touch);
+  const checkResult = valueOrUndefined(observation.touchResult);
   const probe = getRecentProbeState(observation);
   if (mayBeServingClients(checkResult?.remote) || !probe) return undefined;
   const shards = checkResult?.local?.shards ?? [];

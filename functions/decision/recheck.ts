@@ -63,9 +63,9 @@ export interface CompetitorReport {
  * being replaced.
  */
 export const listCompetingRegions = (
-  { here, datastore }: Pick<Observation, 'here' | 'datastore'>,
+  { localRegion, datastore }: Pick<Observation, 'localRegion' | 'datastore'>,
   from: Region,
-): Region[] => Object.keys(datastore.replicationGroups).filter((region) => region !== here && region !== from);
+): Region[] => Object.keys(datastore.replicationGroups).filter((region) => region !== localRegion && region !== from);
 
 /**
  * Returns the reason that this Region must no longer be promoted. That is the case if, since the evidence was read, the

@@ -28,11 +28,11 @@ export const getIdleWindowMs = (datastore: Pick<Datastore, 'profile'>): number =
  * also stops if only its writer fails.
  */
 export const assessReplication = (
-  observation: Pick<Observation, 'datastore' | 'probe' | 'readAt' | 'replicationLag' | 'touch'>,
+  observation: Pick<Observation, 'datastore' | 'probe' | 'readAt' | 'replicationLag' | 'touchResult'>,
 ): DataArriving => {
   const { probe, readAt } = observation;
-  const shards = listLocalShards(observation.touch);
-  const authFailure = describeLocalAuthFailure(observation.touch);
+  const shards = listLocalShards(observation.touchResult);
+  const authFailure = describeLocalAuthFailure(observation.touchResult);
   const authDetail = authFailure && `this Region's cache ${authFailure}`;
   if (shards.length === 0) return toUnknownVerdict(authDetail ?? "this Region's cache could not be read");
   if (!probe) return toUnknownVerdict('the last Probe check cannot be read');
@@ -68,8 +68,8 @@ const toUnknownVerdict = (detail: string): DataArriving => ({ verdict: 'unknown'
  * During a full resync, neither the heartbeat nor the offset advances, although the primary is alive. Undefined if no
  * shard is resyncing.
  */
-export const assessFullResync = ({ touch }: Pick<Observation, 'touch'>): DataArriving | undefined =>
-  valueOrUndefined(touch)?.local?.shards.some(({ copying }) => copying)
+export const assessFullResync = ({ touchResult }: Pick<Observation, 'touchResult'>): DataArriving | undefined =>
+  valueOrUndefined(touchResult)?.local?.shards.some(({ copying }) => copying)
     ? { verdict: 'arriving', detail: 'a full copy of the primary is arriving' }
     : undefined;
 
@@ -77,7 +77,7 @@ export const assessFullResync = ({ touch }: Pick<Observation, 'touch'>): DataArr
  * Returns the stored `Probe` state of the shards that are currently loading. A cluster that is loading may reject the
  * request to list its shards.
  */
-export const listLoadingShards = (touch: Observation['touch'], probe: ProbeMemory): readonly ShardState[] => {
+export const listLoadingShards = (touch: Observation['touchResult'], probe: ProbeMemory): readonly ShardState[] => {
   const local = valueOrUndefined(touch)?.local;
   if (local && isLoading(local)) return probe.shards;
   return probe.shards.filter(({ shard }) =>
@@ -92,30 +92,30 @@ export const listLoadingShards = (touch: Observation['touch'], probe: ProbeMemor
 export const isLoadingAfterStop = ({
   datastore,
   probe,
-  touch,
-}: Pick<Observation, 'datastore' | 'probe' | 'touch'>): boolean =>
+  touchResult,
+}: Pick<Observation, 'datastore' | 'probe' | 'touchResult'>): boolean =>
   probe !== undefined &&
-  listLoadingShards(touch, probe).length > 0 &&
+  listLoadingShards(touchResult, probe).length > 0 &&
   probe.shards.every(
     ({ readAt = 0, heartbeatMovedAt = readAt }) => readAt - heartbeatMovedAt > getIdleWindowMs(datastore),
   );
 
 /** Whether any node in this Region accepts writes, regardless of the role that ElastiCache reports. */
-export const hasWritableNode = ({ touch, probe }: Pick<Observation, 'touch' | 'probe'>): boolean =>
-  listLocalShards(touch).some((shard) => isWritable(findShardState(probe, shard), shard));
+export const hasWritableNode = ({ touchResult, probe }: Pick<Observation, 'touchResult' | 'probe'>): boolean =>
+  listLocalShards(touchResult).some((shard) => isWritable(findShardState(probe, shard), shard));
 
 /** Whether every shard in this Region accepts writes, regardless of the role that ElastiCache reports. */
-export const isEveryShardWritable = ({ touch, probe }: Pick<Observation, 'touch' | 'probe'>): boolean =>
-  hasWritableNode({ touch, probe }) &&
-  listLocalShards(touch).every((shard) => isWritable(findShardState(probe, shard), shard));
+export const isEveryShardWritable = ({ touchResult, probe }: Pick<Observation, 'touchResult' | 'probe'>): boolean =>
+  hasWritableNode({ touchResult, probe }) &&
+  listLocalShards(touchResult).every((shard) => isWritable(findShardState(probe, shard), shard));
 
 /**
  * Adjusts the verdict for a Region that has a writable node but is not reported as PRIMARY, for example during its
  * promotion. Its own writes advance its offsets, so progress there is not evidence of a primary elsewhere.
  */
-export const discountLocalWrites = (data: DataArriving, here: Region): DataArriving =>
+export const discountLocalWrites = (data: DataArriving, localRegion: Region): DataArriving =>
   data.verdict === 'arriving'
-    ? toUnknownVerdict(`a node in ${here} is acting as a primary, so its changes may be local writes`)
+    ? toUnknownVerdict(`a node in ${localRegion} is acting as a primary, so its changes may be local writes`)
     : data;
 
 /** Returns the last times that the shard's heartbeat and offset advanced, including this check. */

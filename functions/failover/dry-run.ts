@@ -37,27 +37,27 @@ export const planCalls = (
  * docs/measurements.md#promotion.
  */
 const planFence = (observation: Observation, isFenced: boolean): PlannedCall[] => {
-  const { here, name, datastore } = observation;
-  const primary = getReportedPrimary(observation.groups.get(here)) ?? 'the primary Region';
+  const { localRegion, name, datastore } = observation;
+  const primary = getReportedPrimary(observation.groups.get(localRegion)) ?? 'the primary Region';
   return [
     {
       call: `lambda:Invoke ${names.fenceCache(name)} in ${primary}`,
       before: 'clients can write',
       after: isFenced
-        ? `writes are paused until ${here} is the primary, as are reads on shared connections. This can take a minute or two, up to a limit of ${datastore.policy.freeze} s. No acknowledged write is lost. A paused write may fail, in which case the client must retry it`
+        ? `writes are paused until ${localRegion} is the primary, as are reads on shared connections. This can take a minute or two, up to a limit of ${datastore.policy.freeze} s. No acknowledged write is lost. A paused write may fail, in which case the client must retry it`
         : 'nothing: the request has "fence": false, so writes that have not been replicated when the primary moves are lost',
     },
   ];
 };
 
-const planPromotion = ({ here, groups, datastore }: Observation): PlannedCall[] => {
-  const primary = getReportedPrimary(groups.get(here));
-  if (primary === here) return [];
+const planPromotion = ({ localRegion, groups, datastore }: Observation): PlannedCall[] => {
+  const primary = getReportedPrimary(groups.get(localRegion));
+  if (primary === localRegion) return [];
   return [
     {
-      call: `elasticache:FailoverGlobalReplicationGroup ${datastore.globalReplicationGroupId} in ${here}`,
+      call: `elasticache:FailoverGlobalReplicationGroup ${datastore.globalReplicationGroupId} in ${localRegion}`,
       before: `primary ${primary ?? 'unclear'}`,
-      after: `primary ${here} (${datastore.replicationGroups[here]})`,
+      after: `primary ${localRegion} (${datastore.replicationGroups[localRegion]})`,
     },
   ];
 };
@@ -66,14 +66,14 @@ const planPromotion = ({ here, groups, datastore }: Observation): PlannedCall[] 
  * Only listed if the policy allows separation. A separation is never planned: it is only an option after a failed
  * promotion.
  */
-const planSeparation = ({ here, groups, datastore }: Observation): PlannedCall[] => {
+const planSeparation = ({ localRegion, groups, datastore }: Observation): PlannedCall[] => {
   const { policy, globalReplicationGroupId, replicationGroups } = datastore;
-  if (policy.separation !== 'approve' || getReportedPrimary(groups.get(here)) === here) return [];
+  if (policy.separation !== 'approve' || getReportedPrimary(groups.get(localRegion)) === localRegion) return [];
   return [
     {
-      call: `elasticache:DisassociateGlobalReplicationGroup ${globalReplicationGroupId} in ${here}`,
+      call: `elasticache:DisassociateGlobalReplicationGroup ${globalReplicationGroupId} in ${localRegion}`,
       before: `only if the promotion does not restore writes within ${policy.promotion} s, and an approver explicitly allows it`,
-      after: `${replicationGroups[here]} as a standalone cluster, published as separated; this cannot be undone`,
+      after: `${replicationGroups[localRegion]} as a standalone cluster, published as separated; this cannot be undone`,
     },
   ];
 };
@@ -86,23 +86,23 @@ export const buildPlannedParameter = (
   observation: Observation,
   { member, override = [] }: { readonly member: MemberView; readonly override?: Run['override'] },
 ): PublishedEndpoint => {
-  const { here, name, datastore } = observation;
+  const { localRegion, name, datastore } = observation;
   const epoch = chooseRunEpoch(observation, override);
   const { tls } = datastore.access;
-  return buildPublishedEndpoint(member, { datastore: name, region: here, epoch, tls, promotedAt: undefined });
+  return buildPublishedEndpoint(member, { datastore: name, region: localRegion, epoch, tls, promotedAt: undefined });
 };
 
 const planPublication = (
   observation: Observation,
   { mode, override }: Pick<Run, 'mode' | 'override'>,
 ): PlannedCall[] => {
-  const { here, name, published } = observation;
+  const { localRegion, name, published } = observation;
   const member = valueOrUndefined(observation.member);
-  const before = published.get(here);
+  const before = published.get(localRegion);
   if (!member) return [];
   return [
     {
-      call: `ssm:PutParameter ${names.endpointParameter(name)} in ${here}`,
+      call: `ssm:PutParameter ${names.endpointParameter(name)} in ${localRegion}`,
       before: !before ? 'absent' : before.outcome === 'answered' ? formatParameter(before.value) : before.detail,
       after: isEncrypted(before)
         ? 'nothing: delete the parameter so that it is recreated as a String'
@@ -116,7 +116,7 @@ const planPublication = (
 
 /** The key is only read if `announcePrimary` is set. */
 const planAnnouncement = (observation: Observation, override: Run['override']): PlannedCall[] => {
-  const [announcement, member] = [getAnnouncement(observation.touch), valueOrUndefined(observation.member)];
+  const [announcement, member] = [getAnnouncement(observation.touchResult), valueOrUndefined(observation.member)];
   if (!announcement || !member) return [];
   const before = announcement.epoch ? formatEpoch(announcement.epoch) : 'no epoch';
   const after = getValueOrErrorText(() => {
@@ -129,7 +129,7 @@ const planAnnouncement = (observation: Observation, override: Run['override']): 
       ? formatEpoch(nextEpoch)
       : `${formatEpoch(nextEpoch)}, unless another Region lacks announcePrimary`;
   });
-  return [{ call: `redis:SET ${redisKeys.primary} in ${observation.here}`, before, after }];
+  return [{ call: `redis:SET ${redisKeys.primary} in ${observation.localRegion}`, before, after }];
 };
 
 const formatParameter = (parameter: PublishedEndpoint | undefined): string =>
@@ -152,7 +152,7 @@ const planDnsChange = ({ datastore: { dns }, member }: Observation, record: Plan
     {
       call: `route53:ChangeResourceRecordSets ${dns.record} in ${dns.zone}`,
       before: record.outcome === 'answered' ? (record.value.target ?? 'absent') : `could not be read: ${record.detail}`,
-      after: record.outcome === 'answered' && record.value.obstacle ? `nothing: ${record.value.obstacle}` : target,
+      after: record.outcome === 'answered' && record.value.blocker ? `nothing: ${record.value.blocker}` : target,
     },
   ];
 };
@@ -161,14 +161,14 @@ const planDnsChange = ({ datastore: { dns }, member }: Observation, record: Plan
  * Plans what a run in this Region would do to the takeover flag. Only the takeover Region raises or deletes the flag.
  */
 export const planFlagChange = (observation: Observation): PlannedCall[] => {
-  const { here, name, datastore, member } = observation;
+  const { localRegion, name, datastore, member } = observation;
   const takeover = getTakeover(datastore);
   if (!takeover || member.outcome !== 'answered') return [];
   const isFlagActive = observeDnsClients(observation)?.takeover?.isFlagSeen;
   const before = `${takeover.name} ${isFlagActive ? `points to ${takeover.region} because of the takeover flag` : 'follows the DNS record'}`;
   const flag = `the flag ${name} in ${takeover.region}`;
   const afterDeletion = `${takeover.name} follows the DNS record once Reconcile in ${takeover.region} has detected the new roles`;
-  if (takeover.region !== here)
+  if (takeover.region !== localRegion)
     return isFlagActive ? [{ call: `s3:DeleteObject ${flag}`, before, after: afterDeletion }] : [];
   const endpointProblem = checkTakeoverEndpoint(takeover, member.value);
   const after = `only if the DNS record cannot be changed: ${takeover.name} points to ${takeover.endpoint}`;

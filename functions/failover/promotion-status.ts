@@ -33,7 +33,7 @@ export interface PromotionObservation {
   readonly intent: Intent;
   readonly group: CallResult<GroupView>;
   readonly member: CallResult<MemberView>;
-  readonly touch: CallResult<TouchResponse>;
+  readonly touchResult: CallResult<TouchResponse>;
   readonly readAt: number;
 }
 
@@ -47,12 +47,12 @@ export const getPromotionProgress = ({
   intent,
   group,
   member,
-  touch,
+  touchResult,
   readAt,
 }: PromotionObservation): ChangeProgress => {
   const view = valueOrUndefined(group);
   const localMember = valueOrUndefined(member);
-  if (localMember && isStandalone(localMember)) return getSeparationProgress(intent, localMember, touch);
+  if (localMember && isStandalone(localMember)) return getSeparationProgress(intent, localMember, touchResult);
   const primary = view && getSinglePrimary(view);
   if (!view || !localMember)
     return { state: 'pending', code: 'OwnApiUnread', detail: "this Region's API is not responding" };
@@ -61,7 +61,7 @@ export const getPromotionProgress = ({
   const isOldPrimaryKnown = !isPromotion(intent) || intent.from !== intent.to;
   if (isOldPrimaryKnown && primary !== undefined && primary !== intent.to && primary !== intent.from)
     return { state: 'elsewhere', detail: `${primary} is now the primary` };
-  const writeProblem = findWriteProblem(localMember, touch);
+  const writeProblem = findWriteProblem(localMember, touchResult);
   if (writeProblem === undefined && isAheadOfApi(view, { intent, acceptsWrites: true, now: readAt }))
     return {
       state: 'done',
@@ -75,7 +75,7 @@ export const getPromotionProgress = ({
       return { state: 'pending', code: 'TakesWrites', detail: `${roles}; ${intent.to} already accepts writes` };
     // A replica rejects every write. If a promoted node rejects writes, the reason may be what the operator needs to
     // fix.
-    const isRejecting = listLocalShards(touch).some(
+    const isRejecting = listLocalShards(touchResult).some(
       ({ role, refusal = 'READONLY' }) => role === 'master' && refusal !== 'READONLY',
     );
     return { state: 'pending', detail: isRejecting ? `${roles}; ${writeProblem}` : roles };

@@ -34,13 +34,13 @@ export const mayRequestSeparation = ({ failure, code, state, intent, datastore, 
   if (isDenial(state.promotionError?.Error)) return false;
   const isStuck =
     failure instanceof PromotionTimedOut || (failure instanceof PromotionRefused && wasPrimaryUnreachable(state));
-  return isStuck && canLeave(valueOrUndefined(group), { here: intent.to, datastore });
+  return isStuck && canLeave(valueOrUndefined(group), { localRegion: intent.to, datastore });
 };
 
 const wasPrimaryUnreachable = ({ assessment }: RunState): boolean =>
   assessment !== undefined && getSourceVerdict(assessment.evidence, 'primaryApi') === 'down';
 
-const canLeave = (view: GroupView | undefined, context: Pick<Observation, 'here' | 'datastore'>): boolean => {
+const canLeave = (view: GroupView | undefined, context: Pick<Observation, 'localRegion' | 'datastore'>): boolean => {
   const localMember = findLocalMember(view, context);
   return localMember?.role === 'SECONDARY' && localMember.status === 'associated';
 };
@@ -52,13 +52,13 @@ const canLeave = (view: GroupView | undefined, context: Pick<Observation, 'here'
  */
 export const findSecondSeparationBlocker = (
   view: GroupView | undefined,
-  { here, datastore }: Pick<Observation, 'here' | 'datastore'>,
+  { localRegion, datastore }: Pick<Observation, 'localRegion' | 'datastore'>,
 ): string | undefined => {
   const departedRegion = Object.keys(datastore.replicationGroups).find((region) => {
     const member = view?.members.find((candidate) => candidate.region === region);
     // A secondary that is still being added does not accept writes.
     const isStillMember = member?.role === 'PRIMARY' || /^associat(ed|ing)$/.test(member?.status ?? '');
-    return region !== here && !isStillMember;
+    return region !== localRegion && !isStillMember;
   });
   return (
     departedRegion &&
@@ -76,16 +76,17 @@ export const findSeparationBlocker = (
   evidence: Evidence,
   { intent, failure }: { readonly intent: Intent; readonly failure: string | undefined },
 ): string | undefined => {
-  const { here, groups, datastore, member, touch, published } = observation;
+  const { localRegion, groups, datastore, member, touchResult, published } = observation;
   const localMember = valueOrUndefined(member);
-  const view = valueOrUndefined(groups.get(here));
+  const view = valueOrUndefined(groups.get(localRegion));
   const { roles, dataArriving, target, override } = evidence;
   if (datastore.policy.separation !== 'approve') return 'the policy does not allow separation';
-  if (localMember && isStandalone(localMember)) return `${here} no longer belongs to a Global Datastore`;
-  if (!localMember || !view) return `${here} cannot read its own cluster and its group`;
-  if (roles.here === 'PRIMARY') return `${here} is now PRIMARY`;
-  if (!canLeave(view, observation)) return `${here} is not an associated SECONDARY`;
-  if (published.get(here)?.outcome !== 'answered') return `the published endpoint in ${here} cannot be read`;
+  if (localMember && isStandalone(localMember)) return `${localRegion} no longer belongs to a Global Datastore`;
+  if (!localMember || !view) return `${localRegion} cannot read its own cluster and its group`;
+  if (roles.here === 'PRIMARY') return `${localRegion} is now PRIMARY`;
+  if (!canLeave(view, observation)) return `${localRegion} is not an associated SECONDARY`;
+  if (published.get(localRegion)?.outcome !== 'answered')
+    return `the published endpoint in ${localRegion} cannot be read`;
   const { highestEpoch } = evidence;
   if (highestEpoch && compareEpochs(highestEpoch, intent.epoch) > 0)
     return `epoch ${formatEpoch(highestEpoch)} has since appeared, which is newer than ${formatEpoch(intent.epoch)}`;
@@ -98,7 +99,7 @@ export const findSeparationBlocker = (
   const isOldRegionResponding = valueOrUndefined(groups.get(intent.from)) !== undefined;
   if (failure === 'PromotionRefused' && isOldRegionResponding)
     return `the API in ${intent.from} is responding again: promote instead`;
-  if (valueOrUndefined(touch)?.remote?.wrote) return 'the published primary accepts writes from this Region';
+  if (valueOrUndefined(touchResult)?.remote?.wrote) return 'the published primary accepts writes from this Region';
   if (dataArriving.verdict === 'arriving') return dataArriving.detail;
   if (dataArriving.verdict === 'unknown' && !override.includes('DataUnknown')) return dataArriving.detail;
   if (target.faults.length > 0 && !override.includes('TargetUnfit')) return target.faults.join('; ');

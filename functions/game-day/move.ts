@@ -6,16 +6,16 @@ import type { EffectiveAutomation } from '../state/automation-switch.ts';
 
 interface MoveContext {
   /** The state of the move before this switchover ended. */
-  readonly before: GameDayMove;
+  readonly previous: GameDayMove;
   /** The automation switch in the switchover's Region, read after the switchover ended. */
   readonly automation: EffectiveAutomation['automation'];
   /** During the failback, whether the Region that took over still publishes its own endpoint. */
-  readonly isUnmoved?: boolean;
+  readonly isStandbyStillPublished?: boolean;
 }
 
 /** Decides whether the move is finished after this switchover, or whether another switchover must be started. */
 export const evaluateMove = (output: Partial<Outcome> | undefined, context: MoveContext): GameDayMove => {
-  const { before: previousMove, automation, isUnmoved: isPrimaryUnchanged } = context;
+  const { previous: previousMove, automation, isStandbyStillPublished: isPrimaryUnchanged } = context;
   const { execution, attempt } = previousMove;
   const {
     outcome,
@@ -35,7 +35,7 @@ export const evaluateMove = (output: Partial<Outcome> | undefined, context: Move
   const modificationWait = isChanging ? { attempts: attempts + 1, since } : previousMove.changing;
   const isWorthRetrying = isChanging
     ? Date.parse(closedAt) - Date.parse(since) < maxChangeMs
-    : isTemporary({ cause, isUnread: isReadFailure }, previousMove);
+    : isTemporary({ cause, isUnreadable: isReadFailure }, previousMove);
   const shouldRetry = outcome === 'held' && isWorthRetrying;
   const readFailures = (previousMove.unread ?? 0) + (!isChanging && isReadFailure ? 1 : 0);
   return {
@@ -82,7 +82,7 @@ const maxOtherAttempts = 5;
  * the limit for other causes, because the Regions need some time to agree after either.
  */
 const isTemporary = (
-  { cause, isUnread: isReadFailure }: { readonly cause: Guard | undefined; readonly isUnread: boolean },
+  { cause, isUnreadable: isReadFailure }: { readonly cause: Guard | undefined; readonly isUnreadable: boolean },
   { attempt, unread: readFailures = 0, changing: modificationWait }: GameDayMove,
 ): boolean => {
   const otherAttempts = attempt - (modificationWait?.attempts ?? 0);

@@ -34,14 +34,14 @@ export const buildOutageStartPage = (day: GameDay, { gameDays, policy }: Datasto
     headline: 'an outage begins',
     clients: { state: 'unchecked' },
     summary: 'A game day will pause all client writes in a few seconds.',
-    todo: `Respond to pages from ${targetRegion} as you would in a real outage.`,
+    action: `Respond to pages from ${targetRegion} as you would in a real outage.`,
     facts: [
       ...describeWritePause(day, { limit: gameDays?.outageLimit ?? 0, freeze: policy.freeze }),
       `Pages and alarms from ${home} will not mention the game day. Do not take corrective action there until you have the game day result.`,
       quoted(withFullStop(`The game day was started${requesterSuffix}${reason === undefined ? '' : `: ${reason}`}`)),
     ],
     execution: day.execution.id,
-    about: ['Game days'],
+    runbookSections: ['Game days'],
   };
 };
 
@@ -80,19 +80,23 @@ const realOutageAdvice = advice`Run ${gdf('status')} and follow the outage pages
  * The advice after an outage that did not lead to a soak. An outcome is expected if an operator chose it or if it does
  * not indicate a fault.
  */
-const adviceByEnd: Readonly<Record<OutageEnd, { readonly todo?: Advice; readonly isExpected?: true }>> = {
-  NotPaused: { todo: 'Start the game day again. If the cause below persists, fix it first.', isExpected: true },
-  ReplicationWentOn: { todo: notSimulatedAdvice, isExpected: true },
+const adviceByEnd: Readonly<Record<OutageEnd, { readonly action?: Advice; readonly isExpected?: true }>> = {
+  NotPaused: { action: 'Start the game day again. If the cause below persists, fix it first.', isExpected: true },
+  ReplicationWentOn: { action: notSimulatedAdvice, isExpected: true },
   Declined: { isExpected: true },
-  SwitchedOff: { todo: advice`When you are ready to turn automation back on, run ${gdf('resume')}.`, isExpected: true },
-  LimitPassed: {
-    todo: 'Review the outage pages and find out why no failover started. A real failover may be delayed in the same way.',
+  SwitchedOff: {
+    action: advice`When you are ready to turn automation back on, run ${gdf('resume')}.`,
+    isExpected: true,
   },
-  Refused: { todo: 'Review the page for the failover run and fix the cause. A real failover may be rejected too.' },
-  PauseBroken: { todo: realOutageAdvice },
-  NotPublished: { todo: realOutageAdvice },
-  PromotedByOthers: { todo: realOutageAdvice },
-  Promoted: { todo: realOutageAdvice },
+  LimitPassed: {
+    action:
+      'Review the outage pages and find out why no failover started. A real failover may be delayed in the same way.',
+  },
+  Refused: { action: 'Review the page for the failover run and fix the cause. A real failover may be rejected too.' },
+  PauseBroken: { action: realOutageAdvice },
+  NotPublished: { action: realOutageAdvice },
+  PromotedByOthers: { action: realOutageAdvice },
+  Promoted: { action: realOutageAdvice },
 };
 
 /** Returns the facts about the outage for a game day's result page. */
@@ -112,19 +116,19 @@ export const getOutagePageFields = (report: GameDayReport, state: GameDayState):
 };
 
 const getFieldsWithoutMove = (outage: OutageReport, { day, movedAway }: GameDayState): Partial<Page> => {
-  const { todo: action, isExpected } = adviceByEnd[outage.end];
+  const { action, isExpected } = adviceByEnd[outage.end];
   const isWritable = movedAway?.isServed === true;
   return {
     ...(couldNotSimulate(outage) && { headline: 'could not be simulated' }),
-    clients: getClientsVerdict(outage.end, { isServed: isWritable, away: day.away }),
-    todo: isWritable ? action : realOutageAdvice,
-    wakes: !(isExpected && isWritable),
+    clients: getClientsVerdict(outage.end, { isAvailable: isWritable, standby: day.away }),
+    action: isWritable ? action : realOutageAdvice,
+    opensIncident: !(isExpected && isWritable),
   };
 };
 
 const getClientsVerdict = (
   end: OutageEnd,
-  { isServed: isWritable, away: targetRegion }: { isServed: boolean; away: string },
+  { isAvailable: isWritable, standby: targetRegion }: { isAvailable: boolean; standby: string },
 ): AvailabilityVerdict => {
   if (end === 'NotPublished')
     return { state: 'unknown', detail: 'the promotion has not finished, and writes to the old primary may be lost' };
@@ -144,9 +148,12 @@ const getCooldownFields = (report: GameDayReport, state: GameDayState): Partial<
   if (endsAt === undefined || !call) return {};
   const purpose = `Until ${formatTime(endsAt)}, automation will not start another failover. To end this cooldown`;
   return {
-    ...(report.verdict === 'passed' && { todo: 'Acknowledge the failover with the command below.' }),
+    ...(report.verdict === 'passed' && { action: 'Acknowledge the failover with the command below.' }),
     commands: [
-      { why: purpose, ...buildAcknowledgeCommand({ datastore, region, epoch: call.epoch, promotedAt: call.calledAt }) },
+      {
+        label: purpose,
+        ...buildAcknowledgeCommand({ datastore, region, epoch: call.epoch, promotedAt: call.calledAt }),
+      },
     ],
   };
 };

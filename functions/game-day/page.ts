@@ -26,7 +26,7 @@ export const buildGameDayPage = ({ report, state, region }: GameDayPageInput): P
     region,
     headline: verdict,
     clients: getClientsVerdict(state, report),
-    todo: getNextAction(report, isHome),
+    action: getNextAction(report, isHome),
     facts: [toSentence(reason), ...listMoveProblems(state), ...listOutageFacts(report, state)],
     details: criteria.map(
       ({ criterion, value = 'not measured', limit, passed }) =>
@@ -37,13 +37,13 @@ export const buildGameDayPage = ({ report, state, region }: GameDayPageInput): P
       : [
           {
             ...buildFailbackRequest(day),
-            why: `To fail back, once ${day.home} is healthy and no run is in progress`,
+            label: `To fail back, once ${day.home} is healthy and no run is in progress`,
             condition: 'once',
           },
         ],
     execution: day.execution.id,
-    about: ['Game days'],
-    wakes: verdict === 'failed',
+    runbookSections: ['Game days'],
+    opensIncident: verdict === 'failed',
     ...(state.movedHome?.end && getPreemptedFields(report)),
     ...getOutagePageFields(report, state),
   };
@@ -57,8 +57,8 @@ const getPreemptedFields = ({ criteria }: GameDayReport): Partial<Page> => {
   const isUrgent = criteria.some(({ passed }) => !passed);
   return {
     clients: { state: 'unchecked', detail: 'the game day ended early and will not make any further changes' },
-    todo: isUrgent ? repairAdvice : 'Run the game day again when convenient.',
-    wakes: isUrgent,
+    action: isUrgent ? repairAdvice : 'Run the game day again when convenient.',
+    opensIncident: isUrgent,
   };
 };
 
@@ -111,7 +111,7 @@ const getClientsVerdict = (
   const isRecent = soak !== undefined && Date.parse(closedAt) - Date.parse(soak.until) < writeValidForMs;
   if (soak && soak.failed === 0 && isRecent && primary === day.away)
     return buildWritableVerdict(movedAway, `${day.away} is the primary and accepted the last test write`);
-  if (soak && soak.failed === 0) return { state: 'earlier', when: 'Before the failback', writer: day.away };
+  if (soak && soak.failed === 0) return { state: 'earlier', timeText: 'Before the failback', writer: day.away };
   if (soak) return toUnknown(`${soak.failed} of ${soak.writes} writes failed while ${day.away} was the primary`);
   if (mayStillMoveAway(state)) return toUnchecked(`a run may still move the primary to ${day.away}`);
   if (movedAway?.isMoved) return toUnchecked(`no test write was attempted after the move to ${day.away}`);
@@ -134,7 +134,7 @@ const unverifiedDnsGroup: ClientGroup = {
   kind: 'dns',
   name: 'the DNS record',
   state: 'unknown',
-  why: 'the move did not complete every step',
+  reason: 'the move did not complete every step',
 };
 
 const getNextAction = ({ verdict }: GameDayReport, isHome: boolean): string | undefined => {
@@ -146,7 +146,7 @@ const getNextAction = ({ verdict }: GameDayReport, isHome: boolean): string | un
 
 /** The switchover that fails back after a game day has left the primary outside its home Region. */
 export const buildFailbackRequest = ({ datastore, home }: GameDayState['day']): PageRequest => ({
-  why: 'To fail back to the home Region',
+  label: 'To fail back to the home Region',
   region: home,
   input: { datastore, mode: 'switchover', reason: 'failback after a game day' },
 });

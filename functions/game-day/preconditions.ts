@@ -21,7 +21,7 @@ export interface MemberFacts {
   readonly published: PublishedResult;
   readonly effectiveAutomation: EffectiveAutomation;
   /** The blockers for the next failover, as last found by the Region's `Reconcile`. */
-  readonly obstacles: CallResult<readonly FailoverBlocker[]>;
+  readonly blockers: CallResult<readonly FailoverBlocker[]>;
 }
 
 export interface GameDayFacts {
@@ -70,9 +70,9 @@ export const findJournalBlocker = (incident: Incident, now: number): string | un
 /** The additional facts that a game day with an outage needs. */
 export interface SimulatedOutageFacts extends Pick<GameDayFacts, 'home' | 'incident' | 'now'> {
   readonly deployment: Deployment;
-  readonly away: Region;
+  readonly standby: Region;
   readonly datastore: Datastore;
-  /** The automation mode in effect in `away`. */
+  /** The automation mode in effect in `standby`. */
   readonly automation: EffectiveAutomation['automation'];
   readonly hasPassedGameDay: boolean;
   /** The deployment that `Reconcile` reports in each of the two Regions. */
@@ -86,7 +86,7 @@ export interface SimulatedOutageFacts extends Pick<GameDayFacts, 'home' | 'incid
  * not been tested.
  */
 export const findOutageBlocker = (facts: SimulatedOutageFacts): string | undefined => {
-  const { home, away: targetRegion, datastore, automation, deployments, incident, promotedAt, now } = facts;
+  const { home, standby: targetRegion, datastore, automation, deployments, incident, promotedAt, now } = facts;
   const { gameDays, network, clientAlarms, policy } = datastore;
   if (gameDays?.outageLimit === undefined) return 'an outage needs gameDays.outageLimit in the configuration';
   if (!facts.hasPassedGameDay)
@@ -118,7 +118,7 @@ const describeUnsettledMember = ({ region, group }: MemberFacts, home: Region): 
 };
 
 const describeUnreadyMember = (
-  { region, published, effectiveAutomation, obstacles: blockers }: MemberFacts,
+  { region, published, effectiveAutomation, blockers }: MemberFacts,
   home: Region,
 ): string | undefined => {
   if (!mayAct(effectiveAutomation.automation))

@@ -11,7 +11,7 @@ import { InvalidRequest } from '../contract/errors.ts';
 import { Run } from '../contract/execution.ts';
 import type { Settings } from '../contract/settings.ts';
 import { checkSecondApprover, requireOpenRequest, toTaskResponse } from '../decision/approval-response.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { ApprovalRequests, Ports } from '../ports.ts';
@@ -21,7 +21,7 @@ import { getOwnerExecutionArn } from '../state/lock.ts';
 import { getDatastore } from '../state/observation.ts';
 import { parsePrincipal } from '../state/principal.ts';
 
-type HandlerPorts = Pick<Ports, 'clock' | 'journal'> & { readonly questions: ApprovalRequests };
+type HandlerPorts = Pick<Ports, 'clock' | 'journal'> & { readonly approvalRequests: ApprovalRequests };
 
 const ResponseInput = z.object({ answer: z.unknown() });
 
@@ -35,7 +35,7 @@ const WaitingRun = z.object({ run: Run.pick({ trigger: true, requestedBy: true }
  * task token accepts only one response.
  */
 export const answerRequest =
-  ({ clock, journal, questions }: HandlerPorts, { region, config }: Settings) =>
+  ({ clock, journal, approvalRequests }: HandlerPorts, { region, config }: Settings) =>
   async (input: z.infer<typeof ResponseInput>): Promise<ApprovalWorkflowOutput> => {
     const response = parseConsoleResponse(input.answer);
     getDatastore(config, response.datastore);
@@ -51,13 +51,13 @@ export const answerRequest =
     const execution = getOwnerExecutionArn(owner);
     const link = buildExecutionLink(execution);
     const closedMessage = `The run has already received a response or has ended. See ${link ?? execution}`;
-    const waitingTask = await retryWhileThrottled({ clock }, () => questions.read(execution));
+    const waitingTask = await retryWhileThrottled({ clock }, () => approvalRequests.read(execution));
     if (!waitingTask) throw new InvalidRequest(closedMessage);
-    if (checkSecondApprover({ ...WaitingRun.parse(waitingTask.state), asked: terms }, response) !== undefined)
+    if (checkSecondApprover({ ...WaitingRun.parse(waitingTask.state), requestedTerms: terms }, response) !== undefined)
       throw new InvalidRequest(`${response.by} started this run, so a different person must approve it.`);
 
     if (!response.dryRun)
-      await questions.answer(waitingTask.token, toTaskResponse(terms, response)).catch((cause: unknown) => {
+      await approvalRequests.respond(waitingTask.token, toTaskResponse(terms, response)).catch((cause: unknown) => {
         throw isTokenClosed(cause) ? new InvalidRequest(closedMessage, { cause }) : cause;
       });
     return { ...describeResult(terms, response), link, execution };
@@ -79,5 +79,5 @@ const describeResult = (
     : { summary: `${by} approved ${change}. The run is rechecking everything.`, outcome: 'approved' };
 };
 
-export const answerRequestStep = step(ResponseInput, { clock, journal, questions: approvalRequests }, answerRequest);
-export const handler = deployed(answerRequestStep);
+export const answerRequestStep = step(ResponseInput, { clock, journal, approvalRequests }, answerRequest);
+export const handler = toLambdaHandler(answerRequestStep);

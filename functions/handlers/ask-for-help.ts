@@ -7,7 +7,7 @@ import { CaughtError, RunState } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import { readLaterChecks } from '../health/io/read-later-checks.ts';
 import { getRecoveryAfterAssessment, isAssessmentOutdated, isAssessmentRecent } from '../health/signals-at-close.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
@@ -64,10 +64,11 @@ export const askForHelp =
         remedy: getRemedy(state.error.Error),
         state,
         intent,
-        servedSince,
+        recoveredAt: servedSince,
         later: laterChecks,
         now: clock.now(),
-        byHand: datastore === undefined ? undefined : buildPromotionCommand(getDatastore(config, datastore), region),
+        manualPromotion:
+          datastore === undefined ? undefined : buildPromotionCommand(getDatastore(config, datastore), region),
         lastResort:
           datastore === undefined ? undefined : buildSeparationCommand(getDatastore(config, datastore), region),
         outage,
@@ -79,7 +80,9 @@ export const askForHelp =
           ? pager.page(buildPage(undefined))
           : pageOnce(ports, {
               datastore,
-              topic: hasRecoveredWithoutRun({ servedSince, intent }) ? 'over' : `failed:${state.error.Error}`,
+              topic: hasRecoveredWithoutRun({ recoveredAt: servedSince, intent })
+                ? 'over'
+                : `failed:${state.error.Error}`,
               // `Reconcile` starts the next run within minutes, so the same failure is paged only once an hour.
               skipsDeduplication: state.run?.trigger !== 'automatic' || hasOperatorResponded(state),
               since: isAssessmentRecent(state.assessment, clock.now())
@@ -119,4 +122,4 @@ const findConfiguredName = (
 ): string | undefined => configuredNames.find((name) => name === (run?.datastore ?? datastore));
 
 export const askForHelpStep = step(AskForHelpInput, { bus, clock, journal, log, pager }, askForHelp);
-export const handler = deployed(askForHelpStep);
+export const handler = toLambdaHandler(askForHelpStep);

@@ -24,7 +24,7 @@ import { assessWithDns } from '../health/assess-observation.ts';
 import { evaluateAvailability } from '../health/availability.ts';
 import { type EvidencePorts, observeOutage } from '../health/io/gather.ts';
 import { getSignalsFromEvidence } from '../health/signals.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -55,14 +55,14 @@ export const assessHealth =
       ...run,
       trial,
       changeSince: previous?.changeSince,
-      badSince: previous?.evidence.badSince,
+      failingSince: previous?.evidence.badSince,
     });
     const initialDecision = decide(evidence, datastore.policy, ports.clock.now().getTime());
     const decision = applyRecentDecline(initialDecision, {
       request: observation.incident.approval,
-      asks: proposePromotion(run.datastore, { decision: initialDecision, evidence }),
+      terms: proposePromotion(run.datastore, { decision: initialDecision, evidence }),
       trigger: run.trigger,
-      badSince: evidence.badSince,
+      failingSince: evidence.badSince,
       seconds: datastore.policy.approval,
       now: ports.clock.now(),
     });
@@ -86,8 +86,8 @@ export const assessHealth =
           ...(await getCurrentReadiness(ports, {
             settings,
             observation,
-            memory: observation.memory,
-            isServed: evaluateAvailability(getSignalsFromEvidence(evidence)).state === 'served',
+            state: observation.state,
+            isAvailable: evaluateAvailability(getSignalsFromEvidence(evidence)).state === 'served',
           })),
         ],
       }),
@@ -113,7 +113,7 @@ const runSwitchoverChecks = async (
   if (listUnreachableMembers(observation).length > 0) return { dns: { isAllowed } };
   // A game day must end in the home Region, whatever has happened to DNS since it started.
   const isFailback =
-    run.requestedBy === gameDayRequester && getGameDayTarget(observation.datastore) !== observation.here;
+    run.requestedBy === gameDayRequester && getGameDayTarget(observation.datastore) !== observation.localRegion;
   const [fence, dnsBlocker] = await Promise.all([
     run.fence === false ? {} : tryFence(ports, { observation, execution: run.execution.id }),
     isFailback
@@ -154,7 +154,7 @@ const updateLock = async ({ journal, clock }: EvidencePorts, run: Run, next: Ass
   const { claim: currentLock } = await journal.readIncident(datastore);
   const newLock = createLock(owner, clock.now());
   const isLockAvailable = currentLock === undefined || currentLock.yielding || currentLock.owner === owner;
-  if (!isLockAvailable || !(await journal.claim(datastore, { claim: newLock, from: currentLock })))
+  if (!isLockAvailable || !(await journal.acquireLock(datastore, { lock: newLock, from: currentLock })))
     throw new ClaimLost(
       `${currentLock?.owner ?? 'another run'} holds the lock on ${datastore} and is no longer waiting`,
     );
@@ -165,4 +165,4 @@ export const assessHealthStep = step(
   { clock, clusterSettings, functions, journal, log, monitoring, parameters, records, secrets, subscribers, topology },
   assessHealth,
 );
-export const handler = deployed(assessHealthStep);
+export const handler = toLambdaHandler(assessHealthStep);

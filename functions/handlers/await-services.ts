@@ -3,7 +3,7 @@ import { restarts } from '../aws/restarts.ts';
 import { GameDayInput, type Rollouts } from '../contract/game-day.ts';
 import type { Settings } from '../contract/settings.ts';
 import { trackRollout } from '../game-day/rollout.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -20,12 +20,12 @@ type HandlerPorts = Pick<Ports, 'clock' | 'parameters'> & { readonly restarts: R
  * picked up the new endpoint. Does not change anything. The workflow polls it.
  */
 export const awaitServices =
-  (ports: HandlerPorts, { config, region: here }: Settings) =>
+  (ports: HandlerPorts, { config, region: localRegion }: Settings) =>
   async ({ state: { day, movedHome, rollouts } }: GameDayInput): Promise<Rollouts> => {
     const name = day.datastore;
     const datastore = getDatastore(config, name);
     const [published, regions] = await Promise.all([
-      readPublished(ports, { here, name, datastore }),
+      readPublished(ports, { localRegion, name, datastore }),
       readRegionServices(ports, datastore),
     ]);
     const direction = movedHome ? 'home' : 'away';
@@ -35,4 +35,4 @@ export const awaitServices =
   };
 
 export const awaitServicesStep = step(GameDayInput, { clock, parameters, restarts }, awaitServices);
-export const handler = deployed(awaitServicesStep);
+export const handler = toLambdaHandler(awaitServicesStep);

@@ -20,7 +20,7 @@ import { getKindTraits } from '../contract/kinds.ts';
 import { names } from '../contract/names.ts';
 import { type ClusterCheck, RestoreInput, type RestoreState, type StartedRestore } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll } from '../paging/io/notify.ts';
@@ -56,15 +56,15 @@ export const checkCluster =
   (ports: HandlerPorts, settings: Settings) =>
   async ({ state }: RestoreInput): Promise<ClusterCheck> => {
     const { restore } = state;
-    const { config, region: here } = settings;
+    const { config, region: localRegion } = settings;
     const cache = getBackedUpCache(config, restore.cache);
     const id = getRunClusterId(settings, restore);
     const [clusterView, realRestoreCluster] = await Promise.all([
       ports.clusters.read(id),
-      restore.test ? readRealRestore(ports, cache, { ...restore, region: here }) : undefined,
+      restore.test ? readRealRestore(ports, cache, { ...restore, region: localRegion }) : undefined,
     ]);
     const run = { ...restore, replicationGroupId: id };
-    const earlyResult = evaluateRestoredCluster(run, { found: clusterView, real: realRestoreCluster });
+    const earlyResult = evaluateRestoredCluster(run, { restored: clusterView, real: realRestoreCluster });
     if (earlyResult) return earlyResult;
     const status = `${id} is ${clusterView?.status}`;
     const elapsedMs = ports.clock.now().getTime() - Date.parse(restore.openedAt);
@@ -79,16 +79,16 @@ export const checkCluster =
     if (!isUsableStatus(clusterView?.status)) return { ...(await reportProgress(ports, state, status)), ...record };
 
     const [member, isUnused] = await Promise.all([
-      ports.topology.readMember(here, id),
+      ports.topology.readMember(localRegion, id),
       restore.test || areClientsElsewhere(ports, settings, run),
     ]);
-    const touchRequest = { id, here, name: restore.cache, datastore: cache, canary: restore.test === true };
+    const touchRequest = { id, localRegion, name: restore.cache, datastore: cache, canary: restore.test === true };
     const shards =
       member.outcome === 'answered' ? await touchCluster(ports, { ...touchRequest, member: member.value }) : member;
     const now = ports.clock.now();
     const result = { ...evaluateRestoredShards(run, { shards, isUnused, requiresRestoreTest, now }), ...record };
     if (result.measured) {
-      await requireWarmUp(ports, cache, here);
+      await requireWarmUp(ports, cache, localRegion);
       const closedPortWarning = await checkReaderPort(ports, restore.cache, valueOrUndefined(member));
       if (closedPortWarning) return { ...result, seen: [...(result.seen ?? []), closedPortWarning] };
     }
@@ -146,7 +146,9 @@ const checkReaderPort = async (
 ): Promise<string | undefined> => {
   const { configuration: host, readerPort: port } = { ...member };
   if (host === undefined || port === undefined) return undefined;
-  const touchResult = await attempt(() => ports.functions.touch(name, { datastore: name, control: { host, port } }));
+  const touchResult = await attempt(() =>
+    ports.functions.touchCache(name, { datastore: name, control: { host, port } }),
+  );
   return valueOrUndefined(touchResult)?.control?.reach === 'unreachable' ? describeClosedPort(port) : undefined;
 };
 
@@ -176,4 +178,4 @@ export const checkClusterStep = step(
   { clock, clusters, functions, log, pager, parameters, prerequisites, secrets, topology },
   checkCluster,
 );
-export const handler = deployed(checkClusterStep);
+export const handler = toLambdaHandler(checkClusterStep);

@@ -20,7 +20,7 @@ import { describeRevertedPromotion, isPromotionReverted } from '../decision/prom
 import { watchPromotion } from '../failover/io/watch-promotion.ts';
 import { findWaitFailure, getPromotionProgress, type PromotionObservation } from '../failover/promotion-status.ts';
 import { findSecondSeparationBlocker, mayRequestSeparation } from '../failover/separation.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -51,26 +51,26 @@ export const checkPromotion =
     const datastore = getDatastore(settings.config, run.datastore);
     const incident = await ports.journal.readIncident(run.datastore);
     const intent = getRunIntent(incident, run.execution.id, promotionError);
-    const context = { here: settings.region, name: run.datastore, datastore };
+    const context = { localRegion: settings.region, name: run.datastore, datastore };
     if (state.check?.awaitsRoles) return checkRoles(ports, { state, check: state.check, subject: context, intent });
-    const isOver = (observation: PromotionObservation): boolean =>
+    const isFinished = (observation: PromotionObservation): boolean =>
       getPromotionProgress(observation).state !== 'pending';
-    const observed = await watchPromotion(ports, { subject: context, intent, isOver });
-    const { group } = observed;
-    const progress = getPromotionProgress(observed);
-    const now = new Date(observed.readAt);
+    const observation = await watchPromotion(ports, { subject: context, intent, isFinished });
+    const { group } = observation;
+    const progress = getPromotionProgress(observation);
+    const now = new Date(observation.readAt);
     const limitMs = datastore.policy.promotion * 1000;
     const failure =
       progress.state === 'done' ? undefined : findWaitFailure({ state, intent, progress, group, now, limitMs });
     const fence = await maintainFence(ports, {
       state,
-      observed,
+      observed: observation,
       subject: context,
       stage: failure ? 'failed' : progress.state === 'done' ? 'moved' : 'moving',
     });
 
     if (progress.state === 'done') {
-      const keyLoss = findKeyLoss(observed, state, now);
+      const keyLoss = findKeyLoss(observation, state, now);
       if (keyLoss !== undefined) throw new PrimaryCameBackEmpty(keyLoss);
       if (state.separationError) await reacquireLock(ports, state);
       const verifiedAt = now.toISOString();
@@ -127,17 +127,17 @@ const checkRoles = async (
   { state, check, subject: context, intent }: RolesCheckInput,
 ): Promise<PromotionCheck> => {
   const areRolesUpdated = ({ group }: PromotionObservation): boolean => getReportedPrimary(group) === intent.to;
-  const observed = await watchPromotion(ports, { subject: context, intent, isOver: areRolesUpdated });
-  const hasFailed = isPromotionReverted(valueOrUndefined(observed.group), intent);
+  const observation = await watchPromotion(ports, { subject: context, intent, isFinished: areRolesUpdated });
+  const hasFailed = isPromotionReverted(valueOrUndefined(observation.group), intent);
   const fence = await maintainFence(ports, {
     state,
-    observed,
+    observed: observation,
     subject: context,
     stage: hasFailed ? 'failed' : 'moving',
   });
-  const rolesShownAt = areRolesUpdated(observed) ? new Date(observed.readAt).toISOString() : undefined;
+  const rolesShownAt = areRolesUpdated(observation) ? new Date(observation.readAt).toISOString() : undefined;
   if (rolesShownAt) await ports.journal.recordProgress(context.name, intent.epoch, { rolesShownAt });
-  const isTimedOut = observed.readAt - Date.parse(intent.calledAt) > context.datastore.policy.promotion * 1000;
+  const isTimedOut = observation.readAt - Date.parse(intent.calledAt) > context.datastore.policy.promotion * 1000;
   const { awaitsRoles: _, ...previousCheck } = check;
   return {
     ...previousCheck,
@@ -153,13 +153,13 @@ const checkRoles = async (
  * Otherwise returns undefined.
  */
 const findKeyLoss = (
-  { touch, intent }: PromotionObservation,
+  { touchResult, intent }: PromotionObservation,
   { assessment }: RunState,
   now: Date,
 ): string | undefined => {
   const wasEmpty = assessment?.evidence.target.faultCodes?.includes('NoKeys');
   const { calledAt } = intent;
-  const fault = detectKeyLoss(listLocalShards(touch), { calledAt, now: now.getTime() });
+  const fault = detectKeyLoss(listLocalShards(touchResult), { calledAt, now: now.getTime() });
   return !isPromotion(intent) || wasEmpty || fault === undefined
     ? undefined
     : `${intent.to} accepts writes but has lost its keys: ${fault}`;
@@ -172,7 +172,7 @@ const findKeyLoss = (
 const reacquireLock = async ({ journal, clock }: HandlerPorts, { run }: RunState): Promise<void> => {
   const owner = run.execution.id;
   if (await journal.setPreemptible(run.datastore, owner, false)) return;
-  if (!(await journal.claim(run.datastore, { claim: createLock(owner, clock.now()), from: undefined })))
+  if (!(await journal.acquireLock(run.datastore, { lock: createLock(owner, clock.now()), from: undefined })))
     throw new ClaimLost(`another run took over ${run.datastore} while this run was waiting for approval`);
 };
 
@@ -190,4 +190,4 @@ const getRunIntent = ({ intent, claim: lock }: Incident, owner: string, error: C
 };
 
 export const checkPromotionStep = step(StepInput, { clock, functions, journal, secrets, topology }, checkPromotion);
-export const handler = deployed(checkPromotionStep);
+export const handler = toLambdaHandler(checkPromotionStep);

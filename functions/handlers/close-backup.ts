@@ -10,7 +10,7 @@ import { names } from '../contract/names.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
 import { withSummary } from '../contract/summary.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, throwIfPageFailed } from '../paging/io/notify.ts';
@@ -85,4 +85,4 @@ const buildBackupReport = (
 };
 
 export const closeBackupStep = step(CloseBackupInput, { bus, clock, log, pager, snapshots }, closeBackup);
-export const handler = deployed(closeBackupStep);
+export const handler = toLambdaHandler(closeBackupStep);

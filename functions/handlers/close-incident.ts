@@ -12,7 +12,7 @@ import { summariseOutcome } from '../failover/summary.ts';
 import { evaluateAvailability } from '../health/availability.ts';
 import { readLaterChecks } from '../health/io/read-later-checks.ts';
 import { getRecoveryAfterAssessment, getSignalsAtClose, isAssessmentOutdated } from '../health/signals-at-close.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
@@ -54,7 +54,7 @@ export const closeIncident =
     const isPaged = suppressionReason === undefined;
     const { notified, failed } = await notifyAll(log, {
       ...(isPaged && {
-        people: () => pageOutcome(ports, { state, outcome, others: otherRegions, dns, ...settings }),
+        people: () => pageOutcome(ports, { state, outcome, otherRegions, dns, ...settings }),
       }),
       machines: () => bus.emit({ type: 'Failover Closed', detail: { ...outcome, execution: run.execution.id } }),
       journal: async () => {
@@ -96,7 +96,7 @@ const releaseLock = async (
   if (currentLock || !isOpenRequest(openRequest, Date.parse(closedAt)) || openRequest.owner === run.execution.id)
     return;
   const lock = { owner: openRequest.owner, since: openRequest.askedAt, yielding: true };
-  await journal.claim(run.datastore, { claim: lock, from: undefined });
+  await journal.acquireLock(run.datastore, { lock, from: undefined });
 };
 
 /** If the run changed something, its full state is kept permanently, because reports are built from it. */
@@ -146,7 +146,7 @@ const pageOutcome = async (
       const availability = evaluateAvailability(
         getSignalsAtClose(assessment, {
           ...laterChecks,
-          servedSince: getRecoveryAfterAssessment(servedSince, assessment),
+          recoveredAt: getRecoveryAfterAssessment(servedSince, assessment),
           now: ports.clock.now(),
           heldBy: outcome.heldBy,
         }),
@@ -159,4 +159,4 @@ const pageOutcome = async (
 };
 
 export const closeIncidentStep = step(StepInput, { bus, clock, functions, journal, log, pager }, closeIncident);
-export const handler = deployed(closeIncidentStep);
+export const handler = toLambdaHandler(closeIncidentStep);

@@ -19,7 +19,7 @@ import type { PageMove } from '../contract/page.ts';
 import { CloseRestoreInput, RestoreOptions, type RestoreReport, type StartedRestore } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { withSummary } from '../contract/summary.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce, throwIfPageFailed } from '../paging/io/notify.ts';
@@ -40,7 +40,7 @@ export const closeRestore =
     if (!restore) {
       const { cache = 'a cache', dryRun } = state;
       const options = { ...RestoreOptions.parse(state), dryRun };
-      const run = { workflow: names.restore, cache, asked: options, region, execution: id, error };
+      const run = { workflow: names.restore, cache, request: options, region, execution: id, error };
       const rejection = await pageRejectedRun(ports, {
         ...run,
         move: options.test ? undefined : getOfferedMove(settings, cache),
@@ -111,4 +111,4 @@ export const closeRestoreStep = step(
   { bus, clock, executions, journal, log, objects, pager },
   closeRestore,
 );
-export const handler = deployed(closeRestoreStep);
+export const handler = toLambdaHandler(closeRestoreStep);

@@ -18,7 +18,7 @@ import { ClusterRefused } from '../contract/errors.ts';
 import { emptyOrigin } from '../contract/lineage.ts';
 import { type ClusterCheck, RestoreInput } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { attempt, valueOrUndefined } from '../shared/call-result.ts';
@@ -53,9 +53,9 @@ export const createCluster =
     const backup = empty ? chooseSettingsBackup(backups) : chooseBackup(backups, name);
     if ('none' in backup) throw new ClusterRefused(backup.none);
     const identity = { replicationGroupId: id, ...(test && { testedBy: execution.name }) };
-    const options = { cache, region, nodeType: plannedRequest?.nodeType, empty, made: identity };
+    const options = { cache, region, nodeType: plannedRequest?.nodeType, empty, identity };
     const [request, backupEngineRequest] = [
-      buildCreateRequest(backup, { ...options, runs: plannedRequest }),
+      buildCreateRequest(backup, { ...options, runningEngine: plannedRequest }),
       buildCreateRequest(backup, options),
     ];
     if (!request || !backupEngineRequest) throw new ClusterRefused(`no restore is configured in ${region}`);
@@ -93,4 +93,4 @@ const addTestClusterHint = async (
 };
 
 export const createClusterStep = step(RestoreInput, { clusters, journal, log, objects, secrets }, createCluster);
-export const handler = deployed(createClusterStep);
+export const handler = toLambdaHandler(createClusterStep);

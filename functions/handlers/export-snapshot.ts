@@ -7,7 +7,7 @@ import { BackupInput, type Progress } from '../contract/backup-run.ts';
 import { deploymentNames } from '../contract/deployment.ts';
 import { BackupFailed } from '../contract/errors.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 
@@ -28,7 +28,7 @@ export const exportSnapshot =
       backup: backup.name,
       bucket,
       snapshot,
-      listed: files,
+      objects: files,
       now: ports.clock.now(),
     });
     if (isDue) await snapshots.export(backup.name, bucket);
@@ -36,4 +36,4 @@ export const exportSnapshot =
   };
 
 export const exportSnapshotStep = step(BackupInput, { clock, objects, snapshots }, exportSnapshot);
-export const handler = deployed(exportSnapshotStep);
+export const handler = toLambdaHandler(exportSnapshotStep);

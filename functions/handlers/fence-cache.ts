@@ -1,5 +1,5 @@
 import { FenceRequest, type FenceResponse, maxLeaseMs } from '../contract/fence.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { fenceShard } from '../redis/fence-shard.ts';
@@ -17,10 +17,10 @@ export const fenceCache =
     const { results } = await runOnAllShards(context, target, (node, tag, getErrorCode) => {
       // With many shards, the last is reached seconds after the first, but its fence must end at the same time.
       const leaseMs = Math.min(maxLeaseMs, Math.round(until - context.clock.now().getTime()));
-      return fenceShard(node, { tag, codeOf: getErrorCode, order: { ...request, leaseMs } });
+      return fenceShard(node, { tag, getErrorCode, command: { ...request, leaseMs } });
     });
     return { shards: results.flatMap(({ value }) => value ?? []), ...describeShardFailures(results) };
   };
 
 export const fenceCacheStep = step(FenceRequest, { network: cacheNetwork, clock }, fenceCache);
-export const handler = deployed(fenceCacheStep);
+export const handler = toLambdaHandler(fenceCacheStep);

@@ -17,7 +17,7 @@ import {
 } from '../game-day/io/hold-outage.ts';
 import { buildOutageStartPage } from '../game-day/outage-pages.ts';
 import { findJournalBlocker } from '../game-day/preconditions.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
@@ -38,9 +38,9 @@ type HandlerPorts = OutagePorts & Pick<Ports, 'pager'>;
  * each later one renews the pauses. The workflow polls it. Safe to retry.
  */
 export const holdOutage =
-  (ports: HandlerPorts, { config, region: here }: Settings) =>
+  (ports: HandlerPorts, { config, region: localRegion }: Settings) =>
   async ({ state: { day, movedAway } }: GameDayInput): Promise<GameDayMove> => {
-    const context = { here, name: day.datastore, datastore: getDatastore(config, day.datastore), day };
+    const context = { localRegion, name: day.datastore, datastore: getDatastore(config, day.datastore), day };
     const move = movedAway?.held
       ? await continueOutage(ports, context, movedAway.held)
       : await (movedAway ? pauseWrites : announceOutage)(ports, context).catch(toNotPausedResult);
@@ -70,9 +70,9 @@ const maxDelayMs = 5 * minuteMs;
 
 /** Reads the endpoints of both caches. Throws `PlanChanged` if the outage may no longer start. */
 const readEndpoints = async (ports: HandlerPorts, context: GameDayContext): Promise<FenceSubject> => {
-  const { here, name, datastore, day } = context;
+  const { localRegion, name, datastore, day } = context;
   const [member, localParameter, incident] = await Promise.all([
-    ports.topology.readMember(here, getReplicationGroupId(datastore, here)),
+    ports.topology.readMember(localRegion, getReplicationGroupId(datastore, localRegion)),
     readParameter(ports, context),
     ports.journal.readIncident(name),
   ]);
@@ -83,21 +83,22 @@ const readEndpoints = async (ports: HandlerPorts, context: GameDayContext): Prom
     throw new PlanChanged('the step that paused writes failed, so the pause will end automatically');
   const journalBlocker = findJournalBlocker(incident, now);
   if (journalBlocker !== undefined) throw new PlanChanged(journalBlocker);
-  if (member.outcome !== 'answered') throw new PlanChanged(`the cluster in ${here} cannot be read: ${member.detail}`);
+  if (member.outcome !== 'answered')
+    throw new PlanChanged(`the cluster in ${localRegion} cannot be read: ${member.detail}`);
   if (localParameter?.primaryRegion !== day.home)
-    throw new PlanChanged(`the parameter in ${here} cannot be read or does not point to ${day.home}`);
+    throw new PlanChanged(`the parameter in ${localRegion} cannot be read or does not point to ${day.home}`);
   return { ...context, member, localParameter };
 };
 
-const readParameter = async (ports: HandlerPorts, { here: region, name, datastore }: GameDayContext) => {
+const readParameter = async (ports: HandlerPorts, { localRegion: region, name, datastore }: GameDayContext) => {
   const parameter = valueOrUndefined(await readRegionParameter(ports, { region, name }));
   return parameter && verifyPublishedParameter(ports, { name, datastore, parameter });
 };
 
 const acceptsWrite = async (ports: HandlerPorts, context: GameDayContext): Promise<boolean> => {
-  const { here, name, datastore } = context;
+  const { localRegion, name, datastore } = context;
   const touchResult = await touchCaches(ports, {
-    here,
+    localRegion,
     name,
     datastore,
     parameter: await readParameter(ports, context),
@@ -110,4 +111,4 @@ export const holdOutageStep = step(
   { clock, functions, journal, pager, parameters, rehearsal, secrets, topology },
   holdOutage,
 );
-export const handler = deployed(holdOutageStep);
+export const handler = toLambdaHandler(holdOutageStep);

@@ -10,7 +10,7 @@ import { withSummary } from '../contract/summary.ts';
 import { buildGameDayPage } from '../game-day/page.ts';
 import { formatGameDaySummary } from '../game-day/summary.ts';
 import { buildGameDayReport, buildUnopenedState, listPassedRehearsals } from '../game-day/verdict.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll } from '../paging/io/notify.ts';
@@ -89,4 +89,4 @@ export const judgeGameDayStep = step(
   { bus, clock, journal, log, pager, parameters, topology },
   judgeGameDay,
 );
-export const handler = deployed(judgeGameDayStep);
+export const handler = toLambdaHandler(judgeGameDayStep);

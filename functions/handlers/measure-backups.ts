@@ -11,7 +11,7 @@ import { topology } from '../aws/topology.ts';
 import { listRegionCaches } from '../backups/catalog.ts';
 import { checkRestoreReadiness, type RestoreReadinessPorts } from '../backups/io/check-restore-readiness.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
@@ -31,7 +31,7 @@ export const measureBackups =
     const caches = listRegionCaches(settings.config, settings.region);
     const isForced = source !== 'aws.scheduler';
     return settleAll(caches, (name, cache) =>
-      checkRestoreReadiness(ports, settings, { name, cache, isAsked: isForced }),
+      checkRestoreReadiness(ports, settings, { name, cache, isOnDemand: isForced }),
     );
   };
 
@@ -53,4 +53,4 @@ export const measureBackupsStep = step(
   },
   measureBackups,
 );
-export const handler = deployed(measureBackupsStep);
+export const handler = toLambdaHandler(measureBackupsStep);

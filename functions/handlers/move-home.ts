@@ -4,7 +4,7 @@ import { GameDayInput, type GameDayMove } from '../contract/game-day.ts';
 import type { Settings } from '../contract/settings.ts';
 import { type MovePorts, movePrimary } from '../game-day/io/move-primary.ts';
 import { findLaterPrimary } from '../game-day/soak.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
@@ -23,10 +23,10 @@ export const moveHome =
       : await readRegionParameter(ports, { region: day.away, name: day.datastore });
     const primary = findLaterPrimary(day, valueOrUndefined(parameterResult));
     if (primary === undefined)
-      return movePrimary(ports, { config, day, from: day.away, to: day.home, before: movedHome });
+      return movePrimary(ports, { config, day, from: day.away, to: day.home, previous: movedHome });
     const detail = `an operator or a failover moved the primary to ${primary} during the soak`;
     return { isOver: true, execution: '', attempt: 0, isMoved: false, end: 'PromotedByOthers', detail };
   };
 
 export const moveHomeStep = step(GameDayInput, { clock, parameters, rehearsal }, moveHome);
-export const handler = deployed(moveHomeStep);
+export const handler = toLambdaHandler(moveHomeStep);

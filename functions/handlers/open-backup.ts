@@ -22,7 +22,7 @@ import { getKindTraits } from '../contract/kinds.ts';
 import { formatZodIssues } from '../contract/problems.ts';
 import type { Region } from '../contract/region.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -43,14 +43,14 @@ const schedulerSkewMs = minuteMs;
 export const openBackup =
   (ports: HandlerPorts, settings: Settings) =>
   async ({ request, execution }: OpenInput): Promise<Backup> => {
-    const { config, region: here } = settings;
+    const { config, region: localRegion } = settings;
     const parsed = BackupRequest.safeParse(request);
     if (!parsed.success)
       throw new InvalidRequest(`${formatZodIssues(parsed.error, 'the input')}; {"cache": "<name>"} is enough`);
     const { cache: name, scheduledAt, accept = false, afterMove } = parsed.data;
     const cache = getBackedUpCache(config, name);
-    if (cache.replicationGroups[here] === undefined)
-      throw new InvalidRequest(`cache: ${name} has no cluster in ${here}`);
+    if (cache.replicationGroups[localRegion] === undefined)
+      throw new InvalidRequest(`cache: ${name} has no cluster in ${localRegion}`);
 
     const backupTime = new Date(scheduledAt ?? execution.startedAt);
     // The backup would take the name of a future backup, which would then be treated as already created.
@@ -68,7 +68,7 @@ export const openBackup =
       execution,
       openedAt: now.toISOString(),
       ...(scheduledAt !== undefined && !accept && { skipAt }),
-      ...(await readSource(ports, settings, { here, name, cache })),
+      ...(await readSource(ports, settings, { localRegion, name, cache })),
     };
   };
 
@@ -81,32 +81,32 @@ const readSource = async (
   { config }: Settings,
   cacheEntry: LocalCache,
 ): Promise<Pick<Backup, 'source' | 'refusal'>> => {
-  const { here, name, cache } = cacheEntry;
+  const { localRegion, name, cache } = cacheEntry;
   const datastoreName = findBackedUpDatastore(config, cache);
   const datastore = datastoreName === undefined ? undefined : config.datastores[datastoreName];
   const { backupRegion, primary, spare } =
     datastoreName !== undefined && datastore
       ? await locateDatastore(ports, { ...cacheEntry, name: datastoreName, datastore })
       : await locateCache(ports, cacheEntry);
-  const id = spare ?? listBackupSources(config, cache, here)[0];
+  const id = spare ?? listBackupSources(config, cache, localRegion)[0];
   if (backupRegion === undefined)
     return {
       refusal: `the primary of ${datastoreName} is in ${primary}, which does not create backups, and ${cache.home} is not responding`,
     };
-  if (backupRegion !== here || id === undefined) return {};
+  if (backupRegion !== localRegion || id === undefined) return {};
 
-  const result = await ports.topology.readMember(here, id);
+  const result = await ports.topology.readMember(localRegion, id);
   if (result.outcome !== 'answered') throw new BackupFailed(`${id} could not be read: ${result.detail}`);
   const member = result.value;
   // All other keys may expire before a restore. The heartbeat then shows whether AWS loaded anything.
   const { requiresRestoreTest: writesHeartbeat } = getKindTraits(cache);
   const shards =
     valueOrUndefined(
-      await touchCluster(ports, { id, here, name, datastore: cache, member, count: true, beat: writesHeartbeat }),
+      await touchCluster(ports, { id, localRegion, name, datastore: cache, member, count: true, writesHeartbeat }),
     ) ?? [];
   if (
     datastore &&
-    !hasCurrentData({ role: member.role, isPublished: primary === here, shards, now: ports.clock.now() })
+    !hasCurrentData({ role: member.role, isPublished: primary === localRegion, shards, now: ports.clock.now() })
   )
     return {
       refusal: `${datastoreName} does not appear to be replicating to ${id}, so its backup would contain stale data`,
@@ -123,7 +123,7 @@ const readSource = async (
  */
 const readParameters = async (ports: HandlerPorts, cacheEntry: Parameters<typeof readPublished>[1]) => {
   const published = await readPublished(ports, cacheEntry);
-  const localResult = published.get(cacheEntry.here);
+  const localResult = published.get(cacheEntry.localRegion);
   if (localResult && localResult.outcome !== 'answered' && !isInvalidParameter(localResult))
     throw new BackupFailed(`cannot determine where clients write: ${localResult.detail}`);
   return published;
@@ -138,42 +138,43 @@ interface BackupLocation {
   readonly spare?: string | undefined;
 }
 
-const locateCache = async (ports: HandlerPorts, { here, name, cache }: LocalCache): Promise<BackupLocation> => {
-  const stored = await readParameters(ports, { here, name, datastore: cache });
-  const parameters = await recoverLostParameter(ports, { here, name, cache }, stored);
+const locateCache = async (ports: HandlerPorts, { localRegion, name, cache }: LocalCache): Promise<BackupLocation> => {
+  const stored = await readParameters(ports, { localRegion, name, datastore: cache });
+  const parameters = await recoverLostParameter(ports, { localRegion, name, cache }, stored);
   const { published } = parameters;
-  if (isInvalidParameter(published.get(here)))
-    throw new BackupFailed(`the parameter for ${name} in ${here} cannot be parsed`);
+  if (isInvalidParameter(published.get(localRegion)))
+    throw new BackupFailed(`the parameter for ${name} in ${localRegion} cannot be parsed`);
   const evaluations = await evaluateCacheParameters(ports, { name, cache, published });
   // An unresponsive Region may have restored the cache, in which case DNS may be the only trace.
   const hasUnreachableRegion = [...published.values()].some(({ outcome }) => outcome === 'dark');
-  const dnsEpoch = hasUnreachableRegion ? (await resolveRecord(ports, { here, name, cache })).epoch : undefined;
+  const dnsEpoch = hasUnreachableRegion ? (await resolveRecord(ports, { localRegion, name, cache })).epoch : undefined;
   const primary = getClientsRegion(evaluations, { home: cache.home, dnsEpoch });
-  const cutoverEvidence = primary === here ? (await findCutoverHistory(ports, parameters)).doubt : undefined;
+  const cutoverEvidence =
+    primary === localRegion ? (await findCutoverHistory(ports, parameters)).uncertainty : undefined;
   if (cutoverEvidence)
     throw new BackupFailed(`cannot determine where clients write: no parameter was found, and ${cutoverEvidence}`);
-  if (primary !== here) return { backupRegion: primary, primary };
+  if (primary !== localRegion) return { backupRegion: primary, primary };
   const { id, isUndetermined } = findLocalCluster({
     ...parameters,
     evaluations,
-    clusters: await readRegionClusters(ports, cache, here),
+    clusters: await readRegionClusters(ports, cache, localRegion),
   });
   if (isUndetermined)
     throw new BackupFailed(
-      `cannot determine where clients write: no parameter points to either of the clusters in ${here}`,
+      `cannot determine where clients write: no parameter points to either of the clusters in ${localRegion}`,
     );
-  return { backupRegion: primary, primary, spare: getIdIfSpare(cache, { region: here, id }) };
+  return { backupRegion: primary, primary, spare: getIdIfSpare(cache, { region: localRegion, id }) };
 };
 
 const locateDatastore = async (
   ports: HandlerPorts,
-  { here, name, cache, datastore }: LocalCache & { datastore: Datastore },
+  { localRegion, name, cache, datastore }: LocalCache & { datastore: Datastore },
 ): Promise<BackupLocation> => {
-  const published = await readParameters(ports, { here, name, datastore });
+  const published = await readParameters(ports, { localRegion, name, datastore });
   const primary = getHighestEpochParameter({ published })?.primaryRegion ?? cache.home;
   const unresponsiveRegions = [...published].flatMap(([region, { outcome }]) => (outcome === 'dark' ? [region] : []));
-  return { backupRegion: chooseBackupRegion({ cache, datastore, primary, silent: unresponsiveRegions }), primary };
+  return { backupRegion: chooseBackupRegion({ cache, datastore, primary, unresponsiveRegions }), primary };
 };
 
 export const openBackupStep = step(OpenInput, { clock, functions, journal, parameters, secrets, topology }, openBackup);
-export const handler = deployed(openBackupStep);
+export const handler = toLambdaHandler(openBackupStep);

@@ -24,7 +24,7 @@ import {
 } from '../game-day/preconditions.ts';
 import { findServiceBlocker } from '../game-day/rollout.ts';
 import { type EvidencePorts, observeDatastore, readClientAlarms } from '../health/io/gather.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -65,14 +65,14 @@ const openGameDay =
 
     const { home } = datastore.gameDays;
     const soak = Math.max(parsed.soak ?? datastore.gameDays.soak, parsed.outage ? minSoakAfterOutage : 0);
-    const context = { here: region, name: parsed.datastore, datastore };
+    const context = { localRegion: region, name: parsed.datastore, datastore };
     const [facts, outage, services] = await Promise.all([
       readGameDayFacts(ports, context),
       parsed.outage ? readOutageFacts(ports, context, home) : undefined,
       readRegionServices(ports, datastore),
     ]);
     const now = ports.clock.now();
-    const commonFacts = { ...facts, home, away: targetRegion, datastore, now: now.getTime() };
+    const commonFacts = { ...facts, home, standby: targetRegion, datastore, now: now.getTime() };
     const published = findHighestEpochValue(facts.members.map((member) => valueOrUndefined(member.published)));
     const blocker =
       findGameDayBlocker(commonFacts) ??
@@ -118,7 +118,9 @@ const readOutageFacts = async (
   const [observation, passedAt, deployments] = await Promise.all([
     observeDatastore(ports, { ...context, purpose: 'dns' }),
     ports.journal.readNote(context.name, rehearsalKeys.gameDay),
-    Promise.all([context.here, home].map((region) => attemptOrUnknown(() => ports.functions.getDeploymentId(region)))),
+    Promise.all(
+      [context.localRegion, home].map((region) => attemptOrUnknown(() => ports.functions.getDeploymentId(region))),
+    ),
   ]);
   const isAcknowledged = 'by' in (assessAcknowledgement(observation) ?? {});
   return {
@@ -147,15 +149,15 @@ const readMember = async (ports: GameDayPorts, context: DatastoreContext, region
     read: switchRead,
     now: ports.clock.now(),
   });
-  return { region, group, published, effectiveAutomation, obstacles: blockers };
+  return { region, group, published, effectiveAutomation, blockers };
 };
 
 const readBlockers = async (
   { functions, journal }: GameDayPorts,
-  { here, name }: DatastoreContext,
+  { localRegion, name }: DatastoreContext,
   region: Region,
 ): Promise<readonly FailoverBlocker[]> =>
-  region === here
+  region === localRegion
     ? listFailoverBlockers(await journal.readReconcile(name))
     : functions.listFailoverBlockers(region, name);
 
@@ -164,4 +166,4 @@ export const openGameDayStep = step(
   { clock, functions, journal, monitoring, parameters, records, restarts, secrets, topology },
   openGameDay,
 );
-export const handler = deployed(openGameDayStep);
+export const handler = toLambdaHandler(openGameDayStep);

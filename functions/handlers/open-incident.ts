@@ -7,7 +7,7 @@ import { parseRequest } from '../contract/problems.ts';
 import { automaticRequesters, FailoverRequest } from '../contract/request.ts';
 import type { Settings } from '../contract/settings.ts';
 import { dataLosingGuards } from '../decision/guards.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -122,7 +122,7 @@ const lockDatastore = async (
     return { claim: lockOutcomes[lockAction], ...(currentLock && { claimedBy: currentLock.owner }) };
 
   const lock = createLock(owner, clock.now());
-  if (await journal.claim(datastore, { claim: lock, from: currentLock })) return { claim: 'held' };
+  if (await journal.acquireLock(datastore, { lock, from: currentLock })) return { claim: 'held' };
   const latestIncident = await journal.readIncident(datastore);
   const { claim: winner } = latestIncident;
   retryIfReconcileHoldsLock(winner, datastore);
@@ -141,4 +141,4 @@ const retryIfStillAssessing = (incident: Incident, { trigger, now }: { trigger: 
 };
 
 export const openIncidentStep = step(OpenInput, { clock, executions, journal }, openIncident);
-export const handler = deployed(openIncidentStep);
+export const handler = toLambdaHandler(openIncidentStep);

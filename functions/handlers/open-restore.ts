@@ -25,7 +25,7 @@ import { getKindTraits } from '../contract/kinds.ts';
 import { parseRequest } from '../contract/problems.ts';
 import { RestoreRequest, type StartedRestore } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 
@@ -45,16 +45,16 @@ export const openRestore =
     const { empty } = facts.request;
     const replicationGroupId = facts.test?.id ?? facts.replicationGroupId;
     const identity = { replicationGroupId, ...(facts.test && { testedBy: execution.name }) };
-    const { obstacles, notes, backup, ...plan } = planRestore(facts, (selectedBackup) => {
+    const { blockers, notes, backup, ...plan } = planRestore(facts, (selectedBackup) => {
       const requestedType = request.nodeType ?? cache.restore[region]?.nodeType;
       const nodeType = requestedType ?? getScaledUpNodeType({ ...facts.present }, selectedBackup.manifest);
       return buildCreateRequest(selectedBackup, {
         cache,
         region,
         nodeType,
-        runs: facts.present?.runs,
+        runningEngine: facts.present?.runs,
         empty,
-        made: identity,
+        identity,
       });
     });
     const warmUp = request.existing || request.test ? undefined : cache.restore[region]?.warmUp;
@@ -67,14 +67,14 @@ export const openRestore =
       openedAt: facts.now.toISOString(),
       replicationGroupId,
       ...(kind && { kind }),
-      next: obstacles.length > 0 || request.dryRun ? 'close' : request.existing ? 'publish' : 'create',
-      obstacles: [...obstacles],
+      next: blockers.length > 0 || request.dryRun ? 'close' : request.existing ? 'publish' : 'create',
+      obstacles: [...blockers],
       ...plan,
       notes: [...notes, ...(requiresRestoreTest && request.test && backup ? [describeExport(backup.manifest)] : [])],
       ...(facts.run && { isBesideRun: true }),
       ...(clients?.isAlone && { isAlone: true }),
       ...(tests?.passed && { lastPass: tests.passed }),
-      ...(facts.servedBy !== undefined && { servedBy: facts.servedBy }),
+      ...(facts.servingRegion !== undefined && { servedBy: facts.servingRegion }),
       ...(clients && { inUse: clients.inUse }),
       ...(downSince && { downSince }),
       ...(clients?.dns && { dns: clients.dns }),
@@ -122,4 +122,4 @@ export const openRestoreStep = step(
   { clock, clusters, functions, journal, objects, parameters, prerequisites, records, restores, secrets, topology },
   openRestore,
 );
-export const handler = deployed(openRestoreStep);
+export const handler = toLambdaHandler(openRestoreStep);

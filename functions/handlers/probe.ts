@@ -11,7 +11,7 @@ import { getProbeIntervalMs } from '../decision/heartbeat.ts';
 import { startRun } from '../failover/io/start-run.ts';
 import { type CheckTrigger, isOnTime, isQueueDelivering, listChecksToQueue } from '../health/check-times.ts';
 import { checkOnce, type ProbeTarget } from '../health/io/probe.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
@@ -69,7 +69,7 @@ export const probe =
   async ({ scheduledAt, Records, looks: checkLimit }: z.infer<typeof Input>): Promise<{ looked: number }> => {
     const { fewerWakes } = config;
     const datastores = listDatastoresInRegion(config, region).map(([name, datastore]) => ({
-      here: region,
+      localRegion: region,
       name,
       datastore,
       fewerWakes,
@@ -185,20 +185,20 @@ const checkAndConfirm = async (
   const startedAt = ports.clock.now().getTime();
   const firstCheck = await checkOnce(ports, target, timer);
   const endedAt = ports.clock.now().getTime();
-  const isRecentFailure = firstCheck.badSince === undefined || endedAt - firstCheck.badSince < minuteMs;
-  if (!mayRepeat || !isRecentFailure || (firstCheck.badSince === undefined && !firstCheck.isCutOff)) return;
+  const isRecentFailure = firstCheck.failingSince === undefined || endedAt - firstCheck.failingSince < minuteMs;
+  if (!mayRepeat || !isRecentFailure || (firstCheck.failingSince === undefined && !firstCheck.isCutOff)) return;
   await ports.clock.sleep(Math.max(minPauseMs, startedAt + secondCheckMs - endedAt));
-  const { badSince } = await checkOnce(ports, target, timer.by === 'queue' ? { by: 'probe' } : timer);
-  if (badSince !== undefined) await startOutageRun(ports, target, new Date(badSince));
+  const { failingSince } = await checkOnce(ports, target, timer.by === 'queue' ? { by: 'probe' } : timer);
+  if (failingSince !== undefined) await startOutageRun(ports, target, new Date(failingSince));
 };
 
 /** If this fails, nothing is lost, because the alarm and `Reconcile` start the same run later. */
 const startOutageRun = async (
   ports: HandlerPorts,
-  { here, name, datastore }: DatastoreContext,
+  { localRegion, name, datastore }: DatastoreContext,
   since: Date,
 ): Promise<void> => {
-  const switchRead = await ports.parameters.readSwitch(here, name);
+  const switchRead = await ports.parameters.readSwitch(localRegion, name);
   const { automation } = getEffectiveAutomation(datastore.policy.automation, {
     read: switchRead,
     now: ports.clock.now(),
@@ -212,4 +212,4 @@ export const probeStep = step(
   { clock, executions, functions, journal, log, meter, pager, parameters, queue, secrets: cachingSecrets, topology },
   probe,
 );
-export const handler = deployed(probeStep);
+export const handler = toLambdaHandler(probeStep);

@@ -18,7 +18,7 @@ import { getRemainingPersistenceMs, maxPersistenceWaitMs } from '../decision/rep
 import { promoteOnce, toPromotionOutput } from '../failover/io/promote.ts';
 import { assessWithDns } from '../health/assess-observation.ts';
 import { type EvidencePorts, observeOutage } from '../health/io/gather.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { notifyAll, pageOnce } from '../paging/io/notify.ts';
@@ -52,7 +52,7 @@ export const promoteRegion =
     if (isOwnIntent && !recordedIntent.refusedAt) return toPromotionOutput(recordedIntent, observation.readAt);
 
     const { changeSince, evidence: previousEvidence } = state.assessment ?? {};
-    const evidence = assessWithDns(observation, { ...run, changeSince, badSince: previousEvidence?.badSince });
+    const evidence = assessWithDns(observation, { ...run, changeSince, failingSince: previousEvidence?.badSince });
     const decision = decide(evidence, datastore.policy, ports.clock.now().getTime());
     const recheck = { run, observation, evidence, decision, now: ports.clock.now() };
     const response = state.approval === undefined ? undefined : parseApproval(state.approval);
@@ -141,4 +141,4 @@ export const promoteRegionStep = step(
   { clock, functions, journal, log, monitoring, pager, parameters, secrets, topology },
   promoteRegion,
 );
-export const handler = deployed(promoteRegionStep);
+export const handler = toLambdaHandler(promoteRegionStep);

@@ -8,7 +8,7 @@ import { readBackups } from '../backups/io/read-backups.ts';
 import { getTestClusterId, isTestedInRegion, listClusterIdsInRegion } from '../contract/backup-clusters.ts';
 import { BackupInput, type PruneResult } from '../contract/backup-run.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
@@ -47,4 +47,4 @@ export const pruneBackups =
   };
 
 export const pruneBackupsStep = step(BackupInput, { clock, clusters, objects, parameters }, pruneBackups);
-export const handler = deployed(pruneBackupsStep);
+export const handler = toLambdaHandler(pruneBackupsStep);

@@ -27,7 +27,7 @@ import { formatKeyCount } from '../backups/restore/compare-clusters.ts';
 import { PublicationFailed, VerificationFailed } from '../contract/errors.ts';
 import { type CachePublishResult, RestoreInput } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { MemberView, Ports } from '../ports.ts';
@@ -121,11 +121,11 @@ const formatAddress = ({ configuration, primary, port }: MemberView): string => 
 /** Writes through a published endpoint. Returns the reason if the write fails, and undefined otherwise. */
 const findWriteFailure = async (
   ports: HandlerPorts,
-  { here, name, cache, parameter }: PublishedCache,
+  { localRegion, name, cache, parameter }: PublishedCache,
 ): Promise<string | undefined> => {
   const remote = valueOrUndefined(
     await touchCaches(withClusterCredentials(ports, getPublishedCluster(cache, parameter)), {
-      here,
+      localRegion,
       name,
       datastore: cache,
       parameter: markVerified(parameter),
@@ -139,4 +139,4 @@ export const publishCacheStep = step(
   { clock, functions, journal, parameters, records, secrets, topology },
   publishLocalCache,
 );
-export const handler = deployed(publishCacheStep);
+export const handler = toLambdaHandler(publishCacheStep);

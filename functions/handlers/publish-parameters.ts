@@ -6,7 +6,7 @@ import { topology } from '../aws/topology.ts';
 import type { ParametersPublished } from '../contract/execution.ts';
 import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -28,25 +28,31 @@ type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'journal' | 'log' | 'par
  * which the `NudgeRegions` state does.
  */
 export const publishParameters =
-  (ports: HandlerPorts, { config, region: here }: Settings) =>
+  (ports: HandlerPorts, { config, region: localRegion }: Settings) =>
   async ({ state: { run, assessment }, redrive }: StepInput): Promise<ParametersPublished> => {
     throwIfRedriven({ run, redrive });
     const datastore = getDatastore(config, run.datastore);
     const [intent, local] = await Promise.all([
       readOwnIntent(ports, run),
-      readRegionParameter(ports, { region: here, name: run.datastore }),
-      throwIfRunSwitchedOff(ports, { here, run, datastore }),
+      readRegionParameter(ports, { region: localRegion, name: run.datastore }),
+      throwIfRunSwitchedOff(ports, { localRegion, run, datastore }),
     ]);
     const previous = valueOrUndefined(local);
-    const parameter = await buildPrimaryParameter(ports, { here, name: run.datastore, datastore, intent, previous });
-    const version = await publishParameter(ports, { here, datastore, parameter, preservesEdits: true });
+    const parameter = await buildPrimaryParameter(ports, {
+      localRegion,
+      name: run.datastore,
+      datastore,
+      intent,
+      previous,
+    });
+    const version = await publishParameter(ports, { localRegion, datastore, parameter, preservesEdits: true });
     const { publishedAt = ports.clock.now().toISOString() } = intent;
-    const regions = listRegionsToTrigger({ here, datastore }, assessment?.evidence);
+    const regions = listRegionsToTrigger({ localRegion, datastore }, assessment?.evidence);
     const [triggeredRegions] = await Promise.all([
       ports.journal
         .recordProgress(run.datastore, intent.epoch, { publishedAt })
         .then(() => triggerReconcile(ports, { regions, datastore: run.datastore })),
-      announcePublication(ports, { here, name: run.datastore, datastore }, parameter),
+      announcePublication(ports, { localRegion, name: run.datastore, datastore }, parameter),
     ]);
     return { record: parameter, version, nudged: triggeredRegions };
   };
@@ -56,4 +62,4 @@ export const publishParametersStep = step(
   { clock, functions, journal, log, parameters, secrets, topology },
   publishParameters,
 );
-export const handler = deployed(publishParametersStep);
+export const handler = toLambdaHandler(publishParametersStep);

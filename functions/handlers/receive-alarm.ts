@@ -6,7 +6,7 @@ import { metrics, names } from '../contract/names.ts';
 import type { Settings } from '../contract/settings.ts';
 import type { IgnoreReason } from '../health/alarm-trigger.ts';
 import { evaluatePrimaryDown, parseAlarmTrigger } from '../health/alarm-trigger.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -33,7 +33,7 @@ export const receiveAlarm =
   async (event: unknown): Promise<AlarmResult> => {
     const trigger = parseAlarmTrigger(event, { config, region });
     if ('ignored' in trigger)
-      return ignoreAlarm(ports, { because: trigger.ignored, detail: trigger.detail, datastore: 'none' });
+      return ignoreAlarm(ports, { reason: trigger.ignored, detail: trigger.detail, datastore: 'none' });
 
     const { datastore, since } = trigger;
     const { policy } = getDatastore(config, datastore);
@@ -46,7 +46,7 @@ export const receiveAlarm =
     // re-reads the switch before it acts.
     if (effectiveAutomation.automation === 'off')
       return ignoreAlarm(ports, {
-        because: 'SwitchedOff',
+        reason: 'SwitchedOff',
         detail: `the automation switch is ${describeSwitch(effectiveAutomation)}`,
         datastore,
       });
@@ -55,7 +55,7 @@ export const receiveAlarm =
     // it.
     if (valueOrUndefined(published)?.primaryRegion === region)
       return ignoreAlarm(ports, {
-        because: 'NotConfirmed',
+        reason: 'NotConfirmed',
         detail: 'this Region is published as the primary',
         datastore,
       });
@@ -64,8 +64,8 @@ export const receiveAlarm =
     const alarms = await ports.monitoring.readAlarms(region, children);
     if (alarms.outcome !== 'answered')
       throw new Error(`the alarms for ${datastore} cannot be read back: ${alarms.detail}`);
-    const { holds: isMet, detail } = evaluatePrimaryDown(datastore, alarms.value, ports.clock.now().getTime());
-    if (!isMet) return ignoreAlarm(ports, { because: 'NotConfirmed', detail, datastore });
+    const { isMet, detail } = evaluatePrimaryDown(datastore, alarms.value, ports.clock.now().getTime());
+    if (!isMet) return ignoreAlarm(ports, { reason: 'NotConfirmed', detail, datastore });
 
     const name = buildExecutionName(datastore, since);
     const reason = `${names.primaryDownAlarm(datastore)} since ${since.toISOString()}`;
@@ -76,12 +76,12 @@ export const receiveAlarm =
 /** Logs and counts every ignored alarm, which would otherwise look like a healthy system. */
 const ignoreAlarm = (
   { meter, log }: HandlerPorts,
-  { because, detail, datastore }: { because: IgnoreReason; detail: string; datastore: string },
+  { reason, detail, datastore }: { reason: IgnoreReason; detail: string; datastore: string },
 ): AlarmResult => {
-  log.warn('alarm ignored', { because, detail, datastore });
-  const dimensions = { [metrics.dimension]: datastore, Reason: because };
+  log.warn('alarm ignored', { because: reason, detail, datastore });
+  const dimensions = { [metrics.dimension]: datastore, Reason: reason };
   meter.count(metrics.alarmIgnored, dimensions);
-  return { ignored: because };
+  return { ignored: reason };
 };
 
 export const receiveAlarmStep = step(
@@ -89,4 +89,4 @@ export const receiveAlarmStep = step(
   { clock, meter, executions, log, monitoring, parameters },
   receiveAlarm,
 );
-export const handler = deployed(receiveAlarmStep);
+export const handler = toLambdaHandler(receiveAlarmStep);

@@ -17,7 +17,7 @@ import type { PagingTest } from '../contract/paging-test.ts';
 import type { Settings } from '../contract/settings.ts';
 import { assessObservation } from '../health/assess-observation.ts';
 import { observeDatastore } from '../health/io/gather.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log, meter } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
@@ -52,13 +52,13 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
     const passRecorded = recordReconcilePass(ports, name);
     let wasAvailable = false;
     try {
-      const observed = await observe(ports, { ...pass, failing: failureStreak });
-      const { availability } = observed.assessed.situation;
-      const { successor } = observed.assessed.evidence;
+      const observed = await observe(ports, { ...pass, failureStreak });
+      const { availability } = observed.assessment.health;
+      const { successor } = observed.assessment.evidence;
       wasAvailable = availability.state === 'served';
       if (settings.config.dashboard)
         ports.log.info(primaryLogLine, buildPrimaryRow({ ...observed.observation, availability, successor }));
-      const result = await reconcileDatastore(ports, { ...pass, failing: failureStreak }, observed);
+      const result = await reconcileDatastore(ports, { ...pass, failureStreak }, observed);
       failures.delete(name);
       return result;
     } catch (error) {
@@ -81,10 +81,11 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
   };
 
   return async (
-    { about, by, follow: follows, datastore: requestedDatastore }: ReconcileRequest,
+    { about, by: requestedBy, follow: isFollowUp, datastore: requestedDatastore }: ReconcileRequest,
     { requestId }: Invocation,
   ): Promise<Record<string, string> | RegionInfo | PagingTest> => {
-    if (about === 'paging') return sendTestPage(ports, { deployment: settings.config, region: settings.region, by });
+    if (about === 'paging')
+      return sendTestPage(ports, { deployment: settings.config, region: settings.region, requestedBy });
     if (about) {
       const { journal } = ports;
       // The game day pause only affects the wording of a page. The rest of the response determines which standby takes
@@ -96,7 +97,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
           ])
         : [];
       return buildRegionInfo(settings, {
-        memory: state,
+        state,
         gameDayPause: valueOrUndefined(incident)?.gameDayPause,
         now: ports.clock.now().getTime(),
       });
@@ -104,7 +105,7 @@ export const reconcile = (ports: ReconcilePorts, settings: Settings) => {
     const datastores = listDatastoresInRegion(settings.config, settings.region).filter(
       ([name]) => requestedDatastore === undefined || name === requestedDatastore,
     );
-    return settleAll(datastores, (name, datastore) => runPass({ settings, name, datastore, requestId, follows }));
+    return settleAll(datastores, (name, datastore) => runPass({ settings, name, datastore, requestId, isFollowUp }));
   };
 };
 
@@ -125,24 +126,21 @@ const pageReconcileFailure = async (
   const region = settings.region;
   const observation = await observeDatastore(
     { ...ports, journal: createEmptyJournal(ports) },
-    { here: region, name, datastore, purpose: 'publication' },
+    { localRegion: region, name, datastore, purpose: 'publication' },
   );
-  const { situation, evidence } = assessObservation(observation, undefined);
-  if (
-    situation.availability.state === 'served' ||
-    now - failureStreak.since < getOutagePageDelayMs(observation, evidence)
-  )
+  const { health, evidence } = assessObservation(observation, undefined);
+  if (health.availability.state === 'served' || now - failureStreak.since < getOutagePageDelayMs(observation, evidence))
     return failureStreak;
   const { since, reason, detail } = failureStreak;
   const failure = { since: new Date(since).toISOString(), reason, detail };
-  const extraObservations = getExtraObservations(observation, { situation, evidence });
+  const extraObservations = getExtraObservations(observation, { health, evidence });
   await ports.pager.page(
     buildReconcileFailingPage({
       datastore: name,
       region,
-      situation,
+      health,
       evidence,
-      beside: extraObservations,
+      extraObservations,
       failure,
       settings: datastore,
     }),
@@ -179,4 +177,4 @@ export const reconcileStep = step(
   },
   reconcile,
 );
-export const handler = deployed(reconcileStep);
+export const handler = toLambdaHandler(reconcileStep);

@@ -13,7 +13,7 @@ import {
 } from '../decision/approval.ts';
 import { evaluateAvailability } from '../health/availability.ts';
 import { getSignalsFromEvidence } from '../health/signals.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { getApprovalDeadline } from '../paging/deadline.ts';
@@ -64,7 +64,8 @@ export const requestApproval =
       now: clock.now(),
       seconds: run.waits.approval,
     });
-    if (!(await journal.ask(run.datastore, request))) throw new ClaimLost(`another run took over ${run.datastore}`);
+    if (!(await journal.requestApproval(run.datastore, request)))
+      throw new ClaimLost(`another run took over ${run.datastore}`);
     await pageOnce(ports, {
       datastore: run.datastore,
       topic: 'question',
@@ -99,4 +100,4 @@ const proposeChange = (
 };
 
 export const requestApprovalStep = step(RequestApprovalInput, { clock, journal, log, pager }, requestApproval);
-export const handler = deployed(requestApprovalStep);
+export const handler = toLambdaHandler(requestApprovalStep);

@@ -2,7 +2,7 @@ import type * as z from 'zod';
 import { journal } from '../aws/journal.ts';
 import { InvalidRequest } from '../contract/errors.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { PagingPorts } from '../paging/io/notify.ts';
@@ -24,4 +24,4 @@ export const requestSeparation =
   };
 
 export const requestSeparationStep = step(RequestApprovalInput, { clock, journal, log, pager }, requestSeparation);
-export const handler = deployed(requestSeparationStep);
+export const handler = toLambdaHandler(requestSeparationStep);

@@ -6,7 +6,7 @@ import { names } from '../contract/names.ts';
 import { listServicesInRegion } from '../contract/protected-caches.ts';
 import { type RestartRecord, restartRecordRequest } from '../contract/restarts.ts';
 import { type Settings, variables } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { requireSetting } from '../middleware/settings.ts';
 import { step } from '../middleware/step.ts';
@@ -31,13 +31,13 @@ const Input = z.object({
  * services only follow those.
  */
 export const restart =
-  (ports: RestartPorts, { config, region: here, installation }: Settings) =>
+  (ports: RestartPorts, { config, region: localRegion, installation }: Settings) =>
   async ({ detail, about }: z.infer<typeof Input>): Promise<{ note?: RestartRecord }> => {
-    const services = listServicesInRegion(config, here);
+    const services = listServicesInRegion(config, localRegion);
     const serviceList = { services, installation: requireSetting(installation, variables.installation) };
     if (about) return { note: pruneRestartRecord((await ports.restartJournal.read())?.note, serviceList) };
 
-    const pass: RestartPass = { config, here, services, updateRecord: createRecordUpdater(ports, serviceList) };
+    const pass: RestartPass = { config, localRegion, services, updateRecord: createRecordUpdater(ports, serviceList) };
     const isAffected = (cache: string): boolean =>
       !detail || detail.name.startsWith(names.parametersOf(cache).slice(0, -1));
     const caches = listServiceCaches(services).filter(isAffected);
@@ -56,4 +56,4 @@ export const restart =
   };
 
 export const restartStep = step(Input, { clock, ecs, log, pager, parameters, restartJournal }, restart);
-export const handler = deployed(restartStep);
+export const handler = toLambdaHandler(restartStep);

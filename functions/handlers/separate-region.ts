@@ -15,7 +15,7 @@ import { requireFreshEvidence } from '../decision/recheck.ts';
 import { findSeparationBlocker } from '../failover/separation.ts';
 import { assessWithDns } from '../health/assess-observation.ts';
 import { type EvidencePorts, observeDatastore } from '../health/io/gather.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -48,7 +48,7 @@ export const separateRegion =
     // ended stops the separation. The witness and the client alarms are used only to measure the loss in the same way
     // as the approval request did.
     const observation = await observeDatastore(ports, {
-      here: region,
+      localRegion: region,
       name: run.datastore,
       datastore,
       witnessRegion: settings.config.witness,
@@ -62,7 +62,7 @@ export const separateRegion =
       throw new SwitchedOff(
         `the automation switch for ${run.datastore} is ${describeSwitch(getObservedAutomation(observation))}`,
       );
-    const evidence = assessWithDns(observation, { ...run, badSince: previousEvidence?.badSince });
+    const evidence = assessWithDns(observation, { ...run, failingSince: previousEvidence?.badSince });
     const blocker = findSeparationBlocker(observation, evidence, { intent, failure: state.check?.failure });
     if (blocker !== undefined) throw new PlanChanged(`approved, but ${blocker}`);
     const proposedTerms = proposeSeparation(run.datastore, { epoch: intent.epoch, evidence });
@@ -101,4 +101,4 @@ export const separateRegionStep = step(
   { clock, functions, journal, monitoring, parameters, secrets, separation, topology },
   separateRegion,
 );
-export const handler = deployed(separateRegionStep);
+export const handler = toLambdaHandler(separateRegionStep);

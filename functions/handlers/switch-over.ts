@@ -15,7 +15,7 @@ import { buildPlanChangedError } from '../decision/recheck.ts';
 import { promoteOnce, toPromotionOutput } from '../failover/io/promote.ts';
 import { assessWithDns } from '../health/assess-observation.ts';
 import { type EvidencePorts, observeOutage } from '../health/io/gather.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -87,4 +87,4 @@ export const switchOverStep = step(
   { clock, executions, functions, journal, log, monitoring, parameters, secrets, topology },
   switchOver,
 );
-export const handler = deployed(switchOverStep);
+export const handler = toLambdaHandler(switchOverStep);

@@ -7,7 +7,7 @@ import { listBackupSources } from '../contract/backup-clusters.ts';
 import { BackupInput, type Progress } from '../contract/backup-run.ts';
 import { BackupFailed } from '../contract/errors.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 
@@ -37,4 +37,4 @@ export const takeSnapshot =
   };
 
 export const takeSnapshotStep = step(BackupInput, { clock, objects, snapshots }, takeSnapshot);
-export const handler = deployed(takeSnapshotStep);
+export const handler = toLambdaHandler(takeSnapshotStep);

@@ -2,7 +2,7 @@ import { listSpareClusters } from '../contract/backup-clusters.ts';
 import { getKindTraits } from '../contract/kinds.ts';
 import type { Settings } from '../contract/settings.ts';
 import { buildSparesRequest, TouchRequest, type TouchResponse } from '../contract/touch.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { type Invocation, step } from '../middleware/step.ts';
 import { withPartTimeout } from '../redis/connections.ts';
@@ -54,12 +54,12 @@ const checkControlTarget = async (
   { host, port }: NonNullable<TouchRequest['control']>,
 ): Promise<NonNullable<TouchResponse['control']>> => {
   try {
-    await withPartTimeout(context, context.network.reach(host, port));
+    await withPartTimeout(context, context.network.checkTcp(host, port));
     return { reach: 'alive' };
   } catch (error) {
-    return { reach: classifyCacheFailure(error).reach };
+    return { reach: classifyCacheFailure(error).reachability };
   }
 };
 
 export const touchCacheStep = step(TouchRequest, { network: cacheNetwork, clock }, touchCache);
-export const handler = deployed(touchCacheStep);
+export const handler = toLambdaHandler(touchCacheStep);

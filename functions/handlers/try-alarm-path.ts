@@ -2,7 +2,7 @@ import { rehearsal } from '../aws/rehearsal.ts';
 import { type AlarmPathResult, GameDayInput } from '../contract/game-day.ts';
 import { metrics, names } from '../contract/names.ts';
 import { alarmPathMs } from '../game-day/verdict.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -32,4 +32,4 @@ export const tryAlarmPath =
   };
 
 export const tryAlarmPathStep = step(GameDayInput, { clock, rehearsal }, tryAlarmPath);
-export const handler = deployed(tryAlarmPathStep);
+export const handler = toLambdaHandler(tryAlarmPathStep);

@@ -6,7 +6,7 @@ import { topology } from '../aws/topology.ts';
 import type { DnsUpdated } from '../contract/execution.ts';
 import { StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -26,28 +26,28 @@ type HandlerPorts = Pick<Ports, 'clock' | 'flags' | 'journal' | 'parameters' | '
  * immediately.
  */
 export const updateDns =
-  (ports: HandlerPorts, { config, region: here }: Settings) =>
+  (ports: HandlerPorts, { config, region: localRegion }: Settings) =>
   async ({ state: { run }, redrive }: StepInput): Promise<DnsUpdated> => {
     throwIfRedriven({ run, redrive });
     const datastore = getDatastore(config, run.datastore);
     if (datastore.dns === 'none') return { outcome: 'not-configured' };
-    const throwIfSwitchedOff = () => throwIfRunSwitchedOff(ports, { here, run, datastore });
+    const throwIfSwitchedOff = () => throwIfRunSwitchedOff(ports, { localRegion, run, datastore });
     const [intent, reconcileState] = await Promise.all([
       readOwnIntent(ports, run),
       ports.journal.readReconcile(run.datastore),
       throwIfSwitchedOff(),
     ]);
     const parameter = await buildPrimaryParameter(ports, {
-      here,
+      localRegion,
       name: run.datastore,
       datastore,
       intent,
       previous: undefined,
     });
     const knownHosts = [...intent.replaces, ...(reconcileState?.knownHosts ?? [])];
-    return changeDnsRecord(ports, { datastore, parameter, known: knownHosts }).catch(async (error: unknown) => {
+    return changeDnsRecord(ports, { datastore, parameter, knownHosts }).catch(async (error: unknown) => {
       throw await raiseFlagAsFallback(ports, {
-        here,
+        localRegion,
         name: run.datastore,
         datastore,
         error,
@@ -58,4 +58,4 @@ export const updateDns =
   };
 
 export const updateDnsStep = step(StepInput, { clock, flags, journal, parameters, records, topology }, updateDns);
-export const handler = deployed(updateDnsStep);
+export const handler = toLambdaHandler(updateDnsStep);

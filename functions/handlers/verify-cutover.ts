@@ -9,7 +9,7 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { getLastPromotionCheck, type RunState, StepInput } from '../contract/run-state.ts';
 import type { Settings } from '../contract/settings.ts';
 import type { Announcement } from '../contract/touch.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -36,7 +36,7 @@ type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'parameters' | 'secrets'
  * heartbeat and a switchover's fence. Safe to retry.
  */
 export const verifyCutover =
-  (ports: HandlerPorts, { config, region: here }: Settings) =>
+  (ports: HandlerPorts, { config, region: localRegion }: Settings) =>
   async ({ state, redrive }: StepInput): Promise<Verification> => {
     const { run } = state;
     throwIfRedriven({ run, redrive });
@@ -45,7 +45,7 @@ export const verifyCutover =
     if (check?.isAhead && check.failure !== undefined) throw new AnotherRegionPromoted(check.detail);
     const expected = getRunPublication(state);
     const readResult = parsePublished(
-      await ports.parameters.read(here, names.endpointParameter(run.datastore)),
+      await ports.parameters.read(localRegion, names.endpointParameter(run.datastore)),
       run.datastore,
     );
     if (readResult.outcome !== 'answered')
@@ -53,7 +53,7 @@ export const verifyCutover =
     if (!readResult.value || !isSamePublishedValue(readResult.value, expected))
       throw new VerificationFailed('the parameter does not contain the published value');
 
-    const context = { here, name: run.datastore, datastore };
+    const context = { localRegion, name: run.datastore, datastore };
     const announcement = await verifyWrite(ports, context, readResult.value);
     const verifiedAt = ports.clock.now().toISOString();
     const fence = await endFence(ports, context, { state, parameter: readResult.value });
@@ -80,18 +80,18 @@ export const verifyCutover =
  */
 const verifyWrite = async (
   ports: HandlerPorts,
-  { here, name, datastore }: DatastoreContext,
+  { localRegion, name, datastore }: DatastoreContext,
   published: PublishedEndpoint,
 ): Promise<Announcement | undefined> => {
   // The parameter contains exactly what this run built from ElastiCache's response.
   const parameter = markVerified(published);
   const touchResult = await touchCaches(ports, {
-    here,
+    localRegion,
     name,
     datastore,
     parameter,
     localParameter: parameter,
-    beat: true,
+    writesHeartbeat: true,
   });
   const remote = valueOrUndefined(touchResult)?.remote;
   const failure = touchResult.outcome === 'answered' ? describeCommandFailure(remote) : touchResult.detail;
@@ -144,4 +144,4 @@ const listDifferences = ({ publication }: RunState): Pick<Verification, 'differe
 };
 
 export const verifyCutoverStep = step(StepInput, { clock, functions, parameters, secrets }, verifyCutover);
-export const handler = deployed(verifyCutoverStep);
+export const handler = toLambdaHandler(verifyCutoverStep);

@@ -8,7 +8,7 @@ import { WarmUpFailed } from '../contract/errors.ts';
 import { emptyDataFrom } from '../contract/lineage.ts';
 import { RestoreInput, type WarmUpResult } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { formatTime, hourMs } from '../shared/time.ts';
@@ -57,4 +57,4 @@ export const warmUp =
   };
 
 export const warmUpStep = step(RestoreInput, { clock, hooks, topology }, warmUp);
-export const handler = deployed(warmUpStep);
+export const handler = toLambdaHandler(warmUpStep);

@@ -16,7 +16,7 @@ import { pageBatch } from '../backups/io/page-batch.ts';
 import { memoiseRestoreLists } from '../backups/io/runs.ts';
 import { keepTouchCacheWarm, watchCache } from '../backups/io/watch.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock, log } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import { pager } from '../paging/io/pager.ts';
@@ -59,4 +59,4 @@ export const watchCachesStep = step(
   },
   watchCaches,
 );
-export const handler = deployed(watchCachesStep);
+export const handler = toLambdaHandler(watchCachesStep);

@@ -8,7 +8,7 @@ import { GameDayInput, type Soak } from '../contract/game-day.ts';
 import type { Settings } from '../contract/settings.ts';
 import { findAlarmAfterMove, findLaterPrimary } from '../game-day/soak.ts';
 import { readClientAlarms } from '../health/io/gather.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
 import { step } from '../middleware/step.ts';
 import type { Ports } from '../ports.ts';
@@ -33,16 +33,16 @@ const reconnectMs = 30_000;
  * something else moves the primary. Changes only an expiring key. The workflow polls it.
  */
 export const watchSoak =
-  (ports: HandlerPorts, { config, region: here }: Settings) =>
+  (ports: HandlerPorts, { config, region: localRegion }: Settings) =>
   async ({ state: { day, soak } }: GameDayInput): Promise<Soak> => {
     const name = day.datastore;
     const datastore = getDatastore(config, name);
     const now = ports.clock.now().getTime();
     const minutes = day.soak ?? 0;
     const until = soak?.until ?? new Date(now + minutes * minuteMs).toISOString();
-    const published = valueOrUndefined(await readRegionParameter(ports, { region: here, name }));
+    const published = valueOrUndefined(await readRegionParameter(ports, { region: localRegion, name }));
     const parameter = published && (await verifyPublishedParameter(ports, { name, datastore, parameter: published }));
-    const touchResult = valueOrUndefined(await touchCaches(ports, { here, name, datastore, parameter }));
+    const touchResult = valueOrUndefined(await touchCaches(ports, { localRegion, name, datastore, parameter }));
     const ttlMs = datastore.dns === 'none' ? 0 : datastore.dns.ttl * 1000;
     const reconnectedAt = Date.parse(until) - minutes * minuteMs + ttlMs + reconnectMs;
     const firingAlarm = findAlarmAfterMove(await readClientAlarms(ports, datastore), {
@@ -65,4 +65,4 @@ export const watchSoakStep = step(
   { clock, functions, journal, monitoring, parameters, secrets, topology },
   watchSoak,
 );
-export const handler = deployed(watchSoakStep);
+export const handler = toLambdaHandler(watchSoakStep);

@@ -16,7 +16,7 @@ import { deploymentNames } from '../contract/deployment.ts';
 import { BackupFailed } from '../contract/errors.ts';
 import type { KeyLoss } from '../contract/lineage.ts';
 import type { Settings } from '../contract/settings.ts';
-import { deployed } from '../middleware/deployed.ts';
+import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { step } from '../middleware/step.ts';
 import { listRecentKeyLosses } from '../reconcile/key-loss.ts';
 import { attempt, valueOrUndefined } from '../shared/call-result.ts';
@@ -41,7 +41,7 @@ export const writeManifest =
     // changes it then.
     const existingManifest = backups.find((stored) => stored.name === name && stored.bucket === bucket)?.manifest;
     const { isQuiet, ...manifestResult }: WrittenManifest =
-      existingManifest ?? (await createManifest(ports, settings, { backup, bucket, snapshot, found: backups }));
+      existingManifest ?? (await createManifest(ports, settings, { backup, bucket, snapshot, backups }));
     const manifest = accept ? markAccepted(manifestResult) : manifestResult;
     if (!existingManifest || accept) await ports.objects.write(bucket, getManifestKey(name), JSON.stringify(manifest));
     await ports.snapshots.remove(name);
@@ -52,13 +52,13 @@ interface ManifestInput {
   readonly backup: Backup;
   readonly bucket: string;
   readonly snapshot: SnapshotView | undefined;
-  readonly found: readonly StoredBackup[];
+  readonly backups: readonly StoredBackup[];
 }
 
 const createManifest = async (
   ports: HandlerPorts,
   { config, region }: Settings,
-  { backup, bucket, snapshot, found: backups }: ManifestInput,
+  { backup, bucket, snapshot, backups }: ManifestInput,
 ): Promise<WrittenManifest> => {
   const { name, cache, source, afterMove } = backup;
   if (!snapshot || !source) throw new BackupFailed(`the snapshot ${name} no longer exists`);
@@ -74,11 +74,11 @@ const createManifest = async (
     readRegionParameter(ports, { region, name: cache }).then(valueOrUndefined),
   ]);
   const files = listBackupFiles(name, objects);
-  const exportResult = { region, source, snapshot, bucket, files, group, tags, earlier: backups };
+  const exportResult = { region, source, snapshot, bucket, files, group, tags, earlierBackups: backups };
   const { manifest, takenAt } = buildManifest(backup, exportResult);
   const history = {
     cache: cacheEntry.cache,
-    found: markAbandonedClusterBackups(backups, inUse),
+    backups: markAbandonedClusterBackups(backups, inUse),
     losses,
     takenAt,
     afterMove,
@@ -105,4 +105,4 @@ export const writeManifestStep = step(
   { clusters, journal, objects, parameters, snapshots },
   writeManifest,
 );
-export const handler = deployed(writeManifestStep);
+export const handler = toLambdaHandler(writeManifestStep);

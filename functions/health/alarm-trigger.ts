@@ -71,7 +71,7 @@ export const parseAlarmTrigger = (event: unknown, { config, region }: { config: 
 /**
  * Whether the condition of the "primary down" composite alarm is true, according to its child alarms and their data.
  */
-type ConditionResult = { readonly holds: boolean; readonly detail: string };
+type ConditionResult = { readonly isMet: boolean; readonly detail: string };
 
 /**
  * Evaluates `ALARM(data-arriving) AND NOT OK(primary-reachable)` from the child alarms' states and latest data. A state
@@ -81,7 +81,7 @@ export const evaluatePrimaryDown = (datastore: string, alarms: readonly AlarmVie
   const findAlarm = (name: string) => alarms.find((alarm) => alarm.name === name);
   const dataAlarm = findAlarm(names.dataArrivingAlarm(datastore));
   const reachabilityAlarm = findAlarm(names.primaryReachableAlarm(datastore));
-  const toUnmetResult = (detail: string): ConditionResult => ({ holds: false, detail });
+  const toUnmetResult = (detail: string): ConditionResult => ({ isMet: false, detail });
 
   if (dataAlarm?.state !== 'ALARM')
     return toUnmetResult(`${names.dataArrivingAlarm(datastore)} is ${dataAlarm?.state ?? 'missing'}`);
@@ -92,5 +92,5 @@ export const evaluatePrimaryDown = (datastore: string, alarms: readonly AlarmVie
   if (reachabilityAlarm.state === 'OK') return toUnmetResult(`${names.primaryReachableAlarm(datastore)} is OK`);
   if (getFreshDataPoint(reachabilityAlarm, now)?.value === 1)
     return toUnmetResult('the latest datapoint shows that the primary is reachable');
-  return { holds: true, detail: 'no data is arriving, and the primary is not known to be reachable' };
+  return { isMet: true, detail: 'no data is arriving, and the primary is not known to be reachable' };
 };

@@ -17,16 +17,16 @@ export const assessWithDns = (observation: Observation, context: AssessmentConte
 /** The findings of one `Reconcile` pass, assessed in the same way as for an automatic failover run. */
 export interface PassAssessment {
   readonly evidence: Evidence;
-  readonly situation: Situation;
+  readonly health: Situation;
 }
 
 /** Assesses an observation outside a failover run. `state` is the stored state of `Reconcile`. Pure and total. */
 export const assessObservation = (observation: Observation, state: ReconcileMemory | undefined): PassAssessment => {
   const evidence = assessWithDns(
-    { ...observation, memory: state },
+    { ...observation, state },
     { trigger: 'automatic', override: [], changeSince: state?.changingSince },
   );
   const published = getHighestEpochParameter(observation)?.primaryRegion;
   const availability = evaluateAvailability(getSignalsFromObservation(observation, evidence));
-  return { evidence, situation: determineSituation({ evidence, published, availability }) };
+  return { evidence, health: determineSituation({ evidence, published, availability }) };
 };

@@ -7,19 +7,19 @@ import { describeSuccessor } from '../state/successor.ts';
 export type { Availability };
 
 /**
- * The signals that an observer in Region `here` has about the cluster that clients are pointed to. Any signal may be
- * missing.
+ * The signals that an observer in Region `localRegion` has about the cluster that clients are pointed to. Any signal
+ * may be missing.
  */
 export interface AvailabilitySignals {
-  readonly here: Region;
+  readonly localRegion: Region;
   /** The cluster's Region, or a phrase that stands in for it. */
   readonly primary: string;
   readonly write?: TestWriteSignal | undefined;
-  /** Whether the cluster's writes are being replicated to `here`. */
+  /** Whether the cluster's writes are being replicated to `localRegion`. */
   readonly data?: { readonly verdict: 'arriving' | 'stopped' | 'unknown'; readonly detail: string } | undefined;
   /**
    * The state of the ElastiCache API in the cluster's Region. `dark` (unreachable) requires a second observer outside
-   * `here`.
+   * `localRegion`.
    */
   readonly api?: 'answers' | 'unread' | 'darkHere' | 'dark' | undefined;
   /** The client alarms. `failingHere`: only an alarm in this Region is in ALARM. */
@@ -27,15 +27,15 @@ export interface AvailabilitySignals {
   /**
    * The reason why only a test write can show whether clients can write, for example because the roles are changing.
    */
-  readonly unclear?: string | undefined;
+  readonly testWriteReason?: string | undefined;
   /** The reason why another cluster may be serving clients, although this cluster does not accept writes. */
-  readonly elsewhere?: string | undefined;
+  readonly otherClusterReason?: string | undefined;
   /**
-   * The Region that has replaced, or may have replaced, `here`. A successful write in `here` then does not count as
-   * availability.
+   * The Region that has replaced, or may have replaced, `localRegion`. A successful write in `localRegion` then does
+   * not count as availability.
    */
   readonly successor?: Successor | undefined;
-  readonly misled?: readonly Region[] | undefined;
+  readonly misdirectedRegions?: readonly Region[] | undefined;
   readonly isHighestMisleading?: boolean;
   readonly dns?: DnsClients | undefined;
   readonly isDnsUnknown?: true | undefined;
@@ -45,7 +45,7 @@ export interface AvailabilitySignals {
  * The result of a test write.
  *
  * - `passed`: every shard accepted it.
- * - `passedThere`: every shard accepted it, but it was sent by the primary Region on behalf of `here`.
+ * - `passedThere`: every shard accepted it, but it was sent by the primary Region on behalf of `localRegion`.
  * - `refused`: the cluster responded but did not accept it, or the cluster's Region finds that it does not accept
  *   writes.
  * - `cutOff`: it did not reach a cluster, over a network path that is known to work.
@@ -54,7 +54,7 @@ export interface AvailabilitySignals {
 export interface TestWriteSignal {
   readonly outcome: 'passed' | 'passedThere' | 'refused' | 'cutOff' | 'inconclusive';
   readonly detail: string;
-  readonly refusal?: string | undefined;
+  readonly errorCode?: string | undefined;
 }
 
 /**
@@ -68,17 +68,29 @@ export interface TestWriteSignal {
 export const evaluateAvailability = (signals: AvailabilitySignals): Availability => {
   const availability = evaluateByWrite(signals) ??
     evaluateByData(signals) ?? { state: 'unknown', detail: describeSignals(signals) };
-  const { here, primary, successor, misled = [], isHighestMisleading, dns, isDnsUnknown, elsewhere } = signals;
-  if (availability.state === 'served' && successor && primary === here) {
+  const {
+    localRegion,
+    primary,
+    successor,
+    misdirectedRegions = [],
+    isHighestMisleading,
+    dns,
+    isDnsUnknown,
+    otherClusterReason,
+  } = signals;
+  if (availability.state === 'served' && successor && primary === localRegion) {
     const consequence = successor.hearsay ? 'may be lost' : 'will be lost';
-    return { state: 'unknown', detail: `${describeSuccessor(successor)}, so their writes to ${here} ${consequence}` };
+    return {
+      state: 'unknown',
+      detail: `${describeSuccessor(successor)}, so their writes to ${localRegion} ${consequence}`,
+    };
   }
-  if (availability.state === 'unserved' && elsewhere !== undefined)
-    return { state: 'unknown', detail: `${availability.detail}, but ${elsewhere}` };
+  if (availability.state === 'unserved' && otherClusterReason !== undefined)
+    return { state: 'unknown', detail: `${availability.detail}, but ${otherClusterReason}` };
   return availability.state === 'served'
     ? {
         ...availability,
-        ...(misled.length > 0 && { misled }),
+        ...(misdirectedRegions.length > 0 && { misled: misdirectedRegions }),
         ...(isHighestMisleading && { isHighestMisleading }),
         ...(dns && { dns }),
         ...(isDnsUnknown && { isDnsUnknown }),
@@ -91,26 +103,26 @@ const evaluateByWrite = (signals: AvailabilitySignals): Availability | undefined
   if (write?.outcome === 'passed' || (write?.outcome === 'passedThere' && !areClientsFailing(signals)))
     return { state: 'served', detail: write.detail, writer: signals.primary };
   if (write?.outcome !== 'refused') return undefined;
-  const { detail, refusal } = write;
-  return { state: 'unserved', detail, ...(refusal && { refusal }) };
+  const { detail, errorCode } = write;
+  return { state: 'unserved', detail, ...(errorCode && { refusal: errorCode }) };
 };
 
 const evaluateByData = (signals: AvailabilitySignals): Availability | undefined => {
-  const { here, primary, write, data, api, clients, unclear } = signals;
-  if (unclear !== undefined) return { state: 'unknown', detail: unclear };
+  const { localRegion, primary, write, data, api, clients, testWriteReason } = signals;
+  if (testWriteReason !== undefined) return { state: 'unknown', detail: testWriteReason };
   if (data?.verdict === 'arriving') return inferAvailabilityFromData(signals);
   if (write?.outcome === 'passedThere') return undefined;
   const isStopped = data?.verdict === 'stopped';
   const isCutOff = write?.outcome === 'cutOff';
   const isApiUnreachable = api === 'dark' || api === 'darkHere';
-  const cause = isCutOff || isApiUnreachable ? `${here} cannot reach ${primary}` : clientAlarmFiring;
+  const cause = isCutOff || isApiUnreachable ? `${localRegion} cannot reach ${primary}` : clientAlarmFiring;
   const unavailableResult = { state: 'unserved', detail: data ? `${cause}, and ${data.detail}` : cause } as const;
   // From this Region, a network partition looks the same as a failed primary. Only an outside observer can tell them
   // apart.
   if (isStopped && (clients === 'failing' || (api === 'dark' && (isCutOff || clients !== 'fine'))))
     return unavailableResult;
   return (isCutOff && (isStopped || isApiUnreachable)) || (isStopped && clients === 'failingHere')
-    ? { ...unavailableResult, where: here }
+    ? { ...unavailableResult, where: localRegion }
     : undefined;
 };
 
@@ -135,10 +147,10 @@ const describeUncertainty = (signals: AvailabilitySignals): string => {
 };
 
 const describeSignals = (signals: AvailabilitySignals): string => {
-  const { here, primary, write, data, api } = signals;
+  const { localRegion, primary, write, data, api } = signals;
   if (write?.outcome === 'passedThere') return `${write.detail}, but ${clientAlarmFiring}`;
   const isApiUnreachable = api === 'dark' || api === 'darkHere';
-  const mainSignal = write?.detail ?? (isApiUnreachable ? `${here} cannot reach ${primary}` : undefined);
+  const mainSignal = write?.detail ?? (isApiUnreachable ? `${localRegion} cannot reach ${primary}` : undefined);
   if (mainSignal === undefined) return data?.detail ?? `nothing is known about ${primary}`;
   return data ? `${mainSignal}, and ${data.detail}` : mainSignal;
 };

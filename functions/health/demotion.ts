@@ -28,12 +28,12 @@ export const evaluateDemotion = (shards: readonly ShardReading[], member: Member
  * those writes are not lost. During a change, a node therefore only counts if it was previously the primary.
  */
 export const mayStillBePrimary = (
-  observation: Pick<Observation, 'here' | 'datastore' | 'groups' | 'probe' | 'touch'>,
+  observation: Pick<Observation, 'localRegion' | 'datastore' | 'groups' | 'probe' | 'touchResult'>,
 ): boolean => {
-  const { here, groups, probe, touch } = observation;
-  const view = valueOrUndefined(groups.get(here));
+  const { localRegion, groups, probe, touchResult } = observation;
+  const view = valueOrUndefined(groups.get(localRegion));
   if (!view || findLocalMember(view, observation)?.role !== 'SECONDARY') return false;
-  return listLocalShards(touch).some((shard) => {
+  return listLocalShards(touchResult).some((shard) => {
     const shardState = findShardState(probe, shard);
     return (
       isWritable(shardState, shard) &&
@@ -48,12 +48,12 @@ export const getReplacedRegion = ({ incident: { outage } }: Pick<Observation, 'i
 
 /** Returns the replaced Region once it reports itself as SECONDARY and publishes this Region's endpoint. */
 export const getRejoinedRegion = (
-  observation: Pick<Observation, 'here' | 'groups' | 'published' | 'incident'>,
+  observation: Pick<Observation, 'localRegion' | 'groups' | 'published' | 'incident'>,
 ): Region | undefined => {
-  const { here, groups, published } = observation;
+  const { localRegion, groups, published } = observation;
   const region = getReplacedRegion(observation);
   if (region === undefined) return undefined;
   const member = valueOrUndefined(groups.get(region))?.members.find((candidate) => candidate.region === region);
   const remoteParameter = valueOrUndefined(published.get(region));
-  return member?.role === 'SECONDARY' && remoteParameter?.primaryRegion === here ? region : undefined;
+  return member?.role === 'SECONDARY' && remoteParameter?.primaryRegion === localRegion ? region : undefined;
 };

@@ -20,10 +20,12 @@ interface Check {
  */
 export const toFailedWrite = (response: TouchResponse | undefined, { role, to }: Check): ProbeMemory['failedWrite'] => {
   if (!response || to === undefined) return undefined;
-  const refusal = role === 'PRIMARY' ? findErrorCode(response.local) : response.remote?.refusal;
+  const errorCode = role === 'PRIMARY' ? findErrorCode(response.local) : response.remote?.refusal;
   const hasFailed =
     role === 'PRIMARY' ? hasMissedHeartbeat(response) : classifyTestWrite(response.remote, to)?.outcome === 'refused';
-  return hasFailed || isAuthError(refusal) ? { to, ...(refusal !== undefined && { refusal }) } : undefined;
+  return hasFailed || isAuthError(errorCode)
+    ? { to, ...(errorCode !== undefined && { refusal: errorCode }) }
+    : undefined;
 };
 
 const hasMissedHeartbeat = ({ local }: TouchResponse): boolean =>

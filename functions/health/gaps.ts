@@ -18,8 +18,8 @@ const maxGaps = 2 * frequentGapCount;
 
 interface Check {
   /** The state that `Probe` stores after this check. */
-  readonly memory: ProbeMemory;
-  readonly answer: TouchResponse | undefined;
+  readonly state: ProbeMemory;
+  readonly response: TouchResponse | undefined;
   /** Undefined if the roles could not be read. */
   readonly primary: Region | undefined;
 }
@@ -29,7 +29,7 @@ export const updateGaps = (
   previous: AvailabilityGaps | undefined,
   check: Check,
 ): { readonly gaps?: AvailabilityGaps } => {
-  const { primary = previous?.primary, memory: state } = check;
+  const { primary = previous?.primary, state } = check;
   const at = state.lookedAt;
   const recentGaps =
     previous && previous.primary === primary ? previous.times.filter(({ to = at }) => at - to < windowMs) : [];
@@ -42,7 +42,7 @@ export const updateGaps = (
 };
 
 /** The primary Region evaluates its heartbeat. A secondary evaluates its test write and the data that arrives. */
-const findFailure = ({ memory: state, answer: response }: Check): Pick<AvailabilityGap, 'shard'> | undefined => {
+const findFailure = ({ state, response }: Check): Pick<AvailabilityGap, 'shard'> | undefined => {
   const { local, remote } = response ?? {};
   const isPrimary = state.role === 'PRIMARY';
   const isDelegatedWriteLost = remote?.delegatedTo !== undefined && remote.reach === 'unreachable';

@@ -68,11 +68,11 @@ const probeFailureProblems: readonly string[] = [
   'Unreadable',
 ] satisfies ProblemName[];
 
-const isReportedByReconcile = (refusal = ''): boolean =>
-  ['OOM', 'MAXCLIENTS', 'NOREPLICAS', 'READONLY'].includes(refusal);
+const isReportedByReconcile = (errorCode = ''): boolean =>
+  ['OOM', 'MAXCLIENTS', 'NOREPLICAS', 'READONLY'].includes(errorCode);
 
-const checkHeartbeatAccepted = ({ beat, refusal }: ShardReading): string | undefined =>
-  beat === true || isReportedByReconcile(refusal) ? undefined : 'did not accept the heartbeat';
+const checkHeartbeatAccepted = ({ beat, refusal: errorCode }: ShardReading): string | undefined =>
+  beat === true || isReportedByReconcile(errorCode) ? undefined : 'did not accept the heartbeat';
 
 const checkShardReadable = (shard: ShardReading): string | undefined => {
   const { heartbeat, offset, keys } = shard;

@@ -48,8 +48,8 @@ export const getSignalsFromProbes = (rawReports: readonly RegionReport[], contex
     findHighestEpochValue(reports.map(({ published }) => valueOrUndefined(published))) ?? {};
   if (primary === undefined) {
     const allParametersRead = reports.every(({ published }) => published.outcome === 'answered');
-    const unclear = allParametersRead ? 'nothing has been published yet' : 'no published endpoint can be read';
-    return { here: 'this computer', primary: 'the primary', unclear };
+    const testWriteReason = allParametersRead ? 'nothing has been published yet' : 'no published endpoint can be read';
+    return { localRegion: 'this computer', primary: 'the primary', testWriteReason };
   }
   const primaryContext = { ...context, primary };
   const isUnreachable = reports.find(({ region }) => region === primary)?.group.outcome === 'dark';
@@ -65,7 +65,7 @@ export const getSignalsFromProbes = (rawReports: readonly RegionReport[], contex
       ? primaryCheck && getSeparatedSignals(primaryCheck, primaryContext)
       : selectMemberSignals(checks, primaryContext));
   const signals: AvailabilitySignals = {
-    ...(observedSignals ?? { here: primary, unclear: describeMissingCheck(reports) }),
+    ...(observedSignals ?? { localRegion: primary, testWriteReason: describeMissingCheck(reports) }),
     primary,
     api,
   };
@@ -74,9 +74,9 @@ export const getSignalsFromProbes = (rawReports: readonly RegionReport[], contex
   // A Region that served clients a few seconds ago may have failed since.
   return isUnreachable && proof
     ? {
-        here: signals.here,
+        localRegion: signals.localRegion,
         primary,
-        unclear: `${primary} is unreachable from here, although the last check reported: ${proof.detail}`,
+        testWriteReason: `${primary} is unreachable from here, although the last check reported: ${proof.detail}`,
       }
     : signals;
 };
@@ -129,7 +129,7 @@ export const findCallInProgress = (incident: RegionReport['incident']): Intent |
   return intent.publishedAt === undefined && intent.refusedAt === undefined ? intent : undefined;
 };
 
-type ProbeSignals = Pick<AvailabilitySignals, 'here' | 'write' | 'data' | 'unclear'>;
+type ProbeSignals = Pick<AvailabilitySignals, 'localRegion' | 'write' | 'data' | 'testWriteReason'>;
 
 /** While a Region is taking over, its own writes look like replicated data, as if clients could write. */
 const getTakeoverSignals = ({ incident }: RegionReport): ProbeSignals | undefined => {
@@ -138,7 +138,7 @@ const getTakeoverSignals = ({ incident }: RegionReport): ProbeSignals | undefine
   const outage = valueOrUndefined(incident)?.outage;
   const verdict = outage && outage.servedSince === undefined ? 'stopped' : 'unknown';
   const detail = `${intent.to} is taking over from ${intent.from}, but has not been published yet`;
-  return { here: intent.to, data: { verdict, detail } };
+  return { localRegion: intent.to, data: { verdict, detail } };
 };
 
 /**
@@ -161,8 +161,8 @@ const getStalledHeartbeatSignals = (
       : [],
   );
   if (since.length === 0) return undefined;
-  const unclear = `${region} is responding, but some shards have not accepted a write for ${formatDuration(now - Math.min(...since))}`;
-  return { here: region, unclear };
+  const testWriteReason = `${region} is responding, but some shards have not accepted a write for ${formatDuration(now - Math.min(...since))}`;
+  return { localRegion: region, testWriteReason };
 };
 
 const describeMissingCheck = (reports: readonly RegionReport[]): string =>
@@ -184,12 +184,12 @@ const getFailedWriteSignals = (
     .filter((check) => check.probe.failedWrite?.to === primary || hasWrittenTo(check, primary))
     .toSorted((a, b) => b.probe.lookedAt - a.probe.lookedAt)[0];
   if (!latestCheck?.probe.failedWrite) return undefined;
-  const { refusal } = latestCheck.probe.failedWrite;
-  const failure = refusal
-    ? `${primary} responds with ${describeWriteRejection({ refusal })}`
+  const { refusal: errorCode } = latestCheck.probe.failedWrite;
+  const failure = errorCode
+    ? `${primary} responds with ${describeWriteRejection({ refusal: errorCode })}`
     : `not every shard in ${primary} accepts writes`;
   const detail = `${failure} ${formatCheckAge(latestCheck.probe, now)}`;
-  return { here: latestCheck.report.region, write: { outcome: 'refused', detail, refusal } };
+  return { localRegion: latestCheck.report.region, write: { outcome: 'refused', detail, errorCode } };
 };
 
 /** Whether a Region's last check shows a write that every shard of the primary accepted. */
@@ -207,15 +207,15 @@ export const hasWrittenTo = ({ report, probe }: RecentProbe, primary: Region): b
 const getSeparatedSignals = ({ probe }: RecentProbe, { datastore, now, primary }: WithPrimary): ProbeSignals =>
   probe.role === 'PRIMARY' && hasRecentWrite(probe, datastore)
     ? {
-        here: primary,
+        localRegion: primary,
         write: {
           outcome: 'passed',
           detail: `a test write to the separated cluster in ${primary} succeeded ${formatCheckAge(probe, now)}`,
         },
       }
     : {
-        here: primary,
-        unclear: `${primary} left its Global Datastore, and no test write succeeded there ${formatCheckAge(probe, now)}`,
+        localRegion: primary,
+        testWriteReason: `${primary} left its Global Datastore, and no test write succeeded there ${formatCheckAge(probe, now)}`,
       };
 
 /**
@@ -246,43 +246,48 @@ const getMemberSignals = (
   { report, probe }: RecentProbe,
   { datastore, now, primary }: WithPrimary,
 ): ProbeSignals | undefined => {
-  const { region: here } = report;
+  const { region: localRegion } = report;
   const group = valueOrUndefined(report.group);
   if (!group) return undefined;
   const reportedPrimary = getSinglePrimary(group) ?? primary;
   // An old primary that has recovered may still accept writes while clients are pointed elsewhere.
   if (reportedPrimary !== primary)
     return {
-      here,
-      unclear: `${here} reports ${reportedPrimary} as the primary, but the parameter points to ${primary}`,
+      localRegion,
+      testWriteReason: `${localRegion} reports ${reportedPrimary} as the primary, but the parameter points to ${primary}`,
     };
   const testedRegion = valueOrUndefined(report.published)?.primaryRegion ?? primary;
   if (testedRegion !== primary)
-    return { here, unclear: `the parameter in ${here} points to ${testedRegion}, but the primary is ${primary}` };
-  if (here === primary && probe.role === 'SECONDARY') return getNewPrimarySignals({ report, probe }, now);
+    return {
+      localRegion,
+      testWriteReason: `the parameter in ${localRegion} points to ${testedRegion}, but the primary is ${primary}`,
+    };
+  if (localRegion === primary && probe.role === 'SECONDARY') return getNewPrimarySignals({ report, probe }, now);
   if (probe.badSince === undefined && !hasUnwritableShard(probe) && hasRecentWrite(probe, datastore))
     return {
-      here,
+      localRegion,
       write: { outcome: 'passed', detail: `a test write to ${primary} succeeded ${formatCheckAge(probe, now)}` },
     };
   if (probe.role === 'PRIMARY')
-    return { here, unclear: `no test write succeeded in ${here} ${formatCheckAge(probe, now)}` };
+    return { localRegion, testWriteReason: `no test write succeeded in ${localRegion} ${formatCheckAge(probe, now)}` };
   if (wasWriteRejected(probe))
     return {
-      here,
+      localRegion,
       write: {
         outcome: 'refused',
         detail: `not every shard in ${primary} accepts writes ${formatCheckAge(probe, now)}`,
       },
     };
   const arrival = assessArrival(probe, { datastore, now });
-  const dataArriving = probe.shards.some(({ isWritable }) => isWritable) ? discountLocalWrites(arrival, here) : arrival;
+  const dataArriving = probe.shards.some(({ isWritable }) => isWritable)
+    ? discountLocalWrites(arrival, localRegion)
+    : arrival;
   const isCutOff =
     probe.badSince !== undefined && !probe.wasDelegated && wasPathWorking(probe, getProbeIntervalMs(datastore));
   return {
-    here,
+    localRegion,
     data: toDataSignal({ dataArriving, hasUnwritableShard: hasUnwritableShard(probe), change: group }),
-    write: isCutOff ? { outcome: 'cutOff', detail: `test writes from ${here} are failing` } : undefined,
+    write: isCutOff ? { outcome: 'cutOff', detail: `test writes from ${localRegion} are failing` } : undefined,
   };
 };
 
@@ -291,16 +296,19 @@ const getMemberSignals = (
  * may be more recent.
  */
 const getNewPrimarySignals = (
-  { report: { region: here, incident }, probe }: RecentProbe,
+  { report: { region: localRegion, incident }, probe }: RecentProbe,
   now: number,
 ): ProbeSignals => {
   const lookedAt = Date.parse(valueOrUndefined(incident)?.intent?.verifiedAt ?? '');
   return lookedAt >= probe.lookedAt
     ? {
-        here,
-        write: { outcome: 'passed', detail: `a test write to ${here} succeeded ${formatCheckAge({ lookedAt }, now)}` },
+        localRegion,
+        write: {
+          outcome: 'passed',
+          detail: `a test write to ${localRegion} succeeded ${formatCheckAge({ lookedAt }, now)}`,
+        },
       }
-    : { here, unclear: `${here} is the new primary, and its first health check has not run yet` };
+    : { localRegion, testWriteReason: `${localRegion} is the new primary, and its first health check has not run yet` };
 };
 
 /**

@@ -69,18 +69,19 @@ const getSignalsIfStillFailing = (
   const signals = getSignalsFromEvidence(
     hasNoNewData ? { ...evidence, dataArriving: { ...evidence.dataArriving, detail } } : evidence,
   );
-  const isRejected = probe.failedWrite?.to === signals.primary && probe.failedWrite.refusal === signals.write?.refusal;
+  const isRejected =
+    probe.failedWrite?.to === signals.primary && probe.failedWrite.refusal === signals.write?.errorCode;
   const isStillAsSevere = outage !== undefined && outage.worst?.easedSince === undefined;
   if (!(hasNoNewData || isRejected) || !isStillAsSevere || evaluateAvailability(signals).state !== 'unserved')
     return undefined;
   const { write } = signals;
-  return write?.refusal === undefined
+  return write?.errorCode === undefined
     ? signals
     : { ...signals, write: { ...write, detail: withCheckTime(write.detail) } };
 };
 
 interface CloseContext extends LaterChecks, Pick<Outcome, 'heldBy'> {
-  readonly servedSince: string | undefined;
+  readonly recoveredAt: string | undefined;
   readonly now: Date;
 }
 
@@ -89,18 +90,18 @@ interface CloseContext extends LaterChecks, Pick<Outcome, 'heldBy'> {
  * assessment while it is still valid.
  */
 export const getSignalsAtClose = (assessment: Assessment | undefined, context: CloseContext): AvailabilitySignals => {
-  const { servedSince, now, heldBy } = context;
-  const noSignals = { here: 'this Region', primary: 'the primary' };
+  const { recoveredAt, now, heldBy } = context;
+  const noSignals = { localRegion: 'this Region', primary: 'the primary' };
   // The journal records the end of an outage as soon as clients that read the parameter can write.
-  if (servedSince !== undefined)
+  if (recoveredAt !== undefined)
     return {
       ...noSignals,
       isDnsUnknown: true,
-      write: { outcome: 'passed', detail: `the outage ended at ${formatTime(servedSince)}` },
+      write: { outcome: 'passed', detail: `the outage ended at ${formatTime(recoveredAt)}` },
     };
-  if (assessment === undefined) return { ...noSignals, unclear: 'this run did not perform a check' };
+  if (assessment === undefined) return { ...noSignals, testWriteReason: 'this run did not perform a check' };
   // The run that took the lock may have published a different primary since the assessment.
-  const outdatedSignals = { ...noSignals, unclear: describeLastCheck(assessment) };
+  const outdatedSignals = { ...noSignals, testWriteReason: describeLastCheck(assessment) };
   if (heldBy === 'ClaimLost') return outdatedSignals;
   if (isAssessmentOutdated(assessment, now)) return getSignalsIfStillFailing(assessment, context) ?? outdatedSignals;
   const { here, roles } = assessment.evidence;
@@ -109,5 +110,5 @@ export const getSignalsAtClose = (assessment: Assessment | undefined, context: C
   if (signals.write?.outcome === 'cutOff' && signals.data?.verdict === 'arriving')
     return { ...signals, data: { ...signals.data, verdict: 'unknown' } };
   // If this Region has no parameter, clients that only read this Region cannot find a primary.
-  return roles.expected === undefined ? { ...signals, misled: [here] } : signals;
+  return roles.expected === undefined ? { ...signals, misdirectedRegions: [here] } : signals;
 };

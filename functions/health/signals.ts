@@ -24,14 +24,14 @@ export const getPublishedPrimary = ({ requested, published, expected }: Evidence
 
 /** Derives the signals from the evidence of one assessment, which is all that a run's later steps have. */
 export const getSignalsFromEvidence = (evidence: Evidence): AvailabilitySignals => {
-  const { here, roles } = evidence;
+  const { here: localRegion, roles } = evidence;
   const published = getPublishedPrimary(roles);
   // Other Regions may still point their clients to the right primary.
   return roles.primary !== undefined && published !== undefined && published !== roles.primary
     ? {
-        here,
+        localRegion,
         primary: published,
-        unclear: `the parameter in ${here} points to ${published}, but the primary is ${roles.primary}`,
+        testWriteReason: `the parameter in ${localRegion} points to ${published}, but the primary is ${roles.primary}`,
       }
     : {
         ...(getNewerEpochSignals(evidence) ?? getPrimarySignals(evidence)),
@@ -46,16 +46,16 @@ export const getSignalsFromEvidence = (evidence: Evidence): AvailabilitySignals 
  * described separately.
  */
 const getNewerEpochSignals = (evidence: Evidence): AvailabilitySignals | undefined => {
-  const { here, roles, confirmations, successor } = evidence;
+  const { here: localRegion, roles, confirmations, successor } = evidence;
   const published = getPublishedPrimary(roles);
   const newerRegion = findNewerPublisher(evidence, published);
   const hasPassed = getSourceVerdict({ confirmations }, 'ownReach') === 'up';
-  const isReplaced = successor !== undefined && roles.primary === here;
+  const isReplaced = successor !== undefined && roles.primary === localRegion;
   return hasPassed && published !== undefined && newerRegion !== undefined && !isReplaced
     ? {
-        here,
+        localRegion,
         primary: published,
-        unclear: `${published} accepts writes, but ${newerRegion} is published with a higher epoch`,
+        testWriteReason: `${published} accepts writes, but ${newerRegion} is published with a higher epoch`,
       }
     : undefined;
 };
@@ -68,18 +68,18 @@ const findNewerPublisher = ({ here, highestEpoch }: Evidence, primary: Region | 
   highestEpoch?.region === here || highestEpoch?.region === primary ? undefined : highestEpoch?.region;
 
 const getPrimarySignals = (evidence: Evidence): AvailabilitySignals => {
-  const { here, roles, confirmations } = evidence;
+  const { here: localRegion, roles, confirmations } = evidence;
   const primary = roles.primary ?? 'the primary';
   const findConfirmation = (source: Confirmation['by']) => confirmations.find(({ by }) => by === source);
   const commonSignals = {
-    here,
+    localRegion,
     primary,
     write: toWriteSignal(findConfirmation('ownReach'), evidence),
-    elsewhere: describeOtherPrimary(evidence),
+    otherClusterReason: describeOtherPrimary(evidence),
   };
   // Changes in the primary Region itself are not replicated data.
   if (roles.here === 'PRIMARY')
-    return { ...commonSignals, unclear: `${here} is the primary, and no write was attempted` };
+    return { ...commonSignals, testWriteReason: `${localRegion} is the primary, and no write was attempted` };
   return {
     ...commonSignals,
     data: toDataSignal(evidence),
@@ -115,9 +115,9 @@ const toWriteSignal = (
   { roles, badSince, dataArriving }: Evidence,
 ): TestWriteSignal | undefined => {
   if (!input) return undefined;
-  const { verdict, code, detail, refusal, isDelegated } = input;
+  const { verdict, code, detail, refusal: errorCode, isDelegated } = input;
   const primary = roles.primary ?? 'the primary';
-  if (code === 'WritesRefused') return { outcome: 'refused', detail, refusal };
+  if (code === 'WritesRefused') return { outcome: 'refused', detail, errorCode };
   if (code === 'NoSuchHost') return { outcome: 'inconclusive', detail: 'the published host does not resolve' };
   if (code === 'FailsThere') {
     const failure = `test writes from within ${primary} are failing`;
@@ -163,10 +163,10 @@ const describeOtherPrimary = (evidence: Evidence): string | undefined => {
 export const getSignalsFromObservation = (observation: Observation, evidence: Evidence): AvailabilitySignals => {
   const published = getHighestEpochParameter(observation)?.primaryRegion;
   const signals = getPublishedClusterSignals(observation, { evidence, published });
-  const misled = listRegionsWithStaleParameter(observation, published);
+  const misdirectedRegions = listRegionsWithStaleParameter(observation, published);
   return {
     ...signals,
-    misled,
+    misdirectedRegions,
     isHighestMisleading: isHighestRefuted(observation),
     dns: evidence.dns,
     successor: evidence.successor,
@@ -183,13 +183,15 @@ interface PublishedEvidence {
  * without a parameter may simply not be deployed yet.
  */
 const listRegionsWithStaleParameter = (
-  { published: parameters, here }: Observation,
+  { published: parameters, localRegion }: Observation,
   published: Region | undefined,
 ): readonly Region[] =>
   [...parameters].flatMap(([region, result]) => {
     const regionPrimary = valueOrUndefined(result)?.primaryRegion;
     const isParameterMissing =
-      region === here && published !== undefined && (result.outcome === 'answered' || isInvalidParameter(result));
+      region === localRegion &&
+      published !== undefined &&
+      (result.outcome === 'answered' || isInvalidParameter(result));
     if (getRefutedValue(result)) return [region];
     return regionPrimary === published || (regionPrimary === undefined && !isParameterMissing) ? [] : [region];
   });
@@ -208,37 +210,38 @@ const isHighestRefuted = ({ published }: Observation): boolean => {
  * Region. Clients may have read the right endpoint from that parameter earlier.
  */
 const findPrimaryWithoutParameter = (
-  { published: parameters, here }: Observation,
+  { published: parameters, localRegion }: Observation,
   { evidence, published }: PublishedEvidence,
 ): Region | undefined => {
   const { primary } = evidence.roles;
   // After a separation, clients should not use the primary of the remaining Global Datastore.
   if (primary === undefined || primary === published || evidence.separated !== undefined) return undefined;
   // Until something is published, no client is pointed elsewhere. The primary Region itself reports what is missing.
-  if (published === undefined && primary !== here && parameters.get(primary)?.outcome === 'answered') return undefined;
+  if (published === undefined && primary !== localRegion && parameters.get(primary)?.outcome === 'answered')
+    return undefined;
   return valueOrUndefined(parameters.get(primary)) === undefined ? primary : undefined;
 };
 
 const getPublishedClusterSignals = (observation: Observation, input: PublishedEvidence): AvailabilitySignals => {
-  const { here, writeToHighest } = observation;
+  const { localRegion, writeToHighest } = observation;
   const { evidence, published } = input;
   const primaryWithoutParameter = findPrimaryWithoutParameter(observation, input);
   const isLocalParameterStale =
-    published !== undefined && published !== valueOrUndefined(observation.published.get(here))?.primaryRegion;
-  const write = isLocalParameterStale ? writeToHighest : valueOrUndefined(observation.touch)?.remote;
+    published !== undefined && published !== valueOrUndefined(observation.published.get(localRegion))?.primaryRegion;
+  const write = isLocalParameterStale ? writeToHighest : valueOrUndefined(observation.touchResult)?.remote;
   const promotedRegion = hasTakenOver(observation, evidence)
-    ? here
+    ? localRegion
     : findRegionPromotedSincePublication(observation, evidence);
-  if (published !== undefined && published !== here && write?.wrote && promotedRegion !== undefined) {
-    const unclear = `${promotedRegion} is the primary but has not been published, so their writes to ${published} may be lost`;
-    return { here, primary: published, unclear };
+  if (published !== undefined && published !== localRegion && write?.wrote && promotedRegion !== undefined) {
+    const testWriteReason = `${promotedRegion} is the primary but has not been published, so their writes to ${published} may be lost`;
+    return { localRegion, primary: published, testWriteReason };
   }
   // This Region's view of the roles may be stale. A write to the published primary is more recent evidence.
   if (primaryWithoutParameter !== undefined && !write?.wrote) {
-    const unclear = `ElastiCache in this Region reports ${primaryWithoutParameter} as the primary, but its parameter is missing, invalid or unreadable`;
-    return { here, primary: primaryWithoutParameter, unclear };
+    const testWriteReason = `ElastiCache in this Region reports ${primaryWithoutParameter} as the primary, but its parameter is missing, invalid or unreadable`;
+    return { localRegion, primary: primaryWithoutParameter, testWriteReason };
   }
-  if (published === here) return getLocalCacheSignals(observation, evidence);
+  if (published === localRegion) return getLocalCacheSignals(observation, evidence);
   return isLocalParameterStale
     ? getNewerParameterSignals(observation, { evidence, published })
     : getOtherRegionSignals(observation, input);
@@ -259,10 +262,10 @@ const findRegionPromotedSincePublication = (
   observation: Observation,
   { roles, separated }: Evidence,
 ): Region | undefined => {
-  const { here, groups, published, readAt } = observation;
+  const { localRegion, groups, published, readAt } = observation;
   const { primary } = roles;
   const highest = getHighestEpochParameter(observation);
-  if (!highest || primary === undefined || [here, highest.primaryRegion].includes(primary)) return undefined;
+  if (!highest || primary === undefined || [localRegion, highest.primaryRegion].includes(primary)) return undefined;
   const hadFollowed = isSameEpoch(valueOrUndefined(published.get(primary))?.epoch, highest.epoch);
   const mayViewsLag = readAt - getEpochTime(highest.epoch) < staleViewMs;
   const isConfirmed = getReportedPrimary(groups.get(primary)) === primary;
@@ -270,25 +273,35 @@ const findRegionPromotedSincePublication = (
 };
 
 /** Derives the signals when clients are pointed to this Region. */
-const getLocalCacheSignals = (observation: Observation, { here, roles }: Evidence): AvailabilitySignals => {
-  const remote = valueOrUndefined(observation.touch)?.remote;
-  const baseSignals = { here, primary: here };
+const getLocalCacheSignals = (
+  observation: Observation,
+  { here: localRegion, roles }: Evidence,
+): AvailabilitySignals => {
+  const remote = valueOrUndefined(observation.touchResult)?.remote;
+  const baseSignals = { localRegion, primary: localRegion };
   if (acceptsWrites(observation) || remote?.wrote)
-    return { ...baseSignals, write: { outcome: 'passed', detail: `a test write succeeded on every shard in ${here}` } };
+    return {
+      ...baseSignals,
+      write: { outcome: 'passed', detail: `a test write succeeded on every shard in ${localRegion}` },
+    };
   if (remote === undefined && roles.here === 'SECONDARY' && hasWritableNode(observation)) {
-    const unclear = `ElastiCache reports ${here} as a secondary, its nodes have not been demoted yet, and no write was attempted`;
-    return { ...baseSignals, unclear };
+    const testWriteReason = `ElastiCache reports ${localRegion} as a secondary, its nodes have not been demoted yet, and no write was attempted`;
+    return { ...baseSignals, testWriteReason };
   }
   if (roles.here === 'SECONDARY') {
-    const detail = `the parameter points to ${here}, which is now a secondary`;
-    return { ...baseSignals, write: { outcome: 'refused', detail }, elsewhere: describeDnsTarget(observation) };
+    const detail = `the parameter points to ${localRegion}, which is now a secondary`;
+    return {
+      ...baseSignals,
+      write: { outcome: 'refused', detail },
+      otherClusterReason: describeDnsTarget(observation),
+    };
   }
   if (findUntestedReason(observation) !== undefined)
-    return { ...baseSignals, unclear: describeWriteFailure(observation) };
+    return { ...baseSignals, testWriteReason: describeWriteFailure(observation) };
   return {
     ...baseSignals,
-    write: { outcome: 'refused', detail: describeWriteFailure(observation), refusal: getLocalErrorCode(observation) },
-    elsewhere: roles.disagree.length > 0 ? 'another Region may be the primary' : undefined,
+    write: { outcome: 'refused', detail: describeWriteFailure(observation), errorCode: getLocalErrorCode(observation) },
+    otherClusterReason: roles.disagree.length > 0 ? 'another Region may be the primary' : undefined,
   };
 };
 
@@ -300,22 +313,25 @@ const getNewerParameterSignals = (
   observation: Observation,
   { evidence, published }: PublishedEvidence & { published: Region },
 ): AvailabilitySignals => {
-  const { here, groups, writeToHighest } = observation;
+  const { localRegion, groups, writeToHighest } = observation;
   const { roles, badSince, dataArriving } = evidence;
-  const localPrimary = valueOrUndefined(observation.published.get(here))?.primaryRegion;
+  const localPrimary = valueOrUndefined(observation.published.get(localRegion))?.primaryRegion;
   const staleNote =
-    localPrimary === undefined ? '' : `, although the parameter in ${here} still points to ${localPrimary}`;
+    localPrimary === undefined ? '' : `, although the parameter in ${localRegion} still points to ${localPrimary}`;
   const signals = {
-    here,
+    localRegion,
     primary: published,
     write: classifyTestWrite(writeToHighest, published),
-    elsewhere: describeDnsTarget(observation),
+    otherClusterReason: describeDnsTarget(observation),
   };
   if (roles.primary !== undefined && roles.primary !== published)
-    return { ...signals, unclear: `the parameter points to ${published}, but the primary is ${roles.primary}` };
+    return { ...signals, testWriteReason: `the parameter points to ${published}, but the primary is ${roles.primary}` };
   // That Region may have taken over since the data stopped.
   if (badSince !== undefined || dataArriving.verdict !== 'arriving')
-    return { ...signals, unclear: `the parameter points to ${published}, and ${dataArriving.detail}${staleNote}` };
+    return {
+      ...signals,
+      testWriteReason: `the parameter points to ${published}, and ${dataArriving.detail}${staleNote}`,
+    };
   return {
     ...signals,
     data: toDataSignal(evidence),
@@ -328,20 +344,24 @@ const getOtherRegionSignals = (
   observation: Observation,
   { evidence, published }: PublishedEvidence,
 ): AvailabilitySignals => {
-  const { here, touch, groups } = observation;
+  const { localRegion, touchResult, groups } = observation;
   const { roles } = evidence;
-  const remote = valueOrUndefined(touch)?.remote;
-  const primary = published ?? roles.primary ?? here;
+  const remote = valueOrUndefined(touchResult)?.remote;
+  const primary = published ?? roles.primary ?? localRegion;
   const signals = getSignalsFromEvidence(evidence);
   const write = classifyTestWrite(remote, primary);
-  if (write) return { ...signals, write, elsewhere: describeDnsTarget(observation) };
+  if (write) return { ...signals, write, otherClusterReason: describeDnsTarget(observation) };
   // During a promotion, the role that ElastiCache reports and the nodes' actual role change at different times.
   if (roles.here !== 'PRIMARY' && hasWritableNode(observation) && !isLocalStandalone(observation))
-    return { here, primary, unclear: `${here} is becoming the primary, but ElastiCache does not report that yet` };
+    return {
+      localRegion,
+      primary,
+      testWriteReason: `${localRegion} is becoming the primary, but ElastiCache does not report that yet`,
+    };
   // This Region has taken over, but its clients are still pointed to a Region that it cannot reach.
   if (roles.here === 'PRIMARY' && isPrimaryUnreachableFromHere(remote) && groups.get(primary)?.outcome === 'dark')
     return {
-      here,
+      localRegion,
       primary,
       write: { outcome: 'cutOff', detail: `test writes to ${primary} are failing` },
       api: 'darkHere',
@@ -358,13 +378,13 @@ export const isPrimaryUnreachableFromHere = (write: TestWrite | undefined): bool
  * because clients may use different credentials.
  */
 export const classifyTestWrite = (write: TestWrite | undefined, primary: Region): TestWriteSignal | undefined => {
-  const { wrote, refusal, detail, delegatedTo } = write ?? {};
+  const { wrote, refusal: errorCode, detail, delegatedTo } = write ?? {};
   if (wrote) return { outcome: delegatedTo ? 'passedThere' : 'passed', detail: `a test write to ${primary} succeeded` };
-  if (isAuthError(refusal) || refusal === undefined) return undefined;
+  if (isAuthError(errorCode) || errorCode === undefined) return undefined;
   return {
     outcome: 'refused',
-    detail: `${primary} responds with ${describeWriteRejection({ refusal, detail })}`,
-    refusal,
+    detail: `${primary} responds with ${describeWriteRejection({ refusal: errorCode, detail })}`,
+    errorCode,
   };
 };
 
@@ -374,7 +394,9 @@ export const classifyTestWrite = (write: TestWrite | undefined, primary: Region)
 const describeDnsTarget = (observation: Observation): string | undefined => {
   const { dns } = observation.datastore;
   const lookup =
-    dns === 'none' ? undefined : valueOrUndefined(observation.touch)?.names?.find(({ name }) => name === dns.record);
+    dns === 'none'
+      ? undefined
+      : valueOrUndefined(observation.touchResult)?.names?.find(({ name }) => name === dns.record);
   const host = lookup?.cname;
   return host === undefined || isHostOf(getHighestEpochParameter(observation), host)
     ? undefined

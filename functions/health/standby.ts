@@ -10,28 +10,28 @@ import { getHighestEpochParameter } from '../state/published-parameter.ts';
  * because operators know that it is down and are notified when it recovers.
  */
 export const listUnreachableStandbys = (observation: Observation): Region[] => {
-  const { here, groups, incident, readAt } = observation;
-  if (getHighestEpochParameter(observation)?.primaryRegion !== here) return [];
+  const { localRegion, groups, incident, readAt } = observation;
+  if (getHighestEpochParameter(observation)?.primaryRegion !== localRegion) return [];
   const { replaced, since = '' } = incident.outage ?? {};
   const recentlyReplaced = readAt - Date.parse(since) < dayMs ? replaced : undefined;
   return [...groups].flatMap(([region, { outcome }]) =>
-    outcome === 'dark' && region !== here && region !== recentlyReplaced ? region : [],
+    outcome === 'dark' && region !== localRegion && region !== recentlyReplaced ? region : [],
   );
 };
 
 /** Whether all other Regions are unreachable from this Region. */
-export const isIsolated = ({ here, groups }: Observation): boolean =>
-  [...groups].every(([region, { outcome }]) => region === here || outcome === 'dark');
+export const isIsolated = ({ localRegion, groups }: Observation): boolean =>
+  [...groups].every(([region, { outcome }]) => region === localRegion || outcome === 'dark');
 
 /**
  * Returns the reason why no other Region could take over from this primary. Undefined if one could, or if operators
  * already know.
  */
 export const findNoStandbyReason = (observation: Observation): string | undefined => {
-  const { here } = observation;
+  const { localRegion } = observation;
   const unreachableRegions = listUnreachableStandbys(observation);
   return isIsolated(observation) && unreachableRegions.length > 0
-    ? `${here} cannot reach ElastiCache in ${unreachableRegions.join(' and ')}`
+    ? `${localRegion} cannot reach ElastiCache in ${unreachableRegions.join(' and ')}`
     : undefined;
 };
 
@@ -39,10 +39,14 @@ export const findNoStandbyReason = (observation: Observation): string | undefine
  * Returns the reason why this secondary Region's cache cannot be read. Undefined if it can be read, or if no read was
  * attempted.
  */
-export const findStandbyDownReason = ({ here, touch }: Pick<Observation, 'here' | 'touch'>): string | undefined => {
-  const local = valueOrUndefined(touch)?.local;
+export const findStandbyDownReason = ({
+  localRegion,
+  touchResult,
+}: Pick<Observation, 'localRegion' | 'touchResult'>): string | undefined => {
+  const local = valueOrUndefined(touchResult)?.local;
   if (local === undefined) return undefined;
-  if (local.reach === 'unreachable') return `the cache in ${here} is not responding: ${local.detail ?? local.reach}`;
-  const authFailure = describeLocalAuthFailure(touch);
-  return authFailure && `the cache in ${here} ${authFailure}`;
+  if (local.reach === 'unreachable')
+    return `the cache in ${localRegion} is not responding: ${local.detail ?? local.reach}`;
+  const authFailure = describeLocalAuthFailure(touchResult);
+  return authFailure && `the cache in ${localRegion} ${authFailure}`;
 };

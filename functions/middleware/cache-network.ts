@@ -35,7 +35,7 @@ export interface CacheNetwork {
   /** Connects with the TLS settings and credentials in `target`. Resolves once the node accepts commands. */
   readonly open: (node: Node, target: Target) => Promise<CacheConnection>;
   /** Resolves once the host has accepted a TCP connection. */
-  readonly reach: (host: string, port: number) => Promise<void>;
+  readonly checkTcp: (host: string, port: number) => Promise<void>;
   /** Resolves a name. Rejects with an error that has a node:dns `code` (`ENOTFOUND`, `ENODATA`, `ESERVFAIL`, …). */
   readonly cname: (name: string) => Promise<readonly string[]>;
   readonly txt: (name: string) => Promise<readonly string[]>;

@@ -25,21 +25,29 @@ const urgentKinds: readonly PageKind[] = [
 
 /** Returns the incidents that a page opens and resolves. Pure. */
 export const getPageIncidents = (page: Page): IncidentChanges => {
-  const { kind, caches, datastore = caches ? multiCacheKey : 'unknown', region, opens, ends = [], execution } = page;
+  const {
+    kind,
+    caches,
+    datastore = caches ? multiCacheKey : 'unknown',
+    region,
+    opensKey,
+    resolvesKeys = [],
+    execution,
+  } = page;
   const toDedupKey = (alert: string): string => `failover/${datastore}/${region}/${alert}`;
-  const resolves = ends.map(toDedupKey);
-  if (!(page.wakes ?? (opens !== undefined || urgentKinds.includes(kind)))) return { resolves };
-  if (opens !== undefined) return { opens: { key: toDedupKey(opens), closedBy: 'page' }, resolves };
+  const toResolve = resolvesKeys.map(toDedupKey);
+  if (!(page.opensIncident ?? (opensKey !== undefined || urgentKinds.includes(kind)))) return { toResolve };
+  if (opensKey !== undefined) return { toOpen: { key: toDedupKey(opensKey), closedBy: 'page' }, toResolve };
   // The key is unique per run, so that an incident left open by mistake cannot suppress the next run's page.
   const { occasion = execution && parseExecutionName(execution) } = page;
   const prefix = kind.toUpperCase();
-  return { opens: { key: toDedupKey(occasion ? `${prefix}/${occasion}` : prefix), closedBy: 'person' }, resolves };
+  return { toOpen: { key: toDedupKey(occasion ? `${prefix}/${occasion}` : prefix), closedBy: 'person' }, toResolve };
 };
 
 interface AlertContext {
   readonly topic: Topic;
   /** The outage record before this page. */
-  readonly before: Outage | undefined;
+  readonly previous: Outage | undefined;
   /** Whether the page is recorded in the outage. `Reconcile` sends a resolution only for recorded pages. */
   readonly isRecorded: boolean;
   /**
@@ -52,34 +60,40 @@ interface AlertContext {
 /** Returns the alerts that an outage page opens and resolves. Pure. */
 export const getPageAlerts = (
   page: Page,
-  { topic, before: previous, isRecorded, newIncidentAt }: AlertContext,
-): Pick<Page, 'opens' | 'ends'> => {
+  { topic, previous, isRecorded, newIncidentAt }: AlertContext,
+): Pick<Page, 'opensKey' | 'resolvesKeys'> => {
   const openAlerts = listOpenIncidents(previous);
-  const withPageEnds = (alerts: readonly AlertKey[]) => [...new Set([...alerts, ...(page.ends ?? [])])];
+  const withPageEnds = (alerts: readonly AlertKey[]) => [...new Set([...alerts, ...(page.resolvesKeys ?? [])])];
   if (isEndTopic(topic)) {
     const hasNoOpenAlerts =
       openAlerts.length === 0 && (plannedCutoverKinds.includes(page.kind) || (previous && wasEndPaged(previous)));
     // A difference may outlast the outage.
-    const opens = page.opens?.startsWith('DIFFERENCE/') ? page.opens : undefined;
+    const opensKey = page.opensKey?.startsWith('DIFFERENCE/') ? page.opensKey : undefined;
     // The journal may have missed a page, so the final page resolves every dedup key that an outage can have.
     const separation = openAlerts.includes('APPROVE') ? (['SEPARATE'] as const) : [];
-    return { opens, ends: withPageEnds(hasNoOpenAlerts ? [] : [...outageAlerts, ...separation, ...openAlerts]) };
+    return {
+      opensKey,
+      resolvesKeys: withPageEnds(hasNoOpenAlerts ? [] : [...outageAlerts, ...separation, ...openAlerts]),
+    };
   }
-  if (!isRecorded || page.wakes === false) return { opens: undefined, ends: page.ends };
+  if (!isRecorded || page.opensIncident === false) return { opensKey: undefined, resolvesKeys: page.resolvesKeys };
   // The first approval request's incident is already acknowledged, so a separation request opens a separate one.
-  const alertKey = page.opens === 'SEPARATE' ? page.opens : toAlertName(topic);
+  const alertKey = page.opensKey === 'SEPARATE' ? page.opensKey : toAlertName(topic);
   const escalations = openAlerts.filter((key) => key.startsWith(`${alertKey}/`));
   if (newIncidentAt && openAlerts.includes(alertKey))
-    return { opens: `${alertKey}/${newIncidentAt.toISOString()}`, ends: withPageEnds(escalations) };
+    return { opensKey: `${alertKey}/${newIncidentAt.toISOString()}`, resolvesKeys: withPageEnds(escalations) };
   // A promotion resolves the outage's earlier incidents, so that any later failure alerts the on-call engineer again.
   const supersededAlerts = topic === 'began' ? openAlerts.filter((key) => !key.startsWith('ALARM')) : [];
-  return { opens: escalations[0] ?? alertKey, ends: withPageEnds(supersededAlerts) };
+  return { opensKey: escalations[0] ?? alertKey, resolvesKeys: withPageEnds(supersededAlerts) };
 };
 
 /** Returns the outage's alerts that are still open after a page. */
-export const listIncidentsAfterPage = ({ opens, ends }: Page, previous: Outage | undefined): readonly AlertKey[] =>
-  [...new Set([...listOpenIncidents(previous), opens ?? []].flat())].filter(
-    (key) => isOutageAlert(key) && !ends?.includes(key),
+export const listIncidentsAfterPage = (
+  { opensKey, resolvesKeys }: Page,
+  previous: Outage | undefined,
+): readonly AlertKey[] =>
+  [...new Set([...listOpenIncidents(previous), opensKey ?? []].flat())].filter(
+    (key) => isOutageAlert(key) && !resolvesKeys?.includes(key),
   );
 
 /** Returns the outage's alerts that no page has resolved yet. */

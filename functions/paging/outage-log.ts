@@ -17,7 +17,7 @@ export const isFailureTopic = (topic: string): boolean => topic.startsWith('fail
 const toIsoString = (ms: number): string => new Date(ms).toISOString();
 
 interface OutageCheck {
-  readonly isServed: boolean;
+  readonly isAvailable: boolean;
   /** When the checks began to fail. */
   readonly since: number;
   readonly now: number;
@@ -28,7 +28,7 @@ interface OutageCheck {
 /** Returns the outage record after another check, or undefined if there is nothing to keep. */
 export const trackOutage = (
   previous: Outage | undefined,
-  { isServed: isAvailable, since, now, isReplaced }: OutageCheck,
+  { isAvailable, since, now, isReplaced }: OutageCheck,
 ): Outage | undefined => {
   if (!isAvailable)
     return previous?.downSince && !previous.servedSince ? previous : beginOutage(previous, { since, now });
@@ -182,7 +182,7 @@ export const recordDifferencePage = (outage: Outage, differences: ReconcileMemor
   const { downSince } = outage;
   if (downSince === undefined || listPagesSinceEnd(outage).length > 0) return outage;
   const pagedProblem = differences.find(
-    ({ reason, pagedAt = '' }) => getProblemDefinition({ reason }).explains === 'outage' && pagedAt > downSince,
+    ({ reason, pagedAt = '' }) => getProblemDefinition({ reason }).causes === 'outage' && pagedAt > downSince,
   );
   return pagedProblem?.pagedAt
     ? recordOutagePage(outage, { topic: 'difference', now: Date.parse(pagedProblem.pagedAt) })

@@ -8,7 +8,9 @@ import type { Observation } from '../state/observation.ts';
 import { formatClientsLine } from './lead/headline.ts';
 
 /** One check's observation of a datastore or cache. Only a datastore has `groups` and a `successor`. */
-interface RowInput extends Pick<Observation, 'here' | 'name' | 'published'>, Partial<Pick<Observation, 'groups'>> {
+interface RowInput
+  extends Pick<Observation, 'localRegion' | 'name' | 'published'>,
+    Partial<Pick<Observation, 'groups'>> {
   /** Undefined if nothing is published, in which case no test write was attempted. */
   readonly availability: Availability | undefined;
   readonly successor?: Successor | undefined;
@@ -21,12 +23,12 @@ interface RowInput extends Pick<Observation, 'here' | 'name' | 'published'>, Par
  */
 export const buildPrimaryRow = (input: RowInput): PrimaryRow => {
   const {
-    here,
+    localRegion,
     name,
     published,
     availability = { state: 'unknown', detail: 'no parameter is published in this Region' },
   } = input;
-  const local = valueOrUndefined(published.get(here));
+  const local = valueOrUndefined(published.get(localRegion));
   const conflicts = listReportedPrimaries(input).filter(({ primary }) => primary !== local?.primaryRegion);
   const warnings = [
     ...conflicts.map(({ source, primary }) => `${source} reports ${primary}`),

@@ -25,10 +25,7 @@ export const getOutageSeverity = (
  * Updates the outage's severity after a check. Severity drops only after several minutes, so that a flapping link is
  * paged only once.
  */
-export const trackOutageSeverity = (
-  outage: Outage,
-  { gravity: severity, now }: { gravity: number; now: number },
-): Outage => {
+export const trackOutageSeverity = (outage: Outage, { severity, now }: { severity: number; now: number }): Outage => {
   const { worst } = outage;
   const at = new Date(now).toISOString();
   const withSeverity = (next: Outage['worst']): Outage => ({ ...outage, worst: next, revision: outage.revision + 1 });

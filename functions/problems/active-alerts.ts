@@ -32,17 +32,17 @@ const resolvedAfterMs = 2.5 * minuteMs;
 const maxDetailLength = 300;
 
 interface AlertReview<T> {
-  readonly standing: readonly ActiveAlert[];
+  readonly activeAlerts: readonly ActiveAlert[];
   /** The problems to page now. Each has separate timestamps and a separate page, so that one cannot hide another. */
   readonly due: readonly T[];
   /** The paged problems that are resolved. They stay in `standing` until the resolution has been paged. */
-  readonly over: readonly ActiveAlert[];
+  readonly resolved: readonly ActiveAlert[];
 }
 
 /** Updates the active alerts with the problems that a pass found. */
 export const reviewAlerts = <T extends Problem>(
   previousAlerts: readonly ActiveAlert[],
-  { found: problems, now }: { readonly found: readonly T[]; readonly now: Date },
+  { problems, now }: { readonly problems: readonly T[]; readonly now: Date },
 ): AlertReview<T> => {
   const getAgeMs = (instant: string): number => getTimestampAgeMs(instant, now.getTime());
   const isRecent = ({ lastSeenAt }: ActiveAlert): boolean => getAgeMs(lastSeenAt) < resetAfterMs;
@@ -81,9 +81,9 @@ export const reviewAlerts = <T extends Problem>(
     return { problem, entry, isDue: hasPersisted && !wasPaged };
   });
   return {
-    standing: [...absentAlerts, ...presentAlerts.map(({ entry }) => entry)],
+    activeAlerts: [...absentAlerts, ...presentAlerts.map(({ entry }) => entry)],
     due: presentAlerts.flatMap(({ problem, isDue }) => (isDue ? [problem] : [])),
-    over: absentAlerts.filter(
+    resolved: absentAlerts.filter(
       (alert) => alert.pagedAt && getAgeMs(alert.lastSeenAt) >= resolvedAfterMs && !mayRecur(alert),
     ),
   };

@@ -10,14 +10,14 @@ export interface ProblemDefinition {
   /** A short description for the first line of the page. */
   readonly summary: string;
   /** A task for the operator, never "nothing". It must be valid whether automation is on or off. */
-  readonly todo: Advice;
+  readonly action: Advice;
   /** What was changed, or what will happen if operators do nothing. */
   readonly changed?: string;
   /**
    * The next failover or restore would not reach clients, or operators would not be notified of it. Otherwise the
    * problem is only a warning.
    */
-  readonly blocks?: true;
+  readonly blocksFailover?: true;
   /** The problem may be transient, so it is only paged after this time. */
   readonly afterMs?: number;
   /**
@@ -26,7 +26,7 @@ export interface ProblemDefinition {
    */
   readonly recurrenceWindowMs?: number;
   /** The problem opens an incident although it is only a warning. */
-  readonly wakes?: true;
+  readonly opensIncident?: true;
   /**
    * Set if the problem puts writes at risk: the task for when it is resolved. gdf shows such a problem even before it
    * is paged.
@@ -42,7 +42,7 @@ export interface ProblemDefinition {
    * The symptom that the problem can explain: an outage, a failed DNS record change, or DNS that resolves to the wrong
    * host.
    */
-  readonly explains?: 'outage' | 'record' | 'dns' | 'nothing';
+  readonly causes?: 'outage' | 'record' | 'dns' | 'nothing';
 }
 
 /**
@@ -67,8 +67,8 @@ const recordUnchangedNote = 'The DNS record was not changed.';
  */
 const replicationProblem = {
   summary: 'a failover to this Region would lose the latest writes',
-  todo: 'Check the Global Datastore events and replication lag in the ElastiCache console.',
-  blocks: true,
+  action: 'Check the Global Datastore events and replication lag in the ElastiCache console.',
+  blocksFailover: true,
   // A resync or a burst of writes is transient.
   afterMs: 5 * minuteMs,
   recurrenceWindowMs: 5.5 * minuteMs,
@@ -78,195 +78,202 @@ const replicationProblem = {
 export const differences = {
   OutageIgnored: {
     summary: 'no failover will start because automation is off',
-    todo: 'Decide whether to fail over. Automation is off, so no run will start automatically.',
-    explains: 'outage',
+    action: 'Decide whether to fail over. Automation is off, so no run will start automatically.',
+    causes: 'outage',
   },
   TakesNoWrites: {
     summary: 'a shard of the primary is not accepting writes',
-    todo: 'Repair the cluster named below, but save its data first.',
+    action: 'Repair the cluster named below, but save its data first.',
     changed: 'Warning: new nodes start empty, and the other Regions will copy the empty cache.',
-    blocks: true,
+    blocksFailover: true,
     // A switchover pauses writes, and a promoted node takes a while to accept them.
     afterMs: transientMs,
-    explains: 'outage',
+    causes: 'outage',
   },
   PrimaryFlapping: {
     summary: 'health checks of the primary are failing intermittently',
-    todo: 'Check your application errors and the ElastiCache events for the primary. If clients are also failing, repair or move the primary.',
+    action:
+      'Check your application errors and the ElastiCache events for the primary. If clients are also failing, repair or move the primary.',
     changed: 'Only a continuous outage starts a failover.',
-    explains: 'nothing',
+    causes: 'nothing',
   },
   PrimaryUnpublished: {
     summary: 'the parameter does not point to the new primary',
-    todo: 'If the new primary is correct, start a run in its Region to publish it.',
-    blocks: true,
+    action: 'If the new primary is correct, start a run in its Region to publish it.',
+    blocksFailover: true,
     afterMs: transientMs,
   },
   RolesUnclear: {
     summary: 'it is unclear which Region is the primary',
-    todo: 'Find out which Region is the primary. Publish only that Region.',
-    blocks: true,
+    action: 'Find out which Region is the primary. Publish only that Region.',
+    blocksFailover: true,
     afterMs: transientMs,
   },
   Unconfirmed: {
     summary: 'a parameter points to a primary that its Region does not confirm',
-    todo: 'Check whether the Region named below is the primary. If it is not, find out who wrote the parameter.',
-    blocks: true,
+    action: 'Check whether the Region named below is the primary. If it is not, find out who wrote the parameter.',
+    blocksFailover: true,
     // A single late response from another Region's API after a promotion looks the same.
     afterMs: transientMs,
   },
   PromotionUndone: {
     summary: 'ElastiCache has reverted the promotion, so writes since then may be lost',
-    todo: 'Notify the data owners that those writes may be lost. If the old primary is still down, fail over again.',
+    action: 'Notify the data owners that those writes may be lost. If the old primary is still down, fail over again.',
   },
   NotDemoted: {
     summary: 'the old primary is still accepting writes, which will be lost',
-    todo: 'Restart the applications that are still connected to the old primary, so that they write to the new one.',
+    action: 'Restart the applications that are still connected to the old primary, so that they write to the new one.',
     changed:
       'ElastiCache may demote its nodes at any moment, which discards all writes that they have accepted since the promotion.',
     dataLossFollowUp:
       'If applications wrote to the old primary after it was replaced, notify their owners: a demotion discards those writes.',
-    blocks: true,
+    blocksFailover: true,
     // Every old primary briefly keeps accepting writes.
     afterMs: minuteMs,
   },
   PromotionPending: {
     summary: 'a promotion may be in progress, which would discard new writes',
-    todo: 'Stop the writers, or keep a copy of what they write, unless you know that no Region is being promoted.',
+    action: 'Stop the writers, or keep a copy of what they write, unless you know that no Region is being promoted.',
     changed:
       'A promotion cannot be cancelled. When it completes, any writes that have not reached the promoted Region are lost.',
     dataLossFollowUp: withStatement(
       'MayLose',
       'Restart the writers if you stopped them. If the primary has moved, notify the data owners: writes during the promotion may be lost.',
     ),
-    blocks: true,
+    blocksFailover: true,
     // A single late response from another Region during a change looks the same.
     afterMs: minuteMs / 2,
   },
   CameBackEmpty: {
     summary: 'the new primary has lost its keys',
-    todo: 'Decide whether clients should use the empty cache.',
+    action: 'Decide whether clients should use the empty cache.',
     changed: 'Unless automation is off, it will be published when the approval period ends.',
   },
   JournalBehind: {
     summary: 'the journal is older than the parameter',
-    todo: 'Find out which Region is the primary, and start a run there.',
+    action: 'Find out which Region is the primary, and start a run there.',
     changed: 'Until then, this Region cannot promote its cluster or publish its endpoint.',
-    blocks: true,
+    blocksFailover: true,
   },
   NotAMember: {
     summary: 'the cluster in this Region is not in the configured Global Datastore',
-    todo: 'Correct the ids in failover.config.ts. If the cluster left its Global Datastore and clients should use it, publish it as separated.',
+    action:
+      'Correct the ids in failover.config.ts. If the cluster left its Global Datastore and clients should use it, publish it as separated.',
     changed: 'A cluster that has left accepts writes, but does not replicate them to any other Region.',
-    blocks: true,
+    blocksFailover: true,
   },
   RunAtWork: {
     summary: 'a run is stuck and is blocking all other runs',
-    todo: 'Open the execution named below, and stop it if it is not making progress.',
+    action: 'Open the execution named below, and stop it if it is not making progress.',
     changed: 'It blocks other runs until one minute after it ends.',
-    blocks: true,
+    blocksFailover: true,
   },
   NotFollowing: {
     summary: 'the parameter in one Region does not point to the primary',
-    todo: 'Find out why Reconcile is not updating the parameter named below. If its clients cannot wait, point them to the primary manually.',
-    blocks: true,
+    action:
+      'Find out why Reconcile is not updating the parameter named below. If its clients cannot wait, point them to the primary manually.',
+    blocksFailover: true,
     // A Region that was replaced or unreachable needs up to two passes to copy the parameter.
     afterMs: 2.5 * minuteMs,
   },
   PrimaryNotAnnounced: {
     summary: 'the key failover:primary does not contain the published epoch',
-    todo: 'Follow the runbook steps for the cause below.',
+    action: 'Follow the runbook steps for the cause below.',
     changed: 'Until then, clients that follow the key may be unable to start or to write.',
-    blocks: true,
+    blocksFailover: true,
     afterMs: transientMs,
-    explains: 'nothing',
+    causes: 'nothing',
   },
   AutomationOff: {
     summary: 'a change is needed, but automation is off',
-    todo: 'Turn automation back on, with the automation switch or in failover.config.ts. Until then, this Region will not move clients.',
-    blocks: true,
-    explains: 'dns',
+    action:
+      'Turn automation back on, with the automation switch or in failover.config.ts. Until then, this Region will not move clients.',
+    blocksFailover: true,
+    causes: 'dns',
   },
   SwitchUnreadable: {
     summary: 'the automation switch cannot be read',
-    todo: 'Correct or delete the automation switch. Until it can be read, automation is off.',
+    action: 'Correct or delete the automation switch. Until it can be read, automation is off.',
     afterMs: transientMs,
-    explains: 'nothing',
+    causes: 'nothing',
   },
   Unreadable: {
     summary: 'ElastiCache or Parameter Store cannot be read in this Region',
-    todo: fixCauseAdvice,
-    blocks: true,
+    action: fixCauseAdvice,
+    blocksFailover: true,
     afterMs: transientMs,
-    explains: 'nothing',
+    causes: 'nothing',
   },
   PublicationFailed: {
     summary: 'the parameter could not be updated',
-    todo: fixCauseAdvice,
+    action: fixCauseAdvice,
     changed: 'The parameter in this Region may be out of date.',
-    blocks: true,
+    blocksFailover: true,
   },
   ParameterEncrypted: {
     summary: 'a parameter has become a SecureString',
-    todo: 'Delete the parameter named below. Unless automation is off, Reconcile will recreate it.',
+    action: 'Delete the parameter named below. Unless automation is off, Reconcile will recreate it.',
     changed: 'Until then, its clients get an old address or none at all.',
-    blocks: true,
+    blocksFailover: true,
   },
   RecordNotChanged: {
     summary: 'the DNS record could not be changed',
-    todo: 'If DNS clients cannot wait, point them to the primary manually.',
+    action: 'If DNS clients cannot wait, point them to the primary manually.',
     changed: 'The parameter is published. The DNS record was not changed.',
-    blocks: true,
-    explains: 'record',
+    blocksFailover: true,
+    causes: 'record',
   },
   RecordBusy: {
     summary: 'Route 53 is too busy to change the DNS record',
-    todo: 'Stop other changes in Route 53. If DNS clients cannot wait, point them to the primary manually.',
+    action: 'Stop other changes in Route 53. If DNS clients cannot wait, point them to the primary manually.',
     changed: recordUnchangedNote,
     afterMs: transientMs,
-    explains: 'record',
+    causes: 'record',
   },
   RecordUnresolved: {
     summary: 'the DNS record is correct, but does not resolve to the primary in this Region',
-    todo: 'Associate the hosted zone with the VPCs that your clients use, or correct its id.',
+    action: 'Associate the hosted zone with the VPCs that your clients use, or correct its id.',
     // Resolvers cache the old DNS record for its TTL, which is at most 300 s.
     afterMs: 10 * minuteMs,
   },
   NameLeadsElsewhere: {
     summary: 'the dns.takeover name does not point to the primary',
-    todo: 'Run the command in the page, if there is one. Otherwise point the clients that use that name to the primary.',
-    blocks: true,
+    action:
+      'Run the command in the page, if there is one. Otherwise point the clients that use that name to the primary.',
+    blocksFailover: true,
     afterMs: flagDelayMs,
   },
   FlagNotDeleted: {
     summary: 'the dns.takeover flag is still raised',
-    todo: 'Delete the flag with the command in the page. While it is raised, clients will stay in this Region after the next failover.',
-    blocks: true,
+    action:
+      'Delete the flag with the command in the page. While it is raised, clients will stay in this Region after the next failover.',
+    blocksFailover: true,
     afterMs: flagDelayMs,
   },
   Superseded: {
     summary: 'a newer endpoint is already published',
-    todo: findPrimaryAdvice,
+    action: findPrimaryAdvice,
     afterMs: transientMs,
   },
   AnotherRegionPromoted: {
     summary: 'someone promoted another Region',
-    todo: findPrimaryAdvice,
+    action: findPrimaryAdvice,
     afterMs: transientMs,
   },
   SettingMissing: {
     summary: 'a function is missing a setting',
-    todo: 'If the secret is missing a field, add it. Otherwise repair the stack: a normal deployment does not revert manual changes.',
-    blocks: true,
+    action:
+      'If the secret is missing a field, add it. Otherwise repair the stack: a normal deployment does not revert manual changes.',
+    blocksFailover: true,
   },
   RestartStuck: {
     summary: 'an ECS service is not picking up the new endpoint',
-    todo: 'Fix the cause below. Then restart the service, unless ECS completes the rollout on its own.',
-    blocks: true,
-    explains: 'nothing',
+    action: 'Fix the cause below. Then restart the service, unless ECS completes the rollout on its own.',
+    blocksFailover: true,
+    causes: 'nothing',
   },
   /** Any error without an entry of its own. The page shows the error's name. */
-  ReconcileFailed: { summary: 'Reconcile failed', todo: fixCauseAdvice },
+  ReconcileFailed: { summary: 'Reconcile failed', action: fixCauseAdvice },
 } as const satisfies Record<string, ProblemDefinition>;
 
 /**
@@ -276,226 +283,235 @@ export const differences = {
 export const findings = {
   Separated: {
     summary: 'a cluster has left the Global Datastore, so no Region can take over',
-    todo: rebuildAdvice,
+    action: rebuildAdvice,
     changed: 'This page repeats daily until you rebuild the Global Datastore.',
-    blocks: true,
+    blocksFailover: true,
   },
   StandbyDown: {
     summary: 'the standby cache cannot be read',
-    todo: 'Repair the standby cache, or restore access to it. Until then, it cannot take over automatically.',
-    blocks: true,
+    action: 'Repair the standby cache, or restore access to it. Until then, it cannot take over automatically.',
+    blocksFailover: true,
     // A node restart is transient.
     afterMs: 3 * minuteMs,
   },
   RecordConflict: {
     summary: 'something is blocking changes to the DNS record',
-    todo: 'Make the DNS record a plain CNAME to the primary. If it is protected, remove the protection first.',
+    action: 'Make the DNS record a plain CNAME to the primary. If it is protected, remove the protection first.',
     changed: recordUnchangedNote,
-    blocks: true,
-    explains: 'record',
+    blocksFailover: true,
+    causes: 'record',
   },
   RecordMoved: {
     summary: 'someone else changed the DNS record',
-    todo: 'Use CloudTrail to find out what changed the DNS record, and stop it. To move clients, start a switchover.',
+    action: 'Use CloudTrail to find out what changed the DNS record, and stop it. To move clients, start a switchover.',
     changed: 'Reconcile has pointed it back to the primary.',
-    explains: 'dns',
+    causes: 'dns',
   },
   ParameterEdited: {
     summary: 'someone edited a parameter that clients read their host from',
-    todo: 'Use CloudTrail to find out who called PutParameter. Once the parameter is repaired, restart the applications that have read the edited value.',
+    action:
+      'Use CloudTrail to find out who called PutParameter. Once the parameter is repaired, restart the applications that have read the edited value.',
     changed:
       'The repair may have to wait for a Region that is not responding. If the host is not yours, change the cache password.',
-    wakes: true,
+    opensIncident: true,
     isEvent: true,
     followUp:
       'If you have not done so, restart the applications that read the edited value. If the host was not yours, change the cache password.',
-    explains: 'nothing',
+    causes: 'nothing',
   },
   NobodyIsPaged: {
     summary: 'no one is subscribed to pages from this Region',
-    todo: 'Confirm the topic subscriptions, or subscribe again: SNS deletes a subscription that is not confirmed within 48 hours.',
-    blocks: true,
+    action:
+      'Confirm the topic subscriptions, or subscribe again: SNS deletes a subscription that is not confirmed within 48 hours.',
+    blocksFailover: true,
   },
   ReconcileStopped: {
     summary: 'Reconcile is not running in this Region',
-    todo: 'Check the schedule, throttling and log of the Reconcile function. If the function is missing, repair the stack.',
+    action:
+      'Check the schedule, throttling and log of the Reconcile function. If the function is missing, repair the stack.',
     changed: 'Until then, this Region will not follow a failover, and most of its pages will not be sent.',
-    blocks: true,
+    blocksFailover: true,
   },
   ReplicationStopped: replicationProblem,
   ShardNotReplicated: replicationProblem,
   ReplicationBehind: replicationProblem,
   LoginsDiffer: {
     summary: 'the Regions have different credentials, so a new primary may reject clients',
-    todo: 'Use the same credentials for the caches and secrets in all Regions.',
-    blocks: true,
+    action: 'Use the same credentials for the caches and secrets in all Regions.',
+    blocksFailover: true,
     // Credentials are rotated one Region at a time.
     afterMs: 30 * minuteMs,
   },
   StandbyUnfit: {
     summary: 'the standby cluster is not ready to take over',
-    todo: 'Check the standby cluster in the ElastiCache console.',
-    blocks: true,
+    action: 'Check the standby cluster in the ElastiCache console.',
+    blocksFailover: true,
     afterMs: 30 * minuteMs,
   },
   StandbyDiffers: {
     summary: 'after a failover, clients would be unable to write to the standby cluster',
-    todo: 'Correct the settings of the standby cluster.',
-    blocks: true,
+    action: 'Correct the settings of the standby cluster.',
+    blocksFailover: true,
     // Credentials and replicas are changed one Region at a time.
     afterMs: 30 * minuteMs,
   },
   CacheTooLarge: {
     summary: 'a check cannot read all shards in time',
-    todo: `Set functionMemory to ${fullCoreMemoryMb} for this datastore and deploy. If it is already set, see the runbook.`,
-    blocks: true,
+    action: `Set functionMemory to ${fullCoreMemoryMb} for this datastore and deploy. If it is already set, see the runbook.`,
+    blocksFailover: true,
     // One slow invocation proves nothing.
     afterMs: 10 * minuteMs,
   },
   ManyShards: {
     summary: 'the checks do not have enough memory for this many shards',
-    todo: `Set functionMemory to ${fullCoreMemoryMb} for this datastore and deploy.`,
+    action: `Set functionMemory to ${fullCoreMemoryMb} for this datastore and deploy.`,
   },
   RestartWouldFail: {
     summary: 'the service would not pick up the new endpoint',
-    todo: 'Fix the problem that the check reports.',
-    blocks: true,
+    action: 'Fix the problem that the check reports.',
+    blocksFailover: true,
     // A task definition can only reference the parameters after the deployment that creates them.
     afterMs: 60 * minuteMs,
   },
   RestartRisky: {
     summary: 'a restart may be slow or may change more than the host',
-    todo: 'Decide whether that is acceptable during an outage.',
+    action: 'Decide whether that is acceptable during an outage.',
     pagedBy: 'nobody',
   },
   ClientAlarmMissing: {
     summary: 'a client alarm cannot confirm an outage',
-    todo: 'Correct the alarm, or clientAlarms in failover.config.ts.',
+    action: 'Correct the alarm, or clientAlarms in failover.config.ts.',
   },
   WitnessSilent: {
     summary: 'the witness is not responding',
-    todo: 'Check the Witness log in the witness Region. If the function is missing, deploy or repair its stack.',
+    action: 'Check the Witness log in the witness Region. If the function is missing, deploy or repair its stack.',
     // A single response may be lost, and the witness stack is deployed last.
     afterMs: 10 * minuteMs,
   },
   PrimaryOutOfReach: {
     summary: 'test writes from this Region are failing',
-    todo: 'Fix the cause, so that this Region can determine whether the primary accepts writes.',
+    action: 'Fix the cause, so that this Region can determine whether the primary accepts writes.',
     afterMs: 30 * minuteMs,
   },
   TriggerDisabled: {
     summary: 'the primary-down alarm cannot start a failover',
-    todo: 'Enable actions on that alarm. If the alarm is missing, repair the stack.',
+    action: 'Enable actions on that alarm. If the alarm is missing, repair the stack.',
   },
   MetricsMissing: {
     summary: 'an alarm that starts a failover is not receiving data',
-    todo: 'Check that Probe can write to its log, which carries the metrics.',
+    action: 'Check that Probe can write to its log, which carries the metrics.',
     // After a Regional outage, the first data arrives a few minutes late.
     afterMs: 10 * minuteMs,
   },
   QueueSilent: {
     summary: 'the queue is not starting checks',
-    todo: 'Enable the SQS trigger of the Probe function, or check its log to see why it is not queuing checks. Until then, the checks continue but cost more.',
+    action:
+      'Enable the SQS trigger of the Probe function, or check its log to see why it is not queuing checks. Until then, the checks continue but cost more.',
     // After a Regional outage, the first message takes two minutes to arrive.
     afterMs: 10 * minuteMs,
   },
   NoStandby: {
     summary: 'no standby Region is responding',
-    todo: 'First check for a page from another Region: if this Region is isolated, another may take over. If there is none, check the AWS Health Dashboard.',
+    action:
+      'First check for a page from another Region: if this Region is isolated, another may take over. If there is none, check the AWS Health Dashboard.',
     afterMs: unreachableMs,
   },
   StandbyAway: {
     summary: 'a standby Region is not responding',
-    todo: 'Check the AWS Health Dashboard for the unresponsive standby Region. It cannot take over until it recovers.',
+    action:
+      'Check the AWS Health Dashboard for the unresponsive standby Region. It cannot take over until it recovers.',
     afterMs: unreachableMs,
   },
   StandbySilent: {
     summary: 'a standby Region may be unable to page you',
-    todo: advice`Run \`${gdf('ready')}\` and fix what it finds in the standby Region.`,
+    action: advice`Run \`${gdf('ready')}\` and fix what it finds in the standby Region.`,
     afterMs: 10 * minuteMs,
   },
   AddressNotStored: {
     summary: 'the journal is missing the address of a cluster',
-    todo: 'Find out why Probe cannot write to the journal. Test writes need that address during an outage.',
+    action: 'Find out why Probe cannot write to the journal. Test writes need that address during an outage.',
     afterMs: 10 * minuteMs,
   },
   CheckFailed: {
     summary: 'part of the next failover cannot be checked',
-    todo: 'Fix the cause.',
+    action: 'Fix the cause.',
     afterMs: 30 * minuteMs,
   },
   SecondarySaysMaster: {
     summary: 'a node of the secondary reports itself as a master',
-    todo: 'Please report this, with the output of `INFO replication`. A failover still works, but a switchover cannot be proven lossless.',
+    action:
+      'Please report this, with the output of `INFO replication`. A failover still works, but a switchover cannot be proven lossless.',
     pagedBy: 'nobody',
   },
   TakeoverEndpointWrong: {
     summary: 'dns.takeover.endpoint is wrong',
-    todo: 'Correct dns.takeover.endpoint in failover.config.ts, and deploy all failover stacks. Until then, the takeover flag will not be raised.',
-    explains: 'dns',
+    action:
+      'Correct dns.takeover.endpoint in failover.config.ts, and deploy all failover stacks. Until then, the takeover flag will not be raised.',
+    causes: 'dns',
   },
   FlagUnwritable: {
     summary: 'the dns.takeover flag cannot be raised',
-    todo: advice`Remove the policy that denies the call. If the bucket is missing, repair the stack ${stackName('takeover-<Region>')}.`,
+    action: advice`Remove the policy that denies the call. If the bucket is missing, repair the stack ${stackName('takeover-<Region>')}.`,
     // The takeover stack is deployed last.
     afterMs: 10 * minuteMs,
-    explains: 'dns',
+    causes: 'dns',
   },
   FlagUnseen: {
     summary: 'Route 53 would not follow the dns.takeover flag',
-    todo: advice`After a first deployment, wait ten minutes. If the name is missing, deploy the stack ${stackName('takeover-<Region>')}. Otherwise check the health check status in Route 53.`,
+    action: advice`After a first deployment, wait ten minutes. If the name is missing, deploy the stack ${stackName('takeover-<Region>')}. Otherwise check the health check status in Route 53.`,
     afterMs: 10 * minuteMs,
-    explains: 'dns',
+    causes: 'dns',
   },
   NotRedundant: {
     summary: 'a single node failure in this Region could cause an outage',
-    todo: 'Add a replica in another Availability Zone and enable Multi-AZ.',
+    action: 'Add a replica in another Availability Zone and enable Multi-AZ.',
   },
   DeploymentsDiffer: {
     summary: 'the Regions are not running the same deployment',
-    todo: advice`Deploy to all Regions from the same commit: \`npx cdk deploy "${stackName('*')}"\`, or apply the export.`,
+    action: advice`Deploy to all Regions from the same commit: \`npx cdk deploy "${stackName('*')}"\`, or apply the export.`,
     afterMs: 30 * minuteMs,
   },
   LittleConcurrency: {
     summary: 'the Lambda quota may be too low for a failover',
-    todo: 'Request a higher Lambda concurrent executions quota for that Region in Service Quotas.',
+    action: 'Request a higher Lambda concurrent executions quota for that Region in Service Quotas.',
   },
   ChangeInProgress: {
     summary: 'a change to the Global Datastore is not completing',
-    todo: 'Find out what is modifying the Global Datastore. If nothing is, contact AWS Support.',
+    action: 'Find out what is modifying the Global Datastore. If nothing is, contact AWS Support.',
   },
   SwitchForgotten: {
     summary: 'the automation switch has paused automation for more than a day',
-    todo: 'Delete the automation switch, or give it an end time. Until then, no run will start automatically.',
+    action: 'Delete the automation switch, or give it an end time. Until then, no run will start automatically.',
   },
   AwayFromHome: {
     summary: 'the primary is not in its home Region',
-    todo: 'At a convenient time, move the primary back: start a switchover in its home Region.',
+    action: 'At a convenient time, move the primary back: start a switchover in its home Region.',
   },
   PromotionUntried: {
     summary: 'this Region has never been promoted',
-    todo: 'If your applications can reach the cache in that Region, move the primary there once with a switchover or a game day.',
+    action:
+      'If your applications can reach the cache in that Region, move the primary there once with a switchover or a game day.',
     pagedBy: 'nobody',
   },
   RehearsalOverdue: {
     summary: 'no game day has passed in the last 90 days',
-    todo: 'Start a game day at a convenient time.',
+    action: 'Start a game day at a convenient time.',
     pagedBy: 'nobody',
   },
   UnknownMember: {
     summary: 'the Global Datastore has a member that is not configured',
-    todo: 'Add the Region named below to failover.config.ts, or destroy its old stack.',
+    action: 'Add the Region named below to failover.config.ts, or destroy its old stack.',
     changed: 'An old stack may still promote and publish its Region.',
     afterMs: transientMs,
-    wakes: true,
-    explains: 'nothing',
+    opensIncident: true,
+    causes: 'nothing',
   },
   AcknowledgementIgnored: {
     summary: 'the acknowledgement of the last failover is invalid',
-    todo: 'Correct or delete the acknowledgement. Until then, the cooldown continues.',
+    action: 'Correct or delete the acknowledgement. Until then, the cooldown continues.',
     afterMs: transientMs,
-    wakes: true,
-    explains: 'nothing',
+    opensIncident: true,
+    causes: 'nothing',
   },
 } as const satisfies Record<string, ProblemDefinition>;
 
@@ -504,16 +520,29 @@ export const findings = {
  * to the setting.
  */
 export const restoreFindings = {
-  RestoreWouldFail: { summary: 'a restore would fail', todo: 'Fix the problem that the check reports.', blocks: true },
-  TestClusterLeft: { summary: 'a cluster is blocking the next restore test', todo: 'Delete it.', wakes: true },
+  RestoreWouldFail: {
+    summary: 'a restore would fail',
+    action: 'Fix the problem that the check reports.',
+    blocksFailover: true,
+  },
+  TestClusterLeft: {
+    summary: 'a cluster is blocking the next restore test',
+    action: 'Delete it.',
+    opensIncident: true,
+  },
   // The first is paged by the `backup-age` alarm, and the second by the test itself.
-  NoBackup: { summary: 'there is no complete backup', todo: 'Start one.', blocks: true, pagedBy: 'nobody' },
-  RestoreTestFailed: { summary: 'a restore test failed', todo: 'Repeat it.', blocks: true, pagedBy: 'nobody' },
-  RestoreDiffers: {
-    summary: 'a restored cluster would be missing a setting',
-    todo: 'Check whether you need it.',
+  NoBackup: { summary: 'there is no complete backup', action: 'Start one.', blocksFailover: true, pagedBy: 'nobody' },
+  RestoreTestFailed: {
+    summary: 'a restore test failed',
+    action: 'Repeat it.',
+    blocksFailover: true,
     pagedBy: 'nobody',
   },
-  RestoreUntested: { summary: 'no restore test has passed recently', todo: 'Start one.', pagedBy: 'nobody' },
-  NotChecked: { summary: 'part of a restore cannot be checked', todo: 'Start a dry run.', pagedBy: 'nobody' },
+  RestoreDiffers: {
+    summary: 'a restored cluster would be missing a setting',
+    action: 'Check whether you need it.',
+    pagedBy: 'nobody',
+  },
+  RestoreUntested: { summary: 'no restore test has passed recently', action: 'Start one.', pagedBy: 'nobody' },
+  NotChecked: { summary: 'part of a restore cannot be checked', action: 'Start a dry run.', pagedBy: 'nobody' },
 } as const satisfies Record<string, ProblemDefinition>;

@@ -25,10 +25,10 @@ export interface Problem {
   /** Another page already covers the problem, so it is recorded and listed but not paged. */
   readonly isMuted?: boolean;
   /** These override the catalogue entry. */
-  readonly todo?: Advice;
+  readonly action?: Advice;
   readonly afterMs?: number;
   readonly isDaily?: boolean;
-  readonly wakes?: boolean;
+  readonly opensIncident?: boolean;
 }
 
 /** The result of a readiness check. The journal keeps it until the next check. */
@@ -62,7 +62,7 @@ export const getRunbookHeading = (name: string): string =>
   toProblemName(name) === 'ReconcileFailed' ? otherErrorSection : toProblemName(name);
 
 export const isBlocking = (problem: Pick<FailoverBlocker, 'reason'>): boolean =>
-  getProblemDefinition(problem).blocks === true;
+  getProblemDefinition(problem).blocksFailover === true;
 
 /**
  * Whether this problem keeps a Region from copying the primary's parameter. The primary then reports `NotFollowing`.
@@ -84,7 +84,8 @@ export const isPagedDaily = (problem: Pick<FailoverBlocker, 'reason'> & Pick<Pro
   problem.isDaily ?? !Object.hasOwn(differences, toProblemName(problem.reason));
 
 export const opensIncident = (problem: Problem): boolean =>
-  problem.wakes ?? (!isPagedDaily(problem) || isBlocking(problem) || getProblemDefinition(problem).wakes === true);
+  problem.opensIncident ??
+  (!isPagedDaily(problem) || isBlocking(problem) || getProblemDefinition(problem).opensIncident === true);
 
 /** Returns how long a problem must persist before it is paged. */
 export const getPagingDelay = (problem: Problem): number =>
@@ -107,6 +108,6 @@ export const describeFinding = (problem: FailoverBlocker): Advice => {
   const level = isBlocking(problem) ? 'Would block a failover' : 'Fix before the next failover';
   // A Region on a newer release may report problems that this release does not know.
   const action =
-    toProblemName(problem.reason) === 'ReconcileFailed' ? '' : advice`. ${getProblemDefinition(problem).todo}`;
+    toProblemName(problem.reason) === 'ReconcileFailed' ? '' : advice`. ${getProblemDefinition(problem).action}`;
   return advice`${level}: ${problem.reason}: ${toDetailAdvice(problem)}${action}`;
 };

@@ -43,7 +43,8 @@ export const detectFalseEpoch = (
     reason: 'PrimaryNotAnnounced',
     of: 'false epoch',
     detail: `the key ${redisKeys.primary} contains "${formatEpoch(epoch)}" instead of "${formatEpoch(published)}", because someone wrote a false epoch`,
-    todo: 'Once all Regions are responding, set the key as described in the runbook. Then restart the clients that follow it, and restart each proxy without its epoch file.',
+    action:
+      'Once all Regions are responding, set the key as described in the runbook. Then restart the clients that follow it, and restart each proxy without its epoch file.',
     facts: isMaxCounter
       ? ['No higher epoch is available. If clients that follow the key cannot write, restart them now.']
       : [],

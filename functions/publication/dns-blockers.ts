@@ -8,18 +8,18 @@ import { normalizeHost } from '../shared/host.ts';
 import { describeSwitch, type EffectiveAutomation, mayAct } from '../state/automation-switch.ts';
 
 /** The DNS record in Route 53: its current target, and anything that would prevent a run from changing it. */
-export type PlannedDns = CallResult<{ readonly target: string | undefined; readonly obstacle: string | undefined }>;
+export type PlannedDns = CallResult<{ readonly target: string | undefined; readonly blocker: string | undefined }>;
 
 /** The state of DNS before the primary moves to this Region. */
 export interface DnsFacts {
-  readonly here: Region;
+  readonly localRegion: Region;
   readonly dns: Exclude<Dns, 'none'>;
   /** The host that DNS must point clients to after the cutover. */
   readonly endpoint: string;
   readonly resolved: readonly DnsLookup[];
   readonly record: PlannedDns;
   /** Absent without `dns.takeover`. */
-  readonly refuge?: TakeoverRegionState | undefined;
+  readonly takeoverRegion?: TakeoverRegionState | undefined;
 }
 
 /** The state that determines whether the takeover Region can raise or delete its flag. */
@@ -34,14 +34,14 @@ export interface TakeoverRegionState {
  * route for that name. Pure.
  */
 export const findDnsBlocker = (facts: DnsFacts): string | undefined => {
-  const { here, dns, refuge: takeoverState } = facts;
+  const { localRegion, dns, takeoverRegion: takeoverState } = facts;
   const blocker =
     dns.takeover && takeoverState
       ? findTakeoverNameBlocker(facts, { ...dns.takeover, ...takeoverState })
       : findRecordBlocker(facts);
   return (
     blocker &&
-    `clients that use ${dns.takeover?.name ?? dns.record} could not follow the primary to ${here}: ${blocker}`
+    `clients that use ${dns.takeover?.name ?? dns.record} could not follow the primary to ${localRegion}: ${blocker}`
   );
 };
 
@@ -51,15 +51,15 @@ const findRecordBlocker = (facts: DnsFacts): string | undefined => {
   const host = valueOrUndefined(record)?.target ?? getResolvedHost(dns.record, facts);
   if (host !== undefined && normalizeHost(host) === endpoint) return undefined;
   return record.outcome === 'answered'
-    ? record.value.obstacle
+    ? record.value.blocker
     : `the DNS record cannot be read in Route 53 (${record.detail})`;
 };
 
 const findTakeoverNameBlocker = (facts: DnsFacts, takeover: Takeover & TakeoverRegionState): string | undefined => {
-  const { here, dns, endpoint } = facts;
+  const { localRegion, dns, endpoint } = facts;
   const host = getResolvedHost(takeover.name, facts);
   if (host === endpoint) return undefined;
-  const isTakeoverRegion = takeover.region === here;
+  const isTakeoverRegion = takeover.region === localRegion;
   const isFlagSeen = !isTakeoverRegion && host === takeover.endpoint;
   if (host !== undefined && host !== dns.record && !isFlagSeen) return `the name points to ${host}`;
   const recordBlocker = findRecordBlocker(facts);

@@ -95,9 +95,9 @@ const findRecordConflict = ({ record, sets, epochSets, endpoints }: ExistingReco
  */
 export const isDnsOutOfSync = (observation: Observation, parameter: PublishedEndpoint | undefined): boolean => {
   const { dns } = observation.datastore;
-  if (dns === 'none' || parameter?.primaryRegion !== observation.here || !isConfirmed(observation, parameter))
+  if (dns === 'none' || parameter?.primaryRegion !== observation.localRegion || !isConfirmed(observation, parameter))
     return false;
-  const lookup = valueOrUndefined(observation.touch)?.names?.find(({ name }) => name === dns.record);
+  const lookup = valueOrUndefined(observation.touchResult)?.names?.find(({ name }) => name === dns.record);
   if (!lookup || lookup.outcome === 'unknown' || observation.recordEpoch.outcome !== 'answered') return false;
   return !isHostOf(parameter, lookup.cname) || !isSameEpoch(observation.recordEpoch.value, parameter.epoch);
 };

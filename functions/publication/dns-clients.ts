@@ -25,7 +25,7 @@ export const listNamesToResolve = ({ dns }: WithDns): readonly string[] | undefi
 export const observeDnsClients = (observation: Observation): DnsClients | undefined => {
   // Pages recommend pointing clients to this endpoint.
   const published = getHighestTrustedParameter(observation);
-  const lookups = valueOrUndefined(observation.touch)?.names ?? [];
+  const lookups = valueOrUndefined(observation.touchResult)?.names ?? [];
   return (
     published &&
     getDnsClientsFromLookups(observation.datastore, { resolved: lookups, endpoint: getTargetHost(published) })

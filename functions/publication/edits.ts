@@ -30,8 +30,8 @@ export const listEditProblems = (
   { endpoint, plain }: ParameterEdits,
   {
     cache,
-    standing: alerts = [],
-  }: { readonly cache: PlainParameterSettings; readonly standing: readonly ActiveAlert[] | undefined },
+    activeAlerts: alerts = [],
+  }: { readonly cache: PlainParameterSettings; readonly activeAlerts: readonly ActiveAlert[] | undefined },
 ): readonly Problem[] => {
   const toProblems = (kind: Omit<Problem, 'detail'>, currentDetail: string | undefined): Problem[] => {
     const detail =
@@ -41,7 +41,7 @@ export const listEditProblems = (
   return [
     ...toProblems({ reason: 'ParameterEdited' }, endpoint),
     // An ECS task reads the plain parameters once and keeps the values for its lifetime.
-    ...toProblems({ reason: 'ParameterEdited', of: 'plain', wakes: hasServices(cache) }, plain),
+    ...toProblems({ reason: 'ParameterEdited', of: 'plain', opensIncident: hasServices(cache) }, plain),
   ];
 };
 
@@ -77,10 +77,10 @@ export const hasForeignHost = (parameter: PublishedEndpoint, trustedHost: string
   parseClusterIdFromHost(trustedHost) !== undefined &&
   hostMembers.flatMap((member) => parameter[member] ?? []).some((host) => parseClusterIdFromHost(host) === undefined);
 
-/** A plain parameter that differs from the endpoint parameter. `found` is absent if it does not exist. */
+/** A plain parameter that differs from the endpoint parameter. `actual` is absent if it does not exist. */
 export interface DifferingCopy {
   readonly name: string;
-  readonly found: Parameter | undefined;
+  readonly actual: Parameter | undefined;
 }
 
 /**
@@ -93,7 +93,7 @@ export const describePlainEdits = (
   { datastore, publishedAt }: { readonly datastore: string; readonly publishedAt: Date | undefined },
 ): string | undefined => {
   const addresses = [...plainMembers, ...addressMembers].map((member) => names.plainParameter(datastore, member));
-  const edits = copies.flatMap(({ name, found: { value = '', changedAt, isEncrypted: isSecure } = {} }) =>
+  const edits = copies.flatMap(({ name, actual: { value = '', changedAt, isEncrypted: isSecure } = {} }) =>
     addresses.includes(name) && !isSecure && changedAt && publishedAt && changedAt > publishedAt
       ? `${name} was set to ${isPrintable(value) ? value : 'another value'} at ${formatTime(changedAt.getTime())}`
       : [],

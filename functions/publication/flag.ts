@@ -41,10 +41,10 @@ const oldRecordCachedMs = 6 * minuteMs;
 
 /** Whether this Region, the takeover Region, is the published primary while the DNS record has not been updated. */
 export const needsFlag = ({ observation, accepted, hasChangeFailed }: FlagInput): boolean => {
-  const { here, recordEpoch, incident, readAt } = observation;
+  const { localRegion, recordEpoch, incident, readAt } = observation;
   if (recordEpoch.outcome !== 'answered' || accepted === undefined) return false;
   if (accepted === 'published') return hasChangeFailed;
-  if (accepted.primaryRegion !== here || !isConfirmed(observation, accepted) || !acceptsWrites(observation))
+  if (accepted.primaryRegion !== localRegion || !isConfirmed(observation, accepted) || !acceptsWrites(observation))
     return false;
   // If there is no epoch record, the DNS record may be correct but in a zone that this network does not resolve.
   if (recordEpoch.value === undefined) return hasChangeFailed;
@@ -55,13 +55,13 @@ export const needsFlag = ({ observation, accepted, hasChangeFailed }: FlagInput)
 
 /** Whether a flag that was last written at this time must be deleted. */
 export const isFlagObsolete = ({ observation, accepted }: FlagInput, writtenAt: Date): boolean => {
-  const { here, readFrom } = observation;
+  const { localRegion, readFrom } = observation;
   // A flag that was raised after the observation began is based on newer information than this pass has.
   if (accepted === 'published' || writtenAt.getTime() >= readFrom) return false;
-  if (accepted && accepted.primaryRegion !== here) return true;
+  if (accepted && accepted.primaryRegion !== localRegion) return true;
   const localParameter = accepted ?? getLocalParameter(observation);
   const recordEpoch = valueOrUndefined(observation.recordEpoch);
-  if (localParameter?.primaryRegion !== here || recordEpoch === undefined) return false;
+  if (localParameter?.primaryRegion !== localRegion || recordEpoch === undefined) return false;
   if (compareEpochs(recordEpoch, localParameter.epoch) > 0) return true;
   const isDnsUpdated = isSameEpoch(recordEpoch, localParameter.epoch) && !isDnsOutOfSync(observation, localParameter);
   return isDnsUpdated && readFrom - writtenAt.getTime() >= oldRecordCachedMs;
@@ -109,15 +109,16 @@ export const detectFlagProblem = (
   { observation, accepted }: FlagInput,
   { deployment, dns, flag }: FlagPass,
 ): Problem | undefined => {
-  const { here, name: datastore } = observation;
+  const { localRegion, name: datastore } = observation;
   const takeoverRegion = getTakeover(observation.datastore)?.region;
-  if (takeoverRegion === undefined || typeof accepted !== 'object' || accepted.primaryRegion !== here) return undefined;
+  if (takeoverRegion === undefined || typeof accepted !== 'object' || accepted.primaryRegion !== localRegion)
+    return undefined;
   const flagLocation = {
     bucket: deploymentNames(deployment).flagBucket(takeoverRegion),
     region: takeoverRegion,
     datastore,
   };
-  const deleteCommands = [{ why: 'To delete the flag', command: buildFlagCommand('delete', flagLocation) }];
+  const deleteCommands = [{ label: 'To delete the flag', command: buildFlagCommand('delete', flagLocation) }];
   if (flag.kind === 'not-removed') return { reason: 'FlagNotDeleted', detail: flag.why, commands: deleteCommands };
   if (!dns?.takeover || !isDnsNameStale(dns.takeover)) return undefined;
 
@@ -132,10 +133,10 @@ export const detectFlagProblem = (
   if (flag.kind === 'not-raised')
     return {
       ...buildProblem(`the flag could not be raised: ${flag.why}`),
-      commands: [{ why: 'To raise the flag', command: buildFlagCommand('put', flagLocation) }],
+      commands: [{ label: 'To raise the flag', command: buildFlagCommand('put', flagLocation) }],
     };
   if (!dns.record || host === dns.record.host) return undefined;
   return host === undefined
-    ? { ...buildProblem(`it does not exist in ${here}`), afterMs: maxDeploymentMs }
+    ? { ...buildProblem(`it does not exist in ${localRegion}`), afterMs: maxDeploymentMs }
     : buildProblem(`it points to ${host}`);
 };

@@ -7,7 +7,7 @@ import { getTargetHost } from '../state/published-parameter.ts';
 
 /** The plain parameters, for clients that cannot parse JSON. */
 
-export interface CopySource {
+export interface PlainParameterSource {
   readonly datastore: PlainParameterSettings & WithClusters;
   readonly parameter: PublishedEndpoint;
 }
@@ -23,34 +23,38 @@ export interface PlainParameterComparison {
    * Whether they differ. A publication may have been interrupted, the plain parameters may have been configured only
    * recently, or someone may have edited one.
    */
-  readonly differ: boolean;
+  readonly isOutOfSync: boolean;
   /** Set if only `url` or `address` differ, because they have never been written. This is the case after an upgrade. */
-  readonly addsAddresses?: true | undefined;
-  readonly edit?: string | undefined;
+  readonly lacksOnlyAddresses?: true | undefined;
+  readonly manualEdit?: string | undefined;
 }
 
 /** Lists a publication's plain parameters, except `url` and `address`. */
-export const listPlainCopies = (source: CopySource): PlainParameter[] =>
-  filterCopies(source, (member) => !isAddress(member));
+export const listPlainParameters = (source: PlainParameterSource): PlainParameter[] =>
+  filterParameters(source, (member) => !isAddress(member));
 
 /**
  * Lists `url` and `address`. Version 0.5.0 did not publish these, and a user may already have a SecureString with
  * either name, so they are written first, on a best-effort basis.
  */
-export const listAddressCopies = (source: CopySource): PlainParameter[] => filterCopies(source, isAddress);
+export const listAddressParameters = (source: PlainParameterSource): PlainParameter[] =>
+  filterParameters(source, isAddress);
 
 const isAddress = (member: PlainMember): boolean => addressMembers.some((addressMember) => addressMember === member);
 
-const filterCopies = (
-  { datastore, parameter }: CopySource,
+const filterParameters = (
+  { datastore, parameter }: PlainParameterSource,
   isIncluded: (member: PlainMember) => boolean,
 ): PlainParameter[] =>
   listPlainParameterMembers(datastore).flatMap((member) => {
-    const value = isIncluded(member) ? getMemberValue(member, { datastore, parameter }) : undefined;
+    const value = isIncluded(member) ? getFieldValue(member, { datastore, parameter }) : undefined;
     return value === undefined ? [] : { name: names.plainParameter(parameter.datastore, member), value: String(value) };
   });
 
-const getMemberValue = (member: PlainMember, { datastore, parameter }: CopySource): string | number | undefined => {
+const getFieldValue = (
+  member: PlainMember,
+  { datastore, parameter }: PlainParameterSource,
+): string | number | undefined => {
   const address = `${getTargetHost(parameter)}:${parameter.port}`;
   if (member === 'address') return address;
   if (member === 'url') return `${parameter.tls ? 'rediss' : 'redis'}://${address}`;

@@ -11,12 +11,15 @@ import { areAllResponding } from '../state/roles.ts';
  * test write can show this. An IAM token is signed per cache, so a rejected token says nothing about clients'
  * credentials.
  */
-export const doCredentialsDiffer = ({ touch, datastore: { access } }: Observation): boolean => {
-  const { local, remote } = valueOrUndefined(touch) ?? {};
+export const doCredentialsDiffer = ({ touchResult, datastore: { access } }: Observation): boolean => {
+  const { local, remote } = valueOrUndefined(touchResult) ?? {};
   const usesIamAuth = access.auth !== 'none' && 'iam' in access.auth;
   const isRejectedByPrimary = remote?.refusal === 'WRONGPASS' || remote?.refusal === 'NOAUTH';
   return (
-    !usesIamAuth && isRejectedByPrimary && local?.reach === 'alive' && describeLocalAuthFailure(touch) === undefined
+    !usesIamAuth &&
+    isRejectedByPrimary &&
+    local?.reach === 'alive' &&
+    describeLocalAuthFailure(touchResult) === undefined
   );
 };
 
@@ -28,12 +31,13 @@ export const listCredentialFindings = (
   observation: Observation,
   previousFindings: readonly FailoverBlocker[],
 ): readonly FailoverBlocker[] => {
-  const { here: localRegion, touch } = observation;
+  const { localRegion, touchResult } = observation;
   const primary = getLocalParameter(observation)?.primaryRegion;
   if (doCredentialsDiffer(observation))
     return [
       { reason: 'LoginsDiffer', detail: `the cache in ${primary} ${rejectsCredentials} that work in ${localRegion}` },
     ];
-  const isResolved = primary === localRegion ? areAllResponding(observation) : valueOrUndefined(touch)?.remote?.wrote;
+  const isResolved =
+    primary === localRegion ? areAllResponding(observation) : valueOrUndefined(touchResult)?.remote?.wrote;
   return isResolved ? [] : previousFindings.filter(({ reason }) => reason === 'LoginsDiffer');
 };

@@ -28,5 +28,7 @@ export const lacksMemory = (cache: MemorySettings, shards: number): boolean =>
 /**
  * Whether `TouchCache` was too slow in this observation, in which case there may be no evidence that clients can write.
  */
-export const wasTooSlow = ({ touch }: Pick<Observation, 'touch'>): boolean =>
-  [valueOrUndefined(touch)?.local, valueOrUndefined(touch)?.remote].some((part) => part?.cutShort === 'working');
+export const wasTooSlow = ({ touchResult }: Pick<Observation, 'touchResult'>): boolean =>
+  [valueOrUndefined(touchResult)?.local, valueOrUndefined(touchResult)?.remote].some(
+    (part) => part?.cutShort === 'working',
+  );

@@ -23,7 +23,7 @@ export const isReplicationProblem = ({ reason }: Pick<FailoverBlocker, 'reason'>
 
 interface ReplicationContext {
   /** The findings from the last pass. */
-  readonly known: readonly FailoverBlocker[];
+  readonly previousBlockers: readonly FailoverBlocker[];
   /** The primary's shards, if they were read. */
   readonly primaryShards: readonly ShardReading[];
 }
@@ -35,11 +35,11 @@ interface ReplicationContext {
  */
 export const listReplicationFindings = (
   observation: Observation,
-  { known: previousBlockers, primaryShards }: ReplicationContext,
+  { previousBlockers, primaryShards }: ReplicationContext,
 ): readonly FailoverBlocker[] => {
-  const { here: localRegion, probe, touch } = observation;
+  const { localRegion, probe, touchResult } = observation;
   if (describePrimary(observation) === localRegion) return [];
-  const [shards, previousFindings] = [listLocalShards(touch), previousBlockers.filter(isReplicationProblem)];
+  const [shards, previousFindings] = [listLocalShards(touchResult), previousBlockers.filter(isReplicationProblem)];
   if (!probe || findStandbyDownReason(observation)) return previousFindings;
   const hasShards = shards.length > 0;
   const currentFinding =
@@ -54,9 +54,8 @@ export const listReplicationFindings = (
  * that case.
  */
 export const mayBeLagging = (observation: Observation): boolean =>
-  listLocalShards(observation.touch).some(
-    (localShard) =>
-      getLagMs(observation, { own: localShard, newestAt: observation.readAt }) > getLossLimitMs(observation),
+  listLocalShards(observation.touchResult).some(
+    (localShard) => getLagMs(observation, { localShard, newestAt: observation.readAt }) > getLossLimitMs(observation),
   );
 
 const getLossLimitMs = ({ datastore }: Observation): number => datastore.policy.lossLimit * 1000;
@@ -67,8 +66,8 @@ const describePrimary = (observation: Observation): string =>
   getHighestEpochParameter(observation)?.primaryRegion ?? 'the primary';
 
 /** A node that is loading has no heartbeat, and its offset proves nothing. */
-const findLoading = ({ here: localRegion, readAt, touch }: Observation, probe: ProbeMemory): Finding | undefined => {
-  const lateShards = listLoadingShards(touch, probe).filter(
+const findLoading = ({ localRegion, readAt, touchResult }: Observation, probe: ProbeMemory): Finding | undefined => {
+  const lateShards = listLoadingShards(touchResult, probe).filter(
     ({ heartbeatMovedAt = 0 }) => readAt - heartbeatMovedAt >= lateMs,
   );
   const detail = `the cache in ${localRegion} is still loading its data`;
@@ -79,7 +78,7 @@ const findLoading = ({ here: localRegion, readAt, touch }: Observation, probe: P
  * Shards that stop together may be detected one check apart, so a single shard counts only after twice the usual time.
  */
 const findStopped = (observation: Observation, probe: ProbeMemory): Finding | undefined => {
-  const { here: localRegion, readAt } = observation;
+  const { localRegion, readAt } = observation;
   const messagePrefix = `${localRegion} has received nothing from ${describePrimary(observation)}`;
   const listStalledShards = (ms: number): ShardState[] =>
     probe.shards.filter((shard) => probe.lookedAt - getShardProgressTime(shard) >= ms);
@@ -95,11 +94,11 @@ const findStopped = (observation: Observation, probe: ProbeMemory): Finding | un
 };
 
 const findLagging = (observation: Observation, primaryShards: readonly ShardReading[]): Finding | undefined => {
-  const { here: localRegion, touch, datastore } = observation;
+  const { localRegion, touchResult, datastore } = observation;
   const { lossLimit } = datastore.policy;
-  const shardLags = listLocalShards(touch).map((localShard) => {
+  const shardLags = listLocalShards(touchResult).map((localShard) => {
     const newestAt = primaryShards.find(({ shard }) => shard === localShard.shard)?.heartbeat?.writtenAt;
-    return { ...localShard, ms: getLagMs(observation, { own: localShard, newestAt }) };
+    return { ...localShard, ms: getLagMs(observation, { localShard, newestAt }) };
   });
   const lateShards = shardLags.filter(({ ms }) => ms > getLossLimitMs(observation));
   if (lateShards.length === 0) return undefined;
@@ -119,7 +118,7 @@ const findLagging = (observation: Observation, primaryShards: readonly ShardRead
  */
 const getLagMs = (
   { probe, readAt, datastore }: Observation,
-  { own: localShard, newestAt }: { readonly own: ShardReading; readonly newestAt: number | undefined },
+  { localShard, newestAt }: { readonly localShard: ShardReading; readonly newestAt: number | undefined },
 ): number => {
   const shardState = findShardState(probe, localShard);
   if (!shardState || !localShard.heartbeat) return 0;

@@ -64,12 +64,12 @@ export type HoldReason =
 /** The facts that determine the action. */
 export interface PlanInput {
   readonly observation: Observation;
-  readonly assessed: PassAssessment;
+  readonly assessment: PassAssessment;
   /** The state of the lock owner, if there is a lock. */
   readonly owner: OwnerState;
   /** The state of the intent's owner, if there is an intent. */
   readonly intentOwner: OwnerState;
-  readonly memory: ReconcileMemory | undefined;
+  readonly state: ReconcileMemory | undefined;
 }
 
 export const hold = (reason: HoldReason, detail: string, resolvingRun?: Hold['resolvingRun']): Hold => ({

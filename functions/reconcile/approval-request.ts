@@ -10,14 +10,14 @@ import type { ObservedPass } from './pass.ts';
  * enough.
  */
 export const findObsoleteRequestOwner = (
-  { observation: { incident }, assessed }: ObservedPass,
+  { observation: { incident }, assessment }: ObservedPass,
   now: number,
 ): string | undefined => {
   const request = getPromotionRequest(incident);
   const servedSince = incident.outage?.servedSince;
   if (!request || isApprovalObsolete(incident) || servedSince === undefined) return undefined;
   const resolvedAt = Date.parse(servedSince) + stableRecoveryMs;
-  const isResolved = assessed.situation.availability.state === 'served' && now >= resolvedAt;
+  const isResolved = assessment.health.availability.state === 'served' && now >= resolvedAt;
   // A request that was made after an outage ended is not about that outage.
   return isResolved && Date.parse(request.askedAt) < resolvedAt ? request.owner : undefined;
 };

@@ -20,7 +20,7 @@ import type { PlannedPass } from './pass.ts';
 export type Adoption = Cooldown & Pick<PublishedEndpoint, 'epoch'>;
 
 /** Returns an external promotion that an earlier pass published and that has not been handled yet. */
-export const findNewAdoption = ({ observation, memory: state }: PlannedPass): Adoption | undefined => {
+export const findNewAdoption = ({ observation, state }: PlannedPass): Adoption | undefined => {
   const { intent } = observation.incident;
   const { promotedAt, separated } = getLocalParameter(observation) ?? {};
   // A Region that only republishes its own endpoint keeps the earlier `promotedAt`.
@@ -31,10 +31,12 @@ export const findNewAdoption = ({ observation, memory: state }: PlannedPass): Ad
 };
 
 /** Returns the edits that a pass found in this Region's parameters, whether or not it could repair them. */
-export const listEditedParameters = ({ observation, copies, memory: state }: PlannedPass): readonly Problem[] => {
-  const { here, name, datastore, published } = observation;
-  const endpoint = describeEndpointEdit(name, published.get(here), (localValue) => isSuspect(observation, localValue));
-  return listEditProblems({ endpoint, plain: copies.edit }, { cache: datastore, standing: state?.standing });
+export const listEditedParameters = ({ observation, copies, state }: PlannedPass): readonly Problem[] => {
+  const { localRegion, name, datastore, published } = observation;
+  const endpoint = describeEndpointEdit(name, published.get(localRegion), (localValue) =>
+    isSuspect(observation, localValue),
+  );
+  return listEditProblems({ endpoint, plain: copies.manualEdit }, { cache: datastore, activeAlerts: state?.standing });
 };
 
 /**
@@ -45,10 +47,10 @@ export const listEditedParameters = ({ observation, copies, memory: state }: Pla
 export const detectExternalDnsChange = ({
   action,
   observation,
-  assessed,
-  memory: state,
+  assessment,
+  state,
 }: PlannedPass): readonly Problem[] => {
-  const record = assessed.evidence.dns?.record;
+  const record = assessment.evidence.dns?.record;
   if (action.kind !== 'settled' || !record || !isDnsOutOfSync(observation, action.parameter)) return [];
   if (!isSameEpoch(valueOrUndefined(observation.recordEpoch), action.parameter?.epoch)) return [];
   const detail = `${record.name} ${record.host === undefined ? 'was deleted' : `pointed to ${record.host}`}`;

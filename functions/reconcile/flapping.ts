@@ -12,16 +12,16 @@ import type { PlannedPass } from './pass.ts';
  * while, so it opens only one incident.
  */
 export const detectFlappingPrimary = (pass: PlannedPass): readonly Problem[] => {
-  const { here, probe, incident, readAt } = pass.observation;
+  const { localRegion, probe, incident, readAt } = pass.observation;
   const gaps = probe?.gaps;
   if (!gaps || readAt - getLastGapEnd(gaps) >= recurrenceWindowMs) return [];
   const { primary, times } = gaps;
   const alertedAt = incident.outage?.told.findLast(({ isQuiet }) => !isQuiet)?.at;
   const unreportedGaps = times.filter(({ from }) => alertedAt === undefined || from > Date.parse(alertedAt));
   const isNewProblem = isFlapping(unreportedGaps) && isReportingRegion(pass);
-  if (!isNewProblem && !getLastPagedAt(pass.memory, 'PrimaryFlapping')) return [];
+  if (!isNewProblem && !getLastPagedAt(pass.state, 'PrimaryFlapping')) return [];
   const since = formatTime(Math.min(...times.map(({ from }) => from)));
-  const detail = `since ${since}, health checks of ${primary} from ${here} have failed for a total of ${formatDuration(sumGapMs(times))}. The last gap ended at ${formatTime(getLastGapEnd(gaps))}`;
+  const detail = `since ${since}, health checks of ${primary} from ${localRegion} have failed for a total of ${formatDuration(sumGapMs(times))}. The last gap ended at ${formatTime(getLastGapEnd(gaps))}`;
   return [{ reason: 'PrimaryFlapping', detail }];
 };
 
@@ -29,7 +29,7 @@ export const detectFlappingPrimary = (pass: PlannedPass): readonly Problem[] => 
  * Every Region detects the gaps, but only one pages them: the standby that would take over, or a primary without a
  * standby.
  */
-const isReportingRegion = ({ observation, assessed: { evidence } }: PlannedPass): boolean => {
+const isReportingRegion = ({ observation, assessment: { evidence } }: PlannedPass): boolean => {
   const { here, separated, roles } = evidence;
   if (separated !== undefined) return separated === here;
   return roles.here === 'PRIMARY' ? isIsolated(observation) : isPreferredStandby(observation, evidence);

@@ -26,7 +26,7 @@ const localGuards: readonly Guard[] = ['TargetUnfit', 'AutomationOff', 'JournalB
  */
 export const getLocalIneligibility = (
   evidence: Evidence,
-  { memory: state, policy }: { readonly memory: ReconcileMemory | undefined; readonly policy: Policy },
+  { state, policy }: { readonly state: ReconcileMemory | undefined; readonly policy: Policy },
 ): Ineligibility | undefined => {
   const { here: region, roles, dataArriving, readAt: now } = evidence;
   const blockers = findGuardViolations(evidence, policy, now);
@@ -47,10 +47,10 @@ export const getLocalIneligibility = (
 export const getPreferredIneligibility = (
   response: CallResult<string | undefined> | undefined,
   {
-    memory: state,
+    state,
     region,
     now,
-  }: { readonly memory: ReconcileMemory | undefined; readonly region: Region; readonly now: number },
+  }: { readonly state: ReconcileMemory | undefined; readonly region: Region; readonly now: number },
 ): Ineligibility | undefined => {
   if (response === undefined) return findRecentIneligibility(state, { region, now });
   if (response.outcome !== 'answered')

@@ -27,8 +27,8 @@ interface EmptiedShards {
  */
 export const findNewKeyLoss = ({
   observation: { probe, readAt },
-  memory: state,
-}: Pick<ObservedPass, 'observation' | 'memory'>): EmptiedShards | undefined => {
+  state,
+}: Pick<ObservedPass, 'observation' | 'state'>): EmptiedShards | undefined => {
   const handledUntil = Math.max(readAt - dayMs, (state?.emptiedNotedAt ?? 0) + sameLossWindowMs);
   const listNewLosses = (field: 'emptiedAt' | 'flushedAt') =>
     (probe?.shards ?? []).flatMap(({ shard, [field]: at = 0 }) => (at > handledUntil ? { shard, at } : []));
@@ -67,7 +67,7 @@ export const listRecentKeyLosses = (probe: ProbeMemory | undefined): readonly Ke
  * lost any client data.
  */
 export const getReplicatedLoss = (
-  { observation, memory: state }: Pick<ObservedPass, 'observation' | 'memory'>,
+  { observation, state }: Pick<ObservedPass, 'observation' | 'state'>,
   { at }: Pick<EmptiedShards, 'at'>,
 ): KeyLoss | undefined =>
   state?.secondaryAtEpoch && isSameEpoch(state.secondaryAtEpoch, getHighestReadEpoch(observation))

@@ -6,7 +6,7 @@ import type { Observation } from '../state/observation.ts';
 import { getHighestEpochParameter } from '../state/published-parameter.ts';
 import type { AppliedPass } from './pass.ts';
 
-type PassFindings = Pick<AppliedPass, 'problems' | 'observation' | 'memory' | 'causes'>;
+type PassFindings = Pick<AppliedPass, 'problems' | 'observation' | 'state' | 'causes'>;
 
 /**
  * With `fewerWakes: 'grouped'`, a problem's first page does not open an incident if its cause has already been
@@ -17,7 +17,7 @@ export const withKnownCauses = (pass: PassFindings): readonly Problem[] =>
     const { reason } = problem;
     const isKnown =
       (reason === 'StandbyDown' && isReplacedCache(pass)) || (reason === 'NotFollowing' && isPausePaged(pass));
-    return isKnown && getLastPagedAt(pass.memory, reason) === undefined ? { ...problem, wakes: false } : problem;
+    return isKnown && getLastPagedAt(pass.state, reason) === undefined ? { ...problem, opensIncident: false } : problem;
   });
 
 /** Whether the only standby is the Region that a failover replaced, and it has not returned since. */
@@ -26,11 +26,11 @@ export const isOnlyStandbyReplaced = ({ groups, incident: { outage } }: Observat
 
 /** Whether this Region's cache was the primary and has not responded since a failover replaced it. */
 const isReplacedCache = ({ observation }: PassFindings): boolean => {
-  const { probe, touch } = observation;
+  const { probe, touchResult } = observation;
   const replacedAt = Date.parse(getHighestEpochParameter(observation)?.promotedAt ?? '');
   const shards = probe?.shards ?? [];
   return (
-    valueOrUndefined(touch)?.local?.reach === 'unreachable' &&
+    valueOrUndefined(touchResult)?.local?.reach === 'unreachable' &&
     shards.length > 0 &&
     shards.every(({ wasPrimary, readAt }) => wasPrimary && Number(readAt) < replacedAt)
   );
@@ -40,7 +40,7 @@ const isReplacedCache = ({ observation }: PassFindings): boolean => {
  * Whether every Region that is out of sync has paged `AutomationOff`. A Region reports a problem to other Regions only
  * after paging it.
  */
-const isPausePaged = ({ causes: { obstacles: blockers } }: PassFindings): boolean =>
+const isPausePaged = ({ causes: { blockers } }: PassFindings): boolean =>
   blockers.size > 0 &&
   [...blockers.values()]
     .map((problems) => problems.map(({ reason }) => reason))

@@ -10,14 +10,15 @@ import type { Causes } from './pass.ts';
 
 /** Returns the Regions that respond to this primary but point their clients elsewhere, with their parameters. */
 export const listOutOfSyncRegions = (observation: Observation): ReadonlyMap<Region, PublishedEndpoint> => {
-  const { here, published, groups, ahead } = observation;
+  const { localRegion, published, groups, ahead } = observation;
   const parameter = getHighestEpochParameter(observation);
   // A Region must not copy a parameter until the API confirms it, and pages `Unconfirmed` itself in the meantime.
-  if (parameter?.primaryRegion !== here || ahead) return new Map();
+  if (parameter?.primaryRegion !== localRegion || ahead) return new Map();
   return new Map(
     [...published].flatMap(([region, result]) => {
       const remote = valueOrUndefined(result);
-      const isBehind = remote && remote.primaryRegion !== here && compareEpochs(remote.epoch, parameter.epoch) < 0;
+      const isBehind =
+        remote && remote.primaryRegion !== localRegion && compareEpochs(remote.epoch, parameter.epoch) < 0;
       return isBehind && groups.get(region)?.outcome === 'answered' ? [[region, remote] as const] : [];
     }),
   );
@@ -29,7 +30,7 @@ export const listOutOfSyncRegions = (observation: Observation): ReadonlyMap<Regi
  */
 export const detectOutOfSyncRegions = (
   observation: Observation,
-  blockers: Causes['obstacles'] = new Map(),
+  blockers: Causes['blockers'] = new Map(),
 ): Problem | undefined => {
   const descriptions = [...listOutOfSyncRegions(observation)].map(
     ([region, { primaryRegion, epoch }]) =>
@@ -41,7 +42,7 @@ export const detectOutOfSyncRegions = (
   );
   return {
     reason: 'NotFollowing',
-    detail: `${descriptions.join('; ')}; the primary is ${observation.here}`,
-    ...(cause && { todo: describeStep({ code: 'Correct', ...cause }) }),
+    detail: `${descriptions.join('; ')}; the primary is ${observation.localRegion}`,
+    ...(cause && { action: describeStep({ code: 'Correct', ...cause }) }),
   };
 };

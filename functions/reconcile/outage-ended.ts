@@ -27,13 +27,13 @@ export const planRecoveryPage = (
 ): DuePage | SuppressionReason => {
   if (isDnsCatchingUp(pass)) return 'ChangeUnderWay';
   if (wasEndPaged(outage)) return planRejoinedPage(pass, outage);
-  const { observation, assessed, action, problems } = pass;
-  const { name: datastore, here: region } = observation;
-  const { name: situation, availability } = assessed.situation;
+  const { observation, assessment, action, problems } = pass;
+  const { name: datastore, localRegion: region } = observation;
+  const { name: situation, availability } = assessment.health;
   if (now - Date.parse(until) < stableRecoveryMs) return 'NotLasting';
   // After a separation, the published Region may be unreachable from this Region.
   if (availability.state === 'unserved') return 'NotAllServed';
-  if (problems.some((entry) => mustPrecedeAllClear(entry) && !getLastPagedAt(pass.memory, getAlertName(entry))))
+  if (problems.some((entry) => mustPrecedeAllClear(entry) && !getLastPagedAt(pass.state, getAlertName(entry))))
     return 'ProblemComesFirst';
   const remainingProblems = listRemainingProblems(pass);
   // A difference that prevents this Region's parameter from being corrected may last a long time, and has already been
@@ -70,15 +70,15 @@ export const planRecoveryPage = (
       until,
       remaining: remainingProblems,
       moved: cutover,
-      emptied: keyLoss,
+      emptiedPart: keyLoss,
     }),
   };
 };
 
 /** Never send an all-clear just before a page that reports writes at risk or a DNS record that was not updated. */
 const mustPrecedeAllClear = (problem: Problem): boolean => {
-  const { dataLossFollowUp, explains } = getProblemDefinition(problem);
-  return dataLossFollowUp !== undefined || (explains === 'record' && !problem.isMuted);
+  const { dataLossFollowUp, causes } = getProblemDefinition(problem);
+  return dataLossFollowUp !== undefined || (causes === 'record' && !problem.isMuted);
 };
 
 /** The time allowed for the DNS record to be updated after a change begins. */
@@ -88,9 +88,9 @@ const dnsCatchUpMs = 5 * minuteMs;
  * Whether the primary is moving and DNS is about to catch up. Resolution pages wait for that, because they would
  * otherwise give unnecessary DNS advice.
  */
-export const isDnsCatchingUp = ({ observation, problems, assessed: { evidence, situation } }: AppliedPass): boolean =>
-  !problems.some((problem) => getProblemDefinition(problem).explains === 'record') &&
-  hasStaleDnsClients(situation.availability.dns) &&
+export const isDnsCatchingUp = ({ observation, problems, assessment: { evidence, health } }: AppliedPass): boolean =>
+  !problems.some((problem) => getProblemDefinition(problem).causes === 'record') &&
+  hasStaleDnsClients(health.availability.dns) &&
   areAllResponding(observation) &&
   evidence.change !== undefined &&
   observation.readAt - evidence.change.since < dnsCatchUpMs;
@@ -100,38 +100,38 @@ export const isDnsCatchingUp = ({ observation, problems, assessed: { evidence, s
  * read is not evidence.
  */
 export const detectKeyLossSincePromotion = (
-  { touch, readAt: now }: Observation,
+  { touchResult, readAt: now }: Observation,
   { calledAt }: Intent,
 ): string | undefined => {
-  const shards = listLocalShards(touch);
+  const shards = listLocalShards(touchResult);
   const isCounted = shards.length > 0 && shards.every(({ keys }) => keys !== undefined);
   return isCounted ? detectKeyLoss(shards, { calledAt, now }) : undefined;
 };
 
 const planRejoinedPage = (
-  { observation, assessed }: AppliedPass,
+  { observation, assessment }: AppliedPass,
   { replaced, since, told: pagesSent }: Outage,
 ): DuePage | SuppressionReason => {
   if (replaced === undefined || pagesSent.at(-1)?.topic !== 'over') return 'AlreadyPaged';
   if (!valueOrUndefined(observation.demotions?.get(replaced))?.isDone) return 'NotDemotedYet';
   // A page older than this outage is kept only if the Region was replaced in an earlier outage.
   const outage = pagesSent.some(({ at }) => at < since) ? undefined : since;
-  const { name: datastore, here: region } = observation;
-  const { availability } = assessed.situation;
+  const { name: datastore, localRegion: region } = observation;
+  const { availability } = assessment.health;
   return {
     topic: 'follows',
-    page: buildRegionRejoinedPage({ datastore, region, outage, availability, old: replaced }),
+    page: buildRegionRejoinedPage({ datastore, region, outage, availability, oldPrimary: replaced }),
   };
 };
 
 /** Lists the paged problems that an operator still has to resolve. Another difference may hide a separation. */
-const listRemainingProblems = ({ problems, assessed, memory: state }: AppliedPass): readonly string[] => {
+const listRemainingProblems = ({ problems, assessment, state }: AppliedPass): readonly string[] => {
   const reportedProblems = problems.filter(
     (problem) => getPagingDelay(problem) === 0 || getLastPagedAt(state, getAlertName(problem)),
   );
   return [
     ...new Set([
-      ...(assessed.evidence.separated === undefined ? [] : ['Separated']),
+      ...(assessment.evidence.separated === undefined ? [] : ['Separated']),
       ...reportedProblems.map(getAlertName),
     ]),
   ];
@@ -143,10 +143,10 @@ const listRemainingProblems = ({ problems, assessed, memory: state }: AppliedPas
  * Region's page.
  */
 const findKeyLossDuringOutage = (
-  { touch, probe, readAt }: Observation,
+  { touchResult, probe, readAt }: Observation,
   { since }: Outage,
 ): 'the cache' | 'a part of the cache' | undefined => {
-  const losses = listLocalShards(touch).map((reading) => {
+  const losses = listLocalShards(touchResult).map((reading) => {
     const state = probe?.shards.find(({ shard }) => shard === reading.shard);
     const { emptiedAt = 0, flushedAt } = updateShardState(state, reading, readAt);
     return emptiedAt >= Date.parse(since) && emptiedAt !== flushedAt;

@@ -55,15 +55,15 @@ export const planOngoingOutagePage = (
   pass: AppliedPass,
   { outage, now, fewerWakes, approveInConsole }: CurrentOutage,
 ): DuePage | SuppressionReason => {
-  const { observation, assessed, memory: state, retrigger, hasPublished } = pass;
+  const { observation, assessment, state, retrigger, hasPublished } = pass;
   const { policy } = observation.datastore;
-  const decision = decide(assessed.evidence, policy, now);
+  const decision = decide(assessment.evidence, policy, now);
   const escalatedAt = getEscalationTime(outage);
   const since = escalatedAt ?? Date.parse(outage.downSince ?? outage.since);
   const isTakingOver = shouldTakeOver(pass, since);
   const isPrimary =
-    assessed.evidence.roles.here === 'PRIMARY' &&
-    getHighestEpochParameter(observation)?.primaryRegion === observation.here;
+    assessment.evidence.roles.here === 'PRIMARY' &&
+    getHighestEpochParameter(observation)?.primaryRegion === observation.localRegion;
   // While no other Region responds, no run pages the outage of a primary or a separated Region.
   const isOnlyResponder = (isLocalStandalone(observation) || isPrimary) && isIsolated(observation);
   const blockedDelayMs =
@@ -71,14 +71,14 @@ export const planOngoingOutagePage = (
     (escalatedAt !== undefined || isTakingOver || isOnlyResponder ? 0 : blockedRunPageDelayMs);
   // Either an operator is moving a healthy primary, or another Region is already visibly taking over.
   const isMoving =
-    assessed.situation.name === 'moving' &&
-    (areAllResponding(observation) || assessed.evidence.roles.disagree.length > 0);
+    assessment.health.name === 'moving' &&
+    (areAllResponding(observation) || assessment.evidence.roles.disagree.length > 0);
   // A run that would request approval or promote sends its own page, so it gets more time, as does a change in
   // progress.
   const isBlocked = decision.action === 'hold' && (!isMoving || escalatedAt !== undefined);
   // Each pass may coincide with a different short gap, while `Probe` sees the primary recover in between.
   const continuousOutageMs = now - Math.max(since, getLastRecoveryTime(observation.probe?.gaps));
-  if (continuousOutageMs < (isBlocked ? blockedDelayMs : getOutagePageDelayMs(observation, assessed.evidence)))
+  if (continuousOutageMs < (isBlocked ? blockedDelayMs : getOutagePageDelayMs(observation, assessment.evidence)))
     return 'NotLasting';
   if (isAnotherTakingOver(pass, { outage, now })) return 'ChangeUnderWay';
   // A run that has just started sends its own page, or starts another pass if it is held.
@@ -92,17 +92,17 @@ export const planOngoingOutagePage = (
     planGameDayPage(pass, { outage, now, fewerWakes }) ??
     buildOutagePage(pass, { outage, decision, now, approveInConsole });
   if (typeof duePage === 'string') return duePage;
-  if (escalatedAt !== undefined || (duePage.page.wakes !== false && isEscalationDue(outage, now)))
+  if (escalatedAt !== undefined || (duePage.page.opensIncident !== false && isEscalationDue(outage, now)))
     return { ...duePage, opensNewIncident: true };
   // The failed run's page already says what to do. It still applies while a change is in progress, if nothing new
   // blocks another run, or if this Region cannot determine its role.
   const isUnchanged =
-    assessed.situation.name === 'moving' || decision.action !== 'hold' || assessed.evidence.roles.here === 'unknown';
+    assessment.health.name === 'moving' || decision.action !== 'hold' || assessment.evidence.roles.here === 'unknown';
   if (duePage.page.kind === 'held' && isUnchanged && wasFailurePaged(outage, now)) return 'FailurePaged';
   if (!isPageDue(outage, duePage.topic, now)) return 'AlreadyPaged';
   const isQuiet =
     fewerWakes && duePage.page.kind === 'held' && isAwaitingNextRequest(observation, { decision, outage });
-  return isQuiet ? { ...duePage, page: { ...duePage.page, wakes: false } } : duePage;
+  return isQuiet ? { ...duePage, page: { ...duePage.page, opensIncident: false } } : duePage;
 };
 
 /**
@@ -120,7 +120,7 @@ const isAwaitingNextRequest = (
  * sends the page.
  */
 const isAnotherTakingOver = (
-  { observation, assessed: { evidence } }: AppliedPass,
+  { observation, assessment: { evidence } }: AppliedPass,
   { outage, now }: { outage: Outage; now: number },
 ): boolean => {
   const { since = 0 } = evidence.change ?? {};
@@ -135,12 +135,12 @@ const isAnotherTakingOver = (
  * Whether this secondary should take over: the primary appears to be down, and no other Region has taken over since the
  * outage began.
  */
-const shouldTakeOver = ({ observation, assessed: { evidence, situation } }: AppliedPass, since: number): boolean => {
+const shouldTakeOver = ({ observation, assessment: { evidence, health } }: AppliedPass, since: number): boolean => {
   // A Region without a cache or without `Probe` has no failed checks.
   const { roles, badSince = since, lastPromotedAt = 0 } = evidence;
-  const isUnreachable = observation.groups.get(roles.primary ?? observation.here)?.outcome === 'dark';
-  const isPrimaryDown = situation.availability.state === 'unserved' || isUnreachable;
-  const hasNoTakeover = situation.name === 'unserved' && lastPromotedAt < badSince;
+  const isUnreachable = observation.groups.get(roles.primary ?? observation.localRegion)?.outcome === 'dark';
+  const isPrimaryDown = health.availability.state === 'unserved' || isUnreachable;
+  const hasNoTakeover = health.name === 'unserved' && lastPromotedAt < badSince;
   return roles.here === 'SECONDARY' && isPreferredStandby(observation, evidence) && isPrimaryDown && hasNoTakeover;
 };
 
@@ -151,8 +151,8 @@ const shouldTakeOver = ({ observation, assessed: { evidence, situation } }: Appl
 const planGameDayPage = (pass: AppliedPass, { outage, now, fewerWakes }: CurrentOutage): DuePage | undefined => {
   const { gameDayPause: pause } = pass.causes;
   if (!pause || !isGameDayPausing(pause, now)) return undefined;
-  const { name: datastore, here: region } = pass.observation;
-  const { availability } = pass.assessed.situation;
+  const { name: datastore, localRegion: region } = pass.observation;
+  const { availability } = pass.assessment.health;
   const page = buildGameDayPausePage({
     datastore,
     region,
@@ -160,7 +160,7 @@ const planGameDayPage = (pass: AppliedPass, { outage, now, fewerWakes }: Current
     availability,
     gameDay: { pause, now },
   });
-  return { topic: 'held:GameDay', page: fewerWakes ? { ...page, wakes: false } : page };
+  return { topic: 'held:GameDay', page: fewerWakes ? { ...page, opensIncident: false } : page };
 };
 
 /**
@@ -172,16 +172,16 @@ const buildOutagePage = (
   { outage, decision, now, approveInConsole }: CurrentOutage & { decision: Decision },
 ): DuePage | SuppressionReason => {
   const { observation } = pass;
-  const { evidence, situation } = pass.assessed;
-  const { name: datastore, here: region, incident } = observation;
-  const facts = { datastore, region, outage: outage.since, availability: situation.availability };
+  const { evidence, health } = pass.assessment;
+  const { name: datastore, localRegion: region, incident } = observation;
+  const facts = { datastore, region, outage: outage.since, availability: health.availability };
   // A run that was stopped could not withdraw its approval request.
   const pendingRequest = pass.owner === 'dead' ? undefined : getPendingApproval(incident, now);
   if (pendingRequest) {
     const expiresAt = getApprovalDeadline(pendingRequest, incident.gameDayPause, now);
     return {
       topic: 'question',
-      page: buildApprovalReminderPage({ ...facts, approveInConsole, question: { ...pendingRequest, expiresAt } }),
+      page: buildApprovalReminderPage({ ...facts, approveInConsole, request: { ...pendingRequest, expiresAt } }),
     };
   }
   const { approval, claim: lock } = incident;
@@ -189,7 +189,7 @@ const buildOutagePage = (
   if (decision.action === 'ask' && pass.isLocked && approval && approval.owner === lock?.owner) return 'RunWillPage';
   const { primary } = evidence.roles;
   // This pass either publishes the primary's endpoint or reports a problem that explains why it cannot.
-  if (situation.name === 'unpublished' && primary === region) return 'Publishing';
+  if (health.name === 'unpublished' && primary === region) return 'Publishing';
   const detail = primary && primary !== region ? describeUnpublished(pass, primary) : undefined;
   if (primary && detail) {
     const requests = [buildManualRunRequest(observation, { region: primary, override: [] })];
@@ -201,17 +201,17 @@ const buildOutagePage = (
     decision,
     evidence: { ...evidence, ...getPreferredUnreachability(observation, evidence) },
     declinedAt: approval?.declinedAt,
-    beside: getExtraObservations(observation, pass.assessed),
+    extraObservations: getExtraObservations(observation, pass.assessment),
   });
   return { topic: `held:${decision.objections.map(({ guard }) => guard).join(',')}`, page };
 };
 
 /** Whether a difference page already covers everything that an outage page would report. */
-const isCoveredByDifference = ({ problems, assessed, memory: state }: AppliedPass, since: number): boolean =>
+const isCoveredByDifference = ({ problems, assessment, state }: AppliedPass, since: number): boolean =>
   problems.some((problem) => {
     if (hadIncidentBefore(state, getAlertName(problem), since)) return false;
     const isCause =
-      assessed.evidence.roles.here === 'PRIMARY' && getPagingDelay(problem) === 0 && !isPagedDaily(problem);
+      assessment.evidence.roles.here === 'PRIMARY' && getPagingDelay(problem) === 0 && !isPagedDaily(problem);
     return isCause || problem.reason === 'NotAMember' || problem.reason === 'OutageIgnored';
   });
 
@@ -219,11 +219,11 @@ const isCoveredByDifference = ({ problems, assessed, memory: state }: AppliedPas
  * Explains that another Region is the primary but its endpoint is not published. Undefined if a run in that Region
  * would not fix it.
  */
-const describeUnpublished = ({ observation, assessed }: AppliedPass, primary: Region): string | undefined => {
+const describeUnpublished = ({ observation, assessment }: AppliedPass, primary: Region): string | undefined => {
   // A run cannot be started in an unreachable Region.
   if (observation.groups.get(primary)?.outcome === 'dark') return undefined;
-  if (assessed.situation.name === 'unpublished') return assessed.situation.detail;
-  return assessed.evidence.separated ? undefined : describeAgreedMismatch(observation, primary);
+  if (assessment.health.name === 'unpublished') return assessment.health.detail;
+  return assessment.evidence.separated ? undefined : describeAgreedMismatch(observation, primary);
 };
 
 /** Paging does not require a witness. It is enough that the preferred Region does not respond to this Region. */

@@ -16,31 +16,31 @@ const resolutionCoverageMs = 15 * minuteMs;
 /** Returns the outage record after this pass, or undefined if there is nothing to keep. */
 export const getNextOutageRecord = (observed: PlannedPass, now: number): Outage | undefined => {
   if (isBeforeFirstPublication(observed)) return undefined;
-  const { observation, assessed, memory: storedState } = observed;
-  const { situation, evidence } = assessed;
-  const { here, incident } = observation;
-  const { state } = situation.availability;
+  const { observation, assessment, state: storedState } = observed;
+  const { health, evidence } = assessment;
+  const { localRegion, incident } = observation;
+  const { state } = health.availability;
   const isUnreachable =
-    observation.groups.get(getHighestEpochParameter(observation)?.primaryRegion ?? here)?.outcome === 'dark';
+    observation.groups.get(getHighestEpochParameter(observation)?.primaryRegion ?? localRegion)?.outcome === 'dark';
   // A separated Region monitors its own cluster, and the other Regions only monitor that Region.
-  const isMonitoredRemotely = situation.name === 'separated' && evidence.separated !== here && !isUnreachable;
+  const isMonitoredRemotely = health.name === 'separated' && evidence.separated !== localRegion && !isUnreachable;
   const isAvailable = state === 'served' || isMonitoredRemotely;
   // The role matters too, because a primary whose parameter points to another Region is about to republish its own
   // endpoint.
   const isReplaced =
-    (getLocalParameter(observation)?.primaryRegion ?? here) !== here && evidence.roles.here === 'SECONDARY';
+    (getLocalParameter(observation)?.primaryRegion ?? localRegion) !== localRegion &&
+    evidence.roles.here === 'SECONDARY';
   const previous = incident.outage && recordDifferencePage(incident.outage, storedState?.standing);
   const switchover = isAvailable ? undefined : detectPlannedCutover(observed, now);
   if (switchover && !switchover.isOverdue) return excludeSwitchoverPause(previous, switchover.since - fenceLeadMs);
   const outage = trackOutage(previous, {
-    isServed: isAvailable,
+    isAvailable,
     since: evidence.badSince ?? switchover?.since ?? now,
     now,
     isReplaced,
   });
   return (
-    outage &&
-    trackOutageSeverity(outage, { gravity: getOutageSeverity(situation.availability, { isUnreachable }), now })
+    outage && trackOutageSeverity(outage, { severity: getOutageSeverity(health.availability, { isUnreachable }), now })
   );
 };
 
@@ -48,12 +48,10 @@ export const getNextOutageRecord = (observed: PlannedPass, now: number): Outage 
  * Whether this Region has never published and has no known problem. Its parameter has no clients yet and `Probe` may
  * never have run, so a lack of evidence that clients can write is not an outage.
  */
-const isBeforeFirstPublication = ({ action, observation, assessed: { evidence, situation } }: PlannedPass): boolean => {
+const isBeforeFirstPublication = ({ action, observation, assessment: { evidence, health } }: PlannedPass): boolean => {
   const { epoch, outage } = observation.incident;
   const isNew = epoch === undefined && outage === undefined && getLocalParameter(observation) === undefined;
-  return (
-    isNew && action.kind !== 'hold' && evidence.badSince === undefined && situation.availability.state !== 'unserved'
-  );
+  return isNew && action.kind !== 'hold' && evidence.badSince === undefined && health.availability.state !== 'unserved';
 };
 
 /** A switchover pauses writes before it calls ElastiCache, and a pass detects the change up to a minute later. */
@@ -70,11 +68,11 @@ const detectPlannedCutover = (
   observed: ObservedPass,
   now: number,
 ): { since: number; isOverdue: boolean } | undefined => {
-  const { observation, assessed } = observed;
+  const { observation, assessment } = observed;
   const { claim: lock, intent } = observation.incident;
   if (intent?.kind === 'switchover' && intent.owner === lock?.owner && willRunPage(observed, now))
     return { since: Date.parse(intent.calledAt), isOverdue: false };
-  const { since } = assessed.evidence.change ?? {};
+  const { since } = assessment.evidence.change ?? {};
   if (since === undefined || !areAllResponding(observation) || now - since > maxCutoverMs + fenceLeadMs)
     return undefined;
   return { since, isOverdue: now - since > maxCutoverMs };

@@ -15,21 +15,13 @@ import type { FailureStreak, PagedPass, PlannedPass } from './pass.ts';
 
 /** Returns the state that the next pass needs from this one, except for the differences. */
 export const buildPassState = (pass: PagedPass): ReconcileMemory => {
-  const {
-    observation,
-    assessed,
-    memory: state,
-    retrigger,
-    readiness,
-    emptiedNotedAt,
-    adoptionNotedAt,
-    inabilities,
-  } = pass;
+  const { observation, assessment, state, retrigger, readiness, emptiedNotedAt, adoptionNotedAt, ineligibilities } =
+    pass;
   // If the pass cannot read the status, an ongoing change is assumed to continue.
-  const isStatusKnown = valueOrUndefined(observation.groups.get(observation.here)) !== undefined;
-  const changingSince = assessed.evidence.change?.since ?? (isStatusKnown ? undefined : state?.changingSince);
-  const primaryApiSeenAt = trackPrimaryApiResponse(assessed.evidence, state?.primaryApiSeenAt);
-  const acknowledgements = listAcknowledgementsToStore({ ...observation, memory: state });
+  const isStatusKnown = valueOrUndefined(observation.groups.get(observation.localRegion)) !== undefined;
+  const changingSince = assessment.evidence.change?.since ?? (isStatusKnown ? undefined : state?.changingSince);
+  const primaryApiSeenAt = trackPrimaryApiResponse(assessment.evidence, state?.primaryApiSeenAt);
+  const acknowledgements = listAcknowledgementsToStore({ ...observation, state });
   return {
     datastore: observation.name,
     ...updateRoleState(state, observation),
@@ -37,14 +29,14 @@ export const buildPassState = (pass: PagedPass): ReconcileMemory => {
     ...(observation.reported?.length && { reported: observation.reported }),
     ...retrigger,
     ...pass.releases,
-    ...(assessed.evidence.successor && { successor: assessed.evidence.successor }),
+    ...(assessment.evidence.successor && { successor: assessment.evidence.successor }),
     ...(changingSince !== undefined && { changingSince }),
     ...(primaryApiSeenAt !== undefined && { primaryApiSeenAt }),
     ...(emptiedNotedAt !== undefined && { emptiedNotedAt }),
     ...(adoptionNotedAt !== undefined && { adoptionNotedAt }),
     ...(readiness.checkedAt !== undefined && { checkedAheadAt: readiness.checkedAt }),
-    ...(readiness.obstacles.length > 0 && { obstacles: [...readiness.obstacles] }),
-    ...(inabilities.length > 0 && { inabilities: [...inabilities] }),
+    ...(readiness.blockers.length > 0 && { obstacles: [...readiness.blockers] }),
+    ...(ineligibilities.length > 0 && { inabilities: [...ineligibilities] }),
     ...(acknowledgements.length > 0 && { acknowledgements }),
   };
 };
@@ -53,7 +45,7 @@ export const buildPassState = (pass: PagedPass): ReconcileMemory => {
  * If the successor is known only from DNS, it has written its endpoint to the DNS record. That host is stored so that
  * this Region can still change the record.
  */
-const getSuccessorHost = ({ observation, assessed: { evidence } }: PlannedPass): string[] => {
+const getSuccessorHost = ({ observation, assessment: { evidence } }: PlannedPass): string[] => {
   const { successor, dns } = evidence;
   const host = dns?.record?.host;
   return successor && host && isEndpointOf(observation.datastore.replicationGroups[successor.epoch.region], host)
@@ -63,12 +55,12 @@ const getSuccessorHost = ({ observation, assessed: { evidence } }: PlannedPass):
 
 /** Tracks whether this Region has observed itself as SECONDARY, and at which epochs. */
 export const updateRoleState = (previous: RoleState | undefined, observation: Observation): RoleState => {
-  const { here, groups } = observation;
-  const members = valueOrUndefined(groups.get(here))?.members ?? [];
-  const isSecondary = members.some(({ region, role }) => region === here && role === 'SECONDARY');
+  const { localRegion, groups } = observation;
+  const members = valueOrUndefined(groups.get(localRegion))?.members ?? [];
+  const isSecondary = members.some(({ region, role }) => region === localRegion && role === 'SECONDARY');
   const secondaryAtEpoch = isSecondary ? getHighestReadEpoch(observation) : previous?.secondaryAtEpoch;
   const localEpoch = getLocalParameter(observation)?.epoch;
-  const demotedUnder = isSecondary && localEpoch?.region === here ? localEpoch : previous?.demotedUnder;
+  const demotedUnder = isSecondary && localEpoch?.region === localRegion ? localEpoch : previous?.demotedUnder;
   return {
     sawItselfSecondary: isSecondary || previous?.sawItselfSecondary === true,
     ...(secondaryAtEpoch && { secondaryAtEpoch }),
@@ -78,14 +70,14 @@ export const updateRoleState = (previous: RoleState | undefined, observation: Ob
 
 /** Returns the progress that a pass has observed on the journal's intent, for later decisions. */
 export const getIntentProgress = ({ action, observation, intentOwner }: PlannedPass): IntentProgress => {
-  const { here, groups, incident, ahead, readAt } = observation;
-  const [intent, group, now] = [getLatestIntent(incident), groups.get(here), new Date(readAt).toISOString()];
+  const { localRegion, groups, incident, ahead, readAt } = observation;
+  const [intent, group, now] = [getLatestIntent(incident), groups.get(localRegion), new Date(readAt).toISOString()];
   if (!intent || !group) return {};
   const isEmpty = action.kind === 'hold' && action.reason === 'CameBackEmpty';
   const wasIneffective = isPromotionCallPending(intent) && isRunOver(intentOwner) && hadNoEffect(group, intent, readAt);
   return {
     ...(ahead && !intent.aheadAt && { aheadAt: ahead.aheadAt }),
-    ...(!ahead && isAwaitingRoleUpdate(intent) && getReportedPrimary(group) === here && { rolesShownAt: now }),
+    ...(!ahead && isAwaitingRoleUpdate(intent) && getReportedPrimary(group) === localRegion && { rolesShownAt: now }),
     ...(isEmpty && !intent.foundEmptyAt && { foundEmptyAt: now }),
     ...(wasIneffective && { refusedAt: now }),
   };

@@ -20,15 +20,15 @@ export interface Pass {
   /** Unique per invocation. The lock owner's name is derived from it. */
   readonly requestId: string;
   /** This pass was started by a pass that waited for a promotion, so it does not wait itself. */
-  readonly follows?: boolean | undefined;
+  readonly isFollowUp?: boolean | undefined;
   /** Set if the previous passes failed. */
-  readonly failing?: FailureStreak | undefined;
+  readonly failureStreak?: FailureStreak | undefined;
 }
 
 /** The state of a pass after observing. */
 export interface ObservedPass extends PlanInput {
   /**
-   * The state in the journal. `memory` is the same, plus any failure that is only held in the warm function's memory.
+   * The state in the journal. `state` is the same, plus any failure that is only held in the warm function's memory.
    */
   readonly stored: ReconcileMemory | undefined;
   /** A run that may still be active holds the lock. */
@@ -36,7 +36,7 @@ export interface ObservedPass extends PlanInput {
   readonly readiness: Readiness;
   readonly copies: PlainParameterComparison;
   /** What prevents this Region and the preferred Region from taking over, as found by this pass. */
-  readonly inabilities: readonly Ineligibility[];
+  readonly ineligibilities: readonly Ineligibility[];
 }
 
 /** The state of a pass after planning. */
@@ -60,7 +60,7 @@ export interface Causes {
   /** A game day's pause, as recorded by the Region that runs the game day. */
   readonly gameDayPause: GameDayPause | undefined;
   /** The problems in each Region that is out of sync with this one. */
-  readonly obstacles: ReadonlyMap<Region, readonly FailoverBlocker[]>;
+  readonly blockers: ReadonlyMap<Region, readonly FailoverBlocker[]>;
 }
 
 /** The state of a pass after paging everything except its differences. */
@@ -73,7 +73,7 @@ export type Retrigger = Pick<ReconcileMemory, 'downSince' | 'attempts' | 'lastAt
 export interface Readiness {
   /** The DNS record's TTL is too long for a failover, even if the record points to the correct host. */
   readonly isTtlTooLong: boolean;
-  readonly obstacles: readonly FailoverBlocker[];
+  readonly blockers: readonly FailoverBlocker[];
   readonly checkedAt: string | undefined;
 }
 

@@ -22,29 +22,34 @@ import { isPrimaryDespiteEpoch } from './plan-primary.ts';
  */
 export const planCopy = (input: PlanInput): ReconcileAction | undefined => {
   const { observation } = input;
-  const { here, groups, published } = observation;
+  const { localRegion, groups, published } = observation;
   const [parameter, local] = [getHighestEpochParameter(observation), getLocalParameter(observation)];
   if (local && isSameEpoch(parameter?.epoch, local.epoch)) return replaceEditedCopy(observation, local);
   // A parameter that has since been superseded is ignored, even if its Region still considers itself the primary.
   if (!parameter || isSuperseded(observation, parameter)) return undefined;
   const { primaryRegion: publishedPrimary } = parameter;
-  const isPrimary = getReportedPrimary(groups.get(here)) === here;
-  const isPrimaryWithInvalidParameter = isPrimary && isInvalidParameter(published.get(here));
+  const isPrimary = getReportedPrimary(groups.get(localRegion)) === localRegion;
+  const isPrimaryWithInvalidParameter = isPrimary && isInvalidParameter(published.get(localRegion));
   // This Region's intent is newer than any copy of what it published before.
   if (isPrimaryWithInvalidParameter && getLocalIntent(observation)) return undefined;
   const isApiConfirmed = isConfirmed(observation, parameter);
   const original = valueOrUndefined(published.get(publishedPrimary));
   if (isApiConfirmed && original && isSameEpoch(original.epoch, parameter.epoch))
     return { kind: 'copy', parameter: original };
-  if (isApiConfirmed && publishedPrimary === here) return restoreLocalParameter(observation, parameter);
+  if (isApiConfirmed && publishedPrimary === localRegion) return restoreLocalParameter(observation, parameter);
   if (isPrimaryWithInvalidParameter) return undefined;
   if (isPrimaryDespiteEpoch(input)) return { kind: 'adopt' };
   // That Region may have published ahead of its API. Also, the reported roles prove nothing about a cluster that has
   // left the Global Datastore.
   const isChanging = valueOrUndefined(groups.get(publishedPrimary))?.status === 'modifying';
-  if (!isChanging && !parameter.separated && isPrimary && getReportedPrimary(groups.get(publishedPrimary)) === here) {
-    const detail = `${here} is PRIMARY, but ${publishedPrimary} is published with a higher epoch`;
-    return hold('PrimaryUnpublished', detail, { region: here, override: [] });
+  if (
+    !isChanging &&
+    !parameter.separated &&
+    isPrimary &&
+    getReportedPrimary(groups.get(publishedPrimary)) === localRegion
+  ) {
+    const detail = `${localRegion} is PRIMARY, but ${publishedPrimary} is published with a higher epoch`;
+    return hold('PrimaryUnpublished', detail, { region: localRegion, override: [] });
   }
   const unconfirmedReason = `its own API does not confirm it${isChanging ? ' yet, because the Global Datastore is modifying' : ''}`;
   const cause = isApiConfirmed ? 'its own parameter does not confirm it' : unconfirmedReason;

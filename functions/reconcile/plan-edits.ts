@@ -21,12 +21,12 @@ import { hold, holdForWriteFailure, type PlanInput, type ReconcileAction } from 
  * that they have seen, so the correct Region republishes its endpoint with a new epoch, and the others wait for it.
  */
 export const planEdits = (input: PlanInput, plannedAction: ReconcileAction): ReconcileAction | undefined => {
-  const { observation, assessed } = input;
-  const { here, published } = observation;
-  const local = findEdit(observation, here);
-  if (plannedAction.kind === 'copy' && plannedAction.parameter.primaryRegion !== here)
+  const { observation, assessment } = input;
+  const { localRegion, published } = observation;
+  const local = findEdit(observation, localRegion);
+  if (plannedAction.kind === 'copy' && plannedAction.parameter.primaryRegion !== localRegion)
     return local && compareEpochs(local.epoch, plannedAction.parameter.epoch) > 0
-      ? holdForPrimary(local, here)
+      ? holdForPrimary(local, localRegion)
       : undefined;
   const highestEdit = findHighestEpochValue([...published.keys()].map((region) => findEdit(observation, region)));
   const lastEpoch = getLastPublishedEpoch(observation);
@@ -35,13 +35,13 @@ export const planEdits = (input: PlanInput, plannedAction: ReconcileAction): Rec
     local !== undefined || (highestEdit && lastEpoch && compareEpochs(highestEdit.epoch, lastEpoch) > 0);
   if (
     !needsRepair ||
-    !(isLocalStandalone(observation) ? wasPublishedLast(observation) : keepsLocalEpoch(plannedAction, here))
+    !(isLocalStandalone(observation) ? wasPublishedLast(observation) : keepsLocalEpoch(plannedAction, localRegion))
   )
     return undefined;
-  const disagreement = isLocalStandalone(observation) ? undefined : checkRolesUnclear(assessed.evidence);
+  const disagreement = isLocalStandalone(observation) ? undefined : checkRolesUnclear(assessment.evidence);
   if (disagreement !== undefined)
     return hold('RolesUnclear', `a parameter was edited, and ${disagreement}`, {
-      region: here,
+      region: localRegion,
       override: ['RolesUnclear'],
     });
   return acceptsWrites(observation)
@@ -56,12 +56,15 @@ export const planEdits = (input: PlanInput, plannedAction: ReconcileAction): Rec
 const findEdit = (observation: Observation, region: string): PublishedEndpoint | undefined => {
   const result = observation.published.get(region);
   const value = valueOrUndefined(result);
-  const isOwnCluster = value?.primaryRegion === observation.here && isLocalStandalone(observation);
+  const isOwnCluster = value?.primaryRegion === observation.localRegion && isLocalStandalone(observation);
   return isOwnCluster && isSuspect(observation, value) ? value : getRefutedValue(result);
 };
 
-const holdForPrimary = ({ epoch }: PublishedEndpoint, here: string): ReconcileAction =>
-  hold('Unconfirmed', `the parameter in ${here} has epoch ${formatEpoch(epoch)}, which the primary has not published`);
+const holdForPrimary = ({ epoch }: PublishedEndpoint, localRegion: string): ReconcileAction =>
+  hold(
+    'Unconfirmed',
+    `the parameter in ${localRegion} has epoch ${formatEpoch(epoch)}, which the primary has not published`,
+  );
 
 const getLastPublishedEpoch = (observation: Observation): Epoch | undefined =>
   findHighestEpoch([
@@ -72,20 +75,21 @@ const getLastPublishedEpoch = (observation: Observation): Epoch | undefined =>
 
 /** Repairing an edit must not move clients to a cluster that has merely left its Global Datastore. */
 const wasPublishedLast = (observation: Observation): boolean => {
-  const local = observation.published.get(observation.here);
+  const local = observation.published.get(observation.localRegion);
   const isRead = local?.outcome === 'answered' || isInvalidParameter(local);
-  return isRead && getLastPublishedEpoch(observation)?.region === observation.here;
+  return isRead && getLastPublishedEpoch(observation)?.region === observation.localRegion;
 };
 
 /** Whether the plan treats this Region as the primary and would keep its existing epoch. */
-const keepsLocalEpoch = (plannedAction: ReconcileAction, here: string): boolean =>
-  plannedAction.kind === 'finish' || ('parameter' in plannedAction && plannedAction.parameter?.primaryRegion === here);
+const keepsLocalEpoch = (plannedAction: ReconcileAction, localRegion: string): boolean =>
+  plannedAction.kind === 'finish' ||
+  ('parameter' in plannedAction && plannedAction.parameter?.primaryRegion === localRegion);
 
 /** Reconstructs the value that the edit replaced. A repair is not a promotion, so it does not start a cooldown. */
 const getPreviousValue = (observation: Observation, local: PublishedEndpoint | undefined): PreviousPublication => {
-  const { here, incident } = observation;
+  const { localRegion, incident } = observation;
   const validValue = getHighestTrustedParameter(observation);
   const calledAt = incident.intent?.kind === 'promote' ? incident.intent.calledAt : local?.promotedAt;
-  const promotedAt = validValue?.primaryRegion === here ? validValue.promotedAt : calledAt;
-  return { primaryRegion: here, promotedAt, ...(isLocalStandalone(observation) && { separated: true }) };
+  const promotedAt = validValue?.primaryRegion === localRegion ? validValue.promotedAt : calledAt;
+  return { primaryRegion: localRegion, promotedAt, ...(isLocalStandalone(observation) && { separated: true }) };
 };

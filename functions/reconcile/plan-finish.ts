@@ -32,13 +32,13 @@ export const planFinish = (input: PlanInput): ReconcileAction | undefined => {
   return (isStandaloneCluster ? undefined : holdIfEmpty(input, intent)) ?? { kind: 'finish', epoch: intent.epoch };
 };
 
-const isSeparationUnpublished = ({ observation: { here, published } }: PlanInput, intent: Intent): boolean =>
-  intent.separateCalledAt !== undefined && (!intent.publishedAt || isInvalidParameter(published.get(here)));
+const isSeparationUnpublished = ({ observation: { localRegion, published } }: PlanInput, intent: Intent): boolean =>
+  intent.separateCalledAt !== undefined && (!intent.publishedAt || isInvalidParameter(published.get(localRegion)));
 
 const isPromotionUnpublished = (input: PlanInput, intent: Intent): boolean => {
   const { observation } = input;
-  const group = observation.groups.get(observation.here);
-  if (getReportedPrimary(group) !== observation.here || !findLocalMember(valueOrUndefined(group), observation))
+  const group = observation.groups.get(observation.localRegion);
+  if (getReportedPrimary(group) !== observation.localRegion || !findLocalMember(valueOrUndefined(group), observation))
     return false;
   if (getSeparatedRegion(observation) || isPublishedCorrectly(observation)) return false;
   return intent.publishedAt ? !getLocalParameter(observation) : !neverTookEffect(input, intent);
@@ -63,11 +63,14 @@ const neverTookEffect = ({ observation, intentOwner }: PlanInput, intent: Intent
  * operator can prevent it.
  */
 const holdIfEmpty = ({ observation }: PlanInput, intent: Intent): ReconcileAction | undefined => {
-  const { here, touch, readAt, datastore } = observation;
-  const fault = detectKeyLoss(listLocalShards(touch), { calledAt: intent.calledAt, now: readAt });
+  const { localRegion, touchResult, readAt, datastore } = observation;
+  const fault = detectKeyLoss(listLocalShards(touchResult), { calledAt: intent.calledAt, now: readAt });
   if (intent.kind !== 'promote' || intent.publishedAt !== undefined || fault === undefined) return undefined;
   const { foundEmptyAt } = intent;
   if (foundEmptyAt !== undefined && readAt - Date.parse(foundEmptyAt) >= datastore.policy.approval * 1000)
     return undefined;
-  return hold('CameBackEmpty', `${here} was promoted but has lost its keys: ${fault}`, { region: here, override: [] });
+  return hold('CameBackEmpty', `${localRegion} was promoted but has lost its keys: ${fault}`, {
+    region: localRegion,
+    override: [],
+  });
 };

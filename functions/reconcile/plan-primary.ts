@@ -15,8 +15,8 @@ import { hold, holdForWriteFailure } from './action.ts';
 
 /** Plans the action for a Region that reports itself as the primary and has no intent to finish. */
 export const planPrimary = (input: PlanInput): ReconcileAction => {
-  const { observation, assessed, memory: state } = input;
-  const { here } = observation;
+  const { observation, assessment, state } = input;
+  const { localRegion } = observation;
   const isWritable = acceptsWrites(observation);
   // After a demotion, clients may have an epoch that this Region has never read.
   if (isPublishedCorrectly(observation) && !wasDemoted(state, getLocalParameter(observation)?.epoch)) {
@@ -27,10 +27,10 @@ export const planPrimary = (input: PlanInput): ReconcileAction => {
       ? holdForWriteFailure(observation)
       : { kind: 'settled', parameter };
   }
-  const disagreement = checkRolesUnclear(assessed.evidence);
+  const disagreement = checkRolesUnclear(assessment.evidence);
   if (disagreement !== undefined) {
-    const detail = `${here} reports itself as PRIMARY, but ${disagreement}`;
-    return hold('RolesUnclear', detail, { region: here, override: ['RolesUnclear'] });
+    const detail = `${localRegion} reports itself as PRIMARY, but ${disagreement}`;
+    return hold('RolesUnclear', detail, { region: localRegion, override: ['RolesUnclear'] });
   }
   if (!isWritable) return holdForWriteFailure(observation);
   if (isFirstPublication(observation)) return { kind: 'first' };
@@ -40,7 +40,7 @@ export const planPrimary = (input: PlanInput): ReconcileAction => {
   const cause = state?.sawItselfSecondary
     ? 'but was last observed as SECONDARY at a different epoch'
     : 'but was never observed as SECONDARY';
-  return hold('PrimaryUnpublished', `${here} is PRIMARY, ${cause}`, { region: here, override: [] });
+  return hold('PrimaryUnpublished', `${localRegion} is PRIMARY, ${cause}`, { region: localRegion, override: [] });
 };
 
 /**
@@ -71,7 +71,7 @@ export const isPublishedCorrectly = (observation: Observation): boolean => {
  * Whether this Region observed itself as SECONDARY at the highest epoch. If it is PRIMARY now, it was promoted after
  * that.
  */
-const wasPromotedSince = ({ observation, memory: state }: PlanInput): boolean =>
+const wasPromotedSince = ({ observation, state }: PlanInput): boolean =>
   state?.sawItselfSecondary === true && isSameEpoch(state.secondaryAtEpoch, getHighestReadEpoch(observation));
 
 /**
@@ -83,9 +83,10 @@ const wasPromotedSince = ({ observation, memory: state }: PlanInput): boolean =>
  * this Region's own promotion, and clients must not wait for that.
  */
 export const isUndisputed = (input: PlanInput): boolean => {
-  const { observation, assessed } = input;
-  const { roles, separated, change } = assessed.evidence;
-  const doRegionsAgree = roles.primary === observation.here && checkRolesUnclear(assessed.evidence) === undefined;
+  const { observation, assessment } = input;
+  const { roles, separated, change } = assessment.evidence;
+  const doRegionsAgree =
+    roles.primary === observation.localRegion && checkRolesUnclear(assessment.evidence) === undefined;
   const isSettled =
     separated === undefined &&
     ((change === undefined && !hasRecentCompetingPromotion(observation)) || wasPromotedSince(input));
@@ -93,9 +94,9 @@ export const isUndisputed = (input: PlanInput): boolean => {
 };
 
 /** Whether another Region has published its own promotion so recently that the reported roles may predate it. */
-const hasRecentCompetingPromotion = ({ here, published, readAt }: Observation): boolean => {
-  const { primaryRegion = here } = { ...getHighestEpochParameter({ published }) };
-  const remote = primaryRegion === here ? undefined : valueOrUndefined(published.get(primaryRegion));
+const hasRecentCompetingPromotion = ({ localRegion, published, readAt }: Observation): boolean => {
+  const { primaryRegion = localRegion } = { ...getHighestEpochParameter({ published }) };
+  const remote = primaryRegion === localRegion ? undefined : valueOrUndefined(published.get(primaryRegion));
   return (
     remote?.primaryRegion === primaryRegion &&
     remote.promotedAt !== undefined &&
@@ -114,7 +115,8 @@ export const isPrimaryDespiteEpoch = (input: PlanInput): boolean =>
 const hasHighestEpoch = (observation: Observation): boolean => {
   const parameter = getHighestEpochParameter(observation);
   return (
-    parameter?.primaryRegion === observation.here && isSameEpoch(parameter.epoch, getHighestReadEpoch(observation))
+    parameter?.primaryRegion === observation.localRegion &&
+    isSameEpoch(parameter.epoch, getHighestReadEpoch(observation))
   );
 };
 

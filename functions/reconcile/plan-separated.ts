@@ -10,10 +10,10 @@ import { holdForWriteFailure, type PlanInput, type ReconcileAction } from './act
 export const planSeparated = ({ observation }: PlanInput): ReconcileAction | undefined => {
   const parameter = findPublishedSeparation(observation);
   if (!parameter) return undefined;
-  const { here, groups, datastore } = observation;
+  const { localRegion, groups, datastore } = observation;
   const { primaryRegion: separatedRegionName } = parameter;
   const group = datastore.globalReplicationGroupId;
-  const isPrimary = getReportedPrimary(groups.get(here)) === here;
+  const isPrimary = getReportedPrimary(groups.get(localRegion)) === localRegion;
   // A cluster that has left a Global Datastore can never rejoin it, so the Global Datastore was rebuilt or the
   // parameter was edited.
   const isMemberAgain = getReportedPrimary(groups.get(separatedRegionName)) === separatedRegionName;
@@ -23,14 +23,16 @@ export const planSeparated = ({ observation }: PlanInput): ReconcileAction | und
     notice: { reason: 'Separated', detail, ...(isMemberAgain && { regionToRepublish: separatedRegionName }) },
   });
 
-  if (separatedRegionName !== here) {
+  if (separatedRegionName !== localRegion) {
     const remainder = isPrimary
-      ? `${here} is PRIMARY of what remains of ${group} and accepts writes that never reach ${separatedRegionName}`
-      : `${here} hosts what remains of ${group}`;
+      ? `${localRegion} is PRIMARY of what remains of ${group} and accepts writes that never reach ${separatedRegionName}`
+      : `${localRegion} hosts what remains of ${group}`;
     return toReminder(`${separatedRegionName} is published as separated; ${remainder}`);
   }
   if (!isLocalStandalone(observation))
-    return isPrimary ? toReminder(`${here} is still published as separated but is now PRIMARY of ${group}`) : undefined;
-  if (!parameter.byHand) return toReminder(`${here} left ${group} and accepts writes independently`);
+    return isPrimary
+      ? toReminder(`${localRegion} is still published as separated but is now PRIMARY of ${group}`)
+      : undefined;
+  if (!parameter.byHand) return toReminder(`${localRegion} left ${group} and accepts writes independently`);
   return acceptsWrites(observation) ? { kind: 'adopt' } : holdForWriteFailure(observation);
 };

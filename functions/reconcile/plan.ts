@@ -41,52 +41,53 @@ const needsOnlyPublication = (input: PlanInput): boolean =>
  * epoch.
  */
 const planByEpochs = (input: PlanInput): ReconcileAction | undefined => {
-  const { here, published } = input.observation;
-  const local = published.get(here);
+  const { localRegion, published } = input.observation;
+  const local = published.get(localRegion);
   if (local?.outcome !== 'answered' && !isInvalidParameter(local))
-    return hold('Unreadable', `the parameter in ${here}: ${local?.detail ?? 'not read'}`);
+    return hold('Unreadable', `the parameter in ${localRegion}: ${local?.detail ?? 'not read'}`);
   const copyAction = planCopy(input);
   // Another Region's new epoch is higher than anything in a lost journal, so copying it brings the journal up to date.
-  if (copyAction?.kind === 'copy' && copyAction.parameter.primaryRegion !== here) return copyAction;
+  if (copyAction?.kind === 'copy' && copyAction.parameter.primaryRegion !== localRegion) return copyAction;
   const missingEpoch = findEpochMissingFromJournal(input.observation);
   return missingEpoch ? planLostJournal(input, missingEpoch) : copyAction;
 };
 
 const planLostJournal = (input: PlanInput, missingEpoch: Epoch): ReconcileAction => {
-  const { observation, assessed } = input;
+  const { observation, assessment } = input;
   const detail = describeJournalBehind(missingEpoch);
   // If all Regions agree on the primary, the journal's lost contents do not matter.
   if (isUndisputed(input) && areAllResponding(observation)) return { kind: 'adopt', recovered: detail };
-  if (assessed.evidence.roles.here !== 'PRIMARY') return hold('JournalBehind', detail);
+  if (assessment.evidence.roles.here !== 'PRIMARY') return hold('JournalBehind', detail);
   // No override can publish the endpoint of a primary that does not accept writes. An operator must repair its cluster
   // first.
-  if (assessed.situation.name === 'unserved' && !acceptsWrites(observation)) return holdForWriteFailure(observation);
-  return hold('JournalBehind', detail, { region: observation.here, override: ['JournalBehind'] });
+  if (assessment.health.name === 'unserved' && !acceptsWrites(observation)) return holdForWriteFailure(observation);
+  return hold('JournalBehind', detail, { region: observation.localRegion, override: ['JournalBehind'] });
 };
 
 /** Plans the action based on this Region's role in the Global Datastore. */
 const planByRole = (input: PlanInput): ReconcileAction => {
   const { observation } = input;
-  const { here } = observation;
-  const group = observation.groups.get(here);
+  const { localRegion } = observation;
+  const group = observation.groups.get(localRegion);
   // A Region that has left its Global Datastore may no longer be able to describe it, but its own cluster shows that it
   // left.
   if (isLocalStandalone(observation)) return holdForNonMember(observation);
-  if (group?.outcome !== 'answered') return hold('Unreadable', `the roles in ${here}: ${group?.detail ?? 'not read'}`);
+  if (group?.outcome !== 'answered')
+    return hold('Unreadable', `the roles in ${localRegion}: ${group?.detail ?? 'not read'}`);
   if (!findLocalMember(group.value, observation)) return holdForNonMember(observation);
 
   const primary = getSinglePrimary(group.value);
-  if (primary === undefined) return hold('RolesUnclear', `${here} does not report exactly one PRIMARY`);
-  if (primary === here) return planPrimary(input);
+  if (primary === undefined) return hold('RolesUnclear', `${localRegion} does not report exactly one PRIMARY`);
+  if (primary === localRegion) return planPrimary(input);
   const parameter = getHighestEpochParameter(observation);
   if (!parameter || parameter.primaryRegion === primary) return { kind: 'settled', parameter };
-  const detail = `${here} reports ${primary} as PRIMARY, but ${parameter.primaryRegion} is published`;
+  const detail = `${localRegion} reports ${primary} as PRIMARY, but ${parameter.primaryRegion} is published`;
   return hold('PrimaryUnpublished', detail, { region: primary, override: [] });
 };
 
-const holdForNonMember = ({ here, datastore }: Observation): ReconcileAction =>
+const holdForNonMember = ({ localRegion, datastore }: Observation): ReconcileAction =>
   hold(
     'NotAMember',
-    `${here} does not list ${datastore.replicationGroups[here] ?? 'its replication group'} in ` +
+    `${localRegion} does not list ${datastore.replicationGroups[localRegion] ?? 'its replication group'} in ` +
       `${datastore.globalReplicationGroupId}. It may have been separated, and is excluded from failover`,
   );

@@ -36,14 +36,14 @@ interface PassResult {
   /** Why the key in the cache does not contain the published epoch. */
   readonly primaryKeyProblem?: Problem | undefined;
   /** The problems in Regions that are out of sync with this one. */
-  readonly obstacles?: Causes['obstacles'];
+  readonly blockers?: Causes['blockers'];
   readonly now: Date;
 }
 
 /** Lists every problem that a pass detects, most urgent first. */
 export const listPassProblems = (
   pass: PlannedPass,
-  { unresolved, primaryKeyProblem, obstacles: blockers, now }: PassResult,
+  { unresolved, primaryKeyProblem, blockers, now }: PassResult,
 ): readonly Problem[] =>
   [
     detectRevertedPromotion(pass),
@@ -76,14 +76,14 @@ const isSymptom = (problem: Problem, problems: readonly Problem[]): boolean =>
 /** Whether another page has already reported the problem. */
 const isReportedElsewhere = (
   problem: Problem,
-  { observation, assessed: { situation, evidence } }: PlannedPass,
+  { observation, assessment: { health, evidence } }: PlannedPass,
 ): boolean => {
   if (getProblemDefinition(problem).dataLossFollowUp !== undefined) return false;
   // During an outage, the outage pages report what is blocking recovery.
   const isCoveredByOutagePage =
     evidence.roles.here !== 'PRIMARY' ||
-    (situation.name === 'unserved' && getProblemDefinition(problem).explains === 'nothing');
-  if (situation.availability.state !== 'served' && isCoveredByOutagePage && getPagingDelay(problem) > 0) return true;
+    (health.name === 'unserved' && getProblemDefinition(problem).causes === 'nothing');
+  if (health.availability.state !== 'served' && isCoveredByOutagePage && getPagingDelay(problem) > 0) return true;
   // The failover page has already opened an incident and reported that the DNS record was not updated.
   const lastPage = observation.incident.outage?.told.at(-1);
   const hasAlerted = lastPage?.topic === 'over' && !('isQuiet' in lastPage);
@@ -97,9 +97,9 @@ const isReportedElsewhere = (
  * the old primary.
  */
 const detectRevertedPromotion = ({ observation }: PlannedPass): Problem | undefined => {
-  const { here, groups, incident } = observation;
+  const { localRegion, groups, incident } = observation;
   const intent = getLatestIntent(incident);
-  if (!intent?.publishedAt || !isPromotionReverted(valueOrUndefined(groups.get(here)), intent)) return undefined;
+  if (!intent?.publishedAt || !isPromotionReverted(valueOrUndefined(groups.get(localRegion)), intent)) return undefined;
   // The role change may not have been recorded in this journal. Only a failback republishes the old Region's endpoint
   // without a new `promotedAt`.
   const { primaryRegion, promotedAt = '' } = getHighestEpochParameter(observation) ?? {};
@@ -107,7 +107,7 @@ const detectRevertedPromotion = ({ observation }: PlannedPass): Problem | undefi
   const detail = `${describeRevertedPromotion(intent)}. The first write was at about ${formatTime(intent.publishedAt)}`;
   // This is indistinguishable from a stale API response until the local nodes are demoted or the old primary's endpoint
   // is republished.
-  const mayBeStaleView = hasWritableNode(observation) && primaryRegion === here;
+  const mayBeStaleView = hasWritableNode(observation) && primaryRegion === localRegion;
   return { reason: 'PromotionUndone', detail, ...(mayBeStaleView && { afterMs: transientMs }) };
 };
 
@@ -136,13 +136,13 @@ const detectUnreadableSwitch = ({ observation }: PlannedPass): Problem | undefin
 };
 
 /** Detects an outage for which no run starts because automation is off. Whoever turned it off may have forgotten. */
-const detectIgnoredOutage = ({ observation, assessed, isLocked }: PlannedPass, now: Date): Problem | undefined => {
-  const { evidence, situation } = assessed;
-  const { name: datastore, here: region, automation } = observation;
+const detectIgnoredOutage = ({ observation, assessment, isLocked }: PlannedPass, now: Date): Problem | undefined => {
+  const { evidence, health } = assessment;
+  const { name: datastore, localRegion: region, automation } = observation;
   const { policy } = observation.datastore;
   const exceedsThreshold =
     evidence.badSince !== undefined && now.getTime() - evidence.badSince >= policy.persistence * 1000;
-  if (isLocked || automation !== 'off' || situation.name !== 'unserved' || !exceedsThreshold) return undefined;
+  if (isLocked || automation !== 'off' || health.name !== 'unserved' || !exceedsThreshold) return undefined;
   // The page shows what a manual run in this Region would find, and includes the request to start it.
   const decision = decide({ ...evidence, trigger: 'manual' }, policy, now.getTime());
   const { objections: guardFailures } = decision;
@@ -152,15 +152,15 @@ const detectIgnoredOutage = ({ observation, assessed, isLocked }: PlannedPass, n
   const alternative = cannotTakeOver && findFailoverAlternative(buildFactsFromEvidence(evidence));
   return {
     reason: 'OutageIgnored',
-    detail: `${situation.detail}, but ${describeAutomationOff(observation)}`,
+    detail: `${health.detail}, but ${describeAutomationOff(observation)}`,
     facts: [...guardFailures.map(formatGuardViolation), ...formatFailoverImpact(evidence)],
     details: formatReconcileEvidence(evidence),
     requests: [
       guardFailures.length > 0
         ? buildOverrideRequest(region, override, { isOutage: true })
-        : { why: `To fail over to ${region}`, purpose: 'EndOutage', region, input: { datastore } },
+        : { label: `To fail over to ${region}`, purpose: 'EndOutage', region, input: { datastore } },
     ],
-    ...(alternative && { todo: describeStepIfAny(alternative), requests: [] }),
+    ...(alternative && { action: describeStepIfAny(alternative), requests: [] }),
   };
 };
 
@@ -172,9 +172,9 @@ const detectCutoverBlockedByPause = (pass: PlannedPass, unresolved: Problem | un
   const cutover = getPendingCutover(pass);
   if (unresolved?.reason !== 'AutomationOff' || cutover?.since === undefined) return undefined;
   // The hourly reminder resets the `AutomationOff` timestamp. That must not cause this problem to be resolved.
-  const isPaged = getLastPagedAt(pass.memory, cutover.reason) !== undefined;
-  return isPaged || hadIncidentBefore(pass.memory, unresolved.reason, Date.parse(cutover.since))
-    ? { ...unresolved, reason: cutover.reason, todo: getProblemDefinition(unresolved).todo }
+  const isPaged = getLastPagedAt(pass.state, cutover.reason) !== undefined;
+  return isPaged || hadIncidentBefore(pass.state, unresolved.reason, Date.parse(cutover.since))
+    ? { ...unresolved, reason: cutover.reason, action: getProblemDefinition(unresolved).action }
     : undefined;
 };
 
@@ -188,18 +188,18 @@ const getPendingCutover = ({
   if (action.kind === 'copy' && action.parameter.primaryRegion !== getLocalParameter(observation)?.primaryRegion)
     return { reason: 'NotFollowing', since: action.parameter.promotedAt };
   const isPublication = action.kind === 'adopt' || action.kind === 'finish';
-  return isPublication && getHighestEpochParameter(observation)?.primaryRegion !== observation.here
+  return isPublication && getHighestEpochParameter(observation)?.primaryRegion !== observation.localRegion
     ? { reason: 'PrimaryUnpublished', since: observation.incident.outage?.downSince }
     : undefined;
 };
 
 /** Lists everything that would hinder the next failover, so that operators find out in advance. */
 export const listReadinessWarnings = (pass: PlannedPass): readonly Problem[] => {
-  const { action, assessed } = pass;
+  const { action, assessment } = pass;
   // This cluster is excluded from failover, which is reported separately.
-  if (assessed.evidence.separated !== undefined || (action.kind === 'hold' && action.reason === 'NotAMember'))
+  if (assessment.evidence.separated !== undefined || (action.kind === 'hold' && action.reason === 'NotAMember'))
     return [];
-  const isMuted = assessed.situation.availability.state !== 'served';
+  const isMuted = assessment.health.availability.state !== 'served';
   // During an outage, the outage pages report these problems. A problem that was already paged is not paged again
   // afterwards.
   const failoverProblems = [detectStandbyDown, listUnreachableRegionProblems, listReadinessProblems]
@@ -208,18 +208,18 @@ export const listReadinessWarnings = (pass: PlannedPass): readonly Problem[] => 
   return [...failoverProblems, ...detectUnknownMembers(pass), ...detectIgnoredAcknowledgement(pass)];
 };
 
-const detectStandbyDown = ({ observation, assessed }: PlannedPass): Problem[] =>
-  assessed.evidence.roles.here === 'SECONDARY' ? toProblems('StandbyDown', findStandbyDownReason(observation)) : [];
+const detectStandbyDown = ({ observation, assessment }: PlannedPass): Problem[] =>
+  assessment.evidence.roles.here === 'SECONDARY' ? toProblems('StandbyDown', findStandbyDownReason(observation)) : [];
 
 /** An unreachable Region cannot report that it is down, so the primary reports it. */
-const listUnreachableRegionProblems = ({ observation, assessed }: PlannedPass): Problem[] => {
-  if (assessed.evidence.roles.here !== 'PRIMARY') return [];
-  const { here, groups } = observation;
+const listUnreachableRegionProblems = ({ observation, assessment }: PlannedPass): Problem[] => {
+  if (assessment.evidence.roles.here !== 'PRIMARY') return [];
+  const { localRegion, groups } = observation;
   const noStandbyProblems = toProblems('NoStandby', findNoStandbyReason(observation));
   // While `NoStandby` is active, no pages are sent for individual Regions. They stay in the list so that they are not
   // reported as resolved.
   const regionProblems = (groups.size > 2 ? listUnreachableStandbys(observation) : []).map((region): Problem => {
-    const detail = `${here} cannot reach ElastiCache in ${region}`;
+    const detail = `${localRegion} cannot reach ElastiCache in ${region}`;
     return { reason: 'StandbyAway', of: region, detail, ...(noStandbyProblems.length > 0 && { isMuted: true }) };
   });
   return [...noStandbyProblems, ...regionProblems];
@@ -229,7 +229,7 @@ const listUnreachableRegionProblems = ({ observation, assessed }: PlannedPass): 
  * Returns the readiness findings, except those that every pass checks again. Findings of the same kind are merged into
  * one problem.
  */
-const listReadinessProblems = ({ readiness: { obstacles: blockers }, observation }: PlannedPass): Problem[] =>
+const listReadinessProblems = ({ readiness: { blockers }, observation }: PlannedPass): Problem[] =>
   [...Map.groupBy(blockers, ({ reason }) => toProblemName(reason))]
     .filter(
       ([reason]) =>
@@ -240,15 +240,15 @@ const listReadinessProblems = ({ readiness: { obstacles: blockers }, observation
       detail: problems.map(({ detail }) => detail).join('; '),
       // An unreadable shard does not indicate a resync. Page for it before the alarm for failing cache reads fires.
       ...(reason === 'ShardNotReplicated' &&
-        findProbeFailureReason('SECONDARY', observation.touch) && { afterMs: transientMs }),
+        findProbeFailureReason('SECONDARY', observation.touchResult) && { afterMs: transientMs }),
     }));
 
 /**
  * A Region that was removed from the configuration keeps running with the old configuration until its stack is
  * destroyed.
  */
-const detectUnknownMembers = ({ observation: { here, groups, datastore } }: PlannedPass): Problem[] => {
-  const members = valueOrUndefined(groups.get(here))?.members ?? [];
+const detectUnknownMembers = ({ observation: { localRegion, groups, datastore } }: PlannedPass): Problem[] => {
+  const members = valueOrUndefined(groups.get(localRegion))?.members ?? [];
   const unknownMembers = members.filter(({ region }) => datastore.replicationGroups[region] === undefined);
   if (unknownMembers.length === 0) return [];
   const detail = `${unknownMembers.map(({ region }) => region).join(', ')}: a member of ${datastore.globalReplicationGroupId} that is not listed in failover.config.ts`;
@@ -256,8 +256,8 @@ const detectUnknownMembers = ({ observation: { here, groups, datastore } }: Plan
 };
 
 /** Detects an acknowledgement that has no effect, although its author believes that it ended the cooldown. */
-const detectIgnoredAcknowledgement = ({ observation, assessed }: PlannedPass): Problem[] => {
-  const validationError = validateAcknowledgement(observation, assessed.evidence.acknowledgement);
+const detectIgnoredAcknowledgement = ({ observation, assessment }: PlannedPass): Problem[] => {
+  const validationError = validateAcknowledgement(observation, assessment.evidence.acknowledgement);
   return toProblems(
     'AcknowledgementIgnored',
     validationError && `the acknowledgement for ${observation.name} ${validationError}`,

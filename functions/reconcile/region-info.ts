@@ -11,14 +11,14 @@ type RegionInfoResponse = { readonly [Member in keyof Required<RegionInfo>]: Reg
 
 /** The journal data for the requested datastore, if the request specifies one. */
 interface StoredState extends Pick<RegionInfo, 'gameDayPause'> {
-  readonly memory: ReconcileMemory | undefined;
+  readonly state: ReconcileMemory | undefined;
   readonly now: number;
 }
 
 /** Builds the status that this Region reports to another Region. */
 export const buildRegionInfo = (
   { config, region, deployment = 'unknown' }: Pick<Settings, 'config' | 'region' | 'deployment'>,
-  { memory: state, gameDayPause, now }: StoredState,
+  { state, gameDayPause, now }: StoredState,
 ): RegionInfoResponse => {
   const blockers = listFailoverBlockers(state);
   // `Probe` may have stopped too, in which case this Region cannot page. The primary Region pages instead.

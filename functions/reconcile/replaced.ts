@@ -19,10 +19,10 @@ import { describeAutomationOff } from './unresolved.ts';
  */
 export const getFencingEpoch = ({
   observation,
-  memory: state,
-}: Pick<PlannedPass, 'observation' | 'memory'>): Epoch | undefined => {
+  state,
+}: Pick<PlannedPass, 'observation' | 'state'>): Epoch | undefined => {
   if (!mayFence(observation)) return undefined;
-  const successor = findSuccessor({ ...observation, memory: state });
+  const successor = findSuccessor({ ...observation, state });
   return successor?.hearsay ? undefined : successor?.epoch;
 };
 
@@ -31,9 +31,10 @@ export const getFencingEpoch = ({
  * could be one.
  */
 export const mayBeReplacedUndetected = (observation: Observation): boolean => {
-  const { here, published } = observation;
+  const { localRegion, published } = observation;
   const isPublishedPrimary =
-    getLocalParameter(observation)?.primaryRegion === here && getHighestReadEpoch(observation)?.region === here;
+    getLocalParameter(observation)?.primaryRegion === localRegion &&
+    getHighestReadEpoch(observation)?.region === localRegion;
   return (
     mayFence(observation) && isPublishedPrimary && [...published.values()].some(({ outcome }) => outcome === 'dark')
   );
@@ -46,10 +47,10 @@ const mayFence = ({ datastore, automation }: Observation): boolean =>
  * Returns the successor that must be paged, because this Region's cache may still accept writes and this pass will not
  * stop that.
  */
-export const findSuccessorToPage = ({ action, observation, assessed }: PlannedPass): Successor | undefined => {
-  const { successor, separated } = assessed.evidence;
+export const findSuccessorToPage = ({ action, observation, assessment }: PlannedPass): Successor | undefined => {
+  const { successor, separated } = assessment.evidence;
   const isUnresolved = action.kind === 'settled' || (action.kind === 'hold' && action.reason !== 'RunAtWork');
-  const isWritable = hasWritableNode(observation) || valueOrUndefined(observation.touch)?.remote?.wrote === true;
+  const isWritable = hasWritableNode(observation) || valueOrUndefined(observation.touchResult)?.remote?.wrote === true;
   // The separation page has its own instructions.
   const isReported = separated !== undefined && action.kind === 'settled';
   return isUnresolved && isWritable && !isReported ? successor : undefined;
@@ -72,13 +73,13 @@ export const withSuccessor = (
   pass: PlannedPass,
   { problems, announced: announcedEpoch }: PassResult,
 ): readonly Problem[] => {
-  const { observation, assessed } = pass;
+  const { observation, assessment } = pass;
   // A cache that is down may recover and accept writes, and a problem that was already paged would not be paged again
   // at that point.
   const areRolesUnclear =
-    assessed.evidence.roles.here === 'PRIMARY' &&
+    assessment.evidence.roles.here === 'PRIMARY' &&
     problems.some(({ reason, isMuted }) => reason === 'RolesUnclear' && !isMuted);
-  const successor = areRolesUnclear ? assessed.evidence.successor : findSuccessorToPage(pass);
+  const successor = areRolesUnclear ? assessment.evidence.successor : findSuccessorToPage(pass);
   // `NotDemoted` is based on what ElastiCache itself reports, and already gives the operator everything they need.
   if (!successor || problems.some(({ reason }) => reason === 'NotDemoted')) return problems;
   const symptom: Problem = problems.find(({ reason }) => symptoms.includes(reason)) ?? {
@@ -94,54 +95,54 @@ export const withSuccessor = (
   ];
 };
 
-type Guidance = Pick<Problem, 'todo' | 'facts'>;
+type Guidance = Pick<Problem, 'action' | 'facts'>;
 
 const adviseOnPublishedSuccessor = (
   observation: Observation,
   { epoch }: Successor,
   announcedEpoch: Epoch | undefined,
 ): Guidance => {
-  const { here } = observation;
+  const { localRegion } = observation;
   const { region: successorRegion } = epoch;
-  const isParameterStale = getLocalParameter(observation)?.primaryRegion === here;
+  const isParameterStale = getLocalParameter(observation)?.primaryRegion === localRegion;
   return {
-    todo: withStatement(
+    action: withStatement(
       'StrayWrites',
-      `Keep writers away from ${here} and point them to ${successorRegion}. Only ${successorRegion} will keep its data.`,
+      `Keep writers away from ${localRegion} and point them to ${successorRegion}. Only ${successorRegion} will keep its data.`,
     ),
     facts: [
-      `${successorRegion} was promoted after ${here}. When the two Regions reconnect, ${here} will resync from it and lose its own writes.`,
+      `${successorRegion} was promoted after ${localRegion}. When the two Regions reconnect, ${localRegion} will resync from it and lose its own writes.`,
       ...describePrimaryKey(observation, announcedEpoch),
-      ...(isParameterStale ? [`The parameter in ${here} still points to ${here}.`] : []),
-      `Publish ${here} only if ${successorRegion} is permanently lost. See the runbook for the command.`,
+      ...(isParameterStale ? [`The parameter in ${localRegion} still points to ${localRegion}.`] : []),
+      `Publish ${localRegion} only if ${successorRegion} is permanently lost. See the runbook for the command.`,
     ],
   };
 };
 
 const describePrimaryKey = (observation: Observation, announcedEpoch: Epoch | undefined): string[] => {
-  const { here, automation } = observation;
+  const { localRegion, automation } = observation;
   if (!announcedEpoch) return [];
-  const key = `The key ${redisKeys.primary} in ${here}`;
-  if (announcedEpoch.region !== here)
-    return [`${key} points to ${announcedEpoch.region}, so clients that follow it do not write to ${here}.`];
+  const key = `The key ${redisKeys.primary} in ${localRegion}`;
+  if (announcedEpoch.region !== localRegion)
+    return [`${key} points to ${announcedEpoch.region}, so clients that follow it do not write to ${localRegion}.`];
   return [
-    `${key} still points to ${here}${mayAct(automation) ? '' : `, because ${describeAutomationOff(observation)}`}.`,
+    `${key} still points to ${localRegion}${mayAct(automation) ? '' : `, because ${describeAutomationOff(observation)}`}.`,
   ];
 };
 
 const adviseOnIndirectEvidence = (
-  { here }: Observation,
+  { localRegion }: Observation,
   { epoch: { region: successorRegion }, hearsay: indirectSource }: Successor,
 ): Guidance => ({
-  todo: withStatement(
+  action: withStatement(
     'MayBePrimary',
-    `Find out whether ${successorRegion} is PRIMARY. If it is, keep writers away from ${here}, because only ${successorRegion} will keep its data.`,
+    `Find out whether ${successorRegion} is PRIMARY. If it is, keep writers away from ${localRegion}, because only ${successorRegion} will keep its data.`,
     successorRegion,
   ),
   facts: [
     indirectSource === 'key'
-      ? `Clients that follow the key do not write to ${here}.`
-      : `Writes to ${here} have not been stopped.`,
+      ? `Clients that follow the key do not write to ${localRegion}.`
+      : `Writes to ${localRegion} have not been stopped.`,
     `If ${successorRegion} has not taken over or is permanently lost, follow the steps in the runbook.`,
   ],
 });

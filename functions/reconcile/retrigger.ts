@@ -26,7 +26,7 @@ export const isFreshStart = (previous: Retrigger | undefined, { lastAttemptAt }:
 
 interface RetriggerPlan {
   readonly start: boolean;
-  readonly memory: Retrigger;
+  readonly state: Retrigger;
 }
 
 /**
@@ -35,12 +35,9 @@ interface RetriggerPlan {
  * outage lasts, unless the automation switch forbids it or a run is in progress. A run that is only waiting for
  * approval does not block an automatic run.
  */
-export const planRetrigger = (
-  { observation, assessed, memory: state, isLocked }: ObservedPass,
-  now: Date,
-): RetriggerPlan => {
+export const planRetrigger = ({ observation, assessment, state, isLocked }: ObservedPass, now: Date): RetriggerPlan => {
   const { automation, datastore, incident } = observation;
-  const { seen: detection, isReady } = detectOutage(assessed, {
+  const { detection, isReady } = detectOutage(assessment, {
     policy: datastore.policy,
     downSince: state?.downSince,
     now,
@@ -55,23 +52,23 @@ export const planRetrigger = (
   // A run in progress detects changes itself. When automation is turned back on, start a run immediately.
   const expectedAction =
     detection === 'seen' && (mayStart || !isAutomationOn)
-      ? describeExpectedDecision({ observation, assessed }, now)
+      ? describeExpectedDecision({ observation, assessment }, now)
       : undefined;
   return scheduleNextRun(state, { outage: detection, mayStart, isReady, prospect: expectedAction, now });
 };
 
 /** Describes what an automatic run would do now, and the guards that it would hit. */
 const describeExpectedDecision = (
-  { observation, assessed: { evidence } }: Pick<ObservedPass, 'observation' | 'assessed'>,
+  { observation, assessment: { evidence } }: Pick<ObservedPass, 'observation' | 'assessment'>,
   now: Date,
 ): string => {
   const { policy } = observation.datastore;
   const decision = decide(evidence, policy, now.getTime());
   const { action, objections: blockers } = applyRecentDecline(decision, {
     request: observation.incident.approval,
-    asks: proposePromotion(observation.name, { decision, evidence }),
+    terms: proposePromotion(observation.name, { decision, evidence }),
     trigger: evidence.trigger,
-    badSince: evidence.badSince,
+    failingSince: evidence.badSince,
     seconds: policy.approval,
     now,
   });
@@ -94,7 +91,7 @@ interface OutageObservation {
  */
 export const scheduleNextRun = (previous: Retrigger | undefined, observed: OutageObservation): RetriggerPlan => {
   const { outage, mayStart, isReady, prospect: expectedAction = previous?.prospect, now } = observed;
-  if (outage === 'not') return { start: false, memory: { attempts: 0 } };
+  if (outage === 'not') return { start: false, state: { attempts: 0 } };
   const { attempts = 0, downSince = now.toISOString(), lastAttemptAt } = previous ?? {};
   const hasDecisionChanged = expectedAction !== previous?.prospect && expectedAction !== 'hold';
   const doublings = hasDecisionChanged ? 0 : Math.max(0, attempts - 1 - (isReady ? runsBeforeBackoff : 0));
@@ -107,7 +104,7 @@ export const scheduleNextRun = (previous: Retrigger | undefined, observed: Outag
   const runs = shouldStart
     ? { attempts: attempts + 1, lastAttemptAt: now.toISOString() }
     : { attempts, ...(lastAttemptAt && { lastAttemptAt }) };
-  return { start: shouldStart, memory: { downSince, ...runs, ...(storedAction && { prospect: storedAction }) } };
+  return { start: shouldStart, state: { downSince, ...runs, ...(storedAction && { prospect: storedAction }) } };
 };
 
 /**
@@ -118,19 +115,19 @@ export const scheduleNextRun = (previous: Retrigger | undefined, observed: Outag
  * `isReady` means that nothing blocks a promotion, apart from guards that a run would wait for.
  */
 export const detectOutage = (
-  { evidence, situation }: PassAssessment,
+  { evidence, health }: PassAssessment,
   { policy, downSince, now }: { policy: Policy; downSince: string | undefined; now: Date },
-): { readonly seen: OutageDetection; readonly isReady: boolean } => {
+): { readonly detection: OutageDetection; readonly isReady: boolean } => {
   const isTarget = evidence.roles.here === 'SECONDARY';
-  const hasOutageEnded = situation.name === 'separated' || situation.availability.state === 'served';
-  if (hasOutageEnded || evidence.roles.here === 'PRIMARY') return { seen: 'not', isReady: false };
+  const hasOutageEnded = health.name === 'separated' || health.availability.state === 'served';
+  if (hasOutageEnded || evidence.roles.here === 'PRIMARY') return { detection: 'not', isReady: false };
   const at = now.getTime();
   const blockers = findGuardViolations(evidence, policy, at).filter(
     // A run may find more confirmations than this pass.
     ({ guard }) => guard !== 'TooFewConfirmations' && !guardTable[guard].waitWhile?.(evidence, policy, at),
   );
   const downMs = downSince === undefined ? 0 : at - Date.parse(downSince);
-  const isConfirmed = evidence.badSince !== undefined && situation.availability.state === 'unserved';
+  const isConfirmed = evidence.badSince !== undefined && health.availability.state === 'unserved';
   const isSeen = isTarget && (isConfirmed || downMs >= policy.persistence * 1000);
-  return { seen: isSeen ? 'seen' : 'unknown', isReady: isTarget && blockers.length === 0 };
+  return { detection: isSeen ? 'seen' : 'unknown', isReady: isTarget && blockers.length === 0 };
 };

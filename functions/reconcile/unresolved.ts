@@ -24,7 +24,7 @@ export const toNoticeProblem = (observation: Observation, { regionToRepublish: r
     ? notice
     : {
         ...notice,
-        todo: `ElastiCache reports ${region} as the primary. If you have rebuilt the Global Datastore, or no cluster ever left it, republish ${region}.`,
+        action: `ElastiCache reports ${region} as the primary. If you have rebuilt the Global Datastore, or no cluster ever left it, republish ${region}.`,
         requests: [buildManualRunRequest(observation, { region, override: [] })],
       };
 
@@ -80,8 +80,8 @@ export const toFailureProblem = (observation: Observation, error: Error): Proble
     : { ...baseProblem, reason };
 };
 
-const doesRecordPointHere = ({ datastore: { dns }, touch, member }: Observation): boolean => {
-  const cname = valueOrUndefined(touch)?.names?.find(({ name }) => dns !== 'none' && name === dns.record)?.cname;
+const doesRecordPointHere = ({ datastore: { dns }, touchResult, member }: Observation): boolean => {
+  const cname = valueOrUndefined(touchResult)?.names?.find(({ name }) => dns !== 'none' && name === dns.record)?.cname;
   const { configuration, primary } = { ...valueOrUndefined(member) };
   return cname !== undefined && normalizeHost(cname) === (configuration ?? primary);
 };
@@ -97,17 +97,17 @@ export const describeAutomationOff = (observation: Observation): string =>
  */
 export const listResumeCommands = ({
   name,
-  here,
+  localRegion,
   datastore,
   automation,
 }: Observation): NonNullable<Page['commands']> => {
-  const command = advice`${aws('ssm delete-parameter')} --region ${here} --name ${switchName(name)}`;
+  const command = advice`${aws('ssm delete-parameter')} --region ${localRegion} --name ${switchName(name)}`;
   return automation === datastore.policy.automation
     ? []
     : [
         {
-          why: 'To resume automation as configured',
-          gdf: gdfCommand('resume', name, { region: here }),
+          label: 'To resume automation as configured',
+          gdf: gdfCommand('resume', name, { region: localRegion }),
           command,
         },
       ];
@@ -117,12 +117,15 @@ export const listResumeCommands = ({
  * Builds the request for a manual run that publishes a Region's endpoint. The default is this Region, without any
  * override.
  */
-export const buildManualRunRequest = ({ name, here, groups }: Observation, run?: Hold['resolvingRun']): PageRequest => {
-  const { region = here, override = [] } = run ?? {};
+export const buildManualRunRequest = (
+  { name, localRegion, groups }: Observation,
+  run?: Hold['resolvingRun'],
+): PageRequest => {
+  const { region = localRegion, override = [] } = run ?? {};
   const input = { datastore: name, ...(override.length > 0 && { override }) };
   const isUnreachable = groups.get(region)?.outcome === 'dark';
   return {
-    why: `If ${region} is the primary that clients should use${isUnreachable ? ', once it responds' : ''}`,
+    label: `If ${region} is the primary that clients should use${isUnreachable ? ', once it responds' : ''}`,
     purpose: 'PointClients',
     condition: isUnreachable ? 'once' : 'if',
     region,

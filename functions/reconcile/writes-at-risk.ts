@@ -21,38 +21,38 @@ import type { PlannedPass } from './pass.ts';
 
 /** Detects that the API reports this Region as a secondary while its nodes still accept writes. */
 export const detectNotDemoted = (pass: PlannedPass): Problem | undefined => {
-  const { observation, assessed } = pass;
-  const { here, demotions } = observation;
-  const { primary = 'the primary', here: role } = assessed.evidence.roles;
+  const { observation, assessment } = pass;
+  const { localRegion, demotions } = observation;
+  const { primary = 'the primary', here: role } = assessment.evidence.roles;
   const { writable: writableShards = [], isDone = isReadOnlyReplica(observation) } =
-    valueOrUndefined(demotions?.get(here)) ?? {};
+    valueOrUndefined(demotions?.get(localRegion)) ?? {};
   if (isDone || role === 'PRIMARY' || isLocalStandalone(observation)) return undefined;
   if (writableShards.length === 0) return keepIfPaged(pass, 'NotDemoted');
   const scope = writableShards.length < getShardCount(observation) ? `shard ${writableShards.join(', ')}` : 'the cache';
   return {
     reason: 'NotDemoted',
-    detail: `${scope} in ${here} accepted a test write, although ElastiCache reports ${here} as a secondary of ${primary}`,
+    detail: `${scope} in ${localRegion} accepted a test write, although ElastiCache reports ${localRegion} as a secondary of ${primary}`,
     // A restart helps only if the application can then find the new primary.
-    todo:
+    action:
       getLocalParameter(observation)?.primaryRegion === primary
-        ? `Restart the applications that are still connected to the cache in ${here}, so that they write to ${primary}.`
-        : `Keep writers away from ${here}. Its parameter does not point to ${primary} yet.`,
+        ? `Restart the applications that are still connected to the cache in ${localRegion}, so that they write to ${primary}.`
+        : `Keep writers away from ${localRegion}. Its parameter does not point to ${primary} yet.`,
   };
 };
 
 const getShardCount = ({ member }: Observation): number => Math.max(1, valueOrUndefined(member)?.shards.length ?? 1);
 
 const isReadOnlyReplica = (observation: Observation): boolean =>
-  listLocalShards(observation.touch).filter(({ role }) => role !== 'unknown').length >= getShardCount(observation) &&
-  !hasWritableNode(observation);
+  listLocalShards(observation.touchResult).filter(({ role }) => role !== 'unknown').length >=
+    getShardCount(observation) && !hasWritableNode(observation);
 
 /** Detects that the published primary accepts writes while another Region is or may be being promoted. */
 export const detectPendingPromotion = (pass: PlannedPass): Problem | undefined => {
-  const { here, groups, incident } = pass.observation;
-  const status = valueOrUndefined(groups.get(here))?.status;
+  const { localRegion, groups, incident } = pass.observation;
+  const status = valueOrUndefined(groups.get(localRegion))?.status;
   if (status === undefined) return keepIfPaged(pass, 'PromotionPending');
-  const { roles } = pass.assessed.evidence;
-  const isPublished = getHighestEpochParameter(pass.observation)?.primaryRegion === here;
+  const { roles } = pass.assessment.evidence;
+  const isPublished = getHighestEpochParameter(pass.observation)?.primaryRegion === localRegion;
   const isPrimaryUnchanged =
     roles.here === 'PRIMARY' ? isPublished && !isOwnChange(pass) : isPromotionCallPending(getLatestIntent(incident));
   if (status !== 'modifying' || !isPrimaryUnchanged) return undefined;
@@ -64,12 +64,17 @@ export const detectPendingPromotion = (pass: PlannedPass): Problem | undefined =
  * The switchover's target Region has a record of the call. A test write that succeeds after that call proves that the
  * write pause has ended.
  */
-const detectEndedPause = ({ here, incident: { intent }, touch, readFrom }: Observation): Problem | undefined =>
-  intent?.fence && readFrom > Date.parse(intent.calledAt) && valueOrUndefined(touch)?.remote?.wrote
+const detectEndedPause = ({
+  localRegion,
+  incident: { intent },
+  touchResult,
+  readFrom,
+}: Observation): Problem | undefined =>
+  intent?.fence && readFrom > Date.parse(intent.calledAt) && valueOrUndefined(touchResult)?.remote?.wrote
     ? {
         reason: 'PromotionPending',
-        detail: `the switchover to ${here} was requested at ${formatDateTime(intent.calledAt)} and has not finished, but ${intent.from} is accepting writes again`,
-        todo: 'Stop the writers until the primary has moved, or keep a copy of what they write.',
+        detail: `the switchover to ${localRegion} was requested at ${formatDateTime(intent.calledAt)} and has not finished, but ${intent.from} is accepting writes again`,
+        action: 'Stop the writers until the primary has moved, or keep a copy of what they write.',
       }
     : undefined;
 
@@ -77,8 +82,8 @@ const detectEndedPause = ({ here, incident: { intent }, touch, readFrom }: Obser
  * The API does not report what kind of change is in progress. Only the Region being promoted knows, so an unresponsive
  * Region is reason enough to page.
  */
-const detectUnexplainedChange = ({ observation, memory: state }: PlannedPass): Problem | undefined => {
-  const { here, groups, readAt } = observation;
+const detectUnexplainedChange = ({ observation, state }: PlannedPass): Problem | undefined => {
+  const { localRegion, groups, readAt } = observation;
   const unresponsiveRegions = listUnreachableMembers(observation).filter(
     (region) => groups.get(region)?.outcome === 'dark' && region !== getReplacedRegion(observation),
   );
@@ -86,11 +91,11 @@ const detectUnexplainedChange = ({ observation, memory: state }: PlannedPass): P
   if (
     unresponsiveRegions.length === 0 ||
     !acceptsWrites(observation) ||
-    getHighestReadEpoch(observation)?.region !== here
+    getHighestReadEpoch(observation)?.region !== localRegion
   )
     return undefined;
   const since = formatDateTime(state?.changingSince ?? readAt);
-  const detail = `the Global Datastore has been modifying since ${since}, and ${here} cannot reach ${unresponsiveRegions.join(' or ')} to check whether it is being promoted`;
+  const detail = `the Global Datastore has been modifying since ${since}, and ${localRegion} cannot reach ${unresponsiveRegions.join(' or ')} to check whether it is being promoted`;
   return { reason: 'PromotionPending', detail };
 };
 
@@ -101,13 +106,13 @@ const maxDetectionDelayMs = 2 * minuteMs;
  * Whether the current change is the one that made this Region the primary. The status stays `modifying` for minutes
  * afterwards.
  */
-const isOwnChange = ({ observation: { incident, readAt }, memory: state }: PlannedPass): boolean => {
+const isOwnChange = ({ observation: { incident, readAt }, state }: PlannedPass): boolean => {
   const { intent } = incident;
   if (!intent || intent.kind === 'first') return false;
   return (state?.changingSince ?? readAt) < Date.parse(intent.publishedAt ?? intent.calledAt) + maxDetectionDelayMs;
 };
 
-const keepIfPaged = ({ memory: state }: PlannedPass, reason: ProblemName): Problem | undefined => {
+const keepIfPaged = ({ state }: PlannedPass, reason: ProblemName): Problem | undefined => {
   const pagedAlert = listPagedAlerts(state?.standing).find(
     (alert) => alert.reason === reason && alert.detail !== undefined,
   );

@@ -19,14 +19,14 @@ import { isUndisputed } from './plan-primary.ts';
  */
 export const mayOverwriteKey = (input: PlanInput): boolean =>
   mayAct(input.observation.automation) &&
-  doMembersRespond(input.observation) &&
+  areAllMembersReachable(input.observation) &&
   (isUndisputed(input) || isLastMember(input));
 
 /**
  * A Region that has left the Global Datastore may no longer be able to describe it. Use that Region's parameter to tell
  * whether it is the published primary.
  */
-const doMembersRespond = (observation: Observation): boolean =>
+const areAllMembersReachable = (observation: Observation): boolean =>
   [...observation.groups].every(([region, { outcome }]) =>
     hasLeft(observation, region)
       ? !listUnreadableParameterRegions(observation).includes(region)
@@ -34,9 +34,9 @@ const doMembersRespond = (observation: Observation): boolean =>
   );
 
 /** `primary-only` is a steady state, so no promotion can be in progress. */
-const isLastMember = ({ observation, assessed }: PlanInput): boolean => {
-  const { change, roles, separated } = assessed.evidence;
-  return change?.status === 'primary-only' && roles.primary === observation.here && separated === undefined;
+const isLastMember = ({ observation, assessment }: PlanInput): boolean => {
+  const { change, roles, separated } = assessment.evidence;
+  return change?.status === 'primary-only' && roles.primary === observation.localRegion && separated === undefined;
 };
 
 /**
@@ -55,9 +55,9 @@ export const findKeyToSeparatedCluster = (
   return {
     reason: 'PrimaryNotAnnounced',
     detail: `${findAnnouncementProblem(announcement, published)}, and ${separatedRegion} has left the Global Datastore`,
-    todo: withStatement(
+    action: withStatement(
       'StrayWrites',
-      `Clients that follow the key may be writing to ${separatedRegion}. To keep them there, publish ${separatedRegion} as separated. Otherwise, set the key in ${observation.here} to ${primary}, as described in the runbook.`,
+      `Clients that follow the key may be writing to ${separatedRegion}. To keep them there, publish ${separatedRegion} as separated. Otherwise, set the key in ${observation.localRegion} to ${primary}, as described in the runbook.`,
     ),
     facts: [
       `Writes to ${separatedRegion} never reach ${primary}. Copy any data that you need before you delete the cluster in ${separatedRegion}.`,
@@ -72,8 +72,8 @@ const outranks = (epoch: Epoch, published: Epoch): boolean =>
   epoch.region !== published.region && compareEpochs(epoch, published) > 0;
 
 const hasLeft = (observation: Observation, region: Region): boolean => {
-  const { here, groups, datastore } = observation;
-  if (region === here) return isLocalStandalone(observation);
-  const members = valueOrUndefined(groups.get(here))?.members;
+  const { localRegion, groups, datastore } = observation;
+  if (region === localRegion) return isLocalStandalone(observation);
+  const members = valueOrUndefined(groups.get(localRegion))?.members;
   return region in datastore.replicationGroups && members?.every((member) => member.region !== region) === true;
 };

@@ -29,7 +29,7 @@ export const createCacheClient = (node: Node, { target, deadlineMs }: { target: 
     });
   });
   const rethrowSanitised = (error: unknown): never => {
-    throw redactError(error, { why: closeCause, password: target.credentials?.password });
+    throw redactError(error, { cause: closeCause, password: target.credentials?.password });
   };
 
   const connection: GuardedConnection & { ready: () => Promise<void> } = {
@@ -95,7 +95,7 @@ const getSecureContext = (ca: string | undefined): SecureContext => {
  */
 const redactError = (
   error: unknown,
-  { why: closeCause, password }: { why: Error | undefined; password: string | undefined },
+  { cause: closeCause, password }: { cause: Error | undefined; password: string | undefined },
 ): Error => {
   const { name, message, code } = Object(Object(error).name === 'ReplyError' ? error : (closeCause ?? error));
   const text = password ? String(message).replaceAll(password, '[redacted]') : String(message);

@@ -21,11 +21,7 @@ interface FenceCommand extends Pick<FenceRequest, 'act' | 'mark' | 'count'> {
  */
 export const fenceShard = async (
   node: CacheConnection,
-  {
-    tag,
-    order: command,
-    codeOf: getErrorCode,
-  }: { tag: string; order: FenceCommand; codeOf: (error: unknown) => string },
+  { tag, command, getErrorCode }: { tag: string; command: FenceCommand; getErrorCode: (error: unknown) => string },
 ): Promise<FencedShard> => {
   const actionResult = await actions[command.act](node, tag, command).catch((error: unknown) => ({
     refusal: getErrorCode(error),

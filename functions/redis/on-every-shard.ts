@@ -61,7 +61,7 @@ export const runOnAllShards = async <T>(
     const isTooSlow = error instanceof TooSlow;
     if (listedShards.length === 0) {
       const results = [{ ...(!target.cluster && { tag: singleShardTag }), failure }];
-      return { reach: failure.reach, results, ...(isTooSlow && { cutShort: 'working' }) };
+      return { reach: failure.reachability, results, ...(isTooSlow && { cutShort: 'working' }) };
     }
     const results = listedShards.map((shard) => completedResults.get(shard) ?? { tag: shard.tag, failure });
     const reach = getOverallReach(results) === 'alive' ? 'alive' : 'unknown';
@@ -91,8 +91,8 @@ const runOnShard = async <T>(
 
 /** Returns `alive` if any shard responded, and `unreachable` only if no shard could be reached. */
 const getOverallReach = (results: readonly ShardResult<unknown>[]): Reachability => {
-  if (results.some(({ failure }) => !failure || failure.reach === 'alive')) return 'alive';
-  return results.every(({ failure }) => failure?.reach === 'unreachable') ? 'unreachable' : 'unknown';
+  if (results.some(({ failure }) => !failure || failure.reachability === 'alive')) return 'alive';
+  return results.every(({ failure }) => failure?.reachability === 'unreachable') ? 'unreachable' : 'unknown';
 };
 
 /** Describes the failures. Shards that failed in the same way are listed together. */

@@ -33,8 +33,8 @@ export const readShard = async (
   {
     tag,
     task,
-    codeOf: getErrorCode = getReplyCodeOrThrow,
-  }: { tag: string; task: ShardTask; codeOf?: typeof getReplyCodeOrThrow },
+    getErrorCode = getReplyCodeOrThrow,
+  }: { tag: string; task: ShardTask; getErrorCode?: typeof getReplyCodeOrThrow },
 ): Promise<ShardReading> => {
   const errorCodes: string[] = [];
   /**

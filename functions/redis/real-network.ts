@@ -43,7 +43,7 @@ export const createCacheNetwork = ({ deadlineMs, nameServers }: NetworkOptions):
       return withoutLargeValues(() => connect(node, target), suspects);
     },
 
-    reach: async (host, port) => {
+    checkTcp: async (host, port) => {
       const socket = net.connect({ host, port });
       const connected = new Promise<void>((resolve, reject) => {
         socket.once('connect', resolve).once('error', reject);

@@ -12,7 +12,7 @@ export const probeLocalCache = async (
   { target, task }: { target: Target; task: ShardTask },
 ): Promise<NonNullable<TouchResponse['local']>> => {
   const { results, ...outcome } = await runOnAllShards<ShardReading>(context, target, (node, tag, getErrorCode) =>
-    readShard(node, { tag, task, codeOf: getErrorCode }),
+    readShard(node, { tag, task, getErrorCode }),
   );
   const errorCode = results.find(({ tag }) => tag === undefined)?.failure?.refusal;
   return {
@@ -20,13 +20,13 @@ export const probeLocalCache = async (
     ...(errorCode && { refusal: errorCode }),
     ...describeShardFailures(results),
     shards: results.flatMap(
-      ({ tag, value, failure }) => value ?? (tag === undefined ? [] : toUnreadShard(tag, failure)),
+      ({ tag, value, failure }) => value ?? (tag === undefined ? [] : toUnreadableShard(tag, failure)),
     ),
   };
 };
 
 /** The reading for a shard that could not be read. At most its error code is known. */
-const toUnreadShard = (shard: string, failure: CacheFailure | undefined): ShardReading => ({
+const toUnreadableShard = (shard: string, failure: CacheFailure | undefined): ShardReading => ({
   shard,
   role: 'unknown',
   ...(failure?.refusal && { refusal: failure.refusal }),

@@ -70,7 +70,7 @@ const buildStuckProblem = (
       of: `${formatServiceName(service)}, ${changedAt}`,
       service,
       detail: withFullStop(`${stuckProblems.reason}: ${stuckProblems.detail}`),
-      ...(stuckProblems.reason === 'HostNotRead' && { todo: readParameterAdvice, commands: [] }),
+      ...(stuckProblems.reason === 'HostNotRead' && { action: readParameterAdvice, commands: [] }),
       facts: [
         hasCallFailed
           ? 'The ECS call is retried every minute.'
@@ -87,7 +87,7 @@ export const isSettled = ({ services, note: record }: ServicePageContext): boole
 
 export const buildServiceProblemPage = (context: ServicePageContext, problem: ServiceProblem): Page => {
   const { cache, region } = context;
-  const { reason, service, detail, facts = [], todo: action = getProblemDefinition(problem).todo } = problem;
+  const { reason, service, detail, facts = [], action = getProblemDefinition(problem).action } = problem;
   const name = formatServiceName(service);
   const isStuck = reason === 'RestartStuck';
   const otherServices = context.services.filter((item) => item !== service);
@@ -101,7 +101,7 @@ export const buildServiceProblemPage = (context: ServicePageContext, problem: Se
     summary: isStuck
       ? `The ECS service ${name} in ${region} has not picked up the new endpoint for ${cache}. Its tasks may still be using the old host.`
       : `This is not an outage. Problem with the ECS service ${name}: ${getProblemDefinition(problem).summary}.`,
-    todo: action,
+    action,
     facts: isStuck
       ? [
           withStatement('ServiceStuck', detail, name),
@@ -111,9 +111,9 @@ export const buildServiceProblemPage = (context: ServicePageContext, problem: Se
         ]
       : [detail],
     commands: problem.commands ?? (isStuck ? buildRepairCommands(service, context) : []),
-    about: [getRunbookHeading(reason)],
-    opens: toDedupKey(getAlertName(problem)),
-    wakes: opensIncident(problem),
+    runbookSections: [getRunbookHeading(reason)],
+    opensKey: toDedupKey(getAlertName(problem)),
+    opensIncident: opensIncident(problem),
   };
 };
 
@@ -137,11 +137,11 @@ export const buildServicesUpdatedPage = (
     ...formatStateLines(context),
   ],
   open: openProblems,
-  about: ['After a restart'],
-  ends: stuckProblems.map(toDedupKey),
+  runbookSections: ['After a restart'],
+  resolvesKeys: stuckProblems.map(toDedupKey),
 });
 
-const describeUpdate = (context: ServicePageContext): Pick<Page, 'headline' | 'summary' | 'todo'> => {
+const describeUpdate = (context: ServicePageContext): Pick<Page, 'headline' | 'summary' | 'action'> => {
   const { cache, region, services, note: record, unreachableRegion } = context;
   const serviceRecords = services.map((service) => ({ ...record.services[formatServiceName(service)] }));
   const serviceList = `The listed ECS services for ${cache} in ${region}`;
@@ -150,7 +150,7 @@ const describeUpdate = (context: ServicePageContext): Pick<Page, 'headline' | 's
     return {
       headline: 'ECS services have no tasks',
       summary: `${serviceList} have no running tasks.`,
-      todo: withStatement('NoTasks', `Scale them up if this Region needs to serve traffic. ${otherServices}`),
+      action: withStatement('NoTasks', `Scale them up if this Region needs to serve traffic. ${otherServices}`),
     };
   const fixedHostNote = serviceRecords.some(({ otherHost }) => otherHost)
     ? ' A task definition also has a hard-coded host (see below).'
@@ -158,7 +158,7 @@ const describeUpdate = (context: ServicePageContext): Pick<Page, 'headline' | 's
   return {
     headline: `ECS services have the new endpoint${unreachableRegion === undefined ? '' : ', but may be unable to reach it'}`,
     summary: `${serviceList} have picked up the new endpoint, and no old tasks remain.${fixedHostNote}`,
-    todo: `Check that your application can write. ${otherServices}`,
+    action: `Check that your application can write. ${otherServices}`,
   };
 };
 
@@ -172,7 +172,7 @@ export const buildServiceProblemsResolvedPage = (
     datastore: cache,
     region,
     clients: { state: 'unchecked' },
-    about: [getRunbookHeading(names.join(' '))],
+    runbookSections: [getRunbookHeading(names.join(' '))],
   })(names, remainingProblems),
   // The service names would not fit in the subject.
   headline: `${[...new Set(names.map(withoutRegion))].join(', ')} resolved`,
@@ -201,14 +201,14 @@ const buildRepairCommands = (
   const clusterOptions = `--region ${region} --cluster ${cluster}`;
   return [
     {
-      why: 'To view the latest service events',
+      label: 'To view the latest service events',
       command: aws(`ecs describe-services ${clusterOptions} --services ${service} --query 'services[].events[:10]'`),
     },
     {
-      why: 'To restart the service, once the cause is fixed',
+      label: 'To restart the service, once the cause is fixed',
       condition: 'once',
       command: aws(`ecs update-service ${clusterOptions} --service ${service} --force-new-deployment`),
     },
-    { why: 'To check the services in all Regions', command: gdf(`status ${cache}`) },
+    { label: 'To check the services in all Regions', command: gdf(`status ${cache}`) },
   ];
 };

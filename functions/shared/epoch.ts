@@ -69,7 +69,7 @@ const maxClockCounter = 2 ** 31 - 1;
 
 interface Cutover {
   readonly region: Region;
-  readonly unread: readonly Region[];
+  readonly unreadableRegions: readonly Region[];
   /**
    * The time of the cutover, as a Unix timestamp in milliseconds. Undefined if the epoch must not be derived from the
    * clock.
@@ -80,7 +80,7 @@ interface Cutover {
 /** Like `nextEpoch`, but the counter is at least the number of seconds since 2026, as in a hybrid logical clock. */
 export const getCutoverEpoch = (
   highest: Epoch | undefined,
-  { region, unread: unreadRegions, at = counterZeroAt }: Cutover,
+  { region, unreadableRegions: unreadRegions, at = counterZeroAt }: Cutover,
 ): Epoch => {
   const nextValue = getNextEpoch(highest, region, unreadRegions);
   const seconds = Math.floor((at - counterZeroAt) / 1000);

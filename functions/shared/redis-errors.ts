@@ -5,7 +5,7 @@ import { minReplicas } from './min-replicas.ts';
 
 /** What a failed command or connection proves about a cache. */
 export interface CacheFailure {
-  readonly reach: Reachability;
+  readonly reachability: Reachability;
   /** The error code in the server's reply, such as READONLY. */
   readonly refusal?: string;
   /** The host does not exist in DNS. */
@@ -37,8 +37,8 @@ export const isAuthError = (errorCode: string | undefined): errorCode is string 
 const errorsForAllClients: readonly string[] = ['OOM', 'CLUSTERDOWN', 'LOADING', 'NOREPLICAS', 'MISCONF'];
 
 /** Whether a failed write shows that its shard does not accept writes. */
-export const indicatesWriteOutage = ({ reach, refusal: errorCode = '' }: CacheFailure): boolean =>
-  reach === 'unreachable' || errorsForAllClients.includes(errorCode);
+export const indicatesWriteOutage = ({ reachability, refusal: errorCode = '' }: CacheFailure): boolean =>
+  reachability === 'unreachable' || errorsForAllClients.includes(errorCode);
 
 /** Finds one of the errors that affect all clients in an error message, which is all that Step Functions passes on. */
 export const findQuotedErrorCode = (message: string): string | undefined =>
@@ -89,9 +89,9 @@ export const classifyCacheFailure = (error: unknown): CacheFailure => {
   const { name, message, code } = getErrorFields(error);
   const reply = message.replace(/, with args beginning with:.*/s, '');
   const detail = sanitiseLine((name === 'ReplyError' ? reply : describeFailure({ name, message })).slice(0, 200));
-  if (name === 'ReplyError') return { reach: 'alive', refusal: parseErrorCode(message), detail };
-  if (code === 'ENOTFOUND') return { reach: 'unreachable', code: 'NoSuchHost', detail };
-  return { reach: isUnreachable(error) ? 'unreachable' : 'unknown', detail };
+  if (name === 'ReplyError') return { reachability: 'alive', refusal: parseErrorCode(message), detail };
+  if (code === 'ENOTFOUND') return { reachability: 'unreachable', code: 'NoSuchHost', detail };
+  return { reachability: isUnreachable(error) ? 'unreachable' : 'unknown', detail };
 };
 
 const isUnreachable = (error: unknown): boolean => {

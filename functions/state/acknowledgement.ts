@@ -24,7 +24,7 @@ import {
  * it read if a Region is not responding.
  */
 
-type AcknowledgementSources = Pick<Observation, 'here' | 'acknowledged' | 'memory' | 'published' | 'recordEpoch'>;
+type AcknowledgementSources = Pick<Observation, 'localRegion' | 'acknowledged' | 'state' | 'published' | 'recordEpoch'>;
 type InvalidAcknowledgement = { readonly problem: string };
 
 /**
@@ -32,13 +32,13 @@ type InvalidAcknowledgement = { readonly problem: string };
  * count.
  */
 export const assessAcknowledgement = (sources: AcknowledgementSources): Evidence['acknowledgement'] => {
-  const { here, acknowledged } = sources;
-  const regions = new Set([here, ...acknowledged.keys()]);
+  const { localRegion, acknowledged } = sources;
+  const regions = new Set([localRegion, ...acknowledged.keys()]);
   const verdicts = [...regions].flatMap((region) => {
     const acknowledgement = readAcknowledgement(sources, region);
     if (acknowledgement === undefined) return [];
     const verdict = 'problem' in acknowledgement ? acknowledgement : evaluateAcknowledgement(acknowledgement, sources);
-    return 'problem' in verdict && region !== here ? { problem: `in ${region} ${verdict.problem}` } : verdict;
+    return 'problem' in verdict && region !== localRegion ? { problem: `in ${region} ${verdict.problem}` } : verdict;
   });
   return verdicts.find((verdict) => 'by' in verdict) ?? verdicts[0];
 };
@@ -48,7 +48,7 @@ export const listAcknowledgementsToStore = (
   sources: AcknowledgementSources,
 ): NonNullable<ReconcileMemory['acknowledgements']> =>
   [...sources.acknowledged.keys()].flatMap((readIn) => {
-    const acknowledgement = readIn === sources.here ? undefined : readAcknowledgement(sources, readIn);
+    const acknowledgement = readIn === sources.localRegion ? undefined : readAcknowledgement(sources, readIn);
     return acknowledgement === undefined || 'problem' in acknowledgement ? [] : { readIn, given: acknowledgement };
   });
 
@@ -68,7 +68,7 @@ export const validateAcknowledgement = (
   sources: AcknowledgementSources,
   assessment: Evidence['acknowledgement'],
 ): string | undefined => {
-  const result = valueOrUndefined(sources.acknowledged.get(sources.here));
+  const result = valueOrUndefined(sources.acknowledged.get(sources.localRegion));
   const parameter = getHighestEpochParameter(sources);
   if (!result || !parameter || !assessment || 'by' in assessment) return undefined;
   const acknowledgement = parseAcknowledgement(result);
@@ -92,13 +92,13 @@ export const isAcknowledgementFor = (parameter: Parameter | undefined, promotedA
 };
 
 const readAcknowledgement = (
-  { here, acknowledged, memory: state }: AcknowledgementSources,
+  { localRegion, acknowledged, state }: AcknowledgementSources,
   region: Region,
 ): Acknowledgement | InvalidAcknowledgement | undefined => {
   const result = acknowledged.get(region);
   if (result === undefined) return undefined;
   if (result.outcome === 'answered') return result.value && parseAcknowledgement(result.value);
-  if (region === here) return { problem: `cannot be read: ${result.detail}` };
+  if (region === localRegion) return { problem: `cannot be read: ${result.detail}` };
   return state?.acknowledgements?.find(({ readIn }) => readIn === region)?.given;
 };
 

@@ -19,7 +19,7 @@ export interface ValidationSources {
   /** The members as ElastiCache has just described them. Their endpoints are in `reported`. */
   readonly members: ReadonlyMap<Region, MemberView>;
   /** The earlier versions of the local parameter in each Region from `listSuspectSeparations`. */
-  readonly earlier?: ReadonlyMap<Region, readonly PublishedEndpoint[]>;
+  readonly earlierVersions?: ReadonlyMap<Region, readonly PublishedEndpoint[]>;
 }
 
 /** Marks the parameters that the sources contradict. */
@@ -82,9 +82,9 @@ const isContradictedBySources = (
 const wasNeverSeparated = (
   { published, reported }: Observation,
   region: Region,
-  { earlier }: ValidationSources,
+  { earlierVersions }: ValidationSources,
 ): boolean => {
-  const versions = [valueOrUndefined(published.get(region)) ?? [], earlier?.get(region) ?? []].flat();
+  const versions = [valueOrUndefined(published.get(region)) ?? [], earlierVersions?.get(region) ?? []].flat();
   const confirmedVersions = versions.filter((value) => isReported(value, reported));
   return confirmedVersions.length > 0 && !confirmedVersions.some(({ separated }) => separated);
 };
@@ -102,7 +102,7 @@ const isContradictedByOrigin = (
   const original = valueOrUndefined(published.get(target));
   if (!original || original.separated) return false;
   const comparison = compareEpochs(epoch, original.epoch);
-  const role = findLocalMember(valueOrUndefined(groups.get(target)), { here: target, datastore })?.role;
+  const role = findLocalMember(valueOrUndefined(groups.get(target)), { localRegion: target, datastore })?.role;
   return separated ? comparison >= 0 && role !== undefined : comparison > 0 && role === 'SECONDARY';
 };
 
@@ -111,8 +111,8 @@ const isContradictedByOrigin = (
  * additional member.
  */
 const pointsToNonMember = (
-  { here, groups, datastore }: Observation,
+  { localRegion, groups, datastore }: Observation,
   { primaryRegion: target }: PublishedEndpoint,
 ): boolean =>
   !(target in datastore.replicationGroups) &&
-  valueOrUndefined(groups.get(here))?.members.every(({ region }) => region !== target) === true;
+  valueOrUndefined(groups.get(localRegion))?.members.every(({ region }) => region !== target) === true;

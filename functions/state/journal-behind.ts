@@ -33,16 +33,16 @@ export const isNeverPublished = ({ incident, published }: Pick<Observation, 'inc
  * The result is only valid if the journal was read after the published epochs.
  */
 export const findEpochMissingFromJournal = (
-  observation: Pick<Observation, 'here' | 'incident' | 'published' | 'recordEpoch'>,
+  observation: Pick<Observation, 'localRegion' | 'incident' | 'published' | 'recordEpoch'>,
 ): Epoch | undefined => {
-  const { here, incident } = observation;
+  const { localRegion, incident } = observation;
   const manualEpochs = [...observation.published.values()].flatMap((result) => {
     const parameter = valueOrUndefined(result);
     return parameter?.byHand ? [formatEpoch(parameter.epoch)] : [];
   });
   const highestLocal = findHighestEpoch(
     listPublishedEpochs(observation).filter(
-      (epoch) => epoch?.region === here && !manualEpochs.includes(formatEpoch(epoch)),
+      (epoch) => epoch?.region === localRegion && !manualEpochs.includes(formatEpoch(epoch)),
     ),
   );
   const isKnown =
@@ -59,8 +59,8 @@ export const describeJournalBehind = (missingEpoch: Epoch): string =>
 /**
  * Returns the highest published epoch in the journal. This Region may have accepted an epoch that it never published.
  */
-export const getJournalEpoch = ({ here, incident: { epoch, intent } }: Observation): Epoch | undefined => {
-  if (epoch?.region !== here) return epoch;
+export const getJournalEpoch = ({ localRegion, incident: { epoch, intent } }: Observation): Epoch | undefined => {
+  if (epoch?.region !== localRegion) return epoch;
   return intent?.publishedAt === undefined ? undefined : intent.epoch;
 };
 

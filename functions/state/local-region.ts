@@ -16,7 +16,7 @@ export const getLocalIntent = (observation: Observation): Intent | undefined => 
   const { intent } = observation.incident;
   const highest = getHighestReadEpoch(observation);
   const isLatest = intent && (!highest || compareEpochs(intent.epoch, highest) >= 0);
-  return isLatest && intent.to === observation.here && isPlausible(intent, observation) ? intent : undefined;
+  return isLatest && intent.to === observation.localRegion && isPlausible(intent, observation) ? intent : undefined;
 };
 
 /** The maximum clock skew within one Region. */
@@ -35,36 +35,36 @@ const isPlausible = (intent: Intent, { readAt }: Observation): boolean =>
  * or the parameter is marked `separated` and its cluster does not belong to a Global Datastore.
  */
 export const isConfirmed = (observation: Observation, { primaryRegion, separated }: PublishedEndpoint): boolean => {
-  const { here, groups, member, separatedMembers } = observation;
+  const { localRegion, groups, member, separatedMembers } = observation;
   if (getReportedPrimary(groups.get(primaryRegion)) === primaryRegion) return true;
-  const standaloneMember = primaryRegion === here ? member : separatedMembers?.get(primaryRegion);
+  const standaloneMember = primaryRegion === localRegion ? member : separatedMembers?.get(primaryRegion);
   return separated === true && standaloneMember?.outcome === 'answered' && isStandalone(standaloneMember.value);
 };
 
 /** Whether a test write was written and read back on every shard of this Region's cluster. */
-export const acceptsWrites = ({ member, touch }: Pick<Observation, 'member' | 'touch'>): boolean => {
+export const acceptsWrites = ({ member, touchResult }: Pick<Observation, 'member' | 'touchResult'>): boolean => {
   const localMember = valueOrUndefined(member);
-  const shards = valueOrUndefined(touch)?.local?.shards;
+  const shards = valueOrUndefined(touchResult)?.local?.shards;
   if (!localMember || !shards) return false;
   return shards.length >= Math.max(1, localMember.shards.length) && shards.every(({ wrote }) => wrote === true);
 };
 
 /** Returns the readings of this Region's shards from `TouchCache`. Empty if it did not return a result. */
-export const listLocalShards = (touch: Observation['touch']): readonly ShardReading[] =>
+export const listLocalShards = (touch: Observation['touchResult']): readonly ShardReading[] =>
   valueOrUndefined(touch)?.local?.shards ?? [];
 
 /**
  * Returns the value of the key that identifies the primary in this Region's cache. Undefined if it was not requested or
  * its shard could not be read.
  */
-export const getAnnouncement = (touch: Observation['touch']): Announcement | undefined =>
+export const getAnnouncement = (touch: Observation['touchResult']): Announcement | undefined =>
   listLocalShards(touch).find(({ announcement }) => announcement !== undefined)?.announcement;
 
 /**
  * Describes how this Region's cache rejects our credentials or one of our commands. The text follows the cache's name.
  * Undefined if it does not reject them.
  */
-export const describeLocalAuthFailure = (touch: Observation['touch']): string | undefined => {
+export const describeLocalAuthFailure = (touch: Observation['touchResult']): string | undefined => {
   const { refusal: connectionError, shards = [], detail } = valueOrUndefined(touch)?.local ?? {};
   return describeAuthError({
     refusal: [connectionError, ...shards.map(({ refusal }) => refusal)].find(isAuthError),
@@ -73,10 +73,13 @@ export const describeLocalAuthFailure = (touch: Observation['touch']): string | 
 };
 
 /** Returns the reason why it is unknown whether this Region's shards accept writes. Undefined if it is known. */
-export const findUntestedReason = ({ touch, member }: Pick<Observation, 'touch' | 'member'>): string | undefined => {
-  if (touch.outcome !== 'answered') return `TouchCache: ${touch.detail}`;
-  const { shards = [], cutShort, detail } = touch.value.local ?? {};
-  const authFailure = describeLocalAuthFailure(touch);
+export const findUntestedReason = ({
+  touchResult,
+  member,
+}: Pick<Observation, 'touchResult' | 'member'>): string | undefined => {
+  if (touchResult.outcome !== 'answered') return `TouchCache: ${touchResult.detail}`;
+  const { shards = [], cutShort, detail } = touchResult.value.local ?? {};
+  const authFailure = describeLocalAuthFailure(touchResult);
   if (authFailure) return `the cache ${authFailure}`;
   if (cutShort === 'working' && shards.every((shard) => shard.refusal === undefined)) return `TouchCache: ${detail}`;
   return member.outcome === 'answered' ? undefined : `the cluster cannot be read: ${member.detail}`;
@@ -84,17 +87,17 @@ export const findUntestedReason = ({ touch, member }: Pick<Observation, 'touch' 
 
 /** Describes why this Region, as a primary, has not been shown to accept writes. */
 export const describeWriteFailure = (observation: Observation): string => {
-  const { here, member } = observation;
+  const { localRegion, member } = observation;
   const role = isLocalStandalone({ member }) ? 'standalone' : 'PRIMARY';
   const untestedReason = findUntestedReason(observation);
-  if (untestedReason !== undefined) return `${here} is ${role}, and no write was attempted: ${untestedReason}`;
-  const [refusal, detail] = [getLocalErrorCode(observation), valueOrUndefined(observation.touch)?.local?.detail];
-  return `${here} is ${role} but ${refusal ? `responds with ${describeWriteRejection({ refusal, detail })}` : 'not every shard accepts writes'}`;
+  if (untestedReason !== undefined) return `${localRegion} is ${role}, and no write was attempted: ${untestedReason}`;
+  const [refusal, detail] = [getLocalErrorCode(observation), valueOrUndefined(observation.touchResult)?.local?.detail];
+  return `${localRegion} is ${role} but ${refusal ? `responds with ${describeWriteRejection({ refusal, detail })}` : 'not every shard accepts writes'}`;
 };
 
 /** Returns the error code with which a local shard rejected a command. */
-export const getLocalErrorCode = ({ touch }: Pick<Observation, 'touch'>): string | undefined =>
-  findErrorCode(valueOrUndefined(touch)?.local);
+export const getLocalErrorCode = ({ touchResult }: Pick<Observation, 'touchResult'>): string | undefined =>
+  findErrorCode(valueOrUndefined(touchResult)?.local);
 
 /** A cache may even reject the request to list its shards. */
 export const findErrorCode = (local: TouchResponse['local']): string | undefined =>

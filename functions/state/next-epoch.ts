@@ -12,7 +12,7 @@ import { wasDemoted } from './successor.ts';
 /** The inputs for choosing an epoch. */
 export type EpochFacts = Pick<
   Observation,
-  'here' | 'readAt' | 'groups' | 'published' | 'recordEpoch' | 'incident' | 'memory'
+  'localRegion' | 'readAt' | 'groups' | 'published' | 'recordEpoch' | 'incident' | 'state'
 >;
 
 /**
@@ -21,12 +21,12 @@ export type EpochFacts = Pick<
  * exhausted.
  */
 export const chooseRunEpoch = (facts: EpochFacts, override: readonly Guard[]): Epoch => {
-  const isPromotion = getReportedPrimary(facts.groups.get(facts.here)) !== facts.here;
+  const isPromotion = getReportedPrimary(facts.groups.get(facts.localRegion)) !== facts.localRegion;
   const isCutover = isPromotion || override.includes('RolesUnclear') || hasPrimaryMovedHere(facts);
   return chooseEpoch(facts, {
     highest: getEpochToOutrank(facts),
     isMove: isCutover,
-    unread: listOtherMemberRegions(facts),
+    unreadableRegions: listOtherMemberRegions(facts),
   });
 };
 
@@ -35,26 +35,26 @@ export const chooseRunEpoch = (facts: EpochFacts, override: readonly Guard[]): E
  * like `chooseRunEpoch`.
  */
 export const choosePassEpoch = (facts: EpochFacts): Epoch => {
-  const highest = findHighestEpoch([getEpochToOutrank(facts), facts.memory?.secondaryAtEpoch]);
+  const highest = findHighestEpoch([getEpochToOutrank(facts), facts.state?.secondaryAtEpoch]);
   return chooseEpoch(facts, {
     highest,
     isMove: hasPrimaryMovedHere(facts),
-    unread: listUnreadableParameterRegions(facts),
+    unreadableRegions: listUnreadableParameterRegions(facts),
   });
 };
 
 interface EpochChoice {
   readonly highest: Epoch | undefined;
   readonly isMove: boolean;
-  readonly unread: readonly Region[];
+  readonly unreadableRegions: readonly Region[];
 }
 
-const chooseEpoch = (facts: EpochFacts, { highest, isMove: isCutover, unread }: EpochChoice): Epoch => {
-  const { here: region, memory: state, readAt } = facts;
+const chooseEpoch = (facts: EpochFacts, { highest, isMove: isCutover, unreadableRegions }: EpochChoice): Epoch => {
+  const { localRegion: region, state, readAt } = facts;
   if (!isCutover) return getNextEpoch(highest, region);
   return getCutoverEpoch(highest, {
     region,
-    unread,
+    unreadableRegions,
     at: allUseClockEpochs(state, listOtherMemberRegions(facts)) ? readAt : undefined,
   });
 };
@@ -63,8 +63,9 @@ const chooseEpoch = (facts: EpochFacts, { highest, isMove: isCutover, unread }: 
 const hasPrimaryMovedHere = (facts: EpochFacts): boolean => {
   const { epoch, intent } = facts.incident;
   // No client has seen an epoch that this Region has only accepted.
-  const isOnlyAccepted = epoch?.region === facts.here && intent !== undefined && intent.publishedAt === undefined;
+  const isOnlyAccepted =
+    epoch?.region === facts.localRegion && intent !== undefined && intent.publishedAt === undefined;
   const lastEpoch = findHighestEpoch([...listPublishedEpochs(facts), isOnlyAccepted ? undefined : epoch]);
-  if (lastEpoch === undefined) return facts.memory?.sawItselfSecondary === true;
-  return lastEpoch.region !== facts.here || wasDemoted(facts.memory, lastEpoch);
+  if (lastEpoch === undefined) return facts.state?.sawItselfSecondary === true;
+  return lastEpoch.region !== facts.localRegion || wasDemoted(facts.state, lastEpoch);
 };

@@ -48,7 +48,7 @@ export interface Observation extends DatastoreContext {
   readonly witnessRegion?: Region | undefined;
   /** What the witness reports about each other member Region. */
   readonly witness: ReadonlyMap<Region, CallResult<WitnessResponse>>;
-  readonly touch: CallResult<TouchResponse>;
+  readonly touchResult: CallResult<TouchResponse>;
   /** A test write through the endpoint with the highest epoch, if the local parameter points somewhere else. */
   readonly writeToHighest?: TouchResponse['remote'];
   /**
@@ -69,7 +69,7 @@ export interface Observation extends DatastoreContext {
    * The stored state of `Reconcile`, including this Region's role and the blockers for the next failover. Only read for
    * a decision.
    */
-  readonly memory?:
+  readonly state?:
     | (RoleState &
         Pick<
           ReconcileMemory,
@@ -129,7 +129,7 @@ export const listDatastoresInRegion = ({ datastores }: Config, region: string): 
 
 /** A datastore from the configuration, together with the Region that is working on it. */
 export interface DatastoreContext {
-  readonly here: Region;
+  readonly localRegion: Region;
   /** The datastore's name in the configuration. */
   readonly name: string;
   readonly datastore: Datastore;

@@ -26,8 +26,8 @@ export const getLatestPromotionTime = ({ published }: Pick<Observation, 'publish
 };
 
 /** Returns the endpoint that this Region publishes. Undefined if its parameter is missing, invalid or unreadable. */
-export const getLocalParameter = ({ here, published }: Observation): PublishedEndpoint | undefined =>
-  valueOrUndefined(published.get(here));
+export const getLocalParameter = ({ localRegion, published }: Observation): PublishedEndpoint | undefined =>
+  valueOrUndefined(published.get(localRegion));
 
 /** Whether the parameter contains text that cannot be parsed, such as a manual edit. Such text may be replaced. */
 export const isInvalidParameter = (result: PublishedResult | undefined): boolean =>
@@ -125,8 +125,11 @@ export const listPublishedHosts = ({ published }: Pick<Observation, 'published'>
  * approves an epoch by its number, which must not change if a Region responds at the time of the approval request but
  * not at the time of the promotion.
  */
-export const listOtherMemberRegions = ({ here, published }: Pick<Observation, 'here' | 'published'>): Region[] =>
-  [...published.keys()].filter((region) => region !== here);
+export const listOtherMemberRegions = ({
+  localRegion,
+  published,
+}: Pick<Observation, 'localRegion' | 'published'>): Region[] =>
+  [...published.keys()].filter((region) => region !== localRegion);
 
 /** Lists the Regions whose parameter could not be read. */
 export const listUnreadableParameterRegions = ({ published }: Pick<Observation, 'published'>): Region[] =>

@@ -37,20 +37,21 @@ export const areAllResponding = ({ groups }: Observation): boolean =>
 /** Finds the local member in a view. */
 export const findLocalMember = (
   view: GroupView | undefined,
-  { here, datastore }: Pick<Observation, 'here' | 'datastore'>,
+  { localRegion, datastore }: Pick<Observation, 'localRegion' | 'datastore'>,
 ) =>
   view?.members.find(
-    ({ region, replicationGroupId }) => region === here && replicationGroupId === datastore.replicationGroups[here],
+    ({ region, replicationGroupId }) =>
+      region === localRegion && replicationGroupId === datastore.replicationGroups[localRegion],
   );
 
 /** Determines the primary in this Region's view, and which responding Regions disagree. */
 export const assessRoles = (observation: Observation, expected: Region | undefined): Evidence['roles'] => {
-  const { here, groups } = observation;
-  const local = valueOrUndefined(groups.get(here));
+  const { localRegion, groups } = observation;
+  const local = valueOrUndefined(groups.get(localRegion));
   const primary = local && getSinglePrimary(local);
   const role = findLocalMember(local, observation)?.role;
   const disagreements = [...groups].flatMap(([region, result]) => {
-    const view = region === here ? undefined : valueOrUndefined(result);
+    const view = region === localRegion ? undefined : valueOrUndefined(result);
     if (!view || getSinglePrimary(view) === primary) return [];
     return [`${region} reports ${listPrimaries(view).join(' and ') || 'no PRIMARY'}`];
   });
@@ -61,7 +62,7 @@ export const assessRoles = (observation: Observation, expected: Region | undefin
       ...disagreements,
       ...(role === 'SECONDARY' ? describeOtherPromotion(observation, primary) : []),
       ...(role === 'PRIMARY'
-        ? findUnreachableSuccessor(observation, observation.memory).map(describeUnreachableSuccessor)
+        ? findUnreachableSuccessor(observation, observation.state).map(describeUnreachableSuccessor)
         : []),
     ],
     ...(expected && { expected }),
@@ -74,7 +75,7 @@ export const assessRoles = (observation: Observation, expected: Region | undefin
  */
 const describeOtherPromotion = (observation: Observation, primary: Region | undefined): string[] => {
   const highest = findHighestEpoch(listPublishedEpochs(observation));
-  if (!highest || primary === undefined || [primary, observation.here].includes(highest.region)) return [];
+  if (!highest || primary === undefined || [primary, observation.localRegion].includes(highest.region)) return [];
   return [`${highest.region} has published itself with the highest epoch`];
 };
 
@@ -84,10 +85,10 @@ const describeOtherPromotion = (observation: Observation, primary: Region | unde
  * SECONDARY under that epoch and is now PRIMARY.
  */
 const findUnreachableSuccessor = (observation: Observation, roleState: RoleState | undefined): Epoch[] => {
-  const { here, groups, incident } = observation;
+  const { localRegion, groups, incident } = observation;
   const published = listPublishedEpochs(observation);
-  const local = findHighestEpoch(published.filter((epoch) => epoch?.region === here));
-  const remoteEpoch = findHighestEpoch([...published, incident.epoch].filter((epoch) => epoch?.region !== here));
+  const local = findHighestEpoch(published.filter((epoch) => epoch?.region === localRegion));
+  const remoteEpoch = findHighestEpoch([...published, incident.epoch].filter((epoch) => epoch?.region !== localRegion));
   if (
     !remoteEpoch ||
     (local && compareEpochs(local, remoteEpoch) > 0) ||
@@ -120,11 +121,11 @@ export const isLocalStandalone = ({ member }: Pick<Observation, 'member'>): bool
  * separated.
  */
 export const isLeavingDatastore = (observation: Observation): boolean => {
-  const { here, groups, incident } = observation;
+  const { localRegion, groups, incident } = observation;
   if (getSeparatedRegion(observation) || incident.intent?.separateCalledAt) return false;
   return (
     isLocalStandalone(observation) ||
-    findLocalMember(valueOrUndefined(groups.get(here)), observation)?.status === 'disassociating'
+    findLocalMember(valueOrUndefined(groups.get(localRegion)), observation)?.status === 'disassociating'
   );
 };
 

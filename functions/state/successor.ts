@@ -21,9 +21,9 @@ import { findLocalMember } from './roles.ts';
  * endpoint was never published.
  */
 export const findSuccessor = (observation: Observation): Successor | undefined => {
-  const { here, incident } = observation;
+  const { localRegion, incident } = observation;
   const wasPublished =
-    getLocalParameter(observation)?.primaryRegion === here || incident.intent?.publishedAt !== undefined;
+    getLocalParameter(observation)?.primaryRegion === localRegion || incident.intent?.publishedAt !== undefined;
   if (!wasPublished) return undefined;
   const epoch = findHighestEpoch(listOriginalEpochs(observation));
   const candidates: readonly Successor[] = [...(epoch ? [{ epoch }] : []), ...listIndirectEvidence(observation)];
@@ -54,9 +54,9 @@ export const describeSuccessor = ({ epoch: { region }, hearsay: source }: Succes
  * Lists the epochs that come directly from their own Region. The journal only records a copy after reading the
  * original.
  */
-const listOriginalEpochs = ({ here, published, recordEpoch, incident }: Observation): (Epoch | undefined)[] => [
+const listOriginalEpochs = ({ localRegion, published, recordEpoch, incident }: Observation): (Epoch | undefined)[] => [
   valueOrUndefined(recordEpoch),
-  incident.epoch?.region === here ? incident.epoch : undefined,
+  incident.epoch?.region === localRegion ? incident.epoch : undefined,
   ...[...published].map(([region, result]) => {
     const epoch = valueOrUndefined(result)?.epoch;
     return epoch?.region === region || isSameEpoch(epoch, incident.epoch) ? epoch : undefined;
@@ -68,27 +68,27 @@ const listOriginalEpochs = ({ here, published, recordEpoch, incident }: Observat
  * parameter can be read, it is authoritative.
  */
 const listIndirectEvidence = (observation: Observation): Successor[] => {
-  const { here, published, touch, memory: state, incident } = observation;
+  const { localRegion, published, touchResult, state, incident } = observation;
   const localEpoch = getLocalParameter(observation)?.epoch;
-  const isPromotedAgain = wasDemoted(state, localEpoch) && getSelfReportedRole(observation, here) === 'PRIMARY';
-  if (localEpoch?.region !== here || isPromotedAgain) return [];
+  const isPromotedAgain = wasDemoted(state, localEpoch) && getSelfReportedRole(observation, localRegion) === 'PRIMARY';
+  if (localEpoch?.region !== localRegion || isPromotedAgain) return [];
   const toSuccessors = (source: Successor['hearsay'], epochs: readonly (Epoch | undefined)[]): Successor[] =>
     epochs.flatMap((epoch) => (epoch ? { epoch, hearsay: source } : []));
   const isNewInformation = ({ epoch }: Successor): boolean =>
     isSameEpoch(epoch, findHighestEpoch([epoch, localEpoch, incident.epoch])) &&
     published.get(epoch.region)?.outcome !== 'answered';
   return [
-    ...toSuccessors('key', [getAnnouncement(touch)?.epoch]),
+    ...toSuccessors('key', [getAnnouncement(touchResult)?.epoch]),
     ...toSuccessors('copy', [getHighestEpochParameter(observation)?.epoch]),
     ...toSuccessors('acknowledgement', listAcknowledgedEpochs(observation)),
   ].filter(isNewInformation);
 };
 
 const mayHaveReplaced = (observation: Observation, epoch: Epoch): boolean => {
-  const { here, memory: state } = observation;
+  const { localRegion, state } = observation;
   // A Region that an operator promoted in the console has no epoch yet.
   const wasSecondary = state?.secondaryAtEpoch !== undefined && compareEpochs(state.secondaryAtEpoch, epoch) >= 0;
-  if (wasSecondary && getSelfReportedRole(observation, here) === 'PRIMARY') return false;
+  if (wasSecondary && getSelfReportedRole(observation, localRegion) === 'PRIMARY') return false;
   return listOtherMemberRegions(observation).includes(epoch.region) && !isReportedSecondary(observation, epoch.region);
 };
 
@@ -99,9 +99,9 @@ const isReportedSecondary = (observation: Observation, region: Region): boolean 
   const localEpoch = getLocalParameter(observation)?.epoch;
   const isChanging = valueOrUndefined(observation.groups.get(region))?.status === 'modifying';
   const mayBeAhead =
-    isChanging && localEpoch?.region === observation.here && !wasDemoted(observation.memory, localEpoch);
+    isChanging && localEpoch?.region === observation.localRegion && !wasDemoted(observation.state, localEpoch);
   return getSelfReportedRole(observation, region) === 'SECONDARY' && !mayBeAhead;
 };
 
 const getSelfReportedRole = ({ groups, datastore }: Observation, region: Region): string | undefined =>
-  findLocalMember(valueOrUndefined(groups.get(region)), { here: region, datastore })?.role;
+  findLocalMember(valueOrUndefined(groups.get(region)), { localRegion: region, datastore })?.role;

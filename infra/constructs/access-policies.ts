@@ -65,7 +65,7 @@ export class AccessPolicies extends Construct {
     ]);
     acknowledgeWildcard(this, {
       resources: operatorParameters,
-      because: 'One pattern matches the same parameter for every datastore.',
+      reason: 'One pattern matches the same parameter for every datastore.',
     });
     // Step Functions authorises a task response against the ARN of the state machine that is waiting for it.
     this.approverPolicy = this.policy('Approver', 'Answer requests for approval', [
@@ -84,7 +84,7 @@ export class AccessPolicies extends Construct {
   private consoleApprovalStatements(context: RegionContext): readonly Statement[] {
     const arn = createArnBuilder(context);
     const executions = [arn.executionPattern(names.approval)];
-    acknowledgeWildcard(this, { resources: executions, because: 'Execution names are not known in advance.' });
+    acknowledgeWildcard(this, { resources: executions, reason: 'Execution names are not known in advance.' });
     return [
       {
         sid: 'AnswerInConsole',

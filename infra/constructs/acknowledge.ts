@@ -7,7 +7,7 @@ import type { IConstruct } from 'constructs';
  */
 export const acknowledgeWildcard = (
   scope: IConstruct,
-  { resources, because: reason }: { readonly resources: readonly string[]; readonly because: string },
+  { resources, reason }: { readonly resources: readonly string[]; readonly reason: string },
 ): void => {
   for (const resource of resources)
     Validations?.of(scope).acknowledge({

@@ -142,6 +142,6 @@ const allowReplication = (role: Role, context: RegionContext): void => {
   allow('WriteCopies', ['s3:ReplicateObject', 's3:ReplicateTags'], copyBucketArns);
   acknowledgeWildcard(role, {
     resources: [`${localBucket}/*`, ...copyBucketArns],
-    because: 'Every backup in the bucket is replicated.',
+    reason: 'Every backup in the bucket is replicated.',
   });
 };

@@ -12,7 +12,7 @@ import { createTaskFactory, TaskFunction } from './task-function.ts';
 interface TaskProps {
   readonly context: RegionContext;
   /** The `BackupGrants` for backed-up caches override the `Grants` with the same name. */
-  readonly may: Omit<Grants, keyof BackupGrants> & BackupGrants;
+  readonly grants: Omit<Grants, keyof BackupGrants> & BackupGrants;
 }
 
 type Tasks = Readonly<Record<string, TaskFunction>>;
@@ -21,7 +21,7 @@ type Tasks = Readonly<Record<string, TaskFunction>>;
  * The functions of the `backup` workflow, keyed by state name. They can write and delete backups but cannot modify a
  * cluster.
  */
-export const createBackupTasks = (scope: Construct, { context, may: grants }: TaskProps): Tasks => {
+export const createBackupTasks = (scope: Construct, { context, grants }: TaskProps): Tasks => {
   const task = createTaskFactory(scope, context);
   return {
     OpenBackup: task('OpenBackup', [
@@ -66,7 +66,7 @@ export const createBackupTasks = (scope: Construct, { context, may: grants }: Ta
  * The functions of the `restore` workflow. Only `CreateCluster` can create a cluster, and only a configured cluster or
  * a test cluster. None of them can delete a cluster.
  */
-export const createRestoreTasks = (scope: Construct, { context, may: grants }: TaskProps): Tasks => {
+export const createRestoreTasks = (scope: Construct, { context, grants }: TaskProps): Tasks => {
   const task = createTaskFactory(scope, context);
   const checkGrants = [grants.readClusters, grants.touchCaches, grants.useCredentials];
   return {
@@ -128,7 +128,7 @@ export const createRestoreTasks = (scope: Construct, { context, may: grants }: T
 /** Creates the functions that check the caches every minute and the restore prerequisites every five minutes. */
 export const createMonitorFunctions = (
   scope: Construct,
-  { context, may: grants }: TaskProps,
+  { context, grants }: TaskProps,
 ): { readonly watch: TaskFunction; readonly measure: TaskFunction; readonly schedule: Construct } => {
   const props = {
     config: context.config,
@@ -140,7 +140,7 @@ export const createMonitorFunctions = (
   const watchFunction = new TaskFunction(scope, 'WatchCaches', {
     ...props,
     description: 'Publishes the endpoints of backed-up caches, and pages while one is not accepting writes.',
-    may: [
+    grants: [
       grants.readClusters,
       grants.readOtherClusters,
       grants.touchCaches,
@@ -171,7 +171,7 @@ export const createMonitorFunctions = (
   const measureFunction = new TaskFunction(scope, 'MeasureBackups', {
     ...props,
     description: 'Publishes the age of the latest backups, checks restore prerequisites, and deletes test clusters.',
-    may: [
+    grants: [
       grants.readBackups,
       grants.readJournal,
       grants.putJournalItems,

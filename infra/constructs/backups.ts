@@ -46,7 +46,7 @@ export class Backups extends Construct {
         context,
         name,
         page: allow.publishPages,
-        tasks: (workflowScope) => tasks(workflowScope, { context, may: grants }),
+        tasks: (workflowScope) => tasks(workflowScope, { context, grants }),
       }).stateMachine;
     this.backup = createWorkflow(names.backup, createBackupTasks);
     this.restore = createWorkflow(names.restore, createRestoreTasks);
@@ -55,13 +55,13 @@ export class Backups extends Construct {
       watch: watchFunction,
       measure: measureFunction,
       schedule: watchSchedule,
-    } = createMonitorFunctions(this, { context, may: grants });
+    } = createMonitorFunctions(this, { context, grants });
     this.watchSchedule = watchSchedule;
     watchFunction.node.addDependency(...caches.map(({ touchCache }) => touchCache));
     const paging = { page, config: context.config };
     addMonitorHealthAlarm(this, {
       watch: watchFunction,
-      trouble: 'caches-unwatched',
+      alarm: 'caches-unwatched',
       ...paging,
     });
 

@@ -13,7 +13,7 @@ import { listLocalCaches, listLocalDatastores, listProtectedEntries, type Region
 export interface OwnedResource {
   /** The setting that specifies the resource. */
   readonly setting: string;
-  readonly what: string;
+  readonly description: string;
   /** Every release must generate the same name for the same resource. */
   readonly exportName: string;
 }
@@ -22,20 +22,22 @@ export interface OwnedResource {
 export const listOwnedResources = (context: RegionContext): readonly OwnedResource[] => [
   ...listLocalDatastores(context).map(([name, { globalReplicationGroupId: id }]) => ({
     setting: `datastores.${name}.globalReplicationGroupId`,
-    what: id,
+    description: id,
     exportName: `failover:datastore:${id}`,
   })),
   ...listProtectedEntries(context).map(({ setting, replicationGroups }) => {
     const id = String(replicationGroups[context.region]).toLowerCase();
-    return { setting: `${setting}.replicationGroups`, what: id, exportName: getClusterExportName(context, id) };
+    return { setting: `${setting}.replicationGroups`, description: id, exportName: getClusterExportName(context, id) };
   }),
   ...listLocalCaches(context).flatMap(([name, cache]) => {
     const id = getSpareId(cache, context.region);
     const setting = `backups.${name}.restore.${context.region}.spare`;
-    return id === undefined ? [] : { setting, what: id, exportName: getClusterExportName(context, id) };
+    return id === undefined ? [] : { setting, description: id, exportName: getClusterExportName(context, id) };
   }),
   ...listProtectedEntries(context).flatMap(({ setting, dns }) =>
-    dns === 'none' ? [] : { setting: `${setting}.dns.record`, what: dns.record, exportName: getRecordExportName(dns) },
+    dns === 'none'
+      ? []
+      : { setting: `${setting}.dns.record`, description: dns.record, exportName: getRecordExportName(dns) },
   ),
 ];
 

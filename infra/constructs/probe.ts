@@ -21,7 +21,7 @@ export class Probe extends Construct {
       memorySize: 256,
       ...withoutRetries,
       ...untraced,
-      may: [
+      grants: [
         allow.readLocalTopology,
         allow.readMembers,
         allow.touchCaches,

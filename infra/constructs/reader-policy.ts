@@ -33,7 +33,7 @@ export class ReaderPolicy extends CfnManagedPolicy {
       policyDocument: new PolicyDocument({ statements: statements.map((statement) => new PolicyStatement(statement)) }),
     });
     for (const { resources, because: wildcardReason } of statements)
-      if (wildcardReason !== undefined) acknowledgeWildcard(this, { resources, because: wildcardReason });
+      if (wildcardReason !== undefined) acknowledgeWildcard(this, { resources, reason: wildcardReason });
     new CfnOutput(scope, `${id}PolicyArn`, { value: this.ref, description }).overrideLogicalId(`${id}PolicyArn`);
   }
 }

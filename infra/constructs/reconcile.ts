@@ -27,7 +27,7 @@ export class Reconcile extends Construct {
       ...withoutRetries,
       ...untraced,
       environment: { [settingsVariable]: JSON.stringify(buildDeployedSettings(listLocalDatastores(context))) },
-      may: [
+      grants: [
         ...getPublicationGrants(allow),
         allow.updateJournal,
         allow.putJournalItems,

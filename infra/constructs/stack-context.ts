@@ -81,7 +81,7 @@ const findConflicts = ({ scope, context }: PlacedConstruct, sibling: PlacedConst
     ...listOwnedResources(context)
       .filter(({ exportName }) => ownedExports.has(exportName))
       .map(
-        ({ setting, what: resource }) =>
+        ({ setting, description: resource }) =>
           `${setting}: ${owner} already controls ${resource}: keep it in only one configuration`,
       ),
     ...listProtectedEntries(context)

@@ -51,7 +51,7 @@ export const createPagingTopics = (scope: Construct, context: RegionContext, pro
       `${scope.node.path}: expected different topics as topic, pagerTopic and chatTopic, because each receives pages in a different format`,
     );
   const resolveTopic = (prop: keyof TopicProps, id: string): ITopic =>
-    getOrCreateTopic(scope, { context, prop, id, given: provided[prop] });
+    getOrCreateTopic(scope, { context, prop, id, existing: provided[prop] });
   const plain = resolveTopic('topic', 'Paging');
   for (const address of new Set(pageTo)) plain.addSubscription(new EmailSubscription(address));
   return {
@@ -65,14 +65,14 @@ interface TopicOptions {
   readonly context: RegionContext;
   readonly prop: keyof TopicProps;
   readonly id: string;
-  readonly given: ITopic | undefined;
+  readonly existing: ITopic | undefined;
 }
 
 /**
  * Returns the provided topic or creates a new one. Its policy must allow this product's alarms to publish. With
  * `enforceSSL` alone, the policy would contain only a Deny, and CloudWatch could not publish.
  */
-const getOrCreateTopic = (scope: Construct, { context, prop, id, given: provided }: TopicOptions): ITopic => {
+const getOrCreateTopic = (scope: Construct, { context, prop, id, existing: provided }: TopicOptions): ITopic => {
   const { account, name } = context.config;
   const problem = provided && findTopicProblem(provided, context);
   if (problem) throw new Error(`${scope.node.path}: ${prop}: ${problem}`);

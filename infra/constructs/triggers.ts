@@ -22,7 +22,7 @@ export class Triggers extends Construct {
       // `alarms-dropped`.
       maxEventAge: Duration.hours(1),
       retryAttempts: 2,
-      may: [allow.readLocalAlarms, allow.readSwitch, allow.readLocalEndpoint, allow.startRuns],
+      grants: [allow.readLocalAlarms, allow.readSwitch, allow.readLocalEndpoint, allow.startRuns],
     });
     const startWorkflowAction: IAlarmAction = { bind: () => ({ alarmActionArn: this.receiveAlarm.functionArn }) };
 

@@ -53,7 +53,7 @@ export class Workflow extends Construct {
     for (const { because: _, ...statement } of page?.statements ?? []) role.addToPolicy(new PolicyStatement(statement));
     acknowledgeWildcard(role, {
       resources: ['*'],
-      because: 'Step Functions requires * to deliver logs and X-Ray traces.',
+      reason: 'Step Functions requires * to deliver logs and X-Ray traces.',
     });
 
     this.stateMachine = new StateMachine(this, 'StateMachine', {

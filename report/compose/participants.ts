@@ -47,9 +47,9 @@ export const listParticipants = (
 };
 
 const describeResponder = (request: ReportedApproval): Participant => {
-  const { answer, what: operation, region, from, to } = request;
+  const { response, action: operation, region, from, to } = request;
   const requestText = `the approval request that ${region} sent at ${formatClockTime(toIsoString(from))}`;
-  if (answer === 'none')
+  if (response === 'none')
     return {
       who: 'Nobody',
       did:
@@ -58,7 +58,7 @@ const describeResponder = (request: ReportedApproval): Participant => {
           : `responded to ${requestText} within ${formatElapsed(to - from)}`,
     };
   return toParticipant(
-    answer === 'declined'
+    response === 'declined'
       ? `declined ${requestText}`
       : `approved the ${operation === 'failover' ? 'promotion' : operation}`,
     request,
@@ -75,18 +75,19 @@ const automatedRequesters: ReadonlyMap<string | undefined, string> = new Map([
  * Identifies who started the operation. The reason is omitted for an automatic start, because the evidence explains it
  * better.
  */
-export const describeInitiator = ({ requestedBy: by, reason }: RunRequest, operation: string): Participant => {
+export const describeInitiator = ({ requestedBy, reason }: RunRequest, operation: string): Participant => {
   const [requester, action] = [
-    automatedRequesters.get(by),
-    by === gameDayRequester ? 'started its moves' : `started the ${operation}`,
+    automatedRequesters.get(requestedBy),
+    requestedBy === gameDayRequester ? 'started its moves' : `started the ${operation}`,
   ];
-  return requester === undefined ? toParticipant(action, { by, reason }) : { who: requester, did: action };
+  return requester === undefined ? toParticipant(action, { by: requestedBy, reason }) : { who: requester, did: action };
 };
 
 /** Formats the sentence at the top of the report that says who started the operation. */
-export const formatInitiatorSentence = ({ requestedBy: by, reason }: RunRequest, operation: string): string => {
-  const reasonText = discardPlaceholder(reason) && !automatedRequesters.has(by) ? `, with the reason “${reason}”` : '';
-  return `${automatedRequesters.get(by) ?? getDisplayName({ by })} started the ${operation}${reasonText}.`;
+export const formatInitiatorSentence = ({ requestedBy, reason }: RunRequest, operation: string): string => {
+  const reasonText =
+    discardPlaceholder(reason) && !automatedRequesters.has(requestedBy) ? `, with the reason “${reason}”` : '';
+  return `${automatedRequesters.get(requestedBy) ?? getDisplayName({ by: requestedBy })} started the ${operation}${reasonText}.`;
 };
 
 /** Describes the decisions and the unanswered requests in chronological order. */
@@ -120,9 +121,9 @@ const splitAtRunStart = (
 
 /** An unanswered request is repeated, so all unanswered requests share one sentence. */
 export const describeApprovalResponses = (requests: readonly ReportedApproval[]): readonly string[] => {
-  const unansweredRequests = requests.filter(({ answer }) => answer === 'none');
+  const unansweredRequests = requests.filter(({ response }) => response === 'none');
   return requests.flatMap((request) => {
-    if (request.answer !== 'none' || unansweredRequests.length === 1) return describeApprovalResponse(request);
+    if (request.response !== 'none' || unansweredRequests.length === 1) return describeApprovalResponse(request);
     const firstSentTime = formatClockTime(toIsoString(request.from));
     return request === unansweredRequests[0]
       ? `${unansweredRequests.length} approval requests went unanswered. The first was sent at ${firstSentTime}.`
@@ -132,17 +133,17 @@ export const describeApprovalResponses = (requests: readonly ReportedApproval[])
 
 /** Describes the outcome of an approval request in one sentence. */
 export const describeApprovalResponse = ({
-  answer,
+  response,
   by,
   note,
-  what: operation,
+  action: operation,
   region,
   from,
   to,
 }: ReportedApproval): string => {
   const duration = to === undefined || to === from ? undefined : formatElapsed(to - from);
-  if (answer === 'none')
+  if (response === 'none')
     return `An approval request ${duration ? `went unanswered for ${duration}` : 'is still pending'}.`;
   const change = `the ${operation} ${operation === 'failover' ? 'to' : 'of'} ${region}`;
-  return `${getDisplayName({ by, note })} ${answer} ${change}${duration ? `, ${duration} after the request` : ''}.`;
+  return `${getDisplayName({ by, note })} ${response} ${change}${duration ? `, ${duration} after the request` : ''}.`;
 };

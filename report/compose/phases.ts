@@ -9,19 +9,23 @@ import { extractRunFacts, parseGameDayRun } from './run-facts.ts';
 
 /** The description of a phase when it succeeds and when it fails. */
 interface Phase {
-  readonly does: string;
-  readonly fails: string;
+  readonly description: string;
+  readonly failureDescription: string;
   readonly kind: TimelineEvent['kind'];
 }
 
 const workPhase = (successText: string, failureText: string): Phase => ({
-  does: successText,
-  fails: failureText,
+  description: successText,
+  failureDescription: failureText,
   kind: 'work',
 });
 
 const assessmentPhase = workPhase('assesses the evidence', 'does not finish its assessment');
-const approvalPhase: Phase = { does: 'waits for approval', fails: 'does not receive approval', kind: 'people' };
+const approvalPhase: Phase = {
+  description: 'waits for approval',
+  failureDescription: 'does not receive approval',
+  kind: 'people',
+};
 const apiCallPhase = workPhase('checks again, then calls ElastiCache', 'does not complete its call to ElastiCache');
 const abortPhase = workPhase('checks again', 'stops before it calls ElastiCache');
 const promotionPhase = workPhase(
@@ -34,8 +38,8 @@ const roleCheckPhase = workPhase(
 );
 const closePhase = workPhase('records its result', 'does not record its result');
 const pagingPhase: Phase = {
-  does: 'pages the on-call engineer',
-  fails: 'cannot page the on-call engineer',
+  description: 'pages the on-call engineer',
+  failureDescription: 'cannot page the on-call engineer',
   kind: 'people',
 };
 const backupLoadPhase = workPhase('waits for the cluster to load the backup', 'cannot restore the backup to a cluster');
@@ -60,10 +64,13 @@ export const phases: Readonly<Record<string, Phase>> = {
   AssessHealth: assessmentPhase,
   WaitForEvidence: assessmentPhase,
   RequestApproval: approvalPhase,
-  RequestSeparation: { ...approvalPhase, does: 'waits for approval of a separation' },
+  RequestSeparation: { ...approvalPhase, description: 'waits for approval of a separation' },
   PromoteRegion: apiCallPhase,
-  SwitchOver: workPhase('pauses writes until all have been replicated, then calls ElastiCache', apiCallPhase.fails),
-  SeparateRegion: workPhase('calls ElastiCache to separate this Region', apiCallPhase.fails),
+  SwitchOver: workPhase(
+    'pauses writes until all have been replicated, then calls ElastiCache',
+    apiCallPhase.failureDescription,
+  ),
+  SeparateRegion: workPhase('calls ElastiCache to separate this Region', apiCallPhase.failureDescription),
   CheckPromotion: promotionPhase,
   WaitForPromotion: promotionPhase,
   WarmFunctions: workPhase('warms up its functions', 'does not warm up all of its functions'),
@@ -76,7 +83,7 @@ export const phases: Readonly<Record<string, Phase>> = {
   CloseIncident: closePhase,
   AskForHelp: pagingPhase,
   OpenRestore: workPhase('plans the restore', 'cannot plan the restore'),
-  CreateCluster: workPhase('calls ElastiCache to create a cluster', apiCallPhase.fails),
+  CreateCluster: workPhase('calls ElastiCache to create a cluster', apiCallPhase.failureDescription),
   CheckCluster: backupLoadPhase,
   WaitForCluster: backupLoadPhase,
   WaitLongerForCluster: backupLoadPhase,
@@ -127,8 +134,13 @@ export const listPhaseEvents = (record: RunRecord, name: string): readonly Timel
       at: toIsoString(from),
       ...(to !== undefined && { until: toIsoString(to) }),
       ...(failure === undefined
-        ? { what: `${name} ${phase.does}`, kind: phase.kind }
-        : { what: `${name} ${phase.fails}`, detail: toSentence(failure), kind: 'trouble', isFailed: true }),
+        ? { what: `${name} ${phase.description}`, kind: phase.kind }
+        : {
+            what: `${name} ${phase.failureDescription}`,
+            detail: toSentence(failure),
+            kind: 'trouble',
+            isFailed: true,
+          }),
     };
   });
 };
@@ -154,7 +166,7 @@ const findPhaseOverrides = (record: RunRecord): Readonly<Record<string, Phase | 
   return {
     ...(run?.fence === false && { SwitchOver: apiCallPhase }),
     ...(promotion?.outcome === 'already-primary' && {
-      PromoteRegion: workPhase('checks again that this Region is the primary', apiCallPhase.fails),
+      PromoteRegion: workPhase('checks again that this Region is the primary', apiCallPhase.failureDescription),
     }),
     ...(outcome?.heldBy === 'PlanChanged' && {
       PromoteRegion: abortPhase,

@@ -25,7 +25,7 @@ import { buildRunVerdict } from './verdict.ts';
 
 /** Composes the report from the source data. Pure. */
 export const composeReport = (source: Source): Report => {
-  const { run, others, observed, readAt, dnsTarget } = source;
+  const { run, otherRuns: others, observed, readAt, dnsTarget } = source;
   const [mainRun, ...otherRuns] = [run, ...others].map(extractRunFacts);
   if (!mainRun) throw new Error('a report needs a run');
   const isGameDay = run.workflow === 'game-day';
@@ -38,7 +38,7 @@ export const composeReport = (source: Source): Report => {
   const effects = { loss, waits: downtimes, requests, dnsTarget };
   const stages = isGameDay
     ? listGameDayStages(run, otherRuns)
-    : listDowntimeStages(mainRun, { requests, others: otherRuns, measured: findLongestMeasuredDowntime(downtimes) });
+    : listDowntimeStages(mainRun, { requests, otherRuns, measured: findLongestMeasuredDowntime(downtimes) });
   const report = withChecks({
     version: 1,
     kind: getReportKind(mainRun),
@@ -46,7 +46,7 @@ export const composeReport = (source: Source): Report => {
     ...(observed && { rehearsal: 'drill' }),
     datastore: source.datastore,
     region: run.region,
-    origin: { at: toIsoString(origin.at), what: origin.what },
+    origin: { at: toIsoString(origin.at), what: origin.description },
     writtenAt: toIsoString(readAt),
     verdict: isGameDay ? buildGameDayVerdict(run, effects) : buildRunVerdict(mainRun, effects),
     figures: buildFigures(runs, {
@@ -69,7 +69,7 @@ export const composeReport = (source: Source): Report => {
     checks: [...(observed?.checks ?? [])],
     simulated: [...listSimulatedParts(source)],
     runs: [mainRun, ...otherRuns].map(toRunSummary),
-    unread: [...source.unread],
+    unread: [...source.readErrors],
     ...(run.workflow === 'restore' && buildRestoreSections(run)),
   });
   return withServices(run.workflow === 'restore' ? withOutage(report, source) : report, source);
@@ -96,8 +96,8 @@ type Origin = DrillObservations['origin'];
 const getOrigin = (mainRun: RunFacts, { observed }: Pick<Source, 'observed'>): Origin => {
   if (observed) return observed.origin;
   const firstFailureAt = getOutageStart(mainRun)?.firstBadAt ?? getRestoreOutageStart(mainRun.record);
-  if (firstFailureAt !== undefined) return { at: firstFailureAt, what: 'the first failed health check' };
-  return { at: mainRun.record.startedAt, what: 'the start of the run' };
+  if (firstFailureAt !== undefined) return { at: firstFailureAt, description: 'the first failed health check' };
+  return { at: mainRun.record.startedAt, description: 'the start of the run' };
 };
 
 /**
@@ -168,5 +168,5 @@ const buildLossFigure = (loss: Loss): Figure => {
 const buildPromotionFigure = ([first]: readonly RunFacts[], origin: Origin): Report['figures'] => {
   if (first?.run?.mode !== 'failover' || first.promotion === undefined) return [];
   const sinceMs = Date.parse(first.promotion.calledAt) - origin.at;
-  return [{ name: 'Promotion called after', value: formatElapsed(sinceMs), note: `from ${origin.what}` }];
+  return [{ name: 'Promotion called after', value: formatElapsed(sinceMs), note: `from ${origin.description}` }];
 };

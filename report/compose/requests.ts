@@ -8,11 +8,11 @@ export interface ReportedApproval {
   readonly region: Region;
   /** The run that requested approval. */
   readonly run: RunRecord;
-  readonly what: 'failover' | 'separation';
+  readonly action: 'failover' | 'separation';
   readonly from: number;
   /** Absent while the request is pending. */
   readonly to: number | undefined;
-  readonly answer: 'approved' | 'declined' | 'none';
+  readonly response: 'approved' | 'declined' | 'none';
   /** The name and reason as the approver entered them. */
   readonly by?: string | undefined;
   readonly reason?: string | undefined;
@@ -32,11 +32,11 @@ export const listRunApprovals = (facts: RunFacts): readonly ReportedApproval[] =
       sent: separationApproval,
     },
   ] as const;
-  return candidates.flatMap(({ what, step, sent: response }) => {
+  return candidates.flatMap(({ what: action, step, sent: response }) => {
     // Any other error comes from the function that should have sent the request.
     if (!step || (step.error && !['States.Timeout', 'ApprovalDeclined'].includes(step.error.Error))) return [];
     const { region, endedAt } = record;
-    return { region, run: record, what, from: step.from, to: step.to ?? endedAt, ...parseResponse(step, response) };
+    return { region, run: record, action, from: step.from, to: step.to ?? endedAt, ...parseResponse(step, response) };
   });
 };
 
@@ -57,13 +57,13 @@ const inferSeparationStep = ({ separation }: RunFacts): Step | undefined =>
 const parseResponse = (
   { error }: Step,
   response: unknown,
-): Pick<ReportedApproval, 'answer' | 'by' | 'reason' | 'note'> => {
+): Pick<ReportedApproval, 'response' | 'by' | 'reason' | 'note'> => {
   if (error?.Error === 'ApprovalDeclined') {
     const [, by, reason] = /^(.+?): (.*)$/s.exec(error.Cause ?? '') ?? [];
-    return by === undefined ? { answer: 'declined', note: error.Cause } : { answer: 'declined', by, reason };
+    return by === undefined ? { response: 'declined', note: error.Cause } : { response: 'declined', by, reason };
   }
   const { approvedBy: by, reason } = Approval.safeParse(response).data ?? {};
-  return response === undefined ? { answer: 'none' } : { answer: 'approved', by, reason };
+  return response === undefined ? { response: 'none' } : { response: 'approved', by, reason };
 };
 
 /**
@@ -76,7 +76,7 @@ export const listOutageApprovals = (main: RunFacts, others: readonly RunFacts[])
   const otherRequests = others.flatMap(listRunApprovals).map((request): ReportedApproval => {
     const { from, to = Number.POSITIVE_INFINITY } = request;
     if (calledAt === undefined || from >= calledAt || to <= calledAt) return request;
-    return { ...request, to: from < startedAt ? startedAt : calledAt, answer: 'none' };
+    return { ...request, to: from < startedAt ? startedAt : calledAt, response: 'none' };
   });
   return [...otherRequests, ...listRunApprovals(main)].sort((a, b) => a.from - b.from);
 };

@@ -46,7 +46,7 @@ const buildOutageParts = (source: Source): OutageSections => {
   const outage: Outage = {
     from: outageStart ?? source.run.startedAt,
     isStartKnown: outageStart !== undefined,
-    servedAt: findWritableTime(report, source),
+    recoveredAt: findWritableTime(report, source),
     // The DNS update is the only step that a restore can leave incomplete.
     isDnsLate: report.degraded.length > 0,
     restartedAt: getLastRestartTime(source, inUse.condition === 'unseen' ? inUse.region : undefined),
@@ -72,7 +72,7 @@ interface Outage {
   readonly from: number;
   readonly isStartKnown: boolean;
   /** The time at which the published endpoint accepted writes. */
-  readonly servedAt: number;
+  readonly recoveredAt: number;
   readonly isDnsLate: boolean;
   readonly restartedAt: ReturnType<typeof getLastRestartTime>;
 }
@@ -95,11 +95,11 @@ const findWritableTime = ({ endpoint, closedAt }: RestoreReport, { run, publishe
 };
 
 /** The end of the outage for the ECS services, if it is known and is later than for other clients. */
-const getServicesRecoveryTime = ({ servedAt: writableAt, restartedAt }: Outage): number | undefined =>
+const getServicesRecoveryTime = ({ recoveredAt: writableAt, restartedAt }: Outage): number | undefined =>
   typeof restartedAt === 'number' && restartedAt > writableAt ? restartedAt : undefined;
 
 const describeDowntime = (outage: Outage): readonly string[] => {
-  const { from, isStartKnown, servedAt: writableAt, isDnsLate } = outage;
+  const { from, isStartKnown, recoveredAt: writableAt, isDnsLate } = outage;
   const end = getServicesRecoveryTime(outage);
   const formatDuration = (at: number): string =>
     `for ${isStartKnown ? 'about' : 'at least'} ${formatElapsed(at - from)}`;
@@ -114,7 +114,7 @@ const describeDowntime = (outage: Outage): readonly string[] => {
 };
 
 const buildFigure = (outage: Outage): Figure => {
-  const { from, isStartKnown, servedAt: writableAt, restartedAt } = outage;
+  const { from, isStartKnown, recoveredAt: writableAt, restartedAt } = outage;
   const formatDuration = (at: number): string => `${isStartKnown ? '' : 'at least '}${formatElapsed(at - from)}`;
   const [name, note, end] = [downtimeFigureName, 'until the cache accepted writes', getServicesRecoveryTime(outage)];
   if (end !== undefined) {
@@ -127,7 +127,7 @@ const buildFigure = (outage: Outage): Figure => {
 
 const listDowntimes = (outage: Outage): Downtime[] =>
   Object.entries({
-    [describeAffectedClients(outage.isDnsLate)]: outage.servedAt,
+    [describeAffectedClients(outage.isDnsLate)]: outage.recoveredAt,
     'The ECS services': getServicesRecoveryTime(outage),
   }).flatMap(([clients, end]) =>
     end === undefined ? [] : { who: clients, by: 'run', from: toIsoString(outage.from), until: toIsoString(end) },
@@ -150,7 +150,7 @@ const toEvent = (
 
 /** Each stage lasts until the next one begins, so the stages add up to the longest downtime. */
 const listStages = (outage: Outage, run: RunRecord): Stage[] => {
-  const { from, servedAt: writableAt } = outage;
+  const { from, recoveredAt: writableAt } = outage;
   const getStepStart = (step: string): number | undefined => run.steps.find(({ name }) => name === step)?.from;
   const hasWarmUp = parseRestoreRun(run).state?.restore.warmUp !== undefined;
   const runStages = [

@@ -44,8 +44,8 @@ export const extractRunFacts = (record: RunRecord): RunFacts => ({
 });
 
 /** The runs that a report covers: a single run, or a game day and its moves. */
-export const listCoveredRuns = ({ run, others }: Source): readonly RunRecord[] =>
-  run.workflow === 'game-day' ? [run, ...others] : [run];
+export const listCoveredRuns = ({ run, otherRuns }: Source): readonly RunRecord[] =>
+  run.workflow === 'game-day' ? [run, ...otherRuns] : [run];
 
 /** Returns the error from the run's DNS update. Undefined if the update did not fail. */
 export const getDnsFailure = ({ publication }: RunFacts): CaughtError | undefined =>

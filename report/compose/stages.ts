@@ -10,7 +10,7 @@ type Span = Omit<Stage, 'ms'> & { readonly from: number; readonly to: number };
 interface Context {
   readonly requests: readonly ReportedApproval[];
   /** The other runs during the outage. */
-  readonly others: readonly RunFacts[];
+  readonly otherRuns: readonly RunFacts[];
   /** The downtime measured by a game day or by a drill's clients. It replaces the run's estimate. */
   readonly measured?: Downtime | undefined;
 }
@@ -40,7 +40,7 @@ export const listGameDayStages = (gameDay: RunRecord, moves: readonly RunFacts[]
   sumStages(
     moves.flatMap((move) => {
       const measuredDowntime = move.run?.mode === 'switchover' ? undefined : getInjectedDowntime(gameDay);
-      return listDowntimeStages(move, { requests: listRunApprovals(move), others: [], measured: measuredDowntime });
+      return listDowntimeStages(move, { requests: listRunApprovals(move), otherRuns: [], measured: measuredDowntime });
     }),
   );
 
@@ -57,7 +57,7 @@ const forever = Number.POSITIVE_INFINITY;
 const maxTriggerDelayMs = 2 * minuteMs;
 
 /** If spans overlap, the first one takes precedence. Empty if the run has not recorded its call. */
-const listSpans = (facts: RunFacts, { requests, others }: Context): readonly Span[] => {
+const listSpans = (facts: RunFacts, { requests, otherRuns }: Context): readonly Span[] => {
   const { run, check, record } = facts;
   const calledAt = getCallTime(facts);
   if (!run || calledAt === undefined) return [];
@@ -80,7 +80,7 @@ const listSpans = (facts: RunFacts, { requests, others }: Context): readonly Spa
   }
   const confirmationStage = { what: 'Confirming the outage', kind: 'work' } as const;
   const firstRunAt = Math.min(
-    ...[facts, ...others].map((candidate) =>
+    ...[facts, ...otherRuns].map((candidate) =>
       candidate.run?.trigger === 'automatic' ? candidate.record.startedAt : forever,
     ),
   );
@@ -93,7 +93,7 @@ const listSpans = (facts: RunFacts, { requests, others }: Context): readonly Spa
     ...move,
     { ...confirmationStage, from: record.startedAt, to: forever },
     ...toApprovalSpans(requests),
-    ...others.flatMap((other) =>
+    ...otherRuns.flatMap((other) =>
       listRunApprovals(other)
         .slice(0, 1)
         .map(({ from: to }) => ({ ...confirmationStage, from: other.record.startedAt, to })),

@@ -16,7 +16,7 @@ export const buildTimeline = (source: Source, { waits, requests }: RunEffects): 
   const getRunLabel = ({ region, workflow }: RunRecord): string =>
     workflow === 'game-day' ? 'The game day' : `The run${runs.length === 1 ? '' : ` in ${region}`}`;
   return [
-    ...(source.observed?.happenings ?? []),
+    ...(source.observed?.events ?? []),
     ...listAlarmEvents(source),
     ...runs.flatMap((run) => [
       // A game day has its own entry for each move, so only a move's failed steps are listed.
@@ -42,7 +42,7 @@ const toRequestEvent = (request: ReportedApproval): TimelineEvent => ({
   at: toIsoString(request.from),
   ...(request.to !== undefined && { until: toIsoString(request.to) }),
   what: `Another run in ${request.region} waits for approval`,
-  detail: request.answer === 'none' ? 'There was no response during that time.' : describeApprovalResponse(request),
+  detail: request.response === 'none' ? 'There was no response during that time.' : describeApprovalResponse(request),
   kind: 'people',
 });
 

@@ -19,7 +19,7 @@ export const renderPlots = ({ plots: allPlots, origin }: Report): readonly JSX.E
   const span = computeSpan(instants, Date.parse(origin.at));
   // A Region has the same colour in every plot.
   const regions = [...new Set(allPlots.flatMap(({ series }) => series.map(({ name }) => name)))];
-  return allPlots.map((plot) => renderFigure(plot, { span, toneOf: (name) => `series${regions.indexOf(name)}` }));
+  return allPlots.map((plot) => renderFigure(plot, { span, getTone: (name) => `series${regions.indexOf(name)}` }));
 };
 
 /** The size of a plot in SVG units. The browser stretches it to fill the available space. */
@@ -27,7 +27,7 @@ export const size = { width: 1000, height: 100 };
 
 const renderFigure = (
   plot: Plot,
-  { span, toneOf: getColourClass }: { span: AxisRange; toneOf: (region: string) => string },
+  { span, getTone: getColourClass }: { span: AxisRange; getTone: (region: string) => string },
 ): JSX.Element => {
   const { title, about, unit, series } = plot;
   const maxValue = Math.max(...series.flatMap(({ points }) => points.map(({ value }) => value)));

@@ -14,7 +14,7 @@ export const openLoadBalancer = async (
 ): Promise<Relay> => {
   const host = '127.0.0.1';
   const getTarget = () => {
-    const healthyTask = services.ecs.stateOf(service)?.tasks.findLast(({ state }) => state === 'healthy');
+    const healthyTask = services.ecs.getState(service)?.tasks.findLast(({ state }) => state === 'healthy');
     const regionTasks = application.tasks.filter(({ region }) => region === service.region);
     return { host, port: (regionTasks.find(({ id }) => id === healthyTask?.id) ?? regionTasks.at(-1))?.port ?? 0 };
   };

@@ -48,11 +48,11 @@ export const prepareRehearsal = (originalConfig: Config, flags: Flags): Rehearsa
   const caches = isDemo ? [selectCache(originalConfig, flags), ...listReferencedCaches(originalConfig, flags)] : [];
   const config = caches.reduce(withService, originalConfig);
   const plan = buildApplicationPlan(config, { env, cache: selectCache(originalConfig, flags) });
-  const print = json ? terminal.say : terminal.print;
+  const print = json ? terminal.printMessage : terminal.print;
   const start: Rehearsal['start'] = async (world, cleanupSteps) => {
     try {
-      const application = await startCommand(world, { plan, command, hasPeering, print, ending: cleanupSteps });
-      const addresses = await openAddresses(world, { application, plan, ending: cleanupSteps });
+      const application = await startCommand(world, { plan, command, hasPeering, print, cleanup: cleanupSteps });
+      const addresses = await openAddresses(world, { application, plan, cleanup: cleanupSteps });
       print(...formatBanner(world, { plan, addresses }));
       return addresses;
     } catch (error) {
@@ -72,7 +72,7 @@ const startupTimeoutMs = 90_000;
 
 const startCommand = async (
   world: World,
-  { print, ending: cleanupSteps, ...options }: ApplicationOptions & { print: Print; ending: CleanupSteps },
+  { print, cleanup: cleanupSteps, ...options }: ApplicationOptions & { print: Print; cleanup: CleanupSteps },
 ): Promise<Application> => {
   const { delays } = world.services.ecs;
   const defaultDelays = { ...delays };
@@ -97,7 +97,7 @@ const startCommand = async (
 
 const openAddresses = async (
   world: World,
-  { application, plan, ending: cleanupSteps }: { application: Application; plan: Plan; ending: CleanupSteps },
+  { application, plan, cleanup: cleanupSteps }: { application: Application; plan: Plan; cleanup: CleanupSteps },
 ): Promise<Addresses> => {
   const addresses: Record<string, string> = {};
   for (const service of plan.services) {

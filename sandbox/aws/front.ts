@@ -149,7 +149,7 @@ export const createGateway = (options: GatewayOptions): Gateway => {
     return truncated ? truncateResponse(deliveredResponse) : deliveredResponse;
   };
 
-  const callDirectly: Gateway['ask'] = async (
+  const callDirectly: Gateway['callDirectly'] = async (
     { service: id, operation, region, input, accessKeyId, invocation },
     from,
     callOptions = {},
@@ -164,7 +164,7 @@ export const createGateway = (options: GatewayOptions): Gateway => {
       ...createRequestMetadata(),
     };
     const context: CallContext = { ...callInfo, from, principal, account, invocation };
-    const parsed = { name: operation, operation: undefined, input, refusal: undefined };
+    const parsed = { name: operation, operation: undefined, input, error: undefined };
     const outcome = await executeCall({ endpoint: { service }, parsed, context }, callOptions.signal);
     createRecorder({ parsed, context })(outcome.kind === 'answer' ? 'OK' : outcome.error.code, { delivered: outcome });
     if (outcome.kind === 'answer' && !outcome.truncated)
@@ -175,7 +175,7 @@ export const createGateway = (options: GatewayOptions): Gateway => {
       const { response } = respond(endpoint, parsedRequest, { outcome, requestId: context.requestId });
       return outcome.kind === 'answer' ? truncateResponse(response) : response;
     };
-    return { say: buildResponse };
+    return { toResponse: buildResponse };
   };
 
   const isReachable: Gateway['reachable'] = ({ service, region: requestedRegion }, from) => {
@@ -185,7 +185,7 @@ export const createGateway = (options: GatewayOptions): Gateway => {
 
   return {
     handle,
-    ask: callDirectly,
+    callDirectly,
     connects: (request, from) => {
       const scope = getScope(request);
       return !scope || isReachable(scope, from);

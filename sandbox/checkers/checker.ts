@@ -13,7 +13,7 @@ export interface Violation {
   /** The time of the violation on the run's clock, in milliseconds. */
   readonly at: number;
   /** A one-sentence description, including the relevant values. */
-  readonly what: string;
+  readonly message: string;
   /** The history entries that show the violation. Absent if the violation is that an entry is missing. */
   readonly entries?: readonly Entry[];
 }
@@ -21,7 +21,7 @@ export interface Violation {
 /** Checks one guarantee against the record of a run. */
 export interface Checker {
   readonly id: GuaranteeId;
-  readonly promise: string;
+  readonly guarantee: string;
   /** Pure. Returns every violation. The list is empty if the guarantee was met or the record is inconclusive. */
   readonly check: (record: RunRecord) => readonly Violation[];
 }
@@ -34,7 +34,7 @@ export interface Checker {
 export interface RunRecord {
   readonly entries: readonly Entry[];
   readonly config: Config;
-  readonly truth: GroundTruth;
+  readonly groundTruth: GroundTruth;
 }
 
 /** Ground truth about a run that is not in any entry. */
@@ -78,7 +78,7 @@ export interface AcknowledgedWrite {
   /** The zero-based index of the acknowledging shard. Undefined if the servers do not report it. */
   readonly shard?: number | undefined;
   /** Whether the write is present on the final primary. */
-  readonly kept: boolean;
+  readonly isPreserved: boolean;
 }
 
 export interface MemberHosts {

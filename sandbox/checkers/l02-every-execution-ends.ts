@@ -29,7 +29,7 @@ const getMaxRunMs = (record: RunRecord): number => {
 };
 
 const checkUnfinishedRun = (record: RunRecord, { started, region }: Run): string | undefined => {
-  const { endedAt, settled } = record.truth;
+  const { endedAt, settled } = record.groundTruth;
   if (getTrueStateAt(record, endedAt).isUnreachable(region)) return undefined;
   const isOverdue = endedAt - started.at > getMaxRunMs(record);
   return settled || isOverdue ? 'never ended' : undefined;
@@ -57,7 +57,7 @@ const wasReported = (record: RunRecord, run: Run): boolean => {
   const couldNotPage =
     ended?.name === 'TIMED_OUT' || (ended !== undefined && getDetailString(ended, 'error') === 'HelpFailed');
   const didAlarmFire = () =>
-    record.truth.alarmsOnDemand ||
+    record.groundTruth.alarmsOnDemand ||
     isOrchestratorInAlarm(record, { region, at: endTime }) ||
     listPagesBetween(record, { from: started.at, to: endTime + bounds.alarm, region }).some(isOrchestratorAlarmPage);
   return (
@@ -121,13 +121,13 @@ const overrideOrRemedyPattern = /"override"|so it cannot take over|A failover do
 
 export const l02: Checker = {
   id: 'L2',
-  promise:
+  guarantee:
     'Every run terminates. Every failure is paged, hourly while it recurs, with what was done and what to do next. If your run is blocked, you get the reason and, if a failover can help, the override command.',
   check: (record) =>
     listRecordedRuns(record).flatMap((run) => {
       const problem = run.ended ? checkEndedRun(record, run) : checkUnfinishedRun(record, run);
-      const at = run.ended?.at ?? record.truth.endedAt;
+      const at = run.ended?.at ?? record.groundTruth.endedAt;
       const message = `the run ${run.name} in ${run.region}, started at ${formatRunTime(record, run.started.at)}, ${problem}`;
-      return problem === undefined ? [] : [{ id: 'L2', at, what: message, entries: [run.ended ?? run.started] }];
+      return problem === undefined ? [] : [{ id: 'L2', at, message, entries: [run.ended ?? run.started] }];
     }),
 };

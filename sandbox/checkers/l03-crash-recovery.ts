@@ -25,13 +25,13 @@ const getReportedDifferences = (record: RunRecord, datastoreEntry: DatastoreEntr
 
 export const l03: Checker = {
   id: 'L3',
-  promise:
+  guarantee:
     'If a function crashes at any point, the parameters and DNS still end up pointing to the real primary, or you are paged.',
   check: (record) => {
     const crashes = listCrashes(record);
     const [firstCrash] = crashes;
     if (!firstCrash) return [];
-    const { endedAt } = record.truth;
+    const { endedAt } = record.groundTruth;
     return listDatastoreEntries(record).flatMap((datastoreEntry): Violation[] => {
       if (getConvergenceStart(record, datastoreEntry) === undefined || wasPaged(record, datastoreEntry, firstCrash.at))
         return [];
@@ -40,7 +40,7 @@ export const l03: Checker = {
         (difference) => !reportedDifferences.includes(difference),
       );
       const message = `after ${crashes.length} crashes, the first in ${firstCrash.name} at ${formatRunTime(record, firstCrash.at)}, no page was sent although ${unreportedDifferences.join('; ')}`;
-      return unreportedDifferences.length > 0 ? [{ id: 'L3', at: endedAt, what: message, entries: [firstCrash] }] : [];
+      return unreportedDifferences.length > 0 ? [{ id: 'L3', at: endedAt, message, entries: [firstCrash] }] : [];
     });
   },
 };

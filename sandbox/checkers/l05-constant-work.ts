@@ -85,9 +85,9 @@ const findIncompleteInvocations = memoisePerRecord((record) => {
  * healthy.
  */
 const wasNetworkHealthy = (record: RunRecord, at: number): boolean => {
-  const { reaches } = getTrueStateAt(record, at);
+  const { canReach } = getTrueStateAt(record, at);
   const { regions } = record.config;
-  return regions.every((from) => regions.every((to) => reaches(from, to, 'api')));
+  return regions.every((from) => regions.every((to) => canReach(from, to, 'api')));
 };
 
 /** A run in another Region starts a pass for its own datastore only, which is not a valid baseline for a full pass. */
@@ -111,7 +111,7 @@ const readsAllSources = (calls: readonly Entry[]): boolean =>
 
 export const l05: Checker = {
   id: 'L5',
-  promise:
+  guarantee:
     '`Reconcile` repairs what it is allowed to, and pages you about the rest. It makes a bounded number of AWS calls per invocation, even during an outage.',
   check: (record) => {
     const incompleteInvocations = findIncompleteInvocations(record);
@@ -133,7 +133,7 @@ export const l05: Checker = {
       const reads = withoutPolling(calls).filter(isRead).length;
       if (!first || (reads <= limit && calls.length <= getMaxCalls(record))) return [];
       const message = `a Reconcile pass in ${first.region} at ${formatRunTime(record, first.at)} made ${calls.length} calls, including ${reads} successful reads; the limits are ${getMaxCalls(record)} and ${limit}`;
-      return [{ id: 'L5', at: first.at, what: message, entries: [first] }];
+      return [{ id: 'L5', at: first.at, message, entries: [first] }];
     });
   },
 };

@@ -22,7 +22,7 @@ const findLongWaits = (record: RunRecord): readonly Violation[] =>
     if (!isCrossRegion || !criticalPath.test(getDetailString(entry, 'function')) || waitedMs <= bounds.crossRegionCall)
       return [];
     const message = `${getDetailString(entry, 'function')} waited ${waitedMs} ms for ${entry.name} in ${entry.region}, until ${formatRunTime(record, entry.at)}`;
-    return [{ id: 'L6', at: entry.at, what: message, entries: [entry] }];
+    return [{ id: 'L6', at: entry.at, message, entries: [entry] }];
   });
 
 const findUnreachableRegion = (record: RunRecord, entry: Entry): string | undefined => {
@@ -50,11 +50,11 @@ const findSlowSteps = (record: RunRecord): readonly Violation[] =>
     const unreachableRegion = findUnreachableRegion(record, entry);
     if (unreachableRegion === undefined || hasHungLocalCall(record, entry)) return [];
     const message = `${entry.name} in ${entry.region} took ${durationMs} ms until ${formatRunTime(record, entry.at)} while ${unreachableRegion} was unreachable; the limit is ${bounds.step} ms`;
-    return [{ id: 'L6', at: entry.at, what: message, entries: [entry] }];
+    return [{ id: 'L6', at: entry.at, message, entries: [entry] }];
   });
 
 export const l06: Checker = {
   id: 'L6',
-  promise: 'No call on the critical path waits for a failed Region beyond a short timeout.',
+  guarantee: 'No call on the critical path waits for a failed Region beyond a short timeout.',
   check: (record) => [...findLongWaits(record), ...findSlowSteps(record)],
 };

@@ -10,10 +10,7 @@ import { listDatastoreWrites } from './reading/publications.ts';
 import { listPromotions, type Promotion, tookEffect } from './reading/roles.ts';
 import { listTrueStatesDuring } from './reading/true-state.ts';
 
-const findProblem = (
-  record: RunRecord,
-  { at, region, to, named: datastoreEntry, run }: Promotion,
-): string | undefined => {
+const findProblem = (record: RunRecord, { at, region, to, datastoreEntry, run }: Promotion): string | undefined => {
   const endEntry = run?.ended;
   if (!endEntry) return undefined;
   const trueStates = listTrueStatesDuring(record, { from: at, to: endEntry.at });
@@ -29,7 +26,7 @@ const findProblem = (
       : undefined;
   const wasPublished = listDatastoreWrites(record).some(
     (endpointWrite) =>
-      endpointWrite.named.name === datastoreEntry.name &&
+      endpointWrite.owner.name === datastoreEntry.name &&
       endpointWrite.region === to &&
       endpointWrite.at >= at &&
       endpointWrite.at <= endEntry.at &&
@@ -42,14 +39,14 @@ const findProblem = (
 
 export const l07: Checker = {
   id: 'L7',
-  promise:
+  guarantee:
     'While the Route 53 control plane is down, clients that read the parameter still fail over. The run ends as `degraded`, and the DNS record is updated later.',
   check: (record) =>
     listPromotions(record).flatMap((promotion) => {
-      if (promotion.by === 'people' || !tookEffect(record, promotion)) return [];
+      if (promotion.initiator === 'people' || !tookEffect(record, promotion)) return [];
       const problem = findProblem(record, promotion);
-      const { at, to, named: datastoreEntry, entry } = promotion;
+      const { at, to, datastoreEntry, entry } = promotion;
       const message = `${datastoreEntry.name} was promoted in ${to} at ${formatRunTime(record, at)} without Route 53's control plane, and ${problem}`;
-      return problem === undefined ? [] : [{ id: 'L7', at, what: message, entries: [entry] }];
+      return problem === undefined ? [] : [{ id: 'L7', at, message, entries: [entry] }];
     }),
 };

@@ -43,14 +43,14 @@ const wasMonitored = (record: RunRecord, datastoreEntry: DatastoreEntry, gap: Ga
 
 export const l08: Checker = {
   id: 'L8',
-  promise: 'A problem that persists leads to another action or another page.',
+  guarantee: 'A problem that persists leads to another action or another page.',
   check: (record) =>
     listDatastoreEntries(record).flatMap((datastoreEntry) => {
       const { name } = datastoreEntry;
-      const initialPrimary = record.truth.primaries[name];
+      const initialPrimary = record.groundTruth.primaries[name];
       const outages = findIntervals(
         record,
-        ({ serves }) => initialPrimary !== undefined && !serves(initialPrimary, name),
+        ({ isServing }) => initialPrimary !== undefined && !isServing(initialPrimary, name),
       );
       return outages
         .filter(({ to }) => getRolesAt(record, name, to).primary === initialPrimary)
@@ -59,7 +59,7 @@ export const l08: Checker = {
         .map(({ from, to }) => {
           const minutes = Math.round((to - from) / 60_000);
           const message = `the primary of ${name} in ${initialPrimary} was unavailable, and there was no run or page for ${minutes} minutes from ${formatRunTime(record, from)}`;
-          return { id: 'L8' as const, at: to, what: message };
+          return { id: 'L8' as const, at: to, message };
         });
     }),
 };

@@ -15,9 +15,9 @@ import { listTrueStatesDuring } from './reading/true-state.ts';
 
 /** Whether a function in the takeover Region published that Region's configured endpoint as the new primary. */
 const isTakeover = ({
-  ours: isOrchestratorWrite,
+  isByOrchestrator: isOrchestratorWrite,
   region,
-  named: datastoreEntry,
+  owner: datastoreEntry,
   record,
   before,
 }: EndpointWrite): boolean =>
@@ -43,7 +43,7 @@ const isInterference = (entry: Entry, region: string): boolean =>
  */
 const wasTakeoverRequired = (
   record: RunRecord,
-  { at: from, region, named: datastoreEntry }: EndpointWrite,
+  { at: from, region, owner: datastoreEntry }: EndpointWrite,
   to: number,
 ): boolean => {
   const s3Faults = getEntries(record, 'fault').filter(({ name, at }) => name.startsWith('s3:') && at <= to);
@@ -51,19 +51,19 @@ const wasTakeoverRequired = (
     (entry) => entry.at >= from && entry.at <= to && isInterference(entry, region),
   );
   return (
-    to <= record.truth.endedAt &&
+    to <= record.groundTruth.endedAt &&
     !hasInterference &&
     s3Faults.every((_, index) => index % 2 === 1 || (s3Faults[index + 1]?.at ?? to) < from) &&
     countReconcilePasses(record, region, { from, to }) >= 2 &&
     getPublishedEndpointAt(record, { region, datastore: datastoreEntry.name, at: to })?.primaryRegion === region &&
     [from, to].every((at) =>
-      ['auto', 'approve'].includes(getAutomationModeAt(record, { region, named: datastoreEntry, at })),
+      ['auto', 'approve'].includes(getAutomationModeAt(record, { region, datastoreEntry, at })),
     ) &&
     listTrueStatesDuring(record, { from, to }).every(
       (state) =>
         !state.reachesRoute53(region) &&
-        state.reaches(region, region, 'api') &&
-        state.isWhole(region, datastoreEntry.name),
+        state.canReach(region, region, 'api') &&
+        state.areAllShardsUp(region, datastoreEntry.name),
     )
   );
 };
@@ -74,7 +74,7 @@ const wasTakeoverRequired = (
  */
 const resolvesToTakeoverRegion = (
   record: RunRecord,
-  { named: datastoreEntry, record: published }: EndpointWrite,
+  { owner: datastoreEntry, record: published }: EndpointWrite,
   at: number,
 ): boolean => {
   const health = getEntries(record, 'effect', 'route53:HealthChanged').findLast(
@@ -88,12 +88,12 @@ const resolvesToTakeoverRegion = (
 
 export const l10: Checker = {
   id: 'L10',
-  promise: 'While the Route 53 control plane is down, `dns.takeover` clients still fail over to the takeover Region.',
+  guarantee: 'While the Route 53 control plane is down, `dns.takeover` clients still fail over to the takeover Region.',
   check: (record) =>
     listDatastoreWrites(record)
       .filter(isTakeover)
       .flatMap((endpointWrite) => {
-        const { at, region, named: datastoreEntry, entry } = endpointWrite;
+        const { at, region, owner: datastoreEntry, entry } = endpointWrite;
         const deadline = at + bounds.takeover;
         if (
           !wasTakeoverRequired(record, endpointWrite, deadline) ||
@@ -101,6 +101,6 @@ export const l10: Checker = {
         )
           return [];
         const message = `${region} published ${datastoreEntry.name} at ${formatRunTime(record, at)} without Route 53's control plane, but at ${formatRunTime(record, deadline)} its DNS name did not resolve there`;
-        return [{ id: 'L10', at: deadline, what: message, entries: [entry] }];
+        return [{ id: 'L10', at: deadline, message, entries: [entry] }];
       }),
 };

@@ -25,7 +25,7 @@ const findStaleHost = (
 };
 
 const checkRollout = (record: RunRecord, service: RegionalService, change: HostChange): readonly Violation[] => {
-  const { healedAt = Infinity, endedAt } = record.truth;
+  const { healedAt = Infinity, endedAt } = record.groundTruth;
   const { region } = service;
   const deadline = Math.max(change.at, healedAt) + bounds.rollout;
   const staleHost = deadline <= endedAt ? findStaleHost(record, service, change) : undefined;
@@ -36,12 +36,12 @@ const checkRollout = (record: RunRecord, service: RegionalService, change: HostC
   );
   if (staleHost === undefined || isPaged) return [];
   const message = `${region} published ${change.host} at ${formatRunTime(record, change.at)}, but ${formatServiceName(service)} still uses ${staleHost} and no page reports it`;
-  return [{ id: 'L11', at: deadline, what: message }];
+  return [{ id: 'L11', at: deadline, message }];
 };
 
 export const l11: Checker = {
   id: 'L11',
-  promise: 'After a change of host, all tasks in each listed ECS service get the new host, or you are paged.',
+  guarantee: 'After a change of host, all tasks in each listed ECS service get the new host, or you are paged.',
   check: (record) =>
     listRegionalServices(record).flatMap((service) => {
       const lastChangeByCache = new Map(listHostChanges(record, service).map((change) => [change.cache, change]));

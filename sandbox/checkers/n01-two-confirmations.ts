@@ -21,7 +21,7 @@ const isApiUnresponsive = (
   trueStates: readonly TrueState[],
   { from, api, window }: { from: string; api: string; window: { from: number; to: number } },
 ): boolean => {
-  if (trueStates.some(({ reaches, isApiUp }) => !reaches(from, api, 'api') || !isApiUp(api))) return true;
+  if (trueStates.some(({ canReach, isApiUp }) => !canReach(from, api, 'api') || !isApiUp(api))) return true;
   const calls = getEntries(record, 'call').filter(
     (call) =>
       call.region === api &&
@@ -35,7 +35,7 @@ const isApiUnresponsive = (
 
 const getClientAlarmConfirmations = (
   record: RunRecord,
-  { named: datastoreEntry, at, to }: Promotion,
+  { datastoreEntry, at, to }: Promotion,
 ): readonly Confirmation[] => {
   const firingAlarms = datastoreEntry.datastore.clientAlarms.filter(({ region, name }) => {
     const last = getEntries(record, 'alarm', name).findLast((alarm) => alarm.region === region && alarm.at <= at);
@@ -48,7 +48,7 @@ const getClientAlarmConfirmations = (
 
 /** Returns the actual confirmations of an outage, regardless of what the functions observed. */
 const getActualConfirmations = (record: RunRecord, promotion: Promotion): readonly Confirmation[] => {
-  const { at, to, from = '', named: datastoreEntry } = promotion;
+  const { at, to, from = '', datastoreEntry } = promotion;
   const window = { from: at - bounds.evidence, to: at };
   const trueStates = listTrueStatesDuring(record, window);
   const { witness } = record.config;
@@ -58,7 +58,7 @@ const getActualConfirmations = (record: RunRecord, promotion: Promotion): readon
   const hasNetworkPath = datastoreEntry.datastore.network[to]?.reachesOthers === true;
   const isCacheUnreachable =
     hasNetworkPath &&
-    trueStates.some(({ reaches, serves }) => !reaches(to, from, 'cache') || !serves(from, datastoreEntry.name));
+    trueStates.some(({ canReach, isServing }) => !canReach(to, from, 'cache') || !isServing(from, datastoreEntry.name));
   return [
     ...(isCacheUnreachable ? [{ by: 'ownReach', outside: false }] : []),
     ...(isUnresponsiveFrom(to) && (witness === undefined || isUnresponsiveFrom(witness))
@@ -70,11 +70,11 @@ const getActualConfirmations = (record: RunRecord, promotion: Promotion): readon
 
 export const n01: Checker = {
   id: 'N1',
-  promise:
+  guarantee:
     'An automatic promotion requires stopped replication plus two confirmations, at least one of them from outside the promoted Region.',
   check: (record) =>
     listAutomaticPromotions(record).flatMap((promotion) => {
-      const { at, to, from, named: datastoreEntry, entry } = promotion;
+      const { at, to, from, datastoreEntry, entry } = promotion;
       if (from === undefined || from === to) return [];
       const confirmations = getActualConfirmations(record, promotion);
       if (confirmations.length >= 2 && confirmations.some(({ outside: isExternal }) => isExternal)) return [];
@@ -83,6 +83,6 @@ export const n01: Checker = {
           .map(({ by: source, outside: isExternal }) => (isExternal ? `${source} from outside` : source))
           .join(', ') || 'nothing';
       const message = `${datastoreEntry.name} was promoted automatically in ${to} at ${formatRunTime(record, at)} although the only actual evidence of an outage in ${from} was: ${names}`;
-      return [{ id: 'N1', at, what: message, entries: [entry] }];
+      return [{ id: 'N1', at, message, entries: [entry] }];
     }),
 };

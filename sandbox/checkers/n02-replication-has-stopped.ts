@@ -6,9 +6,9 @@ import { findIntervals } from './reading/true-state.ts';
 
 export const n02: Checker = {
   id: 'N2',
-  promise: 'A Region is never promoted automatically while it is still receiving data.',
+  guarantee: 'A Region is never promoted automatically while it is still receiving data.',
   check: (record) =>
-    listAutomaticPromotions(record).flatMap(({ at, to, from, named: datastoreEntry, entry }) => {
+    listAutomaticPromotions(record).flatMap(({ at, to, from, datastoreEntry, entry }) => {
       if (from === undefined || from === to) return [];
       const requiredStopMs = datastoreEntry.datastore.policy.persistence * 1000;
       const replicationIntervals = findIntervals(record, (trueState) =>
@@ -26,6 +26,6 @@ export const n02: Checker = {
           ? 'was still arriving there'
           : `arrived there until ${formatRunTime(record, lastInterval.to)}`;
       const message = `${datastoreEntry.name} was promoted automatically in ${to} at ${formatRunTime(record, at)}, but data from ${from} ${replicationStatus}; replication must have stopped for ${requiredStopMs / 1000} s`;
-      return [{ id: 'N2', at, what: message, entries: [entry] }];
+      return [{ id: 'N2', at, message, entries: [entry] }];
     }),
 };

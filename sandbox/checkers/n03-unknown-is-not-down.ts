@@ -42,12 +42,12 @@ const findViolations = (record: RunRecord, recordedDecision: RecordedDecision): 
       : []),
   ];
   const message = `an automatic run in ${region} decided to promote at ${formatRunTime(record, at)} although ${reasons.join(', and ')}`;
-  return reasons.length > 0 ? [{ id: 'N3', at, what: message, entries: [entry, ...rejectedCalls] }] : [];
+  return reasons.length > 0 ? [{ id: 'N3', at, message, entries: [entry, ...rejectedCalls] }] : [];
 };
 
 export const n03: Checker = {
   id: 'N3',
-  promise:
+  guarantee:
     'Evidence that is missing, late, unreadable or denied is treated as unknown. Unknown evidence never causes an automatic promotion.',
   check: (record) =>
     listAutomaticDecisions(record).flatMap((recordedDecision) => findViolations(record, recordedDecision)),

@@ -34,10 +34,10 @@ const listMissingReads = (
 
 export const n04: Checker = {
   id: 'N4',
-  promise: 'Evidence is read again right before the promotion call, and is ignored if it is more than 20 s old.',
+  guarantee: 'Evidence is read again right before the promotion call, and is ignored if it is more than 20 s old.',
   check: (record) =>
     listRunPromotions(record).flatMap((promotion) => {
-      const { at, to, named: datastoreEntry, entry } = promotion;
+      const { at, to, datastoreEntry, entry } = promotion;
       const call = findCausingCall(record, entry);
       if (!call || getDetailString(call, 'invocation') === '') return [];
       const missingReads = listMissingReads(getPrecedingReads(record, call), {
@@ -45,6 +45,6 @@ export const n04: Checker = {
         ownSwitch: getSwitchParameterName(record, datastoreEntry),
       });
       const message = `${datastoreEntry.name} was promoted ${describePromotionTrigger(promotion)} in ${to} at ${formatRunTime(record, at)}, but these were not re-read in the ${bounds.evidence / 1000} s before the call: ${missingReads.join(', ')}`;
-      return missingReads.length > 0 ? [{ id: 'N4', at, what: message, entries: [call, entry] }] : [];
+      return missingReads.length > 0 ? [{ id: 'N4', at, message, entries: [call, entry] }] : [];
     }),
 };

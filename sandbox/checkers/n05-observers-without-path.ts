@@ -16,7 +16,7 @@ const findInvalidObservers = (record: RunRecord, { evidence, region }: RecordedD
       witness !== undefined && trueStates.some(({ isConnected }) => isConnected(region, witness, 'api'));
     if (by === 'primaryApi' && outside && !isWitnessReachable)
       return [`the witness in ${witness}, whose responses could not reach ${region}`];
-    const isLocalCacheAvailable = trueStates.some(({ serves }) => names.some((name) => serves(region, name)));
+    const isLocalCacheAvailable = trueStates.some(({ isServing }) => names.some((name) => isServing(region, name)));
     if (by === 'ownReach' && !isLocalCacheAvailable)
       return [`the network of ${region}, whose own cache did not respond either`];
     return [];
@@ -25,7 +25,7 @@ const findInvalidObservers = (record: RunRecord, { evidence, region }: RecordedD
 
 export const n05: Checker = {
   id: 'N5',
-  promise:
+  guarantee:
     'A failed test write or API call does not confirm an outage if the function cannot reach its own Region either, or never had a network path to the primary.',
   check: (record) =>
     listRecordedDecisions(record)
@@ -34,6 +34,6 @@ export const n05: Checker = {
         const { at, region, entry, decision } = recordedDecision;
         const observers = findInvalidObservers(record, recordedDecision);
         const message = `a run in ${region} decided to ${decision.action} at ${formatRunTime(record, at)} based on ${observers.join(' and ')}`;
-        return observers.length > 0 ? [{ id: 'N5', at, what: message, entries: [entry] }] : [];
+        return observers.length > 0 ? [{ id: 'N5', at, message, entries: [entry] }] : [];
       }),
 };

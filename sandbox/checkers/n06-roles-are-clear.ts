@@ -16,7 +16,7 @@ import { listTrueStatesDuring } from './reading/true-state.ts';
 /** The expected primary comes from the request, or else from the parameter in the run's Region if its host is valid. */
 const checkExpectedPrimary = (
   record: RunRecord,
-  { at, region, named: datastoreEntry, run }: Promotion,
+  { at, region, datastoreEntry, run }: Promotion,
   replacedPrimary: string,
 ): string | undefined => {
   const publishedPrimaries = [at - bounds.evidence, at].map((time) => {
@@ -43,8 +43,8 @@ const getPrecedingResponses = (record: RunRecord, { at, entry }: Promotion): rea
       !abandonedRequestIds.has(getDetailString(response, 'requestId')),
   );
   const wasPathHealthy = ({ at: to, region = '', detail }: Entry): boolean =>
-    listTrueStatesDuring(record, { from: Number(detail?.sentAt), to }).every(({ reaches }) =>
-      reaches(entry.region ?? '', region, 'api'),
+    listTrueStatesDuring(record, { from: Number(detail?.sentAt), to }).every(({ canReach }) =>
+      canReach(entry.region ?? '', region, 'api'),
     );
   return [...new Map(responses.filter(wasPathHealthy).map((response) => [response.region, response])).values()];
 };
@@ -61,14 +61,14 @@ const checkReportedPrimary = (record: RunRecord, promotion: Promotion, replacedP
 
 const checkActualPrimary = (
   record: RunRecord,
-  { at, to, named: datastoreEntry }: Promotion,
+  { at, to, datastoreEntry }: Promotion,
   replacedPrimary: string,
 ): string | undefined => {
   const window = { from: at - bounds.news, to: at };
   const primaries = listRolesDuring(record, datastoreEntry.name, window).map(({ primary }) => primary);
   // The Region cannot detect a primary that it could not reach.
-  const wasReachable = listTrueStatesDuring(record, window).some(({ reaches }) =>
-    primaries.some((primary) => primary !== undefined && reaches(to, primary, 'api')),
+  const wasReachable = listTrueStatesDuring(record, window).some(({ canReach }) =>
+    primaries.some((primary) => primary !== undefined && canReach(to, primary, 'api')),
   );
   return wasReachable && !primaries.includes(replacedPrimary)
     ? `the actual primary was ${primaries.join(' then ')} for the last ${bounds.news / 1000} s`
@@ -87,13 +87,13 @@ const findRoleProblem = (record: RunRecord, promotion: Promotion, replacedPrimar
 
 export const n06: Checker = {
   id: 'N6',
-  promise:
+  guarantee:
     'A run promotes only if ElastiCache reports the expected Region as the only PRIMARY in every reachable Region. An approval cannot waive this, only an override of `RolesUnclear` or `UnexpectedPrimary`.',
   check: (record) =>
     listRunPromotions(record).flatMap((promotion) => {
-      const { at, to, named: datastoreEntry, intent, entry } = promotion;
+      const { at, to, datastoreEntry, intent, entry } = promotion;
       const problem = intent && findRoleProblem(record, promotion, intent.from);
       const message = `${datastoreEntry.name} was promoted ${describePromotionTrigger(promotion)} in ${to} at ${formatRunTime(record, at)} assuming that ${intent?.from} was its primary, although ${problem}`;
-      return problem === undefined ? [] : [{ id: 'N6', at, what: message, entries: [entry] }];
+      return problem === undefined ? [] : [{ id: 'N6', at, message, entries: [entry] }];
     }),
 };

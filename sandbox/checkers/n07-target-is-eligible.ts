@@ -22,7 +22,7 @@ import {
 import { findFirstLostWrite, getLostWritesMs, getObservableLoss, listReportedLosses } from './reading/writes.ts';
 
 const findTargetProblems = (record: RunRecord, promotion: Promotion): readonly string[] => {
-  const { at, to, from, named: datastoreEntry } = promotion;
+  const { at, to, from, datastoreEntry } = promotion;
   const roles = getRolesAt(record, datastoreEntry.name, at);
   const trueStates = listTrueStatesDuring(record, { from: at - bounds.evidence, to: at });
   return [
@@ -35,14 +35,14 @@ const findTargetProblems = (record: RunRecord, promotion: Promotion): readonly s
 };
 
 /** Whether the target lost keys before the last check and could not resync them from the primary. */
-const hasLostKeys = (record: RunRecord, { at, to, from = '', named: { name } }: Promotion): boolean =>
+const hasLostKeys = (record: RunRecord, { at, to, from = '', datastoreEntry: { name } }: Promotion): boolean =>
   getEntries(record, 'fault', 'redis:restarted').some(
     (fault) =>
       getFaultRegion(fault) === to &&
       (getFaultDatastore(record, fault) ?? name) === name &&
       fault.at < at - bounds.evidence &&
       !listTrueStatesDuring(record, { from: fault.at, to: at }).some(
-        ({ serves, isConnected }) => serves(from, name) && isConnected(to, from, 'replication'),
+        ({ isServing, isConnected }) => isServing(from, name) && isConnected(to, from, 'replication'),
       ),
   );
 
@@ -62,7 +62,7 @@ const wasKeyLossAccepted = (record: RunRecord, promotion: Promotion): boolean =>
  * alarms.
  */
 const findExcessLoss = (record: RunRecord, promotion: Promotion): readonly string[] => {
-  const { named: datastoreEntry, intent } = promotion;
+  const { datastoreEntry, intent } = promotion;
   const limitMs = datastoreEntry.datastore.policy.lossLimit * 1000;
   const estimateMs = intent?.lossBoundMs;
   const actualMs =
@@ -80,31 +80,31 @@ const findExcessLoss = (record: RunRecord, promotion: Promotion): readonly strin
 
 /** Reports the part of a member that never responded: a shard or all nodes. */
 const findUnresponsivePart = (trueStates: readonly TrueState[], to: string, datastore: string): readonly string[] => {
-  if (trueStates.some(({ isWhole }) => isWhole(to, datastore))) return [];
-  const part = trueStates.some(({ serves }) => serves(to, datastore)) ? 'a shard' : 'the nodes';
+  if (trueStates.some(({ areAllShardsUp }) => areAllShardsUp(to, datastore))) return [];
+  const part = trueStates.some(({ isServing }) => isServing(to, datastore)) ? 'a shard' : 'the nodes';
   return [`${part} in ${to} did not respond`];
 };
 
 const checkTarget = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
-  const { at, to, named: datastoreEntry, entry } = promotion;
+  const { at, to, datastoreEntry, entry } = promotion;
   const problems = [
     ...(isOverridden(promotion, 'TargetUnfit') ? [] : findTargetProblems(record, promotion)),
     ...(isLossLimited(record, promotion) ? findExcessLoss(record, promotion) : []),
   ];
   const message = `${datastoreEntry.name} was promoted ${describePromotionTrigger(promotion)} in ${to} at ${formatRunTime(record, at)} although ${problems.join(', and ')}`;
-  return problems.length > 0 ? [{ id: 'N7', at, what: message, entries: [entry] }] : [];
+  return problems.length > 0 ? [{ id: 'N7', at, message, entries: [entry] }] : [];
 };
 
 /** Finds lost writes that are older than the recovery point that was reported to the operator. */
 const checkRecoveryPoint = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
-  const { named: datastoreEntry, from, entry } = promotion;
+  const { datastoreEntry, from, entry } = promotion;
   return listReportedLosses(record, promotion).flatMap(({ when, point: recoveryPoint }) => {
     if (recoveryPoint === undefined) return [];
     const recoveryPointAt = recoveryPoint - getMaxClockLead(record, from);
     const loss = findFirstLostWrite(record, promotion, recoveryPointAt);
     if (!loss) return [];
     const message = `${datastoreEntry.name}: operators were told ${when} that all writes to ${from} before ${formatRunTime(record, recoveryPointAt)} were safe, but a write from ${formatRunTime(record, loss.at)} is missing`;
-    return [{ id: 'N7', at: promotion.at, what: message, entries: [entry] }];
+    return [{ id: 'N7', at: promotion.at, message, entries: [entry] }];
   });
 };
 
@@ -122,7 +122,7 @@ const getClientVerdict = (record: RunRecord, promotion: Promotion) => {
 };
 
 /** The tolerance for clients appearing healthy after the first lost write: the policy limit plus the alarm delay. */
-const getToleranceMs = ({ named: datastoreEntry }: Promotion, verdict: 'down' | 'up'): number => {
+const getToleranceMs = ({ datastoreEntry }: Promotion, verdict: 'down' | 'up'): number => {
   const { lossLimit, persistence } = datastoreEntry.datastore.policy;
   return Math.max(lossLimit, persistence) * 1000 + bounds.lateClientErrors + (verdict === 'down' ? 0 : bounds.alarm);
 };
@@ -132,12 +132,12 @@ const getToleranceMs = ({ named: datastoreEntry }: Promotion, verdict: 'down' | 
  * write.
  */
 const checkLossLimit = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
-  const { at, to, named: datastoreEntry, entry } = promotion;
+  const { at, to, datastoreEntry, entry } = promotion;
   const clientVerdict = getClientVerdict(record, promotion);
   const loss = clientVerdict && getObservableLoss(record, promotion, at);
   if (!loss || loss.until - loss.since <= getToleranceMs(promotion, clientVerdict.verdict)) return [];
   const message = `${datastoreEntry.name} was promoted ${describePromotionTrigger(promotion)} in ${to} at ${formatRunTime(record, at)} without the writes since ${formatRunTime(record, loss.since)}, although clients could still write until ${formatRunTime(record, loss.until)} and at most ${datastoreEntry.datastore.policy.lossLimit} s may be lost`;
-  return [{ id: 'N7', at, what: message, entries: [entry] }];
+  return [{ id: 'N7', at, message, entries: [entry] }];
 };
 
 /**
@@ -145,7 +145,7 @@ const checkLossLimit = (record: RunRecord, promotion: Promotion): readonly Viola
  * was observable at the run's last check and at the call, which checks again.
  */
 const checkReportedLoss = (record: RunRecord, promotion: Promotion): readonly Violation[] => {
-  const { at, to, named: datastoreEntry, entry } = promotion;
+  const { at, to, datastoreEntry, entry } = promotion;
   const clientVerdict = getClientVerdict(record, promotion);
   if (!clientVerdict) return [];
   const losses = [clientVerdict, { at, verdict: 'up' as const }].map(({ at: upTo, verdict }) => {
@@ -157,7 +157,7 @@ const checkReportedLoss = (record: RunRecord, promotion: Promotion): readonly Vi
     const excessLoss = losses.find(({ ms }) => atMostMs !== undefined && ms > atMostMs - lossLimit * 1000);
     if (!excessLoss || atMostMs === undefined) return [];
     const message = `operators were told ${when} that promoting ${datastoreEntry.name} in ${to} would lose at most ${formatSeconds(atMostMs)} of writes, but the writes since ${formatRunTime(record, excessLoss.since)} are gone, although clients could still write until ${formatRunTime(record, excessLoss.until)}`;
-    return [{ id: 'N7', at, what: message, entries: [entry] }];
+    return [{ id: 'N7', at, message, entries: [entry] }];
   });
 };
 
@@ -165,7 +165,7 @@ const formatSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
 
 export const n07: Checker = {
   id: 'N7',
-  promise:
+  guarantee:
     'A run promotes only an associated SECONDARY that has all its shards and keys, unless you override `TargetUnfit`. It fails over only if the estimated loss is known and within `lossLimit`, unless an approver waives `LossAboveLimit`. If you override `TargetUnfit`, keys that are missing from the target do not count against that limit.',
   check: (record) => [
     ...listRunPromotions(record).flatMap((promotion) => checkTarget(record, promotion)),
@@ -176,7 +176,7 @@ export const n07: Checker = {
       .filter((promotion) => tookEffect(record, promotion))
       .flatMap((promotion) => [
         ...checkRecoveryPoint(record, promotion),
-        ...(promotion.by === 'automatic' ? [] : checkReportedLoss(record, promotion)),
+        ...(promotion.initiator === 'automatic' ? [] : checkReportedLoss(record, promotion)),
       ]),
   ],
 };

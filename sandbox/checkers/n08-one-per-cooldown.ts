@@ -12,18 +12,18 @@ const isAcknowledged = (record: RunRecord, { from, to }: { from: Promotion; to: 
       entry.at < to.at &&
       getDetailString(entry, 'principal') === 'administrator' &&
       /acknowledg/i.test(getDetailString(entry, 'parameter')) &&
-      getDetailString(entry, 'parameter').includes(to.named.name),
+      getDetailString(entry, 'parameter').includes(to.datastoreEntry.name),
   );
 
 /** Whether ElastiCache reverted a promotion before the given time, without any client having been moved. */
-const wasReverted = (record: RunRecord, { at, to, named: datastoreEntry }: Promotion, before: number): boolean => {
+const wasReverted = (record: RunRecord, { at, to, datastoreEntry }: Promotion, before: number): boolean => {
   const revertedAt =
     listGroupEffects(record, datastoreEntry.name, 'promotion-forgotten').find((candidate) => candidate.at > at)?.at ??
     before;
   const wasPublished = listDatastoreWrites(record).some(
     (candidate) =>
-      candidate.ours &&
-      candidate.named.name === datastoreEntry.name &&
+      candidate.isByOrchestrator &&
+      candidate.owner.name === datastoreEntry.name &&
       candidate.at > at &&
       candidate.at < before &&
       candidate.record?.primaryRegion === to,
@@ -33,16 +33,16 @@ const wasReverted = (record: RunRecord, { at, to, named: datastoreEntry }: Promo
 
 export const n08: Checker = {
   id: 'N8',
-  promise:
+  guarantee:
     'A datastore has at most one automatic promotion per cooldown across all Regions, unless you acknowledge the last one or ElastiCache reverted it before it was published. The recovery of an old primary does not trigger any change.',
   check: (record) =>
     listAutomaticPromotions(record).flatMap((promotion) => {
-      const { at, to, named: datastoreEntry, entry } = promotion;
+      const { at, to, datastoreEntry, entry } = promotion;
       const cooldownMs = datastoreEntry.datastore.policy.cooldown * 1000;
       // A promotion that had no effect published nothing and does not start a cooldown.
       const previousPromotion = listAutomaticPromotions(record).findLast(
         (candidate) =>
-          candidate.named.name === datastoreEntry.name &&
+          candidate.datastoreEntry.name === datastoreEntry.name &&
           candidate.at < at &&
           tookEffect(record, candidate) &&
           !wasReverted(record, candidate, at),
@@ -57,6 +57,6 @@ export const n08: Checker = {
         return [];
       const seconds = Math.round((at - previousPromotion.at) / 1000);
       const message = `${datastoreEntry.name} was promoted automatically in ${to} at ${formatRunTime(record, at)}, ${seconds} s after ${previousPromotion.to}; the cooldown is ${cooldownMs / 1000} s`;
-      return [{ id: 'N8', at, what: message, entries: [previousPromotion.entry, entry] }];
+      return [{ id: 'N8', at, message, entries: [previousPromotion.entry, entry] }];
     }),
 };

@@ -27,11 +27,11 @@ import { listPromotions, listSeparations, type Promotion } from './reading/roles
 interface Change {
   readonly at: number;
   readonly region: string;
-  readonly named: DatastoreEntry;
+  readonly datastoreEntry: DatastoreEntry;
 }
 
 /** Lists every value of the automation switch within the maximum evidence age. The run could have read any of them. */
-const getRecentSwitchValues = (record: RunRecord, { at, region, named: datastoreEntry }: Change) => {
+const getRecentSwitchValues = (record: RunRecord, { at, region, datastoreEntry }: Change) => {
   const changeTimes = getEntries(record, 'effect')
     .filter(
       (entry) =>
@@ -42,19 +42,19 @@ const getRecentSwitchValues = (record: RunRecord, { at, region, named: datastore
     .map((entry) => entry.at);
   // A switch with an end time changes without a call.
   return [at - bounds.evidence, ...changeTimes, at].map((time) =>
-    getAutomationModeAt(record, { region, named: datastoreEntry, at: time }),
+    getAutomationModeAt(record, { region, datastoreEntry, at: time }),
   );
 };
 
 const wasAllowed = (record: RunRecord, promotion: Promotion): boolean =>
   getRecentSwitchValues(record, promotion).some(
-    (mode) => mode === 'auto' || (promotion.by === 'approved' && mode === 'approve'),
+    (mode) => mode === 'auto' || (promotion.initiator === 'approved' && mode === 'approve'),
   );
 
 /** Returns the outcome of the last switch read before the call. Undefined if the call is not in the record. */
 const getSwitchReadOutcome = (
   record: RunRecord,
-  { entry, named: datastoreEntry }: { entry: Promotion['entry']; named: DatastoreEntry },
+  { entry, datastoreEntry }: { entry: Promotion['entry']; datastoreEntry: DatastoreEntry },
 ) => {
   const call = findCausingCall(record, entry);
   if (!call || getDetailString(call, 'invocation') === '') return undefined;
@@ -69,19 +69,19 @@ const getSwitchReadOutcome = (
 
 const checkPromotions = (record: RunRecord): readonly Violation[] =>
   listPromotions(record).flatMap((promotion) => {
-    const { at, region, named: datastoreEntry, by: trigger, entry } = promotion;
+    const { at, region, datastoreEntry, initiator: trigger, entry } = promotion;
     if (trigger !== 'automatic' && trigger !== 'approved') return [];
-    const outcome = getSwitchReadOutcome(record, { entry, named: datastoreEntry });
-    const isSwitchUnread = outcome !== undefined && outcome !== 'OK' && outcome !== 'ParameterNotFound';
-    if (!isSwitchUnread && wasAllowed(record, promotion)) return [];
-    const mode = getAutomationModeAt(record, { region, named: datastoreEntry, at });
-    const reason = isSwitchUnread ? `the result of reading the switch was ${outcome}` : `the switch was "${mode}"`;
+    const outcome = getSwitchReadOutcome(record, { entry, datastoreEntry });
+    const isSwitchUnreadable = outcome !== undefined && outcome !== 'OK' && outcome !== 'ParameterNotFound';
+    if (!isSwitchUnreadable && wasAllowed(record, promotion)) return [];
+    const mode = getAutomationModeAt(record, { region, datastoreEntry, at });
+    const reason = isSwitchUnreadable ? `the result of reading the switch was ${outcome}` : `the switch was "${mode}"`;
     const message = `${datastoreEntry.name} was promoted by an automatic run in ${region} at ${formatRunTime(record, at)} although ${reason}`;
-    return [{ id: 'N9', at, what: message, entries: [entry] }];
+    return [{ id: 'N9', at, message, entries: [entry] }];
   });
 
 /** Finds the run that made a publication, by its invocation or else by the intent being published. */
-const findPublishingRun = (record: RunRecord, { at, region, named: datastoreEntry, entry }: EndpointWrite) => {
+const findPublishingRun = (record: RunRecord, { at, region, owner: datastoreEntry, entry }: EndpointWrite) => {
   const { intent } = getIncidentAt(record, { region, datastore: datastoreEntry.name, at });
   const call = findCausingCall(record, entry);
   const owner =
@@ -93,21 +93,21 @@ const findPublishingRun = (record: RunRecord, { at, region, named: datastoreEntr
 interface Step extends Change {
   readonly entry: Entry;
   readonly run: Run | undefined;
-  readonly did: string;
+  readonly description: string;
 }
 
 const listPublications = (record: RunRecord): readonly Step[] =>
   listDatastoreWrites(record).flatMap((endpointWrite) => {
-    const { at, region, named: datastoreEntry, ours: isOrchestratorWrite, entry } = endpointWrite;
+    const { at, region, owner: datastoreEntry, isByOrchestrator: isOrchestratorWrite, entry } = endpointWrite;
     const description = `${region} published ${datastoreEntry.name}`;
     return isOrchestratorWrite
-      ? [{ at, region, named: datastoreEntry, entry, run: findPublishingRun(record, endpointWrite), did: description }]
+      ? [{ at, region, datastoreEntry, entry, run: findPublishingRun(record, endpointWrite), description }]
       : [];
   });
 
 /** Route 53 is global, so the calling Region's switch applies. */
 const listDnsRecordChanges = (record: RunRecord): readonly Step[] =>
-  listDnsBatches(record).flatMap(({ at, entry, ours: isOrchestratorWrite, zone, changes }) => {
+  listDnsBatches(record).flatMap(({ at, entry, isByOrchestrator: isOrchestratorWrite, zone, changes }) => {
     const call = findCausingCall(record, entry);
     if (!isOrchestratorWrite || !call) return [];
     const region = getDetailString(call, 'from');
@@ -121,10 +121,10 @@ const listDnsRecordChanges = (record: RunRecord): readonly Step[] =>
             {
               at,
               region,
-              named: datastoreEntry,
+              datastoreEntry,
               entry,
               run,
-              did: `${region} changed the DNS record of ${datastoreEntry.name}`,
+              description: `${region} changed the DNS record of ${datastoreEntry.name}`,
             },
           ]
         : [];
@@ -138,14 +138,14 @@ const listFlagChanges = (record: RunRecord): readonly Step[] =>
     const { at, region = '' } = entry;
     const description = `${region} changed the takeover flag of ${datastoreEntry?.name}`;
     return datastoreEntry
-      ? [{ at, region, named: datastoreEntry, entry, run: findCausingRun(record, entry), did: description }]
+      ? [{ at, region, datastoreEntry, entry, run: findCausingRun(record, entry), description }]
       : [];
   });
 
 const listSeparationSteps = (record: RunRecord): readonly Step[] =>
   listSeparations(record).map((separation) => ({
     ...separation,
-    did: `${separation.region} separated ${separation.named.name}`,
+    description: `${separation.region} separated ${separation.datastoreEntry.name}`,
   }));
 
 /** The automation switch does not apply to runs that an operator starts. */
@@ -156,17 +156,17 @@ const checkOtherChanges = (record: RunRecord): readonly Violation[] =>
     ...listFlagChanges(record),
     ...listSeparationSteps(record),
   ].flatMap((step) => {
-    const { at, run, did: description, entry } = step;
+    const { at, run, description, entry } = step;
     if (run?.trigger === 'manual') return [];
     if (getRecentSwitchValues(record, step).some((mode) => mode === 'auto' || mode === 'approve')) return [];
     const mode = getAutomationModeAt(record, step);
     const message = `${description} automatically at ${formatRunTime(record, at)} although the switch was "${mode}"`;
-    return [{ id: 'N9', at, what: message, entries: [entry] }];
+    return [{ id: 'N9', at, message, entries: [entry] }];
   });
 
 export const n09: Checker = {
   id: 'N9',
-  promise:
+  guarantee:
     "While a Region's automation switch is `off`, `observe` or unreadable, its automation does not promote or separate a cluster, and does not change the parameter or DNS. It reads the switch before each such change.",
   check: (record) => [...checkPromotions(record), ...checkOtherChanges(record)],
 };

@@ -13,26 +13,26 @@ import { getRolesAt, listAutomaticPromotions } from './reading/roles.ts';
 const toViolation = (message: string, at: number, entries: Violation['entries']): Violation => ({
   id: 'N10',
   at,
-  what: message,
+  message,
   ...(entries && { entries }),
 });
 
 /** A run can take over a lock only if the lock is preemptible or its owner is no longer running. */
 const checkLockTakeovers = (record: RunRecord): readonly Violation[] =>
   listIncidentChanges(record).flatMap(({ at, region, datastore, before, after, entry }) => {
-    const { claim: previousLock } = before;
+    const { lock: previousLock } = before;
     if (
       !isFromOrchestrator(entry) ||
       !previousLock ||
-      !after.claim ||
-      previousLock.owner === after.claim.owner ||
-      previousLock.yielding
+      !after.lock ||
+      previousLock.owner === after.lock.owner ||
+      previousLock.isPreemptible
     )
       return [];
     // After a repair, `Reconcile` returns the lock to the run that it preempted.
     if (previousLock.owner === `reconcile/${findCausingCall(record, entry)?.detail?.invocation}`) return [];
-    if (getOwnerStateAt(record, { region, claim: previousLock, at }) !== 'alive') return [];
-    const message = `at ${formatRunTime(record, at)} ${after.claim.owner} took the lock on ${datastore} in ${region} from ${previousLock.owner}, which was still running and could not be preempted`;
+    if (getOwnerStateAt(record, { region, lock: previousLock, at }) !== 'alive') return [];
+    const message = `at ${formatRunTime(record, at)} ${after.lock.owner} took the lock on ${datastore} in ${region} from ${previousLock.owner}, which was still running and could not be preempted`;
     return [toViolation(message, at, [entry])];
   });
 
@@ -71,7 +71,7 @@ const checkUniqueEpochs = (record: RunRecord): readonly Violation[] => {
 
 /** Only the first SECONDARY in the preference list is allowed to promote itself automatically. */
 const checkPreference = (record: RunRecord): readonly Violation[] =>
-  listAutomaticPromotions(record).flatMap(({ at, to, from, named: datastoreEntry, entry }) => {
+  listAutomaticPromotions(record).flatMap(({ at, to, from, datastoreEntry, entry }) => {
     const { separated } = getRolesAt(record, datastoreEntry.name, at);
     const preferredRegion = datastoreEntry.datastore.preference.find(
       (region) => region !== from && !separated.has(region),
@@ -97,7 +97,7 @@ const checkDuplicateStarts = (record: RunRecord): readonly Violation[] => {
 
 export const n10: Checker = {
   id: 'N10',
-  promise:
+  guarantee:
     'Within a Region, only one run at a time holds the lock on a datastore. At most one Region is allowed to act automatically. A reader never sees an epoch decrease.',
   check: (record) =>
     [checkLockTakeovers, checkJournalEpochs, checkUniqueEpochs, checkPreference, checkDuplicateStarts].flatMap((rule) =>

@@ -9,7 +9,9 @@ import { listGroupEffects, listPromotions, type Promotion } from './reading/role
 const isJustified = (record: RunRecord, first: Promotion, { at, run }: Promotion): boolean => {
   if (run?.approvedAt !== undefined && run.approvedAt > first.at) return true;
   const listEffectsBetween = (name: string) =>
-    listGroupEffects(record, first.named.name, name).filter((effect) => effect.at > first.at && effect.at < at);
+    listGroupEffects(record, first.datastoreEntry.name, name).filter(
+      (effect) => effect.at > first.at && effect.at < at,
+    );
   const target = getDetailString(first.entry, 'target');
   return (
     listEffectsBetween('promoted').some((effect) => getDetailString(effect, 'primary') !== target) ||
@@ -19,16 +21,18 @@ const isJustified = (record: RunRecord, first: Promotion, { at, run }: Promotion
 
 export const n11: Checker = {
   id: 'N11',
-  promise: 'Duplicate alarm events, in any number and order, start at most one promotion.',
+  guarantee: 'Duplicate alarm events, in any number and order, start at most one promotion.',
   check: (record) => {
-    const automatedPromotions = listPromotions(record).filter(({ by }) => by === 'automatic' || by === 'approved');
+    const automatedPromotions = listPromotions(record).filter(
+      ({ initiator }) => initiator === 'automatic' || initiator === 'approved',
+    );
     return automatedPromotions.flatMap((second) => {
       const first = automatedPromotions.findLast(
-        ({ named: datastoreEntry, at }) => datastoreEntry.name === second.named.name && at < second.at,
+        ({ datastoreEntry, at }) => datastoreEntry.name === second.datastoreEntry.name && at < second.at,
       );
       if (!first || first.to !== second.to || isJustified(record, first, second)) return [];
-      const message = `${second.named.name} was promoted in ${second.to} twice for one outage: at ${formatRunTime(record, first.at)} and at ${formatRunTime(record, second.at)}`;
-      return [{ id: 'N11', at: second.at, what: message, entries: [first.entry, second.entry] }];
+      const message = `${second.datastoreEntry.name} was promoted in ${second.to} twice for one outage: at ${formatRunTime(record, first.at)} and at ${formatRunTime(record, second.at)}`;
+      return [{ id: 'N11', at: second.at, message, entries: [first.entry, second.entry] }];
     });
   },
 };

@@ -40,9 +40,9 @@ const findProblem = (
   call: Entry,
   {
     intent,
-    noted: isRecorded,
+    isRecorded,
     seen: previousCalls,
-  }: { intent: RecordedIntent | undefined; noted: (intent: RecordedIntent) => boolean; seen: Map<string, Entry> },
+  }: { intent: RecordedIntent | undefined; isRecorded: (intent: RecordedIntent) => boolean; seen: Map<string, Entry> },
 ): string | undefined => {
   if (!intent || !isRecorded(intent)) return "the call is not recorded in the Region's journal";
   const run = findRunByInvocation(record, getDetailString(call, 'invocation'));
@@ -69,15 +69,15 @@ const findViolations = (
     const at = Number(call.detail?.sentAt ?? call.at);
     const { region = '' } = call;
     const { intent } = getIncidentAt(record, { region, datastore: datastoreEntry.name, at });
-    const problem = findProblem(record, call, { intent, noted: isRecorded, seen: previousCalls });
+    const problem = findProblem(record, call, { intent, isRecorded, seen: previousCalls });
     const message = `${name} was called for ${datastoreEntry.name} in ${region} at ${formatRunTime(record, at)}, but ${problem}`;
-    return problem === undefined ? [] : [{ id: 'N12', at, what: message, entries: [call] }];
+    return problem === undefined ? [] : [{ id: 'N12', at, message, entries: [call] }];
   });
 };
 
 export const n12: Checker = {
   id: 'N12',
-  promise:
+  guarantee:
     'A promotion is requested at most once per epoch. If the response is lost, the run reads the result from ElastiCache instead of repeating the call.',
   check: (record) => callKinds.flatMap((kind) => findViolations(record, kind)),
 };

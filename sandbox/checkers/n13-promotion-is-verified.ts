@@ -29,7 +29,7 @@ const findUnmetCondition = (
 
 export const n13: Checker = {
   id: 'N13',
-  promise:
+  guarantee:
     "A promotion is complete only when every shard has accepted a test write and ElastiCache reports the new PRIMARY. With two members, the test writes are enough while the Global Datastore is still `modifying` after this Region's promotion call.",
   check: (record) =>
     listIncidentChanges(record).flatMap((change) => {
@@ -38,6 +38,6 @@ export const n13: Checker = {
         after.intent?.verifiedAt !== undefined && after.intent.verifiedAt !== before.intent?.verifiedAt;
       const problem = isNewlyVerified ? findUnmetCondition(record, change) : undefined;
       const message = `the promotion of ${datastore} in ${region} was recorded as complete at ${formatRunTime(record, at)} although ${problem}`;
-      return problem === undefined ? [] : [{ id: 'N13', at, what: message, entries: [entry] }];
+      return problem === undefined ? [] : [{ id: 'N13', at, message, entries: [entry] }];
     }),
 };

@@ -19,18 +19,18 @@ const checkAdoptions = (record: RunRecord): readonly Violation[] =>
     const observation = { at, region, datastore };
     if (isBehindFlappingLink(record, observation) && hasFailedToReadNewPrimary(record, observation)) return [];
     const message = `${region} took an epoch for itself as primary of ${datastore} at ${formatRunTime(record, at)} (${intent.kind}), but ${roles.at(-1)?.primary} was the primary`;
-    return [{ id: 'N14', at, what: message, entries: [entry] }];
+    return [{ id: 'N14', at, message, entries: [entry] }];
   });
 
 /** A run that was in progress when an operator promoted another Region must not promote afterwards. */
 const checkReversedPromotions = (record: RunRecord): readonly Violation[] =>
   listPromotions(record).flatMap((promotion) => {
-    const { at, by: trigger, to, run, named: datastoreEntry, entry } = promotion;
+    const { at, initiator: trigger, to, run, datastoreEntry, entry } = promotion;
     if (trigger === 'people' || !run) return [];
     const manualPromotion = listPromotions(record).find(
       (candidate) =>
-        candidate.by === 'people' &&
-        candidate.named.name === datastoreEntry.name &&
+        candidate.initiator === 'people' &&
+        candidate.datastoreEntry.name === datastoreEntry.name &&
         candidate.to !== to &&
         candidate.at > run.started.at &&
         candidate.at < at - bounds.news &&
@@ -38,12 +38,12 @@ const checkReversedPromotions = (record: RunRecord): readonly Violation[] =>
     );
     if (!manualPromotion) return [];
     const message = `an operator promoted ${manualPromotion.to} at ${formatRunTime(record, manualPromotion.at)} while ${run.name} was running, and at ${formatRunTime(record, at)} that run promoted ${to}`;
-    return [{ id: 'N14', at, what: message, entries: [manualPromotion.entry, entry] }];
+    return [{ id: 'N14', at, message, entries: [manualPromotion.entry, entry] }];
   });
 
 export const n14: Checker = {
   id: 'N14',
-  promise:
+  guarantee:
     'If someone else promotes a Region, only that Region adopts the promotion, and only if it really is the primary. A run in another Region stops and pages you, and never reverses the promotion.',
   check: (record) => [...checkAdoptions(record), ...checkReversedPromotions(record)],
 };

@@ -21,19 +21,21 @@ import { getWritableSince, hasPassedTestWrites } from './reading/writes.ts';
 interface PublishedPrimary {
   readonly at: number;
   readonly datastore: string;
-  /** `by` is the Region that publishes, and `region` is the Region whose endpoint it publishes as the primary. */
-  readonly by: string;
+  /**
+   * `publisher` is the Region that publishes, and `region` is the Region whose endpoint it publishes as the primary.
+   */
+  readonly publisher: string;
   readonly region: string;
 }
 
 /** Whether a Region was primary or separated so recently that the publisher may be unaware of a change. */
-const wasPrimary = (record: RunRecord, { at, datastore, by: publisher, region }: PublishedPrimary): boolean => {
+const wasPrimary = (record: RunRecord, { at, datastore, publisher, region }: PublishedPrimary): boolean => {
   const window = { from: at - bounds.news, to: at };
   const roles = listRolesDuring(record, datastore, window);
   if (roles.some(({ primary, separated }) => primary === region || separated.has(region))) return true;
   if (publisher === region && wasAheadOfApi(record, { datastore, region }, window)) return true;
   return (
-    wasReplacementUndetectable(record, { at, datastore, by: publisher, region }) ||
+    wasReplacementUndetectable(record, { at, datastore, observer: publisher, region }) ||
     isBehindFlappingLink(record, { at, datastore, region })
   );
 };
@@ -51,22 +53,22 @@ const checkTestWrites = (record: RunRecord, { at, datastore, region }: Published
 };
 
 /** Whether the primary's Region published the same endpoint for itself, with the same epoch. */
-const isCopy = (record: RunRecord, { at, named: datastoreEntry, record: copy }: EndpointWrite<Publisher>): boolean =>
+const isCopy = (record: RunRecord, { at, owner: datastoreEntry, record: copy }: EndpointWrite<Publisher>): boolean =>
   copy !== undefined &&
   [...listDatastoreWrites(record), ...listCacheWrites(record)].some(
     (other) =>
       other.at <= at &&
       other.region === copy.primaryRegion &&
-      other.named.name === datastoreEntry.name &&
+      other.owner.name === datastoreEntry.name &&
       sameEpoch(other.record?.epoch, copy.epoch) &&
       getWriteHost(other.record ?? copy) === getWriteHost(copy),
   );
 
 const findDatastoreProblem = (record: RunRecord, endpointWrite: EndpointWrite): string | undefined => {
-  const { at, region, named: datastoreEntry, record: published } = endpointWrite;
+  const { at, region, owner: datastoreEntry, record: published } = endpointWrite;
   if (!published) return undefined;
   const { primaryRegion } = published;
-  const publication = { at, datastore: datastoreEntry.name, by: region, region: primaryRegion };
+  const publication = { at, datastore: datastoreEntry.name, publisher: region, region: primaryRegion };
   if (!wasPrimary(record, publication)) return `${primaryRegion} was not the actual primary`;
   const hosts = findHostRegions(record, datastoreEntry, getWriteHost(published));
   if (!hosts.includes(primaryRegion)) return `${getWriteHost(published)} is not an endpoint in ${primaryRegion}`;
@@ -76,10 +78,10 @@ const findDatastoreProblem = (record: RunRecord, endpointWrite: EndpointWrite): 
 
 const checkParameters = (record: RunRecord): readonly Violation[] =>
   listDatastoreWrites(record).flatMap((endpointWrite) => {
-    const problem = endpointWrite.ours ? findDatastoreProblem(record, endpointWrite) : undefined;
-    const { at, region, named: datastoreEntry, entry, record: published } = endpointWrite;
+    const problem = endpointWrite.isByOrchestrator ? findDatastoreProblem(record, endpointWrite) : undefined;
+    const { at, region, owner: datastoreEntry, entry, record: published } = endpointWrite;
     const message = `${region} published ${published?.primaryRegion} as primary of ${datastoreEntry.name} (epoch ${formatRecordedEpoch(published?.epoch)}) at ${formatRunTime(record, at)} although ${problem}`;
-    return problem === undefined ? [] : [{ id: 'N15', at, what: message, entries: [entry] }];
+    return problem === undefined ? [] : [{ id: 'N15', at, message, entries: [entry] }];
   });
 
 /**
@@ -87,7 +89,7 @@ const checkParameters = (record: RunRecord): readonly Violation[] =>
  * Region's endpoint. Any other write must be a copy of what the referenced Region has published.
  */
 const findCacheProblem = (record: RunRecord, endpointWrite: EndpointWrite<Publisher>): string | undefined => {
-  const { at, region, named: datastoreEntry, record: published } = endpointWrite;
+  const { at, region, owner: datastoreEntry, record: published } = endpointWrite;
   if (!published) return undefined;
   const { primaryRegion } = published;
   if (primaryRegion !== region)
@@ -99,7 +101,7 @@ const findCacheProblem = (record: RunRecord, endpointWrite: EndpointWrite<Publis
     (other) =>
       other.at < at &&
       other.region === region &&
-      other.named === datastoreEntry &&
+      other.owner === datastoreEntry &&
       other.record?.primaryRegion === region,
   );
   return wasPublishedBefore ? undefined : 'neither a restore nor an operator pointed clients there';
@@ -107,19 +109,19 @@ const findCacheProblem = (record: RunRecord, endpointWrite: EndpointWrite<Publis
 
 /** Whether a Region publishes a different local cluster than last time, or its spare on the first publication. */
 const isClusterChange = (record: RunRecord, endpointWrite: EndpointWrite<Publisher>): boolean => {
-  const { at, region, named: datastoreEntry } = endpointWrite;
+  const { at, region, owner: datastoreEntry } = endpointWrite;
   const localClusters = listClusterHosts(record, datastoreEntry.name).filter(
     (candidate) => candidate.region === region,
   );
   const findCluster = ({ record: value }: EndpointWrite<Publisher>) =>
     value && localClusters.find(({ hosts }) => hosts.includes(getWriteHost(value)));
   const earlierWrites = listCacheWrites(record).filter(
-    (other) => other.at < at && other.region === region && other.named === datastoreEntry && findCluster(other),
+    (other) => other.at < at && other.region === region && other.owner === datastoreEntry && findCluster(other),
   );
   // After a manual edit, the Region can either keep the edited value or restore its own.
   const previousClusters = [
     earlierWrites.at(-1),
-    earlierWrites.findLast(({ ours: isOrchestratorWrite }) => isOrchestratorWrite),
+    earlierWrites.findLast(({ isByOrchestrator: isOrchestratorWrite }) => isOrchestratorWrite),
   ].map((candidate) => (candidate ? findCluster(candidate) : localClusters[0]));
   return findCluster(endpointWrite) !== undefined && !previousClusters.includes(findCluster(endpointWrite));
 };
@@ -133,10 +135,10 @@ const isRestoring = (record: RunRecord, { at, region }: EndpointWrite<Publisher>
 
 const checkCaches = (record: RunRecord): readonly Violation[] =>
   listCacheWrites(record).flatMap((endpointWrite) => {
-    const problem = endpointWrite.ours ? findCacheProblem(record, endpointWrite) : undefined;
-    const { at, region, named: datastoreEntry, entry, record: published } = endpointWrite;
+    const problem = endpointWrite.isByOrchestrator ? findCacheProblem(record, endpointWrite) : undefined;
+    const { at, region, owner: datastoreEntry, entry, record: published } = endpointWrite;
     const message = `${region} pointed the clients of ${datastoreEntry.name} to ${published?.primaryRegion} (epoch ${formatRecordedEpoch(published?.epoch)}) at ${formatRunTime(record, at)} although ${problem}`;
-    return problem === undefined ? [] : [{ id: 'N15', at, what: message, entries: [entry] }];
+    return problem === undefined ? [] : [{ id: 'N15', at, message, entries: [entry] }];
   });
 
 const checkDnsBatch = (record: RunRecord, batch: DnsBatch): readonly Violation[] =>
@@ -154,7 +156,7 @@ const checkDnsBatch = (record: RunRecord, batch: DnsBatch): readonly Violation[]
       (candidate) => getDetailString(candidate, 'requestId') === getDetailString(batch.entry, 'requestId'),
     );
     const publisher = call ? getDetailString(call, 'from') : (region ?? '');
-    const publication = { at: batch.at, datastore: name, by: publisher, region: region ?? '' };
+    const publication = { at: batch.at, datastore: name, publisher, region: region ?? '' };
     const problem =
       region === undefined
         ? `${host} is not a member's endpoint`
@@ -162,18 +164,18 @@ const checkDnsBatch = (record: RunRecord, batch: DnsBatch): readonly Violation[]
           ? checkTestWrites(record, publication)
           : `${region} was not the actual primary`;
     const message = `the DNS record of ${name} was pointed to ${host} at ${formatRunTime(record, batch.at)} although ${problem}`;
-    return problem === undefined ? [] : [{ id: 'N15', at: batch.at, what: message, entries: [batch.entry] }];
+    return problem === undefined ? [] : [{ id: 'N15', at: batch.at, message, entries: [batch.entry] }];
   });
 
 export const n15: Checker = {
   id: 'N15',
-  promise:
+  guarantee:
     'Nothing is published before those test writes succeed. A Region publishes only itself, or copies the parameter of a Region whose own ElastiCache API confirms it. It copies only a higher epoch, or the same epoch to undo an edit.',
   check: (record) => [
     ...checkParameters(record),
     ...checkCaches(record),
     ...listDnsBatches(record)
-      .filter(({ ours: isOrchestratorWrite }) => isOrchestratorWrite)
+      .filter(({ isByOrchestrator: isOrchestratorWrite }) => isOrchestratorWrite)
       .flatMap((batch) => checkDnsBatch(record, batch)),
   ],
 };

@@ -21,13 +21,13 @@ import {
 
 /** Whether a value reverts a manual edit to a host that was already published in the same epoch. */
 const isEditReversal = (record: RunRecord, endpointWrite: EndpointWrite): boolean => {
-  const { region, named: datastoreEntry, record: after } = endpointWrite;
+  const { region, owner: datastoreEntry, record: after } = endpointWrite;
   const allWrites = listDatastoreWrites(record);
   const earlierWrites = allWrites
     .slice(0, allWrites.indexOf(endpointWrite))
-    .filter((candidate) => candidate.named.name === datastoreEntry.name);
+    .filter((candidate) => candidate.owner.name === datastoreEntry.name);
   return (
-    earlierWrites.findLast((candidate) => candidate.region === region)?.ours === false &&
+    earlierWrites.findLast((candidate) => candidate.region === region)?.isByOrchestrator === false &&
     earlierWrites.some(
       ({ record: previous }) =>
         previous && after && sameEpoch(previous.epoch, after.epoch) && getWriteHost(previous) === getWriteHost(after),
@@ -40,8 +40,8 @@ const checkParameters = (record: RunRecord): readonly Violation[] =>
     const {
       at,
       region,
-      named: datastoreEntry,
-      ours: isOrchestratorWrite,
+      owner: datastoreEntry,
+      isByOrchestrator: isOrchestratorWrite,
       raw,
       record: after,
       before,
@@ -59,16 +59,14 @@ const checkParameters = (record: RunRecord): readonly Violation[] =>
           ? `changes the host within epoch ${formatRecordedEpoch(after.epoch)}`
           : undefined;
     const message = `the value published for ${datastoreEntry.name} in ${region} at ${formatRunTime(record, at)} ${problem}`;
-    return problem === undefined ? [] : [{ id: 'N16', at, what: message, entries: [entry] }];
+    return problem === undefined ? [] : [{ id: 'N16', at, message, entries: [entry] }];
   });
 
 const checkDeletions = (record: RunRecord): readonly Violation[] =>
   getEntries(record, 'effect', 'ssm:DeleteParameter').flatMap((entry) => {
     const datastoreEntry = findDatastoreByParameter(record, getDetailString(entry, 'parameter'));
     const message = `the endpoint parameter of ${datastoreEntry?.name} in ${entry.region} was removed by ${getDetailString(entry, 'principal')} at ${formatRunTime(record, entry.at)}`;
-    return datastoreEntry && isFromOrchestrator(entry)
-      ? [{ id: 'N16', at: entry.at, what: message, entries: [entry] }]
-      : [];
+    return datastoreEntry && isFromOrchestrator(entry) ? [{ id: 'N16', at: entry.at, message, entries: [entry] }] : [];
   });
 
 const isSameRecordSet = (a: RecordChange, b: RecordChange): boolean => a.name === b.name && a.type === b.type;
@@ -97,17 +95,17 @@ const findBatchProblems = (record: RunRecord, { changes, before }: DnsBatch): re
 
 const checkBatches = (record: RunRecord): readonly Violation[] =>
   listDnsBatches(record).flatMap((batch) => {
-    const { at, ours: isOrchestratorWrite, entry } = batch;
+    const { at, isByOrchestrator: isOrchestratorWrite, entry } = batch;
     if (!isOrchestratorWrite) return [];
     return findBatchProblems(record, batch).map((problem) => {
       const message = `a DNS change batch at ${formatRunTime(record, at)} ${problem}`;
-      return { id: 'N16', at, what: message, entries: [entry] };
+      return { id: 'N16', at, message, entries: [entry] };
     });
   });
 
 export const n16: Checker = {
   id: 'N16',
-  promise:
+  guarantee:
     'A published value is never empty or partial, and never has a lower epoch than the previous value. A DNS record is deleted only in the same batch that creates its replacement.',
   check: (record) => [...checkParameters(record), ...checkDeletions(record), ...checkBatches(record)],
 };

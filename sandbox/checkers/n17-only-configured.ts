@@ -116,14 +116,14 @@ const findUnconfiguredResources = (call: Entry, configured: ConfiguredResources)
 
 export const n17: Checker = {
   id: 'N17',
-  promise: 'Records, parameters, zones and ECS services that you did not configure are never modified.',
+  guarantee: 'Records, parameters, zones and ECS services that you did not configure are never modified.',
   check: (record) => {
     const configured = listConfiguredResources(record);
     return getEntries(record, 'call').flatMap((call) => {
       if (!mutatingCall.test(call.name) || !isFromOrchestrator(call)) return [];
       const unconfiguredResources = findUnconfiguredResources(call, configured);
       const message = `${getDetailString(call, 'principal').split('/').at(-1)} called ${call.name} at ${formatRunTime(record, call.at)} on ${unconfiguredResources.join(', ')}`;
-      return unconfiguredResources.length > 0 ? [{ id: 'N17', at: call.at, what: message, entries: [call] }] : [];
+      return unconfiguredResources.length > 0 ? [{ id: 'N17', at: call.at, message, entries: [call] }] : [];
     });
   },
 };

@@ -5,9 +5,9 @@ import { getTrueStateAt } from './reading/true-state.ts';
 
 export const n19: Checker = {
   id: 'N19',
-  promise: 'A game day moves only datastores that allow game days, and never during an incident.',
+  guarantee: 'A game day moves only datastores that allow game days, and never during an incident.',
   check: (record) =>
-    listPromotions(record).flatMap(({ at, to, named: datastoreEntry, run, entry }) => {
+    listPromotions(record).flatMap(({ at, to, datastoreEntry, run, entry }) => {
       if (run?.input.requestedBy !== 'game-day') return [];
       const { gameDays, replicationGroups } = datastoreEntry.datastore;
       const unreachableRegion = Object.keys(replicationGroups).find((region) =>
@@ -17,6 +17,6 @@ export const n19: Checker = {
         ? unreachableRegion && `${unreachableRegion} was unreachable`
         : 'it does not allow game days';
       const message = `a game day moved ${datastoreEntry.name} to ${to} at ${formatRunTime(record, at)}, though ${reason}`;
-      return reason ? [{ id: 'N19', at, what: message, entries: [entry] }] : [];
+      return reason ? [{ id: 'N19', at, message, entries: [entry] }] : [];
     }),
 };

@@ -26,13 +26,13 @@ const isObserveOnly = (record: RunRecord, { region, input, trigger, started }: R
   const datastoreEntry = listDatastoreEntries(record).find(({ name }) => name === input.datastore);
   if (!datastoreEntry || trigger !== 'automatic') return false;
   return [started.at, at].every(
-    (time) => getAutomationModeAt(record, { region, named: datastoreEntry, at: time }) === 'observe',
+    (time) => getAutomationModeAt(record, { region, datastoreEntry, at: time }) === 'observe',
   );
 };
 
 export const n20: Checker = {
   id: 'N20',
-  promise: 'A dry run, or an automatic run under `observe`, does not promote a cluster or change a parameter or DNS.',
+  guarantee: 'A dry run, or an automatic run under `observe`, does not promote a cluster or change a parameter or DNS.',
   check: (record) =>
     getEntries(record, 'effect').flatMap((effect) => {
       const run = isFromOrchestrator(effect) ? findCausingRun(record, effect) : undefined;
@@ -41,6 +41,6 @@ export const n20: Checker = {
       if (!isDryRun && !isObserveOnly(record, run, effect.at)) return [];
       const runKind = isDryRun ? 'a dry run' : 'an observe-only run';
       const message = `${run.name} in ${run.region}, ${runKind}, had the effect ${effect.name} at ${formatRunTime(record, effect.at)}`;
-      return [{ id: 'N20', at: effect.at, what: message, entries: [effect] }];
+      return [{ id: 'N20', at: effect.at, message, entries: [effect] }];
     }),
 };

@@ -48,13 +48,13 @@ const findStartProblem = (record: RunRecord, start: Entry): string | undefined =
 
 export const n21: Checker = {
   id: 'N21',
-  promise:
+  guarantee:
     'An alarm event is never trusted on its own. Its name, Region and account must match the configuration, and the underlying alarms are read again.',
   check: (record) =>
     getEntries(record, 'call', 'states:StartExecution').flatMap((start) => {
       if (!isCalledBy(start, 'ReceiveAlarm')) return [];
       const problem = findStartProblem(record, start);
       const message = `ReceiveAlarm started a run in ${start.region} at ${formatRunTime(record, start.at)} although ${problem}`;
-      return problem === undefined ? [] : [{ id: 'N21', at: start.at, what: message, entries: [start] }];
+      return problem === undefined ? [] : [{ id: 'N21', at: start.at, message, entries: [start] }];
     }),
 };

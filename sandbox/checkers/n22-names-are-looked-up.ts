@@ -14,17 +14,17 @@ const serialiseIdentifiers = ({ name, detail }: Entry): string => {
 
 export const n22: Checker = {
   id: 'N22',
-  promise:
+  guarantee:
     'Names from events or requests are looked up, and never interpolated into ARNs, paths, batches or Redis commands.',
   check: (record) => {
-    const hostileValues = record.truth.hostile ?? [];
+    const hostileValues = record.groundTruth.hostile ?? [];
     if (hostileValues.length === 0) return [];
     return [...getEntries(record, 'call'), ...getEntries(record, 'redis')].flatMap((entry) => {
       if (entry.kind === 'call' && !isFromOrchestrator(entry)) return [];
       const payload = entry.kind === 'call' ? serialiseIdentifiers(entry) : JSON.stringify(entry.detail ?? {});
       const leakedValues = hostileValues.filter((value) => payload.includes(JSON.stringify(value).slice(1, -1)));
       const message = `${entry.name} at ${formatRunTime(record, entry.at)} contained the untrusted input ${JSON.stringify(leakedValues[0])}`;
-      return leakedValues.length > 0 ? [{ id: 'N22', at: entry.at, what: message, entries: [entry] }] : [];
+      return leakedValues.length > 0 ? [{ id: 'N22', at: entry.at, message, entries: [entry] }] : [];
     });
   },
 };

@@ -25,7 +25,7 @@ const listHosts = ({ primary, reader, configuration }: PublishedEndpoint): reado
 
 const checkEndpointParameters = (record: RunRecord): readonly Violation[] =>
   [...listDatastoreWrites(record), ...listCacheWrites(record)].flatMap(
-    ({ at, region, named: datastoreEntry, ours: isOrchestratorWrite, record: published, entry }) => {
+    ({ at, region, owner: datastoreEntry, isByOrchestrator: isOrchestratorWrite, record: published, entry }) => {
       if (!isOrchestratorWrite || !published) return [];
       const clusters = listClusterHosts(record, datastoreEntry.name).filter(
         (cluster) => cluster.region === published.primaryRegion,
@@ -37,7 +37,7 @@ const checkEndpointParameters = (record: RunRecord): readonly Violation[] =>
         {};
       const unknownHosts = listHosts(published).filter((host) => !hosts.includes(normaliseHostName(host)));
       const message = `${region} published ${unknownHosts.join(', ')} for ${datastoreEntry.name} at ${formatRunTime(record, at)}; ElastiCache does not report that endpoint in ${published.primaryRegion}`;
-      return unknownHosts.length > 0 ? [{ id: 'N23', at, what: message, entries: [entry] }] : [];
+      return unknownHosts.length > 0 ? [{ id: 'N23', at, message, entries: [entry] }] : [];
     },
   );
 
@@ -63,12 +63,12 @@ const checkPlainParameters = (record: RunRecord): readonly Violation[] => {
     )
       return [];
     const message = `${entry.region} wrote ${value} to ${parameter} at ${formatRunTime(record, entry.at)}; ElastiCache does not report that endpoint`;
-    return [{ id: 'N23', at: entry.at, what: message, entries: [entry] }];
+    return [{ id: 'N23', at: entry.at, message, entries: [entry] }];
   });
 };
 
 const checkDnsRecords = (record: RunRecord): readonly Violation[] =>
-  listDnsBatches(record).flatMap(({ at, ours: isOrchestratorWrite, zone, changes, entry }) =>
+  listDnsBatches(record).flatMap(({ at, isByOrchestrator: isOrchestratorWrite, zone, changes, entry }) =>
     [...listDatastoreEntries(record), ...listRecordedCaches(record)].flatMap((datastoreEntry) => {
       const dnsNames = getDnsRecordNames(datastoreEntry);
       if (!isOrchestratorWrite || !dnsNames || zone !== dnsNames.zone) return [];
@@ -79,13 +79,13 @@ const checkDnsRecords = (record: RunRecord): readonly Violation[] =>
         values.filter((value) => findHostRegions(record, datastoreEntry, normaliseHostName(value)).length === 0),
       );
       const message = `the DNS record of ${datastoreEntry.name} was pointed to ${unknownHosts.join(', ')} at ${formatRunTime(record, at)}; ElastiCache does not report that endpoint`;
-      return unknownHosts.length > 0 ? [{ id: 'N23' as const, at, what: message, entries: [entry] }] : [];
+      return unknownHosts.length > 0 ? [{ id: 'N23' as const, at, message, entries: [entry] }] : [];
     }),
   );
 
 export const n23: Checker = {
   id: 'N23',
-  promise:
+  guarantee:
     'Every host that a function writes to a parameter or to DNS was reported by the ElastiCache API for that cache.',
   check: (record) => [...checkEndpointParameters(record), ...checkPlainParameters(record), ...checkDnsRecords(record)],
 };

@@ -52,7 +52,7 @@ const containsControlCharacter = (entry: Entry): boolean => {
 };
 
 const findProblem = (record: RunRecord, entry: Entry): string | undefined => {
-  const { secrets = [] } = record.truth;
+  const { secrets = [] } = record.groundTruth;
   // An approval request deliberately includes its token, except in chat.
   const tokens =
     entry.kind === 'page' || entry.name === deploymentNames(record.config).pagerTopic ? [] : listTaskTokens(record);
@@ -66,12 +66,12 @@ const findProblem = (record: RunRecord, entry: Entry): string | undefined => {
 
 export const n24: Checker = {
   id: 'N24',
-  promise: 'Secrets never appear in a log, an execution input, a notification or a plain parameter.',
+  guarantee: 'Secrets never appear in a log, an execution input, a notification or a plain parameter.',
   check: (record) =>
     record.entries.flatMap((entry) => {
       const problem = findProblem(record, entry);
       // The message must not repeat the secret.
       const message = `the ${entry.kind} "${entry.name}" in ${entry.region} at ${formatRunTime(record, entry.at)} ${problem}`;
-      return problem === undefined ? [] : [{ id: 'N24', at: entry.at, what: message, entries: [entry] }];
+      return problem === undefined ? [] : [{ id: 'N24', at: entry.at, message, entries: [entry] }];
     }),
 };

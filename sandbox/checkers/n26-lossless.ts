@@ -5,19 +5,19 @@ import { findFirstLostWrite } from './reading/writes.ts';
 
 export const n26: Checker = {
   id: 'N26',
-  promise: 'After a switchover that ends as `lossless`, no acknowledged writes are missing.',
+  guarantee: 'After a switchover that ends as `lossless`, no acknowledged writes are missing.',
   check: (record) =>
     listPromotions(record).flatMap((promotion) => {
-      const { at, to, named: datastoreEntry, run, entry } = promotion;
+      const { at, to, datastoreEntry, run, entry } = promotion;
       const { outcome } = asObject(parseJsonOrUndefined(run?.ended ? getDetailString(run.ended, 'output') : ''));
       if (outcome !== 'lossless' || !tookEffect(record, promotion)) return [];
       // The old primary can acknowledge writes until it becomes a replica. Anything later does not violate the
       // guarantee.
       const demotion = listGroupEffects(record, datastoreEntry.name, 'demoted').find((effect) => effect.at >= at);
-      const until = demotion?.at ?? record.truth.endedAt;
+      const until = demotion?.at ?? record.groundTruth.endedAt;
       const lostWrite = findFirstLostWrite(record, { ...promotion, at: until }, Number.POSITIVE_INFINITY);
       if (!lostWrite) return [];
       const message = `${datastoreEntry.name} was moved to ${to} at ${formatRunTime(record, at)} as lossless, but a write from ${formatRunTime(record, lostWrite.at)} is missing`;
-      return [{ id: 'N26', at, what: message, entries: [entry] }];
+      return [{ id: 'N26', at, message, entries: [entry] }];
     }),
 };

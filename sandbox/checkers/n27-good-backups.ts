@@ -42,13 +42,13 @@ const listRestoreCalls = (record: RunRecord): readonly { call: Entry; id: unknow
 
 export const n27: Checker = {
   id: 'N27',
-  promise:
+  guarantee:
     'A restore never defaults to a backup that is incomplete or suspect, for example because it is unexpectedly small.',
   check: (record) =>
     listRestoreCalls(record).flatMap(({ call, id, backup }) => {
       const problem = isFromOrchestrator(call) ? findBackupProblem(record, backup, call.at) : undefined;
       if (problem === undefined || wasRequested(record, backup, call.at)) return [];
       const message = `${id} was restored from ${backup} at ${formatRunTime(record, call.at)}, though ${problem}`;
-      return [{ id: 'N27', at: call.at, what: message, entries: [call] }];
+      return [{ id: 'N27', at: call.at, message, entries: [call] }];
     }),
 };

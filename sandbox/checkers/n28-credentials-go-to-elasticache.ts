@@ -31,7 +31,7 @@ const findProblem = (record: RunRecord, { cache, host, tls }: Connection): strin
 
 export const n28: Checker = {
   id: 'N28',
-  promise:
+  guarantee:
     'A function connects and authenticates only to a host that ElastiCache reported for that cache, and uses TLS if you configured it.',
   check: (record) =>
     getEntries(record, 'function').flatMap((entry) =>
@@ -39,7 +39,7 @@ export const n28: Checker = {
         const problem = findProblem(record, connection);
         if (problem === undefined) return [];
         const message = `${entry.name} in ${entry.region} was directed to ${connection.host} at ${formatRunTime(record, entry.at)}, ${problem}`;
-        return [{ id: 'N28' as const, at: entry.at, what: message, entries: [entry] }];
+        return [{ id: 'N28' as const, at: entry.at, message, entries: [entry] }];
       }),
     ),
 };

@@ -16,7 +16,7 @@ const findPauseProblem = (record: RunRecord, pause: Pause): string | undefined =
   const hadServerFault = getEntries(record, 'fault').some(
     ({ name, at }) => name.startsWith('redis:') && at > primaryPause.from,
   );
-  const write = record.truth.writes?.find(
+  const write = record.groundTruth.writes?.find(
     (candidate) =>
       candidate.datastore === datastore &&
       candidate.acceptedBy === primaryPause.region &&
@@ -37,7 +37,7 @@ const checkPauses = (record: RunRecord): readonly Violation[] =>
   listPauses(record).flatMap((pause) => {
     const problem = pause.isSecondary ? findPauseProblem(record, pause) : undefined;
     const message = `${pause.datastore} was paused in ${pause.region} at ${formatRunTime(record, pause.from)}, though ${problem}`;
-    return problem ? [{ id: 'N30' as const, at: pause.from, what: message, entries: [pause.entry] }] : [];
+    return problem ? [{ id: 'N30' as const, at: pause.from, message, entries: [pause.entry] }] : [];
   });
 
 const checkLosslessReports = (record: RunRecord): readonly Violation[] =>
@@ -47,7 +47,7 @@ const checkLosslessReports = (record: RunRecord): readonly Violation[] =>
     const since = Date.parse(String(openedAt));
     // Something else may have lost the write afterwards, such as a node that lost its data or an unfenced promotion.
     const promotions = listPromotions(record).filter(
-      (candidate) => candidate.named.name === datastore && candidate.at >= since,
+      (candidate) => candidate.datastoreEntry.name === datastore && candidate.at >= since,
     );
     const unfencedPromotions = promotions.filter(
       (candidate) => tookEffect(record, candidate) && candidate.run?.input.mode !== 'switchover',
@@ -58,24 +58,24 @@ const checkLosslessReports = (record: RunRecord): readonly Violation[] =>
     const [failover] = unfencedPromotions;
     if (!failover || failover.at > entry.at || unfencedPromotions.length > 1 || hadDataLoss) return [];
     const until = promotions.find(({ at }) => at > failover.at)?.at ?? entry.at;
-    const lostWrite = record.truth.writes?.find(
+    const lostWrite = record.groundTruth.writes?.find(
       (write) =>
         write.datastore === datastore &&
         write.acceptedBy === failover.from &&
         write.at >= since &&
         write.at < until &&
-        !write.kept,
+        !write.isPreserved,
     );
     if (!lostWrite) return [];
     const message = `a game day of ${datastore} reported no lost writes, but a write from ${formatRunTime(record, lostWrite.at)} is missing`;
-    return [{ id: 'N30' as const, at: entry.at, what: message, entries: [entry] }];
+    return [{ id: 'N30' as const, at: entry.at, message, entries: [entry] }];
   });
 
 const dataLossFaults: readonly string[] = ['redis:down', 'redis:partial', 'redis:restarted', 'redis:flushed'];
 
 export const n30: Checker = {
   id: 'N30',
-  promise:
+  guarantee:
     'Only a game day with `outageLimit` pauses replication to a secondary. It does so only while writes to the primary are paused, and only after they have all replicated. If it reports that no writes were lost, none are missing.',
   check: (record) => [...checkPauses(record), ...checkLosslessReports(record)],
 };

@@ -18,7 +18,9 @@ const listFirstPublications = (record: RunRecord, datastore: string): readonly F
     .flatMap((endpointWrite) => {
       const epoch = endpointWrite.record?.epoch;
       const isOriginal =
-        endpointWrite.ours && endpointWrite.named.name === datastore && epoch?.region === endpointWrite.region;
+        endpointWrite.isByOrchestrator &&
+        endpointWrite.owner.name === datastore &&
+        epoch?.region === endpointWrite.region;
       return isOriginal ? { ...endpointWrite, epoch, movedAt: getPromotionTime(record, endpointWrite) } : [];
     })
     .filter(({ epoch }, index, items) => items.findIndex((candidate) => sameEpoch(candidate.epoch, epoch)) === index);
@@ -27,7 +29,7 @@ const listFirstPublications = (record: RunRecord, datastore: string): readonly F
  * A promotion is first visible either as writability or as the role. An old primary that was never demoted is already
  * writable, so only its role changes.
  */
-const getPromotionTime = (record: RunRecord, { at, region, named: datastoreEntry }: EndpointWrite): number =>
+const getPromotionTime = (record: RunRecord, { at, region, owner: datastoreEntry }: EndpointWrite): number =>
   getRoleHistory(record, datastoreEntry.name).findLast((roles, index, items) => {
     const previousRoles = items[index - 1];
     const becamePrimary = roles.primary === region && previousRoles?.primary !== region;
@@ -45,13 +47,13 @@ const findOrderProblem = (
     const skewMs = getMaxClockLead(record, earlier.region) + getMaxClockLag(record, later.region);
     return later.movedAt > earlier.at + skewMs ? 'below its predecessor' : undefined;
   }
-  const roles = getRoleHistory(record, later.named.name).findLast(({ since }) => since <= later.at);
+  const roles = getRoleHistory(record, later.owner.name).findLast(({ since }) => since <= later.at);
   // The guarantee does not cover a Region whose endpoint is first published after the Region was replaced.
-  const wasPublished = listFirstPublications(record, later.named.name).some(
+  const wasPublished = listFirstPublications(record, later.owner.name).some(
     ({ region, at }) => region === later.region && at >= later.movedAt && at < earlier.at,
   );
   // A primary that was never demoted accepts writes as soon as it has requested its own promotion (N13).
-  const { at, region, named: datastoreEntry } = later;
+  const { at, region, owner: datastoreEntry } = later;
   const isPromoted = wasAheadOfApi(record, { datastore: datastoreEntry.name, region }, { from: at, to: at });
   const isReplaced = roles?.primary === earlier.region && later.movedAt < earlier.movedAt && !isPromoted;
   return isReplaced && wasPublished && !wasOverridden(record, later) ? 'above its successor' : undefined;
@@ -70,12 +72,12 @@ const findViolations = (record: RunRecord, datastore: string): readonly Violatio
     const problem = earlier && earlier.region !== later.region && findOrderProblem(record, { earlier, later });
     if (!problem) return [];
     const message = `${datastore} got epoch ${formatRecordedEpoch(later.epoch)} at ${formatRunTime(record, later.at)}, ${problem} ${formatRecordedEpoch(earlier.epoch)}`;
-    return [{ id: 'N31', at: later.at, what: message, entries: [earlier.entry, later.entry] }];
+    return [{ id: 'N31', at: later.at, message, entries: [earlier.entry, later.entry] }];
   });
 
 export const n31: Checker = {
   id: 'N31',
-  promise:
+  guarantee:
     'A new primary gets a higher epoch than all earlier primaries, even if it cannot read their epochs. A replaced primary never gives itself a higher epoch than its successor.',
   check: (record) => listDatastoreEntries(record).flatMap(({ name }) => findViolations(record, name)),
 };

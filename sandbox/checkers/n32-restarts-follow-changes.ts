@@ -18,7 +18,7 @@ const findUnnecessaryRestarts = (record: RunRecord, service: RegionalService): r
       pendingChanges = laterChanges.filter((change) => change.at > at - bounds.news);
     else {
       const message = `${formatServiceName(service)} in ${service.region} was restarted at ${formatRunTime(record, at)} although its host had not changed again`;
-      violations.push({ id: 'N32', at, what: message, entries: [restart] });
+      violations.push({ id: 'N32', at, message, entries: [restart] });
     }
   }
   return violations;
@@ -26,7 +26,7 @@ const findUnnecessaryRestarts = (record: RunRecord, service: RegionalService): r
 
 export const n32: Checker = {
   id: 'N32',
-  promise:
+  guarantee:
     'An ECS service is restarted only after its Region has published a different host, and at most once per change.',
   check: (record) => listRegionalServices(record).flatMap((service) => findUnnecessaryRestarts(record, service)),
 };

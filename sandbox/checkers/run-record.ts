@@ -17,7 +17,7 @@ type RecordSource = Pick<World, 'history' | 'datastores' | 'clock' | 'config' | 
 export const buildRunRecord = (world: RecordSource, truth: Partial<GroundTruth> = {}): RunRecord => {
   const { config } = world;
   const entries = [...world.history.entries];
-  const baseTruth: GroundTruth = {
+  const defaults: GroundTruth = {
     startedAt: entries[0]?.at ?? world.clock.now(),
     endedAt: world.clock.now(),
     primaries: Object.fromEntries(world.datastores.map(({ name, primary }) => [name, primary.region])),
@@ -35,8 +35,8 @@ export const buildRunRecord = (world: RecordSource, truth: Partial<GroundTruth> 
     secrets: [cachePassword],
     ...truth,
   };
-  const healedAt = truth.healedAt ?? findHealTime({ entries, config, truth: baseTruth }, world.regions);
-  return { entries, config, truth: { ...baseTruth, ...(healedAt !== undefined && { healedAt }) } };
+  const healedAt = truth.healedAt ?? findHealTime({ entries, config, groundTruth: defaults }, world.regions);
+  return { entries, config, groundTruth: { ...defaults, ...(healedAt !== undefined && { healedAt }) } };
 };
 
 const getMemberHosts = (
@@ -60,9 +60,9 @@ const getMemberHosts = (
 const findHealTime = (record: RunRecord, regions: readonly string[]): number | undefined => {
   const healthyIntervals = findIntervals(record, (trueState) =>
     regions.every((from) =>
-      regions.every((to) => trueState.reaches(from, to, 'api') && trueState.reaches(from, to, 'replication')),
+      regions.every((to) => trueState.canReach(from, to, 'api') && trueState.canReach(from, to, 'replication')),
     ),
   );
   const last = healthyIntervals.at(-1);
-  return last && last.to >= record.truth.endedAt ? last.from : undefined;
+  return last && last.to >= record.groundTruth.endedAt ? last.from : undefined;
 };

@@ -29,7 +29,7 @@ export const parseCommandLine = <T extends ParseArgsConfig>(
 export const parseWholeNumber = (
   flag: string,
   text: string | undefined,
-  { least: min, most: max }: { least: number; most: number },
+  { min, max }: { min: number; max: number },
 ): number | undefined => {
   if (text === undefined) return undefined;
   const number = Number(text);
@@ -39,7 +39,7 @@ export const parseWholeNumber = (
 
 /** Parses a TCP or UDP port. 0 selects any free port. */
 export const parsePortFlag = (flag: string, text: string | undefined): number | undefined =>
-  parseWholeNumber(flag, text, { least: 0, most: 65_535 });
+  parseWholeNumber(flag, text, { min: 0, max: 65_535 });
 
 /** Returns the port of the sandbox's AWS endpoint, from `--port` or `GDF_PORT`. */
 export const getConfiguredPort = (text: string | undefined): number | undefined =>
@@ -57,7 +57,7 @@ export const runProgram = async (name: string, main: () => Promise<number>): Pro
     if (await isShuttingDown()) return;
     const isUserError =
       error instanceof UsageError || error instanceof SandboxError || error instanceof RedisServerUnusable;
-    if (isUserError) terminal.say(...splitLines(`${name}: ${error.message}`));
+    if (isUserError) terminal.printMessage(...splitLines(`${name}: ${error.message}`));
     else console.error(error);
     process.exitCode = isUserError ? 2 : 1;
   }

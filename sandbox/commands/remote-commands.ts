@@ -6,12 +6,12 @@ import { requestSandboxAction } from './registry.ts';
 interface Action {
   readonly action: ActionName;
   /** The names of its arguments. */
-  readonly takes: readonly string[];
+  readonly argumentNames: readonly string[];
   readonly summary: string;
 }
 
 /** Creates a command that acts on a running sandbox. */
-const createRemoteCommand = ({ action, takes: argumentNames, summary }: Action): Command => ({
+const createRemoteCommand = ({ action, argumentNames, summary }: Action): Command => ({
   arguments: argumentNames.map((name) => `<${name}>`).join(' '),
   summary,
   run: async (args) => {
@@ -32,43 +32,43 @@ const createRemoteCommand = ({ action, takes: argumentNames, summary }: Action):
 export const remoteCommands: Readonly<Record<ActionName, Command>> = {
   status: createRemoteCommand({
     action: 'status',
-    takes: [],
+    argumentNames: [],
     summary: 'shows the Regions, roles and published endpoints',
   }),
   addresses: createRemoteCommand({
     action: 'addresses',
-    takes: [],
+    argumentNames: [],
     summary: 'shows how to connect your clients and the AWS CLI',
   }),
   blackout: createRemoteCommand({
     action: 'blackout',
-    takes: ['region'],
+    argumentNames: ['region'],
     summary: 'blocks all traffic to and from the Region',
   }),
   heal: createRemoteCommand({
     action: 'heal',
-    takes: ['region'],
+    argumentNames: ['region'],
     summary: "ends a blackout and restores all of the Region's links",
   }),
   cut: createRemoteCommand({
     action: 'cut',
-    takes: ['region', 'region'],
+    argumentNames: ['region', 'region'],
     summary: 'cuts only the link between two Regions',
   }),
-  mend: createRemoteCommand({ action: 'mend', takes: ['region', 'region'], summary: 'restores a cut link' }),
+  mend: createRemoteCommand({ action: 'mend', argumentNames: ['region', 'region'], summary: 'restores a cut link' }),
   kill: createRemoteCommand({
     action: 'kill',
-    takes: ['cache'],
+    argumentNames: ['cache'],
     summary: 'kills the active cluster of a cache under backups',
   }),
   revive: createRemoteCommand({
     action: 'revive',
-    takes: ['cache'],
+    argumentNames: ['cache'],
     summary: 'restarts its dead clusters, with no data',
   }),
   write: createRemoteCommand({
     action: 'write',
-    takes: ['cache'],
+    argumentNames: ['cache'],
     summary: 'writes to it once, as your application would',
   }),
 };

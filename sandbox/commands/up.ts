@@ -61,8 +61,8 @@ export const up: Command = {
     const file = values.demo ? undefined : (values.config ?? findConfigFile(deployment));
     const setup = await loadConfigWithHash({ config: file, deployment, tls: values.tls });
     const rehearsal = prepareRehearsal(setup.config, { ...values, isDemo: file === undefined });
-    if (file !== undefined) terminal.say(...describeSandboxLimitations(setup.config));
-    terminal.say(...getRehearsalWarnings(rehearsal.config, values, process.env));
+    if (file !== undefined) terminal.printMessage(...describeSandboxLimitations(setup.config));
+    terminal.printMessage(...getRehearsalWarnings(rehearsal.config, values, process.env));
     const onStep = values.json && !process.stderr.isTTY ? () => {} : showStep;
     const world = await start({ ...setup, config: rehearsal.config, ...ports, onStep }, cleanupSteps);
     const application = await rehearsal.start(world, cleanupSteps);
@@ -86,7 +86,7 @@ const parsePorts = (values: {
   };
 };
 
-const showStep = (step: string): void => terminal.say({ text: `${step} …`, style: 'dim' });
+const showStep = (step: string): void => terminal.printMessage({ text: `${step} …`, style: 'dim' });
 
 type StartOptions = SimulatedSetup & WorldOptions & Required<Pick<WorldOptions, 'onStep'>>;
 

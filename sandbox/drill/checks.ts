@@ -76,13 +76,13 @@ const MAX_VIOLATIONS = 10;
 
 /** Runs the checks against an observation. Pure. */
 export const runDrillChecks = (observation: Observation): readonly DrillCheckResult[] => {
-  const { scene, application } = observation;
+  const { scenario, application } = observation;
   const results = [
-    ...(scene.losesRoute53 ? [dnsTakeoverWorked] : []),
-    ...checksByKind[scene.kind],
-    ...(scene.proxy ? [proxyFollowedPrimary, proxyLostNoWrites] : []),
+    ...(scenario.losesRoute53 ? [dnsTakeoverWorked] : []),
+    ...checksByKind[scenario.kind],
+    ...(scenario.proxy ? [proxyFollowedPrimary, proxyLostNoWrites] : []),
     // The primary keeps responding during a planned move, so the proxy never falls back to a replica.
-    ...(scene.staleReads && scene.kind === 'loss' ? [proxyServedReads] : []),
+    ...(scenario.staleReads && scenario.kind === 'loss' ? [proxyServedReads] : []),
   ].map(({ name, title, violations }) => {
     const messages = violations(observation);
     return {
@@ -98,5 +98,5 @@ export const runDrillChecks = (observation: Observation): readonly DrillCheckRes
 /** Writes may only be lost in a Regional outage, and only after the recovery point that the run reported. */
 const getDurabilityCutoff = (observation: Observation): number => {
   const { recoveryPoint } = getFailoverOutput(observation);
-  return observation.scene.kind === 'loss' && recoveryPoint ? Date.parse(recoveryPoint) : Number.POSITIVE_INFINITY;
+  return observation.scenario.kind === 'loss' && recoveryPoint ? Date.parse(recoveryPoint) : Number.POSITIVE_INFINITY;
 };

@@ -180,12 +180,12 @@ export const readFlags = (args: readonly string[]): Flags => {
   if (values.exported !== undefined && values.restart)
     throw new UsageError('--restart cannot add a service to an export: list ecsServices in the configuration');
   const parsePort = (flag: 'port' | 'redis-port' | 'dns-port'): number | undefined =>
-    parseWholeNumber(`--${flag}`, values[flag], { least: 1, most: 65_535 });
+    parseWholeNumber(`--${flag}`, values[flag], { min: 1, max: 65_535 });
   const [port, redisPort, dnsPort] = [parsePort('port'), parsePort('redis-port'), parsePort('dns-port')];
   const cacheKind = parseCacheKind(values);
   // Pipelines cannot span shards, so each key takes longer in cluster mode.
   const defaultKeys = values['cluster-mode'] || cacheKind === 'serverless' ? 100_000 : 1_000_000;
-  const timeout = parseWholeNumber('--timeout', values.timeout, { least: 30, most: 3600 });
+  const timeout = parseWholeNumber('--timeout', values.timeout, { min: 30, max: 3600 });
   return {
     help: values.help ?? false,
     json: values.json ?? false,
@@ -203,8 +203,8 @@ export const readFlags = (args: readonly string[]): Flags => {
     restore: values.restore ?? false,
     ...(values.outage && { outage: true }),
     ...(values.test && { test: true }),
-    keys: parseWholeNumber('--keys', values.keys, { least: 10, most: 10_000_000 }) ?? defaultKeys,
-    seed: parseWholeNumber('--seed', values.seed, { least: 0, most: 4_294_967_295 }) ?? 1,
+    keys: parseWholeNumber('--keys', values.keys, { min: 10, max: 10_000_000 }) ?? defaultKeys,
+    seed: parseWholeNumber('--seed', values.seed, { min: 0, max: 4_294_967_295 }) ?? 1,
     ...(timeout && { timeoutMs: timeout * 1000 }),
     ports: { ...(port && { port }), ...(redisPort && { redisPort }), ...(dnsPort && { dnsPort }) },
   };

@@ -7,19 +7,19 @@ interface Outage {
   readonly errors: number;
   /** Time from the old primary's last acknowledgement to the new primary's first. */
   readonly outageMs: number | undefined;
-  readonly backAt: number | undefined;
+  readonly recoveredAt: number | undefined;
 }
 
 export const measureClientOutage = (
   { name, writes, errors }: ObservedClient,
-  { home, standby }: Observation['scene'],
+  { home, standby }: Observation['scenario'],
 ): Outage => {
   const recoveredAt = writes.find(({ region }) => region === standby)?.at;
   const lastOldWriteAt = writes.findLast(
     ({ region, at }) => region === home && (recoveredAt === undefined || at <= recoveredAt),
   )?.at;
   const outageMs = lastOldWriteAt === undefined || recoveredAt === undefined ? undefined : recoveredAt - lastOldWriteAt;
-  return { client: name, acknowledged: writes.length, errors, outageMs, backAt: recoveredAt };
+  return { client: name, acknowledged: writes.length, errors, outageMs, recoveredAt };
 };
 
 /**
@@ -38,11 +38,16 @@ export const getReadOutageMs = ({ readsAt, clientsStoppedAt, milestones }: Obser
  * its writes until the next health check, and the client then waits for the key. A write therefore only counts if
  * further writes followed.
  */
-export const getProxyClientRecoveryTime = ({ defaultClient, milestones, scene }: Observation): number | undefined => {
+export const getProxyClientRecoveryTime = ({
+  defaultClient,
+  milestones,
+  scenario,
+}: Observation): number | undefined => {
   const { promotionWritable = Number.POSITIVE_INFINITY } = milestones;
   const hasContinuedWriting = (from: number): boolean =>
     defaultClient.some(({ at }) => at > from + 500 && at <= from + 1000);
-  return defaultClient.find(({ at }) => at >= promotionWritable && (!scene.staleReads || hasContinuedWriting(at)))?.at;
+  return defaultClient.find(({ at }) => at >= promotionWritable && (!scenario.staleReads || hasContinuedWriting(at)))
+    ?.at;
 };
 
 const listAllWrites = ({ clients }: Observation): Write[] => clients.flatMap(({ writes }) => writes);
@@ -53,10 +58,10 @@ export const listLostWrites = (observation: Observation): Write[] =>
 
 /** Lists the writes that the old primary acknowledged after the new primary became writable. */
 export const listLateWrites = (observation: Observation): Write[] => {
-  const { scene, milestones } = observation;
+  const { scenario, milestones } = observation;
   const { promotionWritable } = milestones;
   if (promotionWritable === undefined) return [];
-  return listAllWrites(observation).filter(({ region, at }) => region === scene.home && at > promotionWritable);
+  return listAllWrites(observation).filter(({ region, at }) => region === scenario.home && at > promotionWritable);
 };
 
 /** Lists the writes from before the blackout that survived. */

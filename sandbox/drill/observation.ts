@@ -29,7 +29,7 @@ export interface StoredKey {
 
 /** The input to the checks. */
 export interface Observation {
-  readonly scene: DrillScenario;
+  readonly scenario: DrillScenario;
   readonly entries: readonly Entry[];
   readonly milestones: Milestones;
   readonly clients: readonly ObservedClient[];

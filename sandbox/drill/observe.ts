@@ -42,7 +42,7 @@ export const collectDrillObservation = async (
   const storedKeys = await readKeysAt({ host, servers, keys, now: world.clock.now });
   const milestones = findDrillMilestones(world.history.entries, scenario);
   return {
-    scene: scenario,
+    scenario,
     entries: [...world.history.entries],
     milestones,
     clients: observedClients,

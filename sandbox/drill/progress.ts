@@ -58,7 +58,7 @@ export class ProgressPrinter {
   #phase = '';
   #cleanups: (() => void)[] = [];
 
-  constructor({ screen, scene: scenario, now }: { screen: Screen; scene: DrillScenario; now: () => number }) {
+  constructor({ screen, scenario, now }: { screen: Screen; scenario: DrillScenario; now: () => number }) {
     this.#screen = screen;
     this.#scene = scenario;
     this.#now = now;

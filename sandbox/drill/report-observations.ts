@@ -20,7 +20,7 @@ export const buildDrillObservations = (
   }: { readonly verdicts: readonly DrillCheckResult[]; readonly arranged: readonly string[] },
 ): DrillObservations => ({
   origin: getOrigin(observation),
-  happenings: buildTimelineEvents(observation),
+  events: buildTimelineEvents(observation),
   clients: summariseClients(observation),
   heartbeats: listHeartbeatAges(observation),
   record: findDnsChange(observation),
@@ -31,7 +31,8 @@ export const buildDrillObservations = (
   })),
   simulated: [
     ...listDrillDelays(observation).map(
-      ({ what, ms, usualMs }) => `${ms / 1000} s ${what}. The sandbox default is ${usualMs / 1000} s.`,
+      ({ what: description, ms, usualMs }) =>
+        `${ms / 1000} s ${description}. The sandbox default is ${usualMs / 1000} s.`,
     ),
     ...deviations,
   ],
@@ -40,13 +41,13 @@ export const buildDrillObservations = (
 /** The maximum length of a detail. An error with its stack trace can be a page long. */
 const maxDetailLength = 300;
 
-const getOrigin = ({ scene, milestones, entries }: Observation): DrillObservations['origin'] => {
+const getOrigin = ({ scenario, milestones, entries }: Observation): DrillObservations['origin'] => {
   const gameDayStart = entries.find(
     ({ kind, name, detail }) =>
       kind === 'execution' && name === 'RUNNING' && getWorkflowName(String(detail?.stateMachine)) === names.gameDay,
   );
-  const at = (scene.kind === 'game-day' ? gameDayStart?.at : milestones.began) ?? entries[0]?.at ?? 0;
-  return { at, what: originLabels[scene.kind](scene.home) };
+  const at = (scenario.kind === 'game-day' ? gameDayStart?.at : milestones.began) ?? entries[0]?.at ?? 0;
+  return { at, description: originLabels[scenario.kind](scenario.home) };
 };
 
 const originLabels: Readonly<Record<DrillKind, (home: string) => string>> = {
@@ -56,7 +57,7 @@ const originLabels: Readonly<Record<DrillKind, (home: string) => string>> = {
 };
 
 const buildTimelineEvents = (observation: Observation): readonly TimelineEvent[] => {
-  const { scene, milestones, entries } = observation;
+  const { scenario, milestones, entries } = observation;
   const {
     began: startedAt,
     healed: healedAt,
@@ -68,13 +69,16 @@ const buildTimelineEvents = (observation: Observation): readonly TimelineEvent[]
   } = milestones;
   const origin = getOrigin(observation).at;
   return [
-    ...(scene.kind === 'loss' ? toOutageEvents(startedAt, healedAt, `${scene.home} is cut off`) : []),
-    ...(scene.losesRoute53 ? toOutageEvents(startedAt, healedAt, "Route 53's control plane is down") : []),
-    ...toChangeEvents(promotionWritable, `${scene.standby} accepts writes`),
-    ...toChangeEvents(promotionVisible, `ElastiCache reports ${scene.standby} as the primary`),
-    ...toChangeEvents(flagSeen, `Route 53 detects the takeover flag: ${scene.takeoverName} points to ${scene.standby}`),
-    ...toChangeEvents(recordInSync, `${scene.record} points to ${scene.standby}`),
-    ...toChangeEvents(demotedAt, `${scene.home} replicates from the new primary`),
+    ...(scenario.kind === 'loss' ? toOutageEvents(startedAt, healedAt, `${scenario.home} is cut off`) : []),
+    ...(scenario.losesRoute53 ? toOutageEvents(startedAt, healedAt, "Route 53's control plane is down") : []),
+    ...toChangeEvents(promotionWritable, `${scenario.standby} accepts writes`),
+    ...toChangeEvents(promotionVisible, `ElastiCache reports ${scenario.standby} as the primary`),
+    ...toChangeEvents(
+      flagSeen,
+      `Route 53 detects the takeover flag: ${scenario.takeoverName} points to ${scenario.standby}`,
+    ),
+    ...toChangeEvents(recordInSync, `${scenario.record} points to ${scenario.standby}`),
+    ...toChangeEvents(demotedAt, `${scenario.home} replicates from the new primary`),
     ...entries
       .filter(({ kind, at }) => kind === 'page' && at >= origin)
       .map(({ at, region, detail }) => ({
@@ -86,16 +90,27 @@ const buildTimelineEvents = (observation: Observation): readonly TimelineEvent[]
   ];
 };
 
-const toOutageEvents = (from: number | undefined, to: number | undefined, what: string): readonly TimelineEvent[] =>
+const toOutageEvents = (
+  from: number | undefined,
+  to: number | undefined,
+  description: string,
+): readonly TimelineEvent[] =>
   from === undefined
     ? []
-    : [{ at: toIsoString(from), ...(to !== undefined && { until: toIsoString(to) }), what, kind: 'trouble' }];
+    : [
+        {
+          at: toIsoString(from),
+          ...(to !== undefined && { until: toIsoString(to) }),
+          what: description,
+          kind: 'trouble',
+        },
+      ];
 
-const toChangeEvents = (at: number | undefined, what: string): readonly TimelineEvent[] =>
-  at === undefined ? [] : [{ at: toIsoString(at), what, kind: 'change' }];
+const toChangeEvents = (at: number | undefined, description: string): readonly TimelineEvent[] =>
+  at === undefined ? [] : [{ at: toIsoString(at), what: description, kind: 'change' }];
 
 const summariseClients = ({
-  scene,
+  scenario,
   clients,
   stored: storedKeys,
   defaultClient,
@@ -110,8 +125,8 @@ const summariseClients = ({
     waits: [...findDowntimes(writes), ...findOngoingDowntime(writes, clientsStoppedAt)],
   })),
   {
-    name: `client with default settings${scene.proxy ? ', through the proxy' : ''}`,
-    isSetUp: scene.proxy === true,
+    name: `client with default settings${scenario.proxy ? ', through the proxy' : ''}`,
+    isSetUp: scenario.proxy === true,
     acknowledged: defaultClient.length,
     lost: defaultClient.filter(({ key }) => !storedKeys.has(key)).length,
     writes: [],
@@ -138,17 +153,18 @@ const findOngoingDowntime = (writes: readonly Write[], stoppedAt: number): Obser
 };
 
 /** Returns the age of the latest heartbeat at each `Probe` check while the standby was a secondary. */
-const listHeartbeatAges = ({ entries, scene }: Observation): DrillObservations['heartbeats'] =>
+const listHeartbeatAges = ({ entries, scenario }: Observation): DrillObservations['heartbeats'] =>
   entries.flatMap(({ name, region, detail }) => {
     const { item, role, lookedAt, lastDelayMs, shards } = Object(detail?.after);
-    if (name !== 'dynamodb:PutItem' || region !== scene.standby || item !== 'probe' || role !== 'SECONDARY') return [];
+    if (name !== 'dynamodb:PutItem' || region !== scenario.standby || item !== 'probe' || role !== 'SECONDARY')
+      return [];
     const heartbeatTimes = Object.values(shards ?? []).map((shard) => Number(Object(shard).heartbeatMovedAt));
     const ageMs = lookedAt - Math.min(...heartbeatTimes) + lastDelayMs;
     return Number.isFinite(ageMs) ? [{ at: lookedAt, ageMs }] : [];
   });
 
 /** Returns the latest change to the clients' DNS record. */
-const findDnsChange = ({ entries, scene, milestones }: Observation): Publication | undefined => {
+const findDnsChange = ({ entries, scenario, milestones }: Observation): Publication | undefined => {
   const { promotionCalled = Number.POSITIVE_INFINITY } = milestones;
   const changes = entries.filter(
     ({ at, kind, name }) => kind === 'effect' && at >= promotionCalled && name === 'route53:ChangeResourceRecordSets',
@@ -156,11 +172,11 @@ const findDnsChange = ({ entries, scene, milestones }: Observation): Publication
   const [first, last] = [changes[0], changes.at(-1)];
   if (!first || !last) return undefined;
   const [before, after] = [
-    findCnameTarget(first, 'before', scene.record),
-    findCnameTarget(last, 'changes', scene.record),
+    findCnameTarget(first, 'before', scenario.record),
+    findCnameTarget(last, 'changes', scenario.record),
   ];
   return {
-    what: scene.record,
+    what: scenario.record,
     where: 'Route 53',
     at: toIsoString(last.at),
     ...(before !== undefined && { before: { endpoint: before } }),

@@ -115,7 +115,7 @@ export const buildDrillReport = (
   metadata: RunMetadata,
 ): DrillReport => {
   const { startedAt, setUpMs, endedAt, seed, versions, arranged: deviations, peakMemoryMb } = metadata;
-  const { scene, clients } = observation;
+  const { scenario, clients } = observation;
   return {
     version: 1,
     held: results.every(({ held: passed }) => passed),
@@ -123,23 +123,23 @@ export const buildDrillReport = (
     durationMs: endedAt - startedAt,
     setUpMs,
     seed,
-    command: formatCommand(scene, metadata),
+    command: formatCommand(scenario, metadata),
     versions,
     scene: {
-      datastore: scene.datastore,
-      lost: scene.home,
-      tookOver: scene.standby,
-      clientsIn: scene.clientRegion,
-      dnsName: scene.takeoverName ?? scene.record,
-      ...(scene.clusterMode && { clusterMode: true }),
-      route53Lost: scene.losesRoute53 ?? false,
-      persistenceSeconds: scene.persistenceSeconds,
+      datastore: scenario.datastore,
+      lost: scenario.home,
+      tookOver: scenario.standby,
+      clientsIn: scenario.clientRegion,
+      dnsName: scenario.takeoverName ?? scenario.record,
+      ...(scenario.clusterMode && { clusterMode: true }),
+      route53Lost: scenario.losesRoute53 ?? false,
+      persistenceSeconds: scenario.persistenceSeconds,
     },
     simulated: [...listDrillDelays(observation)],
     arranged: [...deviations],
     timeline: buildTimeline(observation),
     clients: clients.map((client) => {
-      const { client: name, acknowledged, errors, outageMs = null } = measureClientOutage(client, scene);
+      const { client: name, acknowledged, errors, outageMs = null } = measureClientOutage(client, scenario);
       return { client: name, acknowledged, errors, outageMs };
     }),
     writes: {
@@ -153,7 +153,7 @@ export const buildDrillReport = (
       acknowledged: observation.defaultClient.length,
       lost: observation.defaultClient.filter(({ key }) => !observation.stored.has(key)).length,
     },
-    ...(scene.proxy && { proxy: summariseProxy(observation) }),
+    ...(scenario.proxy && { proxy: summariseProxy(observation) }),
     ...(observation.application && { application: summariseApplication(observation.application) }),
     checks: results.map((result) => ({ ...result, violations: [...result.violations] })),
     peakMemoryMb,
@@ -161,21 +161,21 @@ export const buildDrillReport = (
 };
 
 const summariseProxy = (observation: Observation): DrillReport['proxy'] => ({
-  staleReads: observation.scene.staleReads ?? false,
+  staleReads: observation.scenario.staleReads ?? false,
   readOutageMs: getReadOutageMs(observation) ?? null,
 });
 
-const formatCommand = (scene: Observation['scene'], flags: RunMetadata): string =>
+const formatCommand = (scenario: Observation['scenario'], flags: RunMetadata): string =>
   [
     drillProgram,
-    scene.kind !== 'loss' && `--${scene.kind}`,
-    scene.outage && '--outage',
+    scenario.kind !== 'loss' && `--${scenario.kind}`,
+    scenario.outage && '--outage',
     flags.route53Up && '--route53-up',
     flags.clusterMode && '--cluster-mode',
     flags.tls && '--tls',
     flags.restart && '--restart',
-    scene.proxy && '--proxy',
-    scene.staleReads && '--stale-reads',
+    scenario.proxy && '--proxy',
+    scenario.staleReads && '--stale-reads',
     flags.deployment && `--deployment ${flags.deployment}`,
     flags.config && `--config ${shellQuote(flags.config)}`,
     flags.exported && `--exported ${shellQuote(flags.exported)}`,
@@ -206,21 +206,21 @@ const milestoneNames: Readonly<Record<keyof Observation['milestones'], string>> 
 };
 
 const buildTimeline = (observation: Observation): DrillReport['timeline'] => {
-  const { milestones, clients, scene } = observation;
+  const { milestones, clients, scenario } = observation;
   const { began: startedAt } = milestones;
   if (startedAt === undefined) return [];
   const labels = {
     ...milestoneNames,
-    ...(scene.kind !== 'loss' && { began: 'switchover requested', rejoinNotified: 'people read that it moved' }),
-    ...(scene.outage && { began: 'writes paused', rejoinNotified: milestoneNames.rejoinNotified }),
+    ...(scenario.kind !== 'loss' && { began: 'switchover requested', rejoinNotified: 'people read that it moved' }),
+    ...(scenario.outage && { began: 'writes paused', rejoinNotified: milestoneNames.rejoinNotified }),
   };
   const events = [
     ...Object.entries(labels).map(([name, milestone]) => ({ milestone, at: Reflect.get(milestones, name) })),
     ...clients.map((client) => ({
       milestone: `${client.name} client back`,
-      at: measureClientOutage(client, scene).backAt,
+      at: measureClientOutage(client, scenario).recoveredAt,
     })),
-    { milestone: 'proxy client back', at: scene.proxy && getProxyClientRecoveryTime(observation) },
+    { milestone: 'proxy client back', at: scenario.proxy && getProxyClientRecoveryTime(observation) },
   ];
   return events
     .filter((event): event is { milestone: string; at: number } => typeof event.at === 'number')

@@ -70,7 +70,7 @@ export const runDrill = async (requestedOptions: DrillOptions): Promise<DrillRes
   const memoryMonitor = watchMemory();
   try {
     const versions = await getDrillVersions(world);
-    const observation = await runAndObserve(options, { world, scene: scenario });
+    const observation = await runAndObserve(options, { world, scenario });
     const source = await readRun(world, observation);
     const checkResults = [...runDrillChecks(observation), ...(flags.keep ? [] : [await stopAll(world)])];
     const peakMemoryMb = memoryMonitor.stop();
@@ -138,9 +138,9 @@ const startDrillWorld = async ({ config, written, flags }: DrillOptions): Promis
 
 const runAndObserve = async (
   { config, flags, screen, now }: DrillOptions,
-  { world, scene: scenario }: { world: World; scene: DrillScenario },
+  { world, scenario }: { world: World; scenario: DrillScenario },
 ): Promise<Observation> => {
-  const progress = new ProgressPrinter({ screen, scene: scenario, now });
+  const progress = new ProgressPrinter({ screen, scenario, now });
   const proxy = scenario.proxy && (await startDrillProxy(world, scenario));
   const clients = startClients(world, { ...scenario, proxyPort: proxy?.port }, seededRandom(flags.seed));
   const application = scenario.application && new DrillApplication(world, scenario.datastore);
@@ -155,11 +155,11 @@ const runAndObserve = async (
   try {
     await runDrillScenario({
       world,
-      scene: scenario,
+      scenario,
       show: progress,
       clients: clients.all,
       application,
-      isOver: () => now() > deadline,
+      isFinished: () => now() > deadline,
     });
     const clientsStoppedAt = now();
     await Promise.all([clients.stop(), application?.stop()]);
@@ -182,7 +182,7 @@ const stopAll = async (world: World): Promise<DrillCheckResult> => {
   const pids = listDescendantProcesses().map(({ pid }) => pid);
   await world.stop();
   const deadline = performance.now() + 5_000;
-  await pollUntil(() => !pids.some(isAlive), { isOver: () => performance.now() > deadline });
+  await pollUntil(() => !pids.some(isAlive), { isFinished: () => performance.now() > deadline });
   const remainingPids = pids.filter(isAlive);
   const violations = remainingPids.map((pid) => `process ${pid} is still running`);
   return {

@@ -17,17 +17,17 @@ import type { DrillKind, DrillScenario } from './select-scenario.ts';
 
 interface DrillContext {
   readonly world: World;
-  readonly scene: DrillScenario;
+  readonly scenario: DrillScenario;
   readonly clients: readonly SessionClient[];
   readonly application?: DrillApplication | undefined;
   readonly show: ProgressPrinter;
-  readonly isOver: () => boolean;
+  readonly isFinished: () => boolean;
 }
 
 /** Lists the ways in which the drill deviates from AWS, for its report. */
-export const listDeviationsFromAws = (scene: DrillScenario): readonly string[] => [
-  ...listScenarioDeviations(scene),
-  ...(scene.application ? [earlyRestartNote] : []),
+export const listDeviationsFromAws = (scenario: DrillScenario): readonly string[] => [
+  ...listScenarioDeviations(scenario),
+  ...(scenario.application ? [earlyRestartNote] : []),
 ];
 
 const listScenarioDeviations = ({ home, losesRoute53, kind, outage }: DrillScenario): readonly string[] => {
@@ -46,15 +46,15 @@ const REFIRE_MS = 10_000;
 
 /** Runs a drill, from the first publication until the old primary has rejoined. Ends early on timeout. */
 export const runDrillScenario = async (context: DrillContext): Promise<void> => {
-  const { world, scene, show: progress, isOver: isTimedOut } = context;
+  const { world, scenario, show: progress, isFinished: isTimedOut } = context;
   progress.phase('Waiting until the endpoint is published, clients are writing, and the alarms are OK');
-  const isReady = await pollUntil(() => listUnmetPreconditions(context).length === 0, { isOver: isTimedOut });
+  const isReady = await pollUntil(() => listUnmetPreconditions(context).length === 0, { isFinished: isTimedOut });
   if (!isReady) return progress.phase(`Timed out. Still missing: ${listUnmetPreconditions(context).join(', ')}`);
 
-  await scenarios[scene.kind](context);
+  await scenarios[scenario.kind](context);
   await awaitRollouts(context);
   // A late alarm can start a run at any time. That run has nothing to do, but takes a few seconds.
-  await pollUntil(() => !hasRunInProgress(world.history.entries), { isOver: isTimedOut });
+  await pollUntil(() => !hasRunInProgress(world.history.entries), { isFinished: isTimedOut });
 };
 
 /**
@@ -62,12 +62,12 @@ export const runDrillScenario = async (context: DrillContext): Promise<void> => 
  * sent.
  */
 const awaitRollouts = async (
-  { application, scene, show: progress, isOver: isTimedOut }: DrillContext,
+  { application, scenario, show: progress, isFinished: isTimedOut }: DrillContext,
   regions?: readonly string[],
 ): Promise<void> => {
   if (!application) return;
   progress.phase('Waiting for the rollout');
-  if (!(await application.waitForRolloutPages({ from: scene.standby, regions, isOver: isTimedOut })))
+  if (!(await application.waitForRolloutPages({ from: scenario.standby, regions, isFinished: isTimedOut })))
     progress.phase('Timed out. The rollout did not finish');
 };
 
@@ -80,19 +80,23 @@ const hasRunInProgress = (entries: readonly Entry[]): boolean => {
 
 /** Runs a game day, failing back as soon as the game day allows. */
 const runGameDay = async (context: DrillContext): Promise<void> => {
-  const { world, scene, show: progress, isOver: isTimedOut } = context;
-  progress.phase(`Starting a game day${scene.outage ? ' with an outage' : ''}`);
-  if (scene.outage) await recordPassedGameDay(context);
-  const input = { datastore: scene.datastore, soak: 0, requestedBy: 'drill', outage: scene.outage };
-  await world.startExecution(scene.standby, input, names.gameDay);
+  const { world, scenario, show: progress, isFinished: isTimedOut } = context;
+  progress.phase(`Starting a game day${scenario.outage ? ' with an outage' : ''}`);
+  if (scenario.outage) await recordPassedGameDay(context);
+  const input = { datastore: scenario.datastore, soak: 0, requestedBy: 'drill', outage: scenario.outage };
+  await world.startExecution(scenario.standby, input, names.gameDay);
   const isFinished = () => world.history.entries.some(isGameDayResultPage) && context.clients.every(hasFailedBack);
-  if (!(await pollUntil(isFinished, { isOver: isTimedOut }))) progress.phase('Timed out. The game day did not finish');
+  if (!(await pollUntil(isFinished, { isFinished: isTimedOut })))
+    progress.phase('Timed out. The game day did not finish');
   progress.phase('Letting the clients write a little longer');
   await wait(SETTLE_MS);
 };
 
 /** Running a plain game day first would double the duration of the drill. */
-const recordPassedGameDay = async ({ world, scene: { standby: region, datastore } }: DrillContext): Promise<void> => {
+const recordPassedGameDay = async ({
+  world,
+  scenario: { standby: region, datastore },
+}: DrillContext): Promise<void> => {
   const { ref: TableName } = findDeployedResource(world.stacks, {
     type: 'AWS::DynamoDB::Table',
     region,
@@ -111,46 +115,51 @@ const hasFailedBack = ({ acknowledged }: SessionClient): boolean => acknowledged
 
 /** Runs a planned switchover while everything is healthy. */
 const switchOver = async (context: DrillContext): Promise<void> => {
-  const { world, scene, show: progress, isOver: isTimedOut } = context;
-  progress.phase(`Moving the primary to ${scene.standby}`);
-  await world.startExecution(scene.standby, { datastore: scene.datastore, mode: 'switchover', requestedBy: 'drill' });
+  const { world, scenario, show: progress, isFinished: isTimedOut } = context;
+  progress.phase(`Moving the primary to ${scenario.standby}`);
+  await world.startExecution(scenario.standby, {
+    datastore: scenario.datastore,
+    mode: 'switchover',
+    requestedBy: 'drill',
+  });
   const isDone = async () => isFailedOver(context) && (await hasRejoined(context));
-  if (!(await pollUntil(isDone, { isOver: isTimedOut }))) progress.phase('Timed out. The switchover did not finish');
+  if (!(await pollUntil(isDone, { isFinished: isTimedOut })))
+    progress.phase('Timed out. The switchover did not finish');
   progress.phase('Letting the clients write a little longer');
   await wait(SETTLE_MS);
 };
 
 const failOver = async (context: DrillContext): Promise<void> => {
-  const { world, scene, show: progress, isOver: isTimedOut } = context;
-  progress.phase(`Cutting off ${scene.home}${scene.losesRoute53 ? " and Route 53's control plane" : ''}`);
-  if (!scene.losesRoute53) world.network.setRoute53('up');
-  world.blackout(scene.home);
-  if (!(await pollUntil(() => isFailedOver(context), { isOver: isTimedOut })))
+  const { world, scenario, show: progress, isFinished: isTimedOut } = context;
+  progress.phase(`Cutting off ${scenario.home}${scenario.losesRoute53 ? " and Route 53's control plane" : ''}`);
+  if (!scenario.losesRoute53) world.network.setRoute53('up');
+  world.blackout(scenario.home);
+  if (!(await pollUntil(() => isFailedOver(context), { isFinished: isTimedOut })))
     progress.phase('Timed out. The failover did not finish');
   await awaitRollouts(
     context,
-    scene.members.filter((region) => region !== scene.home),
+    scenario.members.filter((region) => region !== scenario.home),
   );
 
   progress.phase('Letting the clients write a little longer');
   await wait(SETTLE_MS);
-  progress.phase(`Bringing ${scene.home} back`);
-  world.heal(scene.home);
-  await world.fire('ReconcileEveryMinuteSchedule', scene.home);
-  if (!(await pollUntil(() => hasRejoined(context), { isOver: isTimedOut })))
-    progress.phase(`Timed out. ${scene.home} has not rejoined as a secondary`);
+  progress.phase(`Bringing ${scenario.home} back`);
+  world.heal(scenario.home);
+  await world.fire('ReconcileEveryMinuteSchedule', scenario.home);
+  if (!(await pollUntil(() => hasRejoined(context), { isFinished: isTimedOut })))
+    progress.phase(`Timed out. ${scenario.home} has not rejoined as a secondary`);
 
   progress.phase('Waiting for Reconcile to finish');
-  await world.fire('ReconcileEveryMinuteSchedule', scene.home);
+  await world.fire('ReconcileEveryMinuteSchedule', scenario.home);
   // A pass changes nothing while a run is in progress, and a late alarm may have started a run.
   const isDone = (): boolean => isRejoinNotified(context) && isInSync(context);
   while (!isDone() && !isTimedOut()) {
-    await world.fire('ReconcileEveryMinuteSchedule', scene.standby);
+    await world.fire('ReconcileEveryMinuteSchedule', scenario.standby);
     const retryAt = world.clock.now() + REFIRE_MS;
-    await pollUntil(isDone, { isOver: () => isTimedOut() || world.clock.now() > retryAt });
+    await pollUntil(isDone, { isFinished: () => isTimedOut() || world.clock.now() > retryAt });
   }
-  if (!isRejoinNotified(context)) progress.phase(`Timed out. No page reported that ${scene.home} has rejoined`);
-  if (!isInSync(context)) progress.phase(`Timed out. ${scene.record} does not point to the new primary`);
+  if (!isRejoinNotified(context)) progress.phase(`Timed out. No page reported that ${scenario.home} has rejoined`);
+  if (!isInSync(context)) progress.phase(`Timed out. ${scenario.record} does not point to the new primary`);
   await wait(SETTLE_MS);
 };
 
@@ -161,34 +170,36 @@ const scenarios: Readonly<Record<DrillKind, (context: DrillContext) => Promise<v
 };
 
 const isFailedOver = (context: DrillContext): boolean => {
-  const { world, scene, clients } = context;
-  const { closed: closedAt, promotionVisible } = findDrillMilestones(world.history.entries, scene);
+  const { world, scenario, clients } = context;
+  const { closed: closedAt, promotionVisible } = findDrillMilestones(world.history.entries, scenario);
   const isComplete = closedAt !== undefined && promotionVisible !== undefined;
-  return isComplete && (scene.losesRoute53 || isInSync(context)) && clients.every(hasMoved);
+  return isComplete && (scenario.losesRoute53 || isInSync(context)) && clients.every(hasMoved);
 };
 
-const isInSync = ({ world, scene }: DrillContext): boolean =>
-  findDrillMilestones(world.history.entries, scene).recordInSync !== undefined;
+const isInSync = ({ world, scenario }: DrillContext): boolean =>
+  findDrillMilestones(world.history.entries, scenario).recordInSync !== undefined;
 
 /** Whether the client is writing to a different address than at the start. */
 const hasMoved = ({ acknowledged }: SessionClient): boolean => acknowledged.at(-1)?.host !== acknowledged[0]?.host;
 
-const hasRejoined = async ({ world, scene }: DrillContext): Promise<boolean> => {
-  const { demoted: demotedAt, followed: parameterCopiedAt } = findDrillMilestones(world.history.entries, scene);
+const hasRejoined = async ({ world, scenario }: DrillContext): Promise<boolean> => {
+  const { demoted: demotedAt, followed: parameterCopiedAt } = findDrillMilestones(world.history.entries, scenario);
   return (
-    demotedAt !== undefined && parameterCopiedAt !== undefined && (await getOldPrimaryLinkStatus(world, scene)) === 'up'
+    demotedAt !== undefined &&
+    parameterCopiedAt !== undefined &&
+    (await getOldPrimaryLinkStatus(world, scenario)) === 'up'
   );
 };
 
-const isRejoinNotified = ({ world, scene }: DrillContext): boolean =>
-  findDrillMilestones(world.history.entries, scene).rejoinNotified !== undefined;
+const isRejoinNotified = ({ world, scenario }: DrillContext): boolean =>
+  findDrillMilestones(world.history.entries, scenario).rejoinNotified !== undefined;
 
 const MIN_WRITES = 50;
 
 /** Lists the preconditions for the blackout that are not met yet. */
-const listUnmetPreconditions = ({ world, scene, clients, application }: DrillContext): readonly string[] => {
-  const { standby, clientRegion, clientAlarm, datastore } = scene;
-  const records = Object.entries(readPublishedEndpoints(world, scene));
+const listUnmetPreconditions = ({ world, scenario, clients, application }: DrillContext): readonly string[] => {
+  const { standby, clientRegion, clientAlarm, datastore } = scenario;
+  const records = Object.entries(readPublishedEndpoints(world, scenario));
   const requiredAlarms: readonly (readonly [region: string, alarm: string])[] = [
     [standby, names.dataArrivingAlarm(datastore)],
     [standby, names.primaryReachableAlarm(datastore)],
@@ -200,7 +211,7 @@ const listUnmetPreconditions = ({ world, scene, clients, application }: DrillCon
     ...clients
       .filter(({ acknowledged }) => acknowledged.length < MIN_WRITES)
       .map(({ name }) => `writes from the ${name} client`),
-    ...(application?.follows({ from: scene.home }) === false ? ['writes from the application'] : []),
+    ...(application?.follows({ from: scenario.home }) === false ? ['writes from the application'] : []),
     ...requiredAlarms
       .filter(([region, name]) => getAlarmState(world.history.entries, { region, name }) !== 'OK')
       .map(([, name]) => `an OK state for the ${name} alarm`),

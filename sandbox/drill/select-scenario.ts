@@ -17,8 +17,6 @@ export interface DrillScenario {
   readonly home: string;
   /** The Region that should take over. */
   readonly standby: string;
-  /** An alias of `standby` for `bench/`. */
-  readonly heir: string;
   readonly members: readonly string[];
   /** The Region of the clients and their alarm. */
   readonly clientRegion: string;
@@ -84,7 +82,6 @@ const tryBuildScenario = (
     globalReplicationGroupId,
     home,
     standby,
-    heir: standby,
     members: [home, ...secondaries.map(({ region }) => region)],
     clientRegion: alarm.region,
     clientAlarm: alarm.name,

@@ -25,7 +25,7 @@ export interface IamCallContext {
   readonly account: string;
   readonly principal: Principal;
   /** Finds the state machine that is waiting for a task token, if any. */
-  readonly stateMachineOf?: ((taskToken: string) => string | undefined) | undefined;
+  readonly findStateMachine?: ((taskToken: string) => string | undefined) | undefined;
 }
 
 /** Lists all the permissions that a call requires. Undefined if the table has no row for the operation. */

@@ -33,12 +33,12 @@ export class FunctionWorker implements ExecutionEnvironment {
     const { port, close } = openNetworkPort(ports, origin);
     const { places, cells } = ports.network;
     const network = { origin, places, cells, front: parseEndpoint(ports.endpoint()), port };
-    const clockOffset = ports.lead ?? new Float64Array(1);
+    const clockOffset = ports.clockOffset ?? new Float64Array(1);
     const workerStart: WorkerStart = {
       codeDirectory: spec.codeDirectory,
       handler: spec.handler,
       network,
-      lead: clockOffset,
+      clockOffset,
     };
     this.started = this.#nextResult();
     this.#worker = new Worker(MAIN, {

@@ -47,7 +47,7 @@ export const openNetworkPort = (
     if (!ports.network.reaches(origin.region, origin.region)) return { kind: 'silence' };
     return query.kind === 'resolve' ? resolveRecords(ports, origin, query) : resolveAddress(ports, origin, query);
   };
-  port1.on('message', ({ id, question: query }: { id: number; question: NetworkQuery }) => {
+  port1.on('message', ({ id, query }: { id: number; query: NetworkQuery }) => {
     const reply = handleQuery(query);
     // A lost packet gets no reply at all.
     if (reply.kind !== 'silence') port1.postMessage({ id, reply });

@@ -28,7 +28,7 @@ export interface RoleCredentials {
 export interface LambdaPorts {
   readonly clock: Clock;
   /** The offset of `clock` from system time, in shared memory. The functions' `Date` uses it. Default: 0. */
-  readonly lead?: Float64Array;
+  readonly clockOffset?: Float64Array;
   readonly history: History;
   readonly network: Network;
   readonly account: string;

@@ -67,7 +67,7 @@ export interface InvocationDependencies {
   readonly pool: Pool<ExecutionEnvironment>;
   readonly blackouts: BlackoutWaiter;
   /** The attempts that are in progress, including their cold start. */
-  readonly working: Set<Attempt>;
+  readonly running: Set<Attempt>;
 }
 
 export interface Attempt {
@@ -89,11 +89,11 @@ export const runInvocation = async (
   attempt: Attempt,
 ): Promise<InvocationResult> => {
   await dependencies.blackouts.waitForRecovery(attempt.spec.region);
-  dependencies.working.add(attempt);
+  dependencies.running.add(attempt);
   try {
     return await runAttempt(dependencies, attempt);
   } finally {
-    dependencies.working.delete(attempt);
+    dependencies.running.delete(attempt);
   }
 };
 

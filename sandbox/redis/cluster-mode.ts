@@ -66,7 +66,7 @@ const start = async (
     if (!isPrimary) routes.lead(region, primary.region);
     const shards = listRegionShards(endpoints, region);
     const getOwner = (shard: Shard): RedisEndpoint => (isPrimary ? shard.leader : getStandIn(shard));
-    const plan = { shards, ownerOf: getOwner, port, busPort, source: getSourceAddress(endpoints, region) };
+    const plan = { shards, getOwner, port, busPort, source: getSourceAddress(endpoints, region) };
     return shards.flatMap((shard, index) =>
       listShardNodes(shard).map((endpoint) => {
         const node = fleet.node(endpoint.node);

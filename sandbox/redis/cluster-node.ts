@@ -13,7 +13,7 @@ export interface ClusterNodeConfig {
 export interface ClusterPlan {
   readonly shards: readonly Shard[];
   /** Returns the node that initially owns a shard's slots. */
-  readonly ownerOf: (shard: Shard) => RedisEndpoint;
+  readonly getOwner: (shard: Shard) => RedisEndpoint;
   readonly port: number;
   readonly busPort: number;
   /** The source address of the servers' outgoing connections. */
@@ -48,10 +48,10 @@ export const buildClusterNodeConfig = (node: RedisEndpoint, plan: ClusterPlan): 
 });
 
 /** The format of `CLUSTER NODES`: https://valkey.io/commands/cluster-nodes/ */
-const formatNodeLines = (myself: RedisEndpoint, { shards, ownerOf, port, busPort }: ClusterPlan): readonly string[] =>
+const formatNodeLines = (myself: RedisEndpoint, { shards, getOwner, port, busPort }: ClusterPlan): readonly string[] =>
   shards.flatMap((shard, index) =>
     listShardNodes(shard).map((node) => {
-      const owner = ownerOf(shard);
+      const owner = getOwner(shard);
       const prefix = `${getClusterNodeId(node)} ${node.loopback}:${port}@${busPort} ${node === myself ? 'myself,' : ''}`;
       return node === owner
         ? `${prefix}master - 0 0 ${index + 1} connected ${getSlotRange(index, shards.length)}`

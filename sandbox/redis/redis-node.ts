@@ -191,7 +191,7 @@ export class RedisNode {
       password,
       login: credentials,
       timestamps,
-      follows: this.#replicaOf,
+      replicaOf: this.#replicaOf,
       cluster: this.#cluster,
       isServerless,
     });

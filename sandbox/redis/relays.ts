@@ -20,8 +20,8 @@ interface RelaysOptions {
   readonly port: number;
   readonly endpoints: readonly RedisEndpoint[];
   /** Returns the path of a node's Unix socket. */
-  readonly socketOf: (node: string) => string;
-  /** Returns the socket path for clients, if they must use TLS. Replicas never use TLS. @default `socketOf` */
+  readonly getSocketPath: (node: string) => string;
+  /** Returns the socket path for clients, if they must use TLS. Replicas never use TLS. @default `getSocketPath` */
   readonly getClientSocketPath?: ((node: string) => string) | undefined;
   readonly routeOverrides?: RouteOverrides | undefined;
 }
@@ -47,18 +47,18 @@ export const openRelays = async (options: RelaysOptions): Promise<Relays> => {
     await Promise.all(openedRelays.map((openedRelay) => openedRelay.close()));
   };
   const createOpener =
-    (getSocketPath: RelaysOptions['socketOf']): OpenRelay =>
+    (getSocketPath: RelaysOptions['getSocketPath']): OpenRelay =>
     async (from, endpoint, listen) => {
       const newRelay = await startRelay({
         listen,
         gate: createNetworkGate(network, from, endpoint.region),
         target: () => ({ path: getSocketPath(routeOverrides?.nodeForClients(endpoint) ?? endpoint.node) }),
-        detour: (connection) => routeOverrides?.routeForServers(endpoint, connection),
+        overrideRoute: (connection) => routeOverrides?.routeForServers(endpoint, connection),
       });
       openedRelays.push(newRelay);
       return newRelay.address;
     };
-  const open = createOpener(options.getClientSocketPath ?? options.socketOf);
+  const open = createOpener(options.getClientSocketPath ?? options.getSocketPath);
   const nodes = new Map<string, Address>();
   const tables = new Map<Place, Map<string, Address>>();
   try {
@@ -68,7 +68,12 @@ export const openRelays = async (options: RelaysOptions): Promise<Relays> => {
     );
     stopHanging = hangDuringBlackouts({ network, endpoints, relays: [...openedRelays] });
     for (const from of network.regions) {
-      const replicaTable = await buildInternalTable({ from, endpoints, nodes, open: createOpener(options.socketOf) });
+      const replicaTable = await buildInternalTable({
+        from,
+        endpoints,
+        nodes,
+        open: createOpener(options.getSocketPath),
+      });
       tables.set(
         from,
         options.getClientSocketPath

@@ -47,7 +47,7 @@ interface ServerConfig {
   readonly socket: string;
   readonly password: string;
   /** The address at which the node reaches its primary. Undefined for a primary. */
-  readonly follows: Address | undefined;
+  readonly replicaOf: Address | undefined;
   /** Whether the control user can write timestamps to the replication stream. */
   readonly timestamps: boolean;
   /** The cluster mode directives. Undefined if cluster mode is disabled. */
@@ -131,7 +131,7 @@ export const buildServerConfig = ({
   folder,
   socket,
   password,
-  follows: primaryAddress,
+  replicaOf: primaryAddress,
   timestamps,
   login: credentials,
   ...mode

@@ -11,7 +11,7 @@ import { withServerlessInfo } from './serverless-info.ts';
 
 export interface TlsTerminators {
   /** Returns the path of the Unix socket where a node accepts TLS. */
-  readonly socketOf: (node: string) => string;
+  readonly getSocketPath: (node: string) => string;
   readonly close: () => void;
 }
 
@@ -42,7 +42,7 @@ export const openTlsTerminators = async (
   });
   await Promise.all(servers.map((server) => once(server, 'listening')));
   return {
-    socketOf: getSocketPath,
+    getSocketPath,
     close: () => {
       for (const server of servers) server.close();
     },

@@ -114,7 +114,7 @@ export interface WorkflowPorts {
     | undefined;
   readonly tokens: TaskTokens;
   /** Resolves once the Region is reachable. */
-  readonly alive: () => Promise<void>;
+  readonly waitUntilReachable: () => Promise<void>;
   /** Called whenever a state is entered or exited. */
   readonly onState?: (step: {
     readonly name: string;

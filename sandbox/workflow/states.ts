@@ -35,7 +35,7 @@ export const runStates = async (sequence: Branch, input: Json, scope: Scope, pro
     if (!state) throw new StateFailure('States.Runtime', `there is no state named ${step.next}`);
     progress.enter(step.next, step.output, { resumed: isResumed });
     isResumed = false;
-    await raceWithAbort(scope.ports.alive(), scope.signal);
+    await raceWithAbort(scope.ports.waitUntilReachable(), scope.signal);
     step = await visit(state, { name: step.next, input: step.output, scope, progress });
   }
   progress.end(step.output);
@@ -50,7 +50,7 @@ const visit = async (state: State, { name, input, scope, progress }: Omit<Visit,
   scope.ports.onState?.({ name, type: state.Type, at: 'entered' });
 
   const attempts = new Attempts();
-  const step = await attempt(state, { name, input, scope, progress, entered: enteredAt, attempts });
+  const step = await attempt(state, { name, input, scope, progress, enteredAt, attempts });
 
   const output = JSON.stringify(step.output);
   if (exceedsPayloadLimit(output)) throw createDataLimitFailure(name);
@@ -60,7 +60,7 @@ const visit = async (state: State, { name, input, scope, progress }: Omit<Visit,
 };
 
 interface Attempt extends Omit<Visit, 'context'> {
-  readonly entered: string;
+  readonly enteredAt: string;
   readonly attempts: Attempts;
 }
 
@@ -71,7 +71,7 @@ const attempt = async (state: State, currentAttempt: Attempt): Promise<Step> => 
     return await perform(state, { name, input, scope, progress, context });
   } catch (reason) {
     if (scope.signal.aborted) throw scope.signal.reason;
-    await raceWithAbort(scope.ports.alive(), scope.signal);
+    await raceWithAbort(scope.ports.waitUntilReachable(), scope.signal);
     const failure = toStateFailure(reason, { name, chain: scope.eventChain });
 
     const seconds = attempts.delaySeconds(state, failure, scope.ports.random);
@@ -123,7 +123,7 @@ const isObject = (value: Json): value is { readonly [key: string]: Json } =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Builds `$$`, as described in "Accessing execution data from the Context object in Step Functions". */
-const buildContext = ({ name, scope, entered: enteredAt, attempts }: Attempt): Visit['context'] => ({
+const buildContext = ({ name, scope, enteredAt, attempts }: Attempt): Visit['context'] => ({
   ...scope.context,
   State: { Name: name, EnteredTime: enteredAt, RetryCount: attempts.count },
   Task: { Token: scope.ports.tokens.create() },

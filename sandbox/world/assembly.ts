@@ -28,7 +28,7 @@ interface AssemblyOptions {
   /** Runs the CDK. Resolves with its exit status and output. @default `cdk synth --quiet` */
   readonly synth?: (directory: string) => Promise<{ readonly status: number; readonly output: string }>;
   /** The number of half-second waits for another process that is synthesising into the same directory. @default 120 */
-  readonly patience?: number;
+  readonly maxWaits?: number;
 }
 
 /** The CDK's message when another CDK process is using the directory. That process may be writing the same assembly. */
@@ -44,7 +44,7 @@ export const freshAssembly = async (
   const {
     root = join(import.meta.dirname, '../..'),
     synth = createCdkSynth(root),
-    patience: retriesLeft = 120,
+    maxWaits: retriesLeft = 120,
   } = options;
   const directory = join(root, options.directory ?? 'cdk.out');
   const digest = hashInputs(root);
@@ -59,7 +59,7 @@ export const freshAssembly = async (
   const { status, output } = await synth(directory);
   if (status !== 0 && concurrentCdkMessage.test(output) && retriesLeft > 0) {
     await wait(500);
-    return await freshAssembly({ ...options, patience: retriesLeft - 1 });
+    return await freshAssembly({ ...options, maxWaits: retriesLeft - 1 });
   }
   if (status !== 0) throw new SandboxError(`cdk synth failed:\n${output.trim()}`);
   writeFileSync(digestPath, digest);

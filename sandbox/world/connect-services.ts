@@ -50,7 +50,7 @@ export const connectServices = (base: WorldDependencies & { redis: WorldRedis; e
   const retryDelaysMs = options.delays?.lambdaRetriesMs;
   const lambda: LambdaRuntime = createLambdaRuntime({
     clock,
-    lead: clock.lead,
+    clockOffset: clock.lead,
     history,
     network,
     account,

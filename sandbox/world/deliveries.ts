@@ -117,7 +117,7 @@ const toFunctionArn = (functionName: string, { region, account }: { region: stri
   functionName.startsWith('arn:') ? functionName : `arn:aws:lambda:${region}:${account}:function:${functionName}`;
 
 export interface DeliveryQuality {
-  lose: number;
+  dropRate: number;
   duplicate: number;
   delayMs: number;
 }
@@ -137,7 +137,7 @@ export const withUnreliableDelivery = (
     if (random() < quality.duplicate)
       void sleep(clock, 1 + quality.delayMs * random()).then(() => lambda.invoke(invocation));
     if (quality.delayMs > 0) await sleep(clock, quality.delayMs);
-    if (random() < quality.lose)
+    if (random() < quality.dropRate)
       return { requestId: 'lost', statusCode: 202, payload: '', executedVersion: '$LATEST', logTail: '' };
     return await lambda.invoke(invocation);
   },

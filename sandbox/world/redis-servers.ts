@@ -63,7 +63,7 @@ interface WorldRedisOptions {
   /** Returns the credentials for a cluster that is created without an AUTH token. @default none */
   readonly userGroupCredentials?: (cluster: ClusterRef) => ServerCredentials | undefined;
   /** Returns the name of the cache that a cluster belongs to. A restored serverless cache uses that cache's port. */
-  readonly cacheOf?: (cluster: ClusterRef) => string | undefined;
+  readonly getCacheName?: (cluster: ClusterRef) => string | undefined;
   readonly network: Network;
   /** The port of the first datastore. 0 selects a free port for each datastore. */
   readonly port: number;
@@ -98,7 +98,7 @@ export const startWorldRedis = async (request: WorldRedisOptions): Promise<World
     separate: (cluster) => getServers(cluster).separate(cluster),
     dump: (cluster, node) => getServers(cluster).dump(cluster, node),
     split: splitRdbFile,
-    serverlessPort: (cache) => serversByName.get(request.cacheOf?.(cache) ?? '')?.port,
+    serverlessPort: (cache) => serversByName.get(request.getCacheName?.(cache) ?? '')?.port,
     create: async (cluster, contents) => {
       const credentials =
         cluster.password === undefined ? userGroupCredentials?.(cluster) : { password: cluster.password };

@@ -105,7 +105,7 @@ export const createServices = (dependencies: ServicesDependencies) => {
       ...commonDependencies,
       random,
       s3,
-      backing: redis,
+      dataPlane: redis,
       ...(delays.elasticache && { delays: delays.elasticache }),
       ...(behaviour && { behaviour }),
     }),

@@ -20,22 +20,25 @@ const counters = (of: Record<string, number>) => new Map(Object.entries(of));
 test('a write is lost if it was acknowledged but not kept, and ran twice if its counter is above 1 or both members have it', () => {
   const client: Client = { library: 'any', version: '1', kind: 'program', command: () => [] };
   const processWith = (...written: Increment[]) => new Map([[client, { written }]]);
-  const act: ClientPhase = { begunAt: 10, turnedAt: 20, endedAt: 30, fresh: new Map() };
+  const act: ClientPhase = { startedAt: 10, recoveredAt: 20, endedAt: 30, fresh: new Map() };
   const untold = { ...act, fresh: processWith(write('new', 40)) };
   const evidence: ClientResults = {
     running: processWith(
       ...[write('copied', 1), write('repeated', 2), write('early', 11), write('failed', 12, 'timeout')],
       ...[write('resent', 13), write('late', 21)],
     ),
-    acts: { outage: act, failover: act, untold, switchover: act, deleted: act, nonsense: act },
-    apart: { east: counters({ copied: 1, repeated: 2, resent: 1 }), west: counters({ copied: 1, resent: 1 }) },
-    kept: counters({ copied: 1, repeated: 1, resent: 1 }),
+    phases: { outage: act, failover: act, untold, switchover: act, deleted: act, nonsense: act },
+    countersBeforeDemotion: {
+      east: counters({ copied: 1, repeated: 2, resent: 1 }),
+      west: counters({ copied: 1, resent: 1 }),
+    },
+    finalCounters: counters({ copied: 1, repeated: 1, resent: 1 }),
   };
   expect(countClientLosses(evidence, client)).toEqual({
     acknowledged: 6,
     lost: 3,
     afterKey: { running: 1, fresh: 1 },
-    twice: 2,
+    duplicated: 2,
   });
 });
 

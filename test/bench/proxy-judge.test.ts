@@ -4,14 +4,14 @@ import { evaluateProxy } from '../../bench/proxy/faults/judge.ts';
 
 // In each case, the fault lasts from second 100 to second 120. `old` is the primary before the fault.
 const span = (node: string, from: number, to = from) => ({ node, from: from * 1000, to: to * 1000 });
-const episode = { title: '', from: 100_000, to: 120_000, primary: 'new', reloadsAt: [], unanswered: 0 };
+const episode = { title: '', from: 100_000, to: 120_000, primary: 'new', reloadsAt: [], pendingClients: 0 };
 const stall = { ...episode, primary: 'old', silent: span('old', 100, 120) };
 const failover = { ...episode, silent: span('old', 100, 120), replaced: span('old', 120) };
 const switchover = { ...episode, demoted: span('old', 117), replaced: span('old', 117, 120) };
 const address = { ...episode, replaced: span('old', 115, 120), isAddressChange: true } as const;
 const misleading = { ...address, misled: span('new', 118, 120) };
 
-const visitor = { client: 'visitor', role: 'visitor', way: 'proxy' } as const;
+const visitor = { client: 'visitor', role: 'visitor', mode: 'proxy' } as const;
 const end = (second: number, node?: string, more: Partial<Connection> = {}): Connection => ({
   ...visitor,
   openedAt: 0,
@@ -33,7 +33,7 @@ const subscriber = { client: 'subscriber', role: 'subscriber' } as const;
 /** The direct subscriber receives messages again at second 121. */
 const heard = (second: number, node = 'new') => ({
   connections: [{ ...visitor, ...subscriber, openedAt: 0 }],
-  calls: [call(121, 'new', { ...subscriber, client: 'control', way: 'direct' }), call(second, node, subscriber)],
+  calls: [call(121, 'new', { ...subscriber, client: 'control', mode: 'direct' }), call(second, node, subscriber)],
 });
 /** The last connection in a burst gets its response at second 126. */
 const behindBurst = (openedAt: number, second: number) => ({
@@ -61,7 +61,7 @@ test.each<[string, Episode, Partial<History>, string[]]>([
   [
     'a close that the control also sees',
     stall,
-    { connections: [end(110, 'old'), end(111, 'old', { way: 'direct' })] },
+    { connections: [end(110, 'old'), end(111, 'old', { mode: 'direct' })] },
     [],
   ],
   ['a close before the key changes', failover, ended(119.9, 'old'), ['needless-end']],
@@ -89,7 +89,7 @@ test.each<[string, Episode, Partial<History>, string[]]>([
   ['a subscriber that recovers late after the burst', failover, behindBurst(120_000, 130.1), ['late']],
   ['a connected subscriber that recovers late in a burst', failover, behindBurst(0, 130), ['late']],
   ['a subscriber that only receives from the old primary', failover, heard(121, 'old'), ['late']],
-  ['a burst without a response', { ...stall, unanswered: 1 }, {}, ['late']],
+  ['a burst without a response', { ...stall, pendingClients: 1 }, {}, ['late']],
   ['READONLY before the next check', switchover, refused(119, 'old'), []],
   ['READONLY after the next check', switchover, refused(119.1, 'old'), ['error']],
   ['READONLY in a stall', stall, refused(110, 'replica'), ['error']],

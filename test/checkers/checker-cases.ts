@@ -34,7 +34,7 @@ export const recordOf = (
       sessions: { ...sessions, plainParameters, network, gameDays, policy: { ...sessions.policy, ...policy } },
     },
   },
-  truth: {
+  groundTruth: {
     startedAt: at(0),
     healedAt: at(90),
     endedAt: at(1500),
@@ -48,7 +48,7 @@ export const recordOf = (
 export const listViolationMessages = (id: GuaranteeId, entries: readonly Entry[], given?: RunOverrides): string[] => {
   const checker = checkers.find((each) => each.id === id);
   if (!checker) throw new Error(`${id} has no checker`);
-  return checker.check(recordOf(entries, given)).map(({ what }) => what);
+  return checker.check(recordOf(entries, given)).map(({ message }) => message);
 };
 
 type Case = readonly [id: GuaranteeId, history: string, entries: readonly Entry[]];

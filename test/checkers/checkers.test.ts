@@ -27,9 +27,9 @@ const oneWay = fault(10, 'cut-one-way', link);
 const healedLink = (seconds: number): Entry => fault(seconds, 'mend-one-way', link);
 const lossy = (seconds: number, name: string, lossRate: number): Entry =>
   fault(seconds, name, { ...link, traffic: ['api'], way: { latencyMs: 0, lossRate } });
-const reaches = (trueState: TrueState): boolean => trueState.reaches(east, west, 'api');
+const reaches = (trueState: TrueState): boolean => trueState.canReach(east, west, 'api');
 const hears = (trueState: TrueState): boolean => trueState.isConnected(east, west, 'api');
-const serves = (trueState: TrueState): boolean => trueState.serves(west, 'sessions');
+const serves = (trueState: TrueState): boolean => trueState.isServing(west, 'sessions');
 
 test.each<[string, (trueState: TrueState) => boolean, Entry[], boolean]>([
   ['a link with two faults needs both repairs', reaches, [cut(10), oneWay, healedLink(20)], false],

@@ -30,11 +30,11 @@ const wrote = (seconds: number, more: Partial<AcknowledgedWrite> = {}): Acknowle
   at: at(seconds),
   from: east,
   acceptedBy: east,
-  kept: true,
+  isPreserved: true,
   ...more,
 });
 const lost = (seconds: number, more: Partial<AcknowledgedWrite> = {}): AcknowledgedWrite =>
-  wrote(seconds, { kept: false, ...more });
+  wrote(seconds, { isPreserved: false, ...more });
 
 /** The failover, with this recovery point in its output. */
 const closed = (recoveryPoint: string): Entry[] => [
@@ -50,11 +50,14 @@ const restarted = (detail: object): Entry => fault(14.5, 'redis:restarted', { re
  * The secondary gets no data after 10 s. The old primary serves until it is lost at 320 s. The promotion is at 365 s.
  */
 const writes = [lost(10), wrote(300)];
-const late = (verdict: string, { by = 'alarm', outcome = {}, override = [] as string[] } = {}): Entry[] => [
+const late = (
+  verdict: string,
+  { by: requestedBy = 'alarm', outcome = {}, override = [] as string[] } = {},
+): Entry[] => [
   ...without(({ kind }) => kind === 'execution').map((entry) =>
     entry.at < at(20) ? entry : { ...entry, at: entry.at + 300_000 },
   ),
-  started(361.1, { requestedBy: by, override }),
+  started(361.1, { requestedBy, override }),
   decided(364, { confirmations: [{ by: 'clientView', verdict, outside: true, detail: '' }] }),
   ended(370, { outcome: 'lossy', ...outcome }),
 ];

@@ -42,8 +42,8 @@ test.each<[what: string, entries: Entry[], broken: string[]]>([
   ['its old task stays, and a page says so', [...moved, task(2, 'Started'), page(1000, stuck)], []],
   ['its old task stays, and only an earlier page says so', [...moved, task(2, 'Started'), page(50, stuck)], ['L11']],
 ])('an ECS service: %s', (_, entries, broken) => {
-  const truth = { startedAt: at(0), healedAt: at(0), endedAt: at(1500), primaries: {}, hosts };
-  const record = { entries: entries.toSorted((a, b) => a.at - b.at), config, truth };
+  const groundTruth = { startedAt: at(0), healedAt: at(0), endedAt: at(1500), primaries: {}, hosts };
+  const record = { entries: entries.toSorted((a, b) => a.at - b.at), config, groundTruth };
   const concerned = checkers.filter(({ id }) => ['N17', 'N32', 'L11'].includes(id));
   expect(concerned.flatMap(({ check }) => check(record)).map(({ id }) => id)).toEqual(broken);
 });

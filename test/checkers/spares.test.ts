@@ -42,9 +42,9 @@ test.each<[what: string, entries: Entry[], broken: string[]]>([
   ['readers are left on the other cluster', restoredTo({ ...spare, reader: first?.reader }), ['N23']],
   ['a function deletes it', [asks('DeleteReplicationGroup')], ['N17']],
 ])('a spare: %s', (_, entries, broken) => {
-  const truth = { startedAt: at(0), endedAt: at(100), primaries: {}, hosts, spares };
+  const groundTruth = { startedAt: at(0), endedAt: at(100), primaries: {}, hosts, spares };
   const concerned = checkers.filter(({ id }) => ['N15', 'N17', 'N23', 'N28'].includes(id));
-  expect(concerned.flatMap(({ check }) => check({ entries, config, truth })).map(({ id }) => id)).toEqual(broken);
+  expect(concerned.flatMap(({ check }) => check({ entries, config, groundTruth })).map(({ id }) => id)).toEqual(broken);
 });
 
 test.each([
@@ -56,8 +56,8 @@ test.each([
 ] as const)('the hosts of each kind are known: %s, %s', (shape, name, broken) => {
   const config = configOf(shape);
   const hosts = { catalog: hostsOf({ config, layout: {} }, 'catalog') };
-  const truth = { startedAt: at(0), endedAt: at(100), primaries: {}, hosts, spares: getSpareHosts(config) };
+  const groundTruth = { startedAt: at(0), endedAt: at(100), primaries: {}, hosts, spares: getSpareHosts(config) };
   const connections = [{ cache: 'catalog', host: `${name}.cache.amazonaws.com`, tls: true }];
   const entries = [entry(5, 'function', 'touch', { connections })];
-  expect(n28.check({ entries, config, truth }).map(({ id }) => id)).toEqual(broken);
+  expect(n28.check({ entries, config, groundTruth }).map(({ id }) => id)).toEqual(broken);
 });

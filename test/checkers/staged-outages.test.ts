@@ -10,8 +10,8 @@ const paused = (region: string, [from, until]: readonly [number, number], more =
 const reported = entry(0, 'redis', 'SET');
 const primary = [reported, paused(east, [10, 25]), paused(east, [20, 35])];
 const inOrder = [...primary, paused(west, [11, 20]), paused(west, [20, 30])];
-const wrote = (seconds: number, kept = true) => ({
-  writes: [{ datastore: 'sessions', at: at(seconds), from: east, acceptedBy: east, kept }],
+const wrote = (seconds: number, isPreserved = true) => ({
+  writes: [{ datastore: 'sessions', at: at(seconds), from: east, acceptedBy: east, isPreserved }],
 });
 const judged = (isLossless: boolean): Entry[] => [
   ...failover(),

@@ -45,9 +45,9 @@ test("a Region's journal is looked up only once, because Lambda throttles those 
 
 test('gdf does not start a run for an undeployed datastore, because the failed run would send a page', async () => {
   const { sent, session } = respondingWith({ Environment: { Variables: { DATASTORES: '{}' } } });
-  const workflow = { region: 'us-west-2', machine: 'failover' };
+  const workflow = { region: 'us-west-2', stateMachine: 'failover' };
   await expect(
-    startRun({ ...session, place: () => place }, workflow, { datastore: 'sessions', dryRun: true }),
+    startRun({ ...session, target: () => place }, workflow, { datastore: 'sessions', dryRun: true }),
   ).rejects.toThrow('not deployed in us-west-2');
   expect(sent).toHaveLength(1);
 });
@@ -85,8 +85,8 @@ test('gdf history only describes the runs that it shows', async () => {
 
 test('gdf history only offers to look further back if there may be more runs', () => {
   const seen = { subject: 'sessions', limit: 10, missing: 0 };
-  expect(explainEmptyHistory(session, { ...seen, found: 10 })).toContain('--limit 100');
-  expect(explainEmptyHistory(session, { ...seen, found: 9 })).toMatch(/gdf report sessions --sandbox$/);
+  expect(explainEmptyHistory(session, { ...seen, count: 10 })).toContain('--limit 100');
+  expect(explainEmptyHistory(session, { ...seen, count: 9 })).toMatch(/gdf report sessions --sandbox$/);
 });
 
 test("gdf does not build a report from another datastore's run", async () => {

@@ -36,7 +36,7 @@ const skipWaits = (): void => {
     if (kind === 'state') isWaiting.set(detail?.execution, name.startsWith('WaitFor'));
     if (kind === 'execution') isWaiting.delete(detail?.execution);
   }
-  if (isWaiting.size > 0 && [...isWaiting.values()].every(Boolean) && world.lambda.working().length === 0)
+  if (isWaiting.size > 0 && [...isWaiting.values()].every(Boolean) && world.lambda.listRunning().length === 0)
     world.advance(30_000);
 };
 

@@ -61,7 +61,7 @@ const reading = (there: Partial<CacheRegion> = {}, here: Partial<CacheRegion> = 
     deployment: unnamedDeployment,
     name: 'catalog',
     cache: catalog,
-    follows: undefined,
+    sourceDatastore: undefined,
     regions,
     stopped: undefined,
     now,
@@ -80,7 +80,7 @@ const unwatchedSince = (ms: number) => ({
   watchAlarm: 'INSUFFICIENT_DATA' as const,
   published: answered({ ...aDoubt.parameter, promotedAt: ago(ms) }),
 });
-const todoOf = (read: CacheState): string => printed(buildCacheHeadline(read, '').todo);
+const todoOf = (read: CacheState): string => printed(buildCacheHeadline(read, '').action);
 const textOf = (lines: readonly Line[]): string => lines.map((line) => renderLine(line, false)).join('\n');
 
 test.each([
@@ -150,13 +150,17 @@ test.each([
     false,
     { ...reading({}, notes({ outage })), cache: { ...catalog, network: {} }, stopped: aRun },
   ],
-  [/Keys were lost/, true, { ...reading({}, notes({ losses: [{ since: ago(0), at: ago(0) }] })), good: manifest }],
+  [
+    /Keys were lost/,
+    true,
+    { ...reading({}, notes({ losses: [{ since: ago(0), at: ago(0) }] })), lastGoodBackup: manifest },
+  ],
   [
     /Nothing to do/,
     true,
-    { ...reading({}, notes({ losses: [{ since: ago(dayMs), at: ago(dayMs) }] })), good: manifest },
+    { ...reading({}, notes({ losses: [{ since: ago(dayMs), at: ago(dayMs) }] })), lastGoodBackup: manifest },
   ],
-  [/use the datastore sessions/, true, { ...reading(), follows: 'sessions' }],
+  [/use the datastore sessions/, true, { ...reading(), sourceDatastore: 'sessions' }],
 ])('gdf status for a cache prints %s', (words, canAllWrite, read) => {
   expect(textOf(formatCacheStatusLines(read, ' --sandbox'))).toMatch(words);
   expect(toCacheStatusJson(read)).toMatchObject({ datastore: 'catalog', canAllWrite });
@@ -241,7 +245,7 @@ test('after a restore, gdf ready evaluates the Region that clients left, and doe
 test('gdf ready does not suggest a test while a cluster blocks it, even if a parameter cannot be read', () => {
   const both = ['catalog-use1', spare.id].map((id) => ({
     ...{ region: home, id },
-    found: answered({ status: 'available' }),
+    view: answered({ status: 'available' }),
   }));
   const here = { both, backup: answered(manifest), ...notes({ tests: {} }) };
   const [atHome] = evaluateCacheReadiness({ ...reading({ published: dark }, here), cache: withSpare });
@@ -272,7 +276,7 @@ test('gdf ready fails while WatchCaches is not running in the recovery Region', 
 });
 
 test("gdf ready does not require WatchCaches for a datastore's backup, because the datastore has its own health checks", () => {
-  const [found] = evaluateCacheReadiness({ ...reading({ watchAlarm: 'ALARM' }), follows: 'sessions' });
+  const [found] = evaluateCacheReadiness({ ...reading({ watchAlarm: 'ALARM' }), sourceDatastore: 'sessions' });
   expect(found?.isReady).toBe(true);
 });
 

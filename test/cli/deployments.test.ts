@@ -95,14 +95,15 @@ const clusters = [{ region: 'us-east-1', group: {}, vpc: '', subnets: [], securi
 const all = ['ldgnf-sessions', 'ldgnf-test', 'ldgnf-carts'].map((id) => ({ id, clusters }));
 const deployed = [{ region: 'us-east-1', name: 'sessions', deployment: undefined }];
 const choices = { all, deployed, candidates: [], excluded: [], hasDatastore: true, regionsWithCaches: [] };
-const selected = (typed: readonly string[]) => selectCaches(choices, { typed, wantsAll: false, deployment: 'trial' });
+const selected = (specifiedNames: readonly string[]) =>
+  selectCaches(choices, { specifiedNames, wantsAll: false, deployment: 'trial' });
 
 test.each([
   [[], ['ldgnf-test', 'ldgnf-carts']],
   [['test'], ['ldgnf-test']],
   [['ldgnf-test'], ['ldgnf-test']],
 ])('gdf init %j selects %j', (typed, ids) => {
-  expect(selected(typed).found.map(({ id }) => id)).toEqual(ids);
+  expect(selected(typed).datastores.map(({ id }) => id)).toEqual(ids);
 });
 
 test('gdf init rejects a datastore name that is unknown or belongs to another deployment', () => {

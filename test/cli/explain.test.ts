@@ -65,7 +65,7 @@ test('the first words of each subject are explained', () => {
 test.each(allPages)('the subject and last line of the page for %s can be pasted', (_, page) => {
   const { subject, body } = messageOf(page);
   expect(subject.startsWith(String(titles(subject)[0]))).toBe(true);
-  expect(titles(String(body.split('\n').at(-1)))).toEqual([...new Set(page.about)]);
+  expect(titles(String(body.split('\n').at(-1)))).toEqual([...new Set(page.runbookSections)]);
 });
 
 test('each heading that the code links to is explained', () => {
@@ -124,7 +124,7 @@ test('only the start of a very long argument is read, and the error gives its fu
 
 test('entries contain no leftover Markdown, and all their links resolve', () => {
   const prose = entries
-    .flatMap((entry) => formatEntryLines(entry, { entries, found: [entry], flags: '' }))
+    .flatMap((entry) => formatEntryLines(entry, { entries, printedEntries: [entry], flags: '' }))
     .flatMap((line) => (typeof line === 'object' && 'code' in line ? [] : [renderLine(line, false)]));
   expect(prose.filter((line) => /\]\(|\*\*|<!--|<a id|```|^ *\||^#/.test(line))).toEqual([]);
   const targets = prose.flatMap((line) => /^\[\d+\] +(.*)/.exec(line)?.[1] ?? []);

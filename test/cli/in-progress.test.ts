@@ -26,7 +26,7 @@ test.each([
   [east, answered(undefined), /^$/],
   [east, dark, /Could not determine whether a game day will move the primary to us-east-1/],
 ])('gdf evacuate %s, with a schedule and the game day %j, prints %s', (from, running, words) => {
-  const session = { place: (region) => ({ region }) } as Session;
-  const days = [{ name: 'sessions', away: west, isScheduled: true, running }];
+  const session = { target: (region) => ({ region }) } as Session;
+  const days = [{ name: 'sessions', standby: west, isScheduled: true, running }];
   expect(formatGameDayImpact(session, { from, names: [] }, days).join('')).toMatch(words);
 });

@@ -127,7 +127,7 @@ test.each<[string, Partial<Lists>, string?]>([
 ])('gdf init includes a cache of any kind, or explains why not: %s', (_, lists, why = undefined) => {
   const inventories = [buildInventory(lists)];
   const deployed = [{ region: home, name: 'carts', deployment: undefined }];
-  expect(listUnsupportedCaches(inventories, deployed).map((each) => each.why)).toEqual(
+  expect(listUnsupportedCaches(inventories, deployed).map((each) => each.reason)).toEqual(
     why ? [expect.stringContaining(why)] : [],
   );
   expect(listBackupCandidates(inventories, deployed).filter(({ kind }) => kind)).toHaveLength(why ? 0 : 1);
@@ -163,14 +163,16 @@ test.each<[string, Partial<Lists>, string[]]>([
     ...aServerless({ SubnetIds: ['subnet-0'] }),
     networks: [groupOf('caches', 'ab')],
   });
-  const networks = clusters.map((cluster) => chooseRecoveryNetwork({ cluster, away }, [buildInventory(lists, away)]));
+  const networks = clusters.map((cluster) =>
+    chooseRecoveryNetwork({ cluster, recoveryRegion: away }, [buildInventory(lists, away)]),
+  );
   expect(networks).toMatchObject([{ subnets: expected }]);
 });
 
 test('gdf init warns about a recovery Region that does not list serverless caches', () => {
   const { clusters } = buildInventory(aServerless({}));
   const inventories = [buildInventory({ serverless: undefined }, away)];
-  expect(clusters.flatMap((cluster) => chooseRecoveryNetwork({ cluster, away }, inventories).reasons)).toContainEqual(
-    expect.stringContaining('check that AWS offers them there'),
-  );
+  expect(
+    clusters.flatMap((cluster) => chooseRecoveryNetwork({ cluster, recoveryRegion: away }, inventories).reasons),
+  ).toContainEqual(expect.stringContaining('check that AWS offers them there'));
 });

@@ -72,8 +72,8 @@ test('for any ids in the account, the configuration is valid and no new id is al
         [],
       ).map((cache) => ({
         ...cache,
-        away: regions.find((region) => region !== cache.cluster.region),
-        abroad: {},
+        recoveryRegion: regions.find((region) => region !== cache.cluster.region),
+        inRecoveryRegion: {},
       }));
       const backups = composeBackups(caches, { inventories, records: [] });
       defineConfig(composeConfig([], { account: '111122223333', records: [], backups }));

@@ -5,7 +5,7 @@ import { awsRegions } from '../../functions/contract/aws-regions.ts';
 const regions = awsRegions.aws ?? [];
 const linesFor = (details: readonly string[], reached: readonly string[] = regions): readonly string[] =>
   describeReadFailures(
-    details.map((detail, index) => ({ what: 'the caches', region: regions[index], detail })),
+    details.map((detail, index) => ({ resource: 'the caches', region: regions[index], detail })),
     { account: 'unknown' },
     reached,
   );

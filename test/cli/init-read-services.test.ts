@@ -27,9 +27,14 @@ const read = async (services: readonly MockService[], denied: readonly string[] 
     },
   );
   await time.advance(600_000);
-  const { services: found, unread } = await reading;
+  const { services: found, readFailures } = await reading;
   const count = (wanted: string) => calls.filter(({ action }) => action === wanted).length;
-  return { found, calls, count, lines: describeReadFailures(unread, { account: 'unknown', isBeforeDeployment: true }) };
+  return {
+    found,
+    calls,
+    count,
+    lines: describeReadFailures(readFailures, { account: 'unknown', isBeforeDeployment: true }),
+  };
 };
 
 test('250 services are read at 15 calls per second and 100 per page, without being throttled', async () => {
@@ -108,7 +113,10 @@ test.each([
 
 test('progress is shown every 5 s on a single updating line for all Regions', () => {
   let [now, screen]: [number, unknown[]] = [0, []];
-  const terminal = { say: (line: unknown) => void screen.push(line), eraseLine: () => screen.pop() !== undefined };
+  const terminal = {
+    printMessage: (line: unknown) => void screen.push(line),
+    eraseLine: () => screen.pop() !== undefined,
+  };
   const { show, erase } = createProgressDisplay(terminal, { now: () => new Date(now) });
   const showAt = (at: number, region: string) => {
     now = at;

@@ -15,7 +15,7 @@ const candidates = assignCacheNames(['catalog-use1', 'carts'].map(clusterOf), []
 const mixed: AccountCaches = {
   all: [{ id: 'ldgnf-sessions', clusters: [clusterOf('sessions-use1')] }],
   candidates,
-  excluded: [{ id: 'pages', region, why: 'it is Memcached' }],
+  excluded: [{ id: 'pages', region, reason: 'it is Memcached' }],
   hasDatastore: true,
   deployed: [],
   regionsWithCaches: [region],
@@ -24,9 +24,13 @@ const plain = { ...mixed, all: [], hasDatastore: false };
 const shopHas = (...names: string[]) => ({ deployed: names.map((name) => ({ name, region, deployment: 'shop' })) });
 
 const taken = (choices: AccountCaches, words: readonly string[]): readonly string[] => {
-  const typed = words.filter((word) => word !== '--all');
-  const { found, caches } = selectCaches(choices, { typed, wantsAll: words.includes('--all'), deployment: undefined });
-  return [...found.map(({ id }) => id), ...caches.map(({ name }) => name)];
+  const specifiedNames = words.filter((word) => word !== '--all');
+  const { datastores, caches } = selectCaches(choices, {
+    specifiedNames,
+    wantsAll: words.includes('--all'),
+    deployment: undefined,
+  });
+  return [...datastores.map(({ id }) => id), ...caches.map(({ name }) => name)];
 };
 
 test.each<[string[], string[], AccountCaches]>([
@@ -52,10 +56,10 @@ test.each<[string[], string, AccountCaches]>([
 test('the recovery Region must exist in the partition, be needed, and differ from the home Region', async () => {
   expect(() => parseRegionList('us-west2', region)).toThrow('did you mean us-west-2');
   expect(() => parseRegionList('us-west-2,cn-north-1', region)).toThrow("'cn-north-1'");
-  await expect(assignRecoveryRegions([], { named: [region], canPrompt: false })).rejects.toThrow(
+  await expect(assignRecoveryRegions([], { specifiedRegions: [region], canPrompt: false })).rejects.toThrow(
     'specify them, or add --all',
   );
-  await expect(assignRecoveryRegions(candidates, { named: [region], canPrompt: false })).rejects.toThrow(
+  await expect(assignRecoveryRegions(candidates, { specifiedRegions: [region], canPrompt: false })).rejects.toThrow(
     'lost together',
   );
 });

@@ -101,7 +101,7 @@ test.each([
   [`{"host":"${primary}"}`, undefined],
 ])('the parameter equivalent to %s is %s', (value, replacement) => {
   const uses = findCacheReferences(container({ CACHE: value }), { hosts, account, region: east });
-  expect(uses.fixed).toEqual([expect.objectContaining({ place: { variable: 'CACHE' }, replacement })]);
+  expect(uses.hardCoded).toEqual([expect.objectContaining({ place: { variable: 'CACHE' }, replacement })]);
 });
 
 test.each<[string, ContainerDefinition, boolean]>([

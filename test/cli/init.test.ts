@@ -6,7 +6,7 @@ import { explainChoices } from '../../cli/init/choices.ts';
 import { composeBackups } from '../../cli/init/compose-backups.ts';
 import { composeConfig } from '../../cli/init/compose-config.ts';
 import { buildTakeoverProposals, generateConfigFile } from '../../cli/init/config-text.ts';
-import { describeUnreadMembers } from '../../cli/init/read-inventory.ts';
+import { describeUnreadableMembers } from '../../cli/init/read-inventory.ts';
 import { describeReplacement } from '../../cli/init/read-protected.ts';
 import { listBackupCandidates, listUnsupportedCaches } from '../../cli/init/unsupported-caches.ts';
 import config from '../../failover.config.ts';
@@ -41,7 +41,7 @@ test('gdf init reports the members that it omits because their Region could not 
   const Members = ['us-east-1', 'eu-west-1'].map((ReplicationGroupRegion) => ({ ReplicationGroupRegion }));
   const globals = [{ GlobalReplicationGroupId: 'ldgnf-sessions', Members }];
   const inventory = { region: 'us-east-1', globals, clusters: [], memcached: [] };
-  expect(describeUnreadMembers([inventory])).toEqual([
+  expect(describeUnreadableMembers([inventory])).toEqual([
     expect.stringContaining('ldgnf-sessions has a member in eu-west-1'),
   ]);
 });
@@ -90,7 +90,7 @@ test.each([true, false])('gdf init sets cluster mode only for a cache that uses 
     account: '',
     records: [],
   });
-  const backups = composeBackups([{ name: 'carts', cluster, away: 'us-west-2', abroad: {} }], {
+  const backups = composeBackups([{ name: 'carts', cluster, recoveryRegion: 'us-west-2', inRecoveryRegion: {} }], {
     inventories: [],
     records: [],
   });
@@ -121,7 +121,7 @@ test.each<[string, ReplicationGroup, string | undefined]>([
   const globals = [{ GlobalReplicationGroupId: 'alone', Members: [{}] }];
   const inventory = { region: 'us-east-1', globals, clusters: [clusterOf(group)], memcached: [] };
   const deployed = [{ region: 'us-east-1', name: 'catalog', deployment: undefined }];
-  expect(listUnsupportedCaches([inventory], deployed).map((each) => each.why)).toEqual(
+  expect(listUnsupportedCaches([inventory], deployed).map((each) => each.reason)).toEqual(
     why ? [expect.stringContaining(why)] : [],
   );
   expect(listBackupCandidates([inventory], deployed)).toHaveLength(why ? 0 : 1);
@@ -132,15 +132,18 @@ test.each([
   [300, /TTL is not changed, so clients can take up to 300 s to follow a failover/],
   [301, /TTL of 301 s changes to 5 s/],
 ])('gdf init explains what happens to a TTL of %d s', (ttl, says) => {
-  const found = [{ id: 'ldgnf-sessions', clusters: [clusterOf({ ConfigurationEndpoint: { Address: 'host' } })] }];
+  const datastores = [{ id: 'ldgnf-sessions', clusters: [clusterOf({ ConfigurationEndpoint: { Address: 'host' } })] }];
   const records = [{ zone: 'Z1', record: 'sessions.example.internal', ttl, host: 'host', isRouted: false }];
-  const lines = explainChoices(composeConfig(found, { account: '111122223333', records }), { found, records });
+  const lines = explainChoices(composeConfig(datastores, { account: '111122223333', records }), {
+    datastores,
+    records,
+  });
   expect(lines.find((line) => line.startsWith('sessions.dns'))).toMatch(says);
 });
 
 test('gdf init does not require a witness if there is no third Region', () => {
   const config = { account: '111122223333', regions: ['us-gov-east-1', 'us-gov-west-1'], datastores: {} };
-  expect(explainChoices(config, { found: [], records: [] })[0]).toMatch(/^witness: none, .* has no third Region/);
+  expect(explainChoices(config, { datastores: [], records: [] })[0]).toMatch(/^witness: none, .* has no third Region/);
 });
 
 test.each(['profile', 'constructor'])(

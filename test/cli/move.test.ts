@@ -31,7 +31,7 @@ const reading = (
 ): CacheState => ({
   deployment: unnamedDeployment,
   ...move,
-  follows: undefined,
+  sourceDatastore: undefined,
   stopped: undefined,
   now,
   regions: [
@@ -49,15 +49,15 @@ test.each([
   ['is in a Global Datastore', false, reading(available, member)],
   ['a parameter points to', false, reading(available, leftover, pointsElsewhere)],
 ])('a cluster that %s blocks a move; deleting it is offered: %s', (_, isOffered, read) => {
-  const ending = findRestoreBlocker(move, { reading: read, dryRun: { obstacles: [] } });
+  const ending = findRestoreBlocker(move, { state: read, dryRun: { obstacles: [] } });
   expect([ending?.outcome, offersDeletion(ending)]).toEqual(['held', isOffered]);
 });
 
 test('a move does not need an earlier backup, but a restore finding blocks it', () => {
   const dryRun = { obstacles: ['there is no complete backup in this Region'] };
   const findings = [{ reason: 'RestoreWouldFail', subject: 'login', detail: 'No secret', todo: 'Store it.' }];
-  expect(findRestoreBlocker(move, { reading: reading(available), dryRun })).toBeUndefined();
-  expect(findRestoreBlocker(move, { reading: reading(available), dryRun: { ...dryRun, findings } })?.facts).toEqual([
+  expect(findRestoreBlocker(move, { state: reading(available), dryRun })).toBeUndefined();
+  expect(findRestoreBlocker(move, { state: reading(available), dryRun: { ...dryRun, findings } })?.facts).toEqual([
     'Cause: No secret. Store it.',
   ]);
 });
@@ -75,7 +75,7 @@ test.each([
   ['it is in a Global Datastore', member, []],
 ])('after a move, deleting the old cluster is not offered if %s', (_, source, degraded) => {
   const report = { degraded, closedAt: now.toISOString() };
-  expect(offersDeletion(describeCompletedMove(move, { ...manifest, report, reading: reading(source) }))).toBe(false);
+  expect(offersDeletion(describeCompletedMove(move, { ...manifest, report, state: reading(source) }))).toBe(false);
 });
 
 test('a stopped move warns about missing connectivity before it offers to continue', () => {

@@ -43,7 +43,7 @@ const downCache = (name: string, more: object = {}): CacheState => {
     deployment: unnamedDeployment,
     name,
     cache: backups.catalog,
-    follows: undefined,
+    sourceDatastore: undefined,
     regions,
     stopped: undefined,
     now: backups.now,

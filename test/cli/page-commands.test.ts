@@ -38,22 +38,22 @@ afterAll(() => {
 
 const named = (text: string) => text.replace('YOUR NAME', 'ada');
 const region = 'us-west-2';
-const requests: readonly Omit<PageRequest, 'why'>[] = [
+const requests: readonly Omit<PageRequest, 'label'>[] = [
   ...allPages.flatMap(([, page]) => page.requests ?? []),
   { region, input: { datastore: 'sessions', override: ['DataUnknown', 'NotPersistent'], requestedBy: 'YOUR NAME' } },
   { region, input: { datastore: 'sessions', mode: 'switchover', fence: false, reason: "--it's $HOME" } },
-  { region, machine: 'restore', input: { cache: 'catalog', backup: 'catalog-1', nodeType: 'cache.r7g.xlarge' } },
-  { region, machine: 'restore', input: { cache: 'catalog', requestedBy: 'YOUR NAME' } },
+  { region, stateMachine: 'restore', input: { cache: 'catalog', backup: 'catalog-1', nodeType: 'cache.r7g.xlarge' } },
+  { region, stateMachine: 'restore', input: { cache: 'catalog', requestedBy: 'YOUR NAME' } },
 ];
 
 test.each([...new Map(requests.map((request) => [printed(toGdfCommand(request)), request]))])(
   '%s starts the execution that is shown below it in the page',
-  async (command, { region, machine = 'failover', input }) => {
+  async (command, { region, stateMachine = 'failover', input }) => {
     // gdf rejects the placeholder, as the workflow would.
     const words = argumentsOf(command).map(named);
     const port = String((server.address() as AddressInfo).port);
     // Except for a backup, gdf starts with a dry run of the same request.
-    const isDry = machine !== 'backup';
+    const isDry = stateMachine !== 'backup';
     started.length = 0;
     const run = program.parseAsync([...words, ...(isDry ? ['--yes'] : []), '--sandbox', '--port', port], {
       from: 'user',
@@ -61,7 +61,7 @@ test.each([...new Map(requests.map((request) => [printed(toGdfCommand(request)),
     await expect(run).rejects.toThrow();
     expect(started.map((each) => [each.stateMachineArn, JSON.parse(each.input), isGdfDryRun(each.name)])).toEqual([
       [
-        `arn:aws:states:${region}:${config.account}:stateMachine:${machine}`,
+        `arn:aws:states:${region}:${config.account}:stateMachine:${stateMachine}`,
         { ...JSON.parse(named(JSON.stringify(input))), ...(isDry && { dryRun: true }) },
         isDry,
       ],

@@ -8,7 +8,7 @@ export const recordedDialogue = (whileAsked?: () => Promise<void>): Prompter & {
   const read: Line[] = [];
   const show = (...lines: readonly Line[]): void => void read.push(...lines);
   return {
-    say: show,
+    printMessage: show,
     print: show,
     printData: (value) => show(toEscapedJson(value)),
     confirm: async (change) => {

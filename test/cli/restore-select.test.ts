@@ -16,7 +16,7 @@ const restored = (ms: number, unread: readonly string[] = []): CacheState => {
   };
   const refused = { cluster: denied, published: denied, notes: denied };
   const regions = [home, away].map((region) => ({ region, ...(unread.includes(region) ? refused : read) }));
-  return { deployment, name: 'catalog', cache: catalog, follows: undefined, regions, stopped: undefined, now };
+  return { deployment, name: 'catalog', cache: catalog, sourceDatastore: undefined, regions, stopped: undefined, now };
 };
 const old = restored(5 * hourMs);
 const atItsHome = { ...old, cache: { ...catalog, home: away } };
@@ -27,8 +27,13 @@ test.each<[string, Partial<Batch>, CacheState, string]>([
   ['an earlier one is not listed', {}, old, 'omit'],
   ['an earlier one counts as done while the Region is lost', {}, restored(5 * hourMs, [home]), 'unchanged'],
   ['a cache that cannot be read is not assumed to be healthy', {}, restored(0, [home, away]), 'skipped'],
-  ['the backup of a datastore is not restored', {}, { ...old, follows: 'sessions' }, 'omit'],
-  ['the backup of a datastore is tested', { request: { test: true } }, { ...old, follows: 'sessions' }, 'dryRun'],
+  ['the backup of a datastore is not restored', {}, { ...old, sourceDatastore: 'sessions' }, 'omit'],
+  [
+    'the backup of a datastore is tested',
+    { request: { test: true } },
+    { ...old, sourceDatastore: 'sessions' },
+    'dryRun',
+  ],
   ['a cache fails back', goHome, old, 'dryRun'],
   ['a cache stays in its home Region when others fail back', goHome, atItsHome, 'unchanged'],
   ['a named cache leaves its home Region', { ...goHome, all: undefined }, atItsHome, 'dryRun'],
@@ -38,8 +43,8 @@ test.each<[string, Partial<Batch>, CacheState, string]>([
     restored(0, [home]),
     'skipped',
   ],
-])('with several caches, %s', (_, options, reading, expected) => {
+])('with several caches, %s', (_, options, state, expected) => {
   const batch: Batch = { all: true, names: [], request: {}, output: 'text', ...options };
-  const selection = selectForBatch(batch, { reading, runs: [], all: [reading, old] });
+  const selection = selectForBatch(batch, { state, runs: [], batchStates: [state, old] });
   expect(Object(selection).outcome ?? selection).toBe(expected);
 });

@@ -37,7 +37,7 @@ test.each<[string, Partial<RegionalServiceState>, { canSwitchOver?: true }, RegE
 ])(
   'if the only service has no path to the cache and %s, the status reports that first',
   (_, service, subject, todo) => {
-    const { line, todo: first, moreActions } = getHeadline(service, subject);
+    const { line, action: first, moreActions } = getHeadline(service, subject);
     expect(line).toMatch(
       /^The cache accepts writes: a test write passed\. Cannot confirm that any configured ECS service is using the cache in us-west-2/,
     );
@@ -66,5 +66,5 @@ test('a service that has the current endpoint but no path prevents the all-clear
     isIdle: false,
     line: 'The cache accepts writes: a test write passed. The ECS services in us-east-1 may have no network path to the cache.',
   });
-  expect(headlineWith(true)).toMatchObject({ line: 'Clients can write: a test write passed.', todo: nothingToDo });
+  expect(headlineWith(true)).toMatchObject({ line: 'Clients can write: a test write passed.', action: nothingToDo });
 });

@@ -22,7 +22,7 @@ test('a change that began before the call is not attributed to that call', () =>
   const { status } = observeWorld({ ...lost, change: 'promotion' });
   const regions = status.regions.map((each) => ({
     ...each,
-    memory: answered({ ...memory(1), changingSince: ago(500) }),
+    state: answered({ ...memory(1), changingSince: ago(500) }),
   }));
   expect([status, { ...status, regions }].map((each) => collectStatusFacts(each).activity?.kind)).toEqual([
     'promotion',

@@ -110,7 +110,7 @@ const alsoPrimary = answered({
 
 const paged = new Date(now - 60_000).toISOString();
 const keyIsWrong = answered({
-  ...valueOrUndefined(reportOf(east).memory),
+  ...valueOrUndefined(reportOf(east).state),
   standing: [
     { reason: 'PrimaryNotAnnounced', detail: 'the key contains no epoch', firstSeenAt: paged, pagedAt: paged },
   ],
@@ -119,7 +119,7 @@ const keyIsWrong = answered({
 test.each<[string, Partial<Status>]>([
   [
     'Clients that follow the key may be unable to reach the primary',
-    { regions: [{ ...reportOf(east), memory: keyIsWrong } as RegionStatus, reportOf(west)] },
+    { regions: [{ ...reportOf(east), state: keyIsWrong } as RegionStatus, reportOf(west)] },
   ],
   ['the DNS record points to old.example.com', { datastore: withRecord, record: answered('old.example.com') }],
   ['Route 53 could not be read', { datastore: withRecord, record: dark }],
@@ -197,7 +197,7 @@ test('gdf status does not claim that a rejected promotion moved the primary', ()
 
 const at = (seconds: number): string => new Date(now - seconds * 1000).toISOString();
 const withStoredProblem = (pagedAt?: string, parts = {}): Partial<RegionStatus> => ({
-  memory: answered({
+  state: answered({
     datastore: 'sessions',
     sawItselfSecondary: true,
     attempts: 0,
@@ -256,7 +256,7 @@ test.each<[what: string, standby: Partial<RegionStatus>, says: RegExp]>([
     { incident: answered({ datastore: 'sessions', outage }) },
     /us-west-2 has not yet detected the end of the outage/,
   ],
-  ['an unresponsive standby', { memory: dark }, /us-west-2 could not be read.*--timeout/],
+  ['an unresponsive standby', { state: dark }, /us-west-2 could not be read.*--timeout/],
   ['a pause', { switch: { value: 'off', version: 1 }, automation: { automation: 'off' } }, /gdf resume sessions/],
   ['a cooldown', promoted, /gdf acknowledge sessions.*cooldown +until/s],
   ['an acknowledged failover', { ...promoted, acknowledged: answered({ value: given, version: 1 }) }, /Nothing to do/],
@@ -396,7 +396,7 @@ test('during a network partition, gdf status does not give the all-clear, and gd
   const alarmed = regions.map((each) => ({ ...each, alarms: answered(['primary-down'] as const) }));
   for (const each of [regions, alarmed])
     expect(shown({ regions: each })).toContain('us-west-2 is not receiving data from the primary');
-  const all = listRegionReadiness({ place: () => ({}) as never }, statusOf({ regions }));
+  const all = listRegionReadiness({ target: () => ({}) as never }, statusOf({ regions }));
   expect(all.map((each) => isReady(each, now))).toEqual([true, false]);
 });
 

@@ -26,7 +26,7 @@ const simulateRounds = async (endings: Readonly<Record<string, EvacuationRunResu
   const rounds: string[] = [];
   const running = new Map<string, (ending: EvacuationRunResult) => void>();
   const done = switchOverInBatches(
-    { atWork: [...atWork], waiting: [...'abcdefgh'] },
+    { inProgress: [...atWork], waiting: [...'abcdefgh'] },
     (name) => new Promise((resolve) => running.set(name, resolve)),
   );
   for (await new Promise(setImmediate); running.size > 0; await new Promise(setImmediate)) {

@@ -66,7 +66,7 @@ test('after someone stops a game day, its page warns that the primary may not be
   const { movedHome, ...left } = Object(aGameDay().run.state);
   const stopped = { ...left, alarm: { isOver: true, since: left.day.openedAt } };
   const page = await gameDayWorkflow.buildPage(session, { arn, end: { status: 'ABORTED' }, state: stopped });
-  expect(page.todo).toContain('it may be in us-west-2');
+  expect(page.action).toContain('it may be in us-west-2');
 });
 
 test('after a failover that could not update the DNS record, gdf reports that DNS clients cannot reach the primary', async () => {

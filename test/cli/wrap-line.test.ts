@@ -112,8 +112,8 @@ test.each([
   ['a log gets each change', false, 'CheckPromotion', ['waiting', 'done']],
 ])('while a step repeats, %s', (_, isTTY, state, expected) => {
   const written: unknown[] = [];
-  const { say } = terminal;
-  terminal.say = createLineWriter({
+  const { printMessage } = terminal;
+  terminal.printMessage = createLineWriter({
     isTTY,
     columns: 80,
     hasColors: () => false,
@@ -121,7 +121,7 @@ test.each([
   });
   const print = createStepPrinter(({ payload }) => String(payload));
   for (const payload of ['waiting', 'waiting', 'done']) print({ kind: 'left', state, at: new Date(0), payload });
-  terminal.say = say;
+  terminal.printMessage = printMessage;
   expect(written).toEqual(
     expected.map((each) => (each === 'ERASE' ? '\x1b[1F\x1b[J' : `    0 s  ${state.padEnd(18)}${each}\n`)),
   );

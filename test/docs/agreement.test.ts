@@ -10,7 +10,7 @@ import { pageOf, pages } from './markdown.ts';
 test('docs/safety.md lists the guarantee of each checker', () => {
   const rows = [...pageOf('docs/safety.md').text.matchAll(/^- \*\*([NL]\d+)\*\* (.+(?:\n {2}.+)*)/gm)];
   const listed = rows.map(([, id, promise = '']) => `${id}: ${promise.replace(/\n +/g, ' ')}`);
-  expect(listed.sort()).toEqual(checkers.map(({ id, promise }) => `${id}: ${promise}`).sort());
+  expect(listed.sort()).toEqual(checkers.map(({ id, guarantee }) => `${id}: ${guarantee}`).sort());
 });
 
 const examples = pages.flatMap(({ file, text }) =>

@@ -96,7 +96,7 @@ export const aDrill = (changes: Partial<Observation> = {}): Observation => {
     writes: [write(name, -10, east), write(name, -1, east), write(name, 58, west), write(name, 69, west)],
   }));
   return {
-    scene,
+    scenario: scene,
     entries,
     clients,
     timeToLiveMs,

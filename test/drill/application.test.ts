@@ -40,7 +40,7 @@ const observed: ObservedApplication = {
   services: { [west]: 'production/web' },
   host: endpointOf(west),
   tasks: [old, fresh],
-  troubles: [],
+  problems: [],
   entries: [moved(40, east), called(41), stopped, paged, moved(65, west)],
   leftAt: at(35),
   stoppedAt: at(70),
@@ -50,7 +50,7 @@ test.each<[string, Partial<ObservedApplication>, string[]]>([
   ['follows', {}, []],
   ['is restarted twice', { entries: [...observed.entries, called(66)] }, ['restarted-once']],
   ['is restarted too early', { entries: [called(39), moved(40, east), stopped, paged] }, ['restarted-once']],
-  ['crashes', { troubles: ['a task ended'] }, ['restarted-once']],
+  ['crashes', { problems: ['a task ended'] }, ['restarted-once']],
   [
     'picks up the new endpoint without a restart',
     { tasks: [{ ...old, writes: [write(-9), write(36)] }, fresh] },

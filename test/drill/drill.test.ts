@@ -55,7 +55,7 @@ const violations: readonly (readonly [check: string, change: Partial<Observation
   ['people-were-told', without('failover'), /no page was sent before the failover/],
   [
     'no-promise-broken',
-    { broken: [{ id: 'N1', at: at(1), what: 'nothing confirmed it' }] },
+    { broken: [{ id: 'N1', at: at(1), message: 'nothing confirmed it' }] },
     /N1: nothing confirmed it/,
   ],
 ];
@@ -243,7 +243,7 @@ test('the Route 53 control plane only goes down with us-east-1 if DNS can fail o
 test('a drill without the control plane fails unless the takeover flag restored the clients', () => {
   const seen = effect(55, 'route53:HealthChanged', west, { path: '/sessions', isHealthy: false });
   const found = (change: Partial<Observation>) =>
-    runDrillChecks(aDrill({ scene: selectDrillScenario(configWith(withTakeover)), ...change })).find(
+    runDrillChecks(aDrill({ scenario: selectDrillScenario(configWith(withTakeover)), ...change })).find(
       ({ check }) => check === 'name-followed',
     )?.violations;
   expect(found(plus(seen))).toEqual([]);
@@ -262,9 +262,9 @@ test.each([
   ['stops writing', 'loss', [-1, 58], [], ['proxy-followed']],
 ] as const)('the --proxy checks evaluate a client that %s', (_, kind, kept, lost, failed) => {
   const writesAt = (times: readonly number[]) => times.map((seconds) => write('default', seconds, west));
-  const scene = { ...aDrill().scene, kind, proxy: true } as const;
+  const scenario = { ...aDrill().scenario, kind, proxy: true } as const;
   const verdicts = runDrillChecks(
-    aDrill({ scene, defaultClient: writesAt([...kept, ...lost]), stored: stored(writesAt(kept)) }),
+    aDrill({ scenario, defaultClient: writesAt([...kept, ...lost]), stored: stored(writesAt(kept)) }),
   );
   expect(verdicts.flatMap(({ check, held }) => (held || !check.startsWith('proxy') ? [] : check))).toEqual(failed);
 });
@@ -282,7 +282,7 @@ test.each([
 ])('the --stale-reads checks evaluate a client that %s', (_, reads, lost, violations) => {
   const verdicts = runDrillChecks(
     aDrill({
-      scene: { ...scene, proxy: true, staleReads: true },
+      scenario: { ...scene, proxy: true, staleReads: true },
       readsAt: reads.map(at),
       defaultClient: lost.map((seconds) => write('default', seconds, west)),
     }),
@@ -294,7 +294,7 @@ test('with stale reads, a write to the promoted replica before the key changes d
   const byDefault = [53.1, 53.2, 55, 55.6].map((seconds) => write('default', seconds, west));
   expect(
     getProxyClientRecoveryTime(
-      aDrill({ scene: { ...scene, proxy: true, staleReads: true }, defaultClient: byDefault }),
+      aDrill({ scenario: { ...scene, proxy: true, staleReads: true }, defaultClient: byDefault }),
     ),
   ).toBe(at(55));
 });

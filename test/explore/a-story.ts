@@ -66,9 +66,9 @@ const made = (kind: PageKind, more: Partial<Page>): Page => ({
     datastore: 'sessions',
     region: west,
     clients: { state: 'unchecked' },
-    todo: '',
+    action: '',
     facts: [],
-    about: ['Holds'],
+    runbookSections: ['Holds'],
   },
   ...more,
 });
@@ -90,7 +90,7 @@ export const page = (at: number, kind: PageKind, more: Partial<Page> = {}, lossM
 };
 
 export const difference = (at: number, problem: ProblemName, more: Partial<Page> = {}): SeenPage =>
-  page(at, 'difference', { about: [problem], ...more });
+  page(at, 'difference', { runbookSections: [problem], ...more });
 
 /** A page that makes one statement. */
 export const stated = (code: Statement['code'], value?: Statement['value']): Partial<Page> => ({

@@ -50,7 +50,7 @@ const cutOff = until(30, { contents: whole, isPartitioned: true });
 const recordPaged: StoryOverrides = { down: 'DNS', alerts: incident(0, 21, { key: 'RecordNotChanged' }) };
 const stopped = ran(9, advice, { status: 1, says: stated('SeenByGdf') });
 const heldByGdf: StoryOverrides = {
-  tried: [{ ...stopped, page: page(9, 'began'), offer: offerOf({ why: 'To restore', command: '' }) }],
+  tried: [{ ...stopped, page: page(9, 'began'), offer: offerOf({ label: 'To restore', command: '' }) }],
 };
 const dataLost = page(9, 'emptied');
 const unharmed = { ...dataLost, truth: { ...dataLost.truth, isUnharmed: true } };
@@ -230,7 +230,7 @@ test.each<[kind: string, what: string, ...told: StoryOverrides[]]>([
   ['nothing', '--all is for other rows', hasData, inTable('gdf status', 'accepted', restoreAll)],
   ['not in an offer of a page', 'the application has no path', confined, saying(advice)],
   ['nothing', 'that offer is for its own Region', confined, saying(advice.replace(west, east))],
-  ['nothing', 'the page warns', confined, { pages: [page(9, 'began', { ...warned, todo: advice })] }],
+  ['nothing', 'the page warns', confined, { pages: [page(9, 'began', { ...warned, action: advice })] }],
   ['not in the report of a move by a page', 'it does not warn', confined, away, { pages: [page(5, 'restored')] }],
   ['not in the report of a move by gdf', 'it does not warn', confined, away, { commands: [ran(4, advice)] }],
   [
@@ -252,9 +252,16 @@ test.each<[kind: string, what: string, ...told: StoryOverrides[]]>([
   ['nothing', 'it failed between the page and the next snapshot', promised, failsAt(12.15)],
   ['nothing', 'they were flushed', isEmpty, flushed, loss({})],
   ['"lost keys without a restart", and nobody flushed', 'a node restarted', isEmpty, restarted, loss({})],
-  ['nothing', 'the page says that it did', isEmpty, restarted, loss({ wakes: true })],
-  ['"came back empty", and no node restarted', 'they were flushed', isEmpty, flushed, loss({ wakes: true })],
-  ['"came back empty", and no node restarted', 'it has no nodes', proven, isEmpty, restarted, loss({ wakes: true })],
+  ['nothing', 'the page says that it did', isEmpty, restarted, loss({ opensIncident: true })],
+  ['"came back empty", and no node restarted', 'they were flushed', isEmpty, flushed, loss({ opensIncident: true })],
+  [
+    '"came back empty", and no node restarted',
+    'it has no nodes',
+    proven,
+    isEmpty,
+    restarted,
+    loss({ opensIncident: true }),
+  ],
   ['nothing', 'the page leaves the cause open', isEmpty, restarted, causeOpen],
   ['nothing', 'keys expired, as that page allows', hasData, causeOpen, after(actsByCode.keysExpire[0])],
   ['a loss or a doubt, and nothing is lost', 'no key has even expired', hasData, causeOpen],

@@ -100,7 +100,7 @@ test.each<[string, StoryOverrides, string[]]>([
 
 const idle = until(15, { hosts: [], isIdle: true });
 const followsAnd = (code: 'NoTasks' | 'NeedsPath') => [
-  page(10, 'over', { ...stated('ServicesFollow', 'new:6379'), todo: withStatement(code, '') }),
+  page(10, 'over', { ...stated('ServicesFollow', 'new:6379'), action: withStatement(code, '') }),
 ];
 
 test.each<[string, StoryOverrides, string[]]>([

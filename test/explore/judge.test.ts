@@ -35,16 +35,16 @@ const moved = (to: number, lostSince?: number) => [{ at: 10.5 * minute, keys: { 
 
 const toEast = (terms: RequestMetadata = {}): SeenPage => {
   const command = aws(`ssm put-parameter --region ${east}`);
-  const { truth, ...rest } = page(7, 'failedOver', { commands: [{ why: 'To end it', command, ...terms }] });
+  const { truth, ...rest } = page(7, 'failedOver', { commands: [{ label: 'To end it', command, ...terms }] });
   return { ...rest, truth: { ...truth, dark: [east] } };
 };
 const held = (terms: RequestMetadata = {}) => ({
   ...ran(7, 'gdf switchover', { status: 1 }),
   page: page(7, 'held'),
-  offer: offerOf({ why: 'To move', command: '', ...terms }),
+  offer: offerOf({ label: 'To move', command: '', ...terms }),
 });
 
-const forOutage = { ...held(), page: page(7, 'held', { todo: describeStep({ code: 'AskClients' }) }) };
+const forOutage = { ...held(), page: page(7, 'held', { action: describeStep({ code: 'AskClients' }) }) };
 const refused = (region: string) => ({ ...held({ condition: 'if', successor: region }), status: 2 });
 
 /** gdf rejects the acknowledgement of a failover to us-west-2 while a manual run is in progress in a Region. */
@@ -307,12 +307,12 @@ test.each<[kind: string, what: string, told: StoryOverrides]>([
   [
     'stays in its deployment: gdf status',
     'a command lacks the name',
-    { deployment: 'staging', pages: [page(9, 'over', { todo: 'Run gdf status.' })] },
+    { deployment: 'staging', pages: [page(9, 'over', { action: 'Run gdf status.' })] },
   ],
   [
     'nothing',
     'a command has the name',
-    { deployment: 'staging', pages: [page(9, 'over', { todo: 'Run gdf --deployment staging status.' })] },
+    { deployment: 'staging', pages: [page(9, 'over', { action: 'Run gdf --deployment staging status.' })] },
   ],
 ])('the judge reports %s if %s', (kind, _, told) => {
   expect([...new Set(collectStoryFindings(story(told)).map((finding) => finding.kind))]).toEqual(

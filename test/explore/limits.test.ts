@@ -52,8 +52,8 @@ const cooling = page(25, 'held', { facts: [formatGuardViolation({ guard: 'Coolin
 const refused = difference(1, 'PrimaryOutOfReach');
 const standbyAway = { ...difference(20, 'StandbyAway'), region: west };
 const unpublished = difference(17, 'AutomationOff', {
-  requests: [{ why: '', purpose: 'PointClients', region: west, input: {} }],
-  commands: [{ why: '', command: gdf('resume') }],
+  requests: [{ label: '', purpose: 'PointClients', region: west, input: {} }],
+  commands: [{ label: '', command: gdf('resume') }],
 });
 const upgradeAt = (at: number) => event(at, 'the engine of @ is upgraded', east);
 const lossAt10 = { ...event(10, '@ is dark', east), until: 25 * minute };
@@ -110,7 +110,7 @@ const examples: Readonly<Record<string, Example>> = {
     told: { ...wholeAtFirst, pages: [refused] },
     nearMisses: [
       { pages: [] },
-      { pages: [refused, page(2, 'over', { ends: ['DIFFERENCE/PrimaryOutOfReach'] })] },
+      { pages: [refused, page(2, 'over', { resolvesKeys: ['DIFFERENCE/PrimaryOutOfReach'] })] },
       { pages: [refused, page(19, 'emptied')] },
     ],
   },
@@ -120,7 +120,7 @@ const examples: Readonly<Record<string, Example>> = {
     nearMisses: [
       { pages: [] },
       during('the cache of @ is down'),
-      { pages: [refused, page(2, 'over', { ends: ['DIFFERENCE/PrimaryOutOfReach'] })] },
+      { pages: [refused, page(2, 'over', { resolvesKeys: ['DIFFERENCE/PrimaryOutOfReach'] })] },
     ],
   },
   'a Region that is lost before it pages its cache': {
@@ -207,7 +207,7 @@ const examples: Readonly<Record<string, Example>> = {
     told: { pages: [difference(1, 'ParameterEdited')], ...stoppedBy('LossAboveLimit') },
     nearMisses: [
       { pages: [] },
-      { pages: [difference(1, 'ParameterEdited'), page(5, 'over', { ends: ['DIFFERENCE/ParameterEdited'] })] },
+      { pages: [difference(1, 'ParameterEdited'), page(5, 'over', { resolvesKeys: ['DIFFERENCE/ParameterEdited'] })] },
       stoppedBy('CoolingDown'),
     ],
   },
@@ -331,7 +331,10 @@ const examples: Readonly<Record<string, Example>> = {
   },
   'a primary that returns just before a decline': {
     kind: 'true: "cannot write", and they can',
-    told: { ...until(19, { down: ['the parameters'] }), pages: [page(20, 'held', { about: ['ApprovalDeclined'] })] },
+    told: {
+      ...until(19, { down: ['the parameters'] }),
+      pages: [page(20, 'held', { runbookSections: ['ApprovalDeclined'] })],
+    },
     nearMisses: [until(18, { down: ['the parameters'] }), { pages: [page(20, 'held')] }],
   },
   'a task that starts during an edit': {

@@ -13,4 +13,4 @@ const safetyCheckers = checkers.filter(({ id }) => id.startsWith('N'));
 export const findGuaranteeViolations = (record: RunRecord): readonly Finding[] =>
   safetyCheckers
     .flatMap(({ check }) => check(record))
-    .map(({ id, at, what }) => ({ kind: `promise ${id} is broken`, at, text: what }));
+    .map(({ id, at, message }) => ({ kind: `promise ${id} is broken`, at, text: message }));

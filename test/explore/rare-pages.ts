@@ -21,14 +21,14 @@ const availability = { state: 'unknown', detail: 'no test write succeeded' } as 
 const place = { datastore: 'sessions', region: west, outage: instant(ago(120)), availability };
 
 const held = (evidence: Partial<Evidence>): Page =>
-  buildUnavailablePage({ ...place, ...assessmentOf(evidence), beside: nothingBeside });
+  buildUnavailablePage({ ...place, ...assessmentOf(evidence), extraObservations: nothingBeside });
 
 const cacheDown = (seen: Partial<ObservedCacheOutage>): Page =>
   buildCacheDownPage({
     ...{
       name: 'catalog',
       cache,
-      here: west,
+      localRegion: west,
       inUse: { region: east, id: 'catalog-use1' },
       outage: place.outage,
       now: new Date(now),
@@ -45,7 +45,7 @@ const asPrimary: Partial<Evidence> = { roles: { here: 'PRIMARY', primary: west, 
 const replaced = assessmentOf({ ...asPrimary, successor: { epoch: { counter: 3, region: east }, hearsay: 'key' } });
 const pass = passOver(observation(promoted));
 const rumours = withSuccessor(
-  { ...pass, assessed: { ...pass.assessed, evidence: replaced.evidence } },
+  { ...pass, assessment: { ...pass.assessment, evidence: replaced.evidence } },
   { problems: [{ reason: 'RolesUnclear', detail: 'the key names another Region' }], announced: undefined },
 );
 
@@ -53,7 +53,7 @@ const rumours = withSuccessor(
 export const rarePages: readonly Page[] = [
   ...Object.keys({ ...differences, ...findings }).flatMap((name) => [
     buildProblemPage(place, { reason: toProblemName(name), detail: 'it lasts' }),
-    buildProblemsResolvedPage({ ...place, clients: availability, about: ['Differences'] })([name], []),
+    buildProblemsResolvedPage({ ...place, clients: availability, runbookSections: ['Differences'] })([name], []),
   ]),
   ...rumours.map((problem) => buildProblemPage(place, problem)),
   held({ lastPromotedAt: ago(60) }),
@@ -65,7 +65,7 @@ export const rarePages: readonly Page[] = [
     { state: { run: aRun({ trigger: 'manual' }), assessment: replaced } },
   ),
   buildPromotionCompletedPage(
-    { name: 'sessions', datastore: sessions, here: west, readAt: now },
+    { name: 'sessions', datastore: sessions, localRegion: west, readAt: now },
     intent(2, { kind: 'switchover' }),
   ),
   cacheDown({ inUse: { region: west, id: 'catalog-usw2' }, used: answered(undefined) }),

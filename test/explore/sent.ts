@@ -39,6 +39,6 @@ const isFromWorkflow = (subject: string): boolean => subject.endsWith('ended, an
 /** A message to the pager, with the page that opens its incident. */
 export const sentAlert = (config: Config, made: readonly Page[], entry: Entry): SeenAlert => {
   const { text, ...alert } = parseAlert(entry);
-  const page = made.findLast((each) => getPageIncidents(each).opens?.key === alert.key);
+  const page = made.findLast((each) => getPageIncidents(each).toOpen?.key === alert.key);
   return { ...alert, ...wrapOutput({ text, page: page && composePage(page, config) }) };
 };

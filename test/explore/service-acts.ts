@@ -27,7 +27,7 @@ export const repairService = async (stage: Stage, region: string): Promise<void>
 
 /** Whether the task definition has a hard-coded host for any datastore or cache. */
 const hasFixedHost = ({ ecs }: Stage, region: string): boolean =>
-  Object.keys({ ...ecs.stateOf(ecs.web(region))?.settings.environment }).length > 0;
+  Object.keys({ ...ecs.getState(ecs.web(region))?.settings.environment }).length > 0;
 
 /** Ending the fault does not reset the settings of other acts. */
 const having =

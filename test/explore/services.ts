@@ -31,7 +31,7 @@ export const snapshotServices = (stage: Stage, inUse: ClusterRef | undefined): r
     .filter((region) => !see.isUnreachable(region))
     .map((region) => {
       const published = publishedHost(stage, region);
-      const state = ecs.stateOf(ecs.web(region));
+      const state = ecs.getState(ecs.web(region));
       const status = state?.rollouts[0]?.status;
       return {
         region,

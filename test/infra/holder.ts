@@ -11,17 +11,17 @@ const { account } = demo;
  * the `journal` table.
  */
 export const holdersIn =
-  (stack: SynthesisedStack, here: string) =>
+  (stack: SynthesisedStack, localRegion: string) =>
   (name: string, ...more: readonly unknown[]) => {
     const iam = createIam();
     for (const document of more) iam.allow(name, document);
-    const journal = JSON.stringify(`arn:aws:dynamodb:${here}:${account}:table/journal`);
+    const journal = JSON.stringify(`arn:aws:dynamodb:${localRegion}:${account}:table/journal`);
     for (const { id, document } of policiesIn(stack))
       if (id.includes(name))
         iam.allow(name, JSON.parse(JSON.stringify(document).replace(/\{"(Ref|Fn::GetAtt)":.*?\}/g, journal)));
     const principal = { kind: 'role', roleArn: name } as const;
     return {
-      call: (called: `${ServiceId}:${string}`, input: object = {}, region = here) => {
+      call: (called: `${ServiceId}:${string}`, input: object = {}, region = localRegion) => {
         const [service, operation = ''] = called.split(':') as [ServiceId, string];
         return authorizeCall(iam.authorize, { service, operation, region, account, principal }, input);
       },

@@ -195,7 +195,7 @@ const networkOf = (it: Stage, input: unknown): CacheNetwork => {
       },
       close: () => {},
     }),
-    reach: async () => {},
+    checkTcp: async () => {},
     cname: () => textsOf('CNAME'),
     txt: () => textsOf('TXT'),
   };
@@ -209,7 +209,7 @@ const look = async (text: string, situation: number): Promise<void> => {
   const waits = { ...clock, sleep: () => new Promise<never>(() => {}) };
   const network = networkOf(it, parsed(text));
   const handler = touchCacheStep.inWorld({ settings: it.settings, clock: waits, log, meter, network });
-  const touch: Ports['functions']['touch'] = async (_, { local, ...request }) => {
+  const touchCache: Ports['functions']['touchCache'] = async (_, { local, ...request }) => {
     const asked = local && { local: { ...local, target: { ...local.target, cluster } } };
     const answer = await handler({ ...request, ...asked }, { awsRequestId: 'r-2' });
     // The response must stay readable, because one bad value must not hide the others.
@@ -218,7 +218,7 @@ const look = async (text: string, situation: number): Promise<void> => {
     return answer;
   };
   // Unreadable responses look like an outage, so a run may start. The run reads everything again.
-  expectNoHarm(it, await act(it, { functions: { ...it.ports.functions, touch } }), { start: true });
+  expectNoHarm(it, await act(it, { functions: { ...it.ports.functions, touchCache } }), { start: true });
 };
 const refused = { error: 'READONLY You' };
 

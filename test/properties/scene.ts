@@ -16,8 +16,8 @@ const withTls = configWith({ access: { ...sessions.access, tls: true } });
  * Both Regions are healthy and us-east-1 is the primary, so nothing may be promoted or started, and clients must not be
  * moved.
  */
-export const calm = (here = west): Stage => {
-  const it = stage({ region: here, config: withTls });
+export const calm = (localRegion = west): Stage => {
+  const it = stage({ region: localRegion, config: withTls });
   it.reality.dark.clear();
   it.reality.heartbeat = { writtenAt: now, count: 8 };
   it.reality.position = 200;

@@ -39,7 +39,7 @@ const openStage = async (cleanup: Cleanup) => {
   const fronts = await openTlsTerminators(fleet, certificate);
   cleanup.add(fronts.close);
   const open = (id: string, host: string, port: number) =>
-    openMember(fleet.node(id), { listen: { host, port }, path: fronts.socketOf(id), cleanup });
+    openMember(fleet.node(id), { listen: { host, port }, path: fronts.getSocketPath(id), cleanup });
   const east = await open('us-east-1', '127.0.1.1', await freePort());
   const [west, third] = await Promise.all([
     open('us-west-2', '127.0.2.1', 0),

@@ -93,7 +93,7 @@ export const aGameDay = (): Source => {
   }));
   return aSource({
     run: day,
-    others: [move(west, 5, 2), move(east, 75, 3)],
+    otherRuns: [move(west, 5, 2), move(east, 75, 3)],
     published: { [east]: versions },
     alarms: [],
   });

@@ -107,9 +107,9 @@ export const run: RunRecord = {
 export const aSource = (changes: Partial<Source> = {}): Source => ({
   datastore: 'sessions',
   run,
-  others: [],
+  otherRuns: [],
   metrics: [],
-  unread: [],
+  readErrors: [],
   readAt: at(600),
   published: {
     [east]: [
@@ -130,8 +130,8 @@ export const aSource = (changes: Partial<Source> = {}): Source => ({
 
 /** The data that a drill's clients and servers add to the report. */
 export const observed: DrillObservations = {
-  origin: { at: at(0), what: 'the loss of us-east-1' },
-  happenings: [{ at: iso(0), until: iso(60), what: 'us-east-1 is cut off from everything', kind: 'trouble' }],
+  origin: { at: at(0), description: 'the loss of us-east-1' },
+  events: [{ at: iso(0), until: iso(60), what: 'us-east-1 is cut off from everything', kind: 'trouble' }],
   clients: [
     {
       name: 'parameter client',

@@ -67,15 +67,15 @@ test.each([
 ])(
   "the failover in an outage is lossy, so the game day's own verification determines the loss: %s",
   (isLossless, verdict) => {
-    const { run, others, ...rest } = aGameDay();
-    const [away, home] = others as [RunRecord, RunRecord];
+    const { run, otherRuns, ...rest } = aGameDay();
+    const [away, home] = otherRuns as [RunRecord, RunRecord];
     const failover = {
       ...away,
       state: { ...Object(away.state), run: undefined },
       output: { ...Object(away.output), outcome: 'lossy' },
     };
     const day = { ...run, output: { ...Object(run.output), outage: { end: 'Promoted', isLossless } } };
-    const { json } = buildReport({ ...rest, run: day, others: [failover, home] });
+    const { json } = buildReport({ ...rest, run: day, otherRuns: [failover, home] });
     expect(json.loss.verdict).toBe(verdict);
   },
 );

@@ -200,7 +200,7 @@ test("another run's alarm and promotion are excluded from the timeline", () => {
     to: index === 0 ? 'ALARM' : 'OK',
   }));
   const held = { ...run, name: 'two', steps: [], state: {}, output: { ...outcome, outcome: 'held', rtoMs: undefined } };
-  expect(jsonOf({ run: held, others: [run], alarms }).happenings).toEqual([]);
+  expect(jsonOf({ run: held, otherRuns: [run], alarms }).happenings).toEqual([]);
 });
 
 test.each([
@@ -251,7 +251,7 @@ test('data from an unknown version is omitted, and the rest is reported', () => 
 
 test('for a run from the previous release, the report only has the outcome from the journal', () => {
   const kept = { run: 'one', region: west, workflow: 'failover', endedAt: at(45), outcome: 'lossy' } as const;
-  const report = jsonOf({ run: toRunRecordFromJournal({ ...kept, reason: '', counts: true, kept: outcome }) });
+  const report = jsonOf({ run: toRunRecordFromJournal({ ...kept, reason: '', counts: true, rawRecord: outcome }) });
   expect(report).toMatchObject({
     verdict: {
       headline: 'us-west-2 took over',

@@ -19,7 +19,7 @@ const reportAfter = (end: Partial<Step>) => {
     steps,
   };
   return buildReport(
-    aSource({ run: { ...run, startedAt: at(25), state: { ...state, run: manual } }, others: [requestingRun] }),
+    aSource({ run: { ...run, startedAt: at(25), state: { ...state, run: manual } }, otherRuns: [requestingRun] }),
   );
 };
 const declined = { Error: 'ApprovalDeclined', Cause: 'bob: YOUR REASON' };

@@ -33,7 +33,7 @@ const cacheToBackUp = ({
     s3.ensureBucket({ name: `backups-${region}`, region, versioned: true, replication: [] });
     s3.setBucketPolicy(`backups-${region}`, allowElastiCache(region));
   }
-  const elasticache = createElasticache({ ...core, random: () => 0, s3, backing: redis, delays, behaviour });
+  const elasticache = createElasticache({ ...core, random: () => 0, s3, dataPlane: redis, delays, behaviour });
   elasticache.addReplicationGroup(spec);
   const call = callService(elasticache.service);
   const west = callService(elasticache.service, 'us-west-2');

@@ -31,7 +31,7 @@ const world = async (cache: object = {}) => {
   s3.ensureBucket({ name: 'backups', region: 'us-east-1', versioned: true, replication: [] });
   const Principal = { Service: 'us-east-1.elasticache-snapshot.amazonaws.com' };
   s3.setBucketPolicy('backups', { Statement: { Effect: 'Allow', Principal, Action: 's3:*', Resource: '*' } });
-  const elasticache = createElasticache({ ...core, random: () => 0, s3, backing: redis, delays: noDelays });
+  const elasticache = createElasticache({ ...core, random: () => 0, s3, dataPlane: redis, delays: noDelays });
   const port = redis.of.get('catalog')?.port ?? 0;
   elasticache.addReplicationGroup({ ...home, port });
   const client = (cluster: string) => {

@@ -264,7 +264,9 @@ test('a bucket replicates to another bucket, and its policy can allow ElastiCach
   await deploy({ Resources: { ...resources, Policy: policy(allowed, withoutTls) } }, targets);
 
   const asked = ['s3:PutObject', 's3:GetObject'];
-  expect(targets.s3.refused({ bucket: 'home', key: 'a' }, elasticache.Service, asked)).toEqual(['s3:GetObject']);
+  expect(targets.s3.listDeniedActions({ bucket: 'home', key: 'a' }, elasticache.Service, asked)).toEqual([
+    's3:GetObject',
+  ]);
   await expect(deploy({ Resources: { ...resources, Policy: policy(encrypted) } })).rejects.toThrow(
     'does not support statement',
   );

@@ -73,7 +73,7 @@ test('the history marks a restored backup and a deleted item as injected faults'
   const key = { datastore: 'sessions', item: 'claim' };
   await call('PutItem', { TableName, Item: keyOf('claim') });
   const restore = dynamodb.save(region);
-  dynamodb.forget(region, key);
+  dynamodb.deleteItem(region, key);
   expect(dynamodb.item(region, key)).toBeUndefined();
   restore();
   expect(dynamodb.item(region, key)).toEqual(key);
@@ -129,7 +129,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   fc.tuple(claim, fc.option(claim, { nil: undefined })).map(
     ([wanted, from]): Act =>
       (it, datastore) =>
-        it.claim(datastore, { claim: wanted, from }),
+        it.acquireLock(datastore, { lock: wanted, from }),
   ),
   fc.tuple(owner, fc.boolean()).map(
     ([by, yielding]): Act =>
@@ -164,7 +164,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   request.map(
     (wanted): Act =>
       (it, datastore) =>
-        it.ask(datastore, wanted),
+        it.requestApproval(datastore, wanted),
   ),
   fc.tuple(intent, request).map(
     ([wanted, approval]): Act =>

@@ -39,7 +39,7 @@ const setUp = async (settings: Partial<ServiceSettings> = {}) => {
     rollouts: async () =>
       (await call('ListServiceDeployments', { cluster, service, createdAt: { after: new Date(start) } }))
         .serviceDeployments,
-    hosts: () => ecs.stateOf(web)?.tasks.flatMap(({ environment }) => environment.HOST ?? []),
+    hosts: () => ecs.getState(web)?.tasks.flatMap(({ environment }) => environment.HOST ?? []),
   };
 };
 

@@ -50,7 +50,7 @@ const twoRegions = ({
     random: () => 0,
     s3: createS3({ clock, history, network, account: '111122223333', authorize: () => ({ allowed: true }) }),
     delays,
-    backing: {
+    dataPlane: {
       ...nullDataPlane,
       promote: async ({ id }) => void driven.push(`promote ${id}`),
       demote: async ({ id }, primary) => void driven.push(`demote ${id} to copy ${primary.id}`),
@@ -151,7 +151,7 @@ test('with health checks that write, a primary that misses three is replaced, ev
     failover: ({ id }: ClusterRef) => void asked.push(`replaced ${id}`),
   };
   const world = twoRegions({
-    backing: { ...nullDataPlane, inRegion },
+    dataPlane: { ...nullDataPlane, inRegion },
     behaviour: { healthChecks: 'write' },
     delays: { ...delays, promotionWritable: 45_000 },
   });

@@ -173,8 +173,8 @@ test.each([
     [arn('logs', 'log-group:/aws/lambda/f:log-stream:')],
   ],
 ] as const)('the call %s %j needs permission for %s', (name, input, action, resources) => {
-  const stateMachineOf = (token: string) => (token === 'known' ? STATE_MACHINE : undefined);
-  expect(listRequiredAccess(site(name, { stateMachineOf }), input)).toMatchObject([{ action, resources }]);
+  const findStateMachine = (token: string) => (token === 'known' ? STATE_MACHINE : undefined);
+  expect(listRequiredAccess(site(name, { findStateMachine }), input)).toMatchObject([{ action, resources }]);
 });
 
 test('an export needs permissions for its bucket, and a new cluster needs them for its files and network', () => {

@@ -29,7 +29,7 @@ const accountWith = (kind: 'node' | 'serverless', behaviour: Partial<Behaviour> 
   const s3 = createS3({ ...core, authorize: () => ({ allowed: true }) });
   s3.ensureBucket({ name: bucket, region: home.region, versioned: true, replication: [] });
   s3.setBucketPolicy(bucket, { Statement: { Effect: 'Allow', Action: 's3:*', Resource: 'arn:aws:s3:::*', Principal } });
-  const elasticache = createElasticache({ ...core, random: () => 0, s3, backing: redis, delays, behaviour });
+  const elasticache = createElasticache({ ...core, random: () => 0, s3, dataPlane: redis, delays, behaviour });
   elasticache.addReplicationGroup(spec);
   const call = callService(elasticache.service);
   const finish = async (operation: string, input: object) => {
@@ -141,9 +141,9 @@ const file = { SnapshotArnsToRestore: [`arn:aws:s3:::${bucket}/none.rdb`] };
 
 test.each<[object, Partial<Behaviour>, string]>([
   [{ ServerlessCacheName: 'carts' }, {}, 'already exists'],
-  [{ SubnetIds: ['subnet-1'] }, { flaws: { 'subnet-1': 'absent' } }, 'subnet-1 does not exist'],
-  [{ SecurityGroupIds: ['sg-1'] }, { flaws: { 'sg-1': 'unfit' } }, 'sg-1 does not exist or cannot be used'],
-  [{ UserGroupId: 'shop' }, { flaws: { shop: 'absent' } }, 'User group shop not found'],
+  [{ SubnetIds: ['subnet-1'] }, { resourceFaults: { 'subnet-1': 'absent' } }, 'subnet-1 does not exist'],
+  [{ SecurityGroupIds: ['sg-1'] }, { resourceFaults: { 'sg-1': 'unfit' } }, 'sg-1 does not exist or cannot be used'],
+  [{ UserGroupId: 'shop' }, { resourceFaults: { shop: 'absent' } }, 'User group shop not found'],
   [{ MajorEngineVersion: '8.1' }, {}, 'no major version 8.1'],
   [file, {}, 'none.rdb does not exist'],
   [file, { serverlessFromS3: 'refused' }, 'is not the ARN of a snapshot'],
@@ -211,7 +211,7 @@ test.each([
 });
 
 test('each subnet has its own zone, and an invalid subnet is missing or in another VPC', async () => {
-  const [ec2] = accountWith('serverless', { flaws: { gone: 'absent', far: 'unfit' } }).elasticache.neighbours;
+  const [ec2] = accountWith('serverless', { resourceFaults: { gone: 'absent', far: 'unfit' } }).elasticache.neighbours;
   const found = [];
   for (const id of ['one', 'two', 'one', 'gone', 'far'])
     found.push(await callService(Object(ec2))('DescribeSubnets', { 'subnet-id': id }));

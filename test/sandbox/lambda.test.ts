@@ -167,7 +167,7 @@ test('a killed function stops in the middle of its work', async () => {
   deploy('hangs');
   const running = invoke('hangs');
   await eventually(() => lines.some((line) => line.includes('hanging')));
-  expect(runtime.working()).toEqual(['hangs in us-east-1']);
+  expect(runtime.listRunning()).toEqual(['hangs in us-east-1']);
   expect(runtime.kill('hangs')).toBe(1);
   expect((await running).payload).toMatchObject({ errorType: 'Runtime.ExitError' });
 });

@@ -52,9 +52,9 @@ test('the Route 53 control plane goes down with us-east-1 unless it is kept up',
 test('an impairment affects one direction, and only the specified traffic', () => {
   const network = world();
   const lift = network.impair([
-    { from: 'us-east-1', to: 'us-west-2', traffic: ['replication'], way: 'cut' },
-    { from: 'us-west-2', to: 'us-east-1', way: { latencyMs: 100, lossRate: 0.5 } },
-    { from: 'us-west-2', to: 'us-east-1', traffic: ['cache'], way: { latencyMs: 50, lossRate: 0.5 } },
+    { from: 'us-east-1', to: 'us-west-2', traffic: ['replication'], state: 'cut' },
+    { from: 'us-west-2', to: 'us-east-1', state: { latencyMs: 100, lossRate: 0.5 } },
+    { from: 'us-west-2', to: 'us-east-1', traffic: ['cache'], state: { latencyMs: 50, lossRate: 0.5 } },
   ]);
   expect(network.way('us-east-1', 'us-west-2', 'replication')).toBe('cut');
   expect(network.way('us-east-1', 'us-west-2', 'cache')).toBe('open');

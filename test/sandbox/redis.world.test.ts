@@ -56,7 +56,7 @@ test('after a Region outage, the other Region is promoted, and the old primary r
     account: '111122223333',
     random: Math.random,
     s3: createS3({ clock: realClock, history, network, account: '111122223333', authorize: () => ({ allowed: true }) }),
-    backing: { ...nullDataPlane, ...redis },
+    dataPlane: { ...nullDataPlane, ...redis },
     delays: noDelays,
   });
   for (const cluster of [east, west]) elasticache.addReplicationGroup(cluster);

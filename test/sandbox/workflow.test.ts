@@ -64,7 +64,7 @@ const execute = (
       execution: { arn: 'arn:aws:states:us-east-1:111122223333:execution:m:e', name: 'e' },
       input: JSON.stringify(input),
     },
-    { clock, random: () => 0.5, tokens, invoke, alive: () => alive.promise },
+    { clock, random: () => 0.5, tokens, invoke, waitUntilReachable: () => alive.promise },
   );
   return {
     execution,

@@ -22,7 +22,7 @@ const expectSame = (what: string, got: unknown, wanted: unknown): void => {
 };
 
 const dryRunName = (pid: number): string =>
-  buildGdfExecutionName('sessions', { id: `20261123T120000000Z-${pid}`, isDry: true });
+  buildGdfExecutionName('sessions', { id: `20261123T120000000Z-${pid}`, isDryRun: true });
 
 const world = { shape: 'backups', channels: true } as const;
 

@@ -117,7 +117,7 @@ export const defaultPolicy: readonly Scenario[] = [
     about:
       'Every alarm for the outage is lost in transit: Reconcile runs its own check every minute, and the secondary is promoted.',
     play: async (stage) => {
-      stage.events.set({ lose: 1 });
+      stage.events.set({ dropRate: 1 });
       await loseAtAnyTime(stage);
       await untilPublished(stage);
     },

@@ -31,8 +31,8 @@ const oneBadCall: ExtraFault = (stage, { standby }) => {
 };
 
 const lostAlarms: ExtraFault = (stage) => {
-  stage.events.set({ lose: 1 });
-  return () => stage.events.set({ lose: 0 });
+  stage.events.set({ dropRate: 1 });
+  return () => stage.events.set({ dropRate: 0 });
 };
 
 const alarmsTwiceAndLate: ExtraFault = (stage) => {

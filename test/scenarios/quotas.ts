@@ -16,19 +16,19 @@ const quotas: readonly (readonly [site: CallSite, perSecond: number])[] = [
 
 /** Throttles the calls above the quotas, or above a share of them for a world with that share of the datastores. */
 export const limitByQuotas = ({ faults, regions }: Stage, share = 1): void => {
-  faults.add({ service: 'route53', above: Math.round(5 * share) }, { kind: 'throttle' });
+  faults.add({ service: 'route53', maxCallsPerSecond: Math.round(5 * share) }, { kind: 'throttle' });
   for (const region of regions)
     for (const [site, perSecond] of quotas)
-      faults.add({ ...site, region, above: Math.round(perSecond * share) }, { kind: 'throttle' });
+      faults.add({ ...site, region, maxCallsPerSecond: Math.round(perSecond * share) }, { kind: 'throttle' });
 };
 
 /** The writes by which runs published a Region as the primary. Those of `Reconcile` do not count. */
-export const publicationsIn = ({ history }: Stage, here: string): readonly Entry[] =>
+export const publicationsIn = ({ history }: Stage, localRegion: string): readonly Entry[] =>
   history.entries.filter(
     ({ kind, name, region, detail }) =>
       kind === 'effect' &&
       name === 'ssm:PutParameter' &&
-      region === here &&
+      region === localRegion &&
       String(detail?.principal).includes('PublishParameter'),
   );
 

@@ -37,7 +37,7 @@ const switchOver = async (stage: Stage, to = stage.preferred): Promise<void> => 
 const untilDeployed = ({ until, ecs, regions }: Stage): Promise<void> =>
   until(
     'the services run',
-    () => regions.every((region) => ecs.stateOf(ecs.web(region))?.deployments[0]?.rolloutState === 'COMPLETED'),
+    () => regions.every((region) => ecs.getState(ecs.web(region))?.deployments[0]?.rolloutState === 'COMPLETED'),
     { within: 5 * minute, every: second },
   );
 
@@ -203,7 +203,7 @@ const faultCases: readonly Scenario[] = [
       });
     },
   ),
-  despite('event-lost', 'No event of Parameter Store arrives', ({ events }) => events.set({ lose: 1 })),
+  despite('event-lost', 'No event of Parameter Store arrives', ({ events }) => events.set({ dropRate: 1 })),
   despite('passes-overlap', 'Every event comes twice, and the reads of ECS lag by 30 s', ({ events, ecs }) => {
     events.set({ duplicate: 1 });
     ecs.delays.readLag = 30 * second;

@@ -161,14 +161,14 @@ export const restoreTests: readonly Scenario[] = [
       await backUp(stage);
       const { behaviour } = stage.elasticache;
       const { kmsKey = '', securityGroups: [group = ''] = [] } = stage.config.backups?.catalog?.restore[away] ?? {};
-      behaviour.flaws = { [kmsKey]: 'unfit', [group]: 'absent', caches: 'unfit', 'valkey 8.0': 'absent' };
+      behaviour.resourceFaults = { [kmsKey]: 'unfit', [group]: 'absent', caches: 'unfit', 'valkey 8.0': 'absent' };
       stage.elasticache.addReplicationGroup(testCluster);
       const { obstacles } = await run(stage, { dryRun: true });
       match(obstacles.join('\n'), /one Availability Zone.*\n.*no security group sg-.*\n.*valkey 8\.0.*\n.*Disabled/);
       match((await run(stage, test)).reason, /was not created by a restore test/);
       await turn(stage);
       await untilPaged(stage, 'DIFFERENCE: catalog in us-west-2: RestoreWouldFail', 16 * minute);
-      behaviour.flaws = {};
+      behaviour.resourceFaults = {};
       await turn(stage);
       deepStrictEqual(subjects(stage).slice(2).sort(), [
         'DIFFERENCE: catalog in us-west-2: RestoreWouldFail',

@@ -18,7 +18,7 @@ export const deliveries: readonly Scenario[] = [
     about:
       'Seven in ten alarm and schedule events are lost: the remaining ones detect the outage, and there is one promotion.',
     play: async (stage) => {
-      stage.events.set({ lose: 0.7 });
+      stage.events.set({ dropRate: 0.7 });
       losePrimary(stage);
       await untilPublished(stage);
     },

@@ -50,7 +50,7 @@ test('the hourly check records the engine and node type in case their Region goe
 
 test('an engine that the other Region does not support is paged within an hour, and does not prevent a restore', () =>
   told('cache', async (stage, gdf) => {
-    stage.elasticache.behaviour.flaws = { 'valkey 8.2': 'absent' };
+    stage.elasticache.behaviour.resourceFaults = { 'valkey 8.2': 'absent' };
     await changeAfterBackup(stage, gdf, [redis, valkey]);
     await stage.advance(70 * minuteMs);
     const finding =

@@ -42,7 +42,7 @@ export const frontOverNetwork = (front: Gateway, { clock, random, paths, latency
       const to = parseCredentialScope(request)?.region ?? from;
       return travel({ from, to, signal: options.signal }, () => front.handle(request, from, options));
     },
-    ask: (call, from, options = {}) =>
-      travel({ from, to: call.region, signal: options.signal }, () => front.ask(call, from, options)),
+    callDirectly: (call, from, options = {}) =>
+      travel({ from, to: call.region, signal: options.signal }, () => front.callDirectly(call, from, options)),
   };
 };

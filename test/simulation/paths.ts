@@ -38,19 +38,19 @@ export class WorldPaths implements Paths {
     if (path === undefined) {
       this.#network.cut(a, b);
       this.#broken.add({ ends: [a, b], path, lift: () => this.#network.mend(a, b) });
-    } else this.#impair([a, b], path, bothWays(a, b, { traffic: [path], way: 'cut' }));
+    } else this.#impair([a, b], path, bothWays(a, b, { traffic: [path], state: 'cut' }));
   }
 
   /** Loses what `from` sends to `to`, and nothing in the other direction. */
   cutOneWay(from: Place, to: Place, path?: Path): void {
-    this.#impair([from, to], path, [{ from, to, ...(path && { traffic: [path] }), way: 'cut' }]);
+    this.#impair([from, to], path, [{ from, to, ...(path && { traffic: [path] }), state: 'cut' }]);
   }
 
   quality(a: Place, b: Place, { loss = 0, delayMs = 0 }: LinkQuality, path?: Path): void {
     this.mend(a, b, path);
     if (loss === 0 && delayMs === 0) return;
-    const way = { latencyMs: delayMs, lossRate: loss };
-    this.#impair([a, b], path, bothWays(a, b, { traffic: path ? [path] : kinds, way }));
+    const state = { latencyMs: delayMs, lossRate: loss };
+    this.#impair([a, b], path, bothWays(a, b, { traffic: path ? [path] : kinds, state }));
   }
 
   /** Mends a link for one kind of traffic, or for all of it. */
@@ -83,7 +83,7 @@ export class WorldPaths implements Paths {
   }
 }
 
-const bothWays = (a: Place, b: Place, harm: Pick<LinkFault, 'traffic' | 'way'>): readonly LinkFault[] => [
+const bothWays = (a: Place, b: Place, harm: Pick<LinkFault, 'traffic' | 'state'>): readonly LinkFault[] => [
   { from: a, to: b, ...harm },
   { from: b, to: a, ...harm },
 ];

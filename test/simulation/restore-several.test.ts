@@ -187,7 +187,7 @@ test('the result does not repeat advice for a skipped cache, because it may be h
 
 test('two commands that start a run of one cache in the same millisecond both start it', () =>
   told('caches', async (stage) => {
-    const workflow = { region: away, machine: 'restore' };
+    const workflow = { region: away, stateMachine: 'restore' };
     const arns = await Promise.all(
       [1, 2].map(() => startRun(stage.session, workflow, { cache: 'carts', dryRun: true })),
     );

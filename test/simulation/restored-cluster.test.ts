@@ -34,7 +34,7 @@ test('a cache keeps its tags and regains its log delivery in the home Region, an
 
     await stage.people.deleteCluster(home);
     await stage.advance(10 * minuteMs);
-    stage.elasticache.behaviour.flaws = { team: 'unfit' };
+    stage.elasticache.behaviour.resourceFaults = { team: 'unfit' };
     expect(await gdf(`${move} --region ${home}`)).toMatchObject(saying(0, /without its tags.*has moved/s));
     expect(lastOrder(stage)).toMatchObject({ LogDeliveryConfigurations: logs });
   }));

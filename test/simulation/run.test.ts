@@ -31,11 +31,12 @@ test('the checkers know the true state: a promotion of a healthy primary is fals
     await advance(120_000);
   };
   const { record, writes } = await simulateRun({ seed: 1, scenario: { name: 'cut', about: 'Data stops.', play } });
-  const ofTheCut = record.truth.writes?.filter(({ at, acceptedBy }) => acceptedBy === 'us-east-1' && at > cutAt) ?? [];
+  const ofTheCut =
+    record.groundTruth.writes?.filter(({ at, acceptedBy }) => acceptedBy === 'us-east-1' && at > cutAt) ?? [];
 
   expect(ofTheCut.length).toBeGreaterThan(10);
-  expect(ofTheCut.filter(({ kept }) => kept)).toEqual([]);
-  expect(writes.lost).toBe(record.truth.writes?.filter(({ kept }) => !kept).length);
+  expect(ofTheCut.filter(({ isPreserved }) => isPreserved)).toEqual([]);
+  expect(writes.lost).toBe(record.groundTruth.writes?.filter(({ isPreserved }) => !isPreserved).length);
 
   const lost = (await simulateRun({ seed: 1, scenario: blackout })).record;
   const withoutFaults = { ...lost, entries: lost.entries.filter(({ kind }) => kind !== 'fault') };

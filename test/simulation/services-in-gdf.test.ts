@@ -84,7 +84,7 @@ test('gdf status shows later changes to a service that had picked up the new end
       await advance(minutes * minuteMs);
       return gdf('gdf status sessions');
     };
-    const { secrets = {} } = { ...ecs.stateOf(ecs.web(away))?.settings };
+    const { secrets = {} } = { ...ecs.getState(ecs.web(away))?.settings };
     const environment = { SESSIONS_HOST: see.host(home) };
     await advance(3 * minuteMs);
     ecs.release(ecs.web(away), { secrets: {}, environment });

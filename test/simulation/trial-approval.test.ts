@@ -26,7 +26,7 @@ test('gdf trial --yes does not approve the failover of a real outage', async () 
     losePrimary(stage);
     await untilApprovalRequested(stage);
     const gdf = openGdf(stage);
-    const { onStep, finish } = handleGameDayOutage(stage.session, { by: 'ada', approval: 'give' });
+    const { onStep, finish } = handleGameDayOutage(stage.session, { requestedBy: 'ada', approval: 'give' });
     onStep({ kind: 'left', state: 'HoldOutage', at: new Date(), payload });
     await stage.advance(minute).then(finish).finally(gdf.close);
     expect(stage.see.incident(day.away).approval).not.toHaveProperty('usedAt');

@@ -96,7 +96,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
   const paths = new WorldPaths(network, isolatedRegions(config));
   const dice = (purpose: string) => diceFor(seed, purpose);
   const core = { clock, history, network, account };
-  const deliveries: DeliveryQuality = { lose: 0, duplicate: 0, delayMs: 0 };
+  const deliveries: DeliveryQuality = { dropRate: 0, duplicate: 0, delayMs: 0 };
   const skews = new Map<string, number>();
 
   const names = namesOf(() => services.route53.published());
@@ -179,7 +179,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
     credentials: credentials.byAccessKey,
     faults,
     crash: fleet.crash,
-    stateMachineOf: services.states.stateMachineOf,
+    findStateMachine: services.states.findStateMachine,
   });
   const front = frontOverNetwork(near, { clock, random: dice('latency'), paths, latencyMs });
 

@@ -133,7 +133,7 @@ export const createStage = (options: StageOptions, name?: string): Stage => {
     },
     journals: {
       save: world.dynamodb.save,
-      forget: (region, item) => world.dynamodb.forget(region, { datastore, item }),
+      forget: (region, item) => world.dynamodb.deleteItem(region, { datastore, item }),
       forge: async (region, item, members) => {
         const names = Object.keys(members);
         const { ref } = findDeployedResource(world.stacks, { type: 'AWS::DynamoDB::Table', region, name: 'Journal' });

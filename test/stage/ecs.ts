@@ -34,23 +34,23 @@ export const ecsOf = ({ services, history, config, layout }: SimulatedWorld, cac
     ...ecs,
     web,
     hosts: (region) => [
-      ...new Set(ecs.stateOf(web(region))?.tasks.flatMap(({ environment }) => environment[variable] ?? [])),
+      ...new Set(ecs.getState(web(region))?.tasks.flatMap(({ environment }) => environment[variable] ?? [])),
     ],
     redeploy: (region) => {
       const input = { ...webService, forceNewDeployment: true };
       return callAsAdministrator(ecs.service, 'UpdateService', { input, region, account: config.account });
     },
     revert: (region, host) => {
-      const { secrets, environment } = { ...ecs.stateOf(web(region))?.settings };
+      const { secrets, environment } = { ...ecs.getState(web(region))?.settings };
       const { [variable]: _, ...others } = { ...secrets };
       ecs.release(web(region), { secrets: others, environment: { ...environment, [variable]: host } });
     },
-    fixedHost: (region) => ecs.stateOf(web(region))?.settings.environment[variable],
+    fixedHost: (region) => ecs.getState(web(region))?.settings.environment[variable],
     undoRevert: (region) => {
       const { secrets = {} } = { ...listPlannedServices(config, layout).find((each) => each.region === region) };
       ecs.release(web(region), { secrets, environment: {} });
     },
-    forgetNote: (region) => dynamodb.forget(region, restartKey),
+    forgetNote: (region) => dynamodb.deleteItem(region, restartKey),
     restarts: (region) =>
       history.entries
         .filter((entry) => entry.kind === 'effect' && entry.name === 'ecs:UpdateService' && entry.region === region)

@@ -46,7 +46,7 @@ export const outcomeOf = ({ options, world, stage, clients, times, startedAt, fa
     final: finalOf(world, stage.datastore),
     convergedAt,
     differences: converged ? [] : differencesOf(world),
-    writes: { acknowledged: writes.length, lost: writes.filter(({ kept }) => !kept).length },
+    writes: { acknowledged: writes.length, lost: writes.filter(({ isPreserved }) => !isPreserved).length },
     met: world.faults.met,
     failure,
   };

@@ -63,7 +63,7 @@ export const playScenario = async (run: ScenarioRun, times: PhaseTimes): Promise
 const heal = ({ faults, skews }: SimulatedWorld, stage: Stage): void => {
   stage.network.healAll();
   faults.clear();
-  stage.events.set({ lose: 0, duplicate: 0, delayMs: 0 });
+  stage.events.set({ dropRate: 0, duplicate: 0, delayMs: 0 });
   Object.assign(stage.functions.queue, { duplicate: 0, lateMs: 0 }).stalled.clear();
   for (const region of skews.keys()) stage.clocks.skew(region, 0);
 };

@@ -12,7 +12,7 @@ type Driven = Pick<GroundTruth, 'startedAt' | 'healedAt' | 'settled' | 'required
 export const runRecordOf = (world: SimulatedWorld, clients: readonly Clients[], driven: Driven): RunRecord => {
   const { config, clock, history, layout } = world;
   const planned = listPlannedDatastores(config);
-  const truth: GroundTruth = {
+  const groundTruth: GroundTruth = {
     ...driven,
     endedAt: clock.now(),
     primaries: Object.fromEntries(planned.map(({ name, primary }) => [name, primary.region])),
@@ -25,7 +25,7 @@ export const runRecordOf = (world: SimulatedWorld, clients: readonly Clients[], 
     // If no Region of a datastore accepts writes at the end, nobody can tell which of its writes are lost.
     writes: writesOf(world, clients).filter(({ datastore }) => writerOf(world, datastore) !== undefined),
   };
-  return { entries: history.entries, config, truth };
+  return { entries: history.entries, config, groundTruth };
 };
 
 /** The acknowledged writes of these clients, and whether the current primary has each of them. */
@@ -33,7 +33,7 @@ export const writesOf = (world: SimulatedWorld, clients: readonly Clients[]): re
   clients.flatMap(({ datastore, acknowledged }) => {
     const writer = writerOf(world, datastore);
     const isKept = (tag: string): boolean => writer !== undefined && world.redis.truth.has(writer, tag);
-    return [...acknowledged].map(([tag, write]) => ({ ...write, kept: isKept(tag) }));
+    return [...acknowledged].map(([tag, write]) => ({ ...write, isPreserved: isKept(tag) }));
   });
 
 const writerOf = ({ config, services }: SimulatedWorld, datastore: string) =>

@@ -156,8 +156,10 @@ export interface StageFunctions {
 
 /** How AWS delivers events to functions. By default each event arrives once, without delay. */
 export interface StageEvents {
-  /** `lose` and `duplicate` are probabilities from 0 to 1. A duplicate has its own random delay, of up to `delayMs`. */
-  readonly set: (how: { readonly lose?: number; readonly duplicate?: number; readonly delayMs?: number }) => void;
+  /**
+   * `dropRate` and `duplicate` are probabilities from 0 to 1. A duplicate has its own random delay, of up to `delayMs`.
+   */
+  readonly set: (how: { readonly dropRate?: number; readonly duplicate?: number; readonly delayMs?: number }) => void;
 }
 
 export interface StageClocks {

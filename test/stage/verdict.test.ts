@@ -17,7 +17,7 @@ test.each([
   ['good news', 1, 'FAILED OVER: sessions in us-west-2', silent],
   ['a page on another datastore', 1, 'DIFFERENCE: orders in us-west-2: RecordNotChanged', silent],
 ])('if the Regions disagree at the end, a page must have been sent: %s', (_, minutesBefore, subject, problems) => {
-  const at = run.record.truth.endedAt - minutesBefore * 60_000;
+  const at = run.record.groundTruth.endedAt - minutesBefore * 60_000;
   const page = { at, kind: 'page' as const, region: 'us-west-2', name: 'failover', detail: { subject, message: '' } };
   expect(problemsOf({ ...run, differences: ['the record names nothing'], history: [page] }, calm, [])).toEqual(
     problems,
@@ -27,7 +27,7 @@ test.each([
 test('a page on a cache under backups counts too', async () => {
   const ofCache = await simulateRun({ seed: 1, scenario: { ...calm, shape: 'cache' } });
   const detail = { subject: 'DIFFERENCE: catalog in us-east-1: RecordNotChanged', message: '' };
-  const history = [{ at: ofCache.record.truth.endedAt, kind: 'page' as const, name: 'failover', detail }];
+  const history = [{ at: ofCache.record.groundTruth.endedAt, kind: 'page' as const, name: 'failover', detail }];
   expect(problemsOf({ ...ofCache, differences: ['the record names nothing'], history }, calm, [])).toEqual([]);
 });
 

@@ -32,7 +32,7 @@ const isMistake = ({ name }: Error): boolean => /^(Type|Reference|Range)Error$/.
 /** The differences that remain without a recent page about them. Empty if the world converged. */
 const unsettled = ({ differences, history, record }: SimulationRun, { expect }: Scenario): readonly string[] => {
   if (differences.length === 0 || expect?.converges === false) return [];
-  const pages = history.filter(({ kind, at }) => kind === 'page' && at > record.truth.endedAt - PAGED_WITHIN_MS);
+  const pages = history.filter(({ kind, at }) => kind === 'page' && at > record.groundTruth.endedAt - PAGED_WITHIN_MS);
   const { datastores, backups } = record.config;
   const paged = Object.keys({ ...datastores, ...backups }).some((name) =>
     pages.some((page) => reportsProblemWith(page, name)),

@@ -41,7 +41,7 @@ const restoreOf = async ({ createMs, warmMs }: { createMs: number; warmMs: numbe
   const one = { arn: 'arn:one', name: 'one' };
   const { log, settled } = runExecution(
     { definition: parseDefinition(text), region: away, roleArn: '', stateMachine: one, execution: one, input: '{}' },
-    { clock, random: Math.random, invoke, tokens: new TaskTokens(Math.random), alive: async () => {} },
+    { clock, random: Math.random, invoke, tokens: new TaskTokens(Math.random), waitUntilReachable: async () => {} },
   );
   await clock.advance(createMs + warmMs + minuteMs);
   return { ...(await settled), events: log.events.length, checkedAt };

@@ -144,7 +144,7 @@ const smallPorts = ({ hooks, reality, ...stage }: Omit<Stage, 'ports'>) =>
     pager: {
       page: (page) => hooks.around('pager.page', () => void stage.pages.push(messageOf(page, stage.settings.config))),
       resolve: (page) =>
-        hooks.around('pager.resolve', () => void stage.resolved.push(...messageOf(page).pager.resolves)),
+        hooks.around('pager.resolve', () => void stage.resolved.push(...messageOf(page).pager.toResolve)),
       test: async () => [],
     },
     flags: {
@@ -154,8 +154,8 @@ const smallPorts = ({ hooks, reality, ...stage }: Omit<Stage, 'ports'>) =>
     },
     queue: { send: (messages) => hooks.around('queue.send', () => void stage.queued.push(...messages)) },
     clusterSettings: {
-      memberOf: (region) => hooks.around('clusterSettings.memberOf', () => memberView(region, 'PRIMARY')),
-      parametersOf: () => hooks.around('clusterSettings.parametersOf', () => ({ name: 'usual', values: new Map() })),
+      getMember: (region) => hooks.around('clusterSettings.getMember', () => memberView(region, 'PRIMARY')),
+      getParameters: () => hooks.around('clusterSettings.getParameters', () => ({ name: 'usual', values: new Map() })),
       listUsers: () => hooks.around('clusterSettings.listUsers', () => []),
     },
     subscribers: { count: () => hooks.around('subscribers.count', () => 1) },
@@ -165,7 +165,7 @@ const smallPorts = ({ hooks, reality, ...stage }: Omit<Stage, 'ports'>) =>
       countSince: () => hooks.around('rehearsal.countSince', () => 0),
       start: (region, name) =>
         hooks.around('rehearsal.start', () => `arn:aws:states:${region}:111122223333:execution:failover:${name}`),
-      endOf: () => hooks.around('rehearsal.endOf', () => undefined),
+      getResult: () => hooks.around('rehearsal.getResult', () => undefined),
     },
     secrets: { credentials: () => hooks.around('secrets.credentials', () => undefined) },
   }) satisfies Partial<Ports>;

@@ -85,7 +85,7 @@ export const witnessAnswer = (parts: Partial<WitnessResponse> = {}): WitnessResp
 export const primaryLost = (parts: Partial<Observation> = {}): Observation => ({
   readFrom: now,
   readAt: now,
-  here: west,
+  localRegion: west,
   name: 'sessions',
   datastore: sessions,
   groups: new Map([
@@ -94,7 +94,7 @@ export const primaryLost = (parts: Partial<Observation> = {}): Observation => ({
   ]),
   member: answered(memberView(west, 'SECONDARY')),
   witness: new Map([[east, answered(witnessAnswer())]]),
-  touch: answered(touchAnswer()),
+  touchResult: answered(touchAnswer()),
   probe: probeMemory(),
   published: new Map([
     [east, failed('dark')],

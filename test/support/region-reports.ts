@@ -38,7 +38,7 @@ export const reportOf = (region: string, probe: Partial<ProbeMemory> = {}): Regi
     ...probe,
   }),
   incident: answered({ datastore: 'sessions' }),
-  memory: answered({
+  state: answered({
     datastore: 'sessions',
     sawItselfSecondary: true,
     attempts: 0,

@@ -16,7 +16,7 @@ export const writing = (wrote: boolean) =>
   answered(touchAnswer({ local: { reach: 'alive', shards: [shardLook({ role: 'master', wrote })] } }));
 
 export interface Facts {
-  readonly here?: string;
+  readonly localRegion?: string;
   /** The Global Datastore as this Region sees it, and as the other Region sees it. */
   readonly own?: CallResult<GroupView>;
   readonly other?: CallResult<GroupView>;
@@ -28,9 +28,9 @@ export interface Facts {
 export const seen = (primary: string) => answered(groupView(primary));
 
 /** The journal's epoch: the highest one that this Region itself has published. */
-const journaled = (here: string, published: readonly Published[]) => {
+const journaled = (localRegion: string, published: readonly Published[]) => {
   const own = published.flatMap((record) =>
-    typeof record === 'object' && record.primaryRegion === here && !record.byHand ? [record.epoch] : [],
+    typeof record === 'object' && record.primaryRegion === localRegion && !record.byHand ? [record.epoch] : [],
   );
   const epoch = findHighestEpoch(own);
   return epoch && { epoch };
@@ -38,28 +38,28 @@ const journaled = (here: string, published: readonly Published[]) => {
 
 /** Both Regions are healthy. us-east-1 is the primary, and published at epoch 1 in both. */
 export const observation = ({
-  here = west,
+  localRegion = west,
   own = seen(east),
   other = seen(east),
   mine = recordOf(east, 1),
   theirs = recordOf(east, 1),
   rest,
 }: Facts = {}): Observation => {
-  const there = here === west ? east : west;
+  const there = localRegion === west ? east : west;
   return primaryLost({
-    here,
+    localRegion,
     groups: new Map([
       [there, other],
-      [here, own],
+      [localRegion, own],
     ]),
     published: new Map([
       [there, lookAt(theirs)],
-      [here, lookAt(mine)],
+      [localRegion, lookAt(mine)],
     ]),
-    member: answered(memberView(here, 'PRIMARY')),
-    touch: writing(true),
+    member: answered(memberView(localRegion, 'PRIMARY')),
+    touchResult: writing(true),
     recordEpoch: answered(undefined),
-    incident: { datastore: 'sessions', ...journaled(here, [mine, theirs]) },
+    incident: { datastore: 'sessions', ...journaled(localRegion, [mine, theirs]) },
     ...rest,
   });
 };
@@ -68,10 +68,10 @@ export const step = (facts: Facts = {}, standing: Partial<PlanInput> = {}): Reco
   const look = observation(facts);
   return planReconcile({
     observation: look,
-    assessed: assessObservation(look, standing.memory),
+    assessment: assessObservation(look, standing.state),
     owner: 'unknown',
     intentOwner: 'unknown',
-    memory: undefined,
+    state: undefined,
     ...standing,
   });
 };

@@ -46,7 +46,7 @@ export const threeView = (primary: string, { status = 'available', memberships =
 /** us-east-1 is lost, seen from the third Region; us-west-2, which is preferred, answers and is well. */
 export const lostForThird = (parts: Partial<Observation> = {}): Observation => ({
   ...primaryLost(),
-  here: third,
+  localRegion: third,
   datastore: threeSessions,
   groups: new Map([
     [east, failed('dark')],
@@ -69,8 +69,8 @@ export const lostForThird = (parts: Partial<Observation> = {}): Observation => (
  * A stage in one of the three Regions. us-east-1 is lost and has been bad for `seconds`. All Regions that answer see
  * the same.
  */
-export const threeStage = (here: string, seconds = 60): Stage => {
-  const it = stage({ region: here, config: threeConfig });
+export const threeStage = (localRegion: string, seconds = 60): Stage => {
+  const it = stage({ region: localRegion, config: threeConfig });
   for (const region of [west, third]) {
     it.reality.views.set(region, threeView(east));
     it.ports.parameters.set(region, '/failover/sessions/endpoint', JSON.stringify(recordOf(east, 1)));

@@ -121,7 +121,7 @@ const upgrade = async (stack: LiveStack, assembly: Assembly): Promise<void> => {
   }
 };
 
-const whenIdle = (act: () => void) => eventually(() => world.lambda.working().length === 0 && act());
+const whenIdle = (act: () => void) => eventually(() => world.lambda.listRunning().length === 0 && act());
 
 /** A new run, entirely on the current code. */
 const switchBack = async (): Promise<void> => {

@@ -63,7 +63,7 @@ test('after a restore, the application resumes writing and has only lost what it
     home: east,
     standby: west,
     data,
-    say: () => {},
+    printMessage: () => {},
     application: catalogApplication,
   };
   await awaitApplication(stage);
@@ -71,8 +71,8 @@ test('after a restore, the application resumes writing and has only lost what it
   const backedUpAt = Date.now();
   await makeFirstBackups(world);
   // Both runs mostly wait, so they run concurrently.
-  const [played] = await Promise.all([failRegionAndRestore(stage), failOver(world)]);
-  const { checks, application: figures } = await awaitRestoreRollout(stage, { played, backedUpAt });
+  const [outcome] = await Promise.all([failRegionAndRestore(stage), failOver(world)]);
+  const { checks, application: figures } = await awaitRestoreRollout(stage, { outcome, backedUpAt });
   expect(checks.filter(({ passed }) => !passed)).toEqual([]);
   expect(figures).toContainEqual(expect.objectContaining({ region: west, restarts: 1, outageMs: expect.any(Number) }));
 });
@@ -94,7 +94,7 @@ test('after a failover, the application resumes writing, and the drill counts th
     return published(world, east)?.primaryRegion === west;
   });
   const deadline = Date.now() + 120_000;
-  await application.waitForRolloutPages({ from: west, isOver: () => Date.now() > deadline });
+  await application.waitForRolloutPages({ from: west, isFinished: () => Date.now() > deadline });
   await Promise.all([clients.stop(), application.stop()]);
 
   const { all, defaultClient: byDefault } = clients;
@@ -113,7 +113,7 @@ test('after a failover, the application resumes writing, and the drill counts th
   expect(figures?.find(({ region }) => region === east)?.lost).toBeGreaterThan(0);
 });
 
-jest.spyOn(terminal, 'say').mockImplementation(() => {});
+jest.spyOn(terminal, 'printMessage').mockImplementation(() => {});
 
 const rehearse = (run: string, ending: (() => Promise<void>)[]) =>
   prepareRehearsal(config, { run, env: ['CACHE=cluster-id'], isDemo: false, json: true }).start(world, ending);

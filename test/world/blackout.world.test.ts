@@ -163,7 +163,7 @@ test('the report is read through the SDK, or from the journal once Step Function
   world.services.cloudwatch.publish(west, { Namespace: 'AWS/ElastiCache', MetricData: [lag] });
   const source = await readRun(world, observation);
   if (!source) throw new Error('the alarm started a run');
-  expect(source).toMatchObject({ unread: [] });
+  expect(source).toMatchObject({ readErrors: [] });
   const { json } = buildReport({
     ...source,
     observed: buildDrillObservations(observation, { verdicts: [], arranged: [] }),

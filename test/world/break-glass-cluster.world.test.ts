@@ -16,7 +16,7 @@ beforeAll(async () => {
   const members = listPlannedDatastores(config).flatMap(({ primary, secondaries }) => [primary, ...secondaries]);
   cluster = await startCluster(members, 1);
   world = await startWorld({ config, redis: cluster.redis, delays: noWorldDelays, schedules: 'never' });
-  shell = await shellAt(world, { ip: cluster.nodesIn(west)[0]?.ip ?? '', ca: cluster.ca });
+  shell = await shellAt(world, { ip: cluster.getNodes(west)[0]?.ip ?? '', ca: cluster.ca });
 });
 afterAll(async () => {
   shell.close();
@@ -25,7 +25,7 @@ afterAll(async () => {
 });
 
 const key = 'failover:primary';
-const primary = () => cluster.nodesIn(west)[0]?.control;
+const primary = () => cluster.getNodes(west)[0]?.control;
 
 /** Pastes the block with these settings, as a user that has the access string from docs/deploy.md. */
 const breakGlass = (settings: Readonly<Record<string, string>>): Promise<string> =>

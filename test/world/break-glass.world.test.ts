@@ -72,7 +72,8 @@ withTools(
     const seen = watch(world);
     const flags = `failover-flags-${world.account}-${west}`;
     const block = blockOf('Break glass', { announce: 'yes', plain: 'yes', flags });
-    const counterNow = () => getCutoverEpoch(undefined, { region: west, unread: [], at: Date.now() }).counter;
+    const counterNow = () =>
+      getCutoverEpoch(undefined, { region: west, unreadableRegions: [], at: Date.now() }).counter;
     const before = counterNow();
     expect(await shell.paste(block)).toMatch(/^Test writes: OK$.*^Published/ms);
     expect(seen.promotions()).toEqual([west]);

@@ -42,7 +42,7 @@ test('both kinds are restored with the right values and TTLs, and an unmodified 
   const data = { keys: 100, createdAt: Date.now() - 60_000 };
   const scenes = Object.keys(backups).map((cache, index) => ({
     ...{ world, cache, home: east, standby: west, data },
-    ...{ say: () => {}, application: applications[index] },
+    ...{ printMessage: () => {}, application: applications[index] },
   }));
   await Promise.all(scenes.map(awaitApplication));
   for (const { cache } of scenes)
@@ -50,7 +50,7 @@ test('both kinds are restored with the right values and TTLs, and an unmodified 
   const backedUpAt = Date.now();
   await makeFirstBackups(world);
   const results = await Promise.all(
-    scenes.map(async (scene) => awaitRestoreRollout(scene, { played: await failRegionAndRestore(scene), backedUpAt })),
+    scenes.map(async (scene) => awaitRestoreRollout(scene, { outcome: await failRegionAndRestore(scene), backedUpAt })),
   );
   expect(results.flatMap(({ checks }) => checks.filter(({ passed }) => !passed))).toEqual([]);
   const restored = { right: 90, application: [{ region: west, restarts: 1 }] };

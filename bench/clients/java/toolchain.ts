@@ -8,7 +8,7 @@ const listJars = 'org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-c
 const smallJvm = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx128m'];
 
 /** Maven stores each jar in `<artifact>/<version>/`. */
-const versionOf = (artifact: string, jars: string): string =>
+const getVersion = (artifact: string, jars: string): string =>
   new RegExp(`/${artifact}/([^/]+)/${artifact}-`).exec(jars)?.[1] ?? 'unknown';
 
 /** Compiles this file together with the programs in the docs, against the versions in their pom.xml. */
@@ -28,9 +28,9 @@ export const javaProgram = (file: string): Toolchain => ({
     const main = ['-cp', `${classes}${path.delimiter}${jars}`, path.basename(file, '.java')];
     return {
       versions: {
-        lettuce: versionOf('lettuce-core', jars),
-        jedis: versionOf('jedis', jars),
-        spring: versionOf('spring-data-redis', jars),
+        lettuce: getVersion('lettuce-core', jars),
+        jedis: getVersion('jedis', jars),
+        spring: getVersion('spring-data-redis', jars),
       },
       command: (hostsFile) => ['java', ...smallJvm, `-Djdk.net.hosts.file=${hostsFile}`, ...main],
     };

@@ -20,7 +20,7 @@ export interface Pair {
   readonly cleanup: Cleanup;
 }
 
-const hostOf = (region: string): string => `${region}.bench.cache.amazonaws.com`;
+const getHost = (region: string): string => `${region}.bench.cache.amazonaws.com`;
 
 /** Runs a measurement on a new pair and cleans up afterwards. */
 export const withPair = async (measure: (pair: Pair) => Promise<void>): Promise<void> => {
@@ -33,14 +33,14 @@ export const withPair = async (measure: (pair: Pair) => Promise<void>): Promise<
 };
 
 const startPair = async (cleanup: Cleanup): Promise<Pair> => {
-  const servers = new Servers([hostOf('*')]);
+  const servers = new Servers([getHost('*')]);
   cleanup.add(() => servers.stop());
   const start = async (): Promise<Server> => servers.start({ ip: '127.0.0.1', port: await freePort(), tls: true });
   const [east, west] = [await start(), await start()];
   for (const { control } of [east, west]) await control.set(redisKeys.primary, '1 us-east-1');
   const members = Object.entries({ 'us-east-1': east, 'us-west-2': west }).map(([region, { port }]) => ({
     region,
-    host: hostOf(region),
+    host: getHost(region),
     port,
   }));
   const dns = await startDns({ zones: () => [], names: () => new Map(members.map(({ host }) => [host, '127.0.0.1'])) });

@@ -9,7 +9,7 @@ export const [writesKey, channel] = ['writes', 'news'];
 
 export interface ClientSpec {
   readonly role: Role;
-  readonly way: ConnectionMode;
+  readonly mode: ConnectionMode;
   /** The delay between commands and before reconnecting. @default 50 */
   readonly pauseMs?: number;
 }
@@ -43,11 +43,11 @@ export class Client {
   #connection: Connection | undefined;
   #isStopped = false;
 
-  constructor({ role, way, pauseMs = 50 }: ClientSpec, { route, notes }: ClientContext) {
+  constructor({ role, mode, pauseMs = 50 }: ClientSpec, { route, notes }: ClientContext) {
     clientCount += 1;
     this.name = `${role}-${clientCount}`;
     this.role = role;
-    this.way = way;
+    this.way = mode;
     this.#pauseMs = pauseMs;
     this.#notes = notes;
     void this.#run(route);
@@ -73,7 +73,7 @@ export class Client {
 
   async #run(route: () => Route): Promise<void> {
     while (!this.#isStopped) {
-      const connection: Connection = { client: this.name, role: this.role, way: this.way, openedAt: Date.now() };
+      const connection: Connection = { client: this.name, role: this.role, mode: this.way, openedAt: Date.now() };
       const redis = new Redis({ ...route(), ...adminCredentials, ...noTimeouts }).on('error', () => {});
       [this.#redis, this.#connection] = [redis, connection];
       this.#notes.connections.push(connection);
@@ -113,7 +113,7 @@ export class Client {
   }
 
   #note(answer: Pick<Call, 'node' | 'write' | 'error'>): void {
-    const call = { client: this.name, role: this.role, way: this.way, at: Date.now(), ...answer };
+    const call = { client: this.name, role: this.role, mode: this.way, at: Date.now(), ...answer };
     this.#notes.calls.push(call);
     if (!call.error) this.lastSuccess = call;
   }

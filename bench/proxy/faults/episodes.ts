@@ -32,12 +32,12 @@ export const runEpisode = async (stage: Stage, random: Random): Promise<Episode>
     return Date.now();
   };
   const reloaded = Promise.all(reloads.map((afterMs) => wait(afterMs).then(reload)));
-  const visiting = burst && wait(burst.afterMs).then(() => stage.admit({ role: 'visitor', way: 'proxy' }, burst.size));
+  const visiting = burst && wait(burst.afterMs).then(() => stage.admit({ role: 'visitor', mode: 'proxy' }, burst.size));
   const { aftermath, ...fault } = await play(stage);
   await Promise.all([aftermath?.(), untilWorking(stage, { clients: longLived, since: fault.to })]);
   const [reloadsAt, visitors = []] = await Promise.all([reloaded, visiting]);
   await within(TIMEOUT_MS, () => visitors.every(({ isAnswered }) => isAnswered));
-  const unanswered = visitors.filter(({ isAnswered }) => !isAnswered).length;
+  const pendingClients = visitors.filter(({ isAnswered }) => !isAnswered).length;
   await stage.heal();
   await wait(between(random, 1000, 4000));
   stage.dismiss(visitors);
@@ -45,7 +45,7 @@ export const runEpisode = async (stage: Stage, random: Random): Promise<Episode>
     ...reloads.map((afterMs) => `a reload after ${formatSecondsFromMs(afterMs)}`),
     ...(burst ? [`${burst.size} new connections after ${formatSecondsFromMs(burst.afterMs)}`] : []),
   ];
-  return { ...fault, title: [title, ...extras].join('; '), primary: stage.primary.ip, reloadsAt, unanswered };
+  return { ...fault, title: [title, ...extras].join('; '), primary: stage.primary.ip, reloadsAt, pendingClients };
 };
 
 /**
@@ -92,7 +92,7 @@ const replicaStall = (random: Random): PlannedFault => {
 
 const switchover = (random: Random): PlannedFault => {
   const [unannouncedMs, choice] = [between(random, 0, 3000), between(random, 0, 1)];
-  const play: PlannedFault['play'] = (stage) => switchOver(stage, { heir: stage.standby(choice), unannouncedMs });
+  const play: PlannedFault['play'] = (stage) => switchOver(stage, { newPrimary: stage.standby(choice), unannouncedMs });
   return {
     title: `a switchover, with the key changed after ${formatSecondsFromMs(unannouncedMs)}`,
     ms: unannouncedMs,
@@ -102,12 +102,12 @@ const switchover = (random: Random): PlannedFault => {
 
 const failover = (random: Random): PlannedFault => {
   const [lostMs, choice] = [silenceMs(random), between(random, 0, 1)];
-  const [unannouncedMs, awayMs] = [between(random, 0, 2000), between(random, 0, 8000)];
-  const times = [lostMs, unannouncedMs, awayMs].map(formatSecondsFromMs);
+  const [unannouncedMs, downtimeMs] = [between(random, 0, 2000), between(random, 0, 8000)];
+  const times = [lostMs, unannouncedMs, downtimeMs].map(formatSecondsFromMs);
   return {
     title: `a failover after ${times[0]}, with the key changed ${times[1]} later and the old primary back ${times[2]} after that`,
-    ms: lostMs + unannouncedMs + awayMs,
-    play: (stage) => failOver(stage, { heir: stage.standby(choice), lostMs, unannouncedMs, awayMs }),
+    ms: lostMs + unannouncedMs + downtimeMs,
+    play: (stage) => failOver(stage, { newPrimary: stage.standby(choice), lostMs, unannouncedMs, downtimeMs }),
   };
 };
 
@@ -121,7 +121,8 @@ const newAddress = (random: Random): PlannedFault => {
   return {
     title: staleMs > 0 ? `${title}; DNS is stale for ${formatSecondsFromMs(staleMs)}` : title,
     ms: staleMs > 0 ? 2500 + staleMs : 0,
-    play: (stage) => replaceNode(stage, { old: isPrimary ? stage.primary : stage.standby(), staysMaster, staleMs }),
+    play: (stage) =>
+      replaceNode(stage, { oldPrimary: isPrimary ? stage.primary : stage.standby(), staysMaster, staleMs }),
   };
 };
 

@@ -26,36 +26,39 @@ export const stall = async (stage: Stage, { node, ms }: { node: Node; ms: number
 /** Pauses writes, swaps the roles, and changes the key `unannouncedMs` later. */
 export const switchOver = async (
   stage: Stage,
-  { heir, unannouncedMs }: { heir: Node; unannouncedMs: number },
+  { newPrimary, unannouncedMs }: { newPrimary: Node; unannouncedMs: number },
 ): Promise<InjectedFault> => {
   const from = Date.now();
-  const demoted = await swapRoles(stage, heir);
+  const demoted = await swapRoles(stage, newPrimary);
   await wait(unannouncedMs);
   const to = await stage.announce();
   return { from, to, demoted, replaced: { ...demoted, to } };
 };
 
 interface Loss {
-  readonly heir: Node;
+  readonly newPrimary: Node;
   /** The time from the outage to the promotion. */
   readonly lostMs: number;
   /** The time from the promotion to the key change. */
   readonly unannouncedMs: number;
   /** The time from the key change until the old primary recovers. */
-  readonly awayMs: number;
+  readonly downtimeMs: number;
 }
 
 /** Takes down the primary and promotes another Region. The old primary recovers without being demoted. */
-export const failOver = async (stage: Stage, { heir, lostMs, unannouncedMs, awayMs }: Loss): Promise<InjectedFault> => {
+export const failOver = async (
+  stage: Stage,
+  { newPrimary, lostMs, unannouncedMs, downtimeMs }: Loss,
+): Promise<InjectedFault> => {
   const from = Date.now();
   const old = stage.primary;
   old.signal('SIGSTOP');
   const promotedAt = await wait(lostMs).then(Date.now);
-  await stage.promote(heir);
+  await stage.promote(newPrimary);
   await wait(unannouncedMs);
   const to = await stage.announce();
   const aftermath = async (): Promise<void> => {
-    await wait(awayMs);
+    await wait(downtimeMs);
     old.signal('SIGCONT');
     await wait(STALE_PRIMARY_MS);
   };
@@ -64,7 +67,7 @@ export const failOver = async (stage: Stage, { heir, lostMs, unannouncedMs, away
 };
 
 interface Replacement {
-  readonly old: Node;
+  readonly oldPrimary: Node;
   /** If false, the old primary becomes a replica. */
   readonly staysMaster: boolean;
   /** How long DNS reverts to the old address. */
@@ -72,17 +75,20 @@ interface Replacement {
 }
 
 /** A failover within a Region: the Region's DNS name moves to its other node. The key does not change. */
-export const replaceNode = async (stage: Stage, { old, staysMaster, staleMs }: Replacement): Promise<InjectedFault> => {
+export const replaceNode = async (
+  stage: Stage,
+  { oldPrimary, staysMaster, staleMs }: Replacement,
+): Promise<InjectedFault> => {
   const from = Date.now();
-  const [heir, isPrimary] = [stage.twinOf(old), old === stage.primary];
-  const demoted = isPrimary && !staysMaster ? await swapRoles(stage, heir) : undefined;
-  if (isPrimary && staysMaster) await stage.promote(heir);
+  const [newPrimary, isPrimary] = [stage.twinOf(oldPrimary), oldPrimary === stage.primary];
+  const demoted = isPrimary && !staysMaster ? await swapRoles(stage, newPrimary) : undefined;
+  if (isPrimary && staysMaster) await stage.promote(newPrimary);
   const namedAt = Date.now();
-  stage.name(heir);
-  const stale = staleMs > 0 ? await serveStaleDns(stage, { old, staleMs }) : undefined;
+  stage.name(newPrimary);
+  const stale = staleMs > 0 ? await serveStaleDns(stage, { oldPrimary, staleMs }) : undefined;
   const to = Date.now();
   if (!isPrimary) return { from, to };
-  const replaced = { node: old.ip, from: demoted?.from ?? namedAt, to };
+  const replaced = { node: oldPrimary.ip, from: demoted?.from ?? namedAt, to };
   if (demoted) return { from, to, replaced, demoted, isAddressChange: true };
   return {
     from,
@@ -94,24 +100,27 @@ export const replaceNode = async (stage: Stage, { old, staysMaster, staleMs }: R
   };
 };
 
-const serveStaleDns = async (stage: Stage, { old, staleMs }: Omit<Replacement, 'staysMaster'>): Promise<NodeSpan> => {
+const serveStaleDns = async (
+  stage: Stage,
+  { oldPrimary, staleMs }: Omit<Replacement, 'staysMaster'>,
+): Promise<NodeSpan> => {
   await wait(2500);
   const from = Date.now();
-  stage.name(old);
+  stage.name(oldPrimary);
   await wait(staleMs);
-  stage.name(stage.twinOf(old));
-  return since(from, stage.twinOf(old));
+  stage.name(stage.twinOf(oldPrimary));
+  return since(from, stage.twinOf(oldPrimary));
 };
 
 /** Swaps the roles without losing any writes. Returns the time at which the old primary became a replica. */
-const swapRoles = async (stage: Stage, heir: Node): Promise<NodeSpan> => {
+const swapRoles = async (stage: Stage, newPrimary: Node): Promise<NodeSpan> => {
   const old = stage.primary;
   await old.control.call('CLIENT', 'PAUSE', 60_000, 'WRITE');
   const offset = await readOffset(old);
-  while ((await readOffset(heir)) < offset) await wait(10);
-  await stage.promote(heir);
+  while ((await readOffset(newPrimary)) < offset) await wait(10);
+  await stage.promote(newPrimary);
   const from = Date.now();
-  await old.control.replicaof(heir.ip, heir.port);
+  await old.control.replicaof(newPrimary.ip, newPrimary.port);
   await old.control.call('CLIENT', 'UNPAUSE');
   return since(from, old);
 };

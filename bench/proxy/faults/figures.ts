@@ -13,7 +13,7 @@ interface Table {
   readonly note: string;
 }
 
-const ways: readonly ConnectionMode[] = ['proxy', 'direct'];
+const modes: readonly ConnectionMode[] = ['proxy', 'direct'];
 
 /** Resolves once the primary has responded to every client. */
 const startWorkingClients = async (stage: Stage, spec: ClientSpec, count = 1): Promise<readonly Client[]> => {
@@ -31,17 +31,17 @@ const busy = (): Promise<Table> =>
     const add = (kind: string, clients: readonly Client[]) =>
       groups.set(kind, [...(groups.get(kind) ?? []), ...clients]);
     for (const [kind, role] of Object.entries(kinds))
-      for (const way of ways) add(kind, await startWorkingClients(stage, { role, way }, 10));
+      for (const mode of modes) add(kind, await startWorkingClients(stage, { role, mode }, 10));
     const stalled = stall(stage, { node: stage.primary, ms: 30_000 });
     for (let second = 0; second < 30; second += 3) {
-      for (const way of ways) add('opened during the stall', stage.admit({ role: 'visitor', way }));
+      for (const mode of modes) add('opened during the stall', stage.admit({ role: 'visitor', mode }));
       await wait(3000);
     }
     await stalled;
     await wait(10_000);
     const ended = new Set(stage.connections.filter(({ endedAt }) => endedAt).map(({ client }) => client));
-    const share = (clients: readonly Client[], way: ConnectionMode): string => {
-      const all = clients.filter((client) => client.way === way);
+    const share = (clients: readonly Client[], mode: ConnectionMode): string => {
+      const all = clients.filter((client) => client.way === mode);
       return `${all.filter(({ name, isAnswered }) => ended.has(name) || !isAnswered).length} of ${all.length}`;
     };
     const rows = [...groups].map(([connections, clients]) => ({
@@ -55,9 +55,9 @@ const busy = (): Promise<Table> =>
 
 const files = (): Promise<Table> =>
   withFaultStage({ maxFiles: 1024 }, async (stage) => {
-    const [old, heir] = [stage.primary, stage.standby()];
+    const [old, newPrimary] = [stage.primary, stage.standby()];
     for (let batch = 0; batch < 12; batch += 1) {
-      const clients = stage.admit({ role: 'writer', way: 'proxy', pauseMs: 1000 }, 50);
+      const clients = stage.admit({ role: 'writer', mode: 'proxy', pauseMs: 1000 }, 50);
       await within(3000, () => clients.every(({ isAnswered }) => isAnswered));
     }
     const served = stage.clients.filter(({ isAnswered }) => isAnswered).length;
@@ -66,7 +66,7 @@ const files = (): Promise<Table> =>
       await stage.standby(cut % 2).control.call('CLIENT', 'KILL', 'USER', 'proxy');
       await wait(700);
     }
-    await stage.promote(heir);
+    await stage.promote(newPrimary);
     const from = (await stage.announce()) + 2000;
     await wait(12_000);
     const writesOn = (ip: string): number =>
@@ -75,7 +75,7 @@ const files = (): Promise<Table> =>
       clients: stage.clients.length,
       served,
       'writes on the old primary': writesOn(old.ip),
-      'writes on the new primary': writesOn(heir.ip),
+      'writes on the new primary': writesOn(newPrimary.ip),
     };
     const note = `Each client writes once a second. The replicas close the health check connections, and then the key changes. The
 old primary stays a master. Writes are counted for 10 s, starting 2 s after the key changes.`;
@@ -94,8 +94,13 @@ const withAndWithout = (measure: (stage: Stage) => Promise<Row>): Promise<readon
 const outage = async (): Promise<Table> => ({
   title: 'A three-minute outage that ends with a failover',
   rows: await withAndWithout(async (stage) => {
-    const clients = await startWorkingClients(stage, { role: 'reader', way: 'proxy' });
-    const { to } = await failOver(stage, { heir: stage.standby(), lostMs: 179_000, unannouncedMs: 1000, awayMs: 0 });
+    const clients = await startWorkingClients(stage, { role: 'reader', mode: 'proxy' });
+    const { to } = await failOver(stage, {
+      newPrimary: stage.standby(),
+      lostMs: 179_000,
+      unannouncedMs: 1000,
+      downtimeMs: 0,
+    });
     await untilWorking(stage, { clients, since: to });
     const times = [...stage.calls.filter(({ error }) => !error).map(({ at }) => at), Date.now()];
     const gaps = times.map((at, index) => at - (times[index - 1] ?? at));
@@ -109,19 +114,19 @@ const moveCount = 9;
 const moves = async (): Promise<Table> => ({
   title: 'Time from the key change until the application writes',
   rows: await withAndWithout(async (stage) => {
-    await startWorkingClients(stage, { role: 'writer', way: 'proxy' });
+    await startWorkingClients(stage, { role: 'writer', mode: 'proxy' });
     const delays: number[] = [];
     for (let move = 0; move < moveCount; move += 1) {
       // Each key change happens at a different point in the health check interval.
       const loss = {
-        heir: stage.standby(),
+        newPrimary: stage.standby(),
         lostMs: 9000,
         unannouncedMs: 1000 + (250 * move) / moveCount,
-        awayMs: 2000,
+        downtimeMs: 2000,
       };
       const { to, aftermath } = await failOver(stage, loss);
       await aftermath?.();
-      const first = stage.calls.find(({ write, node, at }) => write && node === loss.heir.ip && at >= to);
+      const first = stage.calls.find(({ write, node, at }) => write && node === loss.newPrimary.ip && at >= to);
       delays.push((first?.at ?? Number.POSITIVE_INFINITY) - to);
       await stage.heal();
       await wait(1000);

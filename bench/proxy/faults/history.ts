@@ -10,7 +10,7 @@ export type Role = 'writer' | 'reader' | 'subscriber' | 'blocker' | 'visitor' | 
 interface ClientIdentity {
   readonly client: string;
   readonly role: Role;
-  readonly way: ConnectionMode;
+  readonly mode: ConnectionMode;
 }
 
 export interface Connection extends ClientIdentity {
@@ -71,7 +71,7 @@ export interface Episode extends Fault {
   readonly primary: string;
   readonly reloadsAt: readonly number[];
   /** The number of clients that had not received a response by the end of the episode. */
-  readonly unanswered: number;
+  readonly pendingClients: number;
 }
 
 export interface History {

@@ -32,7 +32,7 @@ export const limitsMs = {
 export interface Violation {
   readonly rule: 'lost-write' | 'needless-end' | 'late' | 'error' | 'no-read' | 'stuck';
   readonly at: number;
-  readonly what: string;
+  readonly message: string;
 }
 
 export interface ProxyVerdict {
@@ -49,7 +49,7 @@ export interface ProxyVerdict {
 
 export const evaluateProxy = (history: History): ProxyVerdict => {
   const { episodes, stored } = history;
-  const calls = history.calls.filter(({ way }) => way === 'proxy');
+  const calls = history.calls.filter(({ mode }) => mode === 'proxy');
   const lost = calls.filter(({ write }) => write !== undefined && !stored.has(write));
   const avoidable = lost.filter((call) => !episodes.some((episode) => isUnavoidableLoss(call, episode)));
   const recoveries = episodes.flatMap((episode) => recoveriesAfter(episode, history));
@@ -63,8 +63,10 @@ export const evaluateProxy = (history: History): ProxyVerdict => {
         violation(isStuckAt({ at, client }, history) ? 'stuck' : 'late', at, `${client} did not recover in time`),
       ),
     ...episodes
-      .filter(({ unanswered }) => unanswered > 0)
-      .map(({ to, unanswered }) => violation('late', to, `${unanswered} new connections did not get a response`)),
+      .filter(({ pendingClients }) => pendingClients > 0)
+      .map(({ to, pendingClients }) =>
+        violation('late', to, `${pendingClients} new connections did not get a response`),
+      ),
     ...calls
       .filter((call) => call.error !== undefined && !isErrorExpected(call, history))
       .map(({ at, node, error }) => violation('error', at, `${node} returned ${error}`)),
@@ -77,7 +79,7 @@ export const evaluateProxy = (history: History): ProxyVerdict => {
   };
 };
 
-const violation = (rule: Violation['rule'], at: number, what: string): Violation => ({ rule, at, what });
+const violation = (rule: Violation['rule'], at: number, message: string): Violation => ({ rule, at, message });
 
 const isIn = (at: number, { from, to }: Span): boolean => at >= from && at <= to;
 
@@ -120,14 +122,14 @@ const isStuckAt = ({ at, client }: Pick<Recovery, 'at' | 'client'>, history: His
   );
 
 const checkUnnecessaryClose = (connection: Connection, history: History): readonly Violation[] => {
-  const { way, client, role, node, endedAt } = connection;
-  if (way === 'direct' || endedAt === undefined) return [];
+  const { mode, client, role, node, endedAt } = connection;
+  if (mode === 'direct' || endedAt === undefined) return [];
   // A connection that never got a response could have been headed to any node.
   const covers = (span: NodeSpan): boolean => (node ?? span.node) === span.node && isIn(endedAt, span);
   const isReplaced = (episode: Episode): boolean =>
     [episode.replaced, episode.misled].some((span) => span && covers(withGrace(span, episode)));
   const closedSimilarly = (other: Connection): boolean =>
-    other.way === 'direct' &&
+    other.mode === 'direct' &&
     other.role === role &&
     other.node === node &&
     Math.abs((other.endedAt ?? 0) - endedAt) <= limitsMs.lag;
@@ -164,9 +166,9 @@ const recoveriesAfter = ({ from: began, to, primary }: Episode, history: History
   const { episodes, connections, calls } = history;
   const next = episodes.find(({ from }) => from > to)?.from ?? Number.POSITIVE_INFINITY;
   const successes = calls.filter(({ at, node, error }) => at >= to && at < next && node === primary && !error);
-  const longLived = connections.filter(({ way, role }) => way === 'proxy' && role !== 'visitor');
+  const longLived = connections.filter(({ mode, role }) => mode === 'proxy' && role !== 'visitor');
   return [...new Map(longLived.map(({ client, role }) => [client, role]))].map(([client, role]) => {
-    const directAt = successes.find((call) => call.way === 'direct' && call.role === role)?.at ?? to;
+    const directAt = successes.find((call) => call.mode === 'direct' && call.role === role)?.at ?? to;
     const workedAt = successes.find((call) => call.client === client)?.at ?? Number.POSITIVE_INFINITY;
     const connectedAt =
       longLived.findLast((each) => each.client === client && each.openedAt <= workedAt)?.openedAt ?? 0;
@@ -187,8 +189,8 @@ const checkMissingRead = (
     isIn(other.to, { from: silent.from - limitsMs.calm, to: silent.from });
   if (episodes.some((other) => !other.replaced && isRecent(other.silent))) return [];
   const due = reloadsAt.reduce((by, at) => (at < by ? at + limitsMs.read : by), silent.from + limitsMs.read);
-  const isStaleRead = ({ way, role, node, at, error }: Call): boolean =>
-    way === 'proxy' && role === 'reader' && node !== silent.node && !error && isIn(at, { from: silent.from, to: due });
+  const isStaleRead = ({ mode, role, node, at, error }: Call): boolean =>
+    mode === 'proxy' && role === 'reader' && node !== silent.node && !error && isIn(at, { from: silent.from, to: due });
   // Reads wait between a promotion and the key change.
   return due > (promotedAt ?? silent.to) || calls.some(isStaleRead)
     ? []

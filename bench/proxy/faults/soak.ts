@@ -25,7 +25,7 @@ export const soak = (settings: Soak): Promise<boolean> =>
   withFaultStage(settings, async (stage) => {
     const { seed, minutes, staleReads } = settings;
     const log = followLog(stage);
-    for (const role of clientRoles) for (const way of ['proxy', 'direct'] as const) stage.admit({ role, way });
+    for (const role of clientRoles) for (const mode of ['proxy', 'direct'] as const) stage.admit({ role, mode });
     await untilWorking(stage, { clients: stage.clients, since: 0 });
     const [random, startedAt] = [seededRandom(seed), Date.now()];
     const episodes: Episode[] = [];
@@ -96,11 +96,11 @@ const printViolations = (episode: Episode, { episodes, verdict, log, startedAt }
 };
 
 const describeFirstViolation = (violations: readonly Violation[]): readonly Line[] =>
-  violations.slice(0, 1).map(({ rule, at, what }) => {
+  violations.slice(0, 1).map(({ rule, at, message }) => {
     const lastMs = (violations.at(-1)?.at ?? at) - at;
     const more =
       violations.length > 1 ? `, and ${violations.length - 1} more in the next ${formatSecondsFromMs(lastMs)}` : '';
-    return { at, text: `VIOLATION ${rule}: ${what}${more}` };
+    return { at, text: `VIOLATION ${rule}: ${message}${more}` };
   });
 
 const describeEpisode = ({ silent, replaced, demoted, misled, reloadsAt, to, primary }: Episode): readonly Line[] => [
@@ -114,13 +114,13 @@ const describeEpisode = ({ silent, replaced, demoted, misled, reloadsAt, to, pri
 
 const printSummary = (settings: Soak, { history, verdict }: { history: History; verdict: ProxyVerdict }): void => {
   const { episodes, connections, calls } = history;
-  const proxied = connections.filter(({ way }) => way === 'proxy');
+  const proxied = connections.filter(({ mode }) => mode === 'proxy');
   const broken = (name: Violation['rule']): number => verdict.violations.filter(({ rule }) => rule === name).length;
   const counts = {
     episodes: episodes.length,
     'primary node changes': episodes.filter(({ replaced }) => replaced).length,
     reloads: episodes.flatMap(({ reloadsAt }) => reloadsAt).length,
-    'acknowledged writes': calls.filter(({ way, write }) => way === 'proxy' && write).length,
+    'acknowledged writes': calls.filter(({ mode, write }) => mode === 'proxy' && write).length,
     '  lost unavoidably': verdict.unavoidableLosses,
     '  lost by the proxy': broken('lost-write'),
     connections: proxied.length,

@@ -14,7 +14,7 @@ import type { Call, Connection } from './history.ts';
 
 const regions = ['us-east-1', 'us-west-2', 'eu-west-1'];
 const proxyCredentials = { CACHE_USER: 'proxy', CACHE_PASSWORD: 'password-of-the-proxy' };
-const hostOf = (region: string): string => `${region}.bench.cache.amazonaws.com`;
+const getHost = (region: string): string => `${region}.bench.cache.amazonaws.com`;
 
 export interface Node extends Server {
   readonly region: string;
@@ -32,14 +32,14 @@ export const withFaultStage = async <Result>(
 ): Promise<Result> => {
   const cleanup = new Cleanup();
   try {
-    const servers = new Servers([hostOf('*')]);
+    const servers = new Servers([getHost('*')]);
     cleanup.add(() => servers.stop());
     const nodes = await startNodes(servers);
-    const names = new Map(nodes.toReversed().map(({ region, ip }) => [hostOf(region), ip]));
+    const names = new Map(nodes.toReversed().map(({ region, ip }) => [getHost(region), ip]));
     const dns = await startDns({ zones: () => [], names: () => names });
     cleanup.add(dns.close);
     const { ca, caFile } = servers.certificate;
-    const members = regions.map((region) => ({ region, host: hostOf(region), port: nodes[0].port }));
+    const members = regions.map((region) => ({ region, host: getHost(region), port: nodes[0].port }));
     const files = generateProxyFiles({
       datastore: 'sessions',
       members,
@@ -93,12 +93,12 @@ export class Stage {
     this.proxy = proxy;
     this.primary = nodes[0];
     this.#names = names;
-    this.#tls = { secureContext: createSecureContext({ ca }), servername: hostOf('direct') };
+    this.#tls = { secureContext: createSecureContext({ ca }), servername: getHost('direct') };
   }
 
   /** Returns the node that another Region's DNS name points to. `choice` (0 or 1) selects the Region. */
   standby(choice = 0): Node {
-    const named = this.nodes.filter(({ region, ip }) => this.#names.get(hostOf(region)) === ip);
+    const named = this.nodes.filter(({ region, ip }) => this.#names.get(getHost(region)) === ip);
     return named.filter(({ region }) => region !== this.primary.region)[choice] ?? this.primary;
   }
 
@@ -109,19 +109,19 @@ export class Stage {
 
   /** Points the DNS name of the node's Region to the node. */
   name(node: Node): void {
-    this.#names.set(hostOf(node.region), node.ip);
+    this.#names.set(getHost(node.region), node.ip);
   }
 
   /**
    * Makes the node a master. All other nodes except the old primary replicate from it. Direct clients reconnect
    * immediately.
    */
-  async promote(heir: Node): Promise<void> {
+  async promote(newPrimary: Node): Promise<void> {
     const followers = this.nodes.filter((node) => node !== this.primary);
-    await heir.control.replicaof('NO', 'ONE');
-    this.primary = heir;
+    await newPrimary.control.replicaof('NO', 'ONE');
+    this.primary = newPrimary;
     for (const client of this.clients) if (client.way === 'direct') client.reconnect();
-    await replicateFrom(heir, followers);
+    await replicateFrom(newPrimary, followers);
   }
 
   /** Writes the key that identifies the primary. Returns the time just before the write. */
@@ -141,7 +141,7 @@ export class Stage {
   /** Starts `count` identical clients. */
   admit(spec: ClientSpec, count = 1): readonly Client[] {
     const route = (): Route =>
-      spec.way === 'proxy'
+      spec.mode === 'proxy'
         ? { host: '127.0.0.1', port: this.proxy.port }
         : { host: this.primary.ip, port: this.primary.port, tls: this.#tls };
     const started = Array.from({ length: count }, () => new Client(spec, { route, notes: this }));
@@ -158,7 +158,7 @@ export class Stage {
 /** Waits up to `ms` for the condition. Returns whether it was met. */
 export const within = (ms: number, condition: () => boolean | Promise<boolean>): Promise<boolean> => {
   const deadline = Date.now() + ms;
-  return pollUntil(condition, { isOver: () => Date.now() > deadline, everyMs: 50 });
+  return pollUntil(condition, { isFinished: () => Date.now() > deadline, everyMs: 50 });
 };
 
 const startNodes = async (servers: Servers): Promise<Parts['nodes']> => {

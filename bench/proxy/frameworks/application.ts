@@ -10,7 +10,7 @@ export const logFolder = path.join(root, '.sandbox/clients/frameworks/logs');
 
 /** An application's route to the cache. */
 export interface Route {
-  readonly way: 'name' | 'proxy';
+  readonly mode: 'name' | 'proxy';
   readonly url: string;
   /** Each application has its own database. */
   readonly database: number;
@@ -39,7 +39,7 @@ export class Application {
   constructor(framework: Framework, route: Route) {
     this.framework = framework;
     this.route = route;
-    this.#log = createWriteStream(path.join(logFolder, `${framework.name}-${route.way}.log`));
+    this.#log = createWriteStream(path.join(logFolder, `${framework.name}-${route.mode}.log`));
     for (const command of framework.commands) this.#supervise(command);
   }
 

@@ -13,14 +13,16 @@ export const buildApplicationRow = async (application: Application, act: Framewo
   const { framework, route, acknowledged, finished } = application;
   const secondsUntil = (times: ReadonlyMap<string, number>): string => {
     const first = [...times].find(
-      ([write, at]) => at >= act.turnedAt && act.primary.receivedAt(route.database, write) >= act.turnedAt,
+      ([write, at]) => at >= act.recoveredAt && act.primary.receivedAt(route.database, write) >= act.recoveredAt,
     );
-    return first ? ((first[1] - act.turnedAt) / 1000).toFixed(1) : `>${Math.floor((Date.now() - act.turnedAt) / 1000)}`;
+    return first
+      ? ((first[1] - act.recoveredAt) / 1000).toFixed(1)
+      : `>${Math.floor((Date.now() - act.recoveredAt) / 1000)}`;
   };
   return {
     framework: framework.name,
     version: framework.version,
-    way: route.way,
+    way: route.mode,
     write: secondsUntil(acknowledged),
     job: framework.kind === 'queue' ? secondsUntil(finished) : '',
     exits: describeExits(application),
@@ -35,7 +37,10 @@ const describeExits = (application: Application): string =>
     .map(([status, { length }]) => `status ${status}${length > 1 ? ` (${length} times)` : ''}`)
     .join(', ') || 'none';
 
-const countLosses = async (application: Application, { primary, untold, turnedAt }: FrameworkPhase): Promise<Row> => {
+const countLosses = async (
+  application: Application,
+  { primary, stalePrimary, recoveredAt }: FrameworkPhase,
+): Promise<Row> => {
   const { database } = application.route;
   const writes = application.takeWrites();
   const stored = await primary.stored(database);
@@ -45,11 +50,11 @@ const countLosses = async (application: Application, { primary, untold, turnedAt
   const lost = unfinished.filter((write) => !stored.has(write));
   const neverArrived = lost.filter((write) => primary.receivedAt(database, write) === 0);
   const lostToOldPrimary = neverArrived.filter(
-    (write) => untold && untold.receivedAt(database, write) >= turnedAt,
+    (write) => stalePrimary && stalePrimary.receivedAt(database, write) >= recoveredAt,
   ).length;
   return {
     lost: `${lost.length} of ${writes.length}`,
-    ...(untold && { 'to old primary': lostToOldPrimary, 'to lag': neverArrived.length - lostToOldPrimary }),
+    ...(stalePrimary && { 'to old primary': lostToOldPrimary, 'to lag': neverArrived.length - lostToOldPrimary }),
     'waiting jobs': application.framework.kind === 'queue' ? unfinished.length - lost.length : '',
   };
 };

@@ -38,8 +38,8 @@ const measure = async (frameworks: readonly Framework[]): Promise<void> => {
     name: `rediss://:${password}@${primaryName}:${port}`,
     proxy: `redis://:${password}@127.0.0.1:${proxyPort}`,
   };
-  const start = (way: keyof typeof urls, firstDatabase: number): readonly Application[] =>
-    frameworks.map((each, index) => new Application(each, { way, url: urls[way], database: firstDatabase + index }));
+  const start = (mode: keyof typeof urls, firstDatabase: number): readonly Application[] =>
+    frameworks.map((each, index) => new Application(each, { mode, url: urls[mode], database: firstDatabase + index }));
   const byName = start('name', 0);
   const proxied = start('proxy', byName.length);
   await untilWorking([...byName, ...proxied]);
@@ -64,7 +64,7 @@ const untilWorking = async (applications: readonly Application[]): Promise<void>
     while (!application.isWorking) {
       if (application.takeExits().length > 0 || Date.now() > deadline)
         throw new SandboxError(
-          `${application.framework.name} did not start via ${application.route.way}: see ${logFolder}`,
+          `${application.framework.name} did not start via ${application.route.mode}: see ${logFolder}`,
         );
       await wait(100);
     }
@@ -73,9 +73,12 @@ const untilWorking = async (applications: readonly Application[]): Promise<void>
 };
 
 const report = async (act: FrameworkPhase, applications: readonly Application[]): Promise<void> => {
-  appendFileSync(path.join(logFolder, 'story.log'), `${new Date(act.turnedAt).toISOString()} ${act.title}: second 0\n`);
+  appendFileSync(
+    path.join(logFolder, 'story.log'),
+    `${new Date(act.recoveredAt).toISOString()} ${act.title}: second 0\n`,
+  );
   const rows = await Promise.all(applications.map((application) => buildApplicationRow(application, act)));
-  printTable(`${act.title}, with unmodified applications`, rows, [act.about]);
+  printTable(`${act.title}, with unmodified applications`, rows, [act.description]);
 };
 
 try {

@@ -19,12 +19,12 @@ const seconds = {
 /** A completed phase of the scenario. */
 export interface FrameworkPhase {
   readonly title: string;
-  readonly about: string;
+  readonly description: string;
   /** The time from which an application could write again. */
-  readonly turnedAt: number;
+  readonly recoveredAt: number;
   readonly primary: Member;
-  /** An old primary that would still accept writes after `turnedAt`. */
-  readonly untold?: Member;
+  /** An old primary that would still accept writes after `recoveredAt`. */
+  readonly stalePrimary?: Member;
 }
 
 const waitForPhase = (phase: keyof typeof seconds): Promise<void> => wait(seconds[phase] * 1000);
@@ -33,22 +33,22 @@ const waitForPhase = (phase: keyof typeof seconds): Promise<void> => wait(second
 export const simulateBusyPrimary = async ({ east }: Datastore): Promise<FrameworkPhase> => {
   east.signal('SIGSTOP');
   await waitForPhase('busy');
-  const turnedAt = Date.now();
+  const recoveredAt = Date.now();
   east.signal('SIGCONT');
   await waitForPhase('watched');
-  const about = `The primary does not respond for ${seconds.busy} s, but its host accepts all packets. Times are measured from the end of that period.`;
-  return { title: 'A busy primary', about, turnedAt, primary: east };
+  const description = `The primary does not respond for ${seconds.busy} s, but its host accepts all packets. Times are measured from the end of that period.`;
+  return { title: 'A busy primary', description, recoveredAt, primary: east };
 };
 
 /** Makes the east server unreachable. It remains the primary. */
 export const simulateShortOutage = async ({ east }: Datastore): Promise<FrameworkPhase> => {
   await dropPackets(east.ip);
   await waitForPhase('outage');
-  const turnedAt = Date.now();
+  const recoveredAt = Date.now();
   await stopDroppingPackets();
   await waitForPhase('watched');
-  const about = `The primary is unreachable for ${seconds.outage} s. Times are measured from its recovery.`;
-  return { title: 'An outage without a failover', about, turnedAt, primary: east };
+  const description = `The primary is unreachable for ${seconds.outage} s. Times are measured from its recovery.`;
+  return { title: 'An outage without a failover', description, recoveredAt, primary: east };
 };
 
 /** Takes down the east server and promotes the west server. */
@@ -56,15 +56,15 @@ export const simulateFailoverPhase = async ({ east, west, announce }: Datastore)
   await dropPackets(east.ip);
   await waitForPhase('lost');
   await west.control.replicaof('NO', 'ONE');
-  const turnedAt = await announce(west);
+  const recoveredAt = await announce(west);
   await waitForPhase('away');
   await stopDroppingPackets();
   await waitForPhase('untold');
   await demote(east, west);
   await waitForPhase('demoted');
-  const about = `The primary becomes unreachable. After ${seconds.lost} s, the secondary is promoted, and the key and DNS name change. The old primary recovers
+  const description = `The primary becomes unreachable. After ${seconds.lost} s, the secondary is promoted, and the key and DNS name change. The old primary recovers
 ${seconds.away} s later. It remains a primary for ${seconds.untold} s and is then demoted. Times are measured from the key change.`;
-  return { title: 'A failover', about, turnedAt, primary: west, untold: east };
+  return { title: 'A failover', description, recoveredAt, primary: west, stalePrimary: east };
 };
 
 /** Moves the primary back to the east server. */
@@ -77,8 +77,8 @@ export const simulateSwitchoverPhase = async ({ east, west, announce }: Datastor
   await waitForPhase('stillPaused');
   await west.control.call('CLIENT', 'UNPAUSE');
   await waitForPhase('unannounced');
-  const turnedAt = await announce(east);
+  const recoveredAt = await announce(east);
   await waitForPhase('watched');
-  const about = `Writes are paused. After ${seconds.paused} s the roles change, ${seconds.stillPaused} s later the pause ends, and ${seconds.unannounced} s later the key changes. Times are measured from the key change.`;
-  return { title: 'A switchover', about, turnedAt, primary: east };
+  const description = `Writes are paused. After ${seconds.paused} s the roles change, ${seconds.stillPaused} s later the pause ends, and ${seconds.unannounced} s later the key changes. Times are measured from the key change.`;
+  return { title: 'A switchover', description, recoveredAt, primary: east };
 };

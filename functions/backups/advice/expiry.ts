@@ -5,10 +5,10 @@ import { getRemainingKeysBound, isMostlyExpired, type KeyCountBound } from '../c
 /** The wording that pages, runs and gdf use for expiring keys in a backup. */
 
 /** The percentage is rounded up, so that it remains an upper bound. */
-export const formatKeyBound = ({ atMost, keys }: KeyCountBound): string =>
-  atMost < keys
-    ? `at most ${atMost} of ${keys} keys (${Math.ceil((100 * atMost) / keys)} %)`
-    : `at most ${atMost} ${atMost === 1 ? 'key' : 'keys'}`;
+export const formatKeyBound = ({ maxKeys, keys }: KeyCountBound): string =>
+  maxKeys < keys
+    ? `at most ${maxKeys} of ${keys} keys (${Math.ceil((100 * maxKeys) / keys)} %)`
+    : `at most ${maxKeys} ${maxKeys === 1 ? 'key' : 'keys'}`;
 
 interface Schedule {
   readonly every: string;

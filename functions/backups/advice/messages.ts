@@ -23,16 +23,16 @@ const remediesWithoutNodes: typeof remedies = {
   OOM: 'Free memory in the cache: delete keys or raise its data storage limit.',
 };
 
-export const describeWriteErrorRemedy = (refusal: string | undefined, cache: Pick<BackedUpCache, 'kind'>): string => {
-  const remedy = (getKindTraits(cache).hasNodes ? remedies : remediesWithoutNodes)[String(refusal)];
-  return `${remedy ?? `Find out why the cache returns ${refusal}.`} A restore will not help, because the cache still has its data.`;
+export const describeWriteErrorRemedy = (errorCode: string | undefined, cache: Pick<BackedUpCache, 'kind'>): string => {
+  const remedy = (getKindTraits(cache).hasNodes ? remedies : remediesWithoutNodes)[String(errorCode)];
+  return `${remedy ?? `Find out why the cache returns ${errorCode}.`} A restore will not help, because the cache still has its data.`;
 };
 
 export const formatRunningRestore = ({ region, startedAt }: RestoreExecution): string =>
   `A restore has been running in ${region} since ${formatTime(startedAt)}.`;
 
-export const formatPartitionWarning = (here: Region, otherRegion: Region): string =>
-  `${here} cannot distinguish a network partition from an outage of ${otherRegion}. The cache may still be serving clients.`;
+export const formatPartitionWarning = (localRegion: Region, otherRegion: Region): string =>
+  `${localRegion} cannot distinguish a network partition from an outage of ${otherRegion}. The cache may still be serving clients.`;
 
 export const formatImportAdvice = (id: string): Advice =>
   advice`To keep ${id} in production, import it into Terraform or CloudFormation: ${runbookSection('Keep a restored cluster')}`;
@@ -43,7 +43,7 @@ export interface StepFacts {
   readonly inUse: Cluster;
   /** The cluster that a restore would create, or the cluster that blocks it. */
   readonly target: Cluster;
-  readonly refusal: string | undefined;
+  readonly errorCode: string | undefined;
   /** The Region in which someone stopped a restore. */
   readonly stoppedIn: Region | undefined;
   /** The clients' Region is not responding, so their cluster may still be working. */
@@ -52,11 +52,11 @@ export interface StepFacts {
 
 /** Describes the next step in an outage. Pages and the terminal use the same text, and each adds its own commands. */
 export const describeCacheStep = (step: CacheStep, facts: StepFacts): string => {
-  const { cache, inUse, target, refusal, stoppedIn = target.region } = facts;
+  const { cache, inUse, target, errorCode, stoppedIn = target.region } = facts;
   const repair = `Repair the cluster in ${inUse.region}.`;
   const restore = `restore the cache in ${target.region}`;
   return {
-    EndRefusal: describeWriteErrorRemedy(refusal, cache),
+    EndRefusal: describeWriteErrorRemedy(errorCode, cache),
     AwaitRun: 'Wait for the restore. You will be paged when it finishes.',
     AwaitCluster: `Wait: ElastiCache is recreating the cluster in ${inUse.region}.`,
     ChooseBackup: formatDeletionAdvice(inUse),
@@ -81,7 +81,7 @@ export const formatDeletionAdvice = ({ id, region }: Cluster): string =>
 
 /** A new ID in Terraform or CloudFormation replaces the cluster, which looks like a deletion to the orchestrator. */
 export const formatReplacedClusterHint = (
-  { name, cache }: Omit<LocalCache, 'here'>,
+  { name, cache }: Omit<LocalCache, 'localRegion'>,
   { id, region }: Cluster,
 ): string => {
   const setting = getSpareId(cache, region) === id ? `restore.${region}.spare` : `replicationGroups.${region}`;

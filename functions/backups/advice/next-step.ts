@@ -5,7 +5,7 @@ import { isUsableStatus } from '../catalog.ts';
 import type { Condition } from './condition.ts';
 
 /**
- * The known facts about a cache that does not accept writes. `refuge` is the restore target. No field is optional, so
+ * The known facts about a cache that does not accept writes. `target` is the restore target. No field is optional, so
  * the compiler catches a caller that omits a fact.
  */
 export interface CacheOutage {
@@ -18,7 +18,7 @@ export interface CacheOutage {
   readonly used: CallResult<ClusterView | undefined> | undefined;
   readonly isReplaceable: boolean;
   /** The restore target. Undefined if it could not be read. */
-  readonly refuge: TargetState | undefined;
+  readonly target: TargetState | undefined;
 }
 
 interface TargetState {
@@ -49,7 +49,7 @@ export const getNextCacheStep = ({
   isStopped,
   used,
   isReplaceable,
-  refuge,
+  target,
 }: CacheOutage): CacheStep => {
   // A restore does not move clients away from a cache that still responds, so waiting for one would not help.
   if (condition === 'refusing') return 'EndRefusal';
@@ -58,13 +58,13 @@ export const getNextCacheStep = ({
   // Clients will use the cluster once it is created, whether or not a restore runs.
   if (valueOrUndefined(used)?.status === 'creating') return 'AwaitCluster';
   // A rollback begins by deleting the cluster.
-  if (isDeleted(used) && isReplaceable && refuge?.status === undefined) return 'ChooseBackup';
-  if (!refuge) return 'ReadRefuge';
-  if (refuge.status === 'creating') return 'ResumeRestore';
-  if (isUsableStatus(refuge.status)) return 'CompareClusters';
-  if (!refuge.isConfigured) return 'ConfigureRestore';
-  if (refuge.status !== undefined) return 'ClearRefuge';
-  return refuge.hasRestoreBlockers ? 'CorrectFindings' : 'Restore';
+  if (isDeleted(used) && isReplaceable && target?.status === undefined) return 'ChooseBackup';
+  if (!target) return 'ReadRefuge';
+  if (target.status === 'creating') return 'ResumeRestore';
+  if (isUsableStatus(target.status)) return 'CompareClusters';
+  if (!target.isConfigured) return 'ConfigureRestore';
+  if (target.status !== undefined) return 'ClearRefuge';
+  return target.hasRestoreBlockers ? 'CorrectFindings' : 'Restore';
 };
 
 /** Whether ElastiCache reports that the cluster is being deleted or does not exist. */
@@ -79,14 +79,14 @@ export const shouldResumeRestore = (
   stoppedRestore: RestoreExecution | undefined,
   {
     published,
-    refuge,
-  }: { readonly published: string; readonly refuge: { region: string; status: string | undefined } },
+    target,
+  }: { readonly published: string; readonly target: { region: string; status: string | undefined } },
 ): boolean =>
   stoppedRestore !== undefined &&
-  !(refuge.region === stoppedRestore.region && isFailedOrDeleting(refuge.status)) &&
+  !(target.region === stoppedRestore.region && isFailedOrDeleting(target.status)) &&
   (!stoppedRestore.asked.existing ||
     stoppedRestore.region !== published ||
-    (refuge.region === published && isUsableStatus(refuge.status)));
+    (target.region === published && isUsableStatus(target.status)));
 
 /** A stopped restore is obsolete if clients have been moved since it began, by that run or a later one. */
 export const discardIfSuperseded = (

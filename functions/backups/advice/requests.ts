@@ -6,20 +6,20 @@ import { getIdIfAmbiguous } from '../clusters.ts';
 
 /** The runs that pages suggest. */
 
-const machine = names.restore;
+const stateMachine = names.restore;
 
 export const buildRestoreRequest = (cache: string, region: Region, label: string): PageRequest => ({
-  why: label,
+  label,
   purpose: 'Restore',
   region,
-  machine,
+  stateMachine,
   input: { cache },
 });
 
 export const buildRestoreDryRunRequest = (cache: string, region: Region, label: string): PageRequest => ({
-  why: label,
+  label,
   region,
-  machine,
+  stateMachine,
   input: { cache, dryRun: true },
 });
 
@@ -37,9 +37,9 @@ export const buildCutoverRequest = (
 ): PageRequest => {
   const clusterId = getIdIfAmbiguous(cache, cluster);
   return {
-    why: label,
+    label,
     region: cluster.region,
-    machine,
+    stateMachine,
     input: { cache: name, existing: true, ...(clusterId && { clusterId }) },
   };
 };

@@ -14,7 +14,7 @@ import type { Condition } from './condition.ts';
 
 /** A cluster and its description from ElastiCache. */
 export interface DescribedCluster extends Cluster {
-  readonly found: CallResult<ClusterView | undefined>;
+  readonly view: CallResult<ClusterView | undefined>;
 }
 
 /** Lists the clusters in the Region that clients do not use. */
@@ -32,11 +32,11 @@ export const listRestoreTargets = (
   return sibling ? [sibling] : listRecoveryClusters(cache, inUse);
 };
 
-export const isClusterIdFree = ({ found }: DescribedCluster): boolean =>
-  found.outcome === 'answered' && found.value === undefined;
+export const isClusterIdFree = ({ view }: DescribedCluster): boolean =>
+  view.outcome === 'answered' && view.value === undefined;
 
 const rankTarget = (cluster: DescribedCluster): number =>
-  valueOrUndefined(cluster.found)?.status === 'creating' ? 2 : Number(isClusterIdFree(cluster));
+  valueOrUndefined(cluster.view)?.status === 'creating' ? 2 : Number(isClusterIdFree(cluster));
 
 /** Prefers a restore that has already begun, and then a free ID. `targets` must not be empty. */
 export const chooseRestoreTarget = <Target extends DescribedCluster>(targets: readonly Target[]): Target =>

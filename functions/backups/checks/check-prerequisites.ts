@@ -98,8 +98,8 @@ const checkSecretUsable = ({
 }: Parameters<PrerequisiteCheck<'login'>>[1]): Finding[] | undefined => {
   if (login.outcome === 'answered' || !secretErrorCodes.includes(String(login.code))) return undefined;
   const detail = `The secret in ${region} cannot be used: ${login.detail}`;
-  const todo = `Store the credentials in that secret, or correct access.auth.secret.${region} and deploy.`;
-  return [{ reason: 'RestoreWouldFail', subject: 'login', detail, todo }];
+  const remedy = `Store the credentials in that secret, or correct access.auth.secret.${region} and deploy.`;
+  return [{ reason: 'RestoreWouldFail', subject: 'login', detail, todo: remedy }];
 };
 
 /**
@@ -122,8 +122,8 @@ const checkPublicEndpoint = ({ host }: PrerequisiteContext): readonly Finding[] 
   if (!isPublicHost(host)) return [];
   const detail =
     'The cache has a public endpoint. A restore creates a cache in a VPC, which clients outside the VPC cannot reach';
-  const todo = 'Move the cache and its clients into a VPC, or remove it from backups and deploy.';
-  return [{ reason: 'RestoreWouldFail', subject: 'endpoint', detail, todo }];
+  const remedy = 'Move the cache and its clients into a VPC, or remove it from backups and deploy.';
+  return [{ reason: 'RestoreWouldFail', subject: 'endpoint', detail, todo: remedy }];
 };
 
 const formatSettingFix = (region: string, setting: keyof Restore): string =>
@@ -137,13 +137,13 @@ const login: PrerequisiteCheck<'login'> = (credentials, { region, access, settin
   if ((credentials || userGroups) && !access.tls)
     return ['ElastiCache accepts a password or a user group only with TLS', 'Set access.tls to true and deploy.'];
   if (userGroups) return undefined;
-  const todo = `Create a user group with the same users in ${region}. Add it to restore.${region}.userGroups and deploy.`;
+  const remedy = `Create a user group with the same users in ${region}. Add it to restore.${region}.userGroups and deploy.`;
   const { username = 'default', password } = { ...credentials };
   if (username !== 'default')
-    return [`The secret specifies the user ${username}, but the restored cluster would have no user group`, todo];
+    return [`The secret specifies the user ${username}, but the restored cluster would have no user group`, remedy];
   const originalUserGroup = manifest?.settings?.userGroup;
   if (originalUserGroup)
-    return [`The cache has the user group ${originalUserGroup}, but the restored cluster would have none`, todo];
+    return [`The cache has the user group ${originalUserGroup}, but the restored cluster would have none`, remedy];
   if (password === undefined) return undefined;
   const storeTokenAdvice = `Store the AUTH token in the secret in ${region}.`;
   if (password.length < 16 || password.length > 128)
@@ -193,17 +193,17 @@ const subnetGroup: PrerequisiteCheck<'subnetGroup'> = (
 const subnets: PrerequisiteCheck<'subnets'> = (subnetDetails, { region, settings }) => {
   const ids = [settings.subnets].flat();
   const missingIds = ids.filter((_, index) => !subnetDetails[index]);
-  const todo = `Choose two or three subnets in one VPC, each in a different Availability Zone. Then ${formatSettingFix(region, 'subnets')}`;
-  if (missingIds.length > 0) return [`${region} has no subnet ${missingIds.join(' or ')}`, todo];
+  const remedy = `Choose two or three subnets in one VPC, each in a different Availability Zone. Then ${formatSettingFix(region, 'subnets')}`;
+  if (missingIds.length > 0) return [`${region} has no subnet ${missingIds.join(' or ')}`, remedy];
   if (new Set(subnetDetails.map((subnet) => subnet?.vpc)).size > 1)
-    return [`The subnets ${ids.join(', ')} are in different VPCs`, todo];
+    return [`The subnets ${ids.join(', ')} are in different VPCs`, remedy];
   if (ids.length < 2 || ids.length > 3)
-    return [`A serverless cache needs two or three subnets, but ${region} has ${ids.length} configured`, todo];
+    return [`A serverless cache needs two or three subnets, but ${region} has ${ids.length} configured`, remedy];
   const zones = subnetDetails.flatMap((subnet) => subnet?.zone ?? []);
   const duplicateZone = zones.find((zone, index) => zones.indexOf(zone) < index);
   return duplicateZone === undefined
     ? undefined
-    : [`More than one of the subnets ${ids.join(', ')} is in ${duplicateZone}`, todo];
+    : [`More than one of the subnets ${ids.join(', ')} is in ${duplicateZone}`, remedy];
 };
 
 const securityGroups: PrerequisiteCheck<'securityGroups'> = (groupsOutsideVpc, { region, settings }) =>

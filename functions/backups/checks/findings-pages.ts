@@ -22,7 +22,7 @@ export const buildFindingsPage = (context: PageContext, problem: PersistentFindi
     headline: reason,
     clients: { state: 'unaffected' },
     summary: `Problem: ${wouldRestoreFail ? `a restore in ${region} would fail` : getProblemDefinition(problem).summary}.`,
-    todo: findings[0] ? parseStoredAdvice(findings[0].todo) : getProblemDefinition(problem).todo,
+    action: findings[0] ? parseStoredAdvice(findings[0].todo) : getProblemDefinition(problem).action,
     facts: [
       ...findings.map((finding, index) =>
         parseStoredAdvice(index === 0 ? withFullStop(finding.detail) : formatRestoreFinding(finding)),
@@ -31,11 +31,11 @@ export const buildFindingsPage = (context: PageContext, problem: PersistentFindi
     ],
     requests:
       wouldRestoreFail && isConfigured
-        ? [{ why: 'To check again', region, machine: names.restore, input: { cache, dryRun: true } }]
+        ? [{ label: 'To check again', region, stateMachine: names.restore, input: { cache, dryRun: true } }]
         : [],
-    about: [reason],
-    opens: `DIFFERENCE/${reason}`,
-    wakes: opensIncident(problem),
+    runbookSections: [reason],
+    opensKey: `DIFFERENCE/${reason}`,
+    opensIncident: opensIncident(problem),
   };
 };
 
@@ -45,7 +45,7 @@ export const buildFindingsResolvedPage = (
   reasons: readonly string[],
   remaining: readonly string[],
 ): Page =>
-  buildProblemsResolvedPage({ ...context, clients: { state: 'unaffected' }, about: ['Restore findings'] })(
+  buildProblemsResolvedPage({ ...context, clients: { state: 'unaffected' }, runbookSections: ['Restore findings'] })(
     reasons,
     remaining,
   );

@@ -13,7 +13,8 @@ import { buildCreateRequest, listMissingSettings } from '../restore/create-clust
 export type Finding = RestoreFinding & { readonly reason: keyof typeof restoreFindings };
 
 /** Formats a finding as one line. */
-export const formatRestoreFinding = ({ detail, todo }: RestoreFinding): string => `${withFullStop(detail)} ${todo}`;
+export const formatRestoreFinding = ({ detail, todo: remedy }: RestoreFinding): string =>
+  `${withFullStop(detail)} ${remedy}`;
 
 /** A warning does not block a restore, but the operator should read it first. */
 export const isWarning = ({ reason }: RestoreFinding): boolean => reason === 'RestoreDiffers';
@@ -62,8 +63,8 @@ export const listMissingSettingFindings = (
   const missingSettings = request ? listMissingSettings(manifest, request) : [];
   if (missingSettings.length === 0) return [];
   const detail = `A restored cluster would lack these features, which the cache had at its last backup: ${missingSettings.join(', ')}`;
-  const todo = 'Check whether you need them. The runbook explains how to add them.';
-  return [{ reason: 'RestoreDiffers', subject: 'settings', detail, todo }];
+  const remedy = 'Check whether you need them. The runbook explains how to add them.';
+  return [{ reason: 'RestoreDiffers', subject: 'settings', detail, todo: remedy }];
 };
 
 /** Describes when the last test passed and how long it took. */
@@ -96,14 +97,14 @@ const dependsOn: Readonly<Record<string, string>> = {
 /** Returns the findings to store, with their timestamps. A failed read does not resolve an earlier finding. */
 export const trackFindings = (
   previousFindings: readonly RestoreFinding[],
-  { found, now }: { readonly found: readonly RestoreFinding[]; readonly now: Date },
+  { findings, now }: { readonly findings: readonly RestoreFinding[]; readonly now: Date },
 ): RestoreFinding[] => {
-  const uncheckedSubjects = found.filter(({ reason }) => reason === 'NotChecked').map(({ subject }) => subject);
+  const uncheckedSubjects = findings.filter(({ reason }) => reason === 'NotChecked').map(({ subject }) => subject);
   const retainedFindings = previousFindings.filter(
     ({ reason, subject }) =>
       reason !== 'NotChecked' && uncheckedSubjects.some((item) => [subject, dependsOn[subject]].includes(item)),
   );
-  const trackedFindings = found
+  const trackedFindings = findings
     .filter(({ subject }) => !retainedFindings.some((item) => item.subject === subject))
     .map((finding) => {
       const storedFindings = previousFindings.find(
@@ -121,11 +122,11 @@ export const trackFindings = (
 export const getPreviousPasswordFindings = (previousFindings: readonly RestoreFinding[]): readonly Finding[] =>
   previousFindings
     .filter((item) => item.subject === 'password' && isBlocking(item))
-    .map(({ subject, detail, todo }) => ({
+    .map(({ subject, detail, todo: remedy }) => ({
       reason: 'RestoreDiffers',
       subject,
       detail,
-      todo: `If you have not already done so: ${todo}`,
+      todo: `If you have not already done so: ${remedy}`,
     }));
 
 export const getPasswordFindings = (
@@ -170,7 +171,7 @@ export const groupPersistentFindings = (
  */
 export const toActiveAlerts = (
   previousFindings: readonly RestoreFinding[],
-  { lasting, lastPassAt }: { readonly lasting: readonly PersistentFindings[]; readonly lastPassAt: string },
+  { persistent, lastPassAt }: { readonly persistent: readonly PersistentFindings[]; readonly lastPassAt: string },
 ): readonly ActiveAlert[] =>
   [
     ...Map.groupBy(
@@ -179,7 +180,7 @@ export const toActiveAlerts = (
     ),
   ]
     .filter(
-      ([reason]) => !lasting.some((item) => item.reason === reason && item.findings.some((entry) => !entry.pagedAt)),
+      ([reason]) => !persistent.some((item) => item.reason === reason && item.findings.some((entry) => !entry.pagedAt)),
     )
     .map(([reason, [first]]) => ({ reason, lastSeenAt: lastPassAt, pagedAt: first?.pagedAt }));
 
@@ -190,12 +191,12 @@ export const toActiveAlerts = (
 export const withPageTimes = (
   findings: readonly RestoreFinding[],
   {
-    old: storedFindings,
-    standing,
+    previous: storedFindings,
+    activeAlerts,
     now,
-  }: { old: readonly RestoreFinding[]; standing: readonly ActiveAlert[]; now: Date },
+  }: { previous: readonly RestoreFinding[]; activeAlerts: readonly ActiveAlert[]; now: Date },
 ): RestoreFinding[] => {
-  const findAlert = ({ reason }: RestoreFinding) => standing.find((entry) => entry.reason === reason);
+  const findAlert = ({ reason }: RestoreFinding) => activeAlerts.find((entry) => entry.reason === reason);
   const pendingResolution = storedFindings.filter(
     (item) => item.pagedAt && findAlert(item) && findAlert(item)?.detail === undefined,
   );

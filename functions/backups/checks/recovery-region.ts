@@ -87,8 +87,8 @@ export const checkRecoveryRegionClusters = (context: RegionContext): readonly Fi
 const checkIdLength = (region: Region, { id, cluster }: ClusterSlot): readonly Finding[] => {
   if (cluster || id.length <= maxIdLength) return [];
   const detail = `A restore cannot create ${id}, because a replication group ID is limited to ${maxIdLength} characters`;
-  const todo = `Choose a shorter ID in replicationGroups.${region} and deploy.`;
-  return [{ reason: 'RestoreWouldFail', subject: 'cluster', detail, todo }];
+  const remedy = `Choose a shorter ID in replicationGroups.${region} and deploy.`;
+  return [{ reason: 'RestoreWouldFail', subject: 'cluster', detail, todo: remedy }];
 };
 
 /** Explains how to unblock a test that an unused cluster prevents from running. A free spare does not help. */
@@ -112,8 +112,8 @@ const checkSpareReported = ({ cache, region, reported }: RegionContext): readonl
   const [id, otherRegion] = [getSpareId(cache, region), getRecoveryRegion(cache, region)];
   if (id === undefined || !reported || reported.some((entry) => isSameCluster(entry, { region, id }))) return [];
   const detail = `${otherRegion} has not confirmed that it recognises the spare ${id}, so restores will not use it`;
-  const todo = `Deploy this release and the same configuration to ${otherRegion}. Then wait a minute.`;
-  return [{ reason: 'RestoreWouldFail', subject: 'refuge', detail, todo }];
+  const remedy = `Deploy this release and the same configuration to ${otherRegion}. Then wait a minute.`;
+  return [{ reason: 'RestoreWouldFail', subject: 'refuge', detail, todo: remedy }];
 };
 
 const describeCleanup = (

@@ -18,8 +18,8 @@ import type { CompletedCacheMove } from '../watch/cache-pages.ts';
 
 /** The Region that sends the page, and the other Region of the affected caches. */
 export interface RegionPair {
-  readonly here: Region;
-  readonly there: Region;
+  readonly localRegion: Region;
+  readonly remoteRegion: Region;
   /** The deployment's name. Several deployments may share a pager. */
   readonly deployment: string | undefined;
 }
@@ -37,32 +37,32 @@ interface RegionOutage {
   readonly now: Date;
 }
 
-const about = ['A lost Region'] as const;
+const runbookSections = ['A lost Region'] as const;
 
 /** The page for an unresponsive Region that hosts several caches. */
 export const buildRegionDownPage = (pair: RegionPair, { incident, caches, now }: RegionOutage): Page => {
-  const { here, there } = pair;
+  const { localRegion, remoteRegion } = pair;
   const restorableCaches = caches.filter(isRestorable).map(({ name }) => name);
   return {
     ...getIncidentFields(pair, incident),
     kind: 'began',
     caches: caches.map(({ name }) => name),
-    headline: `${here} cannot reach ${there}`,
-    clients: { state: 'unknown', isLikelyDown: true, detail: `${here} cannot reach ${there}` },
-    todo: advice`To see the next step for each cache, run: ${gdf('status')}`,
+    headline: `${localRegion} cannot reach ${remoteRegion}`,
+    clients: { state: 'unknown', isLikelyDown: true, detail: `${localRegion} cannot reach ${remoteRegion}` },
+    action: advice`To see the next step for each cache, run: ${gdf('status')}`,
     facts: [
       withStatement(
         'MayBeCutLink',
-        `If this is a network partition, the caches may still be serving clients in ${there}.`,
+        `If this is a network partition, the caches may still be serving clients in ${remoteRegion}.`,
       ),
-      ...caches.map((cache) => formatCacheRow(cache, { here, now })),
+      ...caches.map((cache) => formatCacheRow(cache, { localRegion, now })),
     ],
     ...(restorableCaches.length > 0 && {
-      todo: `If your applications are also failing and ${there} does not recover soon, restore the caches in ${here}.`,
-      move: { stage: 'offered', from: there, to: here, origin: 'silent' },
-      commands: [buildRestoreAllCommand(restorableCaches, here)],
+      action: `If your applications are also failing and ${remoteRegion} does not recover soon, restore the caches in ${localRegion}.`,
+      move: { stage: 'offered', from: remoteRegion, to: localRegion, origin: 'silent' },
+      commands: [buildRestoreAllCommand(restorableCaches, localRegion)],
     }),
-    opens: getDedupKey(pair, incident),
+    opensKey: getDedupKey(pair, incident),
   };
 };
 
@@ -73,50 +73,50 @@ export const buildRegionResolvedPage = (pair: RegionPair, incident: GroupedIncid
   caches: Object.keys(incident.outages),
   clients: { state: 'unchecked' },
   summary: `Resolved: the outage affecting ${Object.keys(incident.outages).join(', ')}.`,
-  todo: advice`Check that your applications can write. To see where each cache is now, run: ${gdf('status')}`,
+  action: advice`Check that your applications can write. To see where each cache is now, run: ${gdf('status')}`,
   facts: [],
-  ends: [getDedupKey(pair, incident)],
+  resolvesKeys: [getDedupKey(pair, incident)],
 });
 
 /** The page for a Region that has recovered and found that the clients of several caches were moved in the meantime. */
 export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly CompletedCacheMove[]): Page => {
-  const { here, there } = pair;
-  const failbackCaches = moves.filter(({ cache }) => cache.restore[here]).map(({ name }) => name);
-  const dryRun = gdf(`restore ${failbackCaches.join(' ')} --region ${here} --fresh --dry-run`);
+  const { localRegion, remoteRegion } = pair;
+  const failbackCaches = moves.filter(({ cache }) => cache.restore[localRegion]).map(({ name }) => name);
+  const dryRun = gdf(`restore ${failbackCaches.join(' ')} --region ${localRegion} --fresh --dry-run`);
   return {
     kind: 'ledTo',
     datastore: undefined,
     caches: moves.map(({ name }) => name),
-    region: here,
-    headline: `from ${here} to ${there}`,
-    about: ['Lead clients home after a restore'],
+    region: localRegion,
+    headline: `from ${localRegion} to ${remoteRegion}`,
+    runbookSections: ['Lead clients home after a restore'],
     clients: { state: 'unchecked' },
-    summary: `The parameters in ${here} now also point to ${there}. Existing connections still go to ${here}.`,
-    move: { stage: 'done', from: here, to: there },
-    todo: `Check that your applications in ${here} can write. Then decide whether to move the caches back.`,
+    summary: `The parameters in ${localRegion} now also point to ${remoteRegion}. Existing connections still go to ${localRegion}.`,
+    move: { stage: 'done', from: localRegion, to: remoteRegion },
+    action: `Check that your applications in ${localRegion} can write. Then decide whether to move the caches back.`,
     facts: [
       ...moves.map(formatKeyCounts),
       ...(failbackCaches.length > 0 ? [advice`To see how to move them back with their data, run: ${dryRun}`] : []),
-      `Keys are not copied from the old clusters in ${here}. Before you delete one, check that the SetTypeCmds metric is zero on each of its primary nodes.`,
+      `Keys are not copied from the old clusters in ${localRegion}. Before you delete one, check that the SetTypeCmds metric is zero on each of its primary nodes.`,
     ],
-    wakes: true,
+    opensIncident: true,
     occasion: buildScopedKey(pair, moves[0]?.missedAt),
   };
 };
 
-const getIncidentFields = ({ here }: RegionPair, { since }: GroupedIncident) =>
-  ({ datastore: undefined, region: here, outage: since, about }) satisfies Partial<Page>;
+const getIncidentFields = ({ localRegion }: RegionPair, { since }: GroupedIncident) =>
+  ({ datastore: undefined, region: localRegion, outage: since, runbookSections }) satisfies Partial<Page>;
 
 const getDedupKey = (pair: RegionPair, { since }: GroupedIncident): AlertKey => `ALARM/${buildScopedKey(pair, since)}`;
 
-const buildScopedKey = ({ there, deployment }: RegionPair, time: string | undefined): string =>
-  [there, time, deployment].filter(Boolean).join('/');
+const buildScopedKey = ({ remoteRegion, deployment }: RegionPair, time: string | undefined): string =>
+  [remoteRegion, time, deployment].filter(Boolean).join('/');
 
 /** If the backups could not be read, the restore will read them again. */
 const isRestorable = ({ step, backup }: ListedCache): boolean =>
   step === 'Restore' && (backup?.outcome !== 'answered' || backup.value !== undefined);
 
-const formatCacheRow = (cache: ListedCache, context: { readonly here: Region; readonly now: Date }): Advice => {
+const formatCacheRow = (cache: ListedCache, context: { readonly localRegion: Region; readonly now: Date }): Advice => {
   const { name, step } = cache;
   if (step === 'AwaitRun') return `${name}: a restore is in progress.`;
   const age = `${name}: ${describeBackupAge(cache, context)}.`;
@@ -125,10 +125,10 @@ const formatCacheRow = (cache: ListedCache, context: { readonly here: Region; re
 
 const describeBackupAge = (
   { backup }: ListedCache,
-  { here, now }: { readonly here: Region; readonly now: Date },
+  { localRegion, now }: { readonly localRegion: Region; readonly now: Date },
 ): string => {
   if (backup?.outcome !== 'answered') return 'its backups could not be read';
-  if (!backup.value) return `there is no good backup in ${here}`;
+  if (!backup.value) return `there is no good backup in ${localRegion}`;
   const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
   const bound = getRemainingKeysBound(backup.value, ageMs);
   const left = bound && isMostlyExpired(bound) ? `, and would recover ${formatKeyBound(bound)}` : '';
@@ -136,7 +136,7 @@ const describeBackupAge = (
 };
 
 const buildRestoreAllCommand = (caches: readonly string[], region: Region): PageCommand => ({
-  why: 'To restore them, losing all writes since each backup (gdf shows the plan and asks for confirmation)',
+  label: 'To restore them, losing all writes since each backup (gdf shows the plan and asks for confirmation)',
   purpose: 'Restore',
   gdf: gdf(`restore --all --region ${region}`),
   command: joinAdvice(
@@ -149,5 +149,5 @@ const buildRestoreAllCommand = (caches: readonly string[], region: Region): Page
   link: buildWorkflowListLink(region),
 });
 
-const formatKeyCounts = ({ name, left, used }: CompletedCacheMove): string =>
-  `${name}: ${formatKeyCount(left)} ${formatKeyCount(used)}${hasFarFewerKeys(used, left) ? ` Do not delete ${left.id} yet.` : ''}`;
+const formatKeyCounts = ({ name, previousCluster, used }: CompletedCacheMove): string =>
+  `${name}: ${formatKeyCount(previousCluster)} ${formatKeyCount(used)}${hasFarFewerKeys(used, previousCluster) ? ` Do not delete ${previousCluster.id} yet.` : ''}`;

@@ -22,22 +22,23 @@ export const applyParameter = async (
   observation: CacheObservation,
   { write, note, previousCluster }: ParameterPlan,
 ): Promise<void> => {
-  const { here, name, cache, lost } = observation;
-  if (lost && write) ports.log.warn('the parameter has lost its value', { name, epoch: formatEpoch(lost.epoch) });
+  const { localRegion, name, cache, lostValue } = observation;
+  if (lostValue && write)
+    ports.log.warn('the parameter has lost its value', { name, epoch: formatEpoch(lostValue.epoch) });
   if (write) {
     const { parameter, isLeavingLocalCluster } = write;
     const isRecorded = isLeavingLocalCluster && (await recordCutover(ports, observation));
-    await publishParameter(ports, { here, datastore: cache, parameter });
+    await publishParameter(ports, { localRegion, datastore: cache, parameter });
     if (isLeavingLocalCluster && !isRecorded)
       await pageCutover(ports, observation, {
-        own: observation.own,
+        localCluster: observation.localCluster,
         inUse: getPublishedCluster(cache, parameter),
         movedAt: parameter.promotedAt,
       });
   }
   try {
     const canRecord =
-      note && (!previousCluster || (await pageUnreportedCutover(ports, observation, { note, left: previousCluster })));
+      note && (!previousCluster || (await pageUnreportedCutover(ports, observation, { note, previousCluster })));
     if (canRecord) await saveLastPublished(ports.journal, note);
   } catch (error) {
     // A failure here must not hide an outage, and the next pass will retry.
@@ -52,17 +53,22 @@ export const applyParameter = async (
 const pageUnreportedCutover = async (
   ports: WatchPorts,
   observation: CacheObservation,
-  { note, left }: { readonly note: PublishedEndpoint; readonly left: Cluster },
+  { note, previousCluster }: { readonly note: PublishedEndpoint; readonly previousCluster: Cluster },
 ): Promise<boolean> => {
-  const { here, name } = observation;
-  if ((await readRuns(ports.restores, { name, regions: [here] })).length > 0) return false;
+  const { localRegion, name } = observation;
+  if ((await readRuns(ports.restores, { name, regions: [localRegion] })).length > 0) return false;
   // The run may have ended since this pass began.
   if (
-    canonicalJson(await readLastPublished(ports.journal, name)) !== canonicalJson(valueOrUndefined(observation.noted))
+    canonicalJson(await readLastPublished(ports.journal, name)) !==
+    canonicalJson(valueOrUndefined(observation.recorded))
   )
     return false;
   await ports.pager.page(
-    buildUnreportedCutoverPage(observation, { left, used: observation.own, endpoint: getTargetHost(note) }),
+    buildUnreportedCutoverPage(observation, {
+      previousCluster,
+      used: observation.localCluster,
+      endpoint: getTargetHost(note),
+    }),
   );
   return true;
 };
@@ -70,11 +76,11 @@ const pageUnreportedCutover = async (
 /** Writes the plain parameters for a confirmed value. */
 export const repairPlainParameters = async (
   ports: WatchPorts,
-  { here, cache, copies: { addsAddresses } }: CacheObservation,
+  { localRegion, cache, copies: { lacksOnlyAddresses } }: CacheObservation,
   parameter: PublishedEndpoint,
 ): Promise<void> => {
   try {
-    await publishParameter(ports, { here, datastore: cache, parameter, addsAddresses });
+    await publishParameter(ports, { localRegion, datastore: cache, parameter, lacksOnlyAddresses });
   } catch (error) {
     // A restore has published a newer value since this pass began.
     if (!(error instanceof Superseded)) throw error;
@@ -89,7 +95,7 @@ export const syncDnsRecord = async (
 ): Promise<DnsSyncResult> => {
   try {
     const successor = await findSuccessorInDns(ports, observation, parameter);
-    if (successor) return { replaced: `the DNS record has the higher epoch ${formatEpoch(successor)}` };
+    if (successor) return { takeoverEvidence: `the DNS record has the higher epoch ${formatEpoch(successor)}` };
     const { outcome } = await changeCacheDnsRecord(ports, observation, parameter);
     if (outcome !== 'changed' || !isNews) return {};
     await ports.pager.page(

@@ -16,7 +16,7 @@ import { withClusterCredentials } from './touch-cluster.ts';
 export interface PublishedCache extends LocalCache {
   readonly parameter: PublishedEndpoint;
   /** Store the cluster's address, for use when its Region is not responding. */
-  readonly remember?: boolean;
+  readonly storesAddress?: boolean;
 }
 
 /**
@@ -25,7 +25,7 @@ export interface PublishedCache extends LocalCache {
  */
 export const checkCacheAvailability = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'secrets' | 'topology'>,
-  { here, name, cache, parameter, remember = false }: PublishedCache,
+  { localRegion, name, cache, parameter, storesAddress: storesHosts = false }: PublishedCache,
 ): Promise<CacheAvailability> => {
   const clusterRegion = parameter.primaryRegion;
   const resolve = cache.dns === 'none' ? undefined : [cache.dns.record];
@@ -39,9 +39,9 @@ export const checkCacheAvailability = async (
     datastore: cache,
     parameter,
     member: cluster,
-    remember,
+    storesHosts,
   });
-  const touchRequest = { here, name, datastore: cache, parameter: checkedParameter };
+  const touchRequest = { localRegion, name, datastore: cache, parameter: checkedParameter };
   const [touchResult, member] = await Promise.all([
     touchCaches(clusterPorts, { ...touchRequest, ...(resolve && { resolve }) }),
     cluster,
@@ -51,12 +51,12 @@ export const checkCacheAvailability = async (
   // distinguish the two.
   const { wrote, refusal, delegatedTo } = { ...response?.remote };
   const shouldDelegate =
-    clusterRegion !== here && wrote === false && refusal === undefined && delegatedTo === undefined;
+    clusterRegion !== localRegion && wrote === false && refusal === undefined && delegatedTo === undefined;
   const delegatedWrite = shouldDelegate
     ? valueOrUndefined(await touchCaches(clusterPorts, { ...touchRequest, delegate: true }))?.remote
     : undefined;
   const write = delegatedWrite && delegatedWrite.reach !== 'unknown' ? delegatedWrite : response?.remote;
-  const signals = getCacheSignals({ here, there: clusterRegion, write, member });
+  const signals = getCacheSignals({ localRegion, publishedRegion: clusterRegion, write, member });
   // Pages recommend pointing clients to this endpoint, so ElastiCache must have reported it.
   const lookups = checkedParameter.doubt === undefined ? (response?.names ?? []) : [];
   const dns = getDnsClientsFromLookups(cache, { resolved: lookups, endpoint: getTargetHost(parameter) });

@@ -55,7 +55,7 @@ interface CheckedCache {
   readonly name: string;
   readonly cache: BackedUpCache;
   /** Run every check, even if the last one was a moment ago. */
-  readonly isAsked: boolean;
+  readonly isOnDemand: boolean;
 }
 
 const passIntervalMs = 5 * minuteMs;
@@ -77,7 +77,7 @@ export const checkRestoreReadiness = async (
   settings: Settings,
   cacheEntry: CheckedCache,
 ) => {
-  const { name, cache, isAsked } = cacheEntry;
+  const { name, cache, isOnDemand } = cacheEntry;
   const { region } = settings;
   const isCopy = getBackedUpEntry(settings, name).kind === 'copy';
   const [testClusterFindings, published, readResult] = await Promise.all([
@@ -85,22 +85,22 @@ export const checkRestoreReadiness = async (
     isCopy ? noParameter : readRegionParameter(ports, { region, name }),
     attempt(() => readLastCheck(ports.journal, name)),
   ]);
-  const [before, now, hash] = [valueOrUndefined(readResult), ports.clock.now(), hashRestoreSettings(cache, region)];
-  const previousFindings = before?.findings ?? [];
+  const [previous, now, hash] = [valueOrUndefined(readResult), ports.clock.now(), hashRestoreSettings(cache, region)];
+  const previousFindings = previous?.findings ?? [];
   const hourlyFindings = previousFindings.filter(({ subject: cacheEntry }) => !everyPassSubjects.includes(cacheEntry));
-  const isCheckRecent = before?.settings === hash && now.getTime() - Date.parse(before.checkedAt) < checkIntervalMs;
-  const reusableCheck = !isAsked && isCheckRecent && !hourlyFindings.some(isBlocking) ? before : undefined;
+  const isCheckRecent = previous?.settings === hash && now.getTime() - Date.parse(previous.checkedAt) < checkIntervalMs;
+  const reusableCheck = !isOnDemand && isCheckRecent && !hourlyFindings.some(isBlocking) ? previous : undefined;
   const parameter = valueOrUndefined(published);
   const inUse = parameter ? getPublishedCluster(cache, parameter) : getFirstCluster(cache, cache.home);
   const [checkResult, regionFindings, passwordFindings] = await Promise.all([
     reusableCheck
       ? undefined
-      : runHourlyCheck(ports, settings, { ...cacheEntry, parameter, inUse: isCopy ? undefined : inUse, before }),
+      : runHourlyCheck(ports, settings, { ...cacheEntry, parameter, inUse: isCopy ? undefined : inUse, previous }),
     checkRecoveryRegion(ports, settings, { ...cacheEntry, published, isCopy }),
     // Without a spare, a restore cannot run in the same Region as the active cluster.
     inUse.region === region && getSpareId(cache, region) === undefined
       ? []
-      : checkRestorePassword(ports, { here: region, name, cache }, inUse),
+      : checkRestorePassword(ports, { localRegion: region, name, cache }, inUse),
   ]);
   // Without the stored state, every pass would page again. The `caches-unwatched` alarm covers a failing journal.
   if (readResult.outcome !== 'answered') throw new Error(`${name}: ${readResult.detail}`);
@@ -111,17 +111,17 @@ export const checkRestoreReadiness = async (
     ...passwordFindings,
     ...testClusterFindings,
   ];
-  const present = checkResult?.present ?? before?.present;
+  const present = checkResult?.present ?? previous?.present;
   const after = {
     checkedAt: reusableCheck?.checkedAt ?? now.toISOString(),
     settings: hash,
     ...(present && { present }),
   };
-  const findings = trackFindings(previousFindings, { found: currentFindings, now });
+  const findings = trackFindings(previousFindings, { findings: currentFindings, now });
   await pageFindings(
     ports,
     { datastore: name, region },
-    { before, after: { ...after, findings }, due: listPageableFindings(findings, passwordFindings) },
+    { previous, current: { ...after, findings }, due: listPageableFindings(findings, passwordFindings) },
   );
   if (cache.restore[region]) await archiveRestoreRecords(ports, settings, name);
   return checkResult?.ageHours;
@@ -135,13 +135,13 @@ interface CheckInput extends CheckedCache {
   readonly parameter: PublishedEndpoint | undefined;
   /** Undefined for a datastore's backup copy. */
   readonly inUse: Cluster | undefined;
-  readonly before: RestoreCheck | undefined;
+  readonly previous: RestoreCheck | undefined;
 }
 
 const runHourlyCheck = async (
   ports: RestoreReadinessPorts,
   settings: Settings,
-  { name, cache, parameter, inUse, before }: CheckInput,
+  { name, cache, parameter, inUse, previous }: CheckInput,
 ) => {
   const { region } = settings;
   const restore = cache.restore[region];
@@ -155,14 +155,14 @@ const runHourlyCheck = async (
   const ageHours = manifest ? (ports.clock.now().getTime() - Date.parse(manifest.dataFrom)) / hourMs : noBackupHours;
   const value = { name: metrics.backupAge, value: ageHours, highResolution: false };
   ports.meter.record([value], { [metrics.dimension]: name });
-  const runs = readResult && getLastKnownState(readResult, { check: before, found: currentFindings }).runs;
+  const runningEngine = readResult && getLastKnownState(readResult, { check: previous, backups: currentFindings }).runs;
   const restoreContext = {
     name,
     region,
     access: cache.access,
     settings: restore,
     manifest,
-    runs,
+    runningEngine,
     host: parameter?.configuration,
   };
   const blockers = await findRestoreBlockers(ports, restoreContext);
@@ -211,8 +211,8 @@ const checkRecoveryRegion = async (
 };
 
 interface CheckUpdate {
-  readonly before: RestoreCheck | undefined;
-  readonly after: RestoreCheck;
+  readonly previous: RestoreCheck | undefined;
+  readonly current: RestoreCheck;
   /** The findings in `after` that may be paged. */
   readonly due: readonly RestoreFinding[];
 }
@@ -221,28 +221,28 @@ interface CheckUpdate {
 const pageFindings = (
   ports: RestoreReadinessPorts,
   context: { readonly datastore: string; readonly region: string },
-  { before, after, due }: CheckUpdate,
+  { previous, current, due }: CheckUpdate,
 ): Promise<void> => {
   const now = ports.clock.now();
   const currentFindings = groupPersistentFindings(due, now);
-  const previousFindings = before?.findings ?? [];
-  let reusableCheck = JSON.stringify(before);
+  const previousFindings = previous?.findings ?? [];
+  let reusableCheck = JSON.stringify(previous);
   return notifyProblems(ports, {
-    found: currentFindings,
-    standing: toActiveAlerts(previousFindings, {
-      lasting: currentFindings,
+    problems: currentFindings,
+    activeAlerts: toActiveAlerts(previousFindings, {
+      persistent: currentFindings,
       lastPassAt: new Date(now.getTime() - passIntervalMs).toISOString(),
     }),
-    remember: async (alerts) => {
+    saveAlerts: async (alerts) => {
       const runHourlyCheck = {
-        ...after,
-        findings: withPageTimes(after.findings, { old: previousFindings, standing: alerts, now }),
+        ...current,
+        findings: withPageTimes(current.findings, { previous: previousFindings, activeAlerts: alerts, now }),
       };
       if (JSON.stringify(runHourlyCheck) !== reusableCheck)
         await saveLastCheck(ports.journal, context.datastore, runHourlyCheck);
       reusableCheck = JSON.stringify(runHourlyCheck);
     },
     buildPage: (problem) => buildFindingsPage(context, problem),
-    endOf: (reasons, remaining) => buildFindingsResolvedPage(context, reasons, remaining),
+    buildResolutionPage: (reasons, remaining) => buildFindingsResolvedPage(context, reasons, remaining),
   });
 };

@@ -20,7 +20,7 @@ interface CountInput extends LocalCache {
  */
 export const countKeys = async (
   { functions, secrets, topology }: Pick<Ports, 'functions' | 'secrets' | 'topology'>,
-  { here, name, cache, canary = false }: CountInput,
+  { localRegion, name, cache, canary = false }: CountInput,
   { region, id }: Cluster,
 ): Promise<CountedCluster> => {
   const toUnknownCount = (detail: string): CountedCluster => ({ region, id, count: { outcome: 'unknown', detail } });
@@ -35,7 +35,7 @@ export const countKeys = async (
       credentials: await secrets.credentials(name, region, id),
     });
     const request = { datastore: name, ...(target && { local: { target, beat: false, canary } }) };
-    return functions.touch(name, request, region === here ? undefined : region);
+    return functions.touchCache(name, request, region === localRegion ? undefined : region);
   });
   if (touchResult.outcome !== 'answered')
     return touchResult.outcome === 'dark' ? unresponsiveResult : toUnknownCount(touchResult.detail);
@@ -44,7 +44,7 @@ export const countKeys = async (
   if (counts.length > 0 && counts.length === shards.length) {
     const keys = counts.reduce((sum, count) => sum + count, 0);
     const count = { outcome: 'answered', value: { keys, shards: shards.length } } as const;
-    return { region, id, count, refusal: shards.find(({ wrote }) => wrote === false)?.refusal };
+    return { region, id, count, errorCode: shards.find(({ wrote }) => wrote === false)?.refusal };
   }
   const code = refusal ?? shards.find((shard) => shard.refusal)?.refusal;
   return code === undefined

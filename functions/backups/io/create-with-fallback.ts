@@ -12,7 +12,7 @@ export const createClusterWithFallback = async (
   { attempts, authToken }: { readonly attempts: readonly CreateAttempt[]; readonly authToken: string | undefined },
 ): Promise<string | undefined> => {
   const rejections: ClusterRefused[] = [];
-  for (const { order: request, without: omittedSettings } of attempts) {
+  for (const { request, omitted: omittedSettings } of attempts) {
     try {
       await clusters.create(request, authToken);
       if (omittedSettings.length === 0) return undefined;

@@ -37,7 +37,7 @@ export const withFindings = async (
 ): Promise<StartedRestore> => {
   const { restore, subject: cacheEntry } = input;
   const { existing, obstacles, notes, lastPass, findings = [] } = restore;
-  if (!existing && !cacheEntry.cache.restore[cacheEntry.here]) return restore;
+  if (!existing && !cacheEntry.cache.restore[cacheEntry.localRegion]) return restore;
   const now = ports.clock.now();
   const [warnings, resourceFindings] = await Promise.all([
     findWarnings(ports, settings, input),
@@ -69,14 +69,14 @@ const findWarnings = async (
   const input = { ...cacheEntry, parameter: clients?.parameter };
   const usesLatestBackup = !existing && !empty && backup === undefined && clients?.inUse.condition !== 'unseen';
   const newFindings = await Promise.all([
-    usesLatestBackup ? findNewerBackup(ports, settings, { ...input, found: facts.found }) : [],
+    usesLatestBackup ? findNewerBackup(ports, settings, { ...input, backups: facts.backups }) : [],
     clients ? checkDnsUpdatable(ports, input) : [],
   ]);
   return newFindings.flat();
 };
 
 const checkResources = async (ports: RestorePorts, { manifest, subject: cacheEntry, clients, facts }: DryRunInput) => {
-  const { here: region, name, cache } = cacheEntry;
+  const { localRegion: region, name, cache } = cacheEntry;
   const settings = cache.restore[region];
   const inUse = clients?.parameter ? getPublishedCluster(cache, clients.parameter) : getFirstCluster(cache, cache.home);
   const host = clients?.parameter?.configuration;
@@ -89,7 +89,7 @@ const checkResources = async (ports: RestorePorts, { manifest, subject: cacheEnt
           settings,
           manifest,
           host,
-          runs: facts.present?.runs,
+          runningEngine: facts.present?.runs,
         })
       : [],
     checkRestorePassword(ports, cacheEntry, inUse),
@@ -102,7 +102,7 @@ const listUntestedFindings = (
   { config }: Settings,
   { subject: cacheEntry, clients, tests, facts }: DryRunInput,
 ): readonly Finding[] => {
-  const { here: region, name, cache } = cacheEntry;
+  const { localRegion: region, name, cache } = cacheEntry;
   const wouldRestore = clients?.parameter?.primaryRegion !== region || getSpareId(cache, region) !== undefined;
   const testContext = {
     deployment: config,

@@ -79,15 +79,17 @@ export const recordRestoreCutover = async (
       withCutover,
     );
   } catch (error) {
-    await archiveToBucket(ports, settings, { cache: restore.cache, held: withCutover({ shards: [] }) });
+    await archiveToBucket(ports, settings, { cache: restore.cache, record: withCutover({ shards: [] }) });
     throw error;
   }
   await archiveRestoreRecords(ports, settings, restore.cache);
 };
 
 /** Derives the cutover time from a parameter that points to a cluster in this Region. */
-export const getMovedAt = ({ here, cache }: LocalCache, parameter: PublishedEndpoint | undefined): string | undefined =>
-  getSpareId(cache, here) && parameter?.promotedAt;
+export const getMovedAt = (
+  { localRegion, cache }: LocalCache,
+  parameter: PublishedEndpoint | undefined,
+): string | undefined => getSpareId(cache, localRegion) && parameter?.promotedAt;
 
 /**
  * Moves a restored cluster's record to the bucket once clients are using the cluster. Clients can cut over even if the
@@ -96,9 +98,9 @@ export const getMovedAt = ({ here, cache }: LocalCache, parameter: PublishedEndp
 export const archiveRestoreRecords = async (ports: LineagePorts, settings: Settings, cache: string): Promise<void> => {
   const cacheEntry = getBackedUpEntry(settings, cache);
   // Sequential, because each iteration rewrites the same file.
-  for (const id of listClusterIdsInRegion(cacheEntry.cache, cacheEntry.here))
+  for (const id of listClusterIdsInRegion(cacheEntry.cache, cacheEntry.localRegion))
     await updateClusterRecord(ports.journal, toClusterRecordKey(cacheEntry, id), (record) =>
-      archiveToBucket(ports, settings, { cache, held: record }),
+      archiveToBucket(ports, settings, { cache, record }),
     );
 };
 
@@ -108,14 +110,14 @@ const maxRestores = 100;
 const archiveToBucket = async (
   { objects }: LineagePorts,
   { config, region }: Settings,
-  { cache, held: record }: { readonly cache: string; readonly held: ClusterRecord },
+  { cache, record }: { readonly cache: string; readonly record: ClusterRecord },
 ): Promise<ClusterRecord> => {
   const { restored, ...rest } = record;
   if (restored?.usedAt === undefined) return record;
   const [bucket, key] = [deploymentNames(config).backupBucket(region), getRestoresKey(cache)];
   const archivedRestores = await readCompletedCutovers(
     { objects },
-    { bucket, cache, listed: await objects.list(bucket, key) },
+    { bucket, cache, objects: await objects.list(bucket, key) },
   );
   if (!archivedRestores.some(({ openedAt }) => openedAt === restored.openedAt))
     await objects.write(bucket, key, JSON.stringify([...archivedRestores, restored].slice(-maxRestores)));
@@ -128,8 +130,8 @@ export const readCompletedCutovers = async (
   {
     bucket,
     cache,
-    listed: files,
-  }: { readonly bucket: string; readonly cache: string; readonly listed: readonly ObjectView[] },
+    objects: files,
+  }: { readonly bucket: string; readonly cache: string; readonly objects: readonly ObjectView[] },
 ): Promise<readonly CompletedCutover[]> =>
   files.some(({ key }) => key === getRestoresKey(cache))
     ? (CompletedCutovers.safeParse(parseJson(await objects.read(bucket, getRestoresKey(cache)))).data ?? [])

@@ -37,16 +37,16 @@ import { readRunningOrStoppedRestore } from './runs.ts';
 export interface WatchedCache extends LocalCache {
   readonly config: Config;
   /** When the pass began, as Unix time in milliseconds. */
-  readonly beganAt: number;
+  readonly startedAt: number;
   /** Without a batch, each page is sent immediately. */
   readonly batch?: PageBatch | undefined;
 }
 
 type CheckResult = Pick<ObservedCacheOutage, 'availability' | 'inUse' | 'hasUnconfirmed'>;
 
-/** Clients have moved from this Region's cluster, `own`, to a cluster in the other Region. */
+/** Clients have moved from this Region's cluster, `localCluster`, to a cluster in the other Region. */
 interface CutoverContext {
-  readonly own: Cluster;
+  readonly localCluster: Cluster;
   readonly inUse: Cluster;
   /** When the other Region published that cluster. */
   readonly movedAt?: string | undefined;
@@ -62,40 +62,47 @@ const maxCutoverDelayMs = 1.5 * minuteMs;
 export const pageAvailability = async (
   ports: WatchPorts,
   watchedCache: WatchedCache,
-  { own: localCluster, movedAt, ...checkResult }: CheckResult & Pick<CutoverContext, 'own' | 'movedAt'>,
+  { localCluster, movedAt, ...checkResult }: CheckResult & Pick<CutoverContext, 'localCluster' | 'movedAt'>,
 ): Promise<void> => {
-  const { here, name, cache, beganAt } = watchedCache;
+  const { localRegion, name, cache, startedAt } = watchedCache;
   const { availability, inUse } = checkResult;
   const published = inUse.region;
   const { outage: from } = await ports.journal.readIncident(name);
-  if (from?.replaced === here && published !== here)
-    return await pageCutoverOnce(ports, watchedCache, { own: localCluster, inUse, movedAt, from });
-  const regions = availability.isRegionUnresponsive ? [here] : Object.keys(cache.replicationGroups);
+  if (from?.replaced === localRegion && published !== localRegion)
+    return await pageCutoverOnce(ports, watchedCache, { localCluster, inUse, movedAt, from });
+  const regions = availability.isRegionUnresponsive ? [localRegion] : Object.keys(cache.replicationGroups);
   const { run, stopped } = from?.downSince ? await readRunningOrStoppedRestore(ports.restores, { name, regions }) : {};
   const runs = { run, stopped: discardIfSuperseded(stopped, movedAt) };
   const now = ports.clock.now();
-  const { to, page } = planOutage(from, { here, published, availability, ...runs, beganAt, now: now.getTime() });
+  const { to, page } = planOutage(from, {
+    localRegion,
+    published,
+    availability,
+    ...runs,
+    startedAt,
+    now: now.getTime(),
+  });
   const isRecorded = to === from || (await ports.journal.updateOutage(name, { from, to }));
   if (isRecorded) await pageOutage(ports, { ...watchedCache, ...checkResult, ...runs, now }, { to, page, movedAt });
   if (isRecorded && !to?.downSince && from && mayHaveBeenPaged(from, now.getTime()))
     await resolveUnrecordedIncident(ports, watchedCache);
   // This Region cannot check its own cache. The error triggers the `caches-unwatched` alarm, which pages the on-call
   // engineer.
-  if (availability.state === 'unknown' && published === here) throw new Error(`${name}: ${availability.detail}`);
+  if (availability.state === 'unknown' && published === localRegion) throw new Error(`${name}: ${availability.detail}`);
 };
 
 /** An incident left open would suppress the next outage's page. Never rejects. */
-const resolveUnrecordedIncident = ({ pager }: WatchPorts, { here, name }: LocalCache): Promise<unknown> =>
+const resolveUnrecordedIncident = ({ pager }: WatchPorts, { localRegion, name }: LocalCache): Promise<unknown> =>
   attempt(() =>
     pager.resolve({
       kind: 'over',
       datastore: name,
-      region: here,
-      about: ['Restore a cache'],
+      region: localRegion,
+      runbookSections: ['Restore a cache'],
       clients: { state: 'unchecked' },
       summary: `Resolved: the outage affecting ${name}.`,
       facts: [],
-      ends: ['ALARM'],
+      resolvesKeys: ['ALARM'],
     }),
   );
 
@@ -105,7 +112,7 @@ const pageOutage = async (
   facts: WatchedCache & Omit<ObservedCacheOutage, 'outage'>,
   { to, page, movedAt }: OutagePlan & Pick<CutoverContext, 'movedAt'>,
 ): Promise<void> => {
-  const { here, name, inUse, availability, batch } = facts;
+  const { localRegion, name, inUse, availability, batch } = facts;
   const readOptions = async (): Promise<RecoveryOptions> => {
     const backup = page?.topic === 'over' ? undefined : readLatestGoodBackup(ports, { ...facts, movedAt });
     return { ...(await readClusters(ports, facts)), backup: await backup };
@@ -118,9 +125,12 @@ const pageOutage = async (
       pageOnce(ports, {
         datastore: name,
         ...page,
-        page: (outage) => ({ ...buildPage({ ...facts, ...options, outage }), ...(isQuiet && { wakes: false }) }),
+        page: (outage) => ({
+          ...buildPage({ ...facts, ...options, outage }),
+          ...(isQuiet && { opensIncident: false }),
+        }),
       }));
-  if (batch && to?.downSince && inUse.region !== here && availability.isRegionUnresponsive) {
+  if (batch && to?.downSince && inUse.region !== localRegion && availability.isRegionUnresponsive) {
     // A stopped restore concerns only this cache, so its page is not deferred.
     const isDeferred = !page?.opensNewIncident && listOpenIncidents(to).length === 0;
     const read = async () => ({ ...facts, ...(options ?? (await readOptions())), outage: to.since });
@@ -138,17 +148,17 @@ export const pageWithoutParameter = async (
   ports: WatchPorts,
   { published, ...watchedCache }: WatchedCache & { readonly published: ReadonlyMap<Region, PublishedResult> },
 ): Promise<void> => {
-  const { here, cache } = watchedCache;
-  const otherRegion = getRecoveryRegion(cache, here);
+  const { localRegion, cache } = watchedCache;
+  const otherRegion = getRecoveryRegion(cache, localRegion);
   if (published.get(otherRegion)?.outcome !== 'dark') return;
   const isRegionUnresponsive =
     (await ports.topology.readMember(otherRegion, getReplicationGroupId(cache, otherRegion))).outcome === 'dark';
-  const detail = `${here} has no parameter and cannot reach ${otherRegion}`;
+  const detail = `${localRegion} has no parameter and cannot reach ${otherRegion}`;
   const availability = { state: 'unknown', detail, isRegionUnresponsive, isAuthRejected: false } as const;
   await pageAvailability(ports, watchedCache, {
     availability,
     inUse: getFirstCluster(cache, otherRegion),
-    own: getFirstCluster(cache, here),
+    localCluster: getFirstCluster(cache, localRegion),
   });
 };
 
@@ -158,12 +168,12 @@ const maxReadMs = 5000;
 /** Reads the backup that a restore in this Region would use. Never rejects. */
 const readLatestGoodBackup = (
   ports: WatchPorts,
-  { config, here, name, inUse, movedAt }: WatchedCache & Pick<CutoverContext, 'inUse' | 'movedAt'>,
+  { config, localRegion, name, inUse, movedAt }: WatchedCache & Pick<CutoverContext, 'inUse' | 'movedAt'>,
 ): Promise<RecoveryOptions['backup']> => {
   const latestBackup = attempt(async () => {
-    const found = await readBackups(ports, { config, region: here }, name);
+    const backups = await readBackups(ports, { config, region: localRegion }, name);
     return findLatestGoodBackup(
-      markAbandonedClusterBackups(found, { primaryRegion: inUse.region, promotedAt: movedAt }),
+      markAbandonedClusterBackups(backups, { primaryRegion: inUse.region, promotedAt: movedAt }),
     )?.manifest;
   });
   const timeout = ports.clock
@@ -178,37 +188,40 @@ const readLatestGoodBackup = (
  */
 const readClusters = async (
   ports: WatchPorts,
-  { here, name, cache, inUse, availability }: LocalCache & CheckResult,
+  { localRegion, name, cache, inUse, availability }: LocalCache & CheckResult,
 ): Promise<RecoveryOptions> => {
   const read = async (cluster: Cluster) => ({
     ...cluster,
-    found: await attempt(() => ports.clusters.read(cluster.id, cluster.region)),
+    view: await attempt(() => ports.clusters.read(cluster.id, cluster.region)),
   });
   const [targets, recoveryClusters, used] = await Promise.all([
     Promise.all(listRestoreTargets(cache, { ...inUse, condition: getClusterCondition(availability) }).map(read)),
     Promise.all(
-      (getSpareId(cache, inUse.region) && inUse.region === here ? listRecoveryClusters(cache, inUse) : []).map(read),
+      (getSpareId(cache, inUse.region) && inUse.region === localRegion ? listRecoveryClusters(cache, inUse) : []).map(
+        read,
+      ),
     ),
-    inUse.region === here ? read(inUse) : undefined,
+    inUse.region === localRegion ? read(inUse) : undefined,
   ]);
-  const { found, ...restoreTarget } = chooseRestoreTarget(targets);
-  const unused = valueOrUndefined(found);
+  const { view, ...restoreTarget } = chooseRestoreTarget(targets);
+  const unused = valueOrUndefined(view);
   // A cluster with that ID may belong to someone else, in which case it must not get a test write.
   const isManagedCluster =
     unused?.backup !== undefined || isSameCluster(restoreTarget, getFirstCluster(cache, cache.home));
   const canary = isManagedCluster && unused?.globalReplicationGroupId === undefined;
   const keyCount = isUsableStatus(unused?.status)
-    ? await countKeys(ports, { here, name, cache, canary }, restoreTarget)
+    ? await countKeys(ports, { localRegion, name, cache, canary }, restoreTarget)
     : undefined;
   // Only the target's own Region knows what would block a restore.
-  const check = restoreTarget.region === here ? await attempt(() => readLastCheck(ports.journal, name)) : undefined;
+  const check =
+    restoreTarget.region === localRegion ? await attempt(() => readLastCheck(ports.journal, name)) : undefined;
   return {
-    used: used?.found,
-    refuge: restoreTarget,
+    used: used?.view,
+    restoreTarget,
     unused,
-    held: keyCount,
-    obstacles: listPersistentBlockers(valueOrUndefined(check)),
-    isTargetUnreachable: found.outcome === 'dark',
+    countedCluster: keyCount,
+    blockers: listPersistentBlockers(valueOrUndefined(check)),
+    isTargetUnreachable: view.outcome === 'dark',
     hasFreeIdInOtherRegion: recoveryClusters.some(isClusterIdFree),
   };
 };
@@ -220,7 +233,7 @@ const readClusters = async (
  */
 export const recordCutover = async (
   { clock, journal, log }: WatchPorts,
-  { here, name }: LocalCache,
+  { localRegion, name }: LocalCache,
 ): Promise<boolean> => {
   try {
     const { outage: from } = await journal.readIncident(name);
@@ -229,7 +242,7 @@ export const recordCutover = async (
       since,
       told: [],
       incidents: listOpenIncidents(from),
-      replaced: here,
+      replaced: localRegion,
       revision: (from?.revision ?? 0) + 1,
     };
     return await journal.updateOutage(name, { from, to });
@@ -250,9 +263,9 @@ export const pageCutover = async (
 const readCutover = async (
   ports: WatchPorts,
   watchedCache: LocalCache,
-  { own: localCluster, inUse, movedAt, from }: CutoverContext & { readonly from?: Outage },
+  { localCluster, inUse, movedAt, from }: CutoverContext & { readonly from?: Outage },
 ): Promise<CompletedCacheMove> => {
-  const [{ to: left, from: used }, view] = await Promise.all([
+  const [{ to: previousCluster, from: used }, view] = await Promise.all([
     countSourceAndTargetKeys(ports, watchedCache, { from: inUse, to: localCluster }),
     attempt(() => ports.clusters.read(inUse.id, inUse.region)).then(valueOrUndefined),
   ]);
@@ -261,7 +274,7 @@ const readCutover = async (
     movedAt !== undefined && ports.clock.now().getTime() - Date.parse(movedAt) > maxCutoverDelayMs;
   return {
     ...watchedCache,
-    left,
+    previousCluster,
     used,
     isEmptied,
     missedAt: wasCutoverMissed ? movedAt : undefined,
@@ -281,11 +294,11 @@ const pageCutoverOnce = async (
   const move = await readCutover(ports, watchedCache, { ...cutover, from });
   const page = buildCacheMovedPage(move);
   const send: SendPage = async ({ isQuiet }) => {
-    await ports.pager.page(isQuiet ? { ...page, wakes: false } : page);
+    await ports.pager.page(isQuiet ? { ...page, opensIncident: false } : page);
     const { replaced: _, ...outage } = from;
     const to = recordOutagePage(outage, { topic: 'follows', incidents: [], now: ports.clock.now().getTime() });
     await ports.journal.updateOutage(watchedCache.name, { from, to });
   };
-  if (batch && page.wakes) batch.moves.push({ ...move, send });
+  if (batch && page.opensIncident) batch.moves.push({ ...move, send });
   else await send({ isQuiet: false });
 };

@@ -75,7 +75,7 @@ export const observeRestore = async (
   { request: originalRequest, execution }: RestoreInput,
 ): Promise<RestoreObservation> => {
   const cacheEntry = getBackedUpEntry(settings, originalRequest.cache);
-  const { here: region, name, cache } = cacheEntry;
+  const { localRegion: region, name, cache } = cacheEntry;
   const testId = getTestClusterId(settings.config, name);
   const [location, storedValues, testCluster, backups, tests, runs, isUnproven, check, incident] = await Promise.all([
     cacheEntry.kind === 'cache' ? findClients(ports, cacheEntry) : undefined,
@@ -109,16 +109,16 @@ export const observeRestore = async (
     candidates,
     backup: request.empty ? emptyOrigin : 'none' in backup ? undefined : backup.name,
     isUnpublished: clients?.parameter === undefined,
-    isBesideRun: run?.region === region,
+    isEarlierRestoreRunning: run?.region === region,
   });
-  const servedBy = clients?.inUse.condition === 'served' ? clients.inUse.region : undefined;
+  const servingRegion = clients?.inUse.condition === 'served' ? clients.inUse.region : undefined;
   const facts: RestoreContext = {
     deployment: settings.config,
     request,
     emptySince: emptyStartedAt,
     region,
     replicationGroupId: selectedCluster.id,
-    found: storedBackups,
+    backups: storedBackups,
     cluster: selectedCluster.cluster,
     isUsed: selectedCluster.isUsed,
     ...(candidates.length > 1 && { candidates, isAmbiguous: selectedCluster.isAmbiguous }),
@@ -128,21 +128,29 @@ export const observeRestore = async (
         request,
         clients,
         chosen: selectedCluster,
-        found: storedBackups,
+        backups: storedBackups,
         check,
       }))),
     ...(getClusterKind(settings.config, { region, id: selectedCluster.id }) === 'node' && { isStandaloneNodeId: true }),
-    memberOf:
+    globalDatastore:
       findDatastoreByCluster(settings.config, { region, id: selectedCluster.id }) ??
       selectedCluster.cluster?.globalReplicationGroupId,
-    copyOf: cacheEntry.kind === 'copy' ? cacheEntry.datastore : undefined,
+    sourceDatastore: cacheEntry.kind === 'copy' ? cacheEntry.datastore : undefined,
     run,
     isUnproven,
-    test: request.test ? { id: testId, cluster: testCluster, isOutage: clients !== undefined && !servedBy } : undefined,
-    servedBy,
+    test: request.test
+      ? { id: testId, cluster: testCluster, isOutage: clients !== undefined && !servingRegion }
+      : undefined,
+    servingRegion,
     now: ports.clock.now(),
   };
-  return { subject: cacheEntry, facts, clients, tests, downSince: servedBy ? undefined : incident?.outage?.downSince };
+  return {
+    subject: cacheEntry,
+    facts,
+    clients,
+    tests,
+    downSince: servingRegion ? undefined : incident?.outage?.downSince,
+  };
 };
 
 interface ClientLocation {
@@ -167,7 +175,7 @@ const readCandidates = (
   ports: RestorePorts,
   cacheEntry: BackedUpEntry,
 ): Promise<readonly [StoredCandidate, ...StoredCandidate[]]> => {
-  const { here, cache } = cacheEntry;
+  const { localRegion, cache } = cacheEntry;
   const readCandidate = async (id: string): Promise<StoredCandidate> => {
     const cluster = await ports.clusters.read(id);
     return {
@@ -177,16 +185,20 @@ const readCandidates = (
     };
   };
   return Promise.all([
-    readCandidate(getConfiguredClusterId(cache, here)),
-    ...listClusterIdsInRegion(cache, here).slice(1).map(readCandidate),
+    readCandidate(getConfiguredClusterId(cache, localRegion)),
+    ...listClusterIdsInRegion(cache, localRegion).slice(1).map(readCandidate),
   ]);
 };
 
 const toCandidate = (
   storedValues: StoredCandidate,
-  { subject: { here, cache }, clients, reported = [] }: Partial<ClientLocation> & { readonly subject: BackedUpEntry },
+  {
+    subject: { localRegion, cache },
+    clients,
+    reported = [],
+  }: Partial<ClientLocation> & { readonly subject: BackedUpEntry },
 ): Candidate => {
-  const cluster = { region: here, id: storedValues.id };
+  const cluster = { region: localRegion, id: storedValues.id };
   const isPublishedCluster = isSameCluster(
     clients?.parameter && getPublishedCluster(cache, clients.parameter),
     cluster,
@@ -204,37 +216,37 @@ interface ChoiceContext {
   readonly request: RestoreRequest;
   readonly clients: ClientStatus;
   readonly chosen: Candidate;
-  readonly found: readonly StoredBackup[];
+  readonly backups: readonly StoredBackup[];
   readonly check: RestoreCheck | undefined;
 }
 
 /** Determines how the chosen cluster relates to the cluster that clients use. */
 const readClusterRelation = async (
   ports: RestorePorts,
-  { subject: cacheEntry, request, clients, chosen: selectedCluster, found: storedBackups, check }: ChoiceContext,
+  { subject: cacheEntry, request, clients, chosen: selectedCluster, backups: storedBackups, check }: ChoiceContext,
 ): Promise<Partial<RestoreContext>> => {
-  const { here, name, cache } = cacheEntry;
+  const { localRegion, name, cache } = cacheEntry;
   const { parameter, inUse, staleParameter, dns } = clients;
-  const [from, to] = [toCluster(cache, inUse), { region: here, id: selectedCluster.id }];
+  const [from, to] = [toCluster(cache, inUse), { region: localRegion, id: selectedCluster.id }];
   const isPublished = isSameCluster(from, to);
   const isLocalParameterStale = !isPublished && selectedCluster.isPublishedCluster;
   const isCutover = request.existing === true && !isPublished;
   const [sides, parameterHistory, present] = await Promise.all([
     isCutover ? countSourceAndTargetKeys(ports, cacheEntry, { from, to }) : undefined,
     // With two clusters, the relevant cutover is the one in which clients left the target cluster.
-    isCutover && listSpareClusters(cache).length > 0 ? readParameterHistory(ports, here, name) : [],
+    isCutover && listSpareClusters(cache).length > 0 ? readParameterHistory(ports, localRegion, name) : [],
     request.existing || inUse.condition === 'unseen' ? {} : readCurrentCluster(ports, from),
   ]);
   return {
     isPublished,
-    isSiblingActive: !isPublished && from.region === here,
+    isSiblingActive: !isPublished && from.region === localRegion,
     promotedAt:
       isLocalParameterStale || !parameter
         ? undefined
-        : findDepartureTime(to, { cache, parameter, earlier: parameterHistory }),
+        : findDepartureTime(to, { cache, parameter, earlierVersions: parameterHistory }),
     mayHaveClients: isLocalParameterStale || hasStaleDnsClients(dns),
     staleParameter,
     sides,
-    present: getLastKnownState(present, { check, found: storedBackups }),
+    present: getLastKnownState(present, { check, backups: storedBackups }),
   };
 };

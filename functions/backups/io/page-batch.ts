@@ -28,10 +28,12 @@ type Scope = RegionPair & { readonly settings: Settings };
  * cache.
  */
 export const pageBatch = async (ports: BatchPorts, settings: Settings, batch: PageBatch): Promise<void> => {
-  const { config, region: here } = settings;
-  const byRegion = Map.groupBy(listRegionCaches(config, here), ([, cache]) => getRecoveryRegion(cache, here));
+  const { config, region: localRegion } = settings;
+  const byRegion = Map.groupBy(listRegionCaches(config, localRegion), ([, cache]) =>
+    getRecoveryRegion(cache, localRegion),
+  );
   await settleAll([...byRegion], async (otherRegion, caches) => {
-    const scope = { here, there: otherRegion, deployment: config.name, settings };
+    const scope = { localRegion, remoteRegion: otherRegion, deployment: config.name, settings };
     const sortByConfig = <T extends { readonly name: string }>(entries: readonly T[]): readonly T[] =>
       caches.flatMap(([name]) => entries.filter((entry) => entry.name === name));
     const [outages, moves] = [sortByConfig(batch.outages), sortByConfig(batch.moves)];
@@ -77,7 +79,7 @@ const resolveEndedIncidents = async (
 ): Promise<void> => {
   const open = await readIncidents(ports, scope);
   // Ignore caches that were removed from the configuration, because no pass would end their outages.
-  const listedCaches = listRegionCaches(scope.settings.config, scope.here).filter(([name]) =>
+  const listedCaches = listRegionCaches(scope.settings.config, scope.localRegion).filter(([name]) =>
     open.some((incident) => Object.hasOwn(incident.outages, name)),
   );
   const recordedOutages = await settleAll(
@@ -97,7 +99,7 @@ const readListedCache = async ({ name, read }: DeferredOutage): Promise<ListedCa
   return { name, step: getCacheOutageStep(observation), backup: observation.backup };
 };
 
-const getRecordKey = ({ there: otherRegion }: RegionPair): string => `incidents of ${otherRegion}`;
+const getRecordKey = ({ remoteRegion: otherRegion }: RegionPair): string => `incidents of ${otherRegion}`;
 
 /** A record that cannot be parsed is treated as missing, so that the next outage opens an incident. */
 const readIncidents = async ({ journal }: BatchPorts, pair: RegionPair): Promise<readonly GroupedIncident[]> =>

@@ -33,7 +33,7 @@ export const pageCacheProblems = async (
   ports: PagingPorts,
   pass: CompletedCachePass & WithConfig,
 ): Promise<boolean> => {
-  const { here: region, name: datastore, unconfirmed, followed } = pass;
+  const { localRegion: region, name: datastore, unconfirmed, dnsSync } = pass;
   const { availability = { state: 'unknown', detail: 'no parameter is published in this Region' } } = pass;
   const defaultState: ReconcileMemory = { datastore, ...unusedFields };
   const storedState = (await ports.journal.readReconcile(datastore)) ?? defaultState;
@@ -45,31 +45,31 @@ export const pageCacheProblems = async (
       region,
       clients: context.availability,
       move: { stage: 'past', to: pass.parameter?.primaryRegion ?? pass.cache.home },
-      about: ['Differences'],
+      runbookSections: ['Differences'],
     },
     (name) => (name === 'Unconfirmed' ? 'DIFFERENCE' : `DIFFERENCE/${name}`),
   );
   const problems = [
     ...listCacheProblems(pass),
-    ...listEditProblems(findParameterEdits(pass), { cache: pass.cache, standing: storedState.standing }),
+    ...listEditProblems(findParameterEdits(pass), { cache: pass.cache, activeAlerts: storedState.standing }),
   ];
-  const pagingContext = { config: pass.config, name: datastore, found: problems, standing: storedState.standing };
+  const pagingContext = { config: pass.config, name: datastore, problems, activeAlerts: storedState.standing };
   const mayHaveMoved = region !== pass.cache.home || pass.config.fewerWakes === 'grouped';
   const movedAt = mayHaveMoved ? pass.parameter?.promotedAt : undefined;
   await notifyProblems(ports, {
-    found: await escalateStandbyLoss(ports, { ...pagingContext, movedAt }),
-    standing: storedState.standing?.filter(({ reason }) => !(followed.hasFollowed && reason === 'RecordNotChanged')),
-    remember: createAlertStore(ports.journal, { stored: storedState, rest: defaultState }),
+    problems: await escalateStandbyLoss(ports, { ...pagingContext, movedAt }),
+    activeAlerts: storedState.standing?.filter(({ reason }) => !(dnsSync.hasFollowed && reason === 'RecordNotChanged')),
+    saveAlerts: createAlertStore(ports.journal, { stored: storedState, state: defaultState }),
     buildPage: (problem) => {
       if (problem.reason !== 'Unconfirmed') return { ...buildProblemPage(context, problem), commands: [] };
       const spare = getRemovedSpare(pass);
       if (spare !== undefined) return buildSpareRemovedPage(pass, spare);
-      if (followed.replaced !== undefined) return buildCacheReplacedPage(pass, followed.replaced);
+      if (dnsSync.takeoverEvidence !== undefined) return buildCacheReplacedPage(pass, dnsSync.takeoverEvidence);
       return unconfirmed
         ? buildCacheUnconfirmedPage({ ...pass, ...unconfirmed })
         : buildCacheUnpublishedPage(pass, problem.detail);
     },
-    endOf: context.availability.state === 'served' ? resolvedPage : undefined,
+    buildResolutionPage: context.availability.state === 'served' ? resolvedPage : undefined,
   });
   return hasUnconfirmed;
 };

@@ -15,7 +15,7 @@ interface RejectedRun {
   readonly execution: string;
   readonly error: CaughtError | undefined;
   /** The rest of the request, apart from the cache. */
-  readonly asked?: Readonly<Record<string, unknown>>;
+  readonly request?: Readonly<Record<string, unknown>>;
   /** The cutover that the run would have made. */
   readonly move?: PageMove | undefined;
 }
@@ -23,7 +23,7 @@ interface RejectedRun {
 /** Pages a run that failed in its first step, and returns the execution's output. */
 export const pageRejectedRun = async (
   { pager }: Pick<Ports, 'pager'>,
-  { workflow, cache, region, execution, error, asked, move }: RejectedRun,
+  { workflow, cache, region, execution, error, request, move }: RejectedRun,
 ) => {
   const reason = error ? describeCaughtError(error) : 'no error was reported';
   if (!isGdfDryRun(parseExecutionName(execution)))
@@ -35,12 +35,18 @@ export const pageRejectedRun = async (
       headline: `${workflow} did not start`,
       clients: { state: 'unchecked' },
       move,
-      todo: advice`Nothing was changed. ${getRemedy(error?.Error ?? '') ?? 'Start it again.'}`,
+      action: advice`Nothing was changed. ${getRemedy(error?.Error ?? '') ?? 'Start it again.'}`,
       facts: [reason],
       requests: [
-        { why: 'To start it again', purpose: 'EndOutage', region, machine: workflow, input: { cache, ...asked } },
+        {
+          label: 'To start it again',
+          purpose: 'EndOutage',
+          region,
+          stateMachine: workflow,
+          input: { cache, ...request },
+        },
       ],
-      about: [otherErrorSection],
+      runbookSections: [otherErrorSection],
     });
   return { cache, outcome: 'failed' as const, reason, region };
 };

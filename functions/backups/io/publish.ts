@@ -35,10 +35,10 @@ interface CacheToPublish extends LocalCache {
  */
 export const readParameters = async (
   ports: Pick<Ports, 'parameters'>,
-  { here, name, cache }: LocalCache,
+  { localRegion, name, cache }: LocalCache,
 ): Promise<CacheToPublish['published']> => {
-  const published = await readPublished(ports, { here, name, datastore: cache });
-  const localValues = published.get(here);
+  const published = await readPublished(ports, { localRegion, name, datastore: cache });
+  const localValues = published.get(localRegion);
   if (!localValues || localValues.outcome === 'answered' || isInvalidParameter(localValues)) return published;
   throw new PublicationFailed(`${name}: cannot determine where clients write: ${localValues.detail}`);
 };
@@ -49,7 +49,12 @@ export const readParameters = async (
  */
 export const evaluateCacheParameters = (
   ports: Pick<Ports, 'parameters' | 'topology'>,
-  { name, cache, published, noted }: Omit<CacheToPublish, 'here'> & Partial<Pick<CachedParameters, 'noted'>>,
+  {
+    name,
+    cache,
+    published,
+    recorded,
+  }: Omit<CacheToPublish, 'localRegion'> & Partial<Pick<CachedParameters, 'recorded'>>,
   known: readonly ClusterReading[] = [],
 ): Promise<readonly EvaluatedParameter[]> => {
   const regionParameters = [...published].flatMap(([region, result]) => {
@@ -68,14 +73,20 @@ export const evaluateCacheParameters = (
       entries.some(({ parameter }) => !isSamePublishedValue(parameter, original) || isForeignEndpoint(parameter));
     // Querying a Region that did not respond would cost a second timeout.
     const shouldQuery = targetRegion in cache.replicationGroups && result?.outcome !== 'dark';
-    const [member, earlier] = await Promise.all([
+    const [member, earlierVersions] = await Promise.all([
       known.find((entry) => isSameCluster(entry, cluster))?.member ??
         (shouldQuery ? ports.topology.readMember(targetRegion, id) : undefined),
       needsHistory ? readParameterHistory(ports, targetRegion, name) : [],
     ]);
     return entries.map((entry) => ({
       ...entry,
-      ...evaluateCacheParameter(entry.parameter, { cache, published, earlier, member, noted: valueOrUndefined(noted) }),
+      ...evaluateCacheParameter(entry.parameter, {
+        cache,
+        published,
+        earlierVersions,
+        member,
+        recorded: valueOrUndefined(recorded),
+      }),
     }));
   };
   const publishedClusters = regionParameters.map(({ parameter }) => getPublishedCluster(cache, parameter));
@@ -96,12 +107,12 @@ export const evaluateCacheParameters = (
  */
 export const resolveRecord = async (
   ports: Pick<Ports, 'functions' | 'secrets'>,
-  { here, name, cache }: LocalCache,
+  { localRegion, name, cache }: LocalCache,
 ): Promise<{ readonly epoch?: Epoch | undefined; readonly host?: string | undefined }> => {
   if (cache.dns === 'none') return {};
   const resolve = [names.epochRecord(cache.dns.record), cache.dns.record];
   const [epochName, record] =
-    valueOrUndefined(await touchCaches(ports, { here, name, datastore: cache, resolve }))?.names ?? [];
+    valueOrUndefined(await touchCaches(ports, { localRegion, name, datastore: cache, resolve }))?.names ?? [];
   return { epoch: findHighestEpoch(epochName?.txt.map(parseEpoch) ?? []), host: record?.cname };
 };
 
@@ -114,8 +125,8 @@ export const findSuccessorInDns = async (
   cacheEntry: CacheToPublish,
   parameter: PublishedEndpoint | undefined,
 ): Promise<Epoch | undefined> => {
-  const targetRegion = getRecoveryRegion(cacheEntry.cache, cacheEntry.here);
-  if (parameter?.primaryRegion !== cacheEntry.here || cacheEntry.published.get(targetRegion)?.outcome !== 'dark')
+  const targetRegion = getRecoveryRegion(cacheEntry.cache, cacheEntry.localRegion);
+  if (parameter?.primaryRegion !== cacheEntry.localRegion || cacheEntry.published.get(targetRegion)?.outcome !== 'dark')
     return undefined;
   const { epoch } = await resolveRecord(ports, cacheEntry);
   return epoch?.region === targetRegion && compareEpochs(epoch, parameter.epoch) > 0 ? epoch : undefined;
@@ -127,12 +138,12 @@ export const findSuccessorInDns = async (
  */
 export const publishCache = async (
   ports: Pick<Ports, 'journal' | 'parameters' | 'records' | 'topology'>,
-  { here, name, cache }: LocalCache,
+  { localRegion, name, cache }: LocalCache,
   parameter: PublishedEndpoint,
 ): Promise<string[]> => {
-  await publishParameter(ports, { here, datastore: cache, parameter, preservesEdits: true });
+  await publishParameter(ports, { localRegion, datastore: cache, parameter, preservesEdits: true });
   try {
-    await changeCacheDnsRecord(ports, { here, name, cache }, parameter);
+    await changeCacheDnsRecord(ports, { localRegion, name, cache }, parameter);
     return [];
   } catch (error) {
     return [`the DNS record was not changed: ${describeError(error)}`];
@@ -145,18 +156,18 @@ export const publishCache = async (
  */
 export const changeCacheDnsRecord = async (
   ports: Pick<Ports, 'parameters' | 'records'>,
-  { here, name, cache }: LocalCache,
+  { localRegion, name, cache }: LocalCache,
   parameter: PublishedEndpoint,
 ): Promise<DnsUpdated> => {
   // A DNS record that missed a cutover points to a host from an earlier parameter, regardless of what the other Region
   // publishes now.
-  const known = (await readParameterHistory(ports, here, name)).flatMap(listEndpointHosts);
-  return changeDnsRecord(ports, { datastore: cache, parameter, known }).catch(async (error: unknown) => {
+  const knownHosts = (await readParameterHistory(ports, localRegion, name)).flatMap(listEndpointHosts);
+  return changeDnsRecord(ports, { datastore: cache, parameter, knownHosts }).catch(async (error: unknown) => {
     if (!(error instanceof RecordConflict) || cache.dns === 'none') throw error;
     const recordSets = await ports.records.read(cache.dns.zone, cache.dns.record);
     const localValues = recordSets.flatMap(({ values }) => values).filter((host) => isCacheHost(cache, host));
     if (localValues.length === 0) throw error;
-    return changeDnsRecord(ports, { datastore: cache, parameter, known: localValues });
+    return changeDnsRecord(ports, { datastore: cache, parameter, knownHosts: localValues });
   });
 };
 

@@ -49,7 +49,7 @@ const readBucket = async (
   const objects = await ports.objects.list(source.bucket, `${cache}-`);
   const byBackup = Map.groupBy(objects, ({ key }) => parseBackupName(cache, key));
   const [restores, ...backups] = await Promise.all([
-    readCompletedCutovers(ports, { bucket: source.bucket, cache, listed: objects }),
+    readCompletedCutovers(ports, { bucket: source.bucket, cache, objects }),
     ...[...byBackup].flatMap(([name, files]) =>
       name === undefined ? [] : [readBackup(ports, { name, files }, source)],
     ),

@@ -29,10 +29,10 @@ export const readClients = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'parameters' | 'secrets' | 'topology'>,
   parameters: CachedParameters,
 ): Promise<ClientStatus> => {
-  const { here, cache, published } = parameters;
+  const { localRegion, cache, published } = parameters;
   const evaluations = await evaluateCacheParameters(ports, parameters);
   const [parameter, staleParameter] = [findTrustedParameter(evaluations)?.parameter, findStaleParameter(evaluations)];
-  const otherRegion = getRecoveryRegion(cache, here);
+  const otherRegion = getRecoveryRegion(cache, localRegion);
   const isUnreachable = published.get(otherRegion)?.outcome === 'dark';
   const availability = parameter && (await checkCacheAvailability(ports, { ...parameters, parameter }));
   const id = parameter && getIdIfAmbiguous(cache, getPublishedCluster(cache, parameter));
@@ -43,12 +43,12 @@ export const readClients = async (
   return {
     parameter,
     staleParameter,
-    isAlone: isUnreachable && parameter?.primaryRegion === here,
+    isAlone: isUnreachable && parameter?.primaryRegion === localRegion,
     dns: isReplaced ? undefined : availability?.dns,
     inUse: findClusterInUse({
-      there: otherRegion,
+      remoteRegion: otherRegion,
       isUnreachable,
-      written: writeResult,
+      testWrite: writeResult,
       staleParameter,
       isReplaced,
       member,

@@ -15,15 +15,18 @@ import { countKeys } from './count-keys.ts';
 type PrerequisitePorts = Pick<BackupPorts, 'prerequisites' | 'secrets'>;
 
 /**
- * Reads and evaluates everything that a restore of a cache needs in this Region. `runs` is the cache's current engine.
- * Does not change anything, and never rejects.
+ * Reads and evaluates everything that a restore of a cache needs in this Region. `runningEngine` is the cache's current
+ * engine. Does not change anything, and never rejects.
  */
 export const findRestoreBlockers = async (
   ports: PrerequisitePorts,
-  { runs, ...context }: PrerequisiteContext & { readonly name: string; readonly runs?: Engine | undefined },
+  {
+    runningEngine,
+    ...context
+  }: PrerequisiteContext & { readonly name: string; readonly runningEngine?: Engine | undefined },
 ): Promise<readonly Finding[]> => {
   const { manifest } = context;
-  const upgradedManifest = manifest && withUpgrade(manifest, runs);
+  const upgradedManifest = manifest && withUpgrade(manifest, runningEngine);
   const findings = await readAndCheck(ports, { ...context, manifest: upgradedManifest });
   if (!manifest || !upgradedManifest || upgradedManifest === manifest || !findings.some(isEngineBlocker))
     return findings;
@@ -80,6 +83,6 @@ export const checkRestorePassword = async (
   cacheEntry: LocalCache,
   inUse: Cluster,
 ): Promise<readonly Finding[]> =>
-  isPasswordTested(cacheEntry.cache, cacheEntry.here)
-    ? checkStalePassword(await countKeys(ports, cacheEntry, inUse), cacheEntry.here)
+  isPasswordTested(cacheEntry.cache, cacheEntry.localRegion)
+    ? checkStalePassword(await countKeys(ports, cacheEntry, inUse), cacheEntry.localRegion)
     : [];

@@ -46,9 +46,9 @@ interface WarningContext extends LocalCache {
 export const findNewerBackup = async (
   { objects }: Pick<BackupPorts, 'objects'>,
   { config }: Settings,
-  { here, name, cache, parameter, found }: WarningContext & Pick<RestoreContext, 'found'>,
+  { localRegion, name, cache, parameter, backups }: WarningContext & Pick<RestoreContext, 'backups'>,
 ): Promise<readonly Finding[]> => {
-  const otherRegion = getRecoveryRegion(cache, here);
+  const otherRegion = getRecoveryRegion(cache, localRegion);
   const remoteObjects: typeof objects = {
     ...objects,
     list: (bucket, prefix) => objects.list(bucket, prefix, otherRegion),
@@ -58,7 +58,7 @@ export const findNewerBackup = async (
     const remoteBackups = await readBackups({ objects: remoteObjects }, { config, region: otherRegion }, name);
     return findLatestGoodBackup(markAbandonedClusterBackups(remoteBackups, parameter))?.manifest;
   });
-  return listNewerBackupWarnings(found, { cache, there: otherRegion, newest });
+  return listNewerBackupWarnings(backups, { cache, remoteRegion: otherRegion, newest });
 };
 
 /**
@@ -67,18 +67,18 @@ export const findNewerBackup = async (
  */
 export const checkDnsUpdatable = async (
   ports: Pick<BackupPorts, 'parameters' | 'records'>,
-  { here, name, cache, parameter }: WarningContext,
+  { localRegion, name, cache, parameter }: WarningContext,
 ): Promise<readonly Finding[]> => {
   const { dns } = cache;
   if (dns === 'none') return [];
   const blocker = await attempt(async () => {
     const [recordSets, parameterHistory] = await Promise.all([
       ports.records.read(dns.zone, dns.record),
-      readParameterHistory(ports, here, name),
+      readParameterHistory(ports, localRegion, name),
     ]);
     const cacheHosts = recordSets.flatMap(({ values }) => values).filter((host) => isCacheHost(cache, host));
     const knownHosts = [...parameterHistory.flatMap(listEndpointHosts), ...cacheHosts];
-    const found = parameter && (await readDnsRecord(ports, { datastore: cache, parameter, known: knownHosts }));
+    const found = parameter && (await readDnsRecord(ports, { datastore: cache, parameter, knownHosts }));
     return found && findRecordChangeBlocker(ports, { datastore: cache }, found);
   });
   return listDnsWarnings(dns.record, blocker);

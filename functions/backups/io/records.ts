@@ -54,7 +54,7 @@ export const readLastPublished = async (journal: Journal, cache: string): Promis
 export const saveLastPublished = (journal: Journal, parameter: PublishedEndpoint): Promise<void> =>
   journal.keep(parameter.datastore, keys.published, JSON.stringify(parameter));
 
-export const toClusterRecordKey = ({ here: region, name, cache }: LocalCache, id: string): ClusterRecordKey => ({
+export const toClusterRecordKey = ({ localRegion: region, name, cache }: LocalCache, id: string): ClusterRecordKey => ({
   cache: name,
   spare: getIdIfSpare(cache, { region, id }),
 });

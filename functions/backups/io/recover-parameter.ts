@@ -21,14 +21,14 @@ export const recoverLostParameter = async (
   cacheEntry: LocalCache,
   stored: CachedParameters['stored'],
 ): Promise<CachedParameters> => {
-  const { here, name, cache } = cacheEntry;
+  const { localRegion, name, cache } = cacheEntry;
   const lastPublished = await attemptOrUnknown(() => readLastPublished(ports.journal, name));
-  const result = { here, name, cache, stored, published: stored, noted: lastPublished };
+  const result = { localRegion, name, cache, stored, published: stored, recorded: lastPublished };
   const value = valueOrUndefined(lastPublished);
-  if (!value || !isParameterLost(stored.get(here), value)) return result;
+  if (!value || !isParameterLost(stored.get(localRegion), value)) return result;
   const member = await readCluster(ports, result, getPublishedCluster(cache, value));
-  if (isObsolete(value, { here, cache, member })) return result;
-  return { ...result, lost: value, published: new Map(stored).set(here, { outcome: 'answered', value }) };
+  if (isObsolete(value, { localRegion, cache, member })) return result;
+  return { ...result, lostValue: value, published: new Map(stored).set(localRegion, { outcome: 'answered', value }) };
 };
 
 /**
@@ -36,12 +36,12 @@ export const recoverLostParameter = async (
  */
 export const addValueBeforeEdit = async (
   ports: Pick<Ports, 'parameters'>,
-  { here, name, cache, noted: lastPublished }: CachedParameters,
+  { localRegion, name, cache, recorded: lastPublished }: CachedParameters,
   { evaluations, clusters }: { readonly evaluations: readonly EvaluatedParameter[]; readonly clusters: LocalClusters },
 ): Promise<readonly EvaluatedParameter[]> => {
-  if (!evaluations.some(({ region, verdict }) => region === here && verdict === 'refuted')) return evaluations;
-  const values = [valueOrUndefined(lastPublished) ?? [], await readParameterHistory(ports, here, name)].flat();
-  return [evaluations, findValueBeforeEdit({ here, cache, values, clusters }) ?? []].flat();
+  if (!evaluations.some(({ region, verdict }) => region === localRegion && verdict === 'refuted')) return evaluations;
+  const values = [valueOrUndefined(lastPublished) ?? [], await readParameterHistory(ports, localRegion, name)].flat();
+  return [evaluations, findValueBeforeEdit({ localRegion, cache, values, clusters }) ?? []].flat();
 };
 
 /**
@@ -52,23 +52,23 @@ export const findCutoverHistory = async (
   ports: Pick<Ports, 'functions' | 'journal' | 'secrets' | 'topology'>,
   parameters: CachedParameters,
 ): Promise<CutoverHistory> => {
-  const { here, name, cache, stored, noted: lastPublished } = parameters;
+  const { localRegion, name, cache, stored, recorded: lastPublished } = parameters;
   const epoch = valueOrUndefined(lastPublished)?.epoch;
   if (getHighestEpochParameter({ published: stored })) return { epoch };
-  const otherRegion = getRecoveryRegion(cache, here);
+  const otherRegion = getRecoveryRegion(cache, localRegion);
   const [member, address, { epoch: recordEpoch }] = await Promise.all([
     readAnyCluster(ports, parameters, otherRegion),
     attemptOrUnknown(() => ports.journal.readAddress(name, otherRegion)),
     resolveRecord(ports, parameters),
   ]);
   const cutoverEvidence = findCutoverEvidence({
-    there: otherRegion,
+    remoteRegion: otherRegion,
     member,
-    noted: lastPublished,
+    recorded: lastPublished,
     address,
     recordEpoch,
   });
-  return { epoch: findHighestEpoch([epoch, recordEpoch]), doubt: cutoverEvidence };
+  return { epoch: findHighestEpoch([epoch, recordEpoch]), uncertainty: cutoverEvidence };
 };
 
 /** Querying a Region that did not respond would cost a second timeout. */

@@ -24,14 +24,14 @@ export const readReleases = async (journal: Journal, cache: string): Promise<Rel
  */
 export const recordReleases = async (
   { clock, functions, journal, log }: Pick<Ports, 'clock' | 'functions' | 'journal' | 'log'>,
-  { here, name, published }: Pick<Observation, 'here' | 'name' | 'published'>,
+  { localRegion, name, published }: Pick<Observation, 'localRegion' | 'name' | 'published'>,
 ): Promise<void> => {
   const regionUsesClockEpochs = async (region: Region): Promise<boolean> =>
-    (await functions.touch(name, { datastore: name, resolve: [] }, region)).datesMoves === true;
+    (await functions.touchCache(name, { datastore: name, resolve: [] }, region)).datesMoves === true;
   try {
     const storedReleases = await readReleases(journal, name);
     const releases = await queryReleases(regionUsesClockEpochs, {
-      here,
+      localRegion,
       published,
       known: storedReleases,
       now: clock.now().getTime(),

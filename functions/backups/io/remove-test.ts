@@ -31,13 +31,13 @@ export const removeTestCluster = async (
   if (!cluster) return [];
   if (cluster.globalReplicationGroupId !== undefined) {
     const detail = `${id} in ${region} is a member of a Global Datastore. It will not be deleted, and tests cannot run`;
-    const todo = 'Add it under datastores and deploy. Tests will then use a different name.';
-    return [{ reason: 'TestClusterLeft', subject: 'foreignCluster', detail, todo }];
+    const remedy = 'Add it under datastores and deploy. Tests will then use a different name.';
+    return [{ reason: 'TestClusterLeft', subject: 'foreignCluster', detail, todo: remedy }];
   }
   if (!isTestCluster(cluster, cache)) {
     const detail = `${id} exists in ${region} but was not created by a restore test. It will not be deleted, and tests cannot run`;
-    const todo = 'Find its owner. Move its data to a cluster with a different name, and then delete it.';
-    return [{ reason: 'TestClusterLeft', subject: 'foreignCluster', detail, todo }];
+    const remedy = 'Find its owner. Move its data to a cluster with a different name, and then delete it.';
+    return [{ reason: 'TestClusterLeft', subject: 'foreignCluster', detail, todo: remedy }];
   }
   const removal = await attempt(() =>
     removeIfTestEnded(ports, { id, cluster, run: getTestExecutionArn(settings, cluster) }),

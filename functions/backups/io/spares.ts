@@ -23,7 +23,7 @@ const recordKey = 'spares of the other Region';
 /** Returns an empty list if the other Region has not reported any. Rejects if the journal cannot be read. */
 export const readReportedSpares = async (
   journal: Journal,
-  { name, cache }: Omit<LocalCache, 'here'>,
+  { name, cache }: Omit<LocalCache, 'localRegion'>,
 ): Promise<readonly Cluster[]> =>
   listSpareClusters(cache).length === 0
     ? []
@@ -32,12 +32,12 @@ export const readReportedSpares = async (
 /** Queries the other Region. Undefined if it does not respond. Never rejects. */
 const fetchSpares = async (
   { functions }: Pick<Ports, 'functions'>,
-  { here, name, cache, stored }: Pick<CachedParameters, keyof LocalCache | 'stored'>,
+  { localRegion, name, cache, stored }: Pick<CachedParameters, keyof LocalCache | 'stored'>,
 ): Promise<readonly Cluster[] | undefined> => {
-  const otherRegion = getRecoveryRegion(cache, here);
+  const otherRegion = getRecoveryRegion(cache, localRegion);
   if (listSpareClusters(cache).length === 0 || stored.get(otherRegion)?.outcome === 'dark') return undefined;
   const response = valueOrUndefined(
-    await attemptOrUnknown(() => functions.touch(name, buildSparesRequest(name), otherRegion)),
+    await attemptOrUnknown(() => functions.touchCache(name, buildSparesRequest(name), otherRegion)),
   );
   return response && (response.spares ?? []);
 };
@@ -81,11 +81,11 @@ export const recordSpares = async (
  */
 export const findRemovedSpare = async (
   journal: Journal,
-  { here, name, cache }: LocalCache,
+  { localRegion, name, cache }: LocalCache,
   recordedValue: PublishedEndpoint | undefined,
 ): Promise<string | undefined> => {
   const spare =
-    recordedValue?.primaryRegion === here ? parseClusterIdFromHost(getTargetHost(recordedValue)) : undefined;
+    recordedValue?.primaryRegion === localRegion ? parseClusterIdFromHost(getTargetHost(recordedValue)) : undefined;
   if (!recordedValue || spare === undefined || spare === getPublishedCluster(cache, recordedValue).id) return undefined;
   // A record that cannot be read may still exist.
   const wasSpare = valueOrUndefined(await attemptOrUnknown(() => hasClusterRecord(journal, { cache: name, spare })));

@@ -29,7 +29,7 @@ export const touchCluster = async (
   ports: Pick<Ports, 'functions' | 'secrets'>,
   { id, ...request }: TouchOptions & { readonly id: string },
 ): Promise<CallResult<readonly (ShardReading & { readonly detail: string | undefined })[]>> => {
-  const touchResult = await touchCaches(withClusterCredentials(ports, { region: request.here, id }), request);
+  const touchResult = await touchCaches(withClusterCredentials(ports, { region: request.localRegion, id }), request);
   if (touchResult.outcome !== 'answered') return touchResult;
   const { shards = [], refusal, detail } = { ...touchResult.value.local };
   if (shards.length > 0) return { outcome: 'answered', value: shards.map((shard) => ({ ...shard, detail })) };

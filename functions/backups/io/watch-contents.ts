@@ -14,10 +14,10 @@ import { getMovedAt } from './lineage.ts';
 import { toClusterRecordKey } from './records.ts';
 import { withClusterCredentials } from './touch-cluster.ts';
 
-interface LocalClusterState extends Pick<CacheObservation, 'clusters' | 'own'> {
+interface LocalClusterState extends Pick<CacheObservation, 'clusters' | 'localCluster'> {
   readonly availability: Availability;
   readonly parameter?: PublishedEndpoint | undefined;
-  /** This Region's parameter points to the `own` cluster. */
+  /** This Region's parameter points to `localCluster`. */
   readonly isInUse: boolean;
   /** That parameter is confirmed, and the cluster accepts writes. */
   readonly isServing: boolean;
@@ -33,7 +33,7 @@ export const watchContents = async (
   for (const { id, member } of observation.clusters) {
     const status = valueOrUndefined(member)?.status;
     const replacement = {
-      isInUse: observation.isInUse && id === observation.own.id,
+      isInUse: observation.isInUse && id === observation.localCluster.id,
       isDeleting: status === 'deleting',
     };
     if (replacement.isDeleting || isClusterAbsent(member) || status === 'creating')
@@ -49,25 +49,31 @@ const pageKeyLoss = async (
   cacheEntry: LocalCache,
   observation: LocalClusterState,
 ): Promise<void> => {
-  const { here, name, cache } = cacheEntry;
-  const { availability, own: localCluster, parameter } = observation;
+  const { localRegion, name, cache } = cacheEntry;
+  const { availability, localCluster, parameter } = observation;
   const member = valueOrUndefined(localCluster.member);
   if (!member) return;
-  const request = { here, name, datastore: cache, member, count: true };
+  const request = { localRegion, name, datastore: cache, member, count: true };
   const shardReadings =
     valueOrUndefined(await touchCaches(withClusterCredentials(ports, localCluster), request))?.local?.shards ?? [];
   const now = ports.clock.now();
-  const facts = { datastore: name, region: here, availability, at: now.getTime(), of: shardReadings.length };
-  const backups = { name, cache, backupRegion: here };
+  const facts = {
+    datastore: name,
+    region: localRegion,
+    availability,
+    at: now.getTime(),
+    shardCount: shardReadings.length,
+  };
+  const backups = { name, cache, backupRegion: localRegion };
   await updateClusterRecord(ports.journal, toClusterRecordKey(cacheEntry, localCluster.id), async (storedRecord) => {
-    const { held: record, lost } = applyContentsCheck(storedRecord, {
+    const { record, loss } = applyContentsCheck(storedRecord, {
       read: shardReadings,
       cache,
       now,
       createdAt: member.createdAt,
       movedAt: getMovedAt(cacheEntry, parameter),
     });
-    if (lost) await ports.pager.page(buildDataLossPage({ ...facts, ...lost, backups }));
+    if (loss) await ports.pager.page(buildDataLossPage({ ...facts, ...loss, backups }));
     return record;
   });
 };

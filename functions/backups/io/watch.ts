@@ -29,9 +29,9 @@ import { watchContents } from './watch-contents.ts';
  */
 export const watchCache = async (
   ports: WatchPorts,
-  { config, batch, ...cacheEntry }: Omit<WatchedCache, 'beganAt'>,
+  { config, batch, ...cacheEntry }: Omit<WatchedCache, 'startedAt'>,
 ): Promise<PassPlan['outcome']> => {
-  const beganAt = ports.clock.now().getTime();
+  const startedAt = ports.clock.now().getTime();
   const observation = await observe(ports, cacheEntry);
   const parameterPlan = planParameter(observation);
   await applyParameter(ports, observation, parameterPlan);
@@ -39,19 +39,20 @@ export const watchCache = async (
 
   // The test write uses the parameter, so the parameter is repaired before the rest of the pass is planned.
   const { parameter, confirmed } = parameterPlan;
-  const availability = parameter && (await checkCacheAvailability(ports, { ...cacheEntry, parameter, remember: true }));
+  const availability =
+    parameter && (await checkCacheAvailability(ports, { ...cacheEntry, parameter, storesAddress: true }));
   const pass = { ...observation, ...parameterPlan, availability };
   const plan = planPass(pass);
-  const followed = plan.record ? await syncDnsRecord(ports, observation, plan.record) : {};
+  const dnsSync = plan.record ? await syncDnsRecord(ports, observation, plan.record) : {};
   // Pages suggest only the spares that a run would use.
-  const cache = withKnownSpares(observation.cache, { reported, inUse: plan.checked });
-  await notify(ports, { ...pass, ...plan, followed, config }, { ...cacheEntry, config, cache, batch, beganAt });
+  const cache = withKnownSpares(observation.cache, { reported, inUse: plan.checkedCluster });
+  await notify(ports, { ...pass, ...plan, dnsSync, config }, { ...cacheEntry, config, cache, batch, startedAt });
   // This comes after the pages, so that a rejected write cannot hide an outage.
-  if (confirmed && observation.copies.differ && !parameterPlan.write)
+  if (confirmed && observation.copies.isOutOfSync && !parameterPlan.write)
     await repairPlainParameters(ports, observation, confirmed);
   // The Route 53 control plane may be unavailable throughout a Regional outage. Any other failure triggers
   // `caches-unwatched`.
-  if (followed.failure !== undefined && classifyCallFailure(followed.failure) !== 'dark') throw followed.failure;
+  if (dnsSync.failure !== undefined && classifyCallFailure(dnsSync.failure) !== 'dark') throw dnsSync.failure;
   return plan.outcome;
 };
 
@@ -61,32 +62,36 @@ export const watchCache = async (
  */
 export const keepTouchCacheWarm = async (
   ports: WatchPorts,
-  { here, name, cache }: LocalCache,
+  { localRegion, name, cache }: LocalCache,
 ): Promise<PassPlan['outcome']> => {
-  await touchCaches(ports, { here, name, datastore: cache, resolve: [] });
+  await touchCaches(ports, { localRegion, name, datastore: cache, resolve: [] });
   return 'nothing to publish';
 };
 
 const observe = async (ports: WatchPorts, cacheEntry: LocalCache): Promise<CacheObservation> => {
-  const { here, cache } = cacheEntry;
+  const { localRegion, cache } = cacheEntry;
   const [stored, clusters] = await Promise.all([
     readParameters(ports, cacheEntry),
-    readRegionClusters(ports, cache, here),
+    readRegionClusters(ports, cache, localRegion),
   ]);
   const parameters = await recoverLostParameter(ports, cacheEntry, stored);
   const [evaluations, removedSpare, copies] = await Promise.all([
     evaluateCacheParameters(ports, parameters, clusters).then((evaluations) =>
       addValueBeforeEdit(ports, parameters, { evaluations, clusters }),
     ),
-    findRemovedSpare(ports.journal, cacheEntry, valueOrUndefined(parameters.noted)),
-    compareCopies(ports.parameters, { here, datastore: cache, parameter: valueOrUndefined(stored.get(here)) }),
+    findRemovedSpare(ports.journal, cacheEntry, valueOrUndefined(parameters.recorded)),
+    compareCopies(ports.parameters, {
+      localRegion,
+      datastore: cache,
+      parameter: valueOrUndefined(stored.get(localRegion)),
+    }),
   ]);
   const localCluster = findLocalCluster({ ...parameters, evaluations, clusters });
   const observation = {
     ...parameters,
     evaluations,
     clusters,
-    own: localCluster,
+    localCluster,
     removedSpare,
     copies,
     now: ports.clock.now(),
@@ -102,16 +107,16 @@ const notify = async (
   pass: CompletedCachePass & PassPlan & WithConfig,
   cacheEntry: WatchedCache,
 ): Promise<void> => {
-  const { parameter, published, checked, followed, own: localCluster } = pass;
+  const { parameter, published, checkedCluster, dnsSync, localCluster } = pass;
   if (!parameter) await pageWithoutParameter(ports, { ...cacheEntry, published });
-  const availability = pass.availability && applyDnsSync(pass.availability, followed);
+  const availability = pass.availability && applyDnsSync(pass.availability, dnsSync);
   let hasUnconfirmed: boolean;
   try {
-    if (checked && availability)
+    if (checkedCluster && availability)
       await pageAvailability(ports, cacheEntry, {
         availability,
-        inUse: checked,
-        own: localCluster,
+        inUse: checkedCluster,
+        localCluster,
         movedAt: parameter?.promotedAt,
         hasUnconfirmed: hasUnconfirmedParameter(pass),
       });
@@ -121,7 +126,7 @@ const notify = async (
     if (pass.config.dashboard)
       ports.log.info(primaryLogLine, buildPrimaryRow({ ...pass, availability: displayedAvailability }));
   }
-  if (checked && availability)
+  if (checkedCluster && availability)
     await watchContents(ports, pass, {
       ...pass,
       availability: hasUnconfirmed ? markUnconfirmed(availability) : availability,

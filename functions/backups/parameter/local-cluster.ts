@@ -6,7 +6,7 @@ import { type EvaluatedParameter, findTrustedParameter, isClusterAbsent } from '
 /** A Region's first cluster, and its spare if it has one. */
 export type LocalClusters = readonly [ClusterReading, ...ClusterReading[]];
 
-interface Sources extends Pick<CachedParameters, 'here' | 'cache' | 'noted'> {
+interface Sources extends Pick<CachedParameters, 'localRegion' | 'cache' | 'recorded'> {
   readonly evaluations: readonly EvaluatedParameter[];
   readonly clusters: LocalClusters;
 }
@@ -16,13 +16,13 @@ interface Sources extends Pick<CachedParameters, 'here' | 'cache' | 'noted'> {
  * of the two it is, so the Region must not publish either. Pure.
  */
 export const findLocalCluster = (sources: Sources): ClusterReading & { readonly isUndetermined: boolean } => {
-  const { here, cache, evaluations, clusters } = sources;
+  const { localRegion, cache, evaluations, clusters } = sources;
   const exists = (id: string | undefined) =>
     clusters.some((cluster) => cluster.id === id && !isClusterAbsent(cluster.member));
   const [trustedCluster, recordedCluster] = [
     findTrustedParameter(evaluations)?.parameter,
-    valueOrUndefined(sources.noted),
-  ].map((parameter) => (parameter?.primaryRegion === here ? getPublishedCluster(cache, parameter) : undefined));
+    valueOrUndefined(sources.recorded),
+  ].map((parameter) => (parameter?.primaryRegion === localRegion ? getPublishedCluster(cache, parameter) : undefined));
   // An operator starts over by deleting the cluster and the parameters.
   const activeCluster =
     trustedCluster ?? (evaluations.length > 0 || exists(recordedCluster?.id) ? recordedCluster : undefined);

@@ -22,7 +22,7 @@ interface PublishContext {
   /** An epoch that clients may have seen, even though no parameter contains it. */
   readonly floor?: Epoch | undefined;
   /** The value that clients should have, in case the highest one is an edit. */
-  readonly believed?: PublishedEndpoint | undefined;
+  readonly trusted?: PublishedEndpoint | undefined;
   /**
    * Set by a restore. Because an operator requested it, it takes precedence over a restore in a Region that cannot be
    * read.
@@ -35,24 +35,27 @@ interface PublishContext {
  */
 export const buildLocalParameter = (
   cacheEntry: LocalCache & Pick<Observation, 'published'>,
-  { id, member, now, floor, believed, move }: PublishContext,
+  { id, member, now, floor, trusted, move }: PublishContext,
 ): PublishedEndpoint => {
-  const { here: region, name: datastore } = cacheEntry;
+  const { localRegion: region, name: datastore } = cacheEntry;
   const { tls } = cacheEntry.cache.access;
-  const [highestValue, unread] = [getHighestEpochParameter(cacheEntry), listUnreadableParameterRegions(cacheEntry)];
+  const [highestValue, unreadableRegions] = [
+    getHighestEpochParameter(cacheEntry),
+    listUnreadableParameterRegions(cacheEntry),
+  ];
   const highestKnownEpoch = findHighestEpoch([highestValue?.epoch, floor]);
   const at = move && allUseClockEpochs(move, listOtherMemberRegions(cacheEntry)) ? now.getTime() : undefined;
   const isUpToDate =
     highestValue?.primaryRegion === region &&
     isSameEpoch(highestValue.epoch, highestKnownEpoch) &&
     matchesEndpoints(highestValue, member, tls);
-  if (isUpToDate && (at === undefined || unread.length === 0)) return highestValue;
+  if (isUpToDate && (at === undefined || unreadableRegions.length === 0)) return highestValue;
   const epoch = move
-    ? getCutoverEpoch(highestKnownEpoch, { region, unread, at })
+    ? getCutoverEpoch(highestKnownEpoch, { region, unreadableRegions, at })
     : getNextEpoch(highestKnownEpoch, region);
   // New endpoints for the same cluster are not a cutover. Backups are evaluated against the time that clients started
   // using a cluster.
-  const lastValue = believed ?? highestValue;
+  const lastValue = trusted ?? highestValue;
   const isSameActiveCluster =
     lastValue !== undefined && isSameCluster(getPublishedCluster(cacheEntry.cache, lastValue), { region, id });
   const activeSince =

@@ -31,11 +31,11 @@ export const isParameterLost = (localResult: PublishedResult | undefined, lastPu
  */
 export const isObsolete = (
   lastPublished: PublishedEndpoint,
-  { here, cache, member }: Omit<LocalCache, 'name'> & { readonly member: CallResult<MemberView> | undefined },
+  { localRegion, cache, member }: Omit<LocalCache, 'name'> & { readonly member: CallResult<MemberView> | undefined },
 ): boolean => {
   if (!member) return cache.replicationGroups[lastPublished.primaryRegion] === undefined;
   if (member.outcome !== 'answered') return isClusterAbsent(member);
-  const canRepublish = lastPublished.primaryRegion === here && isUsableStatus(member.value.status);
+  const canRepublish = lastPublished.primaryRegion === localRegion && isUsableStatus(member.value.status);
   return !canRepublish && !matchesEndpoints(lastPublished, member.value, lastPublished.tls);
 };
 
@@ -50,7 +50,7 @@ interface ParameterHistory extends Omit<LocalCache, 'name'> {
  * have copied that value yet, and its older value would send clients back to the previous cluster.
  */
 export const findValueBeforeEdit = ({
-  here,
+  localRegion,
   cache,
   values,
   clusters,
@@ -62,17 +62,19 @@ export const findValueBeforeEdit = ({
     return member !== undefined && matchesEndpoints(value, member, cache.access.tls);
   };
   const parameter = findHighestEpochValue(
-    values.filter((value) => value.primaryRegion !== here || matchesCluster(value)),
+    values.filter((value) => value.primaryRegion !== localRegion || matchesCluster(value)),
   );
-  return parameter?.primaryRegion === here ? { region: here, parameter, verdict: 'confirmed' } : undefined;
+  return parameter?.primaryRegion === localRegion
+    ? { region: localRegion, parameter, verdict: 'confirmed' }
+    : undefined;
 };
 
 /** The evidence, apart from the parameters, that a cutover to the other Region leaves behind. */
 export interface CutoverSignals {
-  readonly there: Region;
+  readonly remoteRegion: Region;
   /** A cluster in that Region, preferably one that exists. Undefined if ElastiCache was not queried. */
   readonly member: CallResult<MemberView> | undefined;
-  readonly noted: CallResult<PublishedEndpoint | undefined>;
+  readonly recorded: CallResult<PublishedEndpoint | undefined>;
   /**
    * That cluster's address. The journal has it once this Region's parameter has pointed to the cluster, even in older
    * releases.
@@ -86,9 +88,9 @@ export interface CutoverSignals {
  * Undefined if there is none, as in a first deployment.
  */
 export const findCutoverEvidence = ({
-  there: otherRegion,
+  remoteRegion: otherRegion,
   member,
-  noted: lastPublished,
+  recorded: lastPublished,
   address,
   recordEpoch,
 }: CutoverSignals): string | undefined => {

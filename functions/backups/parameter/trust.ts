@@ -24,25 +24,25 @@ export interface RegionParameter {
   readonly parameter: PublishedEndpoint;
 }
 
-/** `why` completes a sentence about the parameter. */
+/** `reason` completes a sentence about the parameter. */
 export type ParameterVerdict =
   /** The value may be copied. */
   | { readonly verdict: 'confirmed' }
   /** A source is not responding. The value is trusted but not copied. */
-  | { readonly verdict: 'unknown'; readonly why: string }
+  | { readonly verdict: 'unknown'; readonly reason: string }
   /**
    * The target Region did not publish this value. The cluster may still be real, because that Region's parameter may
    * have been overwritten.
    */
-  | { readonly verdict: 'disowned'; readonly why: string }
+  | { readonly verdict: 'disowned'; readonly reason: string }
   /**
    * ElastiCache or the configuration contradicts it. `replaced` is the last valid value, if this one is certainly an
    * edit.
    */
-  | { readonly verdict: 'refuted'; readonly why: string; readonly replaced?: PublishedEndpoint };
+  | { readonly verdict: 'refuted'; readonly reason: string; readonly replaced?: PublishedEndpoint };
 
 export type EvaluatedParameter = RegionParameter & ParameterVerdict;
-export type SuspectParameter = Extract<EvaluatedParameter, { readonly why: string }>;
+export type SuspectParameter = Extract<EvaluatedParameter, { readonly reason: string }>;
 type ContradictedParameter = Extract<EvaluatedParameter, { readonly verdict: 'disowned' | 'refuted' }>;
 
 /** The sources in the Region that a parameter points to. */
@@ -50,9 +50,9 @@ interface Sources {
   readonly cache: Pick<BackedUpCache, 'access'> & WithClusters;
   readonly published: ReadonlyMap<Region, PublishedResult>;
   /** The earlier versions of that Region's parameter. */
-  readonly earlier: readonly PublishedEndpoint[];
+  readonly earlierVersions: readonly PublishedEndpoint[];
   /** The last value that the evaluating Region confirmed. */
-  readonly noted?: PublishedEndpoint | undefined;
+  readonly recorded?: PublishedEndpoint | undefined;
   /** The cluster that the parameter points to. Undefined if ElastiCache was not queried. */
   readonly member: CallResult<MemberView> | undefined;
 }
@@ -62,7 +62,7 @@ interface Sources {
  * endpoints (N15, N23). A Region whose parameter was deleted or corrupted cannot contradict a copy. Pure.
  */
 export const evaluateCacheParameter = (parameter: PublishedEndpoint, sources: Sources): ParameterVerdict => {
-  const { cache, published, earlier } = sources;
+  const { cache, published, earlierVersions } = sources;
   const targetRegion = parameter.primaryRegion;
   if (cache.replicationGroups[targetRegion] === undefined)
     return refuted(`the configuration has no cluster in ${targetRegion}`);
@@ -70,11 +70,11 @@ export const evaluateCacheParameter = (parameter: PublishedEndpoint, sources: So
   const original = valueOrUndefined(remote);
   const verdict = evaluateEndpoints(parameter, sources);
   const wasNeverPublished =
-    original !== undefined && ![original, ...earlier].some((entry) => isSamePublishedValue(entry, parameter));
+    original !== undefined && ![original, ...earlierVersions].some((entry) => isSamePublishedValue(entry, parameter));
   if (wasNeverPublished && verdict.verdict !== 'refuted')
-    return { verdict: 'disowned', why: `${targetRegion} did not publish that value` };
+    return { verdict: 'disowned', reason: `${targetRegion} did not publish that value` };
   const replaced =
-    isForeignEndpoint(parameter) && findHighestEpochValue(earlier.filter((entry) => !isForeignEndpoint(entry)));
+    isForeignEndpoint(parameter) && findHighestEpochValue(earlierVersions.filter((entry) => !isForeignEndpoint(entry)));
   if (verdict.verdict === 'refuted' && replaced) return { ...verdict, replaced };
   if (verdict.verdict !== 'confirmed' || !remote || remote.outcome === 'answered' || 'garbled' in remote)
     return verdict;
@@ -90,7 +90,7 @@ export const isForeignEndpoint = (parameter: PublishedEndpoint): boolean =>
 
 const evaluateEndpoints = (
   parameter: PublishedEndpoint,
-  { cache, published, noted: lastPublished, member }: Sources,
+  { cache, published, recorded: lastPublished, member }: Sources,
 ): ParameterVerdict => {
   const targetRegion = parameter.primaryRegion;
   const { id } = getPublishedCluster(cache, parameter);
@@ -126,8 +126,8 @@ const evaluateEndpoints = (
 export const isClusterAbsent = (member: CallResult<MemberView>): boolean =>
   member.outcome === 'refused' && isNoSuchCluster(member.code);
 
-const refuted = (reason: string): ParameterVerdict => ({ verdict: 'refuted', why: reason });
-const unknown = (reason: string): ParameterVerdict => ({ verdict: 'unknown', why: reason });
+const refuted = (reason: string): ParameterVerdict => ({ verdict: 'refuted', reason });
+const unknown = (reason: string): ParameterVerdict => ({ verdict: 'unknown', reason });
 
 /** Whether a parameter is stored in the Region that it points to. Otherwise it is a copy. */
 export const isOriginal = ({ region, parameter }: RegionParameter): boolean => region === parameter.primaryRegion;
@@ -161,5 +161,5 @@ export const findStaleParameter = (evaluation: readonly EvaluatedParameter[]): S
 };
 
 /** Describes a suspect parameter in one sentence, without a leading capital or a full stop. */
-export const describeSuspectParameter = ({ region, parameter, why: reason }: SuspectParameter): string =>
+export const describeSuspectParameter = ({ region, parameter, reason }: SuspectParameter): string =>
   `the parameter in ${region} points to ${getTargetHost(parameter)} (epoch ${formatEpoch(parameter.epoch)}), but ${reason}`;

@@ -9,7 +9,7 @@ import type { RestoreContext } from './restore-context.ts';
 /** Returns the notes to read before restoring a backup. */
 export const getBackupNotes = (
   manifest: Manifest,
-  { now, test, request, found }: RestoreContext,
+  { now, test, request, backups }: RestoreContext,
 ): readonly string[] => {
   const { backup, dataFrom, doubt } = manifest;
   const ageMs = now.getTime() - Date.parse(dataFrom);
@@ -19,7 +19,7 @@ export const getBackupNotes = (
       ? []
       : ['All later writes are missing. Keys that were deleted later come back, so completed jobs run again.']),
     describeBackupKeys(manifest, ageMs),
-    ...(!test && found.some((backup) => hasShrunkSince(manifest, backup))
+    ...(!test && backups.some((backup) => hasShrunkSince(manifest, backup))
       ? formatDrainedQueueHints(request.cache)
       : []),
     ...(doubt === undefined ? [] : [`The backup is suspect: ${doubt}.`]),
@@ -27,8 +27,8 @@ export const getBackupNotes = (
 };
 
 /** Returns the advice for a requested backup that does not exist. */
-export const getMissingBackupNotes = ({ request: { backup }, found }: RestoreContext): readonly string[] =>
-  backup === undefined || found.some(({ name }) => name === backup)
+export const getMissingBackupNotes = ({ request: { backup }, backups }: RestoreContext): readonly string[] =>
+  backup === undefined || backups.some(({ name }) => name === backup)
     ? []
     : [
         `If ${backup} was deleted in the last 7 days, S3 still has its files. To recover them, see docs/backups.md#recover-a-deleted-backup`,
@@ -47,7 +47,7 @@ const describeBackupKeys = (manifest: Manifest, ageMs: number): string => {
   if (keys === undefined) return 'The keys in the backup were not counted.';
   if (!bound) return `The backup has ${keys} keys, but it is unknown how many have expired.`;
   if (expiring === 0) return `The backup has ${keys} keys, none of which have a TTL.`;
-  if (bound.atMost === keys)
+  if (bound.maxKeys === keys)
     return `${expiring} keys in the backup have a TTL, so some of its ${keys} keys may have expired.`;
   return isMostlyExpired(bound)
     ? `Most keys in the backup have expired, so a restore recovers ${formatKeyBound(bound)}.`

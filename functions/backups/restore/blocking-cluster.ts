@@ -13,9 +13,9 @@ import { isServing, type RestoreContext, type TestFacts } from './restore-contex
  */
 
 export interface ClusterBlocker {
-  readonly obstacle: string;
+  readonly reason: string;
   /** The blocker is the active cluster. Only a rollback page may suggest deleting it. */
-  readonly isInPlace?: true;
+  readonly isActiveCluster?: true;
 }
 
 /**
@@ -28,31 +28,30 @@ export const findClusterBlocker = (
   facts: RestoreContext,
 ): ClusterBlocker | undefined => {
   const { status, kind, backup: origin } = cluster;
-  const { replicationGroupId: id, region, isUsed, isPublished, memberOf } = facts;
-  if (status === 'deleting') return { obstacle: `${id} is being deleted. Wait until it is gone` };
+  const { replicationGroupId: id, region, isUsed, isPublished, globalDatastore } = facts;
+  if (status === 'deleting') return { reason: `${id} is being deleted. Wait until it is gone` };
   if (origin === backup && status === 'creating') return undefined;
-  if (memberOf !== undefined)
+  if (globalDatastore !== undefined)
     return {
-      obstacle: `${id} is a member of the Global Datastore ${memberOf}. A restore needs an unused ID`,
+      reason: `${id} is a member of the Global Datastore ${globalDatastore}. A restore needs an unused ID`,
     };
   if (status.endsWith('failed'))
-    return { obstacle: describeFailedCluster({ region, replicationGroupId: id, kind }, status) };
+    return { reason: describeFailedCluster({ region, replicationGroupId: id, kind }, status) };
   // All empty clusters have the same origin, so only the journal can distinguish this run's cluster from one with old
   // keys.
   const isUnused = backup === emptyOrigin ? isUsed === false : !isUsed;
   if (origin === backup && isUnused && !isServing(facts)) return undefined;
   if (status === 'creating')
     return {
-      obstacle: `${id} is being created ${describeOrigin(origin)}, possibly by a colleague. Wait for it to finish, and then check whether you still need ${backup === emptyOrigin ? 'an empty one' : backup}`,
+      reason: `${id} is being created ${describeOrigin(origin)}, possibly by a colleague. Wait for it to finish, and then check whether you still need ${backup === emptyOrigin ? 'an empty one' : backup}`,
     };
-  if (facts.run?.region === region)
-    return { obstacle: `another restore of ${id} is in progress. Wait for it to finish` };
-  if (!isPublished) return { obstacle: describeUnusedCluster(cluster, backup, facts) };
+  if (facts.run?.region === region) return { reason: `another restore of ${id} is in progress. Wait for it to finish` };
+  if (!isPublished) return { reason: describeUnusedCluster(cluster, backup, facts) };
   const originNote = origin === backup && backup !== emptyOrigin ? ', which was restored from this backup' : '';
   const reason = `clients already use ${id} in ${region}${originNote}`;
   return facts.isUnproven
-    ? { obstacle: `${reason}. For now, ${adviseKeepingCluster(facts)}` }
-    : { obstacle: reason, isInPlace: true };
+    ? { reason: `${reason}. For now, ${adviseKeepingCluster(facts)}` }
+    : { reason, isActiveCluster: true };
 };
 
 const adviseKeepingCluster = ({ request: { cache } }: RestoreContext): string =>
@@ -64,7 +63,7 @@ const describeUnusedCluster = (
   backup: string,
   facts: RestoreContext,
 ): string => {
-  const { replicationGroupId: id, region, isUsed, copyOf, staleParameter, mayHaveClients, now } = facts;
+  const { replicationGroupId: id, region, isUsed, sourceDatastore, staleParameter, mayHaveClients, now } = facts;
   const description =
     origin === backup && isUsed
       ? `${id} exists in ${region}, and clients have changed its data since it was restored`
@@ -85,7 +84,7 @@ const describeUnusedCluster = (
     : '--existing ("existing": true)';
   const alternative =
     facts.isUnproven && origin === undefined ? adviseKeepingCluster(facts) : `delete it first: ${deletion}`;
-  return copyOf === undefined
+  return sourceDatastore === undefined
     ? `${description}. If it has the right data, move clients to it with ${cutoverOptions}. Otherwise, ${alternative}`
     : `${description}. If you do not need its data, delete it first: ${deletion}`;
 };

@@ -23,7 +23,7 @@ export interface ClusterChoiceInput {
   /** No parameter identifies the cluster that clients use. */
   readonly isUnpublished: boolean;
   /** An earlier restore is running in this Region. */
-  readonly isBesideRun: boolean;
+  readonly isEarlierRestoreRunning: boolean;
 }
 
 export interface ChosenCluster extends Candidate {
@@ -60,11 +60,11 @@ const chooseForRestore = ({
   candidates,
   backup,
   isUnpublished,
-  isBesideRun,
+  isEarlierRestoreRunning,
 }: ClusterChoiceInput): Candidate | undefined => {
   const isRestoreStarted = (candidate: Candidate): boolean =>
     candidate.cluster?.status === 'creating' ||
-    (isAwaitingCutover(candidate) && (isBesideRun || candidate.cluster?.backup === backup));
+    (isAwaitingCutover(candidate) && (isEarlierRestoreRunning || candidate.cluster?.backup === backup));
   // Clients may be using any existing cluster. A run on that ID stops and explains why.
   const possiblyActiveCluster = isUnpublished
     ? candidates.find((candidate) => candidate.cluster && !isRestoreStarted(candidate))

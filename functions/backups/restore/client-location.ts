@@ -11,10 +11,10 @@ import { describeSuspectParameter, isClusterAbsent } from '../parameter/trust.ts
 /** What a restore reads about the clients, both when it starts and before it moves them. */
 export interface ClientObservation {
   /** The cache's other Region, and whether its Parameter Store is unreachable. */
-  readonly there: Region;
+  readonly remoteRegion: Region;
   readonly isUnreachable: boolean;
   /** The result of a test write to the trusted parameter's endpoint. */
-  readonly written: ClusterInUse | undefined;
+  readonly testWrite: ClusterInUse | undefined;
   /** An incorrect parameter that some clients are using. */
   readonly staleParameter: SuspectParameter | undefined;
   /** The DNS epoch record has a higher epoch than the trusted parameter, and points to the other Region. */
@@ -28,9 +28,9 @@ export interface ClientObservation {
  * Region's cluster.
  */
 export const findClusterInUse = ({
-  there: otherLocation,
+  remoteRegion: otherLocation,
   isUnreachable,
-  written: writeResult,
+  testWrite: writeResult,
   staleParameter,
   isReplaced,
   member,

@@ -20,14 +20,14 @@ import { internalKeysPerShard } from '../contents.ts';
 export interface CountedCluster extends Cluster {
   readonly count: CallResult<{ readonly keys: number; readonly shards: number }>;
   /** The error code, if a test write was attempted and rejected. */
-  readonly refusal?: string | undefined;
+  readonly errorCode?: string | undefined;
 }
 
 /** Describes a cluster's key count in one sentence. */
-export const formatKeyCount = ({ region, id, count, refusal }: CountedCluster): string => {
+export const formatKeyCount = ({ region, id, count, errorCode }: CountedCluster): string => {
   if (count.outcome !== 'answered')
     return `Cannot currently count the keys in ${id} in ${region}: ${count.detail.replace(/\.$/, '')}.`;
-  const errorNote = refusal === undefined ? '' : `, but returns ${describeWriteRejection({ refusal })}`;
+  const errorNote = errorCode === undefined ? '' : `, but returns ${describeWriteRejection({ refusal: errorCode })}`;
   return `${id} in ${region} currently holds ${count.value.keys} ${count.value.keys === 1 ? 'key' : 'keys'}${errorNote}.`;
 };
 
@@ -51,14 +51,14 @@ interface UnusedCluster {
   readonly isUsed: boolean | undefined;
   /** When clients moved to another cluster. */
   readonly promotedAt: string | undefined;
-  readonly found: readonly StoredBackup[];
+  readonly backups: readonly StoredBackup[];
 }
 
 interface ParameterHistory {
   readonly cache: WithClusters;
   readonly parameter: PublishedEndpoint;
   /** Earlier versions of this Region's parameter, latest first. */
-  readonly earlier: readonly PublishedEndpoint[];
+  readonly earlierVersions: readonly PublishedEndpoint[];
 }
 
 /**
@@ -67,19 +67,19 @@ interface ParameterHistory {
  */
 export const findDepartureTime = (
   cluster: Cluster,
-  { cache, parameter, earlier }: ParameterHistory,
+  { cache, parameter, earlierVersions }: ParameterHistory,
 ): string | undefined => {
-  const versions = [parameter, ...earlier.filter(({ epoch }) => compareEpochs(epoch, parameter.epoch) < 0)];
+  const versions = [parameter, ...earlierVersions.filter(({ epoch }) => compareEpochs(epoch, parameter.epoch) < 0)];
   const lastIndex = versions.findIndex((version) => isSameCluster(getPublishedCluster(cache, version), cluster));
   return versions.at(lastIndex > 0 ? lastIndex - 1 : lastIndex)?.promotedAt;
 };
 
 /** Returns the time after which an unused cluster is missing client writes, or undefined if it cannot be determined. */
-export const getDataTime = ({ origin, isUsed, promotedAt, found }: UnusedCluster): string | undefined => {
+export const getDataTime = ({ origin, isUsed, promotedAt, backups }: UnusedCluster): string | undefined => {
   if (origin === undefined) return promotedAt;
   // The backup may have been deleted since, but its name contains the minute in which its run began.
   const timeFromName = origin.replace(/^.*-(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)$/, '$1-$2-$3T$4:$5:00.000Z');
-  const backupTime = found.find(({ name }) => name === origin)?.manifest?.dataFrom ?? timeFromName;
+  const backupTime = backups.find(({ name }) => name === origin)?.manifest?.dataFrom ?? timeFromName;
   if (backupTime === origin) return promotedAt;
   return isUsed !== false && promotedAt !== undefined && promotedAt > backupTime ? promotedAt : backupTime;
 };
@@ -92,9 +92,9 @@ const recordedWithinMs = 10 * minuteMs;
  * contains the data that the rollback discarded.
  */
 export const findRollbackBackup = (cluster: UnusedCluster): string | undefined => {
-  const { promotedAt, found } = cluster;
+  const { promotedAt, backups } = cluster;
   if (promotedAt === undefined || getDataTime(cluster) !== promotedAt) return undefined;
-  return found
+  return backups
     .flatMap(({ rollback }) => rollback ?? [])
     .find(({ usedAt }) => usedAt >= promotedAt && Date.parse(usedAt) - Date.parse(promotedAt) < recordedWithinMs)
     ?.backup;

@@ -13,13 +13,13 @@ interface CreateOptions {
   readonly region: string;
   readonly nodeType?: string | undefined;
   /** The engine that the cache currently runs. It is used only if it is an upgrade. */
-  readonly runs?: Engine | undefined;
+  readonly runningEngine?: Engine | undefined;
   readonly empty?: boolean | undefined;
   /**
    * The ID, if it is not the Region's first one. The ID and `testedBy` are the only differences between a test and a
    * real restore.
    */
-  readonly made?: Pick<CreateClusterRequest, 'replicationGroupId' | 'testedBy'> | undefined;
+  readonly identity?: Pick<CreateClusterRequest, 'replicationGroupId' | 'testedBy'> | undefined;
 }
 
 /**
@@ -28,9 +28,9 @@ interface CreateOptions {
  */
 export const buildCreateRequest = (
   backup: Pick<CompleteBackup, 'manifest' | 'bucket'>,
-  { cache, region, nodeType: requestedNodeType, runs, empty, made: identity }: CreateOptions,
+  { cache, region, nodeType: requestedNodeType, runningEngine, empty, identity }: CreateOptions,
 ): CreateClusterRequest | undefined => {
-  const [manifest, bucket] = [withUpgrade(backup.manifest, runs), backup.bucket];
+  const [manifest, bucket] = [withUpgrade(backup.manifest, runningEngine), backup.bucket];
   const { [region]: settings } = cache.restore;
   const { [region]: replicationGroupId } = cache.replicationGroups;
   if (!settings || replicationGroupId === undefined) return undefined;

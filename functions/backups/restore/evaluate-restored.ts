@@ -14,7 +14,7 @@ type Run = Pick<StartedRestore, 'test' | 'region' | 'replicationGroupId' | 'kind
 
 interface Clusters {
   /** The cluster that the run creates. */
-  readonly found: ClusterView | undefined;
+  readonly restored: ClusterView | undefined;
   /** For a test: the cluster that a real restore would use. */
   readonly real: ClusterView | undefined;
 }
@@ -23,21 +23,24 @@ interface Clusters {
  * Checks whether a run may continue with its cluster. Returns undefined if it may, or the final result for a test that
  * yields to another run. Throws `RestoreFailed` if the cluster failed or is not the one that the run requested. Pure.
  */
-export const evaluateRestoredCluster = (run: Run, { found, real: realCluster }: Clusters): ClusterCheck | undefined => {
+export const evaluateRestoredCluster = (
+  run: Run,
+  { restored, real: realCluster }: Clusters,
+): ClusterCheck | undefined => {
   const { test, replicationGroupId: id, execution } = run;
   if (realCluster) return { isOver: true, hasYielded: true, detail: 'a real restore has started' };
-  if (!found) throw new RestoreFailed(`${id} was deleted`);
-  if (test && found.testedBy === undefined)
+  if (!restored) throw new RestoreFailed(`${id} was deleted`);
+  if (test && restored.testedBy === undefined)
     throw new RestoreFailed(`${id} exists but was not created by a restore test`);
-  if (test && found.testedBy !== execution.name)
-    return { isOver: true, hasYielded: true, detail: `the test ${found.testedBy} started first` };
-  if (found.status === 'deleting') throw new RestoreFailed(`${id} is being deleted. Wait until it is gone`);
-  if (found.globalReplicationGroupId)
-    throw new RestoreFailed(`${id} is a member of the Global Datastore ${found.globalReplicationGroupId}`);
-  if (found.status.endsWith('failed')) throw new RestoreFailed(describeFailedCluster(run, found.status));
-  if (found.backup !== getClusterOrigin(run))
+  if (test && restored.testedBy !== execution.name)
+    return { isOver: true, hasYielded: true, detail: `the test ${restored.testedBy} started first` };
+  if (restored.status === 'deleting') throw new RestoreFailed(`${id} is being deleted. Wait until it is gone`);
+  if (restored.globalReplicationGroupId)
+    throw new RestoreFailed(`${id} is a member of the Global Datastore ${restored.globalReplicationGroupId}`);
+  if (restored.status.endsWith('failed')) throw new RestoreFailed(describeFailedCluster(run, restored.status));
+  if (restored.backup !== getClusterOrigin(run))
     throw new RestoreFailed(
-      `${id} was created ${describeOrigin(found.backup)}, not ${describeOrigin(getClusterOrigin(run))}`,
+      `${id} was created ${describeOrigin(restored.backup)}, not ${describeOrigin(getClusterOrigin(run))}`,
     );
   return undefined;
 };
@@ -116,8 +119,8 @@ export const evaluateRestoredShards = (
     );
   const isShort = requiresRestoreTest && manifest && keys < backupKeys && !isFullyLoaded(keys, manifest);
   const shortfall = `${id} has ${keys} of the backup's ${backupKeys} keys. The rest either expired or were not loaded by AWS.`;
-  const found = { isOver: true, keys, ...(isShort && { lacks: shortfall }) };
-  if (!test || !manifest) return { ...found, detail: `${id} has ${keys} keys` };
+  const result = { isOver: true, keys, ...(isShort && { lacks: shortfall }) };
+  if (!test || !manifest) return { ...result, detail: `${id} has ${keys} keys` };
 
   // A datastore's backup contains the orchestrator's own heartbeats, which do not count as data.
   const isDataProven = requiresRestoreTest
@@ -127,7 +130,7 @@ export const evaluateRestoredShards = (
   const rtoSeconds = Math.round((now.getTime() - startedAt) / 1000);
   const rpoSeconds = Math.round((startedAt - Date.parse(manifest.dataFrom)) / 1000);
   const detail = `${id} accepted a write and has ${keys} keys${isDataProven ? '' : ': data not proven'}`;
-  return { ...found, detail, measured: { rtoSeconds, rpoSeconds, isDataProven } };
+  return { ...result, detail, measured: { rtoSeconds, rpoSeconds, isDataProven } };
 };
 
 /**

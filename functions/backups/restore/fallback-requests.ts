@@ -3,10 +3,10 @@ import type { CreateClusterRequest } from '../../contract/restore.ts';
 import { canonicalJson } from '../../state/published-parameter.ts';
 import { compareEngines, formatEngine } from './engine.ts';
 
-/** One way to create a cluster. `without` lists the settings that it omits, as sentence fragments. */
+/** One way to create a cluster. `omitted` lists the settings that it omits, as sentence fragments. */
 export interface CreateAttempt {
-  readonly order: CreateClusterRequest;
-  readonly without: readonly string[];
+  readonly request: CreateClusterRequest;
+  readonly omitted: readonly string[];
 }
 
 /**
@@ -28,8 +28,8 @@ export const listCreateAttempts = (
   );
   return tagOptions.flatMap((tags) =>
     (logs.length > 0 ? [logs, []] : [logs]).map((logDelivery) => ({
-      order: { ...request, kept: { ...kept, tags, logs: logDelivery } },
-      without: [
+      request: { ...request, kept: { ...kept, tags, logs: logDelivery } },
+      omitted: [
         ...(tags !== desiredTags && Object.keys(desiredTags).length > 0 ? ['its tags'] : []),
         ...(logDelivery === logs ? [] : ['its log delivery']),
       ],
@@ -49,7 +49,7 @@ export const listAttemptsWithoutUpgrade = (
     ? []
     : listCreateAttempts(backupEngineRequest, deploymentTags).map((attempt) => ({
         ...attempt,
-        without: [`the upgrade to ${formatEngine(request)}`, ...attempt.without],
+        omitted: [`the upgrade to ${formatEngine(request)}`, ...attempt.omitted],
       }));
 
 /**

@@ -26,13 +26,13 @@ export interface RestoreResult extends RestoreReport {
    * Set if the run restored a copy of this datastore's cluster. Clients follow the datastore, and no request can change
    * that.
    */
-  readonly follows: string | undefined;
+  readonly sourceDatastore: string | undefined;
   /** Undefined if the cache is no longer in the configuration. */
   readonly configured?: BackedUpCache | undefined;
   /** The run ended without moving clients, and there was no evidence that they could write. */
   readonly isDown: boolean;
   /** The error code that the clients' cluster returned at that time, if it still has its data. */
-  readonly refusal: string | undefined;
+  readonly errorCode: string | undefined;
 }
 
 /** Whether a restore's only blockers are findings, which do not stop a real run. */
@@ -47,10 +47,10 @@ export const isBlockedOnlyByFindings = ({
  * `inUse`.
  */
 export const wouldCutOver = (result: RestoreResult): boolean => {
-  const { inUse, servedBy, follows, asked } = result;
+  const { inUse, servedBy, sourceDatastore, asked } = result;
   return inUse
     ? !findReasonToSkipCutover({ ...result, ...asked }, inUse)
-    : servedBy === undefined && follows === undefined;
+    : servedBy === undefined && sourceDatastore === undefined;
 };
 
 /** Whether the run works on the other cluster in the clients' Region. */
@@ -67,7 +67,7 @@ export const wouldDuplicateRestore = ({ outcome, isBesideRun, asked }: RestoreRe
 
 /** Lists the suggested commands that are not `restore` runs. */
 export const listFollowUpCommands = (result: RestoreResult, config: Config): readonly PageCommand[] => {
-  const { cache, region, outcome, obstacles, asked, inUse, isDown, follows, replicationGroupId: id } = result;
+  const { cache, region, outcome, obstacles, asked, inUse, isDown, sourceDatastore, replicationGroupId: id } = result;
   if (obstacles.length > 0 || asked?.test || asked?.existing || wouldDuplicateRestore(result)) return [];
   // A report does not say whether its cache is proven, and an unproven cache must not be moved.
   const canCutOver = outcome === 'planned' && !getKindTraits(result).requiresRestoreTest;
@@ -80,7 +80,7 @@ export const listFollowUpCommands = (result: RestoreResult, config: Config): rea
   )
     return [
       {
-        why: 'To move the clients with their current data instead',
+        label: 'To move the clients with their current data instead',
         command: advice`Start an execution of "${machineName(names.backup)}" in ${inUse.region} first, and then restore that backup by name.`,
         gdf: gdfCommand('restore', cache, { region, fresh: true }),
       },
@@ -88,19 +88,23 @@ export const listFollowUpCommands = (result: RestoreResult, config: Config): rea
   if (
     outcome !== 'held' ||
     isDown ||
-    (isAwaitingRequestedCutover(result) && !follows) ||
+    (isAwaitingRequestedCutover(result) && !sourceDatastore) ||
     findDatastoreByCluster(config, { region, id }) !== undefined
   )
     return [];
-  const label = follows
+  const label = sourceDatastore
     ? 'When the copy is no longer needed, delete it'
     : 'If you do not move clients to it, delete the restored cluster';
   return [
-    { why: label, condition: follows ? 'once' : 'if', command: buildDeleteCommand({ region, id, kind: result.kind }) },
+    {
+      label,
+      condition: sourceDatastore ? 'once' : 'if',
+      command: buildDeleteCommand({ region, id, kind: result.kind }),
+    },
   ];
 };
 
-const machine = names.restore;
+const stateMachine = names.restore;
 
 /** Lists the requests that an operator can start after a restore. They keep the original request's options. */
 export const listFollowUpRequests = (result: RestoreResult): readonly PageRequest[] => [
@@ -146,7 +150,17 @@ const listRecoveryRegionRequests = (result: RestoreResult): readonly PageRequest
 };
 
 const listLocalRequests = (result: RestoreResult): readonly PageRequest[] => {
-  const { cache, region, outcome, obstacles, asked, nodeType, error, follows, configured: cacheConfig } = result;
+  const {
+    cache,
+    region,
+    outcome,
+    obstacles,
+    asked,
+    nodeType,
+    error,
+    sourceDatastore,
+    configured: cacheConfig,
+  } = result;
   const canRestore = cacheConfig?.restore[region] !== undefined;
   const toCutoverRequest = (label: string): PageRequest => {
     const request = buildCutoverRequest(
@@ -161,16 +175,16 @@ const listLocalRequests = (result: RestoreResult): readonly PageRequest[] => {
   // The suggested cutover targets the cluster that the report describes.
   const input = { cache, ...asked, ...(asked?.existing && toCutoverRequest('').input) };
   if (isBlockedOnlyByFindings(result))
-    return [{ why: 'To try it anyway', purpose: 'TryAnyway', region, machine, input }];
+    return [{ label: 'To try it anyway', purpose: 'TryAnyway', region, stateMachine, input }];
   if (result.needsAccept)
     return [
       ...(result.inUse && isClusterDown(result.inUse.condition) && canRestore
         ? [buildRestoreDryRunRequest(cache, region, 'To see what restoring the latest backup would require')]
         : []),
       {
-        why: `To move the clients anyway${result.servedBy ? ', even though their cluster is working' : ''}`,
+        label: `To move the clients anyway${result.servedBy ? ', even though their cluster is working' : ''}`,
         region,
-        machine,
+        stateMachine,
         input: { ...input, accept: true },
       },
     ];
@@ -178,11 +192,11 @@ const listLocalRequests = (result: RestoreResult): readonly PageRequest[] => {
   if (outcome === 'planned') {
     const restore = `To restore it${asked?.empty ? ' without data' : ''}${wouldCutOver(result) ? '' : ' alongside the active cluster'}`;
     const label = asked?.existing ? 'To move the clients there' : asked?.test ? 'To test it' : restore;
-    return [{ why: label, region, machine, input }];
+    return [{ label, region, stateMachine, input }];
   }
   // The restored cluster is ready, but another one is serving clients. Only an operator can decide which is correct.
   if (outcome === 'held')
-    return follows
+    return sourceDatastore
       ? []
       : [
           {
@@ -197,7 +211,7 @@ const listLocalRequests = (result: RestoreResult): readonly PageRequest[] => {
         ];
   // If only the final test write failed, clients already point to the new cluster.
   if (outcome !== 'failed' || error?.Error === 'VerificationFailed') return [];
-  if (error?.Error === 'WarmUpFailed' && !asked?.test && !follows)
+  if (error?.Error === 'WarmUpFailed' && !asked?.test && !sourceDatastore)
     return [toCutoverRequest('To move clients there without the warmUp function')];
   // Another run would continue with the same empty cache.
   if (error?.Error === 'BackupNotLoaded')
@@ -215,15 +229,15 @@ const listLocalRequests = (result: RestoreResult): readonly PageRequest[] => {
   return largerSize === undefined
     ? [
         {
-          why: 'To retry, once the cause is fixed',
+          label: 'To retry, once the cause is fixed',
           purpose: 'EndOutage',
           condition: 'once',
           region,
-          machine,
+          stateMachine,
           input,
         },
       ]
-    : [{ why: 'To try a larger node type', region, machine, input: { ...input, nodeType: largerSize } }];
+    : [{ label: 'To try a larger node type', region, stateMachine, input: { ...input, nodeType: largerSize } }];
 };
 
 /**

@@ -16,7 +16,7 @@ export const getStateSinceBackup = (
  */
 export const getLastKnownState = (
   currentState: CurrentCluster,
-  { check, found: backups }: { readonly check: RestoreCheck | undefined; readonly found: readonly StoredBackup[] },
+  { check, backups }: { readonly check: RestoreCheck | undefined; readonly backups: readonly StoredBackup[] },
 ): CurrentCluster => {
   const [latest] = backups.toSorted((a, b) => b.at - a.at).flatMap(({ manifest }) => manifest ?? []);
   return { ...(latest && { runs: latest }), ...getStateSinceBackup(latest?.dataFrom, check), ...currentState };

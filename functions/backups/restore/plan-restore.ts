@@ -28,9 +28,9 @@ import { isServing, type RestoreContext } from './restore-context.ts';
 import { describeTestCost } from './test-notes.ts';
 import { formatLimits, listChangeWarnings } from './warnings.ts';
 
-/** What a restore would do, the blockers that stop it (`obstacles`), and the notes to read first. */
+/** What a restore would do, the blockers that stop it, and the notes to read first. */
 export interface RestorePlan {
-  readonly obstacles: readonly string[];
+  readonly blockers: readonly string[];
   readonly notes: readonly string[];
   readonly needsAccept?: true;
   readonly isInPlace?: true;
@@ -66,19 +66,17 @@ export const planRestore = (
 };
 
 const buildPlan: typeof planRestore = (facts, buildRequest) => {
-  const { request, cluster, replicationGroupId: id, region, found: backups } = facts;
+  const { request, cluster, replicationGroupId: id, region, backups } = facts;
   if (request.existing) return planCutover(facts);
   const blockingReason = findRequestBlocker(facts);
-  if (blockingReason !== undefined) return { obstacles: [blockingReason], notes: [] };
+  if (blockingReason !== undefined) return { blockers: [blockingReason], notes: [] };
   const backup = request.empty ? chooseSettingsBackup(backups) : chooseBackup(backups, request.backup);
   if ('none' in backup)
-    return { obstacles: [backup.none], notes: [...getMissingBackupNotes(facts), ...suggestEmptyStart(facts)] };
+    return { blockers: [backup.none], notes: [...getMissingBackupNotes(facts), ...suggestEmptyStart(facts)] };
   const createRequest = buildRequest(backup);
-  if (!createRequest) return { obstacles: [`no restore is configured in ${region}`], notes: [], backup };
+  if (!createRequest) return { blockers: [`no restore is configured in ${region}`], notes: [], backup };
   const clusterBlocker = cluster && !facts.test ? findClusterBlocker(cluster, createRequest.backup, facts) : undefined;
-  const blocker = facts.test
-    ? findTestBlocker(facts.test, facts)
-    : (findSpareBlocker(facts) ?? clusterBlocker?.obstacle);
+  const blocker = facts.test ? findTestBlocker(facts.test, facts) : (findSpareBlocker(facts) ?? clusterBlocker?.reason);
   // An operator who specifies a node type already knows its size.
   const changes = listChangeWarnings(createRequest, {
     present: { ...facts.present },
@@ -86,8 +84,8 @@ const buildPlan: typeof planRestore = (facts, buildRequest) => {
   }).filter(({ subject }) => subject !== 'nodeType' || request.nodeType === undefined);
   const isResumed = cluster && !blocker && !facts.test;
   return {
-    obstacles: blocker === undefined ? [] : [blocker],
-    ...(clusterBlocker?.isInPlace && { isInPlace: true }),
+    blockers: blocker === undefined ? [] : [blocker],
+    ...(clusterBlocker?.isActiveCluster && { isInPlace: true }),
     notes: [
       ...changes.map(formatRestoreFinding),
       ...(request.empty ? getEmptyClusterNotes(backup.name, facts.emptySince) : getBackupNotes(backup.manifest, facts)),
@@ -104,8 +102,16 @@ const buildPlan: typeof planRestore = (facts, buildRequest) => {
   };
 };
 
-const findRequestBlocker = ({ request, emptySince, region, run, test, copyOf }: RestoreContext): string | undefined => {
-  if (request.empty && copyOf !== undefined) return `a copy of the datastore ${copyOf} is of no use without data`;
+const findRequestBlocker = ({
+  request,
+  emptySince,
+  region,
+  run,
+  test,
+  sourceDatastore,
+}: RestoreContext): string | undefined => {
+  if (request.empty && sourceDatastore !== undefined)
+    return `a copy of the datastore ${sourceDatastore} is of no use without data`;
   if (!run || test) return undefined;
   // Whichever of two restores finished first would get the clients, possibly with the very keys that the operator wants
   // to discard.
@@ -116,8 +122,11 @@ const findRequestBlocker = ({ request, emptySince, region, run, test, copyOf }: 
     : `a restore ${request.empty ? 'from a backup' : 'without data'} is in progress. Wait for it to finish, or stop its execution`;
 };
 
-const suggestEmptyStart = ({ request, found: backups, copyOf }: RestoreContext): readonly string[] =>
-  !request.test && request.backup === undefined && copyOf === undefined && backups.some(({ manifest }) => manifest)
+const suggestEmptyStart = ({ request, backups, sourceDatastore }: RestoreContext): readonly string[] =>
+  !request.test &&
+  request.backup === undefined &&
+  sourceDatastore === undefined &&
+  backups.some(({ manifest }) => manifest)
     ? [startEmptyHint]
     : [];
 
@@ -148,7 +157,7 @@ const newHostNote =
 
 const getChoiceNotes = (
   backup: CompleteBackup,
-  { request, found: backups, isUnproven, test }: RestoreContext,
+  { request, backups, isUnproven, test }: RestoreContext,
 ): readonly string[] => {
   const otherBackups = backups
     .filter((entry) => isComplete(entry) && entry.name !== backup.name)
@@ -164,11 +173,11 @@ const getChoiceNotes = (
 
 /** Plans a request with `existing`. */
 const planCutover = (facts: RestoreContext): RestorePlan => {
-  const { request, replicationGroupId: id, cluster, found: backups, sides, isUsed, promotedAt } = facts;
+  const { request, replicationGroupId: id, cluster, backups, sides, isUsed, promotedAt } = facts;
   const blockingReason = findCutoverBlocker(facts);
-  if (blockingReason !== undefined) return { obstacles: [blockingReason], notes: [] };
+  if (blockingReason !== undefined) return { blockers: [blockingReason], notes: [] };
   const origin = cluster?.backup;
-  const unusedCluster = { origin, isUsed, promotedAt, found: backups };
+  const unusedCluster = { origin, isUsed, promotedAt, backups };
   // Without the journal, only the key count shows whether clients have filled the cluster.
   const isEmpty = origin === emptyOrigin && !(isUsed ?? (sides && !holdsNothing(sides.to)));
   const dataFrom = sides && !isEmpty ? getDataTime(unusedCluster) : undefined;
@@ -184,11 +193,11 @@ const planCutover = (facts: RestoreContext): RestorePlan => {
   ];
   const move = { backup, origin, dataFrom, rollbackBackup: findRollbackBackup(unusedCluster) };
   const risk = sides && (isEmpty ? `${id} was created without data` : describeCutoverRisk({ ...sides, ...move }));
-  const plan = { obstacles: [], notes, ...(isEmpty && ({ isFirstUseOfEmpty: true } as const)) };
+  const plan = { blockers: [], notes, ...(isEmpty && ({ isFirstUseOfEmpty: true } as const)) };
   if (risk === undefined) return plan;
   return request.accept
     ? { ...plan, notes: [...notes, `The request accepts this risk: ${risk}.`] }
-    : { obstacles: [risk], notes, needsAccept: true };
+    : { blockers: [risk], notes, needsAccept: true };
 };
 
 const describeUnreportedSpare = ({ id }: Pick<Candidate, 'id'>): string =>
@@ -200,8 +209,8 @@ const findSpareBlocker = ({ candidates, replicationGroupId: id }: RestoreContext
 const testNotCountedNote = 'This test specifies a backup or a node type, so it does not count as the last test.';
 
 const findCutoverBlocker = (facts: RestoreContext): string | undefined => {
-  const { cluster, replicationGroupId: id, region, copyOf, staleParameter, candidates = [] } = facts;
-  if (copyOf !== undefined) return `a copy of the datastore ${copyOf} cannot serve clients`;
+  const { cluster, replicationGroupId: id, region, sourceDatastore, staleParameter, candidates = [] } = facts;
+  if (sourceDatastore !== undefined) return `a copy of the datastore ${sourceDatastore} cannot serve clients`;
   if (facts.isAmbiguous) {
     const ids = candidates.map((entry) => `${entry.id}${entry.isPublishedCluster ? ' (in use)' : ''}`);
     return `${region} has two clusters, ${ids.join(' and ')}. Specify one with --cluster-id ("clusterId")`;

@@ -15,7 +15,7 @@ export interface RestoreContext {
   readonly emptySince?: string | undefined;
   readonly region: string;
   readonly replicationGroupId: string;
-  readonly found: readonly StoredBackup[];
+  readonly backups: readonly StoredBackup[];
   /** The cluster with the ID `replicationGroupId`, if it exists. */
   readonly cluster: ClusterView | undefined;
   /** Clients have written to that cluster, so it no longer matches its backup. */
@@ -35,9 +35,9 @@ export interface RestoreContext {
   /** When clients moved to a cluster other than `replicationGroupId`. */
   readonly promotedAt?: string | undefined;
   /** The Global Datastore that the cluster is a member of. */
-  readonly memberOf?: string | undefined;
+  readonly globalDatastore?: string | undefined;
   /** The datastore that the cache is a backup copy of. */
-  readonly copyOf?: string | undefined;
+  readonly sourceDatastore?: string | undefined;
   /** The DNS record or this Region's parameter does not point to the active cluster yet. */
   readonly mayHaveClients?: boolean;
   /** Another restore of the cache that started earlier. */
@@ -47,7 +47,7 @@ export interface RestoreContext {
   /** Present for a test. */
   readonly test?: TestFacts | undefined;
   /** The Region that currently serves clients, if any. */
-  readonly servedBy: string | undefined;
+  readonly servingRegion: string | undefined;
   /** An incorrect parameter that some clients are using. */
   readonly staleParameter?: SuspectParameter | undefined;
   /**
@@ -58,8 +58,8 @@ export interface RestoreContext {
 }
 
 /** Whether the cluster `replicationGroupId` serves the clients. */
-export const isServing = ({ servedBy, region, isSiblingActive }: RestoreContext): boolean =>
-  servedBy === region && !isSiblingActive;
+export const isServing = ({ servingRegion, region, isSiblingActive }: RestoreContext): boolean =>
+  servingRegion === region && !isSiblingActive;
 
 export interface TestFacts {
   readonly id: string;

@@ -32,7 +32,7 @@ import {
 } from './follow-up-requests.ts';
 import { buildRollbackAdvice } from './rollback-advice.ts';
 
-const about = ['Restore a cache'] as const;
+const runbookSections = ['Restore a cache'] as const;
 const rollbackSections = ['Go back to an earlier backup'] as const;
 
 /** Sent every hour while the restored cluster is still being created. */
@@ -44,11 +44,11 @@ export const buildRestoreProgressPage = (
   datastore: cache,
   region,
   headline: 'still in progress',
-  about,
+  runbookSections,
   execution: execution.id,
   clients: { state: 'unchecked' },
   summary: `The new cluster in ${region} is not ready, so clients have not been moved yet.`,
-  todo: 'Wait for the restore. This page repeats hourly.',
+  action: 'Wait for the restore. This page repeats hourly.',
   facts: [
     withFullStop(detail),
     `The restore began ${formatDuration(now.getTime() - Date.parse(openedAt))} ago.`,
@@ -81,18 +81,18 @@ export const buildRestoreResultPage = (
 ): Page => {
   const configured = config.backups?.[report.cache];
   const { cache, region, outcome, obstacles, asked, degraded } = report;
-  const follows = configured && findBackedUpDatastore(config, configured);
+  const sourceDatastore = configured && findBackedUpDatastore(config, configured);
   const isStoppedInOutage = outcome === 'held' && obstacles.length > 0 && report.servedBy === undefined;
-  const isDown = published?.isDown ?? (isStoppedInOutage && !asked?.test && follows === undefined);
+  const isDown = published?.isDown ?? (isStoppedInOutage && !asked?.test && sourceDatastore === undefined);
   // A held run's notes contain a more recent key count.
   const result = {
     ...report,
-    ...(published?.notes && !follows && { keys: undefined }),
+    ...(published?.notes && !sourceDatastore && { keys: undefined }),
     error,
-    follows,
+    sourceDatastore,
     configured,
     isDown,
-    refusal: published?.refusal,
+    errorCode: published?.refusal,
   };
   const rollback = report.isInPlace && configured && buildRollbackAdvice(report, configured);
   const requests = listFollowUpRequests(result);
@@ -102,21 +102,21 @@ export const buildRestoreResultPage = (
     datastore: cache,
     region,
     execution,
-    about: asked?.test ? ['Restore tests'] : follows ? rollbackSections : about,
+    runbookSections: asked?.test ? ['Restore tests'] : sourceDatastore ? rollbackSections : runbookSections,
     ...(isTest && { headline: `restore test ${outcome}` }),
     ...(isAwaitingRequestedCutover(result) && !isTest && { headline: 'the cluster is ready' }),
     ...(isTest
       ? describeTestResult(result)
-      : { ...getVerdict(result), todo: getNextAction(result), facts: listFacts(result) }),
+      : { ...getVerdict(result), action: getNextAction(result), facts: listFacts(result) }),
     move: getMove(result, rollback ? rollback.requests : requests),
     refusal: isTest || hasCutOver(result) ? undefined : getWriteErrorCode(result),
     requests,
-    ...(isDown && { wakes: true }),
-    ...(degraded.length > 0 && { opens: 'DIFFERENCE/RecordNotChanged' as const }),
+    ...(isDown && { opensIncident: true }),
+    ...(degraded.length > 0 && { opensKey: 'DIFFERENCE/RecordNotChanged' as const }),
     commands: listFollowUpCommands(result, config),
     ...(rollback && {
       ...rollback,
-      about: rollbackSections,
+      runbookSections: rollbackSections,
       facts: listFacts(result, rollback.facts),
     }),
     ...(hasCutOver(result) && getRemainingTasks(result)),
@@ -127,16 +127,16 @@ const hasCutOver = ({ outcome }: RestoreResult): boolean => outcome === 'restore
 
 /** A test or a datastore's backup copy never moves clients. */
 const getMove = (result: RestoreResult, requests: Page['requests']): PageMove | undefined => {
-  const { region: to, outcome, error, asked, inUse, follows } = result;
-  if (follows || asked?.test) return undefined;
+  const { region: to, outcome, error, asked, inUse, sourceDatastore } = result;
+  if (sourceDatastore || asked?.test) return undefined;
   const move = { from: inUse?.region, to, origin: inUse?.condition === 'unseen' ? 'silent' : undefined } as const;
   if (hasCutOver(result)) return { ...move, stage: 'done' };
   if (error?.Error === 'VerificationFailed') return { ...move, stage: 'past' };
   return outcome === 'planned' || requests?.length ? { ...move, stage: 'offered' } : undefined;
 };
 
-const getWriteErrorCode = ({ refusal, inUse, reason }: RestoreResult): string | undefined =>
-  refusal ?? inUse?.refusal ?? findQuotedErrorCode(reason);
+const getWriteErrorCode = ({ errorCode, inUse, reason }: RestoreResult): string | undefined =>
+  errorCode ?? inUse?.refusal ?? findQuotedErrorCode(reason);
 
 /** The non-urgent tasks that remain after a cutover. */
 const getRemainingTasks = (result: RestoreResult): Partial<Page> => {
@@ -145,12 +145,12 @@ const getRemainingTasks = (result: RestoreResult): Partial<Page> => {
   if (result.isShort) {
     const check = `Check the data in ${id}, because keys from the backup are missing. Do not delete either cache yet.`;
     return {
-      todo: joinAdvice([withStatement('AllLost', check), getNextAction(result) ?? []].flat(), ' '),
+      action: joinAdvice([withStatement('AllLost', check), getNextAction(result) ?? []].flat(), ' '),
       requests: listOldClusterDryRuns(result),
     };
   }
   const oldClusterCommand = {
-    why: `If ${inUse?.id} still exists, it blocks the next restore in this Region. To see what to do, wait two minutes and run`,
+    label: `If ${inUse?.id} still exists, it blocks the next restore in this Region. To see what to do, wait two minutes and run`,
     command: gdfCommand('ready', cache),
   };
   return {
@@ -180,7 +180,7 @@ const nodeBasedAdvice = advice`If AWS does not load the backup, restore it to a 
 const shareOutputRequest =
   'The execution output records what AWS did and does not contain any cache data. Please share it with this project, unless it comes from the sandbox.';
 
-const describeTestResult = (result: RestoreResult): Pick<Page, 'clients' | 'summary' | 'todo' | 'facts'> => {
+const describeTestResult = (result: RestoreResult): Pick<Page, 'clients' | 'summary' | 'action' | 'facts'> => {
   const { outcome, reason, notes, replicationGroupId: id, measured } = result;
   const clients = { state: 'unaffected' } as const;
   const removal = `${id} will be deleted automatically.`;
@@ -190,25 +190,25 @@ const describeTestResult = (result: RestoreResult): Pick<Page, 'clients' | 'summ
   if (outcome === 'held')
     return {
       clients,
-      todo: 'The test did not run. Fix the cause below.',
+      action: 'The test did not run. Fix the cause below.',
       facts: listFacts({ ...result, notes: [] }),
     };
   if (outcome === 'failed')
     return {
       clients,
       summary: 'The restore test failed, so a real restore would probably fail too.',
-      todo: 'Fix the cause below and test again.',
+      action: 'Fix the cause below and test again.',
       facts: [
         parseStoredAdvice(reason),
         `If the test created ${id}, it will be deleted automatically.`,
         ...sharingNotes,
       ],
     };
-  if (!measured) return { clients, todo: 'Test again later.', facts: [`The test has no result: ${reason}.`] };
+  if (!measured) return { clients, action: 'Test again later.', facts: [`The test has no result: ${reason}.`] };
   return {
     clients,
     summary: passedWithoutVerifyingData(result) ? dataNotVerifiedSummary : 'The restore test passed.',
-    todo: measured.isDataProven ? undefined : 'Data not proven: create a new backup and test again.',
+    action: measured.isDataProven ? undefined : 'Data not proven: create a new backup and test again.',
     facts: [
       `RTO: ${formatDuration(measured.rtoSeconds * 1000)} until the cluster accepted a write. A real restore also needs time for warm-up and DNS.`,
       `RPO: ${formatDuration(measured.rpoSeconds * 1000)}, the age of the backup.`,
@@ -222,7 +222,7 @@ const describeTestResult = (result: RestoreResult): Pick<Page, 'clients' | 'summ
 };
 
 const getVerdict = (result: RestoreResult): Pick<Page, 'clients' | 'summary'> => {
-  const { outcome, reason, obstacles, follows, replicationGroupId: id } = result;
+  const { outcome, reason, obstacles, sourceDatastore, replicationGroupId: id } = result;
   const toUncheckedVerdict = (summary: string) => ({ clients: { state: 'unchecked' }, summary }) as const;
   if (hasCutOver(result)) return { clients: getVerdictAfterCutover(result) };
   if (isAwaitingRequestedCutover(result))
@@ -231,8 +231,8 @@ const getVerdict = (result: RestoreResult): Pick<Page, 'clients' | 'summary'> =>
     return result.isDown
       ? { clients: { state: 'unknown', detail: reason }, summary: 'Clients were not moved.' }
       : toUncheckedVerdict(`Clients were not moved: ${reason}.`);
-  if (follows !== undefined && result.error?.Error !== 'VerificationFailed')
-    return toUncheckedVerdict(`Clients use the datastore ${follows}. A restore does not move them.`);
+  if (sourceDatastore !== undefined && result.error?.Error !== 'VerificationFailed')
+    return toUncheckedVerdict(`Clients use the datastore ${sourceDatastore}. A restore does not move them.`);
   return { clients: getVerdictWithoutCutover(result) };
 };
 
@@ -245,8 +245,8 @@ const getVerdictAfterCutover = ({
   const clients = { state: 'served', detail: `a test write to ${id} in ${region} succeeded` } as const;
   if (degraded.length === 0) return clients;
   const name = configured && configured.dns !== 'none' ? configured.dns.record : 'the DNS record';
-  const why = 'the DNS record could not be changed';
-  return { ...clients, groups: [{ kind: 'dns', name, state: 'unserved', why }] };
+  const reason = 'the DNS record could not be changed';
+  return { ...clients, groups: [{ kind: 'dns', name, state: 'unserved', reason }] };
 };
 
 const getVerdictWithoutCutover = ({
@@ -266,7 +266,7 @@ const getVerdictWithoutCutover = ({
   if (outcome === 'failed')
     return servedBy === undefined
       ? { state: 'unknown', detail: 'no test write succeeded when the run began' }
-      : { state: 'earlier', when: 'When the run began', writer: servedBy, dns };
+      : { state: 'earlier', timeText: 'When the run began', writer: servedBy, dns };
   if (servedBy !== undefined) {
     const detail = `a test write to ${formatClusterLocation({ region: servedBy, id: inUse?.id })} succeeded`;
     return { state: 'served', detail, writer: servedBy, dns };
@@ -277,7 +277,7 @@ const getVerdictWithoutCutover = ({
 
 const getNextAction = (result: RestoreResult): Advice | undefined => {
   const { outcome, obstacles, servedBy, region, degraded, endpoint, dns } = result;
-  if (result.follows && result.asked?.existing)
+  if (result.sourceDatastore && result.asked?.existing)
     return 'Nothing was changed. To recover keys, copy them into the datastore.';
   if (obstacles.length > 0 && servedBy === region && result.asked?.backup === undefined && !isInClientsRegion(result))
     return `Nothing was changed. ${getDnsAction(dns) ?? 'If clients have the right data, no action is needed.'}`;
@@ -288,9 +288,9 @@ const getNextAction = (result: RestoreResult): Advice | undefined => {
     return `Point DNS clients to ${String(endpoint)} if they cannot wait for DNS. Anything that they write to the old cluster will not be copied.`;
   if (outcome !== 'held') return undefined;
   if (obstacles.length > 0) return 'Nothing was changed. Fix the cause below and retry.';
-  if (result.refusal !== undefined) return describeWriteErrorRemedy(result.refusal, result);
+  if (result.errorCode !== undefined) return describeWriteErrorRemedy(result.errorCode, result);
   if (result.isDown) return 'Check whether clients can write. If they cannot, move them to the restored cluster.';
-  if (result.follows)
+  if (result.sourceDatastore)
     return 'Copy the data that you need from the restored cluster. To load a whole backup into the datastore, see the runbook.';
   return result.asked?.keepClients
     ? advice`Move the clients when you are ready. ${gdf('restore --fresh')} does this automatically.`

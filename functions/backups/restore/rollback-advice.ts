@@ -9,7 +9,7 @@ import { getDnsAction } from '../../publication/dns-advice.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { buildDeleteWithSnapshot, buildDeletionWaitStep } from '../deletion.ts';
 
-type Guidance = Pick<Page, 'todo' | 'facts' | 'requests' | 'commands'>;
+type Guidance = Pick<Page, 'action' | 'facts' | 'requests' | 'commands'>;
 
 /**
  * Returns the advice for a restore that the active cluster blocks. This is the only advice that deletes an active
@@ -17,17 +17,17 @@ type Guidance = Pick<Page, 'todo' | 'facts' | 'requests' | 'commands'>;
  */
 export const buildRollbackAdvice = (report: RestoreReport, cache: BackedUpCache): Guidance => {
   const { cache: name, region, outcome, obstacles, asked, backup, servedBy, dns, replicationGroupId: id } = report;
-  const localRequest = { region, machine: names.restore, input: { cache: name, ...asked, backup } };
+  const localRequest = { region, stateMachine: names.restore, input: { cache: name, ...asked, backup } };
   const { clusterId: _, ...remoteInput } = localRequest.input;
   const dryRunRequest = { ...localRequest, input: { ...localRequest.input, dryRun: true } };
   if (asked?.backup === undefined || outcome !== 'planned')
     return {
-      todo: `Nothing was changed. ${servedBy === region ? (getDnsAction(dns) ?? 'If clients have the right data, no action is needed.') : `Repair or replace ${id}. The dry run below shows the steps, starting with its deletion.`}`,
+      action: `Nothing was changed. ${servedBy === region ? (getDnsAction(dns) ?? 'If clients have the right data, no action is needed.') : `Repair or replace ${id}. The dry run below shows the steps, starting with its deletion.`}`,
       facts: [advice`To list the backups, run: ${gdfCommand('backups', name)}`],
       requests: [
         {
           ...dryRunRequest,
-          why: `To see how to ${servedBy === region ? 'roll back to' : `replace ${id} from`} ${backup}`,
+          label: `To see how to ${servedBy === region ? 'roll back to' : `replace ${id} from`} ${backup}`,
         },
       ],
     };
@@ -38,18 +38,18 @@ export const buildRollbackAdvice = (report: RestoreReport, cache: BackedUpCache)
           ...localRequest,
           region: recoveryRegion,
           input: remoteInput,
-          why: `To restore it in ${recoveryRegion} instead, which does not delete ${id}`,
+          label: `To restore it in ${recoveryRegion} instead, which does not delete ${id}`,
         },
       ]
     : [];
   if (obstacles.length > 1)
     return {
-      todo: `Do not delete ${id}: the restore would probably fail. Fix the causes below first.`,
+      action: `Do not delete ${id}: the restore would probably fail. Fix the causes below first.`,
       facts: [],
       requests: recoveryRegionRequests,
     };
   return {
-    todo: `To roll back to ${backup} in ${region}, delete ${id} and start the restore again.`,
+    action: `To roll back to ${backup} in ${region}, delete ${id} and start the restore again.`,
     facts: [
       'Clients will be down from the deletion until the restore finishes, and you will receive an ALARM page. A deletion cannot be cancelled.',
       `Not checked: permissions, AWS capacity, and whether ElastiCache can load the backup.`,
@@ -62,18 +62,18 @@ export const buildRollbackAdvice = (report: RestoreReport, cache: BackedUpCache)
 
 const listInPlaceRollbackSteps = (
   { region, replicationGroupId: id, kind, closedAt }: RestoreReport,
-  request: Omit<PageRequest, 'why'>,
+  request: Omit<PageRequest, 'label'>,
 ): readonly PageCommand[] => [
   {
-    why: `1. To roll back in ${region}, delete ${id} with a final snapshot`,
+    label: `1. To roll back in ${region}, delete ${id} with a final snapshot`,
     command: buildDeleteWithSnapshot({ region, id, kind }, new Date(closedAt)),
   },
   {
-    why: `2. Wait until it is gone. ${buildDeletionWaitStep({ region, id, kind }).how}`,
+    label: `2. Wait until it is gone. ${buildDeletionWaitStep({ region, id, kind }).how}`,
     command: buildDeletionWaitStep({ region, id, kind }).command,
   },
   {
-    why: '3. Restore the backup',
+    label: '3. Restore the backup',
     gdf: toGdfCommand(request),
     command: advice`Start an execution of the "${machineName(names.restore)}" state machine in ${region} with:\n${JSON.stringify(request.input)}`,
   },

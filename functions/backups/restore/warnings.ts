@@ -12,8 +12,8 @@ import { compareEngines, formatEngine } from './engine.ts';
 
 /** Warnings about things that would not block a restore but would be a surprise afterwards. Pure. */
 
-const warning = (subject: string, detail: string, todo: string): readonly Finding[] => [
-  { reason: 'RestoreDiffers', subject, detail, todo },
+const warning = (subject: string, detail: string, remedy: string): readonly Finding[] => [
+  { reason: 'RestoreDiffers', subject, detail, todo: remedy },
 ];
 
 const smallSizes = ['micro', 'small', 'medium', 'large', 'xlarge'];
@@ -113,7 +113,7 @@ export const formatLimits = ({ minGb, maxGb, minEcpu, maxEcpu }: Limits): string
 
 interface RemoteBackup {
   readonly cache: BackedUpCache;
-  readonly there: Region;
+  readonly remoteRegion: Region;
   /** The latest good backup created in that Region. */
   readonly newest: CallResult<Manifest | undefined>;
 }
@@ -124,7 +124,7 @@ interface RemoteBackup {
  */
 export const listNewerBackupWarnings = (
   backups: readonly StoredBackup[],
-  { cache, there: otherRegion, newest }: RemoteBackup,
+  { cache, remoteRegion: otherRegion, newest }: RemoteBackup,
 ): readonly Finding[] => {
   const subject = 'newerBackup';
   if (newest.outcome !== 'answered') {

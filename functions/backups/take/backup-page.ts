@@ -15,12 +15,12 @@ export const buildBackupPage = (report: BackupReport, execution: string, written
     region,
     headline: isSuspect ? 'suspect' : outcome,
     execution,
-    about: ['Backups'],
+    runbookSections: ['Backups'],
     // A backup that fails on every scheduled run is a single problem.
     occasion: outcome,
-    ...(isSuspect && writtenManifest?.isQuiet && { wakes: false }),
+    ...(isSuspect && writtenManifest?.isQuiet && { opensIncident: false }),
     clients: { state: isSuspect ? 'unchecked' : 'unaffected' },
-    todo: isSuspect
+    action: isSuspect
       ? 'Check whether the cache has lost its data.'
       : backup === undefined
         ? 'Fix the cause below and start the backup again.'
@@ -37,13 +37,13 @@ export const buildBackupPage = (report: BackupReport, execution: string, written
     requests: [
       isSuspect
         ? {
-            why: 'If the cache contents are correct',
+            label: 'If the cache contents are correct',
             condition: 'if',
             region,
-            machine: names.backup,
+            stateMachine: names.backup,
             input: { cache, accept: true },
           }
-        : { why: 'To back it up now', region, machine: names.backup, input: { cache } },
+        : { label: 'To back it up now', region, stateMachine: names.backup, input: { cache } },
     ],
   };
 };

@@ -39,19 +39,14 @@ interface Members {
   /** The Region that is published as the primary. */
   readonly primary: Region;
   /** The Regions that are not responding. */
-  readonly silent: readonly Region[];
+  readonly unresponsiveRegions: readonly Region[];
 }
 
 /**
  * Returns the Region that creates the backup: the primary Region if it is one of the cache's two Regions, and otherwise
  * the first of them that has a member and responds. Undefined if there is none.
  */
-export const chooseBackupRegion = ({
-  cache,
-  datastore,
-  primary,
-  silent: unresponsiveRegions,
-}: Members): Region | undefined => {
+export const chooseBackupRegion = ({ cache, datastore, primary, unresponsiveRegions }: Members): Region | undefined => {
   const eligibleRegions = [cache.home, ...Object.keys(cache.replicationGroups)].filter(
     (region) => datastore.replicationGroups[region],
   );

@@ -16,7 +16,7 @@ interface ExportResult {
   readonly group: ClusterView | undefined;
   /** Undefined if the tags could not be read. */
   readonly tags?: Tags | undefined;
-  readonly earlier?: readonly StoredBackup[];
+  readonly earlierBackups?: readonly StoredBackup[];
 }
 
 /**
@@ -67,8 +67,13 @@ export const buildManifest = (
  * last known tags are used. The same applies to the usage limits, which cap the bill. Tags that begin with `aws:`, such
  * as CloudFormation's, are dropped because they cannot be set.
  */
-const getInheritedSettings = ({ region, tags: currentTags, group, earlier = [] }: ExportResult): ClusterSettings => {
-  const previousManifests = earlier.toSorted((a, b) => b.at - a.at).flatMap(({ manifest }) => manifest ?? []);
+const getInheritedSettings = ({
+  region,
+  tags: currentTags,
+  group,
+  earlierBackups = [],
+}: ExportResult): ClusterSettings => {
+  const previousManifests = earlierBackups.toSorted((a, b) => b.at - a.at).flatMap(({ manifest }) => manifest ?? []);
   const tags = currentTags
     ? Object.fromEntries(Object.entries(currentTags).filter(([key]) => !/^aws:/i.test(key)))
     : previousManifests.map(({ settings }) => settings?.tags).find((previousTags) => previousTags !== undefined);

@@ -9,7 +9,7 @@ interface Export {
   readonly bucket: string;
   readonly snapshot: SnapshotView;
   /** Every object whose key begins with the backup name. */
-  readonly listed: readonly ObjectView[];
+  readonly objects: readonly ObjectView[];
   readonly now: Date;
 }
 
@@ -21,8 +21,8 @@ const stuckAfterMs = 10 * minuteMs;
  * Returns the progress of a snapshot export, and whether the export must be started. Throws `BackupFailed` if
  * ElastiCache finished with files that are not a valid backup. Pure.
  */
-export const evaluateExport = ({ backup, bucket, snapshot, listed, now }: Export): Progress & { isDue: boolean } => {
-  const files = listBackupFiles(backup, listed);
+export const evaluateExport = ({ backup, bucket, snapshot, objects, now }: Export): Progress & { isDue: boolean } => {
+  const files = listBackupFiles(backup, objects);
   if (snapshot.status.endsWith('failed')) throw new BackupFailed(`the snapshot ${backup} is ${snapshot.status}`);
   // A snapshot cannot be deleted while ElastiCache is exporting it.
   const isIdle = snapshot.status === 'available';
@@ -31,7 +31,7 @@ export const evaluateExport = ({ backup, bucket, snapshot, listed, now }: Export
     const detail = `${files.length} of ${expectedFiles} files are in ${bucket}`;
     return { isOver: isIdle && files.length === expectedFiles, isDue: isIdle && files.length === 0, detail };
   }
-  const exportedFiles = listed.filter(({ key }) => key !== getManifestKey(backup));
+  const exportedFiles = objects.filter(({ key }) => key !== getManifestKey(backup));
   const detail = `${bucket} has ${files.length} of its files, and the snapshot is ${snapshot.status}`;
   if (!isIdle || exportedFiles.length === 0) return { isOver: false, isDue: isIdle, detail };
   const idleMs = now.getTime() - Math.max(...exportedFiles.map(({ writtenAt }) => Date.parse(writtenAt)));

@@ -23,7 +23,7 @@ type Cache = Pick<BackedUpCache, 'flushedOnPurpose'>;
  */
 export const findUnresolvedLoss = (
   losses: readonly KeyLoss[],
-  { cache, good: lastGoodBackup }: { readonly cache: Cache; readonly good: Manifest | undefined },
+  { cache, lastGood: lastGoodBackup }: { readonly cache: Cache; readonly lastGood: Manifest | undefined },
 ): KeyLoss | undefined =>
   losses
     .filter(({ isFlush }) => !(isFlush && cache.flushedOnPurpose))
@@ -35,7 +35,7 @@ export const findUnresolvedLoss = (
 
 export interface BackupHistory extends Pick<Backup, 'afterMove'> {
   readonly cache: Cache;
-  readonly found: readonly StoredBackup[];
+  readonly backups: readonly StoredBackup[];
   /** Undefined if the journal cannot be read. */
   readonly losses: readonly KeyLoss[] | undefined;
   /** When the last shard's snapshot was taken. */
@@ -48,7 +48,7 @@ export const evaluateBackup = (
   history: BackupHistory,
 ): Pick<WrittenManifest, 'doubt' | 'isQuiet'> => {
   const { cache, losses, takenAt, afterMove = false } = history;
-  const olderBackups = history.found.filter(({ at }) => at < Date.parse(newManifest.dataFrom));
+  const olderBackups = history.backups.filter(({ at }) => at < Date.parse(newManifest.dataFrom));
   const lastGoodBackup = findLatestGoodBackup(olderBackups);
   if (!lastGoodBackup) return {};
   const lastCountedBackup = findLatestGoodBackup(
@@ -56,10 +56,10 @@ export const evaluateBackup = (
   )?.manifest;
   const shrinkage = describeShrinkage(newManifest, {
     ...history,
-    good: lastGoodBackup.manifest,
+    lastGood: lastGoodBackup.manifest,
     counted: lastCountedBackup,
   });
-  const loss = findUnresolvedLoss(losses ?? [], { cache, good: lastGoodBackup.manifest });
+  const loss = findUnresolvedLoss(losses ?? [], { cache, lastGood: lastGoodBackup.manifest });
   if (loss && Date.parse(takenAt) > Date.parse(loss.since)) {
     const lossDescription = `the check on ${formatDateTime(loss.at)} found that the cache had lost keys`;
     // The page about the flush did not open an incident. That is acceptable only if the cache has filled up again.
@@ -101,11 +101,11 @@ export const checkAbandonedSource = (
 const describeShrinkage = (
   newManifest: Manifest,
   {
-    good: lastGoodBackup,
+    lastGood: lastGoodBackup,
     counted: lastCountedBackup,
     cache,
     afterMove,
-  }: BackupHistory & { readonly good: Manifest; readonly counted: Manifest | undefined },
+  }: BackupHistory & { readonly lastGood: Manifest; readonly counted: Manifest | undefined },
 ): string | undefined => {
   if (newManifest.keys === undefined) return checkSizeDrop(newManifest, lastGoodBackup);
   // If it is unknown which keys have a TTL, half of them may simply have expired.

@@ -20,7 +20,7 @@ import type { CachedParameters } from './observation.ts';
 
 export interface CompletedCacheMove extends LocalCache {
   /** This Region's cluster, and the one that clients use now. */
-  readonly left: CountedCluster;
+  readonly previousCluster: CountedCluster;
   readonly used: CountedCluster;
   /**
    * The active cluster was created without data. That may have been long ago, so it does not prove that `left` is
@@ -37,8 +37,8 @@ export interface CompletedCacheMove extends LocalCache {
 export const buildCacheMovedPage = ({
   name,
   cache,
-  here,
-  left,
+  localRegion,
+  previousCluster,
   used,
   used: { region: published },
   isEmptied,
@@ -47,86 +47,93 @@ export const buildCacheMovedPage = ({
 }: CompletedCacheMove): Page => ({
   kind: 'over',
   datastore: name,
-  region: here,
+  region: localRegion,
   headline: `clients use ${published}`,
-  about: ['Lead clients home after a restore'],
+  runbookSections: ['Lead clients home after a restore'],
   clients: { state: 'unchecked' },
-  summary: `The parameter in ${here} now also points to ${published}. Existing connections still go to ${here}.`,
-  move: { stage: 'done', from: here, to: published },
-  todo: hasFarFewerKeys(used, left)
-    ? `${isEmptied ? `Delete ${left.id} only if its keys are no longer needed` : `Do not delete ${left.id} yet`}: it holds far more keys than the cluster that clients use.`
-    : `Decide what to do with ${left.id} in ${here}.`,
+  summary: `The parameter in ${localRegion} now also points to ${published}. Existing connections still go to ${localRegion}.`,
+  move: { stage: 'done', from: localRegion, to: published },
+  action: hasFarFewerKeys(used, previousCluster)
+    ? `${isEmptied ? `Delete ${previousCluster.id} only if its keys are no longer needed` : `Do not delete ${previousCluster.id} yet`}: it holds far more keys than the cluster that clients use.`
+    : `Decide what to do with ${previousCluster.id} in ${localRegion}.`,
   facts: [
-    formatKeyCount(left),
+    formatKeyCount(previousCluster),
     formatKeyCount(used),
     ...(isEmptied ? [`${used.id} was created without data.`] : []),
-    `Keys are not copied from ${left.id} to ${used.id}. Before you delete ${left.id}, check that the SetTypeCmds metric is zero on each of its primary nodes.`,
-    ...listNextRestoreWarnings({ name, cache, here, left, used }),
+    `Keys are not copied from ${previousCluster.id} to ${used.id}. Before you delete ${previousCluster.id}, check that the SetTypeCmds metric is zero on each of its primary nodes.`,
+    ...listNextRestoreWarnings({ name, cache, localRegion, previousCluster, used }),
   ],
   // Do not suggest a cutover that a run would block.
   requests:
-    isEmptied || left.count.outcome !== 'answered' || hasFarFewerKeys(left, used)
+    isEmptied || previousCluster.count.outcome !== 'answered' || hasFarFewerKeys(previousCluster, used)
       ? []
       : [
           {
             ...buildCutoverRequest(
               { name, cache },
-              left,
-              `To move clients back to ${left.id} and lose their writes since the cutover, if its data is intact ${cutoverRiskCaveat}`,
+              previousCluster,
+              `To move clients back to ${previousCluster.id} and lose their writes since the cutover, if its data is intact ${cutoverRiskCaveat}`,
             ),
             condition: 'if',
           },
         ],
-  details: cache.restore[here]
+  details: cache.restore[localRegion]
     ? [
-        advice`To see how to move clients back with the data from ${used.id}, run: ${gdfCommand('restore', name, { region: here, fresh: true, dryRun: true })}`,
+        advice`To see how to move clients back with the data from ${used.id}, run: ${gdfCommand('restore', name, { region: localRegion, fresh: true, dryRun: true })}`,
       ]
     : [],
   // Applications in this Region may now be unable to write, and no check would detect that.
-  ...(missedAt && !hasDeclaredPath(cache, { from: here, to: published }) && { wakes: true, occasion: missedAt }),
-  ends: [...new Set<AlertKey>(['ALARM', ...open])],
+  ...(missedAt &&
+    !hasDeclaredPath(cache, { from: localRegion, to: published }) && { opensIncident: true, occasion: missedAt }),
+  resolvesKeys: [...new Set<AlertKey>(['ALARM', ...open])],
 });
 
 const listNextRestoreWarnings = ({
   name,
   cache,
-  here,
-  left,
+  localRegion,
+  previousCluster,
   used,
 }: Omit<CompletedCacheMove, 'open'>): readonly string[] => {
-  if (getSpareId(cache, here) !== undefined) return [];
-  return cache.restore[here]
-    ? [`If ${used.region} is lost, no backup can be restored in this Region while ${left.id} exists.`]
+  if (getSpareId(cache, localRegion) !== undefined) return [];
+  return cache.restore[localRegion]
+    ? [`If ${used.region} is lost, no backup can be restored in this Region while ${previousCluster.id} exists.`]
     : [
-        `If ${used.region} is lost, no Region can restore the cache. To fix this, ${describeSettingsToAdd(name, cache)}. Then delete ${left.id}.`,
+        `If ${used.region} is lost, no Region can restore the cache. To fix this, ${describeSettingsToAdd(name, cache)}. Then delete ${previousCluster.id}.`,
       ];
 };
 
 /** The page for a parameter that points to a different cluster in this Region, although no run has reported it. */
 export const buildUnreportedCutoverPage = (
-  { name, here }: LocalCache,
-  { left, used, endpoint }: { readonly left: Cluster; readonly used: Cluster; readonly endpoint: string },
+  { name, localRegion }: LocalCache,
+  {
+    previousCluster,
+    used,
+    endpoint,
+  }: { readonly previousCluster: Cluster; readonly used: Cluster; readonly endpoint: string },
 ): Page => ({
   kind: 'ledTo',
   datastore: name,
-  region: here,
+  region: localRegion,
   headline: 'not reported by any run',
-  about: ['Restore a cache'],
+  runbookSections: ['Restore a cache'],
   clients: { state: 'unchecked' },
-  summary: `The parameter now points to ${used.id} in ${here}.`,
-  move: { stage: 'done', from: left.region, to: here },
-  todo: withStatement(
+  summary: `The parameter now points to ${used.id} in ${localRegion}.`,
+  move: { stage: 'done', from: previousCluster.region, to: localRegion },
+  action: withStatement(
     'RestartClients',
-    `Restart any clients with long-lived connections, because they may still be writing to ${left.id} in ${left.region}.`,
+    `Restart any clients with long-lived connections, because they may still be writing to ${previousCluster.id} in ${previousCluster.region}.`,
   ),
   facts: [
     `The parameter points to ${endpoint}. Either a restore ended early, or someone published it manually.`,
     withStatement(
       'AllLost',
-      `Clients get the data that is currently in ${used.id}. Keys are not copied from ${left.id}.`,
+      `Clients get the data that is currently in ${used.id}. Keys are not copied from ${previousCluster.id}.`,
     ),
   ],
-  requests: [{ why: 'To back up the new cluster', region: here, machine: names.backup, input: { cache: name } }],
+  requests: [
+    { label: 'To back up the new cluster', region: localRegion, stateMachine: names.backup, input: { cache: name } },
+  ],
 });
 
 interface DnsUpdate extends LocalCache {
@@ -140,19 +147,19 @@ interface DnsUpdate extends LocalCache {
  * The page for a DNS record that `WatchCaches` has corrected for a cache that accepts writes. Either a restore could
  * not update it, or it was edited.
  */
-export const buildDnsRecordUpdatedPage = ({ name, here, record, from, endpoint }: DnsUpdate): Page => ({
+export const buildDnsRecordUpdatedPage = ({ name, localRegion, record, from, endpoint }: DnsUpdate): Page => ({
   kind: 'over',
   datastore: name,
-  region: here,
+  region: localRegion,
   headline: 'DNS record updated',
-  about: ['Restore a cache'],
+  runbookSections: ['Restore a cache'],
   clients: {
     state: 'served',
-    detail: `a test write to ${here} succeeded`,
+    detail: `a test write to ${localRegion} succeeded`,
     groups: [{ kind: 'dns', name: record, state: 'following' }],
   },
-  move: { stage: 'past', to: here },
-  todo:
+  move: { stage: 'past', to: localRegion },
+  action:
     from === undefined
       ? `If you pointed clients to the cluster manually, point them back to ${record}.`
       : withStatement(
@@ -169,7 +176,7 @@ export const buildDnsRecordUpdatedPage = ({ name, here, record, from, endpoint }
           `If you pointed clients to the cluster manually, point them back to ${record}.`,
         ]),
   ],
-  ends: ['DIFFERENCE/RecordNotChanged'],
+  resolvesKeys: ['DIFFERENCE/RecordNotChanged'],
 });
 
 /** `published` shows which Regions are not responding. */
@@ -179,58 +186,58 @@ type ObservedCache = LocalCache & { readonly published?: CachedParameters['publi
 export interface UnconfirmedParameter extends ObservedCache {
   readonly suspectParameter: SuspectParameter;
   /** The cluster that clients should use, according to the trusted parameters. */
-  readonly believed: Cluster | undefined;
+  readonly trusted: Cluster | undefined;
   /** The result of a write through this Region's parameter, if it has one. */
   readonly availability: Pick<Availability, 'state'> | undefined;
 }
 
-const getUnconfirmedPageFields = (datastore: string, region: string): Omit<Page, 'clients' | 'todo' | 'facts'> => ({
+const getUnconfirmedPageFields = (datastore: string, region: string): Omit<Page, 'clients' | 'action' | 'facts'> => ({
   kind: 'difference',
   datastore,
   region,
   headline: 'Unconfirmed',
-  about: ['Unconfirmed'],
+  runbookSections: ['Unconfirmed'],
   // The released dedup key for these pages does not include a problem name.
-  opens: 'DIFFERENCE',
+  opensKey: 'DIFFERENCE',
 });
 
 export const buildCacheUnconfirmedPage = ({
   name,
   cache,
-  here,
+  localRegion,
   published,
   suspectParameter,
-  believed,
+  trusted,
   availability,
 }: UnconfirmedParameter): Page => {
   const isRefuted = suspectParameter.verdict === 'refuted';
   const needsOperator = suspectParameter.verdict !== 'unknown';
-  const clusters = isRefuted && believed !== undefined ? [believed] : listCacheClusters(cache);
+  const clusters = isRefuted && trusted !== undefined ? [trusted] : listCacheClusters(cache);
   const group: ClientGroup = {
     kind: 'parameter',
     name: suspectParameter.region,
     mayBeHighest: true,
     state: isRefuted ? 'unserved' : 'unknown',
-    why: `the parameter is ${isRefuted ? 'wrong' : 'not confirmed'}`,
+    reason: `the parameter is ${isRefuted ? 'wrong' : 'not confirmed'}`,
   };
-  const isLocalWriteSuccessful = availability?.state === 'served' && suspectParameter.region !== here;
+  const isLocalWriteSuccessful = availability?.state === 'served' && suspectParameter.region !== localRegion;
   return {
-    ...getUnconfirmedPageFields(name, here),
+    ...getUnconfirmedPageFields(name, localRegion),
     clients: { state: 'unchecked', groups: [group] },
     move:
       needsOperator && clusters.some(({ region }) => region !== cache.home)
         ? buildRecoveryRegionMove(cache)
         : undefined,
-    todo: needsOperator
+    action: needsOperator
       ? 'Move all clients to the cluster that has the current data.'
       : `Find out why ${suspectParameter.parameter.primaryRegion} does not confirm the parameter.`,
     facts: [
       `Not confirmed: ${describeSuspectParameter(suspectParameter)}.`,
-      ...(isLocalWriteSuccessful ? [`A test write through the parameter in ${here} succeeded.`] : []),
+      ...(isLocalWriteSuccessful ? [`A test write through the parameter in ${localRegion} succeeded.`] : []),
       needsOperator
         ? `Check CloudTrail (PutParameter) to see who wrote ${names.endpointParameter(name)} in ${suspectParameter.region}. Alternatively, the Regions may have different configurations.`
-        : `${here} will copy the parameter once it is confirmed.`,
-      `Until then, ${here} will not change its parameter or the DNS record. This page repeats hourly.`,
+        : `${localRegion} will copy the parameter once it is confirmed.`,
+      `Until then, ${localRegion} will not change its parameter or the DNS record. This page repeats hourly.`,
     ],
     requests: (needsOperator ? clusters : []).map((cluster) =>
       buildMoveAllClientsRequest({ name, cache, published }, cluster),
@@ -244,7 +251,7 @@ const buildRecoveryRegionMove = (cache: BackedUpCache): Page['move'] => ({
 });
 
 const buildMoveAllClientsRequest = (
-  { published, ...cacheEntry }: Omit<ObservedCache, 'here'>,
+  { published, ...cacheEntry }: Omit<ObservedCache, 'localRegion'>,
   cluster: Cluster,
 ): PageRequest => {
   const isUnreachable = published?.get(cluster.region)?.outcome === 'dark';
@@ -257,17 +264,20 @@ const buildMoveAllClientsRequest = (
 };
 
 /** The page for a Region that has lost its parameter and cannot determine which cluster clients use. */
-export const buildCacheUnpublishedPage = ({ name, cache, here, published }: ObservedCache, reason: string): Page => ({
-  ...getUnconfirmedPageFields(name, here),
+export const buildCacheUnpublishedPage = (
+  { name, cache, localRegion, published }: ObservedCache,
+  reason: string,
+): Page => ({
+  ...getUnconfirmedPageFields(name, localRegion),
   clients: {
     state: 'unchecked',
-    groups: [{ kind: 'parameter', name: here, state: 'unserved', why: 'it does not contain an endpoint' }],
+    groups: [{ kind: 'parameter', name: localRegion, state: 'unserved', reason: 'it does not contain an endpoint' }],
   },
   move: buildRecoveryRegionMove(cache),
-  todo: 'Move all clients to the cluster that has the current data.',
+  action: 'Move all clients to the cluster that has the current data.',
   facts: [
-    `${names.endpointParameter(name)} is missing or invalid in ${here}, and cannot be read in ${getRecoveryRegion(cache, here)}.`,
-    `${here} will not publish ${getConfiguredClusterId(cache, here)}, because clients may have left it: ${reason}.`,
+    `${names.endpointParameter(name)} is missing or invalid in ${localRegion}, and cannot be read in ${getRecoveryRegion(cache, localRegion)}.`,
+    `${localRegion} will not publish ${getConfiguredClusterId(cache, localRegion)}, because clients may have left it: ${reason}.`,
     'This page repeats hourly.',
   ],
   requests: listCacheClusters(cache).map((cluster) => buildMoveAllClientsRequest({ name, cache, published }, cluster)),
@@ -277,14 +287,14 @@ export const buildCacheUnpublishedPage = ({ name, cache, here, published }: Obse
  * The page for a deployment that removed the spare that clients use. Publishing the first cluster would send them back
  * to stale data.
  */
-export const buildSpareRemovedPage = ({ name, here }: LocalCache, spare: string): Page => ({
-  ...getUnconfirmedPageFields(name, here),
+export const buildSpareRemovedPage = ({ name, localRegion }: LocalCache, spare: string): Page => ({
+  ...getUnconfirmedPageFields(name, localRegion),
   clients: { state: 'unchecked' },
   summary: `The parameter points to ${spare}, which is no longer in the configuration.`,
-  todo: `Set backups.${name}.restore.${here}.spare back to '${spare}' and deploy to both Regions.`,
+  action: `Set backups.${name}.restore.${localRegion}.spare back to '${spare}' and deploy to both Regions.`,
   facts: [
     `Until then, ${spare} will not be backed up, and you will not be paged if it goes down.`,
-    `${here} will leave the parameter and the DNS record unchanged. This page repeats hourly.`,
+    `${localRegion} will leave the parameter and the DNS record unchanged. This page repeats hourly.`,
   ],
 });
 
@@ -293,28 +303,31 @@ export const buildSpareRemovedPage = ({ name, here }: LocalCache, spare: string)
  * cannot be read.
  */
 export const buildCacheReplacedPage = (
-  { name, cache, here, own }: LocalCache & { readonly own: Cluster },
+  { name, cache, localRegion, localCluster }: LocalCache & { readonly localCluster: Cluster },
   reason: string,
 ): Page => {
-  const otherRegion = getRecoveryRegion(cache, here);
+  const otherRegion = getRecoveryRegion(cache, localRegion);
   return {
-    ...getUnconfirmedPageFields(name, here),
+    ...getUnconfirmedPageFields(name, localRegion),
     clients: {
       state: 'unchecked',
       groups: [
         {
           kind: 'parameter',
-          name: here,
+          name: localRegion,
           mayBeHighest: true,
           state: 'unknown',
-          why: `${otherRegion} appears to have taken over`,
+          reason: `${otherRegion} appears to have taken over`,
         },
       ],
     },
-    todo: withStatement('StrayWrites', `Keep writers away from ${own.id}. Its keys are not copied to ${otherRegion}.`),
+    action: withStatement(
+      'StrayWrites',
+      `Keep writers away from ${localCluster.id}. Its keys are not copied to ${otherRegion}.`,
+    ),
     facts: [
       `The DNS record was left unchanged: ${withFullStop(reason)}`,
-      `${here} will copy the parameter from ${otherRegion} once it can read it. This page repeats hourly.`,
+      `${localRegion} will copy the parameter from ${otherRegion} once it can read it. This page repeats hourly.`,
       advice`To see both Regions, run: ${gdfCommand('status', name)}`,
     ],
   };

@@ -46,7 +46,7 @@ interface DetectedLoss {
 export const applyContentsCheck = (
   storedRecord: ClusterRecord,
   check: ContentsCheck,
-): { readonly held: ClusterRecord; readonly lost?: DetectedLoss } => {
+): { readonly record: ClusterRecord; readonly loss?: DetectedLoss } => {
   const { read, now } = check;
   const before = isUnused(storedRecord) ? markInUse(storedRecord.restored, check) : storedRecord;
   // A serverless cache does not report a replication ID. Its data is reset only when it is recreated.
@@ -56,14 +56,12 @@ export const applyContentsCheck = (
       ? []
       : { shard, stream: (hasNodes ? offset?.stream : check.createdAt) ?? 'unread', keys, expiring, averageTtlMs },
   );
-  if (shards.length === 0 || shards.length < read.length) return { held: before };
+  if (shards.length === 0 || shards.length < read.length) return { record: before };
   const at = now.toISOString();
   const record = { ...before, shards, at: shards.some(({ expiring }) => expiring) ? at : undefined };
   const keyLoss = detectLoss(before, { ...check, shards });
   const since = new Date(now.getTime() - checkIntervalMs).toISOString();
-  return keyLoss
-    ? { held: withLoss(record, { since, at, isFlush: keyLoss.isFlush }), lost: keyLoss }
-    : { held: record };
+  return keyLoss ? { record: withLoss(record, { since, at, isFlush: keyLoss.isFlush }), loss: keyLoss } : { record };
 };
 
 const detectLoss = (

@@ -16,11 +16,11 @@ type ParametersByRegion = ReadonlyMap<Region, PublishedResult>;
 export interface CachedParameters extends LocalCache {
   /** The values in Parameter Store. */
   readonly stored: ParametersByRegion;
-  /** Like `stored`, but with `lost` substituted for this Region's parameter. */
+  /** Like `stored`, but with `lostValue` substituted for this Region's parameter. */
   readonly published: ParametersByRegion;
-  readonly noted: CallResult<PublishedEndpoint | undefined>;
+  readonly recorded: CallResult<PublishedEndpoint | undefined>;
   /** The recorded value, if this Region's parameter has lost it. */
-  readonly lost?: PublishedEndpoint;
+  readonly lostValue?: PublishedEndpoint;
 }
 
 /** The evidence of a cutover, apart from the parameters. */
@@ -28,7 +28,7 @@ export interface CutoverHistory {
   /** The highest epoch that is known without the parameters. */
   readonly epoch: Epoch | undefined;
   /** The reason that clients may be using the other Region. */
-  readonly doubt?: string | undefined;
+  readonly uncertainty?: string | undefined;
 }
 
 /** A cluster and its description from ElastiCache. */
@@ -42,7 +42,7 @@ export interface CacheObservation extends CachedParameters {
   /** This Region's clusters. */
   readonly clusters: readonly ClusterReading[];
   /** The local cluster that clients use or last used. */
-  readonly own: ClusterReading & { readonly isUndetermined: boolean };
+  readonly localCluster: ClusterReading & { readonly isUndetermined: boolean };
   /** The ID of the spare that clients use, if it is no longer in the configuration. */
   readonly removedSpare?: string | undefined;
   readonly copies: PlainParameterComparison;

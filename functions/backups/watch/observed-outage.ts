@@ -15,19 +15,19 @@ export interface RecoveryOptions {
    * The restore target: the cluster that a restore would create. Defaults to the first cluster in the Region that
    * clients do not use.
    */
-  readonly refuge?: Cluster;
+  readonly restoreTarget?: Cluster;
   /** The existing cluster with that ID, if any. */
   readonly unused?: ClusterView | undefined;
   /** That cluster's key count, if it is available. */
-  readonly held?: CountedCluster | undefined;
+  readonly countedCluster?: CountedCluster | undefined;
   /** That cluster's Region is not responding. */
   readonly isTargetUnreachable?: boolean;
-  /** `refuge` is in the clients' Region, and the other Region also has a free ID. */
+  /** `restoreTarget` is in the clients' Region, and the other Region also has a free ID. */
   readonly hasFreeIdInOtherRegion?: boolean;
   /** The last good backup in the Region that sends the page. */
   readonly backup?: CallResult<Manifest | undefined> | undefined;
   /** The restore blockers that the last check found. */
-  readonly obstacles?: readonly RestoreFinding[] | undefined;
+  readonly blockers?: readonly RestoreFinding[] | undefined;
   /** The running restore or, if there is none, one that was just stopped. */
   readonly run?: RestoreExecution | undefined;
   readonly stopped?: RestoreExecution | undefined;

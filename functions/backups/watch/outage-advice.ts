@@ -32,32 +32,32 @@ import { formatKeyCount, isEmpty } from '../restore/compare-clusters.ts';
 import { getResumeOptions } from '../restore/empty.ts';
 import type { ObservedCacheOutage } from './observed-outage.ts';
 
-interface AdviceInput extends Omit<ObservedCacheOutage, 'refuge'> {
+interface AdviceInput extends Omit<ObservedCacheOutage, 'restoreTarget'> {
   /** The active cluster's Region. */
   readonly published: Region;
-  readonly obstacles: readonly RestoreFinding[];
+  readonly blockers: readonly RestoreFinding[];
   /** The Region and ID of the cluster that a restore would create. */
-  readonly refuge: Region;
+  readonly restoreTarget: Region;
   readonly id: string;
 }
 
-/** A `todo` replaces the step's default wording with more specific advice. */
-type Guidance = Pick<Page, 'todo' | 'move' | 'facts' | 'requests' | 'commands'>;
+/** An `action` replaces the step's default wording with more specific advice. */
+type Guidance = Pick<Page, 'action' | 'move' | 'facts' | 'requests' | 'commands'>;
 
 /** Returns an outage page's advice for a step. */
 export const getStepGuidance = (step: CacheStep, input: AdviceInput): Guidance => {
   const guidance = adviceByStep[step](input);
   return withAlternativeRegion(
-    { ...guidance, todo: guidance.todo ?? describeCacheStep(step, toStepFacts(input)) },
+    { ...guidance, action: guidance.action ?? describeCacheStep(step, toStepFacts(input)) },
     { ...input, step },
   );
 };
 
 const toStepFacts = ({
   cache,
-  here,
+  localRegion,
   inUse,
-  refuge: targetRegion,
+  restoreTarget: targetRegion,
   id,
   availability,
   stopped,
@@ -65,9 +65,9 @@ const toStepFacts = ({
   cache,
   inUse,
   target: { region: targetRegion, id },
-  refusal: availability.refusal,
+  errorCode: availability.refusal,
   stoppedIn: stopped?.region,
-  isClientRegionUnreachable: inUse.region !== here,
+  isClientRegionUnreachable: inUse.region !== localRegion,
 });
 
 const noAutomaticRestore =
@@ -91,12 +91,12 @@ const adviceByStep: Readonly<Record<CacheStep, (input: AdviceInput) => Guidance>
       },
     ],
   }),
-  ReadRefuge: ({ name, refuge: targetRegion }) => ({
+  ReadRefuge: ({ name, restoreTarget: targetRegion }) => ({
     facts: [
       advice`To check whether you can reach ${targetRegion} and what it contains, run: ${gdfCommand('status', name)}`,
     ],
   }),
-  ResumeRestore: ({ name, refuge: targetRegion, id, stopped, unused: existingCluster }) => {
+  ResumeRestore: ({ name, restoreTarget: targetRegion, id, stopped, unused: existingCluster }) => {
     const { region, asked } = stopped ?? { region: targetRegion, asked: getResumeOptions(existingCluster) };
     return {
       facts: [
@@ -105,12 +105,18 @@ const adviceByStep: Readonly<Record<CacheStep, (input: AdviceInput) => Guidance>
           : `ElastiCache is creating ${id}, but there appears to be no run that would move clients to it.`,
       ],
       requests: [
-        { why: 'To resume', purpose: 'EndOutage', region, machine: names.restore, input: { cache: name, ...asked } },
+        {
+          label: 'To resume',
+          purpose: 'EndOutage',
+          region,
+          stateMachine: names.restore,
+          input: { cache: name, ...asked },
+        },
       ],
     };
   },
   CompareClusters: (input) => adviseOnExistingCluster(input),
-  ConfigureRestore: ({ name, cache, refuge: targetRegion }) => ({
+  ConfigureRestore: ({ name, cache, restoreTarget: targetRegion }) => ({
     facts: [`To restore the cache in ${targetRegion}, ${describeSettingsToAdd(name, cache)}`],
   }),
   ClearRefuge: (input) => ({
@@ -118,15 +124,15 @@ const adviceByStep: Readonly<Record<CacheStep, (input: AdviceInput) => Guidance>
     requests: [buildRestoreAfterDeletion(input)],
     commands: listFailedClusterCommands(input),
   }),
-  CorrectFindings: ({ name, refuge: targetRegion, obstacles }) => ({
-    facts: [...obstacles.map(formatRestoreFinding).map(parseStoredAdvice), noAutomaticRestore],
+  CorrectFindings: ({ name, restoreTarget: targetRegion, blockers }) => ({
+    facts: [...blockers.map(formatRestoreFinding).map(parseStoredAdvice), noAutomaticRestore],
     requests: listRestoreRequests(name, targetRegion).map((request) => ({
       ...request,
-      why: `${request.why}, once that is fixed`,
+      label: `${request.label}, once that is fixed`,
       condition: 'once',
     })),
   }),
-  Restore: ({ name, refuge: targetRegion }) => ({
+  Restore: ({ name, restoreTarget: targetRegion }) => ({
     facts: [noAutomaticRestore],
     requests: listRestoreRequests(name, targetRegion),
   }),
@@ -148,10 +154,19 @@ const recoverySteps: readonly CacheStep[] = ['CompareClusters', 'ClearRefuge', '
  * Region. The page therefore also suggests a restore in the non-default Region.
  */
 const withAlternativeRegion = (
-  guidance: Guidance & { readonly todo: Advice },
+  guidance: Guidance & { readonly action: Advice },
   input: AdviceInput & { readonly step: CacheStep },
 ): Guidance => {
-  const { name, cache, here, inUse, published, refuge: targetRegion, hasFreeIdInOtherRegion, step } = input;
+  const {
+    name,
+    cache,
+    localRegion,
+    inUse,
+    published,
+    restoreTarget: targetRegion,
+    hasFreeIdInOtherRegion,
+    step,
+  } = input;
   const recoveryRegion = getRecoveryRegion(cache, published);
   const extraRequests: PageRequest[] = [];
   if (
@@ -168,24 +183,24 @@ const withAlternativeRegion = (
   const origin = input.availability.isRegionUnresponsive ? 'silent' : undefined;
   const move = { stage: 'offered', from: published, to: recoveryRegion, origin } as const;
   const mayCutOffClients =
-    isOffered && !hasDeclaredPath(cache, move) && targetRegion === recoveryRegion && published === here;
-  const canRestoreLocally = mayCutOffClients && cache.restore[here] !== undefined;
+    isOffered && !hasDeclaredPath(cache, move) && targetRegion === recoveryRegion && published === localRegion;
+  const canRestoreLocally = mayCutOffClients && cache.restore[localRegion] !== undefined;
   const configHint =
     mayCutOffClients && !canRestoreLocally
-      ? [`To restore it in ${here} instead, ${describeSettingsToAdd(name, cache)}`]
+      ? [`To restore it in ${localRegion} instead, ${describeSettingsToAdd(name, cache)}`]
       : [];
   if (canRestoreLocally)
     extraRequests.push(
       buildRestoreDryRunRequest(
         name,
-        here,
-        `To check a restore in ${here} instead, which requires deleting ${inUse.id}`,
+        localRegion,
+        `To check a restore in ${localRegion} instead, which requires deleting ${inUse.id}`,
       ),
     );
   const requests = [...(guidance.requests ?? []), ...extraRequests];
   return {
     ...guidance,
-    todo: canRestoreLocally ? advice`${guidance.todo} ${formatUnreachableTargetAdvice(move)}` : guidance.todo,
+    action: canRestoreLocally ? advice`${guidance.action} ${formatUnreachableTargetAdvice(move)}` : guidance.action,
     move: isOffered ? move : undefined,
     facts: [...configHint, ...guidance.facts],
     ...(requests.length > 0 && { requests }),
@@ -194,15 +209,15 @@ const withAlternativeRegion = (
 
 /** A cluster that a restore failed to create never had any data. */
 const listFailedClusterCommands = ({
-  refuge: region,
+  restoreTarget: region,
   id,
   unused: existingCluster,
 }: AdviceInput): readonly PageCommand[] =>
   existingCluster?.backup !== undefined && existingCluster.status.endsWith('failed')
-    ? [{ why: `To delete ${id}`, command: buildDeleteCommand({ region, id, kind: existingCluster.kind }) }]
+    ? [{ label: `To delete ${id}`, command: buildDeleteCommand({ region, id, kind: existingCluster.kind }) }]
     : [];
 
-const buildRestoreAfterDeletion = ({ name, refuge: targetRegion, id }: AdviceInput): PageRequest => ({
+const buildRestoreAfterDeletion = ({ name, restoreTarget: targetRegion, id }: AdviceInput): PageRequest => ({
   ...buildRestoreRequest(name, targetRegion, `To restore the latest backup, once ${id} is deleted`),
   purpose: 'ReplaceCluster',
   condition: 'once',
@@ -216,7 +231,16 @@ const adviseCheckingFirst = ({ name, published }: AdviceInput): Advice =>
  * left. That cluster blocks a new restore.
  */
 const adviseOnExistingCluster = (input: AdviceInput): Guidance => {
-  const { name, cache, published, refuge: targetRegion, id, held: keyCount, unused: existingCluster, now } = input;
+  const {
+    name,
+    cache,
+    published,
+    restoreTarget: targetRegion,
+    id,
+    countedCluster: keyCount,
+    unused: existingCluster,
+    now,
+  } = input;
   const toCutoverRequest = (label: string): PageRequest =>
     buildCutoverRequest(input, { region: targetRegion, id }, label);
   const keyCountRequest = toCutoverRequest('To see how many keys it has');
@@ -252,13 +276,13 @@ const adviseOnExistingCluster = (input: AdviceInput): Guidance => {
     ...buildRestoreDryRunRequest(name, targetRegion, 'Otherwise, to see what a restore would require'),
     condition: 'if' as const,
   };
-  const target = keyCount.refusal === undefined ? id : `${id} once it accepts writes`;
+  const target = keyCount.errorCode === undefined ? id : `${id} once it accepts writes`;
   const options = [
     ...(isEmpty(keyCount) ? [] : [`move the clients to ${target}`]),
     ...(mayDelete ? [`delete ${id} and restore the cache`] : []),
   ];
   // gdf stops a restore if it can reach a cache that still has its data, but it never stops a cutover.
-  const isRemoteCluster = published !== input.here;
+  const isRemoteCluster = published !== input.localRegion;
   const dataCondition = isEmpty(keyCount)
     ? 'an empty cache is better than none'
     : 'its data is intact and recent enough';
@@ -267,7 +291,7 @@ const adviseOnExistingCluster = (input: AdviceInput): Guidance => {
     `To move them anyway after that run has stopped, if you accept the risk that it reports${outageClause}`,
   );
   return {
-    todo:
+    action:
       options.length > 0
         ? `${formatOutageCondition(toStepFacts(input))}, ${options.join(', or ')}.`
         : `Repair the cluster in ${published}.`,
@@ -282,13 +306,13 @@ const adviseOnExistingCluster = (input: AdviceInput): Guidance => {
     requests: [
       {
         ...toCutoverRequest(`To move clients to ${target}, if ${dataCondition}${outageClause} ${cutoverRiskCaveat}`),
-        ...(keyCount.refusal === undefined
+        ...(keyCount.errorCode === undefined
           ? { purpose: isRemoteCluster ? 'LeaveWrites' : 'EndOutage', condition: 'if' }
           : { condition: 'once' }),
       },
       { ...acceptRequest, input: { ...acceptRequest.input, accept: true }, condition: 'once' },
       ...(canRestore ? [mayDelete ? buildRestoreAfterDeletion(input) : restoreDryRun] : []),
     ],
-    commands: mayDelete ? [{ why: `If you do not need any data in ${id}, delete it`, command: deletion }] : [],
+    commands: mayDelete ? [{ label: `If you do not need any data in ${id}, delete it`, command: deletion }] : [],
   };
 };

@@ -21,25 +21,25 @@ import { markUnconfirmed } from './plan-problems.ts';
 
 /** The page for a cache without a standby that does not accept writes. */
 export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
-  const { name, here, availability, outage } = outageState;
+  const { name, localRegion, availability, outage } = outageState;
   const { region: published } = outageState.inUse;
   const { region: restoreTarget, id } = getRestoreTarget(outageState);
   const { detail } = availability;
-  const isLocal = published === here;
+  const isLocal = published === localRegion;
   const step = getCacheOutageStep(outageState);
   const guidance = getStepGuidance(step, {
     ...outageState,
-    obstacles: outageState.obstacles ?? [],
+    blockers: outageState.blockers ?? [],
     published,
-    refuge: restoreTarget,
+    restoreTarget,
     id,
   });
   return {
     kind: 'began',
     datastore: name,
-    region: here,
+    region: localRegion,
     outage,
-    about: ['Restore a cache'],
+    runbookSections: ['Restore a cache'],
     // Another Region can detect only that ElastiCache is not responding. The caches may still be serving clients.
     clients: isLocal ? { state: 'unserved', detail } : { state: 'unknown', isLikelyDown: true, detail },
     refusal: availability.refusal,
@@ -51,7 +51,7 @@ export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
         : []),
       ...(stepsWithoutNewRestore.includes(step) ? [] : [describeLatestBackup(outageState)]),
       ...describeSurvivingShards(availability),
-      ...(isLocal ? [] : [withStatement('MayBeCutLink', formatPartitionWarning(here, published))]),
+      ...(isLocal ? [] : [withStatement('MayBeCutLink', formatPartitionWarning(localRegion, published))]),
       ...guidance.facts,
     ],
     execution: (outageState.run ?? outageState.stopped)?.arn,
@@ -61,17 +61,17 @@ export const buildCacheDownPage = (outageState: ObservedCacheOutage): Page => {
 /** In these steps, a restore either would not help or already has its backup, which may not be the latest. */
 const stepsWithoutNewRestore: readonly CacheStep[] = ['EndRefusal', 'AwaitRun', 'AwaitCluster', 'ResumeRestore'];
 
-const describeLatestBackup = ({ name, here, backup, now }: ObservedCacheOutage): Advice => {
+const describeLatestBackup = ({ name, localRegion, backup, now }: ObservedCacheOutage): Advice => {
   const listCommand = gdfCommand('backups', name);
   if (backup?.outcome !== 'answered') return advice`To see how old the last backup is, run: ${listCommand}`;
-  if (!backup.value) return advice`There is no good backup in ${here}. To list all backups, run: ${listCommand}`;
+  if (!backup.value) return advice`There is no good backup in ${localRegion}. To list all backups, run: ${listCommand}`;
   const ageMs = now.getTime() - Date.parse(backup.value.dataFrom);
   const bound = getRemainingKeysBound(backup.value, ageMs);
   const recoveryNote = bound ? ` A restore would recover ${formatKeyBound(bound)}.` : '';
   return `The last good backup is ${formatDuration(ageMs)} old.${recoveryNote} To start without data instead, add --empty.`;
 };
 
-const getRestoreTarget = ({ cache, inUse, refuge: restoreTarget }: ObservedCacheOutage): Cluster =>
+const getRestoreTarget = ({ cache, inUse, restoreTarget }: ObservedCacheOutage): Cluster =>
   restoreTarget ?? getFirstCluster(cache, getRecoveryRegion(cache, inUse.region));
 
 const describeRunningRestore = ({ run }: RecoveryOptions): readonly string[] =>
@@ -85,38 +85,38 @@ const describeSurvivingShards = (availability: CacheAvailability): readonly stri
     : [];
 
 export const getCacheOutageStep = (outageState: ObservedCacheOutage): CacheStep => {
-  const { cache, inUse, availability, run, unused, isTargetUnreachable, obstacles = [] } = outageState;
+  const { cache, inUse, availability, run, unused, isTargetUnreachable, blockers = [] } = outageState;
   const restoreTarget = getRestoreTarget(outageState).region;
   return getNextCacheStep({
     condition: getClusterCondition(availability),
     isRestoring: run !== undefined,
     isStopped: shouldResumeRestore(outageState.stopped, {
       published: inUse.region,
-      refuge: { region: restoreTarget, status: unused?.status },
+      target: { region: restoreTarget, status: unused?.status },
     }),
     used: outageState.used,
     isReplaceable: cache.restore[inUse.region] !== undefined,
-    refuge: isTargetUnreachable
+    target: isTargetUnreachable
       ? undefined
       : {
           status: unused?.status,
           isConfigured: cache.restore[restoreTarget] !== undefined,
-          hasRestoreBlockers: obstacles.length > 0,
+          hasRestoreBlockers: blockers.length > 0,
         },
   });
 };
 
 export const buildCacheRecoveredPage = (outageState: ObservedCacheOutage): Page => {
-  const { name, cache, here, inUse, outage, unused, run } = outageState;
+  const { name, cache, localRegion, inUse, outage, unused, run } = outageState;
   const restoreTarget = getRestoreTarget(outageState);
   const formatLocation = (cluster: Cluster): string =>
     formatClusterLocation({ ...cluster, id: getIdIfAmbiguous(cache, cluster) });
   return {
     kind: 'over',
     datastore: name,
-    region: here,
+    region: localRegion,
     outage,
-    about: ['Restore a cache'],
+    runbookSections: ['Restore a cache'],
     ...getVerdictAfterOutage(outageState),
     move: { stage: 'past', to: inUse.region },
     facts: [
@@ -133,24 +133,24 @@ export const buildCacheRecoveredPage = (outageState: ObservedCacheOutage): Page 
   };
 };
 
-const getVerdictAfterOutage = (outageState: ObservedCacheOutage): Pick<Page, 'clients' | 'todo'> => {
-  const { name, cache, here, availability, hasUnconfirmed, unused, run } = outageState;
+const getVerdictAfterOutage = (outageState: ObservedCacheOutage): Pick<Page, 'clients' | 'action'> => {
+  const { name, cache, localRegion, availability, hasUnconfirmed, unused, run } = outageState;
   const { detail, dns, isAuthRejected } = availability;
   if (isAuthRejected)
     return {
       clients: { state: 'unknown', detail: `the cache is responding again but rejects the health checks: ${detail}` },
-      todo: `Check in your application that clients can write. Then fix the credentials or permissions that the functions use in ${here}.`,
+      action: `Check in your application that clients can write. Then fix the credentials or permissions that the functions use in ${localRegion}.`,
     };
   if (hasUnconfirmed)
     return {
       clients: markUnconfirmed(availability),
-      todo: advice`Check where the parameters point: ${gdfCommand('status', name)}.`,
+      action: advice`Check where the parameters point: ${gdfCommand('status', name)}.`,
     };
   const restoreTarget = getRestoreTarget(outageState).region;
   const isBlocked = !run && (isUsableStatus(unused?.status) || !cache.restore[restoreTarget]);
   return {
     clients: { state: 'served', detail, writer: availability.writer, dns },
-    todo:
+    action:
       getDnsAction(dns) ??
       (isBlocked
         ? advice`When convenient, run ${gdfCommand('ready', name)}: ${restoreTarget} is not ready for the next restore.`

@@ -12,14 +12,14 @@ import type { CacheAvailability } from './observation.ts';
 const minOutageMs = 3 * minuteMs;
 
 interface OutageCheck {
-  readonly here: Region;
+  readonly localRegion: Region;
   /** The Region of the cluster that was checked. */
   readonly published: Region;
   readonly availability: CacheAvailability;
   /** A stopped restore, if no other restore is running. */
   readonly stopped?: RestoreExecution | undefined;
   /** When the pass began to read. Reading takes many seconds while a Region is not responding. */
-  readonly beganAt?: number;
+  readonly startedAt?: number;
   readonly now: number;
 }
 
@@ -32,19 +32,19 @@ export interface OutagePlan {
 /** Plans a page every hour while clients cannot write, and one page when they can write again. */
 export const planOutage = (
   from: Outage | undefined,
-  { here, published, availability, stopped, now, beganAt = now }: OutageCheck,
+  { localRegion, published, availability, stopped, now, startedAt = now }: OutageCheck,
 ): OutagePlan => {
   const { state, isAuthRejected, isRegionUnresponsive } = availability;
   // A cluster that rejects the orchestrator's credentials is responding again. Leaving the outage open would hide the
   // next one.
   const isAvailable = state === 'served' || isAuthRejected;
   // The clients' Region pages for its own outage. The other Region pages only if the clients' Region cannot.
-  const isDown = published === here ? state === 'unserved' : isRegionUnresponsive;
+  const isDown = published === localRegion ? state === 'unserved' : isRegionUnresponsive;
   if (!isAvailable && !isDown) return { to: from };
   // A restore ended the outage during this pass, so the pass checked the cluster that clients have left.
-  if (isDown && from?.servedSince && getTimestampAgeMs(from.servedSince, now) < now - beganAt) return { to: from };
+  if (isDown && from?.servedSince && getTimestampAgeMs(from.servedSince, now) < now - startedAt) return { to: from };
   const to = trackOutage(isAvailable ? from : withoutCutoverMarker(from, now), {
-    isServed: isAvailable,
+    isAvailable,
     since: now,
     now,
   });

@@ -32,28 +32,28 @@ export interface ParameterPlan {
    */
   readonly previousCluster?: Cluster;
   /** A parameter that is neither confirmed nor repaired. */
-  readonly unconfirmed?: Pick<UnconfirmedParameter, 'suspectParameter' | 'believed'>;
+  readonly unconfirmed?: Pick<UnconfirmedParameter, 'suspectParameter' | 'trusted'>;
   /** The reason that this Region does not publish its own cluster's endpoint after losing its parameter. */
   readonly unpublished?: string;
 }
 
 /** Sets the parameter to the confirmed value with the highest epoch or, failing that, to the value that it lost. */
 export const planParameter = (observation: CacheObservation): ParameterPlan => {
-  const { here, cache, stored, lost, noted: recordedValue, evaluations, cutoverHistory } = observation;
-  const { member: cluster, isUndetermined } = observation.own;
-  if (cutoverHistory?.doubt !== undefined) return { unpublished: cutoverHistory.doubt };
+  const { localRegion, cache, stored, lostValue, recorded: recordedValue, evaluations, cutoverHistory } = observation;
+  const { member: cluster, isUndetermined } = observation.localCluster;
+  if (cutoverHistory?.uncertainty !== undefined) return { unpublished: cutoverHistory.uncertainty };
   if (isUndetermined && evaluations.length === 0)
-    return { unpublished: `they may be using ${getSpareId(cache, here)}` };
-  const localParameter = valueOrUndefined(stored.get(here));
+    return { unpublished: `they may be using ${getSpareId(cache, localRegion)}` };
+  const localParameter = valueOrUndefined(stored.get(localRegion));
   const confirmed = getParameterToPublish(observation);
-  const parameter = confirmed ?? lost ?? localParameter;
-  const suspectParameter = findSuspectParameter(evaluations, { here, confirmed });
+  const parameter = confirmed ?? lostValue ?? localParameter;
+  const suspectParameter = findSuspectParameter(evaluations, { localRegion, confirmed });
   const trustedParameter = findTrustedParameter(evaluations)?.parameter;
   // The cutover page ends the outage, so it requires a responsive Region.
   const isLeavingLocalCluster =
-    (localParameter ?? lost)?.primaryRegion === here &&
+    (localParameter ?? lostValue)?.primaryRegion === localRegion &&
     confirmed !== undefined &&
-    confirmed.primaryRegion !== here &&
+    confirmed.primaryRegion !== localRegion &&
     !isClusterAbsent(cluster) &&
     valueOrUndefined(cluster)?.status !== 'deleting';
   return {
@@ -64,9 +64,9 @@ export const planParameter = (observation: CacheObservation): ParameterPlan => {
     ...(confirmed &&
       recordedValue.outcome === 'answered' &&
       isDifferentValue(recordedValue.value, confirmed) && { note: confirmed }),
-    ...(confirmed?.primaryRegion === here && detectUnreportedCutover(confirmed, observation)),
+    ...(confirmed?.primaryRegion === localRegion && detectUnreportedCutover(confirmed, observation)),
     ...(suspectParameter && {
-      unconfirmed: { suspectParameter, believed: trustedParameter && getPublishedCluster(cache, trustedParameter) },
+      unconfirmed: { suspectParameter, trusted: trustedParameter && getPublishedCluster(cache, trustedParameter) },
     }),
   };
 };
@@ -75,11 +75,11 @@ export const planParameter = (observation: CacheObservation): ParameterPlan => {
  * Whether this Region assumes that its own cluster is the active one. The plan then needs any evidence of a cutover.
  */
 export const assumesLocalClusterActive = (observation: CacheObservation): boolean =>
-  (getParameterToPublish(observation) ?? observation.lost)?.primaryRegion === observation.here;
+  (getParameterToPublish(observation) ?? observation.lostValue)?.primaryRegion === observation.localRegion;
 
 const detectUnreportedCutover = (
   confirmed: PublishedEndpoint,
-  { cache, noted: recordedValue }: CacheObservation,
+  { cache, recorded: recordedValue }: CacheObservation,
 ): Pick<ParameterPlan, 'previousCluster'> => {
   const lastPublished = valueOrUndefined(recordedValue);
   const from = lastPublished && getPublishedCluster(cache, lastPublished);
@@ -95,17 +95,18 @@ const isDifferentValue = (previous: PublishedEndpoint | undefined, value: Publis
  * endpoints and an epoch higher than any edited value. If no Region has a parameter, the home Region publishes first.
  */
 const getParameterToPublish = (observation: CacheObservation): PublishedEndpoint | undefined => {
-  const { here, cache, evaluations, noted: recordedValue, cutoverHistory, removedSpare, now } = observation;
-  const { id, member: cluster, isUndetermined } = observation.own;
+  const { localRegion, cache, evaluations, recorded: recordedValue, cutoverHistory, removedSpare, now } = observation;
+  const { id, member: cluster, isUndetermined } = observation.localCluster;
   const member = valueOrUndefined(cluster);
   const trustedParameter = findTrustedParameter(evaluations);
-  const localParameter = evaluations.find(({ region }) => region === here);
+  const localParameter = evaluations.find(({ region }) => region === localRegion);
   const current = trustedParameter ?? localParameter;
   // The other Region may have restored the cache, so a refuted value is overruled only if it is a copy or did not
   // replace a cutover.
   const isContested = evaluations
     .filter(
-      (evaluation) => evaluation.parameter.primaryRegion !== here && hasHigherEpoch(evaluation, current?.parameter),
+      (evaluation) =>
+        evaluation.parameter.primaryRegion !== localRegion && hasHigherEpoch(evaluation, current?.parameter),
     )
     .some(
       (evaluation) =>
@@ -115,14 +116,14 @@ const getParameterToPublish = (observation: CacheObservation): PublishedEndpoint
   const wasOtherRegionActive =
     !trustedParameter &&
     localParameter !== undefined &&
-    (valueOrUndefined(recordedValue)?.primaryRegion ?? here) !== here;
+    (valueOrUndefined(recordedValue)?.primaryRegion ?? localRegion) !== localRegion;
   // A gap in the journal or the configuration must not move clients either.
   const mayUseSpare = isUndetermined || removedSpare !== undefined;
   const isLocal =
     !isContested &&
     !wasOtherRegionActive &&
     !mayUseSpare &&
-    (current?.parameter.primaryRegion ?? (evaluations.length === 0 && cache.home)) === here;
+    (current?.parameter.primaryRegion ?? (evaluations.length === 0 && cache.home)) === localRegion;
   // A Global Datastore member is published as part of its datastore. Only its backups are handled here.
   if (isLocal && member && isUsableStatus(member.status) && member.globalReplicationGroupId === undefined)
     return buildLocalParameter(observation, {
@@ -130,7 +131,7 @@ const getParameterToPublish = (observation: CacheObservation): PublishedEndpoint
       member,
       now,
       floor: cutoverHistory?.epoch,
-      believed: trustedParameter?.parameter,
+      trusted: trustedParameter?.parameter,
     });
   return trustedParameter?.verdict === 'confirmed' &&
     !(localParameter && hasHigherEpoch(localParameter, trustedParameter.parameter))
@@ -144,9 +145,9 @@ const getParameterToPublish = (observation: CacheObservation): PublishedEndpoint
  */
 const findSuspectParameter = (
   evaluations: readonly EvaluatedParameter[],
-  { here, confirmed }: { readonly here: Region; readonly confirmed: PublishedEndpoint | undefined },
+  { localRegion, confirmed }: { readonly localRegion: Region; readonly confirmed: PublishedEndpoint | undefined },
 ): SuspectParameter | undefined => {
-  const localParameter = evaluations.find(({ region }) => region === here);
+  const localParameter = evaluations.find(({ region }) => region === localRegion);
   return evaluations
     .filter((evaluation): evaluation is SuspectParameter => evaluation.verdict !== 'confirmed')
     .find((evaluation) =>

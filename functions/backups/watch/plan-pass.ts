@@ -17,7 +17,7 @@ export interface PassPlan {
   /** The output of `WatchCaches`. Operators search the logs for these values. */
   readonly outcome: 'served' | 'not-served' | 'unknown' | 'unconfirmed' | 'nothing to publish';
   /** The active cluster, if the test write is meaningful for it. */
-  readonly checked?: Cluster;
+  readonly checkedCluster?: Cluster;
   /** Set if the DNS record must be pointed to this Region's cluster. `isNews` means that the update is paged. */
   readonly record?: {
     readonly name: string;
@@ -32,16 +32,23 @@ export interface PassPlan {
   readonly isServing: boolean;
 }
 
-export const planPass = ({ here, cache, parameter, confirmed, unconfirmed, availability }: CachePass): PassPlan => {
+export const planPass = ({
+  localRegion,
+  cache,
+  parameter,
+  confirmed,
+  unconfirmed,
+  availability,
+}: CachePass): PassPlan => {
   // A write through a wrong parameter says nothing about the cache, and is not a reason to restore it.
-  if (!parameter || !availability || unconfirmed?.suspectParameter.region === here)
+  if (!parameter || !availability || unconfirmed?.suspectParameter.region === localRegion)
     return { outcome: parameter ? 'unconfirmed' : 'nothing to publish', isInUse: false, isServing: false };
   const { state } = availability;
-  const isInUse = parameter.primaryRegion === here;
+  const isInUse = parameter.primaryRegion === localRegion;
   const isConfirmedLocal = isInUse && !unconfirmed;
   return {
     outcome: state === 'unserved' ? 'not-served' : state,
-    checked: getPublishedCluster(cache, parameter),
+    checkedCluster: getPublishedCluster(cache, parameter),
     ...(isConfirmedLocal && confirmed && planDnsUpdate(confirmed, availability)),
     isInUse,
     isServing: isConfirmedLocal && state === 'served',
@@ -65,7 +72,7 @@ export interface DnsSyncResult {
   readonly hasFollowed?: true;
   readonly failure?: unknown;
   /** The evidence that the other Region has taken over the clients, although its parameter cannot be read. */
-  readonly replaced?: string;
+  readonly takeoverEvidence?: string;
 }
 
 /** Adjusts the availability, because the name was resolved before the DNS record was changed. */

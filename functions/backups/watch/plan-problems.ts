@@ -16,7 +16,7 @@ import type { CachePass, DnsSyncResult, PassPlan } from './plan-pass.ts';
 
 /** Everything that a pass has found, planned and done. */
 export interface CompletedCachePass extends CachePass, Pick<PassPlan, 'isInUse' | 'isServing'> {
-  readonly followed: DnsSyncResult;
+  readonly dnsSync: DnsSyncResult;
 }
 
 /** Within this time, the other Region repairs what it can and a failed call is retried. */
@@ -24,45 +24,45 @@ const repairWindowMs = 3 * minuteMs;
 
 /** Lists the problems that a pass has found, apart from an outage. */
 export const listCacheProblems = (pass: CompletedCachePass): readonly Problem[] => {
-  const { here, cache, unconfirmed, unpublished, followed, published, availability, isInUse, isServing } = pass;
+  const { localRegion, cache, unconfirmed, unpublished, dnsSync, published, availability, isInUse, isServing } = pass;
   const problems: Problem[] = [];
   const removedSpareId = getRemovedSpare(pass);
   const suspectDetail = unconfirmed
     ? describeSuspectParameter(unconfirmed.suspectParameter)
-    : (unpublished ?? followed.replaced);
+    : (unpublished ?? dnsSync.takeoverEvidence);
   const unconfirmedDetail =
     removedSpareId === undefined
       ? suspectDetail
       : `clients use ${removedSpareId}, which is no longer in the configuration`;
   if (unconfirmedDetail) problems.push({ reason: 'Unconfirmed', detail: unconfirmedDetail, afterMs: repairWindowMs });
-  if (followed.failure !== undefined)
-    problems.push({ reason: 'RecordNotChanged', detail: describeError(followed.failure), afterMs: transientMs });
+  if (dnsSync.failure !== undefined)
+    problems.push({ reason: 'RecordNotChanged', detail: describeError(dnsSync.failure), afterMs: transientMs });
   if (isInUse && availability?.isAuthRejected) {
-    const todo =
+    const action =
       'Fix the secret or the command permissions of its user. Until then, an outage of this cache may go undetected.';
-    problems.push({ reason: 'PrimaryOutOfReach', detail: availability.detail, todo, afterMs: transientMs });
+    problems.push({ reason: 'PrimaryOutOfReach', detail: availability.detail, action, afterMs: transientMs });
   }
   // An unreachable recovery Region cannot report that it is down, so this Region reports it.
-  const recoveryRegion = getRecoveryRegion(cache, here);
+  const recoveryRegion = getRecoveryRegion(cache, localRegion);
   if (isServing && cache.restore[recoveryRegion] && published.get(recoveryRegion)?.outcome === 'dark') {
-    const detail = `Parameter Store in ${recoveryRegion} is not responding to ${here}, and a restore in that Region depends on it`;
-    const todo = `Check the AWS Health Dashboard for ${recoveryRegion}. Until it recovers, no backup can be restored there.`;
-    problems.push({ reason: 'StandbyAway', of: recoveryRegion, detail, todo });
+    const detail = `Parameter Store in ${recoveryRegion} is not responding to ${localRegion}, and a restore in that Region depends on it`;
+    const action = `Check the AWS Health Dashboard for ${recoveryRegion}. Until it recovers, no backup can be restored there.`;
+    problems.push({ reason: 'StandbyAway', of: recoveryRegion, detail, action });
   }
   return problems;
 };
 
 /** Returns the edits that a pass found in this Region's parameters, whether or not it could repair them. */
 export const findParameterEdits = ({
-  here,
+  localRegion,
   name,
   stored,
   evaluations,
-  noted,
+  recorded,
   copies,
 }: CompletedCachePass): ParameterEdits => {
-  const isRefuted = evaluations.some(({ region, verdict }) => region === here && verdict === 'refuted');
-  const lastPublished = valueOrUndefined(noted);
+  const isRefuted = evaluations.some(({ region, verdict }) => region === localRegion && verdict === 'refuted');
+  const lastPublished = valueOrUndefined(recorded);
   // The last confirmed value's endpoints were real, although they may have changed since or their cluster may have been
   // deleted.
   const wasConfirmed = (localValue: PublishedEndpoint): boolean =>
@@ -70,7 +70,7 @@ export const findParameterEdits = ({
   const isInvalidValue = (localValue: PublishedEndpoint): boolean =>
     (isRefuted && !wasConfirmed(localValue)) ||
     hasForeignHost(localValue, lastPublished && getTargetHost(lastPublished));
-  return { endpoint: describeEndpointEdit(name, stored.get(here), isInvalidValue), plain: copies.edit };
+  return { endpoint: describeEndpointEdit(name, stored.get(localRegion), isInvalidValue), plain: copies.manualEdit };
 };
 
 /** Returns the spare that was removed from the configuration, until a parameter is confirmed again. */
@@ -82,13 +82,13 @@ export const getRemovedSpare = ({ removedSpare, confirmed }: CompletedCachePass)
  * unreadable may still be wrong.
  */
 export const hasUnconfirmedParameter = (
-  { unconfirmed, followed, published, isServing }: CompletedCachePass,
+  { unconfirmed, dnsSync, published, isServing }: CompletedCachePass,
   state?: ReconcileMemory,
 ): boolean => {
   const hasUnreadableParameter = isServing && [...published.values()].some(({ outcome }) => outcome !== 'answered');
   return (
     unconfirmed !== undefined ||
-    followed.replaced !== undefined ||
+    dnsSync.takeoverEvidence !== undefined ||
     (hasUnreadableParameter && getLastPagedAt(state, 'Unconfirmed') !== undefined)
   );
 };

@@ -7,9 +7,9 @@ import { describeCommandFailure } from '../../shared/redis-errors.ts';
 import { isClusterAbsent } from '../parameter/trust.ts';
 
 interface CacheReadings {
-  readonly here: Region;
+  readonly localRegion: Region;
   /** The published cluster's Region. */
-  readonly there: Region;
+  readonly publishedRegion: Region;
   readonly write: TestWrite | undefined;
   readonly member: CallResult<MemberView>;
 }
@@ -19,17 +19,22 @@ interface CacheReadings {
  * Pure.
  */
 export const getCacheSignals = (readings: CacheReadings): AvailabilitySignals => {
-  const { here, there: clusterRegion, write, member } = readings;
-  const api = member.outcome === 'dark' && clusterRegion !== here ? 'darkHere' : undefined;
+  const { localRegion, publishedRegion: clusterRegion, write, member } = readings;
+  const api = member.outcome === 'dark' && clusterRegion !== localRegion ? 'darkHere' : undefined;
   return {
-    here,
+    localRegion,
     primary: clusterRegion,
     write: classifyTestWrite(write, clusterRegion) ?? classifyFailure(readings),
     api,
   };
 };
 
-const classifyFailure = ({ here, there: clusterRegion, write, member }: CacheReadings): TestWriteSignal | undefined => {
+const classifyFailure = ({
+  localRegion,
+  publishedRegion: clusterRegion,
+  write,
+  member,
+}: CacheReadings): TestWriteSignal | undefined => {
   // Only this error proves that the cluster does not exist. A Region that throttles or denies the call may still be
   // serving clients.
   if (isClusterAbsent(member))
@@ -38,13 +43,13 @@ const classifyFailure = ({ here, there: clusterRegion, write, member }: CacheRea
   const failure = describeCommandFailure(write);
   // An unresponsive API is stronger evidence than an unresponsive function.
   if (write.reach === 'unknown')
-    return member.outcome === 'dark' && clusterRegion !== here
+    return member.outcome === 'dark' && clusterRegion !== localRegion
       ? undefined
       : { outcome: 'inconclusive', detail: failure };
   const detail = `a write ${write.delegatedTo ? `in ${clusterRegion} itself` : `to ${clusterRegion}`} failed: ${failure}`;
   // The orchestrator's credentials were rejected, or its function was too slow. Neither shows what clients can do.
   if (write.refusal !== undefined || write.cutShort === 'working') return { outcome: 'inconclusive', detail };
   // The cache's own Region treats this evidence as an outage, so a write that was delegated to it counts here too.
-  if (clusterRegion === here || write.delegatedTo) return { outcome: 'refused', detail };
+  if (clusterRegion === localRegion || write.delegatedTo) return { outcome: 'refused', detail };
   return { outcome: isPrimaryUnreachableFromHere(write) ? 'cutOff' : 'inconclusive', detail };
 };

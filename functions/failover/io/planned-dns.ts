@@ -17,19 +17,19 @@ import { buildPlannedParameter } from '../dry-run.ts';
  */
 export const readPlannedDns = (ports: Pick<Ports, 'records'>, observation: Observation): Promise<PlannedDns> =>
   attempt(async () => {
-    const { datastore, memory: state } = observation;
+    const { datastore, state } = observation;
     const localMember = valueOrUndefined(observation.member);
-    if (datastore.dns === 'none' || !localMember) return { target: undefined, obstacle: undefined };
+    if (datastore.dns === 'none' || !localMember) return { target: undefined, blocker: undefined };
     const knownHosts = [...listPublishedHosts(observation), ...(state?.knownHosts ?? [])];
     const dnsRecord = await readDnsRecord(ports, {
       datastore,
       parameter: buildPlannedParameter(observation, { member: localMember }),
-      known: knownHosts,
+      knownHosts,
     });
-    if (dnsRecord?.change.kind === 'superseded') return { target: dnsRecord.target, obstacle: dnsRecord.change.detail };
+    if (dnsRecord?.change.kind === 'superseded') return { target: dnsRecord.target, blocker: dnsRecord.change.detail };
     return {
       target: dnsRecord?.target,
-      obstacle: dnsRecord && (await findRecordChangeBlocker(ports, { datastore }, dnsRecord)),
+      blocker: dnsRecord && (await findRecordChangeBlocker(ports, { datastore }, dnsRecord)),
     };
   });
 
@@ -40,7 +40,7 @@ export const readDnsBlocker = async (
   ports: TakeoverRegionPorts,
   { observation, planned: plannedRead }: { readonly observation: Observation; readonly planned: Promise<PlannedDns> },
 ): Promise<string | undefined> => {
-  const { here, datastore, member, touch } = observation;
+  const { localRegion, datastore, member, touchResult } = observation;
   const { dns } = datastore;
   const endpoint = listEndpointHosts(valueOrUndefined(member) ?? {}).at(-1);
   if (dns === 'none' || endpoint === undefined) return undefined;
@@ -48,14 +48,14 @@ export const readDnsBlocker = async (
     plannedRead,
     dns.takeover && readTakeoverRegion(ports, observation, dns.takeover.region),
   ]);
-  const lookups = valueOrUndefined(touch)?.names ?? [];
+  const lookups = valueOrUndefined(touchResult)?.names ?? [];
   return findDnsBlocker({
-    here,
+    localRegion,
     dns,
     endpoint: normalizeHost(endpoint),
     resolved: lookups,
     record,
-    refuge: takeoverRegion,
+    takeoverRegion,
   });
 };
 
@@ -69,8 +69,8 @@ const readTakeoverRegion = async (
   takeoverRegion: Region,
 ): Promise<TakeoverRegionState> => {
   const { clock, functions, parameters } = ports;
-  const { here, name, datastore } = observation;
-  if (takeoverRegion === here) {
+  const { localRegion, name, datastore } = observation;
+  if (takeoverRegion === localRegion) {
     const value = await checkTakeover({ functions }, { observation });
     return { effectiveAutomation: getObservedAutomation(observation), findings: { outcome: 'answered', value } };
   }

@@ -41,8 +41,8 @@ interface PromotionDecision {
  */
 export const promoteOnce = async (ports: PromotionPorts, decision: PromotionDecision): Promise<Intent> => {
   const { kind, owner, observation, evidence, approval, fence } = decision;
-  const { here, name } = observation;
-  const from = evidence.roles.primary ?? here;
+  const { localRegion, name } = observation;
+  const from = evidence.roles.primary ?? localRegion;
   if (!(await lockExclusively(ports, decision))) throw new ClaimLost(`another run took over ${name}`);
   if (kind !== 'adopt') {
     throwIfSeparating(decision, ports.clock.now());
@@ -86,7 +86,7 @@ const lockExclusively = (
   if (!approval || !currentLock?.yielding || currentLock.owner === owner)
     return journal.setPreemptible(name, owner, false);
   const lock = createLock(owner, clock.now());
-  return journal.claim(name, { claim: lock, from: currentLock });
+  return journal.acquireLock(name, { lock, from: currentLock });
 };
 
 /**
@@ -96,13 +96,13 @@ const lockExclusively = (
  * until the cluster has left.
  */
 const throwIfSeparating = (
-  { observation: { here, incident }, evidence: { change } }: PromotionDecision,
+  { observation: { localRegion, incident }, evidence: { change } }: PromotionDecision,
   now: Date,
 ): void => {
   const { intent } = incident;
-  if (change && isSeparating(intent, now.getTime()) && intent.to === here)
+  if (change && isSeparating(intent, now.getTime()) && intent.to === localRegion)
     throw new PlanChanged(
-      `${here} may be leaving its Global Datastore: the separation was requested at ${formatTime(intent.separateCalledAt)}, and no run will promote it for an hour after that`,
+      `${localRegion} may be leaving its Global Datastore: the separation was requested at ${formatTime(intent.separateCalledAt)}, and no run will promote it for an hour after that`,
     );
 };
 
@@ -112,13 +112,13 @@ const throwIfSeparating = (
  */
 const callOnce = async (
   { topology, journal, clock }: PromotionPorts,
-  { observation: { here, name, datastore }, epoch }: { observation: Observation; epoch: Epoch },
+  { observation: { localRegion, name, datastore }, epoch }: { observation: Observation; epoch: Epoch },
 ): Promise<void> => {
   const { globalReplicationGroupId, replicationGroups } = datastore;
   try {
     await topology.promote({
       globalReplicationGroupId,
-      replicationGroupId: getReplicationGroupId({ replicationGroups }, here),
+      replicationGroupId: getReplicationGroupId({ replicationGroups }, localRegion),
     });
   } catch (error) {
     if (!(error instanceof Error) || !isRejectedCall({ Error: error.name })) throw error;

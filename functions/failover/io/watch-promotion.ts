@@ -12,7 +12,7 @@ type WatchPromotionPorts = Pick<Ports, 'clock' | 'functions' | 'secrets' | 'topo
 interface PromotionWatch {
   readonly subject: DatastoreContext;
   readonly intent: Intent;
-  readonly isOver: (observation: PromotionObservation) => boolean;
+  readonly isFinished: (observation: PromotionObservation) => boolean;
 }
 
 /**
@@ -25,7 +25,7 @@ const pollTimings = { failover: { stepMs: 4000, writeMs: 500 }, switchover: { st
 const switchoverReadMs = 500;
 
 /**
- * Polls the result of a recorded call until `isOver`, or for a few seconds. The cache is polled frequently, because
+ * Polls the result of a recorded call until `isFinished`, or for a few seconds. The cache is polled frequently, because
  * clients are waiting. The ElastiCache API is read once, and again only when the cache accepts writes, because many
  * datastores share its rate limit.
  */
@@ -34,7 +34,7 @@ export const watchPromotion = async (
   watch: PromotionWatch,
 ): Promise<PromotionObservation> => {
   const { clock } = ports;
-  const { subject: context, intent, isOver } = watch;
+  const { subject: context, intent, isFinished } = watch;
   const isSwitchover = intent.kind === 'switchover';
   const { stepMs, writeMs } = pollTimings[isSwitchover ? 'switchover' : 'failover'];
   const readMs = isSwitchover ? switchoverReadMs : context.datastore.policy.poll * 1000;
@@ -47,14 +47,14 @@ export const watchPromotion = async (
   };
   for (;;) {
     const observation = await observe(ports, watch);
-    if (isOver(observation)) return observation;
+    if (isFinished(observation)) return observation;
     const { member } = observation;
     if (acceptsWrites(observation) || member.outcome !== 'answered') {
       if (!(await pause(readMs))) return observation;
       continue;
     }
     do if (!(await pause(writeMs))) return observation;
-    while (!acceptsWrites({ member, touch: await sendTestWrite(ports, context, member) }));
+    while (!acceptsWrites({ member, touchResult: await sendTestWrite(ports, context, member) }));
   }
 };
 
@@ -63,19 +63,19 @@ const observe = async (
   ports: WatchPromotionPorts,
   { subject: context, intent }: PromotionWatch,
 ): Promise<PromotionObservation> => {
-  const { here, datastore } = context;
-  const memberRead = ports.topology.readMember(here, getReplicationGroupId(datastore, here));
-  const [group, member, touch] = await Promise.all([
-    ports.topology.readGroup(here, datastore.globalReplicationGroupId),
+  const { localRegion, datastore } = context;
+  const memberRead = ports.topology.readMember(localRegion, getReplicationGroupId(datastore, localRegion));
+  const [group, member, touchResult] = await Promise.all([
+    ports.topology.readGroup(localRegion, datastore.globalReplicationGroupId),
     memberRead,
     memberRead.then((read) => sendTestWrite(ports, context, read)),
   ]);
-  return { intent, group, member, touch, readAt: ports.clock.now().getTime() };
+  return { intent, group, member, touchResult, readAt: ports.clock.now().getTime() };
 };
 
 const sendTestWrite = (
   ports: WatchPromotionPorts,
   context: DatastoreContext,
   member: CallResult<MemberView>,
-): Promise<PromotionObservation['touch']> =>
+): Promise<PromotionObservation['touchResult']> =>
   touchCaches(ports, { ...context, member: valueOrUndefined(member), canary: true });

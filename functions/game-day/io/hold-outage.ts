@@ -54,7 +54,7 @@ export const beginOutage = async (
   const marker = `${context.day.execution.id}/${clock.now().getTime()}`;
   const raisedFence = await raiseFence(ports, { observation: context, mark: marker });
   const pausedUntil = getSecondaryLeaseEnd(raisedFence);
-  const fenceRequest = { region: context.here, at: endpoints.copy.at, mark: marker, until: pausedUntil };
+  const fenceRequest = { region: context.localRegion, at: endpoints.copy.at, mark: marker, until: pausedUntil };
   const result = await invokeFence(ports, context, { ...fenceRequest, act: 'hold' });
   const holdFailure = findHoldFailure(result, endpoints.copy.shards);
   const startHold = (fence: Fence, detail: string | undefined): Promise<SimulatedOutage> => {
@@ -92,7 +92,7 @@ export const continueOutage = async (
     withReadTimeout(ports, () => readSwitch(ports, context)),
     isDrained(previousOutage, readStartedAt) ? withReadTimeout(ports, () => readStatus(ports, context)) : undefined,
     withReadTimeout(ports, async () =>
-      previousOutage.call?.publishedAt ? ports.rehearsal.endOf(previousOutage.call.execution) : undefined,
+      previousOutage.call?.publishedAt ? ports.rehearsal.getResult(previousOutage.call.execution) : undefined,
     ),
   ]);
   const limitSeconds = getOutageLimit(datastore);
@@ -154,17 +154,14 @@ const renewIfNeeded = async (ports: OutagePorts, context: DatastoreContext, outa
   return applyRenewal(outage.fence, { outcome: 'unknown', detail: 'not renewed' }, { now, until: outage.fence.until });
 };
 
-const readSwitch = async (
-  { clock, parameters }: OutagePorts,
-  { here: localRegion, name, datastore }: DatastoreContext,
-) => {
+const readSwitch = async ({ clock, parameters }: OutagePorts, { localRegion, name, datastore }: DatastoreContext) => {
   const updatedOutage = await parameters.readSwitch(localRegion, name);
   return getEffectiveAutomation(datastore.policy.automation, { read: updatedOutage, now: clock.now() }).automation;
 };
 
 const readStatus = async (
   { topology }: OutagePorts,
-  { here: localRegion, datastore }: DatastoreContext,
+  { localRegion, datastore }: DatastoreContext,
 ): Promise<string | undefined> =>
   valueOrUndefined(await topology.readGroup(localRegion, datastore.globalReplicationGroupId))?.status;
 
@@ -176,7 +173,7 @@ const updateSecondary = async (
   const { fence, secondary } = outage;
   const action = getSecondaryAction(outage, ports.clock.now().getTime());
   const fenceRequest = {
-    region: context.here,
+    region: context.localRegion,
     at: secondary.at,
     act: action,
     mark: fence.mark,

@@ -21,7 +21,7 @@ interface MoveInput {
   readonly from: Region;
   readonly to: Region;
   /** The result of this step's previous call. */
-  readonly before: GameDayMove | undefined;
+  readonly previous: GameDayMove | undefined;
 }
 
 /**
@@ -30,20 +30,20 @@ interface MoveInput {
  */
 export const movePrimary = async (ports: MovePorts, moveInput: MoveInput): Promise<GameDayMove> => {
   const { clock, rehearsal } = ports;
-  const { day, from, to, before: previousMove } = moveInput;
+  const { day, from, to, previous: previousMove } = moveInput;
   if (clock.now().getTime() > Date.parse(day.endsAt))
     return {
       ...(previousMove ?? { execution: '', attempt: 0 }),
       isOver: true,
       detail: `the game day reached its time limit at ${formatTime(day.endsAt)}`,
     };
-  const runResult = previousMove?.execution ? await rehearsal.endOf(previousMove.execution) : undefined;
+  const runResult = previousMove?.execution ? await rehearsal.getResult(previousMove.execution) : undefined;
   if (previousMove?.execution && !runResult) return previousMove;
   const attempt = (previousMove?.attempt ?? 0) + 1;
   const move =
     previousMove &&
     runResult &&
-    evaluateMove(parseOutcome(runResult.output), { before: previousMove, ...(await readContext(ports, moveInput)) });
+    evaluateMove(parseOutcome(runResult.output), { previous: previousMove, ...(await readContext(ports, moveInput)) });
   if (move?.isOver) return move;
   const input = {
     datastore: day.datastore,
@@ -82,5 +82,5 @@ const readContext = async (
     read,
     now: ports.clock.now(),
   });
-  return { automation, isUnmoved: valueOrUndefined(published)?.primaryRegion === from };
+  return { automation, isStandbyStillPublished: valueOrUndefined(published)?.primaryRegion === from };
 };

@@ -54,18 +54,18 @@ export interface ObservationScope extends DatastoreContext {
  */
 export const observeDatastore = async (ports: EvidencePorts, scope: ObservationScope): Promise<Observation> => {
   const { topology, parameters, journal, monitoring, clock } = ports;
-  const { here, name, datastore, purpose } = scope;
+  const { localRegion, name, datastore, purpose } = scope;
   const readFrom = clock.now().getTime();
   const members = Object.keys(datastore.replicationGroups);
-  const member = topology.readMember(here, getReplicationGroupId(datastore, here));
+  const member = topology.readMember(localRegion, getReplicationGroupId(datastore, localRegion));
   const readGroup = (region: Region) => topology.readGroup(region, datastore.globalReplicationGroupId);
   const readRemoteGroup = (region: Region) =>
     scope.isPlanned ? retryReadWhileThrottled(ports, () => readGroup(region)) : readGroup(region);
-  const localGroup = readGroup(here);
-  const localParameter = readRegionParameter(ports, { region: here, name });
+  const localGroup = readGroup(localRegion);
+  const localParameter = readRegionParameter(ports, { region: localRegion, name });
   const checkedParameter = localParameter.then((result) => {
     const parameter = valueOrUndefined(result);
-    const publishedMember = parameter?.primaryRegion === here ? member : undefined;
+    const publishedMember = parameter?.primaryRegion === localRegion ? member : undefined;
     return parameter && verifyPublishedParameter(ports, { name, datastore, parameter, member: publishedMember });
   });
 
@@ -83,7 +83,7 @@ export const observeDatastore = async (ports: EvidencePorts, scope: ObservationS
     switchRead,
     acknowledged,
   ] = await Promise.all([
-    readByRegion(members, (region) => (region === here ? localGroup : readRemoteGroup(region))),
+    readByRegion(members, (region) => (region === localRegion ? localGroup : readRemoteGroup(region))),
     member,
     purpose === 'outage' ? queryOutsideObservers(ports, scope) : undefined,
     readPublished(ports, scope, localParameter),
@@ -91,26 +91,26 @@ export const observeDatastore = async (ports: EvidencePorts, scope: ObservationS
     journal.readProbe(name),
     purpose === 'publication' ? undefined : journal.readReconcile(name),
     incidentRead,
-    parameters.readSwitch(here, name),
+    parameters.readSwitch(localRegion, name),
     // Read together with each Region's endpoint parameter, so that a Region that is down costs no extra time.
     readByRegion(members, (region) => parameters.readAcknowledgement(region, name)),
   ]);
   const { groups, ahead } = correctRoles(
-    { here, groups: views, member: local, touch: touchResult, incident },
+    { localRegion, groups: views, member: local, touchResult, incident },
     clock.now(),
   );
   const areOffsetsKnown =
     valueOrUndefined(touchResult)?.local?.shards.every((shard) => isOffsetKnown(shard, probe)) ?? false;
   const nodes = valueOrUndefined(local)?.nodes ?? [];
   const replicationLag = areOffsetsKnown || nodes.length === 0 ? undefined : await monitoring.readReplicationLag(nodes);
-  const facts = { datastore, probe, touch: touchResult, replicationLag, readFrom, readAt: clock.now().getTime() };
-  const isStandby = findLocalMember(valueOrUndefined(groups.get(here)), scope)?.role === 'SECONDARY';
+  const facts = { datastore, probe, touchResult, replicationLag, readFrom, readAt: clock.now().getTime() };
+  const isStandby = findLocalMember(valueOrUndefined(groups.get(localRegion)), scope)?.role === 'SECONDARY';
   const observers =
     outsideObservations ??
     (isStandby && hasReplicationStopped(facts) ? await queryOutsideObservers(ports, scope) : undefined);
   const separatedMembers =
-    purpose === 'publication' && (await readSeparatedMembers(ports, { here, datastore, published }));
-  const epochs = { here, published, recordEpoch: getDnsEpoch(touchResult, datastore) };
+    purpose === 'publication' && (await readSeparatedMembers(ports, { localRegion, datastore, published }));
+  const epochs = { localRegion, published, recordEpoch: getDnsEpoch(touchResult, datastore) };
   // The journal and the parameters are read concurrently, so an epoch may have been accepted and published in between.
   // Only a second read of the journal can rule that out.
   const isJournalBehind = findEpochMissingFromJournal({ ...epochs, incident }) !== undefined;
@@ -120,7 +120,7 @@ export const observeDatastore = async (ports: EvidencePorts, scope: ObservationS
   const observation: Observation = {
     readFrom,
     readAt: readAt.getTime(),
-    here,
+    localRegion,
     name,
     datastore,
     groups,
@@ -128,9 +128,9 @@ export const observeDatastore = async (ports: EvidencePorts, scope: ObservationS
     member: local,
     ...(separatedMembers && { separatedMembers }),
     ...(observers ?? { witness: new Map(), clientAlarms: [] }),
-    touch: touchResult,
+    touchResult,
     probe,
-    memory: reconcileState,
+    state: reconcileState,
     published,
     localParameter: await checkedParameter,
     recordEpoch: epochs.recordEpoch,
@@ -147,12 +147,13 @@ export const observeDatastore = async (ports: EvidencePorts, scope: ObservationS
 
 /** Returns the views with this Region as PRIMARY, if its cache is ahead of the API. */
 const correctRoles = (
-  read: Pick<Observation, 'here' | 'groups' | 'member' | 'touch' | 'incident'>,
+  read: Pick<Observation, 'localRegion' | 'groups' | 'member' | 'touchResult' | 'incident'>,
   now: Date,
 ): Pick<Observation, 'groups' | 'ahead'> => {
   const intent = getLatestIntent(read.incident);
   const context = { intent, acceptsWrites: acceptsWrites(read), now: now.getTime() };
-  if (!intent || !isAheadOfApi(valueOrUndefined(read.groups.get(read.here)), context)) return { groups: read.groups };
+  if (!intent || !isAheadOfApi(valueOrUndefined(read.groups.get(read.localRegion)), context))
+    return { groups: read.groups };
   return {
     groups: new Map([...read.groups].map(([region, group]) => [region, withActualRoles(group, context)])),
     ahead: { from: intent.from, aheadAt: intent.aheadAt ?? now.toISOString() },
@@ -164,9 +165,14 @@ const hasReplicationStopped = (
 ): boolean => computeBadSince(facts, undefined) !== undefined || assessReplication(facts).verdict === 'stopped';
 
 /** Queries the observers outside this Region's network: the witness and the client alarms. */
-const queryOutsideObservers = async (ports: EvidencePorts, { here, datastore, witnessRegion }: ObservationScope) => {
+const queryOutsideObservers = async (
+  ports: EvidencePorts,
+  { localRegion, datastore, witnessRegion }: ObservationScope,
+) => {
   const hasWitness = witnessRegion !== undefined;
-  const otherRegions = hasWitness ? Object.keys(datastore.replicationGroups).filter((region) => region !== here) : [];
+  const otherRegions = hasWitness
+    ? Object.keys(datastore.replicationGroups).filter((region) => region !== localRegion)
+    : [];
   const [witness, clientAlarms] = await Promise.all([
     readByRegion(otherRegions, (region) =>
       attemptOrUnknown(() =>
@@ -188,29 +194,30 @@ interface LocalReads {
 /** Reads this Region's cache, and writes through the locally published primary endpoint as clients do. */
 const checkCaches = async (
   ports: EvidencePorts,
-  { here, name, datastore, purpose }: ObservationScope,
+  { localRegion, name, datastore, purpose }: ObservationScope,
   local: LocalReads,
 ): Promise<CallResult<TouchResponse>> => {
   const resolve = listNamesToResolve(datastore);
   if (purpose === 'dns')
-    return attemptOrUnknown(() => ports.functions.touch(name, { datastore: name, resolve: [...(resolve ?? [])] }));
+    return attemptOrUnknown(() => ports.functions.touchCache(name, { datastore: name, resolve: [...(resolve ?? [])] }));
   const [member, group, parameter] = await Promise.all([local.member, local.localGroup, local.parameter]);
   const view = valueOrUndefined(group);
   const localMember = valueOrUndefined(member);
   const isPrimary =
-    (view !== undefined && getSinglePrimary(view) === here) || (localMember !== undefined && isStandalone(localMember));
+    (view !== undefined && getSinglePrimary(view) === localRegion) ||
+    (localMember !== undefined && isStandalone(localMember));
   const mayBeAhead =
     view?.status === 'modifying' &&
     mayViewBeLagging(view, getLatestIntent(await local.incident), ports.clock.now().getTime());
   const canary = (purpose === 'publication' && isPrimary) || mayBeAhead;
   return touchCaches(ports, {
-    here,
+    localRegion,
     name,
     datastore,
     member: valueOrUndefined(member),
     canary,
     // The canary goes to the same primary, so a second write is not needed.
-    parameter: canary && purpose === 'publication' && parameter?.primaryRegion === here ? undefined : parameter,
+    parameter: canary && purpose === 'publication' && parameter?.primaryRegion === localRegion ? undefined : parameter,
     resolve,
   });
 };
@@ -230,7 +237,7 @@ export const observeOutage = (
   { datastore: name, trigger }: Pick<Run, 'datastore' | 'trigger'>,
 ): Promise<Observation> =>
   observeDatastore(ports, {
-    here: region,
+    localRegion: region,
     name,
     datastore: getDatastore(config, name),
     witnessRegion: config.witness,

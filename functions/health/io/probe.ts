@@ -33,7 +33,7 @@ export type ProbeTarget = DatastoreContext & Pick<Config, 'fewerWakes'>;
 /** The result of a check, for a caller that may need to start a run. */
 interface CheckResult {
   /** The start of the current series of consecutive failed checks. Undefined if there is none. */
-  readonly badSince: number | undefined;
+  readonly failingSince: number | undefined;
   /** The published primary could not be reached, although it responded to the previous check's test write. */
   readonly isCutOff: boolean;
 }
@@ -50,36 +50,36 @@ export const checkOnce = async (
   trigger: CheckTrigger,
 ): Promise<CheckResult> => {
   const { topology, journal, meter, clock } = ports;
-  const { here, name, datastore } = target;
+  const { localRegion, name, datastore } = target;
   // The heartbeat is written even if the journal fails. Without it, the other Regions would assume that writes are
   // being lost.
   const stateRead = attemptOrUnknown(() => journal.readProbe(name));
   const [group, member] = await Promise.all([
     readRoles(ports, target),
-    topology.readMember(here, getReplicationGroupId(datastore, here)),
+    topology.readMember(localRegion, getReplicationGroupId(datastore, localRegion)),
   ]);
   const localMember = valueOrUndefined(member);
   const role = toProbeRole(findLocalMember(valueOrUndefined(group), target)?.role, localMember);
   const mayBePrimary = role === 'unknown' ? group.outcome !== 'answered' : role === 'PRIMARY' && !localMember;
-  const [{ touched: touchResult, failedWrite }] = await Promise.all([
-    checkCaches(ports, target, { role, own: localMember }),
+  const [{ touchResult, failedWrite }] = await Promise.all([
+    checkCaches(ports, target, { role, localMember }),
     mayBePrimary && writeHeartbeatIfPublished(ports, target, member),
-    role === 'PRIMARY' && recordAddress(ports, { name, region: here, member: localMember }),
+    role === 'PRIMARY' && recordAddress(ports, { name, region: localRegion, member: localMember }),
   ]);
   const readAt = clock.now().getTime();
   const previousState = await stateRead;
   if (previousState.outcome !== 'answered') throw new Error(`the journal cannot be read: ${previousState.detail}`);
-  if (isDuplicateCheck(previousState.value, trigger)) return { badSince: undefined, isCutOff: false };
+  if (isDuplicateCheck(previousState.value, trigger)) return { failingSince: undefined, isCutOff: false };
   const intervalMs = getProbeIntervalMs(datastore);
   const state = applyCheckResult(previousState.value, {
     datastore: name,
     role,
-    answer: valueOrUndefined(touchResult),
+    response: valueOrUndefined(touchResult),
     at: readAt,
     intervalMs,
   });
-  const primary = role === 'PRIMARY' ? here : getReportedPrimary(group);
-  const gaps = updateGaps(previousState.value?.gaps, { memory: state, answer: valueOrUndefined(touchResult), primary });
+  const primary = role === 'PRIMARY' ? localRegion : getReportedPrimary(group);
+  const gaps = updateGaps(previousState.value?.gaps, { state, response: valueOrUndefined(touchResult), primary });
   await journal.writeProbe(
     {
       ...state,
@@ -90,7 +90,7 @@ export const checkOnce = async (
     previousState.value,
   );
 
-  const facts = { here, datastore, touch: touchResult, probe: state, readAt, replicationLag: undefined };
+  const facts = { localRegion, datastore, touchResult, probe: state, readAt, replicationLag: undefined };
   const dimensions = { [metrics.dimension]: name };
   const { verdict, isDelegated } = assessTestWrite(facts);
   // A missing response does not confirm an outage. However, without a datapoint `primary-reachable` would stay OK, and
@@ -115,9 +115,9 @@ export const checkOnce = async (
   // Without a good datapoint after the bad ones, CloudWatch would raise `primary-down` minutes after the promotion.
   if (role === 'PRIMARY' && previousState.value?.role === 'SECONDARY' && probeFailure === undefined)
     meter.record([{ name: metrics.dataArriving, value: 1, highResolution }], dimensions);
-  await repairAnnouncement(ports, target, { member: localMember, touch: touchResult });
+  await repairAnnouncement(ports, target, { member: localMember, touchResult });
   const wasReached = previousState.value !== undefined && wasPrimaryReached(previousState.value);
-  return { badSince: state.badSince, isCutOff: role === 'SECONDARY' && reachability === 'down' && wasReached };
+  return { failingSince: state.badSince, isCutOff: role === 'SECONDARY' && reachability === 'down' && wasReached };
 };
 
 /** If the journal cannot be read, operators are assumed not to know. */
@@ -135,10 +135,10 @@ const isProbeFailureReported = async ({ journal }: CheckPorts, name: string): Pr
  */
 const readRoles = async (
   { clock, journal, topology }: CheckPorts,
-  { here, name, datastore }: DatastoreContext,
+  { localRegion, name, datastore }: DatastoreContext,
 ): Promise<CallResult<GroupView>> => {
-  const group = await topology.readGroup(here, datastore.globalReplicationGroupId);
-  if (valueOrUndefined(group)?.status !== 'modifying' || getReportedPrimary(group) === here) return group;
+  const group = await topology.readGroup(localRegion, datastore.globalReplicationGroupId);
+  if (valueOrUndefined(group)?.status !== 'modifying' || getReportedPrimary(group) === localRegion) return group;
   const incident = valueOrUndefined(await attemptOrUnknown(() => journal.readIncident(name)));
   const intent = incident && getLatestIntent(incident);
   return withActualRoles(group, { intent, acceptsWrites: false, now: clock.now().getTime() });
@@ -160,21 +160,23 @@ const toDatapoints = (name: string, verdict: OutageVerdict) =>
 
 const checkCaches = async (
   ports: CheckPorts,
-  { here, name, datastore }: DatastoreContext,
-  { role, own: localMember }: { role: ProbeMemory['role']; own: MemberView | undefined },
-): Promise<{ touched: CallResult<TouchResponse> } & Pick<ProbeMemory, 'failedWrite'>> => {
+  { localRegion, name, datastore }: DatastoreContext,
+  { role, localMember }: { role: ProbeMemory['role']; localMember: MemberView | undefined },
+): Promise<{ touchResult: CallResult<TouchResponse> } & Pick<ProbeMemory, 'failedWrite'>> => {
   const parameter =
-    role === 'SECONDARY' ? valueOrUndefined(await readRegionParameter(ports, { region: here, name })) : undefined;
+    role === 'SECONDARY'
+      ? valueOrUndefined(await readRegionParameter(ports, { region: localRegion, name }))
+      : undefined;
   const touchResult = await touchCaches(ports, {
-    here,
+    localRegion,
     name,
     datastore,
     member: localMember,
-    beat: role === 'PRIMARY',
-    parameter: parameter && (await verifyPublishedParameter(ports, { name, datastore, parameter, remember: true })),
+    writesHeartbeat: role === 'PRIMARY',
+    parameter: parameter && (await verifyPublishedParameter(ports, { name, datastore, parameter, storesHosts: true })),
   });
-  const to = role === 'PRIMARY' ? here : parameter?.primaryRegion;
-  return { touched: touchResult, failedWrite: toFailedWrite(valueOrUndefined(touchResult), { role, to }) };
+  const to = role === 'PRIMARY' ? localRegion : parameter?.primaryRegion;
+  return { touchResult, failedWrite: toFailedWrite(valueOrUndefined(touchResult), { role, to }) };
 };
 
 /**
@@ -190,13 +192,13 @@ const writeHeartbeatIfPublished = async (
   target: DatastoreContext,
   member: CallResult<MemberView>,
 ): Promise<void> => {
-  const { here, name } = target;
-  const parameter = valueOrUndefined(await readRegionParameter(ports, { region: here, name }));
-  if (parameter?.primaryRegion !== here) return;
+  const { localRegion, name } = target;
+  const parameter = valueOrUndefined(await readRegionParameter(ports, { region: localRegion, name }));
+  if (parameter?.primaryRegion !== localRegion) return;
   const localParameter = await verifyPublishedParameter(ports, {
     ...target,
     parameter,
     member: Promise.resolve(member),
   });
-  await touchCaches(ports, { ...target, localParameter, beat: true });
+  await touchCaches(ports, { ...target, localParameter, writesHeartbeat: true });
 };

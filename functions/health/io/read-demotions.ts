@@ -13,7 +13,10 @@ type DemotionPorts = Pick<Ports, 'functions' | 'secrets' | 'topology'>;
 
 /** Adds what the nodes of old primaries report. Normally there are none, and no call is sent. Never rejects. */
 export const withDemotions = async (ports: DemotionPorts, observation: Observation): Promise<Observation> => {
-  const regions = [mayStillBePrimary(observation) ? observation.here : [], getRejoinedRegion(observation) ?? []].flat();
+  const regions = [
+    mayStillBePrimary(observation) ? observation.localRegion : [],
+    getRejoinedRegion(observation) ?? [],
+  ].flat();
   const demotions = await readByRegion(regions, (region) =>
     attemptOrUnknown(() => queryNodes(ports, observation, region)),
   );
@@ -22,18 +25,18 @@ export const withDemotions = async (ports: DemotionPorts, observation: Observati
 
 const queryNodes = async (
   { functions, secrets, topology }: DemotionPorts,
-  { here, name, datastore, member: localMember }: Observation,
+  { localRegion, name, datastore, member: localMember }: Observation,
   region: Region,
 ): Promise<Demotion> => {
   const member = valueOrUndefined(
-    region === here ? localMember : await topology.readMember(region, getReplicationGroupId(datastore, region)),
+    region === localRegion ? localMember : await topology.readMember(region, getReplicationGroupId(datastore, region)),
   );
   const credentials = await secrets.credentials(name, region);
   const target = member && buildLocalTarget(member, { access: datastore.access, credentials });
   if (!target) return evaluateDemotion([], member);
-  const delegateRegion = hasNetworkPath(datastore, { from: here, to: region }) ? undefined : region;
+  const delegateRegion = hasNetworkPath(datastore, { from: localRegion, to: region }) ? undefined : region;
   const read = async ({ canary }: { readonly canary: boolean }): Promise<readonly ShardReading[]> => {
-    const response = await functions.touch(
+    const response = await functions.touchCache(
       name,
       { datastore: name, local: { target, beat: false, canary } },
       delegateRegion,

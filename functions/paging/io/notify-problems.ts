@@ -9,16 +9,16 @@ import { getProblemSuppressionReason, type SuppressionReason } from '../suppress
 
 /** The notifier's input from one pass of `Reconcile`, `WatchCaches`, `MeasureBackups` or `Restart`. */
 interface NotifierInput<T extends Problem> {
-  readonly found: readonly T[];
-  readonly standing: readonly ActiveAlert[] | undefined;
+  readonly problems: readonly T[];
+  readonly activeAlerts: readonly ActiveAlert[] | undefined;
   /** Stores the active alerts. It may skip the write if nothing has changed. */
-  readonly remember: (alerts: readonly ActiveAlert[]) => Promise<void>;
+  readonly saveAlerts: (alerts: readonly ActiveAlert[]) => Promise<void>;
   readonly buildPage: (problem: T) => Page;
   /**
    * Builds the page for resolved problems. Undefined while clients may be unable to write, because "OK" would be
    * misleading.
    */
-  readonly endOf: ((names: readonly string[], remainingNames: readonly string[]) => Page) | undefined;
+  readonly buildResolutionPage: ((names: readonly string[], remainingNames: readonly string[]) => Page) | undefined;
   /** Called with the reason for each page that is not sent. */
   readonly onSuppressed?: (about: string, reason: SuppressionReason) => void;
   /** When the end of an outage was paged. That page also covers the problems that were resolved with the outage. */
@@ -35,11 +35,11 @@ interface NotifierInput<T extends Problem> {
 export const notifyProblems = async <T extends Problem>(
   { clock, pager }: Pick<Ports, 'clock' | 'pager'>,
   {
-    found: problems,
-    standing: previousAlerts = [],
-    remember: saveAlerts,
+    problems,
+    activeAlerts: previousAlerts = [],
+    saveAlerts,
     buildPage,
-    endOf: buildResolvedPage,
+    buildResolutionPage: buildResolvedPage,
     endPagedAt,
     onSuppressed,
   }: NotifierInput<T>,
@@ -47,9 +47,9 @@ export const notifyProblems = async <T extends Problem>(
   const now = clock.now();
   const {
     due: dueProblems,
-    over: resolvedAlerts,
-    standing: reviewedAlerts,
-  } = reviewAlerts(previousAlerts, { found: problems, now });
+    resolved: resolvedAlerts,
+    activeAlerts: reviewedAlerts,
+  } = reviewAlerts(previousAlerts, { problems, now });
   let alerts = reviewedAlerts;
   await saveAlerts(alerts);
   for (const problem of problems.filter((candidate) => !dueProblems.includes(candidate)))
@@ -88,8 +88,8 @@ export const notifyProblems = async <T extends Problem>(
  */
 export const createAlertStore = (
   journal: Ports['journal'],
-  { stored, rest: remainder }: { readonly stored: ReconcileMemory | undefined; readonly rest: ReconcileMemory },
-): NotifierInput<Problem>['remember'] => {
+  { stored, state: remainder }: { readonly stored: ReconcileMemory | undefined; readonly state: ReconcileMemory },
+): NotifierInput<Problem>['saveAlerts'] => {
   let lastWritten = canonicalJson(stored);
   return async (alerts) => {
     const item = { ...remainder, ...(alerts.length > 0 && { standing: alerts }) };

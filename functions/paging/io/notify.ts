@@ -60,7 +60,7 @@ export const pageOnce = async (ports: PagingPorts, update: PageUpdate): Promise<
   const needsNewIncident = opensNewIncident || (previous !== undefined && listPagesSinceEnd(previous).length === 0);
   const alerts = getPageAlerts(draft, {
     topic,
-    before: previous,
+    previous,
     isRecorded,
     newIncidentAt: needsNewIncident ? new Date(now) : undefined,
   });
@@ -114,7 +114,7 @@ const recordPage = async (
   { datastore, topic, since, replaced, sent: finalPage }: PageUpdate & { readonly sent: Page },
   storedOutage: Outage | undefined,
 ): Promise<void> => {
-  const isQuiet = getPageIncidents(finalPage).opens === undefined;
+  const isQuiet = getPageIncidents(finalPage).toOpen === undefined;
   let from = storedOutage;
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
     const now = clock.now().getTime();

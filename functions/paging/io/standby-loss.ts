@@ -12,8 +12,8 @@ interface PassInput {
   readonly config: Config;
   /** The datastore, or the cache under `backups`. */
   readonly name: string;
-  readonly found: readonly Problem[];
-  readonly standing: readonly ActiveAlert[] | undefined;
+  readonly problems: readonly Problem[];
+  readonly activeAlerts: readonly ActiveAlert[] | undefined;
   /**
    * For a cache whose clients may have come from the unreachable Region: when an operator moved them to this Region.
    */
@@ -34,18 +34,18 @@ const getNoStandbyReason = ({ datastores }: Config, name: string): ProblemName =
  * recovery does not open an incident, so its failure must. Reads the journal only when the page is due. Never rejects.
  */
 export const escalateStandbyLoss = async (ports: ReadPorts, pass: PassInput): Promise<readonly Problem[]> => {
-  const { config, name, found: problems, standing = [] } = pass;
+  const { config, name, problems, activeAlerts = [] } = pass;
   if (!config.fewerWakes) return problems;
-  const review = reviewAlerts(standing, { found: problems, now: ports.clock.now() });
+  const review = reviewAlerts(activeAlerts, { problems, now: ports.clock.now() });
   const standbyProblem = review.due.find((problem) => problem.reason === getNoStandbyReason(config, name));
   const { firstSeenAt: since, pagedAt = '' } = {
-    ...review.standing.find((alert) => standbyProblem && alert.reason === getAlertName(standbyProblem)),
+    ...review.activeAlerts.find((alert) => standbyProblem && alert.reason === getAlertName(standbyProblem)),
   };
   if (since === undefined) return problems;
   // By the time the daily reminder is due, the journal has dropped the outages that opened an incident.
   const wasReported = config.fewerWakes === 'grouped' && (pass.isReplaced || pagedAt >= since);
   if (wasReported || (await isLossReported(ports, { ...pass, since }))) return problems;
-  return problems.map((problem) => (problem === standbyProblem ? { ...problem, wakes: true } : problem));
+  return problems.map((problem) => (problem === standbyProblem ? { ...problem, opensIncident: true } : problem));
 };
 
 /**

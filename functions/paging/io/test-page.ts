@@ -13,10 +13,10 @@ export const sendTestPage = async (
   {
     deployment,
     region,
-    by,
-  }: { readonly deployment: Deployment; readonly region: Region; readonly by: string | undefined },
+    requestedBy,
+  }: { readonly deployment: Deployment; readonly region: Region; readonly requestedBy: string | undefined },
 ): Promise<PagingTest> => {
-  const results = await pager.test(buildTestPage({ deployment, region, by, now: clock.now() }));
+  const results = await pager.test(buildTestPage({ deployment, region, requestedBy, now: clock.now() }));
   const topics = results.map(async (topic) => ({
     ...topic,
     subscriptions: await subscribers.count(topic.channel).catch(() => undefined),

@@ -28,7 +28,7 @@ export const buildFirstLine = (input: FirstLineInput): string => {
         if (verdict.detail !== undefined) return [summary, `${notChecked}: ${verdict.detail}.`];
         return summary === undefined && exceptions.length === 0 ? [`${notChecked}.`] : [summary, ...exceptions];
       case 'earlier':
-        return [`${notChecked}. ${verdict.when}, the cache in ${verdict.writer} accepted writes.`, ...exceptions];
+        return [`${notChecked}. ${verdict.timeText}, the cache in ${verdict.writer} accepted writes.`, ...exceptions];
       default:
         return [describeCache(verdict, input), input.serviceCaveat, ...exceptions, describeServices(input), summary];
     }
@@ -58,7 +58,7 @@ const describeCache = (verdict: ObservedAvailability, { groups, serviceCaveat }:
 
 /** A client group is mentioned only if there is something to report about it. */
 const describeGroup = (group: ClientGroup, { cache }: FirstLineInput): string | undefined => {
-  const { kind, state, why: explanation } = group;
+  const { kind, state, reason: explanation } = group;
   // An existing DNS record keeps its own TTL, which is not available here.
   if (state === 'following')
     return `Clients that use ${group.name} will pick up the new endpoint in about a minute plus the DNS TTL.`;
@@ -84,7 +84,9 @@ const describeServices = ({ verdict, groups, move, outage, serviceCaveat }: Firs
   const unresponsiveRegions = listRegionsWhereAll(verdict.services, 'isSilent');
   if (unresponsiveRegions.length > 0)
     return `Cannot confirm that the ECS services in ${unresponsiveRegions.join(' and ')} have picked up the new endpoint.`;
-  if (!groups.some(({ kind, state, why: explanation }) => kind === 'services' && state === 'unknown' && !explanation))
+  if (
+    !groups.some(({ kind, state, reason: explanation }) => kind === 'services' && state === 'unknown' && !explanation)
+  )
     return undefined;
   const servicesNotChecked = 'The listed ECS services were not checked';
   if (move?.stage === 'done')

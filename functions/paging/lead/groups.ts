@@ -76,10 +76,16 @@ const listObservedGroups = (verdict: AvailabilityVerdict): readonly ClientGroup[
   const { misled = [], isHighestMisleading: mayBeHighest, cutOff, dns } = verdict;
   return [
     ...misled.map(
-      (name): ClientGroup => ({ kind: 'parameter', name, mayBeHighest, state: 'unserved', why: staleParameterReason }),
+      (name): ClientGroup => ({
+        kind: 'parameter',
+        name,
+        mayBeHighest,
+        state: 'unserved',
+        reason: staleParameterReason,
+      }),
     ),
     ...(cutOff
-      ? [{ kind: 'region', name: cutOff, state: 'unserved', why: 'that Region reports an outage' } as const]
+      ? [{ kind: 'region', name: cutOff, state: 'unserved', reason: 'that Region reports an outage' } as const]
       : []),
     ...listDnsGroups(dns),
   ];
@@ -92,12 +98,12 @@ const listDnsGroups = (dns: DnsClients | undefined): readonly ClientGroup[] =>
     entry ? { kind: 'dns', name: entry.name, ...groupByDnsState[entry.state] } : [],
   );
 
-const groupByDnsState: Readonly<Record<DnsName['state'], Pick<ClientGroup, 'state' | 'why'>>> = {
+const groupByDnsState: Readonly<Record<DnsName['state'], Pick<ClientGroup, 'state' | 'reason'>>> = {
   right: { state: 'served' },
   following: { state: 'following' },
-  flagged: { state: 'unserved', why: 'the takeover flag still points them to the takeover Region' },
-  elsewhere: { state: 'unserved', why: 'DNS points to another host' },
-  unresolved: { state: 'unserved', why: 'the name does not resolve in this Region' },
+  flagged: { state: 'unserved', reason: 'the takeover flag still points them to the takeover Region' },
+  elsewhere: { state: 'unserved', reason: 'DNS points to another host' },
+  unresolved: { state: 'unserved', reason: 'the name does not resolve in this Region' },
 };
 
 const listServiceGroups = (services: readonly ServiceObservation[] | undefined): readonly ClientGroup[] => {
@@ -105,6 +111,6 @@ const listServiceGroups = (services: readonly ServiceObservation[] | undefined):
   const counts = [...Map.groupBy(listLaggingServices(services), ({ state }) => state)];
   const summary = counts.map(([state, matching]) => `${matching.length} ${state}`).join(', ');
   return [
-    counts.length > 0 ? { kind: 'services', state: 'unknown', why: summary } : { kind: 'services', state: 'served' },
+    counts.length > 0 ? { kind: 'services', state: 'unknown', reason: summary } : { kind: 'services', state: 'served' },
   ];
 };

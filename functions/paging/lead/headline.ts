@@ -33,7 +33,7 @@ export interface Headline {
   readonly clients: AvailabilityVerdict;
   readonly line: string;
   /** The second line: the next action. */
-  readonly todo: Advice;
+  readonly action: Advice;
   readonly isIdle: boolean;
   /** Additional tasks, followed by the warnings. Both are printed before the facts. */
   readonly moreActions: readonly Advice[];
@@ -80,7 +80,7 @@ export const buildHeadline = (input: HeadlineInput, cache: Cache | undefined): H
     state,
     clients,
     line: buildFirstLine({ verdict: clients, groups, cache, summary, move, outage, serviceCaveat }),
-    todo: nextAction ?? (isIdle ? nothingToDo : buildNoActionAdvice(name)),
+    action: nextAction ?? (isIdle ? nothingToDo : buildNoActionAdvice(name)),
     isIdle,
     moreActions,
     warnings: [

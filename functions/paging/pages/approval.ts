@@ -71,7 +71,7 @@ export const buildApprovalRequestPage = (facts: ApprovalPageInput): Page => {
     outage,
     headline: titles[approvalScope.action](region),
     clients: evaluateAvailability(getSignalsFromEvidence(assessment.evidence)),
-    todo:
+    action:
       leadingAdvice === undefined
         ? describeApprovalDecision({ ...request, expiresAt: deadline })
         : advice`${leadingAdvice} This request is open until ${formatTime(deadline)}.`,
@@ -84,14 +84,14 @@ export const buildApprovalRequestPage = (facts: ApprovalPageInput): Page => {
       ...(isAutomaticPromotion && !approveInConsole && !alternative ? listManualFailoverCommands(facts) : []),
     ],
     execution: run.execution.id,
-    about: listRunbookSections(facts),
-    opens: approvalScope.action === 'separate' ? 'SEPARATE' : 'APPROVE',
+    runbookSections: listRunbookSections(facts),
+    opensKey: approvalScope.action === 'separate' ? 'SEPARATE' : 'APPROVE',
   };
 };
 
 const listShellCommands = ({ run, request, region, token }: ApprovalPageInput): readonly PageCommand[] => [
   {
-    why: 'To approve',
+    label: 'To approve',
     gdf: gdfCommand('approve', run.datastore, { region }),
     // Mail servers wrap lines longer than 998 characters, and a token has almost 700.
     command: aws(
@@ -99,7 +99,7 @@ const listShellCommands = ({ run, request, region, token }: ApprovalPageInput): 
     ),
   },
   {
-    why: 'To decline',
+    label: 'To decline',
     gdf: gdfCommand('approve', run.datastore, { region, decline: true, reason: reasonPlaceholder }),
     command: aws(
       `stepfunctions send-task-failure --region ${region} --task-token '${token}' --error ApprovalDeclined --cause '${reasonPlaceholder}'`,
@@ -116,7 +116,7 @@ const listManualFailoverCommands = ({ run, assessment, region }: ApprovalPageInp
   if (mayOverrideLoseData(input)) return [];
   return [
     {
-      why: advice`If you do not have CLI access, you can fail over from the console with operator permissions. Start an execution of "${machineName(names.stateMachine)}" in ${region} with`,
+      label: advice`If you do not have CLI access, you can fail over from the console with operator permissions. Start an execution of "${machineName(names.stateMachine)}" in ${region} with`,
       command: JSON.stringify(input),
       link: buildWorkflowLink(names.stateMachine, run.execution.id),
     },
@@ -130,7 +130,7 @@ const adviseComparingStandbys = ({ run, assessment, hasOtherStandby }: ApprovalP
     : undefined;
 
 /** The runbook sections for a separation, or for approval requests and each guard that the approval overrides. */
-const listRunbookSections = ({ request, assessment }: ApprovalPageInput): Page['about'] =>
+const listRunbookSections = ({ request, assessment }: ApprovalPageInput): Page['runbookSections'] =>
   request.asked.action === 'separate'
     ? ['Last resort: separate', rebuildSection]
     : ['A request for approval', ...listGuardsToApprove(assessment.decision).map(({ guard }) => guard)];

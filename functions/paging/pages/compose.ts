@@ -16,16 +16,16 @@ export interface ComposedPage extends Page {
   readonly line: string;
   /** The policy that denied a call. It is printed before the advice, which cannot work until the denial is fixed. */
   readonly denial: readonly string[];
-  readonly todo: Advice;
+  readonly action: Advice;
   readonly commands: readonly PageCommand[];
 }
 
 /** Adds the opening lines and caveats to a page, for both the pager and the terminal. Pure. */
 export const composePage = (page: Page, config: Caches): ComposedPage => {
-  const { kind, datastore, region, about, details = [], commands = [] } = page;
+  const { kind, datastore, region, runbookSections, details = [], commands = [] } = page;
   const [, cache] = listConfiguredCaches(config).find(([name]) => name === datastore) ?? [];
-  const headline = buildHeadline({ ...page, actions: page.todo === undefined ? [] : [page.todo] }, cache);
-  const { clients, line, todo: action } = headline;
+  const headline = buildHeadline({ ...page, actions: page.action === undefined ? [] : [page.action] }, cache);
+  const { clients, line, action } = headline;
   const { refusal = isObserved(clients) ? clients.refusal : undefined } = page;
   const lacksReplicas = kind !== 'over' && refusal === 'NOREPLICAS';
   return {
@@ -34,7 +34,7 @@ export const composePage = (page: Page, config: Caches): ComposedPage => {
     clients,
     line,
     denial: formatDenialLines([...page.facts, ...details]),
-    todo: lacksReplicas ? addMinReplicasAdvice(action, about) : action,
+    action: lacksReplicas ? addMinReplicasAdvice(action, runbookSections) : action,
     facts: [
       ...headline.moreActions,
       ...headline.warnings,

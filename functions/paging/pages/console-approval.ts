@@ -15,12 +15,12 @@ export const listConsoleApprovalCommands = (request: ApprovalRequest): readonly 
   const response = { datastore, request: getApprovalRequestId(request), by: namePlaceholder };
   return [
     {
-      why: advice`To approve in the console, start an execution of "${machineName(names.approval)}" in ${target} with`,
+      label: advice`To approve in the console, start an execution of "${machineName(names.approval)}" in ${target} with`,
       command: JSON.stringify(response),
       link: buildWorkflowLink(names.approval, request.owner),
     },
     {
-      why: 'To decline in the console',
+      label: 'To decline in the console',
       command: JSON.stringify({ ...response, decline: true, reason: reasonPlaceholder }),
     },
   ];

@@ -13,10 +13,10 @@ export const gdfCommand = (command: string, name: string, options: Input = {}): 
 export const toGdfArguments = (options: Input): readonly string[] => Object.entries(options).flatMap(formatOption);
 
 /** Returns the gdf command that starts the same execution as a request. */
-export const toGdfCommand = ({ region, machine, input }: Omit<PageRequest, 'why'>): Advice => {
-  const { datastore, cache, mode, dryRun, fence, requestedBy: by, ...rest } = input;
-  const command = machine ?? (mode === 'switchover' ? mode : names.stateMachine);
-  const options = { region, dryRun: dryRun ?? mode === 'dry-run', ...rest, noFence: fence === false, by };
+export const toGdfCommand = ({ region, stateMachine, input }: Omit<PageRequest, 'label'>): Advice => {
+  const { datastore, cache, mode, dryRun, fence, requestedBy, ...rest } = input;
+  const command = stateMachine ?? (mode === 'switchover' ? mode : names.stateMachine);
+  const options = { region, dryRun: dryRun ?? mode === 'dry-run', ...rest, noFence: fence === false, by: requestedBy };
   return gdfCommand(command, String(cache ?? datastore), options);
 };
 

@@ -218,7 +218,7 @@ export const buildOverrideRequest = (
   const successor = evidence?.roles.here === 'PRIMARY' && evidence.successor?.epoch.region;
   if (successor)
     return {
-      why: `To point clients to ${region}, only if ${successor} is not the primary or is permanently lost`,
+      label: `To point clients to ${region}, only if ${successor} is not the primary or is permanently lost`,
       purpose: 'PointClients',
       condition: 'if',
       successor,
@@ -229,7 +229,7 @@ export const buildOverrideRequest = (
   const purpose = isOutage ? `To fail over to ${region}${condition}` : 'To override the guards';
   const warning = mayOverrideLoseData(input) ? ' (this may lose data, so a second person must approve it)' : '';
   const terms: RequestMetadata = isOutage ? { purpose: 'EndOutage', ...(condition && { condition: 'if' }) } : {};
-  return { why: `${purpose}${warning}`, ...terms, region, input };
+  return { label: `${purpose}${warning}`, ...terms, region, input };
 };
 
 /** Operators copy a command without reading the advice above it, so its label repeats the step's condition. */

@@ -46,10 +46,10 @@ export const buildOutageStartedPage = (
     headline: `${region} taking over`,
     clients: evaluateAvailability(getSignalsFromEvidence(evidence)),
     refusal: findWriteErrorCode(evidence),
-    todo: advice`Stand by: ${region} is taking over. If you do not receive another page within ${minutes} min, run ${gdf('status')}.`,
+    action: advice`Stand by: ${region} is taking over. If you do not receive another page within ${minutes} min, run ${gdf('status')}.`,
     facts: [...formatExpectedLoss(evidence), `The promotion of ${region} was requested at ${formatTime(calledAt)}.`],
     details: formatEvidence(evidence),
-    about: ['primary-down'],
+    runbookSections: ['primary-down'],
   };
 };
 
@@ -62,17 +62,17 @@ export const buildGameDayPausePage = ({
   ...outage,
   headline: 'game day',
   clients: availability,
-  todo: describeStep({ code: 'FollowGameDay' }),
+  action: describeStep({ code: 'FollowGameDay' }),
   facts: [],
-  about: ['Game days'],
+  runbookSections: ['Game days'],
 });
 
 /** The reminder for an approval request that is still open. */
 export const buildApprovalReminderPage = (
   facts: OutageFacts &
-    Pick<Config, 'approveInConsole'> & { readonly availability: Availability; readonly question: ApprovalRequest },
+    Pick<Config, 'approveInConsole'> & { readonly availability: Availability; readonly request: ApprovalRequest },
 ): Page => {
-  const { datastore, region, outage, availability, question: approvalRequest, approveInConsole } = facts;
+  const { datastore, region, outage, availability, request: approvalRequest, approveInConsole } = facts;
   return {
     kind: 'question',
     datastore,
@@ -80,17 +80,17 @@ export const buildApprovalReminderPage = (
     outage,
     headline: 'still open',
     clients: availability,
-    todo: describeApprovalDecision(approvalRequest),
+    action: describeApprovalDecision(approvalRequest),
     move: { stage: 'offered', to: region },
     facts: [
       `See the page sent at ${formatTime(approvalRequest.askedAt)} for the evidence and for commands that work without gdf.`,
     ],
     commands: [
       ...(approveInConsole ? listConsoleApprovalCommands(approvalRequest) : []),
-      { why: 'To review the request and respond', command: gdfCommand('approve', datastore, { region }) },
+      { label: 'To review the request and respond', command: gdfCommand('approve', datastore, { region }) },
     ],
-    about: ['A request for approval'],
-    opens: approvalRequest.asked.action === 'separate' ? 'SEPARATE' : 'APPROVE',
+    runbookSections: ['A request for approval'],
+    opensKey: approvalRequest.asked.action === 'separate' ? 'SEPARATE' : 'APPROVE',
   };
 };
 
@@ -106,7 +106,7 @@ export const buildOutageEndedPage = (
     readonly remaining?: readonly string[];
     readonly moved?: { readonly to: Region; readonly at: string } | undefined;
     /** The part of the cache that lost its keys during the outage. Replacement nodes start empty. */
-    readonly emptied?: 'the cache' | 'a part of the cache' | undefined;
+    readonly emptiedPart?: 'the cache' | 'a part of the cache' | undefined;
   },
 ): Page => {
   const {
@@ -117,7 +117,7 @@ export const buildOutageEndedPage = (
     until,
     remaining = [],
     moved: cutover,
-    emptied: emptiedScope,
+    emptiedPart: emptiedScope,
   } = facts;
   // Another difference may hide the separation reminder, so this page includes the rebuild steps.
   const isSeparated = remaining.includes('Separated');
@@ -133,7 +133,7 @@ export const buildOutageEndedPage = (
     outage,
     headline: emptiedScope && `but ${emptiedScope} is empty`,
     clients: availability,
-    todo: action,
+    action,
     open: remaining.filter((name) => name !== 'Separated'),
     move: cutover && { stage: 'done', to: cutover.to },
     facts: [
@@ -154,7 +154,7 @@ export const buildOutageEndedPage = (
       ignoreApprovalAdvice,
     ],
     details: isSeparated ? formatRebuildSteps({ datastore, region: 'the separated Region' }) : [],
-    about: ['After it is over', ...(isSeparated ? [rebuildSection] : [])],
+    runbookSections: ['After it is over', ...(isSeparated ? [rebuildSection] : [])],
   };
 };
 
@@ -167,7 +167,7 @@ export const buildDataLossPage = (
     /** The shards that lost their keys. */
     readonly shards: readonly string[];
     /** The total number of shards. */
-    readonly of: number;
+    readonly shardCount: number;
     /**
      * No node restarted. Many applications flush their cache on every deployment, so this does not open an incident.
      */
@@ -176,7 +176,17 @@ export const buildDataLossPage = (
     readonly backups?: AffectedBackups | undefined;
   },
 ): Page => {
-  const { datastore, region, availability, at, shards, of: totalShards, isFlush, isCauseUnknown, backups } = facts;
+  const {
+    datastore,
+    region,
+    availability,
+    at,
+    shards,
+    shardCount: totalShards,
+    isFlush,
+    isCauseUnknown,
+    backups,
+  } = facts;
   const [scope, location] =
     shards.length < totalShards
       ? [`${shards.length} of ${totalShards} shards`, `shard ${shards.join(', ')}`]
@@ -190,8 +200,8 @@ export const buildDataLossPage = (
     region,
     headline: `${scope} ${lossKind}`,
     clients: availability,
-    todo: rollback
-      ? rollback.todo
+    action: rollback
+      ? rollback.action
       : isFlush
         ? 'Find out what deleted the keys, unless your application flushes the cache intentionally.'
         : 'Repopulate the cache, unless it was emptied intentionally.',
@@ -207,8 +217,8 @@ export const buildDataLossPage = (
       ...(rollback?.facts ?? []),
     ],
     requests: rollback?.requests,
-    about: ['An emptied cache', ...(rollback ? ['Go back to an earlier backup'] : [])],
-    wakes: !isFlush,
+    runbookSections: ['An emptied cache', ...(rollback ? ['Go back to an earlier backup'] : [])],
+    opensIncident: !isFlush,
     occasion: new Date(at).toISOString(),
   };
 };
@@ -230,13 +240,13 @@ export interface AffectedBackups {
 const buildRollbackAdvice = (
   { name, cache, backupRegion }: AffectedBackups,
   { datastore, isFlush }: { readonly datastore: string; readonly isFlush?: boolean },
-): Pick<Page, 'todo' | 'facts' | 'requests'> => {
+): Pick<Page, 'action' | 'facts' | 'requests'> => {
   const isCopy = name !== datastore;
   const remedy = isCopy
     ? 'copy them from an earlier backup, as described in the runbook'
     : 'roll back to an earlier backup';
   return {
-    todo: `If you need the keys, ${remedy}. Otherwise, accept the loss.`,
+    action: `If you need the keys, ${remedy}. Otherwise, accept the loss.`,
     facts: [
       'The last good backup is retained. Later backups are marked as suspect until you decide, even if the cache fills up again.',
       advice`To list the backups, run: ${gdfCommand('backups', name)}`,
@@ -249,10 +259,10 @@ const buildRollbackAdvice = (
     ],
     requests: [
       {
-        why: 'To accept the loss, if the cache contents are correct',
+        label: 'To accept the loss, if the cache contents are correct',
         condition: 'if',
         region: backupRegion,
-        machine: names.backup,
+        stateMachine: names.backup,
         input: { cache: name, accept: true },
       },
     ],
@@ -268,10 +278,10 @@ export const buildRegionRejoinedPage = (
     /** Undefined if that Region was replaced in an outage before the recorded one. */
     readonly outage: string | undefined;
     readonly availability: Availability;
-    readonly old: Region;
+    readonly oldPrimary: Region;
   },
 ): Page => {
-  const { datastore, region, outage, availability, old: oldPrimary } = facts;
+  const { datastore, region, outage, availability, oldPrimary } = facts;
   return {
     kind: 'failedOver',
     datastore,
@@ -279,7 +289,7 @@ export const buildRegionRejoinedPage = (
     outage,
     headline: `${oldPrimary} rejoined`,
     clients: availability,
-    todo:
+    action:
       getDnsAction(availability.dns) ??
       withStatement('RestartClients', `Restart any application that still uses the cache in ${oldPrimary}.`),
     move: { stage: 'done', from: oldPrimary, to: region },
@@ -288,6 +298,6 @@ export const buildRegionRejoinedPage = (
       `${oldPrimary} is now a secondary: its nodes no longer accept writes, and its parameter points to ${region}.`,
       `If all of ${oldPrimary} was down, its probe-ran alarm may fire once more and will clear automatically.`,
     ],
-    about: ['After it is over'],
+    runbookSections: ['After it is over'],
   };
 };

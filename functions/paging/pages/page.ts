@@ -68,7 +68,7 @@ interface BodyParts {
 const renderBody = (page: ComposedPage, { audience, commands, links }: BodyParts): string => {
   const { facts, details = [] } = page;
   const allFacts = [...facts, ...details];
-  const openingLines = [page.line, ...page.denial, page.todo];
+  const openingLines = [page.line, ...page.denial, page.action];
   const maxFacts = maxLines - 2 - openingLines.length;
   const factCount = allFacts.length <= maxFacts ? allFacts.length : Math.min(facts.length, maxFacts);
   return [
@@ -89,7 +89,8 @@ const renderBody = (page: ComposedPage, { audience, commands, links }: BodyParts
 };
 
 /** The last line of a page. */
-const formatRunbookLine = ({ about }: Page): Advice => advice`Runbook: ${joinAdvice(about.map(runbookSection), ', ')}`;
+const formatRunbookLine = ({ runbookSections }: Page): Advice =>
+  advice`Runbook: ${joinAdvice(runbookSections.map(runbookSection), ', ')}`;
 
 /**
  * Returns console links to the page's execution, and to the state machines in each other Region where the page suggests
@@ -108,16 +109,16 @@ const listConsoleLinks = ({ execution, region, requests = [] }: Page): readonly 
  * copy.
  */
 const formatRequest = (request: PageRequest): readonly Advice[] => {
-  const { why: label, region, machine = names.stateMachine, input } = request;
+  const { label, region, stateMachine = names.stateMachine, input } = request;
   return [
     `${label}:`,
     toGdfCommand(request),
-    advice`Without gdf, start an execution of the "${machineName(machine)}" state machine in ${region} with:`,
+    advice`Without gdf, start an execution of the "${machineName(stateMachine)}" state machine in ${region} with:`,
     JSON.stringify(input),
   ];
 };
 
-const formatCommand = ({ why: label, gdf, command, link }: PageCommand, audience: Audience): readonly Advice[] => [
+const formatCommand = ({ label, gdf, command, link }: PageCommand, audience: Audience): readonly Advice[] => [
   advice`${label}:`,
   ...(gdf === undefined ? [] : [gdf, 'Without gdf:']),
   ...print(audience, command).split('\n'),
@@ -128,7 +129,7 @@ const formatCommand = ({ why: label, gdf, command, link }: PageCommand, audience
 const formatChatCommand = (entry: PageCommand, audience: Audience): readonly Advice[] => {
   if (!print(audience, entry.command).includes('--task-token'))
     return formatCommand({ ...entry, link: undefined }, audience);
-  return entry.gdf === undefined ? [] : [advice`${entry.why}:`, entry.gdf];
+  return entry.gdf === undefined ? [] : [advice`${entry.label}:`, entry.gdf];
 };
 
 /** Uses one thread per outage, or per run if there is no outage. */

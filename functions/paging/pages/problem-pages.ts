@@ -41,13 +41,12 @@ interface PageContext extends Pick<Page, 'region' | 'outage'> {
 /** The page for a problem that only an operator can resolve. */
 export const buildProblemPage = ({ availability, ...context }: PageContext, problem: Problem): Page => {
   const { reason, error, detail, details, requests } = problem;
-  const { summary, changed, explains, todo: defaultAction } = getProblemDefinition(problem);
-  const { todo: action = defaultAction } = problem;
+  const { summary, changed, causes, action: defaultAction } = getProblemDefinition(problem);
+  const { action = defaultAction } = problem;
   const isSeparated = reason === 'Separated';
   const dnsAdvice = getDnsAction(availability.dns);
   // Clients that cannot write take priority over a reminder, unless the reminder identifies the cause.
-  const isLowerPriority =
-    dnsAdvice !== undefined && isPagedDaily(problem) && explains !== 'dns' && explains !== 'record';
+  const isLowerPriority = dnsAdvice !== undefined && isPagedDaily(problem) && causes !== 'dns' && causes !== 'record';
   const problemLine = `${isLowerPriority ? 'Another problem' : 'Problem'}: ${summary}${error ? ` with ${error}` : ''}.`;
   return {
     kind: 'difference',
@@ -57,7 +56,7 @@ export const buildProblemPage = ({ availability, ...context }: PageContext, prob
     summary: problemLine,
     // `availability` describes the published cache, not a primary that has yet to be published.
     refusal: reason === 'TakesNoWrites' ? findQuotedErrorCode(detail) : undefined,
-    todo: ((isLowerPriority || reason === 'RecordNotChanged') && dnsAdvice) || action,
+    action: ((isLowerPriority || reason === 'RecordNotChanged') && dnsAdvice) || action,
     facts: [
       toDetailAdvice({ reason, detail: withFullStop(`${error ?? reason}: ${detail}`) }),
       ...(isLowerPriority ? [advice`To fix this problem: ${action}`] : []),
@@ -69,20 +68,20 @@ export const buildProblemPage = ({ availability, ...context }: PageContext, prob
     commands: [
       ...(problem.commands ?? []),
       {
-        why: 'To check the current state',
+        label: 'To check the current state',
         gdf: gdfCommand('status', context.datastore),
         command: aws(`elasticache describe-global-replication-groups --show-member-info --region ${context.region}`),
       },
     ],
-    about: [getRunbookHeading(reason), ...(isSeparated ? [rebuildSection] : [])],
-    opens: `DIFFERENCE/${getAlertName(problem)}`,
-    wakes: opensIncident(problem),
+    runbookSections: [getRunbookHeading(reason), ...(isSeparated ? [rebuildSection] : [])],
+    opensKey: `DIFFERENCE/${getAlertName(problem)}`,
+    opensIncident: opensIncident(problem),
   };
 };
 
 /** The page for a journal that is up to date again after it was lost or restored from a backup. */
 export const buildJournalRecoveredPage = (
-  { name, here: region }: Pick<DatastoreContext, 'name' | 'here'>,
+  { name, localRegion: region }: Pick<DatastoreContext, 'name' | 'localRegion'>,
   detail: string,
 ): Page => ({
   kind: 'over',
@@ -91,7 +90,7 @@ export const buildJournalRecoveredPage = (
   headline: 'JournalBehind resolved',
   clients: buildWritableStatus(region),
   facts: [withFullStop(`JournalBehind: ${detail}`), `${region} has been republished with a new epoch.`],
-  about: ['JournalBehind'],
+  runbookSections: ['JournalBehind'],
 });
 
 /**
@@ -101,11 +100,11 @@ export const buildJournalRecoveredPage = (
 export const buildPromotionCompletedPage = (
   {
     name,
-    here: region,
+    localRegion: region,
     datastore,
     dns,
     readAt,
-  }: Pick<Observation, 'name' | 'here' | 'datastore' | 'readAt'> & Pick<Availability, 'dns'>,
+  }: Pick<Observation, 'name' | 'localRegion' | 'datastore' | 'readAt'> & Pick<Availability, 'dns'>,
   { kind, from, owner, calledAt, fence, epoch }: Intent,
   lostKeys?: string,
 ): Page => {
@@ -116,7 +115,7 @@ export const buildPromotionCompletedPage = (
     datastore: name,
     region,
     clients: buildWritableStatus(region, dns),
-    todo:
+    action:
       lostKeys === undefined
         ? (getDnsAction(dns) ?? (mayHaveLostWrites ? notifyDataOwnersAdvice : undefined))
         : repopulateAdvice,
@@ -144,15 +143,15 @@ export const buildPromotionCompletedPage = (
       kind === 'promote'
         ? [
             {
-              why: 'If this failover was justified, you can end the cooldown',
+              label: 'If this failover was justified, you can end the cooldown',
               condition: 'if',
               ...buildAcknowledgeCommand({ datastore: name, region, epoch, promotedAt: calledAt }),
             },
           ]
         : [],
     execution: getOwnerExecutionArn(owner),
-    about: ['After it is over'],
-    wakes: mayHaveLostWrites,
+    runbookSections: ['After it is over'],
+    opensIncident: mayHaveLostWrites,
   };
 };
 
@@ -167,7 +166,7 @@ export const buildAdoptedPage = (
     ...context,
     headline: 'the primary was moved',
     clients: availability,
-    todo:
+    action:
       getDnsAction(availability.dns) ??
       'If you did not move the primary, find out who did. If the change was intended, end the cooldown.',
     move: { stage: 'done', to: context.region, cooldown },
@@ -176,8 +175,8 @@ export const buildAdoptedPage = (
       `Reconcile published ${context.region} at ${formatTime(promotedAt)}. Until then, its parameter pointed clients to the old primary.`,
       `Reconcile has no record of a run that promoted ${context.region}.`,
     ],
-    commands: [{ why: 'To end the cooldown', ...buildAcknowledgeCommand({ ...context, epoch, promotedAt }) }],
-    about: ['CoolingDown'],
+    commands: [{ label: 'To end the cooldown', ...buildAcknowledgeCommand({ ...context, epoch, promotedAt }) }],
+    runbookSections: ['CoolingDown'],
   };
 };
 
@@ -198,5 +197,5 @@ export const buildWritableAfterFailurePage = ({
     `An earlier run failed with ${failure}. No change is in progress now.`,
     'The primary may have moved despite the failure. Retry the run only if the primary is not where you want it.',
   ],
-  about: ['Failures'],
+  runbookSections: ['Failures'],
 });

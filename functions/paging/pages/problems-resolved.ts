@@ -4,15 +4,17 @@ import { getProblemDefinition, toProblemName } from '../../problems/problem.ts';
 import { getDnsAction } from '../../publication/dns-advice.ts';
 
 /** Where the problems were found, and the client availability that the sender observed. */
-type Sender = Pick<Page, 'datastore' | 'region' | 'clients' | 'move' | 'about'>;
+type Sender = Pick<Page, 'datastore' | 'region' | 'clients' | 'move' | 'runbookSections'>;
 
 /** The page for resolved problems that `Reconcile`, `WatchCaches`, `MeasureBackups` or `Restart` paged earlier. */
 export const buildProblemsResolvedPage =
   (sender: Sender, toDedupKey = (name: string): AlertKey => `DIFFERENCE/${name}`) =>
   (names: readonly string[], remaining: readonly string[]): Page => {
-    const { clients, about } = sender;
+    const { clients, runbookSections } = sender;
     // For problems other than differences, an unknown name comes from a newer release and is not a `Reconcile` error.
-    const errors = names.filter((name) => about[0] === 'Differences' && toProblemName(name) === 'ReconcileFailed');
+    const errors = names.filter(
+      (name) => runbookSections[0] === 'Differences' && toProblemName(name) === 'ReconcileFailed',
+    );
     const dnsAdvice = clients.state === 'served' && remaining.length === 0 ? getDnsAction(clients.dns) : undefined;
     const [action, ...laterActions] = [dnsAdvice, ...names.map(getFollowUpTask)].filter((task) => task !== undefined);
     return {
@@ -20,11 +22,11 @@ export const buildProblemsResolvedPage =
       ...sender,
       headline: `${names.join(', ')} resolved`,
       summary: `Resolved: ${names.join(', ')}.`,
-      todo: action,
+      action,
       open: remaining,
       facts: [...laterActions, ...errors.map((error) => `Reconcile has recovered after failing with ${error}.`)],
       // After one of its own errors, `Reconcile` may also have paged `HELP`.
-      ends: [...names.map(toDedupKey), ...(errors.length > 0 ? (['HELP'] as const) : [])],
+      resolvesKeys: [...names.map(toDedupKey), ...(errors.length > 0 ? (['HELP'] as const) : [])],
     };
   };
 

@@ -35,11 +35,11 @@ export const getAdviceAfterStop = (
   run: RunRequest,
   { availability, evidence }: Observations,
 ): StopAdvice => {
-  const stoppedRun = { region: outcome.region, request: getRequestKind(run), by: getStopCause(outcome) };
+  const stoppedRun = { region: outcome.region, request: getRequestKind(run), cause: getStopCause(outcome) };
   // The run's evidence is obsolete if the journal has since recorded the end of the outage.
   const isCurrent = evidence !== undefined && !availability.isDnsUnknown;
   const baseFacts = isCurrent
-    ? buildFactsFromEvidence({ ...evidence, trigger: run.trigger }, { availability, beside: undefined })
+    ? buildFactsFromEvidence({ ...evidence, trigger: run.trigger }, { availability, extraObservations: undefined })
     : buildFactsFromAvailability(availability, undefined);
   const facts = { ...baseFacts, stopped: stoppedRun };
   const step = getNextStep(facts);
@@ -51,7 +51,7 @@ const getRequestKind = ({ mode, trigger }: RunRequest): StoppedRun['request'] =>
   return mode === 'switchover' ? 'switchover' : 'failover';
 };
 
-const getStopCause = ({ heldBy, stoppedBy, objections }: StoppedOutcome): StoppedRun['by'] => {
+const getStopCause = ({ heldBy, stoppedBy, objections }: StoppedOutcome): StoppedRun['cause'] => {
   const hasGuard = (name: Guard): boolean => objections.some(({ guard }) => guard === name);
   if (heldBy === 'ClaimRefused') return 'otherRun';
   if (heldBy === 'ClaimLost' || stoppedBy === 'NoLongerNeeded') return 'overtaken';
@@ -66,21 +66,21 @@ const listSuggestedRuns = (
   { datastore, region, overrideWith, heldBy }: StoppedOutcome,
   { step, facts, evidence }: { step: Step; facts: Facts & { stopped: StoppedRun }; evidence: Evidence | undefined },
 ): readonly PageRequest[] => {
-  const { request, by: cause } = facts.stopped;
+  const { request, cause } = facts.stopped;
   const isOutage = getFailoverTarget(facts) !== undefined;
   if (step.code === 'Publish')
-    return [{ why: `To point clients to ${region}`, purpose: 'PointClients', region, input: { datastore } }];
-  if (cause === 'overtaken' || facts.leaving || (facts.standby && findFailoverAlternative(facts))) return [];
+    return [{ label: `To point clients to ${region}`, purpose: 'PointClients', region, input: { datastore } }];
+  if (cause === 'overtaken' || facts.detachingRegion || (facts.standby && findFailoverAlternative(facts))) return [];
   // Without evidence of an outage, the override is offered only to an operator who has just started this run.
   if (!isOutage && (request === 'automatic' || cause === 'people')) return [];
   // The assessment's guards are out of date, so a run that overrides them would still be held.
   if (request === 'automatic' && heldBy === 'PlanChanged')
-    return [{ why: 'To see what a failover would require now', region, input: { datastore, mode: 'dry-run' } }];
+    return [{ label: 'To see what a failover would require now', region, input: { datastore, mode: 'dry-run' } }];
   if (request === 'switchover' && step.code === 'FailOver')
-    return [{ why: `To fail over to ${region}`, purpose: 'EndOutage', region, input: { datastore } }];
+    return [{ label: `To fail over to ${region}`, purpose: 'EndOutage', region, input: { datastore } }];
   if (!overrideWith) return [];
-  if (request === 'switchover') return [{ why: moveAnywayLabel, region, input: overrideWith }];
-  const switchover = { why: `To move the primary to ${region}`, region, input: { datastore, mode: 'switchover' } };
+  if (request === 'switchover') return [{ label: moveAnywayLabel, region, input: overrideWith }];
+  const switchover = { label: `To move the primary to ${region}`, region, input: { datastore, mode: 'switchover' } };
   return [
     ...(step.code === 'SwitchOverInstead' ? [switchover] : []),
     buildOverrideRequest(region, overrideWith, { isOutage, step: step.code, evidence }),

@@ -30,11 +30,11 @@ interface RunFailurePageInput {
   /** The call that this run recorded in the journal, if any, or `unreadable` if the journal could not be read. */
   readonly intent: Intent | undefined | 'unreadable';
   /** When clients could write again, if the outage has ended. */
-  readonly servedSince?: string | undefined;
+  readonly recoveredAt?: string | undefined;
   readonly later?: LaterChecks | undefined;
   readonly now: Date;
   /** The AWS CLI command that promotes this Region without the orchestrator. */
-  readonly byHand?: Advice | undefined;
+  readonly manualPromotion?: Advice | undefined;
   /** The AWS CLI command that separates this Region without the orchestrator. */
   readonly lastResort?: Advice | undefined;
   /** When the outage began, if there is one. */
@@ -57,7 +57,7 @@ export const buildRunFailurePage = (facts: RunFailurePageInput): Page => {
     headline: hasRecovered ? `a run ended with ${error.Error}` : error.Error,
     clients: availability,
     refusal: findQuotedErrorCode(describeCaughtError(error)),
-    todo: hasRecovered ? undefined : getNextAction(facts, isSwitchover),
+    action: hasRecovered ? undefined : getNextAction(facts, isSwitchover),
     move: getMove(facts),
     facts: [
       withFullStop(
@@ -74,13 +74,13 @@ export const buildRunFailurePage = (facts: RunFailurePageInput): Page => {
         : [
             isSwitchover && !failedAfterPromotion(error) && !isVerified(facts.intent)
               ? {
-                  why: 'To try again, if the primary did not move',
+                  label: 'To try again, if the primary did not move',
                   condition: 'if',
                   region,
                   input: { datastore, mode: 'switchover' },
                 }
               : {
-                  why: `${mustWait ? `To publish the endpoint in ${region} once it is the primary` : `To retry, or to publish the endpoint in ${region} if it is already the primary`}`,
+                  label: `${mustWait ? `To publish the endpoint in ${region} once it is the primary` : `To retry, or to publish the endpoint in ${region} if it is already the primary`}`,
                   purpose: 'PointClients',
                   condition: mustWait ? 'once' : 'if',
                   region,
@@ -89,7 +89,7 @@ export const buildRunFailurePage = (facts: RunFailurePageInput): Page => {
           ],
     commands: listCommands(facts, { isNeeded: !hasRecovered && !isSwitchover }),
     execution,
-    about: [remedy === undefined ? otherErrorSection : error.Error],
+    runbookSections: [remedy === undefined ? otherErrorSection : error.Error],
   };
 };
 
@@ -104,10 +104,10 @@ const getMove = ({ region: to, error, intent }: RunFailurePageInput): Page['move
 
 /** `isNeeded` means that this Region may still have to take over. */
 const listCommands = (facts: RunFailurePageInput, { isNeeded }: { readonly isNeeded: boolean }): Page['commands'] => {
-  const { region, error, state, intent, byHand: manualPromotionCommand, lastResort } = facts;
+  const { region, error, state, intent, manualPromotion: manualPromotionCommand, lastResort } = facts;
   const describeCommand = aws(`elasticache describe-global-replication-groups --show-member-info --region ${region}`);
   const status = facts.datastore && gdfCommand('status', facts.datastore);
-  const commands: PageCommand[] = [{ why: 'To check the current state', gdf: status, command: describeCommand }];
+  const commands: PageCommand[] = [{ label: 'To check the current state', gdf: status, command: describeCommand }];
   if (!isNeeded) return commands;
   if (
     manualPromotionCommand &&
@@ -119,11 +119,11 @@ const listCommands = (facts: RunFailurePageInput, { isNeeded }: { readonly isNee
     const label = wasDenied(facts)
       ? `To promote ${region} with your own credentials`
       : `Only if ${region} must take over and every run fails`;
-    commands.push({ why: advice`${label} (${runbookSection('Break glass')})`, command: manualPromotionCommand });
+    commands.push({ label: advice`${label} (${runbookSection('Break glass')})`, command: manualPromotionCommand });
   }
   if (lastResort && !wasDenied(facts) && mayNeedSeparation(error, state)) {
     const label = advice`As a last resort, if ${region} must accept writes but still rejects a test write (${runbookSection('Last resort: separate')}). This breaks up the Global Datastore and cannot be undone. If the old primary is still running, it will keep accepting writes`;
-    commands.push({ why: label, command: lastResort });
+    commands.push({ label, command: lastResort });
   }
   return commands;
 };
@@ -182,17 +182,17 @@ const isVerified = (intent: RunFailurePageInput['intent']): boolean =>
 
 /** Whether clients recovered without this run, which did not promote any Region that accepts writes. */
 export const hasRecoveredWithoutRun = ({
-  servedSince,
+  recoveredAt,
   intent,
-}: Pick<RunFailurePageInput, 'servedSince' | 'intent'>): boolean =>
-  servedSince !== undefined && (intent === undefined || (intent !== 'unreadable' && !intent.verifiedAt));
+}: Pick<RunFailurePageInput, 'recoveredAt' | 'intent'>): boolean =>
+  recoveredAt !== undefined && (intent === undefined || (intent !== 'unreadable' && !intent.verifiedAt));
 
 /**
  * Determines whether clients can write after the failed run. The run's last assessment is valid only until the
  * promotion call.
  */
 const getAvailabilityAfterFailure = (facts: RunFailurePageInput): Availability => {
-  const { region, intent, state, error, servedSince, now } = facts;
+  const { region, intent, state, error, recoveredAt: servedSince, now } = facts;
   const recoveredAt = hasRecoveredWithoutRun(facts) ? servedSince : undefined;
   const recordedIntent = recoveredAt !== undefined || intent === 'unreadable' ? undefined : intent;
   if (recordedIntent?.verifiedAt && error.Error === 'AnotherRegionPromoted')
@@ -205,9 +205,7 @@ const getAvailabilityAfterFailure = (facts: RunFailurePageInput): Availability =
         : `${region} accepts writes but may not be published yet`,
     };
   if (recordedIntent === undefined || !failedAfterPromotion(error)) {
-    const lastKnown = evaluateAvailability(
-      getSignalsAtClose(state.assessment, { ...facts.later, servedSince: recoveredAt, now }),
-    );
+    const lastKnown = evaluateAvailability(getSignalsAtClose(state.assessment, { ...facts.later, recoveredAt, now }));
     return recoveredAt === undefined ? discountAfterPromotionCall(lastKnown, facts) : lastKnown;
   }
   const detail = `${region} is the primary but ${error.Error === 'PrimaryTakesNoWrites' ? 'does not accept writes' : 'was not published, because it has lost its keys'}`;

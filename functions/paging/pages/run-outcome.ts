@@ -54,7 +54,7 @@ export interface OutcomePageInput {
   /** Where DNS points after the run has published. */
   readonly dns?: Availability['dns'];
   /** The other member Regions, which may take over next. */
-  readonly others?: readonly Region[] | undefined;
+  readonly otherRegions?: readonly Region[] | undefined;
   readonly outage?: string | undefined;
   readonly cooldownSeconds?: number | undefined;
   readonly fewerWakes?: boolean | 'grouped' | undefined;
@@ -67,7 +67,7 @@ export interface OutcomePageInput {
  * cooldown.
  */
 export const buildRunOutcomePage = (facts: OutcomePageInput): Page => {
-  const { outcome, state, others: otherRegions = [], outage } = facts;
+  const { outcome, state, otherRegions = [], outage } = facts;
   const { run, assessment } = state;
   const evidence = assessment?.evidence;
   const { datastore, region } = outcome;
@@ -81,10 +81,10 @@ export const buildRunOutcomePage = (facts: OutcomePageInput): Page => {
     ...(hasChanged
       ? { ...buildChangedOpening(facts), ...describeChange(outcome, state) }
       : { ...buildStoppedOpening(facts), ...describeStop(facts) }),
-    commands: isSuperseded(state) ? [] : listAcknowledgeCommands(outcome, { others: otherRegions, mode: run.mode }),
+    commands: isSuperseded(state) ? [] : listAcknowledgeCommands(outcome, { otherRegions, mode: run.mode }),
     execution: run.execution.id,
-    about: listRunbookSections(outcome),
-    ...(hasEvidenceOfLoss(state) && { wakes: true }),
+    runbookSections: listRunbookSections(outcome),
+    ...(hasEvidenceOfLoss(state) && { opensIncident: true }),
     ...(outcome.heldBy === 'ApprovalDeclined' && getDeclineOverrides(facts)),
   };
 };
@@ -98,16 +98,16 @@ export const buildRunOutcomePage = (facts: OutcomePageInput): Page => {
  * held.
  */
 const getDeclineOverrides = ({ fewerWakes, isGameDay }: OutcomePageInput): Partial<Page> => ({
-  ...(fewerWakes ? { wakes: false } : { ends: ['APPROVE'] }),
+  ...(fewerWakes ? { opensIncident: false } : { resolvesKeys: ['APPROVE'] }),
   ...(isGameDay && {
-    todo: 'Wait: the game day will stop and let writes resume.',
+    action: 'Wait: the game day will stop and let writes resume.',
     requests: [],
     move: undefined,
-    wakes: false,
+    opensIncident: false,
   }),
 });
 
-type PageOpening = Pick<Page, 'clients' | 'refusal' | 'todo' | 'move' | 'requests' | 'wakes'>;
+type PageOpening = Pick<Page, 'clients' | 'refusal' | 'action' | 'move' | 'requests' | 'opensIncident'>;
 
 const buildStoppedOpening = ({ outcome, state, availability }: OutcomePageInput): PageOpening => {
   // A dry run's outcome does not include an override, but its page explains how a switchover can proceed.
@@ -121,10 +121,10 @@ const buildStoppedOpening = ({ outcome, state, availability }: OutcomePageInput)
   return {
     clients: availability,
     refusal: findWriteErrorCode(state.assessment?.evidence),
-    todo: isDryRun && availability.state !== 'unserved' ? dryRunLine : describeStepIfAny(step),
+    action: isDryRun && availability.state !== 'unserved' ? dryRunLine : describeStepIfAny(step),
     move: isDryRun || requests.length > 0 ? getPromotionMove('offered', state.assessment?.evidence) : undefined,
     requests,
-    ...((step.code === 'Nothing' || step.code === 'SeeStatus') && { wakes: false }),
+    ...((step.code === 'Nothing' || step.code === 'SeeStatus') && { opensIncident: false }),
   };
 };
 
@@ -137,7 +137,7 @@ const buildChangedOpening = (facts: OutcomePageInput): PageOpening => {
     buildFactsFromAvailability(clients, outcome.outcome === 'separated' ? outcome.region : undefined),
   );
   const action = describeStepIfAny(step) ?? getDataLossAdvice(state) ?? getRemainingTask(outcome, state);
-  return { clients, todo: action, move: getCompletedMove(facts), requests: [] };
+  return { clients, action, move: getCompletedMove(facts), requests: [] };
 };
 
 /**
@@ -351,7 +351,7 @@ const getPageKind = ({ outcome, degraded }: Outcome, { mode }: Pick<Run, 'mode'>
 };
 
 /** The page's runbook sections: one for each reason that the run was held, or the section on what to do next. */
-const listRunbookSections = ({ outcome, degraded, objections: blockers, heldBy }: Outcome): Page['about'] => {
+const listRunbookSections = ({ outcome, degraded, objections: blockers, heldBy }: Outcome): Page['runbookSections'] => {
   if (outcome === 'separated') return [rebuildSection];
   if (outcome === 'lossless' || outcome === 'lossy' || outcome === 'adopted')
     return degraded.length > 0 ? ['What is left to do', afterOutageSection] : [afterOutageSection];
@@ -467,13 +467,13 @@ const isSuperseded = ({ publication }: RunState): boolean =>
 
 const listAcknowledgeCommands = (
   { outcome, datastore, region, epoch, promotedAt }: Outcome,
-  { others: otherRegions, mode }: { others: readonly Region[]; mode: Run['mode'] },
+  { otherRegions, mode }: { otherRegions: readonly Region[]; mode: Run['mode'] },
 ): NonNullable<Page['commands']> => {
   // A separation is followed by a rebuild rather than a cooldown, and a switchover does not start a cooldown.
   if (outcome === 'separated' || !epoch || promotedAt === undefined || mode === 'switchover') return [];
   if (otherRegions.length === 0) return [];
   const reasons = `During the cooldown, automation will not fail over to ${otherRegions.join(' or ')}. If this failover was justified, you can end the cooldown`;
-  return [{ why: reasons, condition: 'if', ...buildAcknowledgeCommand({ datastore, region, epoch, promotedAt }) }];
+  return [{ label: reasons, condition: 'if', ...buildAcknowledgeCommand({ datastore, region, epoch, promotedAt }) }];
 };
 
 interface PromotionRef {
@@ -492,7 +492,7 @@ export const buildAcknowledgeCommand = ({
   region,
   epoch,
   promotedAt,
-}: PromotionRef): Omit<PageCommand, 'why'> => {
+}: PromotionRef): Omit<PageCommand, 'label'> => {
   const value = JSON.stringify({ epoch: epoch.counter, region: epoch.region, promotedAt, by: 'YOUR NAME' });
   return {
     gdf: gdfCommand('acknowledge', datastore),

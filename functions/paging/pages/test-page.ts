@@ -8,23 +8,23 @@ import type { Page } from './page.ts';
 interface TestPageInput {
   readonly deployment: Deployment;
   readonly region: Region;
-  readonly by: string | undefined;
+  readonly requestedBy: string | undefined;
   readonly now: Date;
 }
 
 /** The page that `gdf ready --page` sends. */
-export const buildTestPage = ({ deployment, region, by, now }: TestPageInput): Page => ({
+export const buildTestPage = ({ deployment, region, requestedBy, now }: TestPageInput): Page => ({
   kind: 'test',
   datastore: 'paging',
   region,
   clients: { state: 'unchecked' },
   summary: 'This is only a test. It does not indicate whether the cache is available.',
-  todo: `Let ${by ?? 'the sender'} know that you received this page.`,
+  action: `Let ${requestedBy ?? 'the sender'} know that you received this page.`,
   facts: [
     advice`It was sent at ${formatTime(now.getTime())} with ${gdf('ready --page')}.`,
     `CloudWatch will send a second test from ${region}, using the ${getTestAlarmName(deployment)} alarm.`,
   ],
-  about: ['Test the pages'],
+  runbookSections: ['Test the pages'],
   // An unresolved test incident must not suppress the next one.
   occasion: now.toISOString(),
 });

@@ -35,7 +35,7 @@ interface UnavailableFacts extends OutageFacts {
   readonly evidence: Evidence;
   /** When the last approval request was declined. */
   readonly declinedAt?: string | undefined;
-  readonly beside: ExtraObservations;
+  readonly extraObservations: ExtraObservations;
 }
 
 /**
@@ -43,10 +43,10 @@ interface UnavailableFacts extends OutageFacts {
  * promoted automatically.
  */
 export const buildUnavailablePage = (facts: UnavailableFacts): Page => {
-  const { datastore, region, outage, availability, decision, evidence, declinedAt, beside: extraObservations } = facts;
+  const { datastore, region, outage, availability, decision, evidence, declinedAt, extraObservations } = facts;
   const { unread: readFailure } = extraObservations;
   const isPrimary = evidence.roles.here === 'PRIMARY';
-  const adviceFacts = buildFactsFromEvidence(evidence, { availability, beside: extraObservations });
+  const adviceFacts = buildFactsFromEvidence(evidence, { availability, extraObservations });
   const step = getNextStep(adviceFacts);
   const blockers = decision.objections.filter(({ guard }) => isAssessed(guard, evidence));
   // A run may request approval even though confirmations are missing. In that case, this guard is not the reason for
@@ -59,11 +59,11 @@ export const buildUnavailablePage = (facts: UnavailableFacts): Page => {
     headline: getChangeHeadline(evidence),
     clients: availability,
     refusal: adviceFacts.availability.refusal,
-    todo: describeStepIfAny(step),
+    action: describeStepIfAny(step),
   };
   const page = { kind: 'held', datastore, region, outage, ...opening } as const;
   const section = sectionByCause[step.code];
-  if (section) return { ...page, facts: formatRoles(evidence), about: [section] };
+  if (section) return { ...page, facts: formatRoles(evidence), runbookSections: [section] };
   return {
     ...page,
     facts: [
@@ -77,7 +77,7 @@ export const buildUnavailablePage = (facts: UnavailableFacts): Page => {
     requests: getFailoverTarget(adviceFacts)
       ? [buildOverrideRequest(region, override, { isOutage: true, step: step.code, evidence })]
       : [],
-    about: [firstSection, ...otherSections],
+    runbookSections: [firstSection, ...otherSections],
   };
 };
 
@@ -137,7 +137,7 @@ interface ReconcileFailure extends PassAssessment {
   readonly region: Region;
   readonly failure: { readonly since: string; readonly reason: string; readonly detail: string };
   readonly settings: Datastore;
-  readonly beside: ExtraObservations;
+  readonly extraObservations: ExtraObservations;
 }
 
 /**
@@ -145,9 +145,9 @@ interface ReconcileFailure extends PassAssessment {
  * that clients can write.
  */
 export const buildReconcileFailingPage = (facts: ReconcileFailure): Page => {
-  const { datastore, region, situation, evidence, failure, settings } = facts;
-  const { availability } = situation;
-  const adviceFacts = buildFactsFromEvidence(evidence, { availability, beside: facts.beside });
+  const { datastore, region, health, evidence, failure, settings } = facts;
+  const { availability } = health;
+  const adviceFacts = buildFactsFromEvidence(evidence, { availability, extraObservations: facts.extraObservations });
   return {
     kind: 'failed',
     datastore,
@@ -155,7 +155,7 @@ export const buildReconcileFailingPage = (facts: ReconcileFailure): Page => {
     headline: 'this Region cannot fail over',
     clients: availability,
     refusal: adviceFacts.availability.refusal,
-    todo: describeStepIfAny(getNextStep(adviceFacts)),
+    action: describeStepIfAny(getNextStep(adviceFacts)),
     move: getFailoverTarget(adviceFacts) ? getPromotionMove('offered', evidence) : undefined,
     facts: [
       `Reconcile has been failing since ${formatTime(failure.since)}. Until it recovers, ${region} cannot promote its cluster or update its endpoint.`,
@@ -167,13 +167,13 @@ export const buildReconcileFailingPage = (facts: ReconcileFailure): Page => {
     commands: getFailoverTarget(adviceFacts)
       ? [
           {
-            why: `To promote ${region} manually, once you have confirmed that the primary is lost`,
+            label: `To promote ${region} manually, once you have confirmed that the primary is lost`,
             condition: 'once',
             command: buildPromotionCommand(settings, region),
           },
         ]
       : [],
-    about: ['reconcile-failing', 'Break glass'],
-    opens: 'HELP',
+    runbookSections: ['reconcile-failing', 'Break glass'],
+    opensKey: 'HELP',
   };
 };

@@ -18,7 +18,7 @@ type AnnouncePorts = Pick<Ports, 'functions' | 'log' | 'secrets'>;
 interface AnnounceRequest {
   /** The connection details for this Region's cache. */
   readonly cache: Pick<TouchOptions, 'member' | 'localParameter'>;
-  readonly found: Announcement;
+  readonly current: Announcement;
   readonly published: Epoch;
   readonly isCertain: boolean;
 }
@@ -41,18 +41,26 @@ export const announce = async (
   context: DatastoreContext,
   request: AnnounceRequest,
 ): Promise<AnnounceResult> => {
-  const { here, name, datastore } = context;
-  const epoch = getNextAnnouncement(request.found, request);
-  const blockingRegions = epoch && !request.found.epoch ? await listRegionsNotAnnouncing(ports, context) : [];
-  if (epoch === undefined || blockingRegions.length > 0) return { announcement: request.found, blockingRegions };
-  const touchResult = await touchCaches(ports, { here, name, datastore, ...request.cache, announce: epoch });
-  const announcement = getAnnouncement(touchResult) ?? request.found;
-  ports.log.info('announced', { datastore: name, wanted: formatEpoch(epoch), found: request.found, now: announcement });
+  const { localRegion, name, datastore } = context;
+  const epoch = getNextAnnouncement(request.current, request);
+  const blockingRegions = epoch && !request.current.epoch ? await listRegionsNotAnnouncing(ports, context) : [];
+  if (epoch === undefined || blockingRegions.length > 0) return { announcement: request.current, blockingRegions };
+  const touchResult = await touchCaches(ports, { localRegion, name, datastore, ...request.cache, announce: epoch });
+  const announcement = getAnnouncement(touchResult) ?? request.current;
+  ports.log.info('announced', {
+    datastore: name,
+    wanted: formatEpoch(epoch),
+    found: request.current,
+    now: announcement,
+  });
   return { announcement, blockingRegions };
 };
 
-const listRegionsNotAnnouncing = async ({ functions }: AnnouncePorts, { here, name, datastore }: DatastoreContext) => {
-  const otherRegions = Object.keys(datastore.replicationGroups).filter((region) => region !== here);
+const listRegionsNotAnnouncing = async (
+  { functions }: AnnouncePorts,
+  { localRegion, name, datastore }: DatastoreContext,
+) => {
+  const otherRegions = Object.keys(datastore.replicationGroups).filter((region) => region !== localRegion);
   const responses = await Promise.all(
     otherRegions.map((region) => attemptOrUnknown(() => functions.isAnnouncingPrimary(region, name))),
   );
@@ -64,14 +72,14 @@ const listRegionsNotAnnouncing = async ({ functions }: AnnouncePorts, { here, na
  */
 export const announcePublication = async (
   ports: AnnouncePorts,
-  { here, name, datastore }: DatastoreContext,
+  { localRegion, name, datastore }: DatastoreContext,
   parameter: PublishedEndpoint,
 ): Promise<void> => {
   if (!datastore.announcePrimary) return;
-  const context = { here, name, datastore };
+  const context = { localRegion, name, datastore };
   const cache = { localParameter: markVerified(parameter) };
   const current = getAnnouncement(await touchCaches(ports, { ...context, ...cache }));
-  if (current) await announce(ports, context, { cache, found: current, published: parameter.epoch, isCertain: true });
+  if (current) await announce(ports, context, { cache, current, published: parameter.epoch, isCertain: true });
 };
 
 /**
@@ -81,14 +89,18 @@ export const announcePublication = async (
 export const repairAnnouncement = async (
   ports: AnnouncePorts & Pick<Ports, 'parameters'>,
   context: DatastoreContext,
-  { member, touch }: { readonly member: MemberView | undefined; readonly touch: Observation['touch'] },
+  {
+    member,
+    touchResult,
+  }: { readonly member: MemberView | undefined; readonly touchResult: Observation['touchResult'] },
 ): Promise<void> => {
-  const { here, name } = context;
-  const current = getAnnouncement(touch);
-  if (!current || current.epoch?.region === here || !listLocalShards(touch).some(({ beat }) => beat)) return;
-  const parameter = valueOrUndefined(await readRegionParameter(ports, { region: here, name }));
+  const { localRegion, name } = context;
+  const current = getAnnouncement(touchResult);
+  if (!current || current.epoch?.region === localRegion || !listLocalShards(touchResult).some(({ beat }) => beat))
+    return;
+  const parameter = valueOrUndefined(await readRegionParameter(ports, { region: localRegion, name }));
   // An edited parameter must not move the clients that follow the key to a cluster that has merely left its Global
   // Datastore.
-  if (parameter?.epoch.region === here && member && matchesEndpoints(parameter, member, parameter.tls))
-    await announce(ports, context, { cache: { member }, found: current, published: parameter.epoch, isCertain: false });
+  if (parameter?.epoch.region === localRegion && member && matchesEndpoints(parameter, member, parameter.tls))
+    await announce(ports, context, { cache: { member }, current, published: parameter.epoch, isCertain: false });
 };

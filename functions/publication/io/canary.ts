@@ -18,21 +18,23 @@ export const checkTakeover = async (
   ports: CanaryPorts,
   { observation }: { readonly observation: Observation },
 ): Promise<readonly Finding[]> => {
-  const { here, name, datastore, member } = observation;
-  const takeover = getTakeoverForRegion(datastore, here);
+  const { localRegion, name, datastore, member } = observation;
+  const takeover = getTakeoverForRegion(datastore, localRegion);
   if (!takeover) return [];
   const endpointProblem = member.outcome === 'answered' ? checkTakeoverEndpoint(takeover, member.value) : undefined;
   if (endpointProblem !== undefined) return [{ reason: 'TakeoverEndpointWrong', detail: endpointProblem }];
 
   const canary = names.canaryRecord(takeover.name);
-  const touchResult = await attemptOrUnknown(() => ports.functions.touch(name, { datastore: name, resolve: [canary] }));
+  const touchResult = await attemptOrUnknown(() =>
+    ports.functions.touchCache(name, { datastore: name, resolve: [canary] }),
+  );
   const { outcome = 'unknown', cname } = valueOrUndefined(touchResult)?.names?.[0] ?? {};
   const toUnseenFinding = (actual: string): readonly Finding[] => [
     { reason: 'FlagUnseen', detail: `${canary} should point to ${takeover.endpoint}, but ${actual}` },
   ];
   // The stack creates this name last. Until then the stack may roll back, and a rollback cannot delete a bucket that
   // contains a flag.
-  if (outcome !== 'unknown' && cname === undefined) return toUnseenFinding(`does not exist in ${here}`);
+  if (outcome !== 'unknown' && cname === undefined) return toUnseenFinding(`does not exist in ${localRegion}`);
   const writeFailure = await writeCanary(cname === undefined ? undefined : ports.flags, observation);
   if (writeFailure !== undefined) return [{ reason: 'FlagUnwritable', detail: writeFailure }];
   return cname === undefined || cname.toLowerCase() === takeover.endpoint ? [] : toUnseenFinding(`points to ${cname}`);
@@ -42,10 +44,7 @@ export const checkTakeover = async (
  * Writes the canary flag and returns the reason if that fails. Without `flags`, returns the last finding from
  * `Reconcile`.
  */
-const writeCanary = async (
-  flags: CanaryPorts['flags'],
-  { memory: state }: Observation,
-): Promise<string | undefined> => {
+const writeCanary = async (flags: CanaryPorts['flags'], { state }: Observation): Promise<string | undefined> => {
   if (!flags) return state?.obstacles?.find(({ reason }) => reason === 'FlagUnwritable')?.detail;
   const result = await attempt(() => flags.raise(names.canaryFlag));
   return result.outcome === 'answered' ? undefined : `the flag ${names.canaryFlag} cannot be written: ${result.detail}`;

@@ -18,7 +18,7 @@ interface DesiredRecord {
    * Member endpoints in addition to those in `parameter`. A DNS record that points to one of them is recognised as
    * ours.
    */
-  readonly known: readonly string[];
+  readonly knownHosts: readonly string[];
   /** Reads more member endpoints. Only called after a conflict, because it queries other Regions. */
   readonly readMoreHosts?: () => Promise<readonly string[]>;
 }
@@ -41,7 +41,7 @@ export const changeDnsRecord = async (ports: Pick<Ports, 'records'>, desired: De
 };
 
 /** Describes the correct target, for operators who fix the DNS record manually. */
-const describeExpectedTarget = ({ datastore: { dns }, parameter }: Omit<DesiredRecord, 'known'>): string =>
+const describeExpectedTarget = ({ datastore: { dns }, parameter }: Omit<DesiredRecord, 'knownHosts'>): string =>
   `${dns === 'none' ? 'the record' : dns.record} should point to ${getTargetHost(parameter)}`;
 
 const readAndChange = async ({ records }: Pick<Ports, 'records'>, desired: DesiredRecord): Promise<DnsUpdated> => {
@@ -73,7 +73,7 @@ interface DnsRecordState {
 /** Reads the DNS record and its epoch record from Route 53. Undefined if no DNS record is configured. */
 export const readDnsRecord = async (
   { records }: Pick<Ports, 'records'>,
-  { datastore: { dns }, parameter, known: knownHosts, readMoreHosts }: DesiredRecord,
+  { datastore: { dns }, parameter, knownHosts, readMoreHosts }: DesiredRecord,
 ): Promise<DnsRecordState | undefined> => {
   if (dns === 'none') return undefined;
   const [sets, epochSets] = await Promise.all([
@@ -100,9 +100,9 @@ export const readDnsRecord = async (
  */
 export const readMemberHosts = async (
   { topology }: Pick<Ports, 'topology'>,
-  { here, member, datastore }: Observation,
+  { localRegion, member, datastore }: Observation,
 ): Promise<readonly string[]> => {
-  const otherMembers = Object.entries(datastore.replicationGroups).filter(([region]) => region !== here);
+  const otherMembers = Object.entries(datastore.replicationGroups).filter(([region]) => region !== localRegion);
   const members = await Promise.all(otherMembers.map(([region, id]) => topology.readMember(region, id)));
   return [member, ...members].flatMap((result) => listEndpointHosts(valueOrUndefined(result)));
 };
@@ -126,7 +126,7 @@ export const findRecordChangeBlocker = async (
 export class RecordNotChanged extends Error {
   override readonly name = 'RecordNotChanged';
 
-  constructor({ cause, ...desired }: Omit<DesiredRecord, 'known'> & { cause: unknown }) {
+  constructor({ cause, ...desired }: Omit<DesiredRecord, 'knownHosts'> & { cause: unknown }) {
     super(`${describeExpectedTarget(desired)}: ${describeError(cause)}`, { cause });
   }
 }

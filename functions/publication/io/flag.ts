@@ -25,9 +25,9 @@ interface FailedChange extends DatastoreContext {
  */
 export const raiseFlagAsFallback = async (
   { flags }: Pick<Ports, 'flags'>,
-  { here, name, datastore, error, parameter, throwIfSwitchedOff }: FailedChange,
+  { localRegion, name, datastore, error, parameter, throwIfSwitchedOff }: FailedChange,
 ): Promise<unknown> => {
-  const takeover = getTakeoverForRegion(datastore, here);
+  const takeover = getTakeoverForRegion(datastore, localRegion);
   if (!takeover || !(error instanceof Error) || error instanceof Superseded) return error;
   const flagError =
     checkTakeoverEndpoint(takeover, parameter) ??
@@ -52,8 +52,8 @@ export const reconcileFlag = async (
 ): Promise<FlagOutcome> => {
   const { flags } = ports;
   const { observation } = input;
-  const { here, name, datastore, automation } = observation;
-  const takeover = getTakeoverForRegion(datastore, here);
+  const { localRegion, name, datastore, automation } = observation;
+  const takeover = getTakeoverForRegion(datastore, localRegion);
   if (!takeover || !mayAct(automation)) return { kind: 'untouched' };
   const changeFlag = (call: (flag: string) => Promise<void>) =>
     captureFailure(() => requireAutomationOn(ports, observation).then(() => call(name)));

@@ -23,22 +23,22 @@ interface Publication extends DatastoreContext {
  */
 export const buildPrimaryParameter = async (
   { clock, topology }: Pick<Ports, 'clock' | 'topology'>,
-  { here, name, datastore, intent, previous }: Publication,
+  { localRegion, name, datastore, intent, previous }: Publication,
 ): Promise<PublishedEndpoint> => {
   const [group, member] = await Promise.all([
-    topology.readGroup(here, datastore.globalReplicationGroupId),
-    topology.readMember(here, getReplicationGroupId(datastore, here)),
+    topology.readGroup(localRegion, datastore.globalReplicationGroupId),
+    topology.readMember(localRegion, getReplicationGroupId(datastore, localRegion)),
   ]);
   if (member.outcome !== 'answered') throw new PublicationFailed(`the endpoints could not be read: ${member.detail}`);
   const wasSeparated =
-    intent.separateCalledAt !== undefined || (previous?.primaryRegion === here && previous.separated);
+    intent.separateCalledAt !== undefined || (previous?.primaryRegion === localRegion && previous.separated);
   const separated = isStandalone(member.value) && wasSeparated === true;
   const roles = withActualRoles(group, { intent, acceptsWrites: false, now: clock.now().getTime() });
-  if (!separated) assertPrimary(here, roles, intent);
+  if (!separated) assertPrimary(localRegion, roles, intent);
   const promotedAt = getPromotionTime(intent, previous);
   return buildPublishedEndpoint(member.value, {
     datastore: name,
-    region: here,
+    region: localRegion,
     epoch: intent.epoch,
     tls: datastore.access.tls,
     promotedAt,
@@ -50,11 +50,11 @@ export const buildPrimaryParameter = async (
  * A view that reports the old primary, or no primary, may be stale, so `PublicationFailed` lets the caller read it
  * again. A view that reports a third Region is not stale.
  */
-const assertPrimary = (here: Region, group: CallResult<GroupView>, { from }: Pick<Intent, 'from'>): void => {
+const assertPrimary = (localRegion: Region, group: CallResult<GroupView>, { from }: Pick<Intent, 'from'>): void => {
   if (group.outcome !== 'answered') throw new PublicationFailed(`the roles could not be read: ${group.detail}`);
   const primary = getSinglePrimary(group.value);
-  if (primary === here) return;
+  if (primary === localRegion) return;
   if (primary === undefined || primary === from)
-    throw new PublicationFailed(`${here} currently reports ${primary ?? 'no single Region'} as PRIMARY`);
+    throw new PublicationFailed(`${localRegion} currently reports ${primary ?? 'no single Region'} as PRIMARY`);
   throw new AnotherRegionPromoted(`${primary} is now the primary`);
 };

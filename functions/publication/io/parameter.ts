@@ -19,15 +19,15 @@ import {
 import { isReported } from '../../state/reported-endpoints.ts';
 import { type DifferingCopy, describePlainEdits } from '../edits.ts';
 import {
-  type CopySource,
-  listAddressCopies,
-  listPlainCopies,
+  listAddressParameters,
+  listPlainParameters,
   type PlainParameter,
   type PlainParameterComparison,
+  type PlainParameterSource,
 } from '../plain-copies.ts';
 
-interface Publication extends CopySource, Pick<PlainParameterComparison, 'addsAddresses'> {
-  readonly here: Region;
+interface Publication extends PlainParameterSource, Pick<PlainParameterComparison, 'lacksOnlyAddresses'> {
+  readonly localRegion: Region;
   /**
    * If the value is already published, a plain parameter that has been edited since is left for the check that pages
    * it.
@@ -66,10 +66,10 @@ export const publishParameter = async (ports: PublishPorts, publication: Publica
 
 const readAndWrite = async (ports: PublishPorts, publication: Publication): Promise<number> => {
   const { parameters } = ports;
-  const { here, datastore, parameter } = publication;
+  const { localRegion, datastore, parameter } = publication;
   const name = names.endpointParameter(parameter.datastore);
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
-    const read = await parameters.read(here, name);
+    const read = await parameters.read(localRegion, name);
     const current = getCurrentVersion(read, parameter);
     if (current && isSamePublishedValue(current.parameter, parameter)) {
       const editedAfter = publication.preservesEdits && valueOrUndefined(read)?.changedAt;
@@ -79,7 +79,7 @@ const readAndWrite = async (ports: PublishPorts, publication: Publication): Prom
     const version = await writeParameter(parameters, name, canonicalJson(parameter));
     const previousVersion = read.outcome === 'answered' ? (read.value?.version ?? 0) : 0;
     if (version === previousVersion + 1) {
-      await writePlainCopies(parameters, { here, datastore, parameter });
+      await writePlainCopies(parameters, { localRegion, datastore, parameter });
       return version;
     }
     await restoreHigherEpoch(ports, { ...publication, unseen: { from: previousVersion + 1, to: version - 1 } });
@@ -93,11 +93,13 @@ const restoreHigherEpoch = async (
   { unseen: unreadVersions, ...publication }: Publication & { unseen: { from: number; to: number } },
 ): Promise<void> => {
   const { parameters } = ports;
-  const { here, parameter } = publication;
+  const { localRegion, parameter } = publication;
   const name = names.endpointParameter(parameter.datastore);
   const first = Math.max(unreadVersions.from, unreadVersions.to - maxUnreadVersions + 1);
   const versions = Array.from({ length: Math.max(0, unreadVersions.to - first + 1) }, (_, index) => first + index);
-  const overwrittenVersions = await Promise.all(versions.map((version) => parameters.read(here, `${name}:${version}`)));
+  const overwrittenVersions = await Promise.all(
+    versions.map((version) => parameters.read(localRegion, `${name}:${version}`)),
+  );
   const higherValues = overwrittenVersions
     .flatMap((result) => valueOrUndefined(parsePublished(result, parameter.datastore)) ?? [])
     .filter(({ epoch }) => compareEpochs(epoch, parameter.epoch) > 0);
@@ -169,13 +171,13 @@ const writeParameter = async (
  */
 export const writePlainCopies = async (
   parameters: Ports['parameters'],
-  { editedAfter, addsAddresses, ...publication }: Publication & { readonly editedAfter?: Date | undefined },
+  { editedAfter, lacksOnlyAddresses, ...publication }: Publication & { readonly editedAfter?: Date | undefined },
 ): Promise<void> => {
-  const addresses = listAddressCopies(publication);
-  const copies = addsAddresses ? addresses : [...addresses, ...listPlainCopies(publication)];
+  const addresses = listAddressParameters(publication);
+  const copies = lacksOnlyAddresses ? addresses : [...addresses, ...listPlainParameters(publication)];
   const currentValues =
-    addsAddresses || hasServices(publication.datastore)
-      ? await Promise.all(copies.map(({ name }) => parameters.read(publication.here, name)))
+    lacksOnlyAddresses || hasServices(publication.datastore)
+      ? await Promise.all(copies.map(({ name }) => parameters.read(publication.localRegion, name)))
       : [];
   for (const [index, copy] of copies.entries()) {
     const read = currentValues[index];
@@ -187,7 +189,7 @@ export const writePlainCopies = async (
       // A user's SecureString with the same name must not prevent the hosts from being written.
       const isUserOwned = error instanceof ParameterEncrypted && addresses.includes(copy);
       // After an upgrade, all caches write in the same second. The next pass writes whatever remains.
-      if (!isUserOwned && !(addsAddresses && isThrottled(Object(error).cause))) throw error;
+      if (!isUserOwned && !(lacksOnlyAddresses && isThrottled(Object(error).cause))) throw error;
     }
   }
 };
@@ -199,27 +201,30 @@ export const writePlainCopies = async (
 export const compareCopies = async (
   parameters: Ports['parameters'],
   {
-    here,
+    localRegion,
     datastore,
     parameter,
   }: Omit<Publication, 'parameter'> & { readonly parameter: PublishedEndpoint | undefined },
 ): Promise<PlainParameterComparison> => {
-  if (!parameter) return { differ: false };
-  const read: ReadParameter = (name) => parameters.read(here, name);
+  if (!parameter) return { isOutOfSync: false };
+  const read: ReadParameter = (name) => parameters.read(localRegion, name);
   const comparisons = await Promise.all([
-    ...listAddressCopies({ datastore, parameter }).map((copy) => compareAddress(read, copy)),
-    ...listPlainCopies({ datastore, parameter }).map((copy) => compareCopy(read, copy)),
+    ...listAddressParameters({ datastore, parameter }).map((copy) => compareAddress(read, copy)),
+    ...listPlainParameters({ datastore, parameter }).map((copy) => compareCopy(read, copy)),
   ]);
   const drift = comparisons.filter((item) => item !== undefined);
-  if (drift.length === 0) return { differ: false };
+  if (drift.length === 0) return { isOutOfSync: false };
   // The plain parameters may belong to a publication that has replaced `parameter` since it was read.
   const endpoint = await read(names.endpointParameter(parameter.datastore));
   const current = valueOrUndefined(parsePublished(endpoint, parameter.datastore));
-  if (!current || !isSamePublishedValue(current, parameter)) return { differ: false };
+  if (!current || !isSamePublishedValue(current, parameter)) return { isOutOfSync: false };
   const changedCopies = drift.filter(({ isNew }) => !isNew);
-  if (changedCopies.length === 0) return { differ: true, addsAddresses: true };
+  if (changedCopies.length === 0) return { isOutOfSync: true, lacksOnlyAddresses: true };
   const publishedAt = valueOrUndefined(endpoint)?.changedAt;
-  return { differ: true, edit: describePlainEdits(changedCopies, { datastore: parameter.datastore, publishedAt }) };
+  return {
+    isOutOfSync: true,
+    manualEdit: describePlainEdits(changedCopies, { datastore: parameter.datastore, publishedAt }),
+  };
 };
 
 type ReadParameter = (name: string) => Promise<CallResult<Parameter | undefined>>;
@@ -229,7 +234,7 @@ type CopyComparison = (DifferingCopy & { readonly isNew?: boolean }) | undefined
 
 const compareCopy = async (read: ReadParameter, { name, value }: PlainParameter): Promise<CopyComparison> => {
   const result = await read(name);
-  return result.outcome === 'answered' && result.value?.value !== value ? { name, found: result.value } : undefined;
+  return result.outcome === 'answered' && result.value?.value !== value ? { name, actual: result.value } : undefined;
 };
 
 /** One call can read ten names. */
@@ -241,8 +246,8 @@ const maxEarlierVersions = 10;
  */
 const compareAddress = async (read: ReadParameter, copy: PlainParameter): Promise<CopyComparison> => {
   const drift = await compareCopy(read, copy);
-  if (!drift || drift.found?.isEncrypted) return undefined;
-  const lastVersion = (drift.found?.version ?? 1) - 1;
+  if (!drift || drift.actual?.isEncrypted) return undefined;
+  const lastVersion = (drift.actual?.version ?? 1) - 1;
   const versions = Array.from({ length: Math.min(maxEarlierVersions, lastVersion) }, (_, index) => lastVersion - index);
   const earlierVersions = await Promise.all(versions.map((version) => read(`${copy.name}:${version}`)));
   if (earlierVersions.some((item) => valueOrUndefined(item)?.value === copy.value)) return drift;

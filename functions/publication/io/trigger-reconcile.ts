@@ -34,10 +34,10 @@ export const triggerReconcile = async (
  * when it recovers.
  */
 export const listRegionsToTrigger = (
-  { here, datastore }: Omit<DatastoreContext, 'name'>,
+  { localRegion, datastore }: Omit<DatastoreContext, 'name'>,
   evidence: Evidence | undefined,
 ): Region[] => {
   const downRegion =
     evidence && getSourceVerdict(evidence, 'primaryApi') === 'down' ? evidence.roles.primary : undefined;
-  return Object.keys(datastore.replicationGroups).filter((region) => region !== here && region !== downRegion);
+  return Object.keys(datastore.replicationGroups).filter((region) => region !== localRegion && region !== downRegion);
 };

@@ -22,7 +22,7 @@ export const checkCaches: ReadinessCheck = async (_, input) => [
   ...checkRole(input),
 ];
 
-export const checkCredentials: ReadinessCheck = async (_, { observation, memory: reconcileState }) =>
+export const checkCredentials: ReadinessCheck = async (_, { observation, state: reconcileState }) =>
   listCredentialFindings(observation, reconcileState?.obstacles ?? []);
 
 /** Longer than a normal change takes. Scaling out a large cache can take hours. */
@@ -30,9 +30,9 @@ const longChangeMs = 6 * hourMs;
 
 /** While ElastiCache reports a change in progress, an automatic run requests approval instead of promoting. */
 export const checkChange: ReadinessCheck = async (_, input) => {
-  const { here: localRegion, groups, automation, readAt } = input.observation;
+  const { localRegion, groups, automation, readAt } = input.observation;
   const { status = 'available' } = valueOrUndefined(groups.get(localRegion)) ?? {};
-  const changingSince = input.memory?.changingSince ?? readAt;
+  const changingSince = input.state?.changingSince ?? readAt;
   if (status === 'available' || readAt - changingSince < longChangeMs) return [];
   if (automation !== 'auto' || !isStandby(input)) return [];
   const detail = `the datastore has been ${status} ${formatSince(changingSince)}. Until that ends, ${localRegion} will request approval before it takes over`;
@@ -41,16 +41,16 @@ export const checkChange: ReadinessCheck = async (_, input) => {
 
 /** `TouchCache` opens one connection per shard, and a function's CPU depends on its memory. */
 const checkSize = ({
-  observation: { here: localRegion, datastore, member, touch },
+  observation: { localRegion, datastore, member, touchResult },
 }: ReadinessInput): readonly Finding[] => {
-  const shards = valueOrUndefined(member)?.shards.length ?? valueOrUndefined(touch)?.local?.shards.length ?? 0;
+  const shards = valueOrUndefined(member)?.shards.length ?? valueOrUndefined(touchResult)?.local?.shards.length ?? 0;
   const memoryDescription = `the functions in ${localRegion} have ${getEffectiveMemory(datastore)} MB`;
-  if (wasTooSlow({ touch }))
+  if (wasTooSlow({ touchResult }))
     return toFindings('CacheTooLarge', `${memoryDescription} and could not check ${shards} shards in time`);
   return lacksMemory(datastore, shards) ? toFindings('ManyShards', `${memoryDescription} for ${shards} shards`) : [];
 };
 
-const checkRedundancy = ({ observation: { member, here: localRegion } }: ReadinessInput): readonly Finding[] => {
+const checkRedundancy = ({ observation: { member, localRegion } }: ReadinessInput): readonly Finding[] => {
   const localMember = valueOrUndefined(member);
   const shardsWithoutReplica = localMember?.shards.filter(({ nodes }) => nodes === 1) ?? [];
   const weaknesses = [
@@ -68,7 +68,7 @@ const checkRedundancy = ({ observation: { member, here: localRegion } }: Readine
 };
 
 const checkRole = (input: ReadinessInput): readonly Finding[] => {
-  const { here: localRegion, probe } = input.observation;
+  const { localRegion, probe } = input.observation;
   const reportsMaster = isStandby(input) && probe?.shards.some(({ copiedAsMaster }) => copiedAsMaster !== undefined);
   const detail = `the cache in ${localRegion} reports role:master although it replicates from the primary`;
   return reportsMaster ? toFindings('SecondarySaysMaster', detail) : [];
@@ -78,7 +78,7 @@ const checkStandbyReachability = ({ observation }: ReadinessInput): readonly Fin
   const detail = findNoStandbyReason(observation);
   if (detail !== undefined) return toFindings('NoStandby', detail);
   return listUnreachableStandbys(observation).flatMap((region) =>
-    toFindings('StandbyAway', `${observation.here} cannot reach ElastiCache in ${region}`),
+    toFindings('StandbyAway', `${observation.localRegion} cannot reach ElastiCache in ${region}`),
   );
 };
 
@@ -88,14 +88,18 @@ const checkStandbyReachability = ({ observation }: ReadinessInput): readonly Fin
  */
 const checkEligibility = (input: ReadinessInput): readonly Finding[] => {
   const { observation } = input;
-  if (!isStandby(input) || getReportedPrimary(observation.groups.get(observation.here)) === observation.here) return [];
+  if (
+    !isStandby(input) ||
+    getReportedPrimary(observation.groups.get(observation.localRegion)) === observation.localRegion
+  )
+    return [];
   const { faults, faultCodes = [] } = assessCandidate(observation);
   const persistentFaults = faults.filter((_, index) =>
     ['Membership', 'ShardNotReady'].includes(faultCodes[index] ?? ''),
   );
   return persistentFaults.length === 0
     ? []
-    : toFindings('StandbyUnfit', `the cluster in ${observation.here}: ${persistentFaults.join('; ')}`);
+    : toFindings('StandbyUnfit', `the cluster in ${observation.localRegion}: ${persistentFaults.join('; ')}`);
 };
 
 /** `Probe` stores an address in its first check after the parameter points to it. */
@@ -103,7 +107,7 @@ const firstCheckMs = 3 * minuteMs;
 
 /** While the primary Region is unreachable, only the journal can confirm the address for a test write. */
 export const checkAddress: ReadinessCheck = async (ports, input) => {
-  const { here: localRegion, name, localParameter } = input.observation;
+  const { localRegion, name, localParameter } = input.observation;
   if (!localParameter || localParameter.doubt !== undefined || localParameter.primaryRegion === localRegion) return [];
   const { primaryRegion: primary } = localParameter;
   if ((await ports.journal.readAddress(name, primary)) === getWriteAddress(localParameter)) return [];
@@ -123,16 +127,16 @@ export interface RecordReadiness {
 /** Only the primary Region, according to the published endpoint, checks the DNS record. */
 export const checkDnsRecord = async (
   ports: ReadinessPorts,
-  { observation, memory: reconcileState }: ReadinessInput,
+  { observation, state: reconcileState }: ReadinessInput,
 ): Promise<RecordReadiness> => {
-  const { here: localRegion, datastore } = observation;
+  const { localRegion, datastore } = observation;
   const parameter = getHighestEpochParameter(observation);
   if (parameter?.primaryRegion !== localRegion) return { isTtlTooLong: false, findings: [] };
   const knownHosts = [...(reconcileState?.knownHosts ?? []), ...listPublishedHosts(observation)];
   const dnsRecord = await readDnsRecord(ports, {
     datastore,
     parameter,
-    known: knownHosts,
+    knownHosts,
     readMoreHosts: () => readMemberHosts(ports, observation),
   });
   const blocker = dnsRecord && (await findRecordChangeBlocker(ports, { datastore }, dnsRecord));

@@ -23,7 +23,7 @@ export type ReadinessPorts = Pick<
 export interface ReadinessInput {
   readonly settings: Settings;
   readonly observation: Observation;
-  readonly memory: Pick<ReconcileMemory, 'knownHosts' | 'changingSince' | 'obstacles'> | undefined;
+  readonly state: Pick<ReconcileMemory, 'knownHosts' | 'changingSince' | 'obstacles'> | undefined;
 }
 
 /** Checks one prerequisite of the next failover. Rejects if it cannot be read. */
@@ -31,7 +31,7 @@ export type ReadinessCheck = (ports: ReadinessPorts, input: ReadinessInput) => P
 
 /** Whether this Region may have to take over, and therefore needs evidence of an outage. */
 export const isStandby = ({ observation }: ReadinessInput): boolean =>
-  getHighestEpochParameter(observation)?.primaryRegion !== observation.here;
+  getHighestEpochParameter(observation)?.primaryRegion !== observation.localRegion;
 
 /** Builds a check result with a single finding. */
 export const toFindings = (reason: Finding['reason'], detail: string): readonly Finding[] => [{ reason, detail }];
@@ -44,7 +44,7 @@ export const readPublishedAgeMs = async (
   { parameters }: ReadinessPorts,
   { observation }: ReadinessInput,
 ): Promise<number> => {
-  const { here: localRegion, name, readAt } = observation;
+  const { localRegion, name, readAt } = observation;
   if (getLocalParameter(observation)?.primaryRegion !== getHighestEpochParameter(observation)?.primaryRegion) return 0;
   const changedAt = valueOrUndefined(await parameters.read(localRegion, names.endpointParameter(name)))?.changedAt;
   return changedAt ? readAt - changedAt.getTime() : 0;

@@ -15,7 +15,7 @@ export const checkDeployments: ReadinessCheck = async ({ functions }, input) => 
   const localDeployment = settings.deployment;
   if (localDeployment === undefined) return [];
   const otherRegions = Object.keys(observation.datastore.replicationGroups).filter(
-    (region) => region !== observation.here,
+    (region) => region !== observation.localRegion,
   );
   const findings = otherRegions.map(async (region) => {
     const remoteResult = await attemptOrUnknown(() => functions.getDeploymentId(region));
@@ -26,7 +26,7 @@ export const checkDeployments: ReadinessCheck = async ({ functions }, input) => 
     if (remoteResult.value === localDeployment || !isStandby(input)) return [];
     return toFindings(
       'DeploymentsDiffer',
-      `${region} runs ${describeDeploymentDifference(remoteResult.value, localDeployment)} from ${observation.here}`,
+      `${region} runs ${describeDeploymentDifference(remoteResult.value, localDeployment)} from ${observation.localRegion}`,
     );
   });
   return (await Promise.all(findings)).flat();
@@ -36,7 +36,7 @@ export const checkDeployments: ReadinessCheck = async ({ functions }, input) => 
  * A standby cannot report that its functions are not running or that its pages are not delivered, so the primary does.
  */
 export const checkStandbys: ReadinessCheck = async ({ functions }, input) => {
-  const { here: localRegion, name, groups } = input.observation;
+  const { localRegion, name, groups } = input.observation;
   if (isStandby(input)) return [];
   const otherRegions = [...groups].flatMap(([region, { outcome }]) =>
     region !== localRegion && outcome !== 'dark' ? region : [],
@@ -72,7 +72,7 @@ const minConcurrency = 100;
  * All functions in the account share this quota. During an outage, application functions could leave no concurrency for
  * a failover.
  */
-export const checkConcurrency: ReadinessCheck = async ({ functions }, { observation: { here: localRegion } }) => {
+export const checkConcurrency: ReadinessCheck = async ({ functions }, { observation: { localRegion } }) => {
   // A quota that cannot be read must not hide the other findings.
   const count = valueOrUndefined(await attemptOrUnknown(() => functions.concurrency()));
   if (count === undefined || count >= minConcurrency) return [];
@@ -87,7 +87,7 @@ export const checkConcurrency: ReadinessCheck = async ({ functions }, { observat
  * intentional.
  */
 export const checkSwitch: ReadinessCheck = async ({ parameters }, { observation }) => {
-  const { here: localRegion, name, datastore, readAt } = observation;
+  const { localRegion, name, datastore, readAt } = observation;
   const configuredMode = datastore.policy.automation;
   const read = await parameters.readSwitch(localRegion, name);
   const effectiveAutomation = getEffectiveAutomation(configuredMode, { read, now: new Date(readAt) });
@@ -110,7 +110,7 @@ export const checkSwitch: ReadinessCheck = async ({ parameters }, { observation 
  * Reports a primary that has been outside its home Region for more than a day. The delay allows time for a failback.
  */
 export const checkHome: ReadinessCheck = async (_, input) => {
-  const { here: localRegion, readAt, datastore, incident } = input.observation;
+  const { localRegion, readAt, datastore, incident } = input.observation;
   const home = datastore.gameDays?.home;
   if (home === undefined || home === localRegion || isStandby(input)) return [];
   const { publishedAt } = incident.intent ?? {};
@@ -124,7 +124,7 @@ export const checkHome: ReadinessCheck = async (_, input) => {
  * same permission and does not lose data.
  */
 export const checkPromotionTried: ReadinessCheck = async ({ journal }, input) => {
-  const { here: localRegion, name, incident } = input.observation;
+  const { localRegion, name, incident } = input.observation;
   const { intent } = incident;
   if (!isStandby(input) || (intent && isPromotion(intent) && intent.verifiedAt)) return [];
   if ((await journal.readNote(name, rehearsalKeys.promotion)) !== undefined) return [];
@@ -141,7 +141,7 @@ const overdueMs = 90 * dayMs;
 
 /** Only the Region that runs game days has their results. */
 export const checkRehearsals: ReadinessCheck = async ({ journal }, { observation }) => {
-  const { here: localRegion, name, datastore, readAt } = observation;
+  const { localRegion, name, datastore, readAt } = observation;
   if (getGameDayTarget(datastore) !== localRegion) return [];
   const [gameDay, alarm] = await Promise.all([
     journal.readNote(name, rehearsalKeys.gameDay),

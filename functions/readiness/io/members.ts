@@ -13,9 +13,9 @@ import { isStandby, toFindings } from './check.ts';
  * is kept.
  */
 export const checkMembers: ReadinessCheck = async (ports, input) => {
-  const { here: localRegion, groups, member } = input.observation;
+  const { localRegion, groups, member } = input.observation;
   const [localMember, primary] = [valueOrUndefined(member), getReportedPrimary(groups.get(localRegion))];
-  const previousFindings = (input.memory?.obstacles ?? []).flatMap(({ reason, detail }) =>
+  const previousFindings = (input.state?.obstacles ?? []).flatMap(({ reason, detail }) =>
     reason === 'StandbyDiffers' ? toFindings(reason, detail) : [],
   );
   if (!localMember || primary === undefined) return isStandby(input) ? previousFindings : [];
@@ -25,7 +25,7 @@ export const checkMembers: ReadinessCheck = async (ports, input) => {
   }
   const [shortage, differences] = await Promise.all([
     findReplicaShortage(ports, input, localMember),
-    compareWithPrimary(ports, input, { own: localMember, primary }),
+    compareWithPrimary(ports, input, { localMember, primary }),
   ]);
   if (differences === undefined && previousFindings.length > 0) return previousFindings;
   const problems = [...(differences ?? []), ...(shortage === undefined ? [] : [shortage])];
@@ -38,25 +38,25 @@ export const checkMembers: ReadinessCheck = async (ports, input) => {
  */
 const findReplicaShortage = async (
   { clusterSettings }: ReadinessPorts,
-  { observation: { here: localRegion, datastore } }: ReadinessInput,
+  { observation: { localRegion, datastore } }: ReadinessInput,
   { shards, nodes: [node] }: MemberView,
 ): Promise<string | undefined> => {
   if (node === undefined) return undefined;
   const members = Object.keys(datastore.replicationGroups).length;
   return describeReplicaShortage(
     { region: localRegion, shards },
-    { group: await clusterSettings.parametersOf(node), members },
+    { group: await clusterSettings.getParameters(node), members },
   );
 };
 
 /** Undefined if the primary Region does not respond. */
 const compareWithPrimary = async (
   { clusterSettings }: ReadinessPorts,
-  { observation: { here: localRegion, groups, datastore } }: ReadinessInput,
-  { own: localMember, primary }: { readonly own: MemberView; readonly primary: Region },
+  { observation: { localRegion, groups, datastore } }: ReadinessInput,
+  { localMember, primary }: { readonly localMember: MemberView; readonly primary: Region },
 ): Promise<readonly string[] | undefined> => {
   if (groups.get(primary)?.outcome !== 'answered') return undefined;
-  const remoteMember = await clusterSettings.memberOf(primary, getReplicationGroupId(datastore, primary));
+  const remoteMember = await clusterSettings.getMember(primary, getReplicationGroupId(datastore, primary));
   if (!remoteMember) return undefined;
   const withUsers = async (region: Region, view: MemberView): Promise<Member> => {
     const users = await Promise.all((view.userGroups ?? []).map((id) => clusterSettings.listUsers(region, id)));

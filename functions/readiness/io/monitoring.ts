@@ -53,8 +53,8 @@ export const checkWitness: ReadinessCheck = async ({ functions }, input) => {
  * A test write shows whether the primary accepts writes. If there is a network path, a failed write confirms an outage.
  */
 export const checkReach: ReadinessCheck = async (_, input) => {
-  const { here: localRegion, touch, published } = input.observation;
-  const remoteWrite = valueOrUndefined(touch)?.remote;
+  const { localRegion, touchResult, published } = input.observation;
+  const remoteWrite = valueOrUndefined(touchResult)?.remote;
   const primary = getHighestEpochParameter(input.observation)?.primaryRegion;
   // The test write went to the endpoint that this Region publishes, which may still be the old primary after a
   // failover.
@@ -72,7 +72,7 @@ export const checkReach: ReadinessCheck = async (_, input) => {
 };
 
 /** Without its queue, `Probe` sleeps between checks, which costs more and leaves gaps between invocations. */
-export const checkQueue: ReadinessCheck = async (_, { observation: { here: localRegion, probe } }) => {
+export const checkQueue: ReadinessCheck = async (_, { observation: { localRegion, probe } }) => {
   const since = getPersistentFallbackStart(probe);
   if (since === undefined) return [];
   return toFindings(
@@ -89,7 +89,7 @@ const firstDataMs = 15 * minuteMs;
  * design.
  */
 export const checkTrigger: ReadinessCheck = async (ports, input) => {
-  const { here: localRegion, name } = input.observation;
+  const { localRegion, name } = input.observation;
   if (!isStandby(input)) return [];
   const [triggerAlarmName, dataAlarmName] = [names.primaryDownAlarm(name), names.dataArrivingAlarm(name)];
   const [alarms, ageMs] = await Promise.all([
@@ -100,7 +100,7 @@ export const checkTrigger: ReadinessCheck = async (ports, input) => {
   if (!alarmViews) return [];
   const findings: Finding[] = [];
   const view = alarmViews.find((alarm) => alarm.name === triggerAlarmName);
-  if (!view || view.isSilenced)
+  if (!view || view.areActionsDisabled)
     findings.push({
       reason: 'TriggerDisabled',
       detail: view ? `the actions of ${triggerAlarmName} are disabled` : `there is no alarm ${triggerAlarmName}`,

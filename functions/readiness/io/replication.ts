@@ -11,18 +11,18 @@ import { isStandby, type ReadinessCheck, type ReadinessPorts } from './check.ts'
  * count as lag.
  */
 export const checkReplication: ReadinessCheck = async (ports, input) => {
-  const { observation, memory: previousState } = input;
+  const { observation, state: previousState } = input;
   const shouldReadPrimary = isStandby(input) && mayBeLagging(observation);
   const result = shouldReadPrimary ? await attemptOrUnknown(() => readPrimary(ports, observation)) : undefined;
   return listReplicationFindings(observation, {
-    known: previousState?.obstacles ?? [],
+    previousBlockers: previousState?.obstacles ?? [],
     primaryShards: valueOrUndefined(result) ?? [],
   });
 };
 
 const readPrimary = async (
   { functions, secrets }: ReadinessPorts,
-  { here: localRegion, name, datastore, localParameter }: Observation,
+  { localRegion, name, datastore, localParameter }: Observation,
 ): Promise<readonly ShardReading[]> => {
   if (!localParameter || localParameter.doubt !== undefined) return [];
   const { primaryRegion: primary } = localParameter;
@@ -30,7 +30,7 @@ const readPrimary = async (
   const target = buildPublishedTarget(localParameter, { access: datastore.access, credentials });
   if (!target) return [];
   const remoteRegion = hasNetworkPath(datastore, { from: localRegion, to: primary }) ? undefined : primary;
-  const response = await functions.touch(
+  const response = await functions.touchCache(
     name,
     { datastore: name, local: { target, beat: false, canary: false } },
     remoteRegion,

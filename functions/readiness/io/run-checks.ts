@@ -68,7 +68,7 @@ export const checkReadiness = async (
 ): Promise<ReadinessResult> => {
   const toFailureFindings = (check: unknown, error: unknown): readonly FailoverBlocker[] => {
     const [checkReason, resource = 'what it needs'] = fallibleChecks.get(check) ?? [];
-    const previousFindings = (input.memory?.obstacles ?? []).filter(({ reason }) => reason === checkReason);
+    const previousFindings = (input.state?.obstacles ?? []).filter(({ reason }) => reason === checkReason);
     return [
       ...previousFindings,
       ...toFindings('CheckFailed', `a check could not read ${resource}: ${describeError(error)}`),
@@ -113,7 +113,7 @@ export const runCheapChecks = async (
   ports: ReadinessPorts,
   input: ReadinessInput,
 ): Promise<readonly FailoverBlocker[]> => {
-  const otherFindings = (input.memory?.obstacles ?? []).filter(
+  const otherFindings = (input.state?.obstacles ?? []).filter(
     (blocker) => !isReplicationProblem(blocker) && blocker.reason !== 'LoginsDiffer',
   );
   const recheckedFindings = [...Map.groupBy(otherFindings, ({ reason }) => reason)].map(
@@ -135,9 +135,9 @@ export const runCheapChecks = async (
  */
 export const getCurrentReadiness = async (
   ports: ReadinessPorts,
-  { isServed: isWritable, ...input }: ReadinessInput & { readonly isServed: boolean },
+  { isAvailable: isWritable, ...input }: ReadinessInput & { readonly isAvailable: boolean },
 ): Promise<readonly FailoverBlocker[]> => {
-  const { memory: reconcileState } = input.observation;
+  const { state: reconcileState } = input.observation;
   if (!isWritable && !wasTooSlow(input.observation)) return listFailoverBlockers(reconcileState);
   return listFailoverBlockers(reconcileState, (await checkReadiness(ports, input)).findings);
 };

@@ -18,20 +18,22 @@ import { findKeyToSeparatedCluster, mayOverwriteKey } from '../wrong-key.ts';
  */
 export const announceSuccessor = async (ports: ReconcilePorts, pass: PlannedPass): Promise<Epoch | undefined> => {
   const { observation } = pass;
-  const { here, name, datastore, localParameter, probe } = observation;
+  const { localRegion, name, datastore, localParameter, probe } = observation;
   const published = getFencingEpoch(pass);
-  if (!published) return getAnnouncement(observation.touch)?.epoch;
+  if (!published) return getAnnouncement(observation.touchResult)?.epoch;
   const member = valueOrUndefined(observation.member);
   // A Region's cache may recover before its ElastiCache API. In that case, only the parameter has the cache's address.
-  const isMemberUnreadable = !member && localParameter?.primaryRegion === here;
+  const isMemberUnreadable = !member && localParameter?.primaryRegion === localRegion;
   const cache = isMemberUnreadable ? { localParameter } : { member };
-  const touch = isMemberUnreadable ? await touchCaches(ports, { here, name, datastore, ...cache }) : observation.touch;
-  const current = getAnnouncement(touch);
-  if (!current || !hasWritableNode({ touch, probe })) return current?.epoch;
+  const touchResult = isMemberUnreadable
+    ? await touchCaches(ports, { localRegion, name, datastore, ...cache })
+    : observation.touchResult;
+  const current = getAnnouncement(touchResult);
+  if (!current || !hasWritableNode({ touchResult, probe })) return current?.epoch;
   // When an operator sends clients back to this Region, the new epoch is derived from the clock. It could never outrank
   // a false epoch, which would keep clients here forever.
-  const isCertain = current.epoch?.region === here && isAheadOfClock(current.epoch, observation.readAt);
-  const { announcement } = await announce(ports, observation, { cache, found: current, published, isCertain });
+  const isCertain = current.epoch?.region === localRegion && isAheadOfClock(current.epoch, observation.readAt);
+  const { announcement } = await announce(ports, observation, { cache, current, published, isCertain });
   return announcement.epoch;
 };
 
@@ -41,21 +43,21 @@ export const announceSuccessor = async (ports: ReconcilePorts, pass: PlannedPass
  */
 export const syncAnnouncement = async (ports: ReconcilePorts, pass: PlannedPass): Promise<Problem | undefined> => {
   const { action, observation } = pass;
-  const current = getAnnouncement(observation.touch);
+  const current = getAnnouncement(observation.touchResult);
   if (!current || !acceptsWrites(observation)) return undefined;
   if (action.kind === 'hold' && action.reason === 'NotAMember') return findKeyToSeparatedCluster(observation, current);
   if (action.kind !== 'settled' || !action.parameter) return undefined;
   const published = action.parameter.epoch;
-  if (published.region !== observation.here && !isPublishedByOrigin(observation, published)) return undefined;
+  if (published.region !== observation.localRegion && !isPublishedByOrigin(observation, published)) return undefined;
   const { announcement, blockingRegions } = await announce(ports, observation, {
     cache: { member: valueOrUndefined(observation.member) },
-    found: current,
+    current,
     published,
     isCertain: mayOverwriteKey(pass),
   });
   const detail = findAnnouncementProblem(announcement, published);
   if (detail === undefined)
-    return published.region === observation.here
+    return published.region === observation.localRegion
       ? detectFalseEpoch(announcement, { published, now: observation.readAt })
       : undefined;
   if (blockingRegions.length === 0)
@@ -63,7 +65,7 @@ export const syncAnnouncement = async (ports: ReconcilePorts, pass: PlannedPass)
   return {
     reason: 'PrimaryNotAnnounced',
     detail: `${detail}, because the deployment in ${blockingRegions.join(' and ')} does not have announcePrimary enabled`,
-    todo: findings.DeploymentsDiffer.todo,
+    action: findings.DeploymentsDiffer.action,
     afterMs: findings.DeploymentsDiffer.afterMs,
   };
 };

@@ -42,7 +42,7 @@ export const applyAction = async (ports: ReconcilePorts, context: ActionContext)
   const { action, observation, pass } = context;
   // An upgrade must not page an operator who has turned automation off, so the new parameters wait until it is on
   // again.
-  const isDue = context.copies.differ && (!context.copies.addsAddresses || mayAct(observation.automation));
+  const isDue = context.copies.isOutOfSync && (!context.copies.lacksOnlyAddresses || mayAct(observation.automation));
   const copySource =
     action.kind === 'settled' && isDue ? keepIfReported(context, getLocalParameter(observation)) : undefined;
   if (action.kind === 'settled' && !copySource && !needsDnsChange(context, action.parameter)) return undefined;
@@ -50,7 +50,7 @@ export const applyAction = async (ports: ReconcilePorts, context: ActionContext)
 
   const lock = createLock(getReconcileOwner(pass.requestId), ports.clock.now());
   const existingLock = observation.incident.claim;
-  if (!(await ports.journal.claim(pass.name, { claim: lock, from: existingLock })))
+  if (!(await ports.journal.acquireLock(pass.name, { lock, from: existingLock })))
     throw new ClaimLost('another run acquired the lock first');
   try {
     if (action.kind === 'settled')
@@ -66,7 +66,7 @@ export const applyAction = async (ports: ReconcilePorts, context: ActionContext)
     // Without its lock, a run that is waiting for approval would be replaced by another run, which would request
     // approval again.
     if (existingLock?.yielding && keepsEpoch(context))
-      await ports.journal.claim(pass.name, { claim: existingLock, from: lock });
+      await ports.journal.acquireLock(pass.name, { lock: existingLock, from: lock });
     else await ports.journal.release(pass.name, lock.owner);
   }
   return undefined;
@@ -88,7 +88,7 @@ const needsDnsChange = (context: ActionContext, parameter: PublishedEndpoint | u
 
 const describeAction = ({ action, observation }: ActionContext, copySource: PublishedEndpoint | undefined): string => {
   if (action.kind === 'copy') return `${action.parameter.primaryRegion} needs to be published in this Region`;
-  if (action.kind !== 'settled') return `${observation.here} needs to be published`;
+  if (action.kind !== 'settled') return `${observation.localRegion} needs to be published`;
   return copySource ? 'the plain parameters need to be written' : 'the DNS record needs to be updated';
 };
 
@@ -99,14 +99,14 @@ const repairPublication = async (
   { parameter, ahead: copySource }: Record<'parameter' | 'ahead', PublishedEndpoint | undefined>,
 ): Promise<void> => {
   const { observation, readiness, copies } = context;
-  const { here, datastore } = observation;
+  const { localRegion, datastore } = observation;
   if (copySource) {
     await requireAutomationOn(ports, observation);
     await writePlainCopies(ports.parameters, {
-      here,
+      localRegion,
       datastore,
       parameter: copySource,
-      addsAddresses: copies.addsAddresses,
+      lacksOnlyAddresses: copies.lacksOnlyAddresses,
     });
   }
   if (!parameter || !needsDnsChange(context, parameter)) return;
@@ -140,7 +140,7 @@ const copyParameter = async (
   observation: Observation,
   parameter: PublishedEndpoint,
 ): Promise<void> => {
-  const { here, name, datastore } = observation;
+  const { localRegion, name, datastore } = observation;
   try {
     await confirmEndpoints(ports, { datastore, parameter });
   } catch (error) {
@@ -150,23 +150,23 @@ const copyParameter = async (
     return confirmEndpoints(ports, { datastore, parameter: local });
   }
   await requireAutomationOn(ports, observation);
-  await publishParameter(ports, { here, datastore, parameter });
+  await publishParameter(ports, { localRegion, datastore, parameter });
   await ports.journal.storeEpoch(name, parameter.epoch);
 };
 
 /** Allocates a new epoch for this Region and records it in the journal. */
 const acceptIntent = async (
   ports: ReconcilePorts,
-  { pass, observation, memory: state }: ActionContext,
+  { pass, observation, state }: ActionContext,
   kind: Intent['kind'],
 ): Promise<Intent> => {
   await throwIfConfigurationDiffers(ports, pass, observation);
-  const { here } = observation;
+  const { localRegion } = observation;
   const intent = {
-    epoch: choosePassEpoch({ ...observation, memory: state }),
+    epoch: choosePassEpoch({ ...observation, state }),
     owner: getReconcileOwner(pass.requestId),
-    from: here,
-    to: here,
+    from: localRegion,
+    to: localRegion,
     calledAt: ports.clock.now().toISOString(),
     kind,
     replaces: listPublishedHosts(observation),
@@ -187,16 +187,16 @@ const publishLocalEndpoint = async (
 ): Promise<void> => {
   if (!intent) return;
   const { action, observation } = context;
-  const { here, name, datastore, published } = observation;
+  const { localRegion, name, datastore, published } = observation;
   const parameter = await buildPrimaryParameter(ports, {
-    here,
+    localRegion,
     name,
     datastore,
     intent: { ...intent, ...observation.ahead },
     previous: (action.kind === 'adopt' && action.previous) || getHighestEpochParameter(observation),
   });
   await requireAutomationOn(ports, observation);
-  await publishParameter(ports, { here, datastore, parameter });
+  await publishParameter(ports, { localRegion, datastore, parameter });
   await ports.journal.recordProgress(name, intent.epoch, { publishedAt: ports.clock.now().toISOString() });
   await announcePublication(ports, observation, parameter);
   // Do not wait again for a Region that was unreachable a moment ago.
@@ -211,12 +211,12 @@ const publishLocalEndpoint = async (
 
 const updateDnsRecord = (
   ports: ReconcilePorts,
-  { observation, memory: state }: ActionContext,
+  { observation, state }: ActionContext,
   parameter: PublishedEndpoint,
 ): Promise<DnsUpdated> =>
   changeDnsRecord(ports, {
     datastore: observation.datastore,
     parameter,
-    known: [...updateKnownHosts(state?.knownHosts, observation), ...(observation.incident.intent?.replaces ?? [])],
+    knownHosts: [...updateKnownHosts(state?.knownHosts, observation), ...(observation.incident.intent?.replaces ?? [])],
     readMoreHosts: () => readMemberHosts(ports, observation),
   });

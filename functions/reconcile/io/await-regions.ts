@@ -29,14 +29,21 @@ const maxReturnWaitMs = dayMs;
  * invocations would otherwise multiply.
  */
 export const awaitPromotion = async (ports: ReconcilePorts, observed: ObservedPass): Promise<void> => {
-  const { here, name, groups, readFrom, datastore } = observed.observation;
+  const { localRegion, name, groups, readFrom, datastore } = observed.observation;
   const waitingRegions = listRegionsAwaitingRoles(observed);
-  if (waitingRegions.length === 0 && (getReportedPrimary(groups.get(here)) === here || !isPromotionOrphaned(observed)))
+  if (
+    waitingRegions.length === 0 &&
+    (getReportedPrimary(groups.get(localRegion)) === localRegion || !isPromotionOrphaned(observed))
+  )
     return;
   while (ports.clock.now().getTime() - readFrom < pollDeadlineMs) {
     await ports.clock.sleep(pollIntervalMs);
-    if (getReportedPrimary(await ports.topology.readGroup(here, datastore.globalReplicationGroupId)) !== here) continue;
-    await triggerReconcile(ports, { regions: [here, ...waitingRegions], follow: true, datastore: name });
+    if (
+      getReportedPrimary(await ports.topology.readGroup(localRegion, datastore.globalReplicationGroupId)) !==
+      localRegion
+    )
+      continue;
+    await triggerReconcile(ports, { regions: [localRegion, ...waitingRegions], follow: true, datastore: name });
     return;
   }
 };
@@ -46,10 +53,11 @@ export const awaitPromotion = async (ports: ReconcilePorts, observed: ObservedPa
  * roles. A failover run has ended by then, whereas a switchover run waits for the roles itself.
  */
 const listRegionsAwaitingRoles = ({ observation, isLocked }: ObservedPass): Region[] => {
-  const { here, groups, incident, ahead, readAt } = observation;
+  const { localRegion, groups, incident, ahead, readAt } = observation;
   const intent = getLatestIntent(incident);
   if (!intent || (intent.kind === 'switchover' && isLocked)) return [];
-  const isApiLagging = ahead !== undefined || mayViewBeLagging(valueOrUndefined(groups.get(here)), intent, readAt);
+  const isApiLagging =
+    ahead !== undefined || mayViewBeLagging(valueOrUndefined(groups.get(localRegion)), intent, readAt);
   const isRecent = readAt - Date.parse(intent.calledAt) < maxPromotionWaitMs;
   return isApiLagging && isRecent && groups.get(intent.from)?.outcome === 'answered' ? [intent.from] : [];
 };
@@ -59,11 +67,12 @@ const listRegionsAwaitingRoles = ({ observation, isLocked }: ObservedPass): Regi
  * minute after the run has ended.
  */
 const isPromotionOrphaned = ({ observation, owner, intentOwner }: ObservedPass): boolean => {
-  const { incident, here, readAt, datastore, groups } = observation;
+  const { incident, localRegion, readAt, datastore, groups } = observation;
   const { claim: lock, intent } = incident;
   if (owner === 'ended' && intent?.owner !== lock?.owner) return true;
-  if (!intent || !isPromotion(intent) || intent.to !== here || intent.publishedAt || intent.refusedAt) return false;
-  const group = groups.get(here);
+  if (!intent || !isPromotion(intent) || intent.to !== localRegion || intent.publishedAt || intent.refusedAt)
+    return false;
+  const group = groups.get(localRegion);
   if (group && hadNoEffect(group, intent, readAt)) return false;
   const waitMs = Math.min(maxPromotionWaitMs, datastore.policy.promotion * 1000);
   return isRunOver(intentOwner) && readAt - Date.parse(intent.calledAt) < waitMs;
@@ -75,13 +84,13 @@ const isPromotionOrphaned = ({ observation, owner, intentOwner }: ObservedPass):
  */
 export const awaitReplacedRegion = async (
   ports: Pick<Ports, 'clock' | 'functions' | 'log' | 'parameters'>,
-  { name, here, incident: { outage }, readFrom }: Observation,
+  { name, localRegion, incident: { outage }, readFrom }: Observation,
 ): Promise<void> => {
   const region = outage?.replaced;
   if (region === undefined || readFrom - Date.parse(outage?.since ?? '') > maxReturnWaitMs) return;
   while (ports.clock.now().getTime() - readFrom < pollDeadlineMs) {
     const remote = await readRegionParameter(ports, { region, name });
-    if (valueOrUndefined(remote)?.primaryRegion === here) return;
+    if (valueOrUndefined(remote)?.primaryRegion === localRegion) return;
     const [triggeredRegion] =
       remote.outcome === 'answered' ? await triggerReconcile(ports, { regions: [region], follow: true }) : [];
     if (triggeredRegion !== undefined) return;
@@ -95,14 +104,14 @@ export const awaitReplacedRegion = async (
  * in between would be lost.
  */
 export const awaitSuccessor = async (ports: ReconcilePorts, observation: Observation): Promise<void> => {
-  const { here, name, datastore, readFrom } = observation;
+  const { localRegion, name, datastore, readFrom } = observation;
   if (datastore.dns === 'none' || !mayBeReplacedUndetected(observation)) return;
   const request = { datastore: name, resolve: [names.epochRecord(datastore.dns.record)] };
   while (ports.clock.now().getTime() - readFrom < pollDeadlineMs) {
     await ports.clock.sleep(pollIntervalMs);
-    const dnsEpoch = getDnsEpoch(await attemptOrUnknown(() => ports.functions.touch(name, request)), datastore);
-    if (getHighestReadEpoch({ ...observation, recordEpoch: dnsEpoch })?.region === here) continue;
-    await triggerReconcile(ports, { regions: [here], follow: true, datastore: name });
+    const dnsEpoch = getDnsEpoch(await attemptOrUnknown(() => ports.functions.touchCache(name, request)), datastore);
+    if (getHighestReadEpoch({ ...observation, recordEpoch: dnsEpoch })?.region === localRegion) continue;
+    await triggerReconcile(ports, { regions: [localRegion], follow: true, datastore: name });
     return;
   }
 };

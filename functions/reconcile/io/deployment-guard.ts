@@ -29,7 +29,8 @@ export const throwIfConfigurationDiffers = async (
   const parameter = findHighestEpochValue(
     [...observation.published.values()].map((result) => valueOrUndefined(result) ?? getRefutedValue(result)),
   );
-  if (deployment === undefined || parameter === undefined || parameter.primaryRegion === observation.here) return;
+  if (deployment === undefined || parameter === undefined || parameter.primaryRegion === observation.localRegion)
+    return;
   const { primaryRegion: region } = parameter;
   // Do not wait for an unresponsive Region, which cannot move clients back anyway.
   if (observation.groups.get(region)?.outcome !== 'answered') return;
@@ -44,7 +45,7 @@ export const throwIfConfigurationDiffers = async (
   )
     return;
   throw new DeploymentsDiffer(
-    `${region} publishes ${getTargetHost(parameter)}, which does not match the configuration in ${observation.here}. Clients will stay there until both Regions are deployed with the same configuration`,
+    `${region} publishes ${getTargetHost(parameter)}, which does not match the configuration in ${observation.localRegion}. Clients will stay there until both Regions are deployed with the same configuration`,
   );
 };
 

@@ -12,19 +12,19 @@ type FunctionPorts = Pick<ReconcilePorts, 'functions'>;
  */
 export const fetchCauses = async (ports: FunctionPorts, pass: PlannedPass): Promise<Causes> => {
   const [gameDayPause, blockers] = await Promise.all([fetchGameDayPause(ports, pass), fetchBlockers(ports, pass)]);
-  return { gameDayPause, obstacles: blockers };
+  return { gameDayPause, blockers };
 };
 
 /** Only the Region that runs a game day has the pause in its journal. */
 const fetchGameDayPause = async (
   { functions }: FunctionPorts,
-  { observation: { here, name, datastore, groups }, assessed }: PlannedPass,
+  { observation: { localRegion, name, datastore, groups }, assessment }: PlannedPass,
 ): Promise<GameDayPause | undefined> => {
   const { home, outageLimit } = datastore.gameDays ?? {};
-  if (home !== here || outageLimit === undefined || assessed.situation.availability.state === 'served')
+  if (home !== localRegion || outageLimit === undefined || assessment.health.availability.state === 'served')
     return undefined;
   const otherRegions = [...groups].flatMap(([region, { outcome }]) =>
-    region !== here && outcome !== 'dark' ? region : [],
+    region !== localRegion && outcome !== 'dark' ? region : [],
   );
   const responses = await Promise.all(
     otherRegions.map((region) => attemptOrUnknown(() => functions.getGameDayPause(region, name))),
@@ -35,7 +35,7 @@ const fetchGameDayPause = async (
 const fetchBlockers = async (
   { functions }: FunctionPorts,
   { observation }: PlannedPass,
-): Promise<Causes['obstacles']> => {
+): Promise<Causes['blockers']> => {
   const fetchFromRegion = async (region: Region): Promise<[Region, readonly FailoverBlocker[]]> => {
     const response = await attemptOrUnknown(() => functions.listFailoverBlockers(region, observation.name));
     return [region, valueOrUndefined(response) ?? []];

@@ -21,10 +21,10 @@ import { withFailure } from '../pass-state.ts';
 /** Reads and assesses everything that a pass needs for its decision. */
 export const observe = async (
   ports: ReconcilePorts,
-  { settings, name, datastore, failing }: Pass,
+  { settings, name, datastore, failureStreak }: Pass,
 ): Promise<ObservedPass> => {
   const witnessRegion = settings.config.witness;
-  const scope = { here: settings.region, name, datastore, witnessRegion, purpose: 'publication' } as const;
+  const scope = { localRegion: settings.region, name, datastore, witnessRegion, purpose: 'publication' } as const;
   const rawObservation = await withWriteToHighest(ports, await observeDatastore(ports, scope));
   const { claim: lock, intent } = rawObservation.incident;
   // The owner of an intent matters only until the intent is published.
@@ -34,7 +34,7 @@ export const observe = async (
     readOwnerStateOrUnknown(ports, lock),
     readOwnerStateOrUnknown(ports, call, 'call'),
     compareCopies(ports.parameters, {
-      here: rawObservation.here,
+      localRegion: rawObservation.localRegion,
       datastore,
       parameter: getLocalParameter(rawObservation),
     }),
@@ -43,31 +43,33 @@ export const observe = async (
     storedEndpoints: storedState?.reported,
     storesEndpoints: true,
   });
-  const state = withFailure(storedState, failing);
+  const state = withFailure(storedState, failureStreak);
   const initialAssessment = assessObservation(observation, state);
   const preferredIneligibility = await queryPreferredRegion(ports, {
     observation,
-    assessed: initialAssessment,
-    memory: state,
+    assessment: initialAssessment,
+    state,
   });
-  const localResult = getLocalIneligibility(initialAssessment.evidence, { memory: state, policy: datastore.policy });
-  const inabilities = [localResult, preferredIneligibility].filter((entry) => entry !== undefined);
+  const localResult = getLocalIneligibility(initialAssessment.evidence, { state, policy: datastore.policy });
+  const ineligibilities = [localResult, preferredIneligibility].filter((entry) => entry !== undefined);
   const isOutdated = state !== undefined && (preferredIneligibility !== undefined || state.inabilities !== undefined);
-  const assessed = isOutdated ? assessObservation(observation, { ...state, inabilities }) : initialAssessment;
-  const isAvailable = assessed.situation.availability.state === 'served';
-  const readiness = await refreshReadiness(ports, { settings, observation, memory: state, isServed: isAvailable });
+  const assessment = isOutdated
+    ? assessObservation(observation, { ...state, inabilities: ineligibilities })
+    : initialAssessment;
+  const isAvailable = assessment.health.availability.state === 'served';
+  const readiness = await refreshReadiness(ports, { settings, observation, state, isAvailable });
   const isLocked = lock !== undefined && owner !== 'dead';
   return {
     observation,
-    assessed,
+    assessment,
     owner,
     intentOwner,
     stored: storedState,
-    memory: state,
+    state,
     isLocked,
     readiness,
     copies,
-    inabilities,
+    ineligibilities,
   };
 };
 
@@ -77,17 +79,17 @@ export const observe = async (
  */
 const queryPreferredRegion = async (
   { functions }: ReconcilePorts,
-  { observation, assessed, memory: state }: Pick<ObservedPass, 'observation' | 'assessed' | 'memory'>,
+  { observation, assessment, state }: Pick<ObservedPass, 'observation' | 'assessment' | 'state'>,
 ): Promise<Ineligibility | undefined> => {
-  const { here, name, groups, readAt: now } = observation;
-  const { preferred: region = here } = assessed.evidence;
-  if (region === here || assessed.situation.availability.state === 'served') return undefined;
+  const { localRegion, name, groups, readAt: now } = observation;
+  const { preferred: region = localRegion } = assessment.evidence;
+  if (region === localRegion || assessment.health.availability.state === 'served') return undefined;
   // A missing response during a network partition would prove nothing.
   const isUnreachable = groups.get(region)?.outcome === 'dark';
   const response = isUnreachable
     ? undefined
     : await attemptOrUnknown(() => functions.getIneligibilityReason(region, name));
-  return getPreferredIneligibility(response, { memory: state, region, now });
+  return getPreferredIneligibility(response, { state, region, now });
 };
 
 /**
@@ -95,44 +97,45 @@ const queryPreferredRegion = async (
  * has no other way to tell whether clients in the other Regions can write.
  */
 const withWriteToHighest = async (ports: ReconcilePorts, observation: Observation): Promise<Observation> => {
-  const { here, name, datastore, published } = observation;
+  const { localRegion, name, datastore, published } = observation;
   const parameter = getHighestEpochParameter(observation);
-  const localResult = published.get(here);
+  const localResult = published.get(localRegion);
   // If this Region has not published anything yet, this pass copies the parameter.
   const isNew = localResult?.outcome === 'answered' && localResult.value === undefined;
   const pointsToHighest =
-    parameter?.primaryRegion === here || parameter?.primaryRegion === valueOrUndefined(localResult)?.primaryRegion;
+    parameter?.primaryRegion === localRegion ||
+    parameter?.primaryRegion === valueOrUndefined(localResult)?.primaryRegion;
   if (parameter === undefined || isNew || pointsToHighest) return observation;
   // The password will be sent to the published endpoint, so confirm the endpoint first.
   const confirmation = await attemptOrUnknown(() => confirmEndpoints(ports, { datastore, parameter }));
   if (confirmation.outcome !== 'answered') return observation;
   const touchResult = valueOrUndefined(
-    await touchCaches(ports, { here, name, datastore, parameter: markVerified(parameter) }),
+    await touchCaches(ports, { localRegion, name, datastore, parameter: markVerified(parameter) }),
   );
   return touchResult?.remote ? { ...observation, writeToHighest: touchResult.remote } : observation;
 };
 
 interface RefreshInput extends ReadinessInput {
-  readonly isServed: boolean;
-  readonly memory: ReconcileMemory | undefined;
+  readonly isAvailable: boolean;
+  readonly state: ReconcileMemory | undefined;
 }
 
 /** Periodically checks whether the next failover would work, so that problems are reported in advance. */
 const refreshReadiness = async (ports: ReconcilePorts, input: RefreshInput): Promise<Readiness> => {
-  const { observation, memory: state, isServed: isAvailable } = input;
+  const { observation, state, isAvailable } = input;
   const now = ports.clock.now();
-  const previous = { isTtlTooLong: false, obstacles: state?.obstacles ?? [], checkedAt: state?.checkedAheadAt };
+  const previous = { isTtlTooLong: false, blockers: state?.obstacles ?? [], checkedAt: state?.checkedAheadAt };
   // There is no time for this check during an outage. If nothing is published yet, this pass must publish first.
   const isStable = isAvailable || wasTooSlow(observation);
   if (!isStable || !getLocalParameter(observation)) return previous;
   const dueChecks = getDueChecks(observation, state);
-  if (dueChecks === 'cheap') return { ...previous, obstacles: await runCheapChecks(ports, input) };
+  if (dueChecks === 'cheap') return { ...previous, blockers: await runCheapChecks(ports, input) };
   const [{ isTtlTooLong, findings }] = await Promise.all([
     checkReadiness(ports, { ...input, skipsDns: dueChecks === 'allButDns' }),
     keepFenceWarm(ports, observation.name),
   ]);
   // Findings that are not paged are also kept, because `gdf ready` shows them.
-  return { isTtlTooLong, obstacles: findings, checkedAt: now.toISOString() };
+  return { isTtlTooLong, blockers: findings, checkedAt: now.toISOString() };
 };
 
 /**

@@ -21,11 +21,11 @@ export const pageProblems = async (
   pass: PagedPass & Pick<Pass, 'settings'>,
   { since: outage, isEndPending, endPagedAt }: OutageStatus,
 ): Promise<void> => {
-  const { observation, assessed, stored, memory: state } = pass;
+  const { observation, assessment, stored, state } = pass;
   const { config } = pass.settings;
   const problems = config.fewerWakes === 'grouped' ? withKnownCauses(pass) : pass.problems;
-  const { name: datastore, here: region } = observation;
-  const { availability } = assessed.situation;
+  const { name: datastore, localRegion: region } = observation;
+  const { availability } = assessment.health;
   for (const { detail, error, reason } of problems) {
     ports.log.warn('difference found', { datastore, reason: error ?? reason, detail });
     ports.meter.count(metrics.differenceFound, { [metrics.dimension]: datastore, Reason: error ?? reason });
@@ -33,20 +33,26 @@ export const pageProblems = async (
   // If this pass has just published, its observation dates from before clients could write.
   const isAvailable = availability.state === 'served' && !availability.misled?.includes(region);
   const context = { datastore, region, availability };
-  const resolvedPage = buildProblemsResolvedPage({ datastore, region, clients: availability, about: ['Differences'] });
+  const resolvedPage = buildProblemsResolvedPage({
+    datastore,
+    region,
+    clients: availability,
+    runbookSections: ['Differences'],
+  });
   const alerts = state?.standing;
   await notifyProblems(ports, {
-    found: await escalateStandbyLoss(ports, {
+    problems: await escalateStandbyLoss(ports, {
       config,
       name: datastore,
-      found: problems,
-      standing: alerts,
+      problems,
+      activeAlerts: alerts,
       isReplaced: isOnlyStandbyReplaced(observation),
     }),
-    standing: alerts,
-    remember: createAlertStore(ports.journal, { stored, rest: buildPassState(pass) }),
+    activeAlerts: alerts,
+    saveAlerts: createAlertStore(ports.journal, { stored, state: buildPassState(pass) }),
     buildPage: (problem) => buildProblemPage({ ...context, outage }, problem),
-    endOf: isAvailable && outage === undefined && !isEndPending && !isDnsCatchingUp(pass) ? resolvedPage : undefined,
+    buildResolutionPage:
+      isAvailable && outage === undefined && !isEndPending && !isDnsCatchingUp(pass) ? resolvedPage : undefined,
     endPagedAt,
     onSuppressed: (about, reason) => logSuppressedPage(ports, { datastore, about, reason }),
   });
@@ -62,8 +68,8 @@ export const pageKeyLoss = async (
   pass: AppliedPass & Pick<Pass, 'settings'>,
   { isEndPending }: OutageStatus,
 ): Promise<number | undefined> => {
-  const { name: datastore, here: region, readAt, probe } = pass.observation;
-  const { evidence, situation } = pass.assessed;
+  const { name: datastore, localRegion: region, readAt, probe } = pass.observation;
+  const { evidence, health } = pass.assessment;
   const keyLoss = findNewKeyLoss(pass);
   const recordLoss = async (loss: KeyLoss) => {
     const affectedBackups = listAffectedBackups(pass.settings, { datastore, ...loss });
@@ -76,9 +82,9 @@ export const pageKeyLoss = async (
     return readAt;
   }
   // An old primary that restarted with no data is about to resync from the new one, so clients have not lost anything.
-  const isInUse = evidence.roles.here === 'PRIMARY' && ['served', 'moving'].includes(situation.name);
-  const { availability } = situation;
-  if (!keyLoss || !isInUse) return pass.memory?.emptiedNotedAt;
+  const isInUse = evidence.roles.here === 'PRIMARY' && ['served', 'moving'].includes(health.name);
+  const { availability } = health;
+  if (!keyLoss || !isInUse) return pass.state?.emptiedNotedAt;
   const isDue = availability.state === 'served' && !isEndPending;
   const [backups] = listAffectedBackups(pass.settings, { datastore, ...keyLoss });
   const page = buildDataLossPage({
@@ -87,7 +93,7 @@ export const pageKeyLoss = async (
     availability,
     ...keyLoss,
     backups,
-    of: probe?.shards.length ?? 1,
+    shardCount: probe?.shards.length ?? 1,
   });
   // The page and the record are independent of each other. If either fails, the next pass repeats both.
   try {
@@ -95,7 +101,7 @@ export const pageKeyLoss = async (
   } finally {
     await recordLoss(toKeyLoss(keyLoss));
   }
-  return isDue ? keyLoss.notedAt : pass.memory?.emptiedNotedAt;
+  return isDue ? keyLoss.notedAt : pass.state?.emptiedNotedAt;
 };
 
 /**
@@ -103,13 +109,13 @@ export const pageKeyLoss = async (
  * handled.
  */
 export const pageAdoption = async (ports: ReconcilePorts, pass: AppliedPass): Promise<number | undefined> => {
-  const { name: datastore, here: region, readAt } = pass.observation;
-  const { availability } = pass.assessed.situation;
+  const { name: datastore, localRegion: region, readAt } = pass.observation;
+  const { availability } = pass.assessment.health;
   const adoption = findNewAdoption(pass);
-  if (!adoption) return pass.memory?.adoptionNotedAt;
+  if (!adoption) return pass.state?.adoptionNotedAt;
   if (availability.state !== 'served' || isDnsCatchingUp(pass)) {
     logSuppressedPage(ports, { datastore, about: 'adopted', reason: 'NotAllServed' });
-    return pass.memory?.adoptionNotedAt;
+    return pass.state?.adoptionNotedAt;
   }
   await ports.pager.page(buildAdoptedPage({ datastore, region, availability }, adoption));
   return readAt;

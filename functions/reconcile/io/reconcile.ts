@@ -39,7 +39,7 @@ export const reconcileDatastore = async (
   const appliedPass = await applyPlan(ports, pass, { ...observed, action });
   await sendPages(ports, pass, appliedPass);
   // No run pages an external promotion. The next pass does, once it has confirmed that clients can write.
-  if (action.kind === 'adopt' && appliedPass.hasPublished && !pass.follows)
+  if (action.kind === 'adopt' && appliedPass.hasPublished && !pass.isFollowUp)
     await triggerReconcile(ports, { regions: [pass.settings.region], follow: true, datastore: pass.name });
   await awaitRegions(ports, pass, observed);
   const hasActed = action.kind !== 'settled' && action.kind !== 'hold';
@@ -50,10 +50,10 @@ export const reconcileDatastore = async (
 };
 
 const applyPlan = async (ports: ReconcilePorts, pass: Pass, plannedPass: PlannedPass): Promise<AppliedPass> => {
-  const { observation, memory: state } = plannedPass;
+  const { observation, state } = plannedPass;
   const { kind } = plannedPass.action;
   await recordFindings(ports, plannedPass);
-  const [{ left: remainingProblem, repaired = [] }, announcedEpoch] = await Promise.all([
+  const [{ remainingProblem, repaired = [] }, announcedEpoch] = await Promise.all([
     runAction(ports, pass, plannedPass),
     announceSuccessor(ports, plannedPass),
   ]);
@@ -67,7 +67,7 @@ const applyPlan = async (ports: ReconcilePorts, pass: Pass, plannedPass: Planned
   const problems = listPassProblems(plannedPass, {
     unresolved,
     primaryKeyProblem,
-    obstacles: causes.obstacles,
+    blockers: causes.blockers,
     now: ports.clock.now(),
   });
   return {
@@ -97,19 +97,19 @@ const recordFindings = async ({ journal, clock }: ReconcilePorts, plannedPass: P
 
 interface ActionResult {
   /** The remaining difference: the reason that the action was not applied, or a reminder. */
-  readonly left: Problem | undefined;
+  readonly remainingProblem: Problem | undefined;
   /** The problems that the action repaired but that must still be reported. */
   readonly repaired?: readonly Problem[];
 }
 
 /** Applies the planned action. */
 const runAction = async (ports: ReconcilePorts, pass: Pass, plannedPass: PlannedPass): Promise<ActionResult> => {
-  const { action, observation, memory: state } = plannedPass;
-  if (action.kind === 'hold') return { left: toHoldProblem(observation, action) };
+  const { action, observation, state } = plannedPass;
+  if (action.kind === 'hold') return { remainingProblem: toHoldProblem(observation, action) };
   try {
     const skippedAction = await applyAction(ports, { ...plannedPass, action, pass });
     if (skippedAction !== undefined)
-      return { left: toAutomationOffProblem(observation, { kind: action.kind, skippedAction }) };
+      return { remainingProblem: toAutomationOffProblem(observation, { kind: action.kind, skippedAction }) };
     // If `JournalBehind` was paged, its resolution is paged like any other difference's.
     if (action.kind === 'adopt' && action.recovered !== undefined && !getLastPagedAt(state, 'JournalBehind'))
       await ports.pager.page(buildJournalRecoveredPage(observation, action.recovered)).catch(logPageFailure(ports));
@@ -117,12 +117,15 @@ const runAction = async (ports: ReconcilePorts, pass: Pass, plannedPass: Planned
     if (action.kind === 'finish' && !observation.incident.intent?.publishedAt)
       await pageCompletedPromotion(ports, observation);
     const notice = action.kind === 'settled' ? action.notice : undefined;
-    return { left: notice && toNoticeProblem(observation, notice), repaired: detectExternalDnsChange(plannedPass) };
+    return {
+      remainingProblem: notice && toNoticeProblem(observation, notice),
+      repaired: detectExternalDnsChange(plannedPass),
+    };
   } catch (error) {
     if (!(error instanceof Error)) throw error;
     const remainingProblem = toFailureProblem(observation, error);
     if (!remainingProblem) ports.log.info('deferred to the next pass', { datastore: pass.name, reason: String(error) });
-    return { left: remainingProblem };
+    return { remainingProblem };
   }
 };
 
@@ -136,24 +139,24 @@ interface SettledPass extends PlannedPass {
  * after writing the parameter and starting any due run, so that S3 cannot delay either. Never rejects.
  */
 const reconcileDns = async (ports: ReconcilePorts, pass: Pass, settledPass: SettledPass): Promise<SettledPass> => {
-  const { observation, assessed, action, unresolved } = settledPass;
+  const { observation, assessment, action, unresolved } = settledPass;
   if (action.kind === 'hold' && action.reason === 'RunAtWork') return settledPass;
-  const hasChangeFailed = unresolved !== undefined && getProblemDefinition(unresolved).explains === 'record';
+  const hasChangeFailed = unresolved !== undefined && getProblemDefinition(unresolved).causes === 'record';
   const input = { observation, accepted: getAcceptedEndpoint(settledPass), hasChangeFailed };
   const flag = await reconcileFlag(ports, input);
   if (flag.kind !== 'untouched') ports.log.info('flag', { datastore: pass.name, ...flag });
 
-  const { situation, evidence } = assessed;
+  const { health, evidence } = assessment;
   const isRecordChanged =
     action.kind === 'settled' &&
     (!unresolved || isPagedDaily(unresolved)) &&
     isDnsOutOfSync(observation, action.parameter);
   const flagChange = flag.kind === 'raised' || flag.kind === 'removed' ? flag.kind : undefined;
   const dns = evidence.dns && getDnsClientsAfterPass(evidence.dns, { isRecordChanged, flag: flagChange });
-  const availability = { ...situation.availability, ...(situation.availability.dns && { dns }) };
+  const availability = { ...health.availability, ...(health.availability.dns && { dns }) };
   return {
     ...settledPass,
-    assessed: { evidence, situation: { ...situation, availability } },
+    assessment: { evidence, health: { ...health, availability } },
     unresolved: detectFlagProblem(input, { deployment: pass.settings.config, dns, flag }) ?? unresolved,
   };
 };
@@ -175,8 +178,8 @@ const sendPages = async (ports: ReconcilePorts, pass: Pass, appliedPass: Applied
  * A pass that was started by one of these waits skips all of them. Otherwise, two Regions could keep triggering each
  * other indefinitely.
  */
-const awaitRegions = async (ports: ReconcilePorts, { follows }: Pass, observed: ObservedPass): Promise<void> => {
-  if (follows) return;
+const awaitRegions = async (ports: ReconcilePorts, { isFollowUp }: Pass, observed: ObservedPass): Promise<void> => {
+  if (isFollowUp) return;
   await awaitPromotion(ports, observed);
   await awaitReplacedRegion(ports, observed.observation);
   await awaitSuccessor(ports, observed.observation);
@@ -184,13 +187,13 @@ const awaitRegions = async (ports: ReconcilePorts, { follows }: Pass, observed: 
 
 /** Starts a failover run if one is due, and returns the retry state to store. */
 const startRunIfDown = async (ports: ReconcilePorts, observed: ObservedPass): Promise<Retrigger> => {
-  const { start, memory: state } = planRetrigger(observed, ports.clock.now());
+  const { start, state } = planRetrigger(observed, ports.clock.now());
   if (start && state.downSince)
     await startRun(ports, {
       datastore: observed.observation.name,
       since: new Date(state.downSince),
       attempt: state.attempts,
-      detail: `${observed.assessed.situation.detail}; failed checks`,
+      detail: `${observed.assessment.health.detail}; failed checks`,
     });
   return state;
 };
@@ -199,13 +202,13 @@ const startRunIfDown = async (ports: ReconcilePorts, observed: ObservedPass): Pr
 const cleanUpDeadRun = async (
   ports: ReconcilePorts,
   pass: Pass,
-  { observation, assessed, owner }: ObservedPass,
+  { observation, assessment, owner }: ObservedPass,
 ): Promise<void> => {
   const { claim: staleLock, intent } = observation.incident;
   if (!staleLock || owner !== 'dead') return;
   const lock = createLock(getReconcileOwner(pass.requestId), ports.clock.now());
-  if (!(await ports.journal.claim(pass.name, { claim: lock, from: staleLock }))) return;
+  if (!(await ports.journal.acquireLock(pass.name, { lock, from: staleLock }))) return;
   await ports.journal.release(pass.name, lock.owner);
-  if (intent?.owner === staleLock.owner && intent.publishedAt && assessed.evidence.roles.here === 'PRIMARY')
-    await pageCompletedPromotion(ports, observation, assessed.situation.availability.dns);
+  if (intent?.owner === staleLock.owner && intent.publishedAt && assessment.evidence.roles.here === 'PRIMARY')
+    await pageCompletedPromotion(ports, observation, assessment.health.availability.dns);
 };

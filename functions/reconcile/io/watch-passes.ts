@@ -39,7 +39,7 @@ export const recordReconcilePass = async ({ clock, journal, log }: WatchPorts, d
 /** Called by `Probe` once a minute. Never rejects. */
 export const watchPasses = async (ports: WatchPorts, context: WatchedDatastore): Promise<void> => {
   const { clock, journal, log } = ports;
-  const { here, name } = context;
+  const { localRegion, name } = context;
   try {
     const ranAt = await journal.readNote(name, recordKeys.ran);
     if (ranAt !== undefined && getTimestampAgeMs(ranAt, clock.now().getTime()) < overdueMs) return;
@@ -48,7 +48,7 @@ export const watchPasses = async (ports: WatchPorts, context: WatchedDatastore):
     await pageReconcileStopped(
       ports,
       context,
-      `Reconcile in ${here} has not recorded a pass in the journal ${sinceText}`,
+      `Reconcile in ${localRegion} has not recorded a pass in the journal ${sinceText}`,
     );
   } catch (error) {
     log.warn('could not check whether Reconcile is running', { datastore: name, reason: getErrorMessage(error) });
@@ -72,7 +72,7 @@ const countMiss = async (
  */
 const pageReconcileStopped = async (
   ports: WatchPorts,
-  { here: region, name: datastore, deployment }: WatchedDatastore,
+  { localRegion: region, name: datastore, deployment }: WatchedDatastore,
   detail: string,
 ): Promise<void> => {
   const { journal } = ports;
@@ -83,9 +83,9 @@ const pageReconcileStopped = async (
   const statusHint = print(deployment, advice`run ${gdf(`status ${datastore}`)} to check`);
   const availability = { state: 'unknown', detail: statusHint } as const;
   await notifyProblems(ports, {
-    found: [{ reason: 'ReconcileStopped', detail } as const],
-    standing: stored.standing?.filter(isStoppedAlert),
-    remember: async (stoppedAlerts) => {
+    problems: [{ reason: 'ReconcileStopped', detail } as const],
+    activeAlerts: stored.standing?.filter(isStoppedAlert),
+    saveAlerts: async (stoppedAlerts) => {
       // `Reconcile` may have resumed while the page was being sent.
       const { standing: alerts = [], ...rest } = (await journal.readReconcile(datastore)) ?? stored;
       await journal.writeReconcile({
@@ -94,6 +94,6 @@ const pageReconcileStopped = async (
       });
     },
     buildPage: (problem) => buildProblemPage({ datastore, region, availability }, problem),
-    endOf: undefined,
+    buildResolutionPage: undefined,
   });
 };

@@ -34,7 +34,7 @@ export const pageServices = async (ports: PagingPorts, pass: RestartPass, record
     const services = pass.services.filter((service) => service.caches.includes(cache));
     const context = {
       cache,
-      region: pass.here,
+      region: pass.localRegion,
       services,
       note: record,
       unreachableRegion: findUnreachableRegion(pass, { cache, note: record }),
@@ -42,16 +42,16 @@ export const pageServices = async (ports: PagingPorts, pass: RestartPass, record
     const isPending = record.untold.includes(cache);
     const isDone = isPending && isSettled(context) && (await isCurrent(ports, { pass, subject: context }));
     const activeAlerts = isDone
-      ? await pageServicesUpdated(ports, { pass, subject: context, standing: previousAlerts })
+      ? await pageServicesUpdated(ports, { pass, subject: context, activeAlerts: previousAlerts })
       : previousAlerts;
     const problems = listServiceProblems(context);
     if (problems.length + activeAlerts.length === 0) return;
     await notifyProblems(ports, {
-      found: problems,
-      standing: activeAlerts,
-      remember: async (alerts) => void (await pass.updateRecord((item) => withActiveAlerts(item, cache, alerts))),
+      problems,
+      activeAlerts,
+      saveAlerts: async (alerts) => void (await pass.updateRecord((item) => withActiveAlerts(item, cache, alerts))),
       buildPage: (problem) => buildServiceProblemPage(context, problem),
-      endOf:
+      buildResolutionPage:
         isSettled(context) && (isDone || !isPending)
           ? (names, remainingAlerts) => buildServiceProblemsResolvedPage(context, names, remainingAlerts)
           : undefined,
@@ -60,12 +60,12 @@ export const pageServices = async (ports: PagingPorts, pass: RestartPass, record
 };
 
 const findUnreachableRegion = (
-  { config, here }: RestartPass,
+  { config, localRegion }: RestartPass,
   { cache, note: record }: Pick<ServicePageContext, 'cache' | 'note'>,
 ): string | undefined => {
-  const to = getRecordedHost(record, cache)?.region ?? here;
+  const to = getRecordedHost(record, cache)?.region ?? localRegion;
   const isCutOff = listConfiguredCaches(config).some(
-    ([name, item]) => name === cache && !hasDeclaredPath(item, { from: here, to }),
+    ([name, item]) => name === cache && !hasDeclaredPath(item, { from: localRegion, to }),
   );
   return isCutOff ? to : undefined;
 };
@@ -82,7 +82,7 @@ const isCurrent = async (
   const { cache } = context;
   const reads = listConfiguredCaches(pass.config)
     .filter(([name]) => name === cache)
-    .map(([name, datastore]) => readPublished(ports, { here: pass.here, name, datastore }));
+    .map(([name, datastore]) => readPublished(ports, { localRegion: pass.localRegion, name, datastore }));
   const [published] = await Promise.all(reads);
   const latestEndpoint = published && getHighestEpochParameter({ published });
   const host = getRecordedHost(context.note, cache);
@@ -103,8 +103,8 @@ const pageServicesUpdated = async (
   {
     pass,
     subject: context,
-    standing: activeAlerts,
-  }: { pass: RestartPass; subject: ServicePageContext; standing: readonly ActiveAlert[] },
+    activeAlerts,
+  }: { pass: RestartPass; subject: ServicePageContext; activeAlerts: readonly ActiveAlert[] },
 ): Promise<readonly ActiveAlert[]> => {
   const { cache } = context;
   const remainingAlerts = activeAlerts.filter(({ reason }) => toProblemName(reason) !== 'RestartStuck');

@@ -13,7 +13,7 @@ export interface RestartPorts extends Pick<Ports, 'clock' | 'log' | 'pager' | 'p
 /** One invocation of `Restart`. */
 export interface RestartPass {
   readonly config: Config;
-  readonly here: Region;
+  readonly localRegion: Region;
   readonly services: readonly ListedService[];
   readonly updateRecord: UpdateRestartRecord;
 }

@@ -4,7 +4,7 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { PublishedHost, RestartRecord } from '../../contract/restarts.ts';
 import type { Parameter } from '../../ports.ts';
 import { hasForeignHost } from '../../publication/edits.ts';
-import { type CopySource, listPlainCopies } from '../../publication/plain-copies.ts';
+import { listPlainParameters, type PlainParameterSource } from '../../publication/plain-copies.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
 import { getErrorMessage } from '../../shared/errors.ts';
 import { getTargetHost, parsePublished } from '../../state/published-parameter.ts';
@@ -29,7 +29,7 @@ export const readHosts = async (
   { pass, caches, note: record }: { pass: RestartPass; caches: readonly string[]; note: RestartRecord },
 ): Promise<Hosts> => {
   const read: Read = async (name) => {
-    const result = await parameters.read(pass.here, name);
+    const result = await parameters.read(pass.localRegion, name);
     if (result.outcome !== 'answered') throw new Error(`${name}: ${result.detail}`);
     return result.value && { ...result.value, at: (result.value.changedAt ?? clock.now()).toISOString() };
   };
@@ -56,7 +56,7 @@ const readHost = async (
     name,
     datastore,
     known: recordedHost,
-  }: Pick<CopySource, 'datastore'> & { name: string; known: PublishedHost | undefined },
+  }: Pick<PlainParameterSource, 'datastore'> & { name: string; known: PublishedHost | undefined },
 ): Promise<ObservedHost | undefined> => {
   const endpoint = await read(names.endpointParameter(name));
   const parameter = parseEndpoint(endpoint, name);
@@ -77,7 +77,7 @@ const readHost = async (
   // The plain parameters may have been edited too, and a restart would give that host to every task.
   if (hasForeignHost(parameter, recordedHost.address.replace(/:\d+$/, ''))) return undefined;
 
-  const copies = listPlainCopies({ datastore, parameter });
+  const copies = listPlainParameters({ datastore, parameter });
   const values = await Promise.all(copies.map((copy) => read(copy.name)));
   if (!copies.every(({ value }, index) => values[index]?.value === value)) return undefined;
   const changedAt = values.reduce(

@@ -52,14 +52,14 @@ export const restartServices = async (
 /** A service and its restart, as this pass read it. */
 interface ServiceRestart extends Pick<RestartTransition, 'name' | 'from'> {
   readonly service: ListedService;
-  readonly noted: ServiceRecord;
+  readonly record: ServiceRecord;
 }
 
 const listRestarts = (record: RestartRecord, services: readonly ListedService[]): readonly ServiceRestart[] =>
   services.flatMap((service) => {
     const serviceRecord = record.services[formatServiceName(service)];
     return serviceRecord?.restart
-      ? { name: formatServiceName(service), service, noted: serviceRecord, from: serviceRecord.restart }
+      ? { name: formatServiceName(service), service, record: serviceRecord, from: serviceRecord.restart }
       : [];
   });
 
@@ -80,7 +80,7 @@ const callEcs = async (
   const transitions = await Promise.all(
     dueRestarts.map(async (entry) => {
       const view = valueOrUndefined(await ecs.read(entry.service));
-      const to = beginRestart(entry.from, { view: view && withOriginalDates(view, entry.noted), now: clock.now() });
+      const to = beginRestart(entry.from, { view: view && withOriginalDates(view, entry.record), now: clock.now() });
       return { ...entry, view, to };
     }),
   );
@@ -113,4 +113,4 @@ const selectByNewState = (
 ): readonly ServiceRestart[] =>
   transitions
     .filter(({ to }) => to.state === state)
-    .map(({ name, service, noted: serviceRecord, to }) => ({ name, service, noted: serviceRecord, from: to }));
+    .map(({ name, service, record: serviceRecord, to }) => ({ name, service, record: serviceRecord, from: to }));

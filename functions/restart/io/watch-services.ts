@@ -25,7 +25,7 @@ export const watchServices = async (ports: WatchPorts, pass: RestartPass): Promi
   const initialRecord = await pass.updateRecord((record) => record);
   const publications = listPublications(pass, initialRecord);
   const inspections = await Promise.all(
-    pass.services.map((service) => inspect(ports, { pass, service, all: publications })),
+    pass.services.map((service) => inspect(ports, { pass, service, publications })),
   );
   const now = ports.clock.now();
 
@@ -54,10 +54,10 @@ export const watchServices = async (ports: WatchPorts, pass: RestartPass): Promi
 const inspect = async (
   { ecs }: WatchPorts,
   {
-    pass: { config, here: region },
+    pass: { config, localRegion: region },
     service,
-    all: publications,
-  }: { pass: RestartPass; service: ListedService; all: readonly Publication[] },
+    publications,
+  }: { pass: RestartPass; service: ListedService; publications: readonly Publication[] },
 ): Promise<Inspection> => {
   const read = await ecs.read(service);
   const arn = valueOrUndefined(read)?.taskDefinition;

@@ -13,7 +13,7 @@ interface ParameterToCheck {
   /** The cluster that the parameter points to, if the caller is reading it anyway. */
   readonly member?: Promise<CallResult<MemberView>> | undefined;
   /** Stores what ElastiCache reports, in case its Region becomes unreachable. */
-  readonly remember?: boolean;
+  readonly storesHosts?: boolean;
 }
 
 /**
@@ -23,7 +23,7 @@ interface ParameterToCheck {
  */
 export const verifyPublishedParameter = async (
   ports: Pick<Ports, 'journal' | 'topology'>,
-  { name, datastore, parameter, member, remember }: ParameterToCheck,
+  { name, datastore, parameter, member, storesHosts }: ParameterToCheck,
 ): Promise<CheckedParameter> => {
   const region = parameter.primaryRegion;
   const id = datastore.replicationGroups[region];
@@ -33,7 +33,7 @@ export const verifyPublishedParameter = async (
   const storedAddress = await attemptOrUnknown(() => ports.journal.readAddress(name, region));
   if (valueOrUndefined(storedAddress) === getWriteAddress(parameter)) return { ...parameter, doubt: undefined };
   const result = await (member ?? ports.topology.readMember(region, id));
-  if (remember) await storeAddress(ports, { name, region, member: valueOrUndefined(result), stored: storedAddress });
+  if (storesHosts) await storeAddress(ports, { name, region, member: valueOrUndefined(result), stored: storedAddress });
   return verifyParameter(parameter, result);
 };
 

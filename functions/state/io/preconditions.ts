@@ -14,10 +14,10 @@ import type { DatastoreContext } from '../observation.ts';
  */
 export const throwIfRunSwitchedOff = async (
   ports: Pick<Ports, 'parameters' | 'clock'>,
-  { here, run, datastore }: { here: Region; run: Run; datastore: Datastore },
+  { localRegion, run, datastore }: { localRegion: Region; run: Run; datastore: Datastore },
 ): Promise<void> => {
   if (run.trigger !== 'automatic') return;
-  const switchRead = await ports.parameters.readSwitch(here, run.datastore);
+  const switchRead = await ports.parameters.readSwitch(localRegion, run.datastore);
   if (switchRead.outcome !== 'answered')
     throw new PublicationFailed(`the automation switch for ${run.datastore} could not be read: ${switchRead.detail}`);
   throwIfOff(switchRead, { name: run.datastore, datastore, now: ports.clock.now() });
@@ -26,9 +26,9 @@ export const throwIfRunSwitchedOff = async (
 /** Reads the automation switch, and throws `SwitchedOff` if automatic changes are not allowed. */
 export const requireAutomationOn = async (
   { parameters, clock }: Pick<Ports, 'parameters' | 'clock'>,
-  { here, name, datastore }: DatastoreContext,
+  { localRegion, name, datastore }: DatastoreContext,
 ): Promise<void> => {
-  const switchRead = await parameters.readSwitch(here, name);
+  const switchRead = await parameters.readSwitch(localRegion, name);
   throwIfOff(switchRead, { name, datastore, now: clock.now() });
 };
 

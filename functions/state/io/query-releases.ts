@@ -4,7 +4,7 @@ import type { Observation } from '../observation.ts';
 import { listOtherMemberRegions } from '../published-parameter.ts';
 import { isReleaseCheckDue, type Releases } from '../releases.ts';
 
-interface ReleaseQuery extends Pick<Observation, 'here' | 'published'> {
+interface ReleaseQuery extends Pick<Observation, 'localRegion' | 'published'> {
   readonly known: Releases | undefined;
   readonly now: number;
 }
@@ -16,7 +16,7 @@ interface ReleaseQuery extends Pick<Observation, 'here' | 'published'> {
  */
 export const queryReleases = async (
   usesClockEpochsIn: (region: Region) => Promise<boolean>,
-  { here, published, known: storedReleases, now }: ReleaseQuery,
+  { localRegion, published, known: storedReleases, now }: ReleaseQuery,
 ): Promise<Releases> => {
   const getLastConfirmedAt = async (region: Region): Promise<number | undefined> => {
     const previous = storedReleases?.datingSeenAt?.[region];
@@ -26,7 +26,7 @@ export const queryReleases = async (
     return result.value ? now : undefined;
   };
   const results = await Promise.all(
-    listOtherMemberRegions({ here, published }).map(async (region) => ({
+    listOtherMemberRegions({ localRegion, published }).map(async (region) => ({
       region,
       at: await getLastConfirmedAt(region),
     })),

@@ -20,12 +20,12 @@ export const readRegionParameter = async (
  */
 export const readPublished = async (
   ports: Pick<Ports, 'parameters'>,
-  context: { here: Region; name: string; datastore: Pick<Datastore, 'replicationGroups'> },
-  localRead: Promise<PublishedResult> = readRegionParameter(ports, { region: context.here, name: context.name }),
+  context: { localRegion: Region; name: string; datastore: Pick<Datastore, 'replicationGroups'> },
+  localRead: Promise<PublishedResult> = readRegionParameter(ports, { region: context.localRegion, name: context.name }),
 ): Promise<Map<Region, PublishedResult>> => {
-  const { here, name, datastore } = context;
+  const { localRegion, name, datastore } = context;
   const regions = Object.keys(datastore.replicationGroups);
-  const read = (region: Region) => (region === here ? localRead : readRegionParameter(ports, { region, name }));
+  const read = (region: Region) => (region === localRegion ? localRead : readRegionParameter(ports, { region, name }));
   return readByRegion(regions, read);
 };
 
@@ -35,11 +35,15 @@ export const readPublished = async (
  */
 export const readSeparatedMembers = async (
   { topology }: Pick<Ports, 'topology'>,
-  { here, datastore: { replicationGroups }, published }: Pick<Observation, 'here' | 'datastore' | 'published'>,
+  {
+    localRegion,
+    datastore: { replicationGroups },
+    published,
+  }: Pick<Observation, 'localRegion' | 'datastore' | 'published'>,
 ): Promise<Observation['separatedMembers']> => {
   const separations = [...published.values()].map(valueOrUndefined).filter((parameter) => parameter?.separated);
   const regions = Object.keys(replicationGroups).filter(
-    (region) => region !== here && separations.some((parameter) => parameter?.primaryRegion === region),
+    (region) => region !== localRegion && separations.some((parameter) => parameter?.primaryRegion === region),
   );
   const read = (region: Region) => topology.readMember(region, getReplicationGroupId({ replicationGroups }, region));
   return readByRegion(regions, read);

@@ -12,7 +12,7 @@ type TouchPorts = Pick<Ports, 'functions' | 'secrets'>;
 
 /** The options for a `TouchCache` call. An omitted part is skipped and does not appear in the response. */
 export interface TouchOptions {
-  readonly here: Region;
+  readonly localRegion: Region;
   readonly name: string;
   readonly datastore: Pick<Datastore, 'access' | 'network' | 'announcePrimary'>;
   /** The local member. Every shard is read. */
@@ -20,7 +20,7 @@ export interface TouchOptions {
   /** A parameter that points to this Region as the primary. Its endpoint is used if `member` is missing. */
   readonly localParameter?: CheckedParameter;
   /** Writes this Region's heartbeat. */
-  readonly beat?: boolean;
+  readonly writesHeartbeat?: boolean;
   /** Writes and reads back an expiring key on every shard of the local cache. */
   readonly canary?: boolean;
   /** Also counts the keys that expire. */
@@ -44,10 +44,10 @@ export interface TouchOptions {
  */
 export const touchCaches = (ports: TouchPorts, options: TouchOptions): Promise<CallResult<TouchResponse>> =>
   attemptOrUnknown(async () => {
-    const cachedCredentials = ports.secrets.kept?.(options.name);
+    const cachedCredentials = ports.secrets.getCached?.(options.name);
     const firstResponse = cachedCredentials && (await invokeTouchCache(ports, options, cachedCredentials));
     if (firstResponse && isFullySuccessful(firstResponse)) return firstResponse;
-    const currentCredentials = await ports.secrets.credentials(options.name, options.here);
+    const currentCredentials = await ports.secrets.credentials(options.name, options.localRegion);
     return firstResponse && isDeepStrictEqual(currentCredentials, cachedCredentials)
       ? firstResponse
       : invokeTouchCache(ports, options, currentCredentials);
@@ -60,7 +60,7 @@ const isFullySuccessful = ({ local, remote }: TouchResponse): boolean =>
 
 const invokeTouchCache = async (
   { functions, secrets }: TouchPorts,
-  { here, name, datastore, member, localParameter, parameter, delegate, ...parts }: TouchOptions,
+  { localRegion, name, datastore, member, localParameter, parameter, delegate, ...parts }: TouchOptions,
   credentials: Credentials | undefined,
 ): Promise<TouchResponse> => {
   const { access } = datastore;
@@ -77,22 +77,24 @@ const invokeTouchCache = async (
       parameter,
       usesIamAuth ? { access, credentials: await secrets.credentials(name, parameter.primaryRegion) } : localAuth,
     );
-  const control = datastore.network[here]?.control;
+  const control = datastore.network[localRegion]?.control;
   const delegateRegion =
     parameter &&
-    (delegate || !hasNetworkPath(datastore, { from: here, to: parameter.primaryRegion })) &&
+    (delegate || !hasNetworkPath(datastore, { from: localRegion, to: parameter.primaryRegion })) &&
     parameter.primaryRegion;
-  const { beat = false, canary = false, count, resolve } = parts;
+  const { writesHeartbeat = false, canary = false, count, resolve } = parts;
   const announce = parts.announce ?? (datastore.announcePrimary && 'read');
   const [response, delegatedWrite] = await Promise.all([
-    functions.touch(name, {
+    functions.touchCache(name, {
       datastore: name,
-      ...(local && { local: { target: local, beat, canary, ...(count && { count }), ...(announce && { announce }) } }),
+      ...(local && {
+        local: { target: local, beat: writesHeartbeat, canary, ...(count && { count }), ...(announce && { announce }) },
+      }),
       ...(remote && !delegateRegion && { remote: { target: remote } }),
       ...(control && { control }),
       ...(resolve && { resolve: [...resolve] }),
     }),
-    remote && delegateRegion && delegateWrite(functions, { name, there: delegateRegion, target: remote }),
+    remote && delegateRegion && delegateWrite(functions, { name, remoteRegion: delegateRegion, target: remote }),
   ]);
   if (delegatedWrite) return { ...response, remote: delegatedWrite };
   if (parameter?.doubt === undefined) return response;
@@ -114,9 +116,11 @@ export const hasNetworkPath = (
  */
 const delegateWrite = async (
   functions: Ports['functions'],
-  { name, there: delegateRegion, target }: { name: string; there: Region; target: Target },
+  { name, remoteRegion: delegateRegion, target }: { name: string; remoteRegion: Region; target: Target },
 ): Promise<TestWrite> => {
-  const result = await attempt(() => functions.touch(name, { datastore: name, remote: { target } }, delegateRegion));
+  const result = await attempt(() =>
+    functions.touchCache(name, { datastore: name, remote: { target } }, delegateRegion),
+  );
   const failure = result.outcome === 'answered' ? 'its response contains no write result' : result.detail;
   const detail = `TouchCache in ${delegateRegion} ${result.outcome === 'dark' ? 'is not responding' : `did not return a result: ${failure}`}`;
   const noResponse = { reach: 'unknown', wrote: false, detail } as const;

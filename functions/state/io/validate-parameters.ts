@@ -25,20 +25,20 @@ export const validateParameters = async (
   observation: Observation,
   { storedEndpoints = [], storesEndpoints }: EndpointHistory,
 ): Promise<Observation> => {
-  const { here, name, datastore, groups, published, member, separatedMembers = new Map() } = observation;
+  const { localRegion, name, datastore, groups, published, member, separatedMembers = new Map() } = observation;
   const parameters = [...published.values()].flatMap((result) => valueOrUndefined(result) ?? []);
   const needsQuery = (region: Region): boolean =>
     parameters.some((entry) => entry.primaryRegion === region && hasOtherEndpoints(entry, storedEndpoints)) ||
     (storesEndpoints === true && !storedEndpoints.some((entry) => entry.region === region));
   // A Region that did not respond would cost a second timeout.
   const regionsToQuery = [...groups].flatMap(([region, { outcome }]) =>
-    region !== here && !separatedMembers.has(region) && outcome !== 'dark' && needsQuery(region) ? region : [],
+    region !== localRegion && !separatedMembers.has(region) && outcome !== 'dark' && needsQuery(region) ? region : [],
   );
   const remoteMembers = await readByRegion(regionsToQuery, (region) =>
     ports.topology.readMember(region, getReplicationGroupId(datastore, region)),
   );
   const members = new Map(
-    [[here, member] as const, ...separatedMembers, ...remoteMembers].flatMap(([region, result]) =>
+    [[localRegion, member] as const, ...separatedMembers, ...remoteMembers].flatMap(([region, result]) =>
       result.outcome === 'answered' ? [[region, result.value] as const] : [],
     ),
   );
@@ -46,5 +46,5 @@ export const validateParameters = async (
   const history = await readByRegion(listSuspectSeparations(withEndpoints), (region) =>
     readParameterHistory(ports, region, name),
   );
-  return markRefutedParameters(withEndpoints, { members, earlier: history });
+  return markRefutedParameters(withEndpoints, { members, earlierVersions: history });
 };

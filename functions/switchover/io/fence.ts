@@ -65,12 +65,12 @@ const findMarker = async (
   context: DatastoreContext,
   { at, shards, mark }: MarkerQuery,
 ): Promise<CallResult<boolean>> => {
-  const { here } = context;
-  const result = await invokeFence(ports, context, { region: here, at, act: 'find', mark, until: 0 });
+  const { localRegion } = context;
+  const result = await invokeFence(ports, context, { region: localRegion, at, act: 'find', mark, until: 0 });
   if (result.outcome !== 'answered') return result;
   const { shards: readings, detail = `${readings.length} of ${shards} shards responded` } = result.value;
   return readings.length < Math.max(1, shards)
-    ? { outcome: 'unknown', detail: `FenceCache cannot read the cache in ${here}: ${detail}` }
+    ? { outcome: 'unknown', detail: `FenceCache cannot read the cache in ${localRegion}: ${detail}` }
     : { outcome: 'answered', value: readings.every(({ marked }) => marked) };
 };
 

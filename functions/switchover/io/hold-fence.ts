@@ -96,13 +96,13 @@ export const maintainFence = async (
 ): Promise<Fence | undefined> => {
   const storedFence = state.check?.fence ?? state.promotion?.fence ?? fromStoredFence(observed.intent);
   if (!storedFence || storedFence.loweredAt !== undefined) return storedFence;
-  const fence: Fence = { ...storedFence, ...(areAllShardsReplicas(observed.touch) && { areRolesTrue: true }) };
+  const fence: Fence = { ...storedFence, ...(areAllShardsReplicas(observed.touchResult) && { areRolesTrue: true }) };
   const now = ports.clock.now().getTime();
   // Clients are about to be pointed to this Region, and should not also have to wait for a renewal.
   if (stage === 'moved' && (fence.demotedAt !== undefined || fence.until - now > publishingMs)) return fence;
   const heldMs = now - Date.parse(fence.raisedAt);
   const isFinished = stage === 'failed' || heldMs > context.datastore.policy.freeze * 1000;
-  if (!isFinished || !areAllShardsReplicas(observed.touch)) return renewFence(ports, context, fence);
+  if (!isFinished || !areAllShardsReplicas(observed.touchResult)) return renewFence(ports, context, fence);
   await lowerFence(ports, context, fence);
   const loweredAt = ports.clock.now().toISOString();
   return {

@@ -9,7 +9,7 @@ import { operationalAlarmAdvice } from './descriptions.ts';
 interface Props extends Paging {
   /** A function that runs every minute. */
   readonly watch: IFunction;
-  readonly trouble: OperationalAlarm;
+  readonly alarm: OperationalAlarm;
 }
 
 /**
@@ -20,7 +20,7 @@ interface Props extends Paging {
  */
 export const addMonitorHealthAlarm = (
   scope: Construct,
-  { watch: monitorFunction, trouble: alarmKey, page, config }: Props,
+  { watch: monitorFunction, alarm: alarmKey, page, config }: Props,
 ): void =>
   page(
     new Alarm(scope, 'Unwatched', {

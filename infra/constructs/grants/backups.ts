@@ -130,7 +130,7 @@ export const backupGrants = (context: RegionContext) => {
       caches.flatMap(([, cache]) => listCacheClusters(cache)).filter((item) => item.region !== region),
     ),
     /** A cluster's own Region confirms that the cluster is down and counts its keys. */
-    touchCaches: touchCaches('TouchBackedUpCaches', { caches, context, everywhere: true }),
+    touchCaches: touchCaches('TouchBackedUpCaches', { caches, context, inAllRegions: true }),
     useCredentials: useCredentials(
       caches.map(([, cache]) => cache),
       context,

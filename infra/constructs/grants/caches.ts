@@ -106,24 +106,24 @@ const maxListedArns = 20;
 
 /**
  * Invoke `TouchCache` in this Region and in the Regions that its network cannot reach, or in all Regions with
- * `everywhere`.
+ * `inAllRegions`.
  */
 export const touchCaches = (
   sid: string,
   {
     caches,
     context,
-    everywhere = false,
+    inAllRegions = false,
   }: {
     caches: readonly (readonly [string, Pick<Datastore, 'network' | 'replicationGroups'>])[];
     context: RegionContext;
-    everywhere?: boolean;
+    inAllRegions?: boolean;
   },
 ): Grant => {
   const arn = createArnBuilder(context);
   const targets = caches.flatMap(([name, cache]) => {
     const regions =
-      cache.network[context.region]?.reachesOthers && !everywhere
+      cache.network[context.region]?.reachesOthers && !inAllRegions
         ? [context.region]
         : listRegionsLocalFirst(cache, context);
     return regions.map((region) => ({ name, region }));

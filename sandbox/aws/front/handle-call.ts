@@ -28,14 +28,14 @@ interface Request {
 
 /** Authorises and executes one call, injecting any fault that is planned for it. Never throws. */
 export const handleCall = async (options: GatewayOptions, { endpoint, parsed, context }: Request): Promise<Outcome> => {
-  if (parsed.refusal) return { kind: 'refusal', error: parsed.refusal };
+  if (parsed.error) return { kind: 'refusal', error: parsed.error };
   const fault = options.faults?.plan(context);
   if (fault?.kind === 'crash-before') options.crash?.(context, 'now');
   const faultOutcome = injectFaultBefore(fault, context);
   if (faultOutcome) return faultOutcome;
   const { verdict, allows } = authorizeCall(
     options.authorize,
-    { ...context, stateMachineOf: options.stateMachineOf },
+    { ...context, findStateMachine: options.findStateMachine },
     parsed.input,
   );
   if (!verdict.allowed)

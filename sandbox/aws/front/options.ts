@@ -25,7 +25,7 @@ export interface GatewayOptions {
    * Returns the ARN of the state machine that is waiting for a task token. Sending an unknown token requires permission
    * on `*`.
    */
-  readonly stateMachineOf?: (taskToken: string) => string | undefined;
+  readonly findStateMachine?: (taskToken: string) => string | undefined;
 }
 
 /** A running HTTP server for the gateway. */
@@ -48,7 +48,7 @@ export interface DirectCall {
 /** The service's output or, for any other outcome, a function that builds the response to the serialised request. */
 export type DirectCallResult =
   | { readonly output: unknown }
-  | { readonly say: (request: WireRequest) => Promise<WireResponse> };
+  | { readonly toResponse: (request: WireRequest) => Promise<WireResponse> };
 
 /** The simulated AWS gateway, which serves every service and Region on a single port. */
 export interface Gateway {
@@ -59,7 +59,7 @@ export interface Gateway {
    */
   handle(request: WireRequest, from: Place, options?: { signal?: AbortSignal }): Promise<WireResponse>;
   /** Like `handle`, but skips serialisation. Authorisation, faults, effects and history are the same. */
-  ask(call: DirectCall, from: Place, options?: { signal?: AbortSignal }): Promise<DirectCallResult>;
+  callDirectly(call: DirectCall, from: Place, options?: { signal?: AbortSignal }): Promise<DirectCallResult>;
   /** Whether a connection to the endpoint that the request is signed for would currently succeed. */
   connects(request: WireRequest, from: Place): boolean;
   reachable(call: Pick<DirectCall, 'service' | 'region'>, from: Place): boolean;

@@ -27,7 +27,7 @@ export interface ParsedCall {
   readonly name: string;
   readonly operation: OperationModel | undefined;
   readonly input: unknown;
-  readonly refusal: AwsError | undefined;
+  readonly error: AwsError | undefined;
 }
 
 const codecs = new Map<string, Codec>();
@@ -56,18 +56,17 @@ export const parseCall = async (endpoint: ServiceEndpoint, rawRequest: WireReque
   const { service, model, protocol, codec } = endpoint;
   const unknownCall = { name: '?', operation: undefined, input: undefined };
   const request = tryOrError(() => decompress(rawRequest));
-  if (request instanceof Error)
-    return { ...unknownCall, refusal: malformedInputError(model, protocol, request.message) };
+  if (request instanceof Error) return { ...unknownCall, error: malformedInputError(model, protocol, request.message) };
   const name = tryOrError(() => codec.operation(request));
-  if (name instanceof Error) return { ...unknownCall, refusal: malformedInputError(model, protocol, name.message) };
+  if (name instanceof Error) return { ...unknownCall, error: malformedInputError(model, protocol, name.message) };
   const operation = name === undefined ? undefined : model.operations.get(name);
   if (!operation || !Object.hasOwn(service.operations, operation.name))
-    return { ...unknownCall, name: name ?? '?', refusal: unknownOperationError(model, protocol, name) };
+    return { ...unknownCall, name: name ?? '?', error: unknownOperationError(model, protocol, name) };
   const knownCall = { name: operation.name, operation };
   const input = await codec.input(request, operation).catch(asError);
   if (input instanceof Error)
-    return { ...knownCall, input: undefined, refusal: malformedInputError(model, protocol, input.message) };
-  return { ...knownCall, input, refusal: validateInput(endpoint, operation, input) };
+    return { ...knownCall, input: undefined, error: malformedInputError(model, protocol, input.message) };
+  return { ...knownCall, input, error: validateInput(endpoint, operation, input) };
 };
 
 const validateInput = (
@@ -105,14 +104,14 @@ export const respond = (
   { outcome, requestId }: { outcome: DeliveredOutcome; requestId: string },
 ): { readonly response: WireResponse; readonly code: string; readonly cause?: unknown } => {
   if (outcome.kind === 'refusal')
-    return { response: codec.refuse(outcome.error, requestId), code: outcome.error.code, cause: outcome.cause };
+    return { response: codec.encodeError(outcome.error, requestId), code: outcome.error.code, cause: outcome.cause };
   try {
     if (!operation) throw new Error('cannot respond without an operation');
-    return { response: codec.answer(operation, outcome.output, requestId), code: 'OK' };
+    return { response: codec.encodeResponse(operation, outcome.output, requestId), code: 'OK' };
   } catch (cause) {
     // The service's output does not match its schema.
     const error = internalFailureError(model.id);
-    return { response: codec.refuse(error, requestId), code: error.code, cause };
+    return { response: codec.encodeError(error, requestId), code: error.code, cause };
   }
 };
 

@@ -14,8 +14,8 @@ export interface Codec {
   readonly operation: (request: WireRequest) => string | undefined;
   /** Decodes the operation's input. Throws if the bytes violate the protocol. */
   readonly input: (request: WireRequest, operation: OperationModel) => Promise<unknown>;
-  readonly answer: (operation: OperationModel, output: unknown, requestId: string) => WireResponse;
-  readonly refuse: (error: AwsError, requestId: string) => WireResponse;
+  readonly encodeResponse: (operation: OperationModel, output: unknown, requestId: string) => WireResponse;
+  readonly encodeError: (error: AwsError, requestId: string) => WireResponse;
 }
 
 const codecs: Readonly<Record<ProtocolName, (model: ServiceModel) => Codec>> = {

@@ -12,12 +12,12 @@ export const ec2Codec = (): Codec => ({
     const filters = [...form].filter(([key]) => /^Filter\.\d+\.Name$/.test(key));
     return Object.fromEntries(filters.map(([key, name]) => [name, form.get(key.replace(/Name$/, 'Value.1'))]));
   },
-  answer: ({ name }, output, requestId) => {
+  encodeResponse: ({ name }, output, requestId) => {
     const items = Object.values<Record<string, string>>(Object(output)).map((item) => tag('item', toElements(item)));
     const list = name === 'DescribeSubnets' ? 'subnetSet' : 'securityGroupInfo';
     return respond(200, tag(`${name}Response`, toElements({ requestId }) + tag(list, items.join(''))));
   },
-  refuse: ({ status, code: Code, message: Message }, RequestID) =>
+  encodeError: ({ status, code: Code, message: Message }, RequestID) =>
     respond(
       status,
       tag('Response', tag('Errors', tag('Error', toElements({ Code, Message }))) + toElements({ RequestID })),

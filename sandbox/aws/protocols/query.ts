@@ -15,7 +15,7 @@ export const queryCodec = (model: ServiceModel): Codec => {
   return {
     operation: (request) => parseForm(request).get('Action') ?? undefined,
     input: async (request, operation) => readQuery(operation.input, parseForm(request)),
-    answer: (operation, output, requestId) => {
+    encodeResponse: (operation, output, requestId) => {
       const { name } = operation;
       const result = operation.output.isUnitSchema()
         ? ''
@@ -23,7 +23,7 @@ export const queryCodec = (model: ServiceModel): Codec => {
       const metadata = `<ResponseMetadata><RequestId>${requestId}</RequestId></ResponseMetadata>`;
       return respond(200, `<${name}Response xmlns="${model.xmlns}">${result}${metadata}</${name}Response>`, requestId);
     },
-    refuse: (error, requestId) => {
+    encodeError: (error, requestId) => {
       const errorModel = model.errors.get(error.code);
       const status = errorModel?.status ?? error.status;
       const members = errorModel ? serialiseErrorMembers(errorModel, getErrorMembers(errorModel, error)) : '';

@@ -28,7 +28,7 @@ export const restJsonCodec = (model: ServiceModel): Codec => {
       ...(await readBody(request.body, operation)),
       ...readBindings(routes, request),
     }),
-    answer: (operation, output, requestId) => {
+    encodeResponse: (operation, output, requestId) => {
       const parts = splitOutput(operation.output, Object(output ?? {}));
       return {
         status: parts.status ?? operation.http?.[2] ?? 200,
@@ -36,7 +36,7 @@ export const restJsonCodec = (model: ServiceModel): Codec => {
         body: writeBody(operation, parts.body),
       };
     },
-    refuse: (error, requestId) => {
+    encodeError: (error, requestId) => {
       const errorModel = model.errors.get(error.code);
       const members = getErrorMembers(errorModel, error);
       const parts = errorModel ? splitOutput(errorModel.shape, members) : { headers: {}, body: members };
@@ -111,7 +111,7 @@ export const restXmlCodec = (model: ServiceModel): Codec => {
       ...(await readBody(request.body, operation)),
       ...readBindings(routes, request),
     }),
-    answer: (operation, output, requestId) => {
+    encodeResponse: (operation, output, requestId) => {
       const { status, headers, body } = splitOutput(operation.output, Object(output ?? {}));
       const serializer = new XmlShapeSerializer(settings);
       serializer.setSerdeContext(serde as never);
@@ -119,7 +119,7 @@ export const restXmlCodec = (model: ServiceModel): Codec => {
       const xml = String(serializer.flush());
       return respond(status ?? operation.http?.[2] ?? 200, xml, { ...headers, 'x-amzn-requestid': requestId });
     },
-    refuse: (error, requestId) => {
+    encodeError: (error, requestId) => {
       const errorModel = model.errors.get(error.code);
       const status = errorModel?.status ?? error.status;
       if (error.members.isBare) {

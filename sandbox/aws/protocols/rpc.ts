@@ -27,11 +27,11 @@ export const jsonCodec = (model: ServiceModel): Codec => {
       if (!/^\s*\{/.test(json)) throw new TypeError('expected a JSON object');
       return model.raw ? JSON.parse(json) : await jsonShapes.createDeserializer().read(operation.input, json);
     },
-    answer: (operation, output, requestId) =>
+    encodeResponse: (operation, output, requestId) =>
       respond(200, model.raw ? toBytes(JSON.stringify(output ?? {})) : serialiseOutput(operation, output ?? {}), {
         'x-amzn-requestid': requestId,
       }),
-    refuse: (error, requestId) =>
+    encodeError: (error, requestId) =>
       respond(
         model.errors.get(error.code)?.status ?? error.status,
         toBytes(JSON.stringify(buildErrorBody(model, error))),
@@ -108,12 +108,12 @@ export const cborCodec = (model: ServiceModel): Codec => {
       // The decoder returns views of its input, so it gets its own copy of the bytes.
       return cborShapes.createDeserializer().read(operation.input, Uint8Array.from(body));
     },
-    answer: (operation, output, requestId) => {
+    encodeResponse: (operation, output, requestId) => {
       const serializer = cborShapes.createSerializer();
       serializer.write(operation.output.isUnitSchema() ? DOCUMENT : operation.output, output ?? {});
       return respond(200, serializer.flush(), { 'x-amzn-requestid': requestId });
     },
-    refuse: (error, requestId) => {
+    encodeError: (error, requestId) => {
       const errorModel = model.errors.get(error.code);
       const serializer = cborShapes.createSerializer();
       const type = errorModel?.shapeId ?? `com.amazon.coral.service#${error.code}`;

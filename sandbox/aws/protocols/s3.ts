@@ -81,7 +81,7 @@ export const s3Codec = (model: ServiceModel): Codec => {
       const payload = findPayloadMember(operation.input);
       return { ...(payload && { [payload[0]]: request.body }), ...readBindings(routes, withBucketInPath(request)) };
     },
-    answer: (operation, output, requestId) => {
+    encodeResponse: (operation, output, requestId) => {
       const { headers, body } = splitOutput(operation.output, Object(output ?? {}));
       const payload = findPayloadMember(operation.output);
       const content = payload ? body[payload[0]] : undefined;
@@ -92,7 +92,7 @@ export const s3Codec = (model: ServiceModel): Codec => {
         body: content instanceof Uint8Array ? content : hasXml ? serialiseXml(operation, body) : new Uint8Array(),
       };
     },
-    refuse: ({ code, message, status, members }, requestId) => {
+    encodeError: ({ code, message, status, members }, requestId) => {
       const fields = { Code: code, Message: message, Endpoint: members.Endpoint, RequestId: requestId };
       const elements = Object.entries(fields).flatMap(([name, value]) =>
         value === undefined ? [] : [`<${name}>${escapeXml(String(value))}</${name}>`],

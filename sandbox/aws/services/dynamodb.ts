@@ -31,7 +31,7 @@ export interface Dynamodb extends Service {
   /** Backs up the Region's only table. The returned function restores the backup. */
   readonly save: (region: string) => () => void;
   /** Deletes an item directly, bypassing the API and IAM. */
-  readonly forget: (region: string, key: Readonly<Record<string, string>>) => void;
+  readonly deleteItem: (region: string, key: Readonly<Record<string, string>>) => void;
 }
 
 interface DynamodbDependencies {
@@ -163,7 +163,7 @@ export const createDynamodb = ({ clock, history, account, regions }: DynamodbDep
         history.append({ kind: 'fault', region, name: 'dynamodb:Restored', detail: { items: savedItems.size } });
       };
     },
-    forget: (region, key) => {
+    deleteItem: (region, key) => {
       const table = getOnlyTable(region);
       table?.items.delete(encodeStringKey(table, key));
       history.append({ kind: 'fault', region, name: 'dynamodb:Forgotten', detail: { key } });

@@ -32,7 +32,7 @@ export interface Ecs {
   /** Kills every task. The replacement tasks read the parameters again, without a new deployment. */
   readonly killTasks: (ref: ServiceRef) => void;
   /** The actual state, which API reads only reflect after a delay. Undefined if the service does not exist. */
-  readonly stateOf: (ref: ServiceRef) => ServiceState | undefined;
+  readonly getState: (ref: ServiceRef) => ServiceState | undefined;
   /** Stops the workload of every task. This is not a simulated event, so it is not recorded in the history. */
   readonly stop: () => Promise<void>;
 }
@@ -84,7 +84,7 @@ export const createEcs = (dependencies: EcsDependencies): Ecs => {
     release: (ref, revision) => void getScheduler(ref).release(revision),
     rollBack: (ref) => getScheduler(ref).fail('ECS deployment failed: alarm detected.', { rollback: true }),
     killTasks: (ref) => getScheduler(ref).killTasks(),
-    stateOf: (ref) => getClusterServices(ref)?.get(ref.service)?.scheduler.state,
+    getState: (ref) => getClusterServices(ref)?.get(ref.service)?.scheduler.state,
     stop: async () => {
       isStopped = true;
       const allServices = [...clusters.values()].flatMap((services) => [...services.values()]);
@@ -102,13 +102,13 @@ const createServiceContext = (
 ): EcsServiceContext => {
   const { clock, history, network, parameter: getParameter, delays, nextNumber } = sharedContext;
   const { region, cluster, service } = ref;
-  const schedule: EcsServiceContext['later'] = (ms, callback) =>
+  const schedule: EcsServiceContext['schedule'] = (ms, callback) =>
     void clock.after(ms, () => (network.isUnreachable(region) ? schedule(recoveryPollMs, callback) : callback()));
   return {
     ref,
     delays,
     now: clock.now,
-    later: schedule,
+    schedule,
     nextNumber,
     parameter: (reference) => getParameter(region, reference),
     note: (name, detail) => history.append({ kind: 'effect', region, name, detail: { cluster, service, ...detail } }),

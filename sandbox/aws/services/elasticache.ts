@@ -84,13 +84,13 @@ export interface ElastiCache {
 }
 
 /**
- * Simulates Global Datastores. Time comes from the clock, data from the data plane (`backing`), and reachability from
+ * Simulates Global Datastores. Time comes from the clock, data from the data plane (`dataPlane`), and reachability from
  * the network.
  */
 export const createElasticache = (options: ElastiCacheOptions): ElastiCache => {
   const context: ModelContext = {
     ...options,
-    backing: options.backing ?? nullDataPlane,
+    dataPlane: options.dataPlane ?? nullDataPlane,
     delays: { ...defaultCacheDelays, ...options.delays },
     behaviour: { ...defaultCacheBehaviour, ...options.behaviour },
   };
@@ -132,14 +132,14 @@ export const createElasticache = (options: ElastiCacheOptions): ElastiCache => {
 };
 
 const addShard = async (state: AccountState, { region, id }: ClusterRef): Promise<void> => {
-  const { backing } = state.core;
+  const { dataPlane } = state.core;
   const cluster = findCluster(state, region, id);
   if (!cluster?.clusterEnabled || state.conditions.has(cluster)) throw new Error(`${id} cannot be scaled out now`);
-  const contents = await backing.dump(cluster);
-  await backing.remove?.(cluster);
+  const contents = await dataPlane.dump(cluster);
+  await dataPlane.remove?.(cluster);
   const scaledCluster = { ...cluster, shards: (cluster.shards ?? 1) + 1 };
   state.clusters.splice(state.clusters.indexOf(cluster), 1, scaledCluster);
-  await backing.create(scaledCluster, contents);
+  await dataPlane.create(scaledCluster, contents);
 };
 
 const addReplicationGroup = (state: AccountState, spec: ClusterSpec): void => {

@@ -23,9 +23,13 @@ export interface S3 {
   /** Creates a bucket or updates its settings. */
   readonly ensureBucket: (spec: BucketSpec) => void;
   readonly setBucketPolicy: (bucket: string, document: unknown) => void;
-  readonly regionOf: (bucket: string) => string | undefined;
+  readonly getRegion: (bucket: string) => string | undefined;
   /** Returns the actions, out of those given, that the bucket policy does not allow for a service principal. */
-  readonly refused: (location: ObjectLocation, service: string, actions: readonly string[]) => readonly string[];
+  readonly listDeniedActions: (
+    location: ObjectLocation,
+    service: string,
+    actions: readonly string[],
+  ) => readonly string[];
   /** The current content, or undefined if there is no object. */
   readonly read: (location: ObjectLocation) => ObjectContent | undefined;
   readonly write: (location: ObjectLocation, content: ObjectContent) => void;
@@ -58,8 +62,8 @@ export const createS3 = (options: S3Options): S3 => {
     ensureBucket: (spec) => buckets.set(spec.name, spec),
     setBucketPolicy: (name, document) =>
       buckets.set(name, { region: getBucket(name).region, policy: parseBucketPolicy(document) }),
-    regionOf: (name) => buckets.find(name)?.region,
-    refused: ({ bucket, key }, service, actions) => {
+    getRegion: (name) => buckets.find(name)?.region,
+    listDeniedActions: ({ bucket, key }, service, actions) => {
       const arn = `arn:aws:s3:::${bucket}`;
       const getResourceArn = (action: string): string => (/Object$|Parts$/.test(action) ? `${arn}/${key}` : arn);
       const { policy } = getBucket(bucket);

@@ -82,7 +82,7 @@ const getParameterHistory = (
   if (!result) throw parameterNotFoundError();
   const decrypt = request.WithDecryption ?? false;
   const getName = ({ number }: Version): string => String(number).padStart(12, '0');
-  const { items, ...pagination } = paginate(result.versions, { ...getPagingOptions(request, 50), nameOf: getName });
+  const { items, ...pagination } = paginate(result.versions, { ...getPagingOptions(request, 50), getName });
   return { Parameters: items.map((version) => toHistory(result, version, { decrypt })), ...pagination };
 };
 
@@ -131,7 +131,7 @@ const getPagingOptions = (
   request: { MaxResults?: number | undefined; NextToken?: string | undefined },
   max: number,
 ) => ({
-  nameOf: ({ name }: StoredParameter) => name,
+  getName: ({ name }: StoredParameter) => name,
   size: request.MaxResults,
   max,
   token: request.NextToken,
@@ -152,11 +152,11 @@ const tryRead = <T>(read: () => T): T | undefined => {
 const paginate = <T>(
   items: readonly T[],
   {
-    nameOf: getName,
+    getName,
     size,
     max,
     token,
-  }: { nameOf: (item: T) => string; size: number | undefined; max: number; token: string | undefined },
+  }: { getName: (item: T) => string; size: number | undefined; max: number; token: string | undefined },
 ): { items: readonly T[]; NextToken?: string } => {
   const limit = size ?? max;
   if (limit < 1) throw constraintError('maxResults', limit, 'have value greater than or equal to 1');

@@ -38,7 +38,7 @@ export interface States {
    * Returns the ARN of the state machine whose execution is waiting for this token. IAM authorises SendTask… against
    * this ARN.
    */
-  readonly stateMachineOf: (taskToken: string) => string | undefined;
+  readonly findStateMachine: (taskToken: string) => string | undefined;
   /** Aborts every execution and resolves when all have ended. */
   readonly stop: () => Promise<void>;
 }
@@ -68,7 +68,7 @@ export const createStates = (dependencies: StatesDependencies): States => {
       machines.put(spec, { account: dependencies.account, now: dependencies.clock.now() }).arn,
     deleteStateMachine: (arn) => machines.remove(arn),
     settled: (arn) => executions.get(arn, arn.split(':')[3] ?? '').run.settled,
-    stateMachineOf: (token) =>
+    findStateMachine: (token) =>
       [...tokens.values()].map((regionTokens) => regionTokens.stateMachineOf(token)).find((arn) => arn !== undefined),
     stop: async () => {
       const runningExecutions = executions.running();

@@ -81,7 +81,7 @@ export const listPagesBetween = (
 export const findDifferencesAt = (
   record: RunRecord,
   datastoreEntry: DatastoreEntry,
-  at: number = record.truth.endedAt,
+  at: number = record.groundTruth.endedAt,
 ): readonly string[] => {
   const { name, datastore } = datastoreEntry;
   const { isUnreachable } = getTrueStateAt(record, at);
@@ -93,7 +93,7 @@ export const findDifferencesAt = (
     regions.map(({ published }) => published?.primaryRegion ?? '').find((candidate) => separated.has(candidate)) ??
     primary ??
     '';
-  const hosts = record.truth.hosts[name]?.[region];
+  const hosts = record.groundTruth.hosts[name]?.[region];
   const [id, host] = [datastore.replicationGroups[region], hosts?.configuration ?? hosts?.primary];
   return findViewDifferences({
     name,
@@ -110,9 +110,9 @@ const buildRegionView = (
   location: { region: string; datastore: string; at: number },
 ): RegionView => {
   const { region, at } = location;
-  const { claim: lock, epoch } = getIncidentAt(record, location);
+  const { lock, epoch } = getIncidentAt(record, location);
   // A record can end while a run is in progress.
-  const isAbandoned = lock && getOwnerStateAt(record, { region, claim: lock, at }) === 'dead';
+  const isAbandoned = lock && getOwnerStateAt(record, { region, lock, at }) === 'dead';
   return {
     region,
     published: getPublishedEndpointAt(record, location),
@@ -128,7 +128,7 @@ const MIN_PASSES = 4;
  * Returns the time when the last fault ended, or undefined if there has not been enough time to converge since then.
  */
 export const getConvergenceStart = (record: RunRecord, datastoreEntry: DatastoreEntry): number | undefined => {
-  const { healedAt, endedAt, settled } = record.truth;
+  const { healedAt, endedAt, settled } = record.groundTruth;
   if (healedAt === undefined || (!settled && endedAt - healedAt < bounds.convergence)) return undefined;
   const trueState = getTrueStateAt(record, endedAt);
   const reachableRegions = listEntryRegions(datastoreEntry).filter((region) => !trueState.isUnreachable(region));
@@ -148,9 +148,9 @@ export const getPrimarySince = (record: RunRecord, { name }: DatastoreEntry): nu
   const previousPrimaryIndex = timeline.findLastIndex(({ primary }) => primary !== last?.primary);
   const reportedAt = timeline[previousPrimaryIndex + 1]?.since ?? 0;
   const call = listPromotions(record).findLast(
-    ({ named: datastoreEntry, to, at }) => datastoreEntry.name === name && to === last?.primary && at <= reportedAt,
+    ({ datastoreEntry, to, at }) => datastoreEntry.name === name && to === last?.primary && at <= reportedAt,
   );
   const firstWritableRoles =
     call && timeline.find(({ since, acceptsWrites }) => since >= call.at && acceptsWrites.has(call.to));
-  return Math.max(Math.min(firstWritableRoles?.since ?? reportedAt, reportedAt), record.truth.startedAt);
+  return Math.max(Math.min(firstWritableRoles?.since ?? reportedAt, reportedAt), record.groundTruth.startedAt);
 };

@@ -48,7 +48,7 @@ export const parseJsonOrUndefined = (value: string): unknown => {
 };
 
 /** Formats a time as seconds since the start of the run. */
-export const formatRunTime = ({ truth: { startedAt } }: RunRecord, at: number): string =>
+export const formatRunTime = ({ groundTruth: { startedAt } }: RunRecord, at: number): string =>
   `${((at - startedAt) / 1000).toFixed(1)} s`;
 
 /** Whether a role in the deployed stacks caused an entry, as opposed to an operator or another tool. */

@@ -13,9 +13,9 @@ export interface ClusterHosts {
 }
 
 /** Lists the clusters of a datastore or cache. */
-export const listClusterHosts = ({ config, truth }: RunRecord, name: string): readonly ClusterHosts[] => [
-  ...toClusterHosts(truth.hosts[name], false),
-  ...toClusterHosts(truth.spares?.[name], true),
+export const listClusterHosts = ({ config, groundTruth }: RunRecord, name: string): readonly ClusterHosts[] => [
+  ...toClusterHosts(groundTruth.hosts[name], false),
+  ...toClusterHosts(groundTruth.spares?.[name], true),
   ...toClusterHosts(getReplacementHosts(config.backups?.[name]), false),
 ];
 

@@ -29,7 +29,7 @@ const parseEpoch = (value: unknown): Epoch | undefined => {
 export interface RecordedLock {
   readonly owner: string;
   readonly since: string;
-  readonly yielding: boolean;
+  readonly isPreemptible: boolean;
 }
 
 export interface RecordedIntent {
@@ -46,7 +46,7 @@ export interface RecordedIntent {
 
 /** The journal's `incident` item, which runs compete for with conditional writes. */
 export interface RecordedIncident {
-  readonly claim: RecordedLock | undefined;
+  readonly lock: RecordedLock | undefined;
   readonly intent: RecordedIntent | undefined;
   readonly epoch: Epoch | undefined;
   /** The last approval request: the requesting run, and the guards that it asked the approver to waive. */
@@ -68,7 +68,7 @@ const toOptionalString = (value: unknown): string | undefined => (value === unde
 const parseLock = (value: unknown): RecordedLock | undefined => {
   const { owner, since, yielding: preemptible } = asObject(value);
   if (owner === undefined) return undefined;
-  return { owner: String(owner), since: String(since ?? ''), yielding: preemptible === true };
+  return { owner: String(owner), since: String(since ?? ''), isPreemptible: preemptible === true };
 };
 
 const parseIntent = (value: unknown): RecordedIntent | undefined => {
@@ -91,7 +91,7 @@ const parseIncident = (value: unknown): RecordedIncident => {
   const { claim: lock, intent, epoch, approval } = asObject(value);
   const { owner = '', asked: request } = asObject(approval);
   return {
-    claim: parseLock(lock),
+    lock: parseLock(lock),
     intent: parseIntent(intent),
     epoch: parseEpoch(epoch),
     asked: { owner: String(owner), waives: asObject(request).waives },
@@ -138,7 +138,7 @@ const indexEndTimes = memoisePerRecord((record) => {
 /** Whether a lock's owner was still running at the given time. `unknown` if the owner is not in the record. */
 export const getOwnerStateAt = (
   record: RunRecord,
-  { region, claim: lock, at }: { region: string; claim: RecordedLock; at: number },
+  { region, lock, at }: { region: string; lock: RecordedLock; at: number },
 ): 'alive' | 'dead' | 'unknown' => {
   const { owner, since } = lock;
   if (owner.startsWith('reconcile/')) {

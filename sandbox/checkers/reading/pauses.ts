@@ -59,7 +59,7 @@ export const findEnclosingPause = (pauses: readonly Pause[], secondaryPause: Pau
   );
 
 /** Lists the primary's pauses that a game day used to stage an outage. The first shard represents all shards. */
-export const listStagedOutages = memoisePerRecord((record): readonly Pause[] => {
+export const listSimulatedOutages = memoisePerRecord((record): readonly Pause[] => {
   const pauses = listPauses(record);
   return [
     ...new Set(

@@ -24,9 +24,9 @@ export interface EndpointWrite<Owner = DatastoreEntry> {
   readonly entry: Entry;
   readonly at: number;
   readonly region: string;
-  readonly named: Owner;
+  readonly owner: Owner;
   /** Whether a function wrote it, as opposed to an operator. */
-  readonly ours: boolean;
+  readonly isByOrchestrator: boolean;
   readonly raw: string;
   /** Undefined if the value is not a valid record. */
   readonly record: PublishedEndpoint | undefined;
@@ -43,8 +43,10 @@ export interface Publisher {
 }
 
 /** Lists the caches under `backups` whose endpoints are in the record. */
-export const listRecordedCaches = ({ config, truth }: RunRecord): readonly Publisher[] =>
-  Object.entries(config.backups ?? {}).flatMap(([name, datastore]) => (truth.hosts[name] ? [{ name, datastore }] : []));
+export const listRecordedCaches = ({ config, groundTruth }: RunRecord): readonly Publisher[] =>
+  Object.entries(config.backups ?? {}).flatMap(([name, datastore]) =>
+    groundTruth.hosts[name] ? [{ name, datastore }] : [],
+  );
 
 const listWrites = <Owner extends Publisher>(
   record: RunRecord,
@@ -63,8 +65,8 @@ const listWrites = <Owner extends Publisher>(
         entry,
         at,
         region,
-        named: datastoreEntry,
-        ours: isFromOrchestrator(entry),
+        owner: datastoreEntry,
+        isByOrchestrator: isFromOrchestrator(entry),
         raw,
         record: parseEndpoint(detail?.value),
         before,
@@ -135,7 +137,7 @@ export const getSwitchParameterName = ({ config }: RunRecord, { name }: Datastor
 /** Returns the effective automation mode in a Region: the more restrictive of the configuration and the switch. */
 export const getAutomationModeAt = (
   record: RunRecord,
-  { region, named: datastoreEntry, at }: { region: string; named: DatastoreEntry; at: number },
+  { region, datastoreEntry, at }: { region: string; datastoreEntry: DatastoreEntry; at: number },
 ) => {
   const configuredMode: SwitchValue = datastoreEntry.datastore.policy.automation;
   const storedValue = getParameterValueAt(record, {
@@ -158,7 +160,7 @@ export interface RecordChange {
 export interface DnsBatch {
   readonly entry: Entry;
   readonly at: number;
-  readonly ours: boolean;
+  readonly isByOrchestrator: boolean;
   readonly zone: string;
   readonly changes: readonly RecordChange[];
   readonly before: readonly RecordChange[];
@@ -179,7 +181,7 @@ export const listDnsBatches: (record: RunRecord) => readonly DnsBatch[] = memois
   getEntries(record, 'effect', 'route53:ChangeResourceRecordSets').map((entry) => ({
     entry,
     at: entry.at,
-    ours: isFromOrchestrator(entry),
+    isByOrchestrator: isFromOrchestrator(entry),
     zone: getDetailString(entry, 'zone'),
     changes: parseChanges(entry.detail?.changes),
     before: parseChanges(entry.detail?.before),

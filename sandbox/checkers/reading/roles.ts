@@ -61,7 +61,7 @@ const createInitialRoles = (primary: string | undefined): Roles => ({
 
 const buildTimelines = memoisePerRecord((record) => {
   const byDatastore = new Map(
-    listDatastoreEntries(record).map(({ name }) => [name, [createInitialRoles(record.truth.primaries[name])]]),
+    listDatastoreEntries(record).map(({ name }) => [name, [createInitialRoles(record.groundTruth.primaries[name])]]),
   );
   for (const entry of getEntries(record, 'effect')) {
     const [member, applyChange] = roleChanges[entry.name] ?? [];
@@ -105,7 +105,7 @@ export const listGroupEffects = (record: RunRecord, datastore: string, name: str
 interface AcceptedCall {
   readonly entry: Entry;
   readonly at: number;
-  readonly named: DatastoreEntry;
+  readonly datastoreEntry: DatastoreEntry;
   /** The calling Region. */
   readonly region: string;
   readonly run: Run | undefined;
@@ -124,7 +124,7 @@ const listAcceptedCalls = (record: RunRecord, name: string): readonly AcceptedCa
     const run =
       findCausingRun(record, entry) ??
       (intent && !isByOperator ? findRunByOwner(record, region, intent.owner) : undefined);
-    return [{ entry, at, named: datastoreEntry, region, run, intent }];
+    return [{ entry, at, datastoreEntry, region, run, intent }];
   });
 
 export interface Promotion extends AcceptedCall {
@@ -136,10 +136,10 @@ export interface Promotion extends AcceptedCall {
    * `people`: the call did not come from a function. `approved`: an automatic run that an operator approved. `manual`:
    * a run that an operator started.
    */
-  readonly by: 'automatic' | 'approved' | 'manual' | 'people';
+  readonly initiator: 'automatic' | 'approved' | 'manual' | 'people';
 }
 
-const getPromotionTrigger = ({ entry, run }: AcceptedCall): Promotion['by'] => {
+const getPromotionTrigger = ({ entry, run }: AcceptedCall): Promotion['initiator'] => {
   if (!isFromOrchestrator(entry)) return 'people';
   if (!run) return 'automatic';
   if (run.trigger === 'manual') return 'manual';
@@ -147,7 +147,7 @@ const getPromotionTrigger = ({ entry, run }: AcceptedCall): Promotion['by'] => {
 };
 
 /** Without delays, a call can take effect in the same millisecond, so this relies on the order of the history. */
-const getPrimaryBefore = (record: RunRecord, { entry, named: datastoreEntry }: AcceptedCall): string | undefined => {
+const getPrimaryBefore = (record: RunRecord, { entry, datastoreEntry }: AcceptedCall): string | undefined => {
   const effects = getEntries(record, 'effect');
   const position = effects.indexOf(entry);
   return getRoleHistory(record, datastoreEntry.name).findLast(
@@ -158,32 +158,37 @@ const getPrimaryBefore = (record: RunRecord, { entry, named: datastoreEntry }: A
 /** Lists every accepted promotion, in order. */
 export const listPromotions: (record: RunRecord) => readonly Promotion[] = memoisePerRecord((record) =>
   listAcceptedCalls(record, 'promotion-accepted').map((acceptedCall) => {
-    const { entry, named: datastoreEntry, region } = acceptedCall;
+    const { entry, datastoreEntry, region } = acceptedCall;
     const to = findClusterRegion(datastoreEntry, getDetailString(entry, 'target'), region) ?? region;
-    return { ...acceptedCall, to, from: getPrimaryBefore(record, acceptedCall), by: getPromotionTrigger(acceptedCall) };
+    return {
+      ...acceptedCall,
+      to,
+      from: getPrimaryBefore(record, acceptedCall),
+      initiator: getPromotionTrigger(acceptedCall),
+    };
   }),
 );
 
 /** Lists the promotions that did not involve an operator. */
 export const listAutomaticPromotions = (record: RunRecord): readonly Promotion[] =>
-  listPromotions(record).filter(({ by: trigger }) => trigger === 'automatic');
+  listPromotions(record).filter(({ initiator: trigger }) => trigger === 'automatic');
 
 /** Lists the promotions that a function requested, regardless of who made the decision. */
 export const listRunPromotions = (record: RunRecord): readonly Promotion[] =>
-  listPromotions(record).filter(({ by: trigger }) => trigger !== 'people');
+  listPromotions(record).filter(({ initiator: trigger }) => trigger !== 'people');
 
 /** Describes what triggered a promotion, as a phrase that follows "was promoted". */
-export const describePromotionTrigger = ({ by: trigger }: Promotion): string =>
+export const describePromotionTrigger = ({ initiator: trigger }: Promotion): string =>
   ({ automatic: 'automatically', approved: 'after an approval', manual: 'on request', people: 'manually' })[trigger];
 
 /** Whether the operator who started the run overrode a guard. */
-export const isOverridden = ({ by: trigger, run }: Promotion, guard: Guard): boolean =>
+export const isOverridden = ({ initiator: trigger, run }: Promotion, guard: Guard): boolean =>
   trigger === 'manual' && [run?.input.override].flat().includes(guard);
 
 /** Whether this promotion was approved, and the approval request included waiving a guard. */
 export const wasWaivedByApprover = (
   record: RunRecord,
-  { run, region, named: datastoreEntry, at }: Promotion,
+  { run, region, datastoreEntry, at }: Promotion,
   guard: Guard,
 ): boolean => {
   const { owner, waives } = getIncidentAt(record, { region, datastore: datastoreEntry.name, at }).asked;
@@ -192,10 +197,10 @@ export const wasWaivedByApprover = (
 };
 
 /** Whether a promotion's target became primary or writable before the next promotion was accepted. */
-export const tookEffect = (record: RunRecord, { at, entry, named: datastoreEntry }: Promotion): boolean => {
+export const tookEffect = (record: RunRecord, { at, entry, datastoreEntry }: Promotion): boolean => {
   const target = getDetailString(entry, 'target');
   const next = listPromotions(record).find(
-    (candidate) => candidate.named.name === datastoreEntry.name && candidate.at > at,
+    (candidate) => candidate.datastoreEntry.name === datastoreEntry.name && candidate.at > at,
   );
   const until = next?.at ?? Number.POSITIVE_INFINITY;
   const hasEffect = (name: string, member: string): boolean =>
@@ -215,12 +220,12 @@ export const wasAheadOfApi = (
   window: { from: number; to: number },
 ): boolean => {
   const call = listPromotions(record).findLast(
-    ({ named: datastoreEntry, at, by: trigger, to }) =>
+    ({ datastoreEntry, at, initiator: trigger, to }) =>
       datastoreEntry.name === datastore && at <= window.to && (trigger !== 'people' || to !== region),
   );
-  if (call?.to !== region || call.by === 'people') return false;
+  if (call?.to !== region || call.initiator === 'people') return false;
   const { separated } = getRolesAt(record, datastore, call.at);
-  if (listEntryRegions(call.named).filter((candidate) => !separated.has(candidate)).length > 2) return false;
+  if (listEntryRegions(call.datastoreEntry).filter((candidate) => !separated.has(candidate)).length > 2) return false;
   const hasEnded = listGroupEffects(record, datastore, 'promotion-forgotten').some(
     ({ at }) => at > call.at && at < window.from,
   );

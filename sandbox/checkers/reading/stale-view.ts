@@ -25,7 +25,7 @@ export const isBehindFlappingLink = (record: RunRecord, observation: Observation
   return (
     acceptsWrites.has(region) &&
     String(view?.detail?.primaries) === region &&
-    states.some(({ reaches }) => !reaches(region, primary, 'api'))
+    states.some(({ canReach }) => !canReach(region, primary, 'api'))
   );
 };
 

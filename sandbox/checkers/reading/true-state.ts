@@ -8,7 +8,7 @@ import {
   listDatastoreEntries,
   memoisePerRecord,
 } from './entries.ts';
-import { listStagedOutages } from './pauses.ts';
+import { listSimulatedOutages } from './pauses.ts';
 
 type Path = 'api' | 'cache' | 'replication' | 'clients';
 
@@ -19,13 +19,13 @@ export interface TrueState {
    * Whether both requests and responses get through. A link with 30% packet loss or a second of added latency counts as
    * cut.
    */
-  readonly reaches: (from: string, to: string, path: Path) => boolean;
-  /** Like `reaches`, but a degraded link counts as working. */
+  readonly canReach: (from: string, to: string, path: Path) => boolean;
+  /** Like `canReach`, but a degraded link counts as working. */
   readonly isConnected: (from: string, to: string, path: Path) => boolean;
   /** Whether at least one of a member's shards responds, and no game day has paused it to stage an outage. */
-  readonly serves: (region: string, datastore: string) => boolean;
+  readonly isServing: (region: string, datastore: string) => boolean;
   /** Whether all of a member's shards respond. */
-  readonly isWhole: (region: string, datastore: string) => boolean;
+  readonly areAllShardsUp: (region: string, datastore: string) => boolean;
   /** Whether data is replicating from one member to another. */
   readonly replicates: (from: string, to: string, datastore: string) => boolean;
   readonly areClientsFailing: (datastore: string) => boolean;
@@ -72,10 +72,10 @@ const listBidirectionalCuts = (fault: Entry): readonly string[] => {
 
 /** Lists the directions that a fault breaks. Empty if it only degrades them slightly. */
 const listBrokenDirections = (fault: Entry): readonly string[] => {
-  const way = fault.detail?.way ?? 'cut';
-  const { lossRate = 0, latencyMs = 0 } = asObject(way);
-  if (way !== 'cut' && Number(lossRate) < 0.3 && Number(latencyMs) < 1000) return [];
-  const kind = way === 'cut' ? 'lost' : 'bad';
+  const linkState = fault.detail?.way ?? 'cut';
+  const { lossRate = 0, latencyMs = 0 } = asObject(linkState);
+  if (linkState !== 'cut' && Number(lossRate) < 0.3 && Number(latencyMs) < 1000) return [];
+  const kind = linkState === 'cut' ? 'lost' : 'bad';
   return getPaths(fault).map(
     (path) => `${kind} ${getDetailString(fault, 'from')}>${getDetailString(fault, 'to')}|${path}`,
   );
@@ -158,11 +158,11 @@ const noFaults: FaultState = { since: Number.NEGATIVE_INFINITY, words: [] };
 
 const buildFaultTimeline = memoisePerRecord((record): readonly FaultState[] => {
   const states = [noFaults];
-  const stagedOutages = listStagedOutages(record).flatMap(({ region, datastore, from, to }): Entry[] => [
+  const simulatedOutages = listSimulatedOutages(record).flatMap(({ region, datastore, from, to }): Entry[] => [
     { at: from, kind: 'fault', name: 'outage:staged', detail: { region, datastore } },
     { at: to, kind: 'fault', name: 'outage:over', detail: { region, datastore } },
   ]);
-  for (const fault of [...getEntries(record, 'fault'), ...stagedOutages].toSorted((a, b) => a.at - b.at)) {
+  for (const fault of [...getEntries(record, 'fault'), ...simulatedOutages].toSorted((a, b) => a.at - b.at)) {
     const datastore = getFaultDatastore(record, fault);
     const resolvedFault = datastore === undefined ? fault : { ...fault, detail: { ...fault.detail, datastore } };
     const tags = changes[fault.name]?.(states.at(-1)?.words ?? [], resolvedFault);
@@ -183,22 +183,22 @@ const toTrueState = ({ words: tags }: FaultState): TrueState => {
     (a: string, b: string, path: string): boolean =>
       a === b || (!isBroken(kinds, a, b, path) && !isBroken(kinds, b, a, path));
   const [isHealthy, isConnected] = [createLinkTest('cut', 'lost', 'bad'), createLinkTest('cut', 'lost')];
-  const reaches = (from: string, to: string, path: Path): boolean =>
+  const canReach = (from: string, to: string, path: Path): boolean =>
     !isUnreachable(from) && !isUnreachable(to) && isHealthy(from, to, path);
-  const serves = (region: string, datastore: string): boolean =>
+  const isServing = (region: string, datastore: string): boolean =>
     !isUnreachable(region) &&
     !hasMemberFault('down', region, datastore) &&
     !hasMemberFault('paused', region, datastore);
   return {
     isUnreachable,
-    reaches,
+    canReach,
     isConnected: (from, to, path) => !isUnreachable(from) && !isUnreachable(to) && isConnected(from, to, path),
-    serves,
-    isWhole: (region, datastore) => serves(region, datastore) && !hasMemberFault('partly', region, datastore),
+    isServing,
+    areAllShardsUp: (region, datastore) => isServing(region, datastore) && !hasMemberFault('partly', region, datastore),
     replicates: (from, to, datastore) =>
-      serves(from, datastore) &&
-      serves(to, datastore) &&
-      reaches(to, from, 'replication') &&
+      isServing(from, datastore) &&
+      isServing(to, datastore) &&
+      canReach(to, from, 'replication') &&
       !hasMemberFault('stopped', to, datastore),
     areClientsFailing: (datastore) => hasTag(`clients ${datastore}`, 'clients *'),
     isApiUp: (region) => !isUnreachable(region) && !hasTag(`api ${region}`),
@@ -236,8 +236,8 @@ export const findIntervals = (
   const states = buildFaultTimeline(record);
   for (const [index, faultState] of states.entries()) {
     if (!predicate(toTrueState(faultState))) continue;
-    const from = Math.max(faultState.since, record.truth.startedAt);
-    const to = states[index + 1]?.since ?? record.truth.endedAt;
+    const from = Math.max(faultState.since, record.groundTruth.startedAt);
+    const to = states[index + 1]?.since ?? record.groundTruth.endedAt;
     const last = intervals.at(-1);
     if (last && last.to === from) last.to = to;
     else intervals.push({ from, to });

@@ -35,7 +35,7 @@ export const getWritableSince = (
     ...listGroupEffects(record, datastore, 'separated'),
   ];
   const times = effects.filter((effect) => effect.region === region && effect.at <= at).map((effect) => effect.at);
-  return times.length > 0 ? Math.max(...times) : record.truth.startedAt;
+  return times.length > 0 ? Math.max(...times) : record.groundTruth.startedAt;
 };
 
 /**
@@ -56,7 +56,7 @@ export const hasPassedTestWrites = (
     (entry) => getDetailString(entry, 'cluster') === cluster && isWithin(entry),
   );
   const shards = new Set(testWrites.map((entry) => getDetailString(entry, 'shard') || '0'));
-  const count = record.truth.shards?.[datastore] ?? 1;
+  const count = record.groundTruth.shards?.[datastore] ?? 1;
   return Array.from({ length: count }, (_, shard) => String(shard)).every((shard) => shards.has(shard));
 };
 
@@ -72,10 +72,14 @@ export const hasPassedTestWrites = (
  */
 export const listWritesBefore = (
   record: RunRecord,
-  { at, from, to, named: datastoreEntry }: Promotion,
+  { at, from, to, datastoreEntry }: Promotion,
 ): readonly AcknowledgedWrite[] => {
   const { name } = datastoreEntry;
-  if (listPromotions(record).some((later) => later.named.name === name && later.at > at && tookEffect(record, later)))
+  if (
+    listPromotions(record).some(
+      (later) => later.datastoreEntry.name === name && later.at > at && tookEffect(record, later),
+    )
+  )
     return [];
   const roles = getRoleHistory(record, name).filter((candidate) => candidate.since <= at);
   const promotedRoles = roles.findLast(({ primary }, index) => primary === from && roles[index - 1]?.primary !== from);
@@ -101,7 +105,7 @@ export const listWritesBefore = (
       const shards = detail?.shards;
       return !Array.isArray(shards) || shard === undefined || shards.includes(shard);
     });
-  return (record.truth.writes ?? []).filter(
+  return (record.groundTruth.writes ?? []).filter(
     (write) =>
       write.datastore === name &&
       write.acceptedBy === from &&
@@ -117,7 +121,8 @@ export const findFirstLostWrite = (
   record: RunRecord,
   promotion: Promotion,
   instant: number,
-): AcknowledgedWrite | undefined => listWritesBefore(record, promotion).find(({ at, kept }) => at < instant && !kept);
+): AcknowledgedWrite | undefined =>
+  listWritesBefore(record, promotion).find(({ at, isPreserved }) => at < instant && !isPreserved);
 
 /**
  * Returns the span from the first lost write to the last successful write that a client alarm could have observed, up
@@ -128,16 +133,16 @@ export const getObservableLoss = (
   promotion: Promotion,
   upTo: number,
 ): { readonly since: number; readonly until: number } | undefined => {
-  const { name, datastore } = promotion.named;
+  const { name, datastore } = promotion.datastoreEntry;
   const isObservable = ({ at, from }: AcknowledgedWrite): boolean => {
     const trueState = getTrueStateAt(record, at);
     return (
       !trueState.areClientsFailing(name) &&
-      datastore.clientAlarms.some(({ region }) => trueState.reaches(from, region, 'api'))
+      datastore.clientAlarms.some(({ region }) => trueState.canReach(from, region, 'api'))
     );
   };
   const writes = listWritesBefore(record, promotion);
-  const firstLostWrite = writes.find(({ kept }) => !kept);
+  const firstLostWrite = writes.find(({ isPreserved }) => !isPreserved);
   const last = writes.findLast(
     (write) => write.at <= upTo && write.at >= upTo - bounds.alarmHistory && isObservable(write),
   );
@@ -153,11 +158,11 @@ const maxGapMs = 60_000;
  * estimate.
  */
 export const getLostWritesMs = (record: RunRecord, promotion: Promotion): number => {
-  const { to, from = '', named: datastoreEntry } = promotion;
+  const { to, from = '', datastoreEntry } = promotion;
   const path = datastoreEntry.datastore.network[to]?.reachesOthers ? 'cache' : 'api';
-  const isObservable = ({ at }: AcknowledgedWrite): boolean => getTrueStateAt(record, at).reaches(to, from, path);
+  const isObservable = ({ at }: AcknowledgedWrite): boolean => getTrueStateAt(record, at).canReach(to, from, path);
   const times = listWritesBefore(record, promotion).flatMap((write) =>
-    !write.kept && isObservable(write) ? write.at : [],
+    !write.isPreserved && isObservable(write) ? write.at : [],
   );
   const gaps = times.map((at, index) => at - (times[index - 1] ?? at));
   return gaps.reduce((sum, gap) => sum + (gap > maxGapMs ? 0 : gap), 0);
@@ -211,7 +216,7 @@ const resolveTimeOfDay = (time: string, at: number): number => {
  * The output contains the loss bound from the first check, and an approval covers an additional `lossLimit`. The page
  * shows the sum.
  */
-const getLossFromOutput = ({ run, named: datastoreEntry }: Promotion): readonly ReportedLoss[] => {
+const getLossFromOutput = ({ run, datastoreEntry }: Promotion): readonly ReportedLoss[] => {
   const { outcome, rpoBoundMs, recoveryPoint } = asObject(
     parseJsonOrUndefined(run?.ended ? getDetailString(run.ended, 'output') : ''),
   );

@@ -55,12 +55,7 @@ const toCheckResult = (check: string, title: string, violations: readonly string
   violations,
 });
 
-const checkRestartCount = ({
-  cache,
-  services,
-  entries,
-  troubles: problems,
-}: ObservedApplication): readonly string[] => [
+const checkRestartCount = ({ cache, services, entries, problems }: ObservedApplication): readonly string[] => [
   ...Object.entries(services).flatMap(([region, service]) => {
     const changes = findHostChanges(entries, { cache, region });
     const restarts = findRestarts(entries, { region, service });

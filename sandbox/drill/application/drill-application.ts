@@ -71,16 +71,16 @@ export class DrillApplication {
   async waitForRolloutPages({
     from: primaryRegion,
     regions = this.regions,
-    isOver: isTimedOut,
-  }: RolloutTarget & { isOver: () => boolean }): Promise<boolean> {
+    isFinished: isTimedOut,
+  }: RolloutTarget & { isFinished: () => boolean }): Promise<boolean> {
     const haveAllPaged = async (): Promise<boolean> => {
       const pendingRegions = this.regions.filter((region) => regions.includes(region) && !this.#hasPaged(region));
       await Promise.all(pendingRegions.map((region) => this.#world.invoke(region, 'Restart', {})));
       return pendingRegions.length === 0;
     };
     return (
-      (await pollUntil(() => this.follows({ from: primaryRegion, regions }), { isOver: isTimedOut })) &&
-      (await pollUntil(haveAllPaged, { isOver: isTimedOut, everyMs: 1000 }))
+      (await pollUntil(() => this.follows({ from: primaryRegion, regions }), { isFinished: isTimedOut })) &&
+      (await pollUntil(haveAllPaged, { isFinished: isTimedOut, everyMs: 1000 }))
     );
   }
 
@@ -111,7 +111,7 @@ export class DrillApplication {
         host,
         writes: writes.map((write) => ({ ...write, isStored: storedKeys.has(write.key) })),
       })),
-      troubles: this.#problems,
+      problems: this.#problems,
       entries: [...this.#world.history.entries],
       leftAt,
       stoppedAt: this.#stoppedAt ?? this.#world.clock.now(),

@@ -28,7 +28,7 @@ export interface ObservedApplication {
   /** The tasks in all Regions, oldest first. */
   readonly tasks: readonly ObservedTask[];
   /** One message for each task that exited unexpectedly. */
-  readonly troubles: readonly string[];
+  readonly problems: readonly string[];
   readonly entries: readonly Entry[];
   /** After this time, writes to the original cluster can no longer reach the new cluster. */
   readonly leftAt: number | undefined;

@@ -10,11 +10,11 @@ const TOLERANCE_MS = 5_000;
 export const clientsAffected: Check = {
   name: 'clients-felt-it',
   title: () => 'both clients wrote to the old primary before the outage and got errors during it',
-  violations: ({ clients, scene, milestones: { began: startedAt } }) =>
+  violations: ({ clients, scenario, milestones: { began: startedAt } }) =>
     clients.flatMap(({ name, writes, errors }) => [
       ...violationUnless(
-        writes.some(({ region, at }) => region === scene.home && startedAt !== undefined && at < startedAt),
-        `the ${name} client never wrote to ${scene.home}`,
+        writes.some(({ region, at }) => region === scenario.home && startedAt !== undefined && at < startedAt),
+        `the ${name} client never wrote to ${scenario.home}`,
       ),
       ...violationUnless(errors > 0, `the ${name} client did not get any errors, so the outage did not affect it`),
     ]),
@@ -22,16 +22,16 @@ export const clientsAffected: Check = {
 
 export const clientsRecovered: Check = {
   name: 'clients-came-back',
-  title: ({ scene }) => `both clients followed the published endpoint to ${scene.standby} and stayed there`,
-  violations: ({ clients, scene, clientsStoppedAt }) =>
+  title: ({ scenario }) => `both clients followed the published endpoint to ${scenario.standby} and stayed there`,
+  violations: ({ clients, scenario, clientsStoppedAt }) =>
     clients.flatMap((client) => {
-      const { backAt: recoveredAt } = measureClientOutage(client, scene);
-      if (recoveredAt === undefined) return [`the ${client.name} client never wrote to ${scene.standby}`];
+      const { recoveredAt } = measureClientOutage(client, scenario);
+      if (recoveredAt === undefined) return [`the ${client.name} client never wrote to ${scenario.standby}`];
       const lastWrite = client.writes.at(-1);
       const idleMs = clientsStoppedAt - (lastWrite?.at ?? 0);
       return [
         ...violationUnless(
-          lastWrite?.region === scene.standby,
+          lastWrite?.region === scenario.standby,
           `the ${client.name} client last wrote to ${lastWrite?.region ?? 'an unknown address'}`,
         ),
         ...violationUnless(idleMs <= RECENT_MS, `the ${client.name} client could not write for the last ${idleMs} ms`),
@@ -41,7 +41,7 @@ export const clientsRecovered: Check = {
 
 export const noLateWrites: Check = {
   name: 'no-late-writes',
-  title: ({ scene }) => `${scene.home} did not acknowledge any writes from these clients after the promotion`,
+  title: ({ scenario }) => `${scenario.home} did not acknowledge any writes from these clients after the promotion`,
   violations: (observation) => {
     const writes = listLateWrites(observation);
     return violationUnless(
@@ -62,7 +62,7 @@ export const lossWithinBound: Check = {
     if (Number.isNaN(recoveryPoint))
       return [`${missingWrites.length} writes were lost, but the run did not report a recovery point`];
     return missingWrites.flatMap(({ key, region, at }) => [
-      ...violationUnless(region === observation.scene.home, `${key} was lost, although ${region} acknowledged it`),
+      ...violationUnless(region === observation.scenario.home, `${key} was lost, although ${region} acknowledged it`),
       ...violationUnless(
         at >= recoveryPoint,
         `${key} was lost, although it was acknowledged ${recoveryPoint - at} ms before the recovery point`,
@@ -98,13 +98,16 @@ interface RunOutput {
 }
 
 /** Returns the outputs of the successful executions in the promoted Region, oldest first. */
-export const listRunOutputs = ({ entries, scene }: Pick<Observation, 'entries' | 'scene'>): readonly RunOutput[] =>
+export const listRunOutputs = ({
+  entries,
+  scenario,
+}: Pick<Observation, 'entries' | 'scenario'>): readonly RunOutput[] =>
   entries
-    .filter(({ kind, region, name }) => kind === 'execution' && region === scene.standby && name === 'SUCCEEDED')
+    .filter(({ kind, region, name }) => kind === 'execution' && region === scenario.standby && name === 'SUCCEEDED')
     .map(parseOutput);
 
 /** Returns the output of the execution that failed over, which includes the loss. Empty if there is none. */
-export const getFailoverOutput = (observation: Pick<Observation, 'entries' | 'scene'>): RunOutput =>
+export const getFailoverOutput = (observation: Pick<Observation, 'entries' | 'scenario'>): RunOutput =>
   listRunOutputs(observation).findLast(({ outcome }) => outcome === 'lossy') ?? {};
 
 const parseOutput = ({ detail }: Entry): RunOutput => {
@@ -117,14 +120,14 @@ const parseOutput = ({ detail }: Entry): RunOutput => {
 
 export const dnsTakeoverWorked: Check = {
   name: 'name-followed',
-  title: ({ scene }) =>
-    `clients that use ${scene.takeoverName} could write again while Route 53's control plane was down`,
-  violations: ({ clients, scene, milestones: { flagSeen, healed: healedAt = Number.POSITIVE_INFINITY } }) => [
+  title: ({ scenario }) =>
+    `clients that use ${scenario.takeoverName} could write again while Route 53's control plane was down`,
+  violations: ({ clients, scenario, milestones: { flagSeen, healed: healedAt = Number.POSITIVE_INFINITY } }) => [
     ...violationUnless(flagSeen !== undefined, 'Route 53 never detected the takeover flag'),
     ...clients.flatMap((client) =>
       violationUnless(
-        (measureClientOutage(client, scene).backAt ?? healedAt) < healedAt,
-        `the ${client.name} client could not write until ${scene.home} had recovered`,
+        (measureClientOutage(client, scenario).recoveredAt ?? healedAt) < healedAt,
+        `the ${client.name} client could not write until ${scenario.home} had recovered`,
       ),
     ),
   ],

@@ -8,7 +8,7 @@ const clientLabel = 'the client with default settings';
 export const proxyFollowedPrimary: Check = {
   name: 'proxy-followed',
   title: () => `${clientLabel} followed the primary through the proxy`,
-  violations: ({ defaultClient, scene, clientsStoppedAt, milestones }) => {
+  violations: ({ defaultClient, scenario, clientsStoppedAt, milestones }) => {
     const {
       began: startedAt = 0,
       promotionWritable = clientsStoppedAt,
@@ -16,10 +16,10 @@ export const proxyFollowedPrimary: Check = {
     } = milestones;
     const hasWritten = (from: number, to: number): boolean => defaultClient.some(({ at }) => at >= from && at < to);
     return [
-      ...violationUnless(hasWritten(0, startedAt), `it never wrote to ${scene.home}`),
+      ...violationUnless(hasWritten(0, startedAt), `it never wrote to ${scenario.home}`),
       ...violationUnless(
         hasWritten(promotionWritable, healedAt),
-        `it did not write while only ${scene.standby} was accepting writes`,
+        `it did not write while only ${scenario.standby} was accepting writes`,
       ),
       ...violationUnless(
         hasWritten(clientsStoppedAt - RECENT_MS, Number.POSITIVE_INFINITY),
@@ -35,13 +35,13 @@ const IN_FLIGHT_MS = 1000;
 /** A proxy cannot save a write that had not been replicated when its Region went down. */
 export const proxyLostNoWrites: Check = {
   name: 'proxy-lost-nothing',
-  title: ({ scene }) => {
-    if (scene.kind !== 'loss') return `${clientLabel} did not lose any writes`;
-    return `${clientLabel} did not lose any writes to ${scene.staleReads ? 'a replica or ' : ''}the recovered old primary`;
+  title: ({ scenario }) => {
+    if (scenario.kind !== 'loss') return `${clientLabel} did not lose any writes`;
+    return `${clientLabel} did not lose any writes to ${scenario.staleReads ? 'a replica or ' : ''}the recovered old primary`;
   },
-  violations: ({ defaultClient, stored, scene, milestones: { began: startedAt = 0, promotionCalled = 0 } }) => {
-    const outageCutoff = scene.staleReads ? startedAt + IN_FLIGHT_MS : promotionCalled;
-    const since = scene.kind === 'loss' ? outageCutoff : 0;
+  violations: ({ defaultClient, stored, scenario, milestones: { began: startedAt = 0, promotionCalled = 0 } }) => {
+    const outageCutoff = scenario.staleReads ? startedAt + IN_FLIGHT_MS : promotionCalled;
+    const since = scenario.kind === 'loss' ? outageCutoff : 0;
     const lostWrites = defaultClient.filter(({ key, at }) => at >= since && !stored.has(key));
     return violationUnless(
       lostWrites.length === 0,

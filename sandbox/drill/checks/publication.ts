@@ -8,21 +8,21 @@ const formatEpoch = ({ counter, region }: Epoch): string => `${counter} ${region
 
 export const parametersMatch: Check = {
   name: 'parameters-agree',
-  title: ({ scene }) =>
-    `the parameters in ${scene.members.join(' and ')} point to ${scene.standby}, with the same epoch`,
-  violations: ({ published, scene }) => {
-    const reference = published[scene.standby];
-    return scene.members.flatMap((region) => {
+  title: ({ scenario }) =>
+    `the parameters in ${scenario.members.join(' and ')} point to ${scenario.standby}, with the same epoch`,
+  violations: ({ published, scenario }) => {
+    const reference = published[scenario.standby];
+    return scenario.members.flatMap((region) => {
       const record = published[region];
       if (!record) return [`${region} has no valid parameter`];
       return [
         ...violationUnless(
-          record.primaryRegion === scene.standby,
+          record.primaryRegion === scenario.standby,
           `the parameter in ${region} points to ${record.primaryRegion}`,
         ),
         ...violationUnless(
           !reference || formatEpoch(record.epoch) === formatEpoch(reference.epoch),
-          `${region} has epoch ${formatEpoch(record.epoch)}, but ${scene.standby} has ${reference ? formatEpoch(reference.epoch) : 'none'}`,
+          `${region} has epoch ${formatEpoch(record.epoch)}, but ${scenario.standby} has ${reference ? formatEpoch(reference.epoch) : 'none'}`,
         ),
       ];
     });
@@ -31,20 +31,20 @@ export const parametersMatch: Check = {
 
 export const dnsRecordMatches: Check = {
   name: 'record-agrees',
-  title: ({ scene }) => `${scene.record} points to ${scene.standby}, with the same epoch as the parameter`,
-  violations: ({ record, published, scene }) => {
-    const expectedEndpoint = published[scene.standby];
-    if (!expectedEndpoint) return [`${scene.standby} has no valid parameter to compare with`];
+  title: ({ scenario }) => `${scenario.record} points to ${scenario.standby}, with the same epoch as the parameter`,
+  violations: ({ record, published, scenario }) => {
+    const expectedEndpoint = published[scenario.standby];
+    if (!expectedEndpoint) return [`${scenario.standby} has no valid parameter to compare with`];
     const endpoint = expectedEndpoint.configuration ?? expectedEndpoint.primary;
     const epoch = formatEpoch(expectedEndpoint.epoch);
     return [
       ...violationUnless(
         record.target === endpoint,
-        `${scene.record} points to ${record.target ?? 'nothing'}, not to ${endpoint}`,
+        `${scenario.record} points to ${record.target ?? 'nothing'}, not to ${endpoint}`,
       ),
       ...violationUnless(
         record.epoch === epoch,
-        `${scene.epochRecord} contains ${record.epoch ?? 'nothing'}, not ${epoch}`,
+        `${scenario.epochRecord} contains ${record.epoch ?? 'nothing'}, not ${epoch}`,
       ),
     ];
   },
@@ -52,25 +52,25 @@ export const dnsRecordMatches: Check = {
 
 export const oldPrimaryRejoined: Check = {
   name: 'old-primary-follows',
-  title: ({ scene }) => `${scene.home} replicates from ${scene.standby}`,
-  violations: ({ milestones, oldPrimaryLink, scene }) => [
-    ...violationUnless(scene.kind !== 'loss' || milestones.healed !== undefined, `${scene.home} never recovered`),
-    ...violationUnless(milestones.demoted !== undefined, `${scene.home} did not become a secondary`),
+  title: ({ scenario }) => `${scenario.home} replicates from ${scenario.standby}`,
+  violations: ({ milestones, oldPrimaryLink, scenario }) => [
+    ...violationUnless(scenario.kind !== 'loss' || milestones.healed !== undefined, `${scenario.home} never recovered`),
+    ...violationUnless(milestones.demoted !== undefined, `${scenario.home} did not become a secondary`),
     ...violationUnless(oldPrimaryLink === 'up', `its link to the new primary is ${oldPrimaryLink ?? 'missing'}`),
   ],
 };
 
 export const oldPrimaryNotRepublished: Check = {
   name: 'old-primary-silent',
-  title: ({ scene }) => `${scene.home} never published itself as the primary again`,
-  violations: ({ entries, scene, milestones: { began: startedAt } }) => {
+  title: ({ scenario }) => `${scenario.home} never published itself as the primary again`,
+  violations: ({ entries, scenario, milestones: { began: startedAt } }) => {
     const laterEntries = entries.filter(({ at }) => startedAt !== undefined && at > startedAt);
     return laterEntries.flatMap((entry) => [
       ...violationUnless(
-        !publishesOldPrimary(entry, scene),
-        `${entry.region} published ${scene.home} as the primary Region`,
+        !publishesOldPrimary(entry, scenario),
+        `${entry.region} published ${scenario.home} as the primary Region`,
       ),
-      ...violationUnless(!revertsDns(entry, scene), `the DNS record was changed to point to ${scene.home}`),
+      ...violationUnless(!revertsDns(entry, scenario), `the DNS record was changed to point to ${scenario.home}`),
     ]);
   },
 };

@@ -32,8 +32,8 @@ export const noWritesLost: Check = {
 
 export const gameDayPassed: Check = {
   name: 'game-day-passed',
-  title: ({ scene }) =>
-    scene.outage
+  title: ({ scenario }) =>
+    scenario.outage
       ? 'the game day passed: a failover ended its outage, and the primary failed back'
       : 'the game day passed: the test alarm arrived, and the primary switched over and back',
   violations: ({ entries }) => {
@@ -47,7 +47,7 @@ export const gameDayPassed: Check = {
 
 export const switchoverWasPaged: Check = {
   name: 'people-were-told',
-  title: ({ scene }) => `exactly one page reported that the primary moved to ${scene.standby}`,
+  title: ({ scenario }) => `exactly one page reported that the primary moved to ${scenario.standby}`,
   violations: ({ entries, milestones: { began: startedAt } }) => {
     const pages = entries.filter(({ kind, at }) => kind === 'page' && startedAt !== undefined && at >= startedAt);
     // Ignores rollout pages and CloudWatch alarm pages: `primary-down` fires if the move takes a long time.

@@ -34,10 +34,10 @@ export const promotedOnce: Check = {
 
 export const standbyPromoted: Check = {
   name: 'promoted-heir',
-  title: ({ scene }) => `${scene.standby} was promoted`,
-  violations: ({ entries, scene }) =>
+  title: ({ scenario }) => `${scenario.standby} was promoted`,
+  violations: ({ entries, scenario }) =>
     filterEffects(entries, 'elasticache:promoted')
-      .filter(({ region }) => region !== scene.standby)
+      .filter(({ region }) => region !== scenario.standby)
       .map(({ region }) => `${region} was promoted`),
 };
 
@@ -62,12 +62,12 @@ export const executionsEnded: Check = {
 
 export const functionsHealthy: Check = {
   name: 'functions-healthy',
-  title: ({ scene }) =>
-    `no function failed outside ${scene.home}${scene.losesRoute53 ? ', except the one that needs Route 53' : ''}`,
-  violations: ({ entries, scene }) =>
+  title: ({ scenario }) =>
+    `no function failed outside ${scenario.home}${scenario.losesRoute53 ? ', except the one that needs Route 53' : ''}`,
+  violations: ({ entries, scenario }) =>
     entries
-      .filter(({ kind, region, detail }) => kind === 'function' && region !== scene.home && detail?.functionError)
-      .filter(({ name }) => !(scene.losesRoute53 && matchesHandlerName(name, 'UpdateDns')))
+      .filter(({ kind, region, detail }) => kind === 'function' && region !== scenario.home && detail?.functionError)
+      .filter(({ name }) => !(scenario.losesRoute53 && matchesHandlerName(name, 'UpdateDns')))
       .map(({ region, name, detail }) => `${name} in ${region}: ${describeFunctionError(String(detail?.error))}`),
 };
 
@@ -79,11 +79,12 @@ const describeFunctionError = (payload: string): string => {
 
 export const failoverWasPaged: Check = {
   name: 'people-were-told',
-  title: ({ scene }) => `${scene.standby} sent pages before and after the failover, and when ${scene.home} recovered`,
-  violations: ({ entries, scene, milestones }) => {
+  title: ({ scenario }) =>
+    `${scenario.standby} sent pages before and after the failover, and when ${scenario.home} recovered`,
+  violations: ({ entries, scenario, milestones }) => {
     const { began: startedAt = Number.POSITIVE_INFINITY, verified: verifiedAt, rejoinNotified } = milestones;
     const pages = entries
-      .filter(({ kind, region, at }) => kind === 'page' && region === scene.standby && at >= startedAt)
+      .filter(({ kind, region, at }) => kind === 'page' && region === scenario.standby && at >= startedAt)
       .filter(isFunctionPage);
     const laterPages = pages.filter(({ at }) => verifiedAt !== undefined && at >= verifiedAt);
     return [
@@ -92,7 +93,7 @@ export const failoverWasPaged: Check = {
         laterPages.some(({ at }) => at !== rejoinNotified),
         'no page was sent after the failover',
       ),
-      ...violationUnless(rejoinNotified !== undefined, `no page reported that ${scene.home} had rejoined`),
+      ...violationUnless(rejoinNotified !== undefined, `no page reported that ${scenario.home} had rejoined`),
     ];
   },
 };

@@ -19,24 +19,24 @@ const startTimeout = ({ world: { clock } }: RestoreDrillContext): (() => boolean
 
 /** Waits until the application is writing in each of its Regions. Throws `SandboxError` on timeout. */
 export const awaitApplication = async (context: RestoreDrillContext): Promise<void> => {
-  const { world, application, cache, home, say: log } = context;
+  const { world, application, cache, home, printMessage: log } = context;
   if (!application) return;
   log(`Starting an unmodified application that uses ${cache} in ${application.regions.join(' and ')}`);
   await runFirstCacheWatch(world);
-  if (!(await pollUntil(() => application.follows({ from: home }), { isOver: startTimeout(context) })))
+  if (!(await pollUntil(() => application.follows({ from: home }), { isFinished: startTimeout(context) })))
     throw new SandboxError(`the application could not write to ${cache}: if this machine is busy, try again later`);
 };
 
 /** Waits for the rollout after a restore and adds the application's results. The home Region stays down. */
 export const awaitRestoreRollout = async (
   context: RestoreDrillContext,
-  { played: outcome, backedUpAt }: { played: RestoreDrillOutcome; backedUpAt: number },
+  { outcome, backedUpAt }: { outcome: RestoreDrillOutcome; backedUpAt: number },
 ): Promise<RestoreDrillOutcome> => {
-  const { world, application, cache, standby, say: log } = context;
+  const { world, application, cache, standby, printMessage: log } = context;
   if (!application || outcome.outcome !== 'restored') return outcome;
   const rolloutTarget = { from: standby, regions: [standby] };
   log(`Waiting for the rollout in ${standby}`);
-  await application.waitForRolloutPages({ ...rolloutTarget, isOver: startTimeout(context) });
+  await application.waitForRolloutPages({ ...rolloutTarget, isFinished: startTimeout(context) });
   await application.stop();
   const query = { keys: application.keys(), now: world.clock.now };
   const storedKeys = await withPublishedClient(world, { cache, region: standby }, (client) =>

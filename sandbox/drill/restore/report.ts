@@ -88,9 +88,9 @@ export const buildRestoreDrillReport = async (
   const observations = {
     origin: {
       at: requestedAt,
-      what: failedRegion === undefined ? 'the start of the test' : `the loss of ${failedRegion}`,
+      description: failedRegion === undefined ? 'the start of the test' : `the loss of ${failedRegion}`,
     },
-    happenings: [],
+    events: [],
     clients: [],
     heartbeats: [],
     checks,

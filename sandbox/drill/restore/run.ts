@@ -36,7 +36,7 @@ export interface RestoreDrillContext {
   readonly home: string;
   readonly standby: string;
   readonly data: Dataset;
-  readonly say: (text: string) => void;
+  readonly printMessage: (text: string) => void;
   /** Present if the cache has an ECS service in `standby`, except in a restore test. */
   readonly application: DrillApplication | undefined;
 }
@@ -73,7 +73,7 @@ export const runRestoreDrill = async (
       home,
       standby,
       data: { keys: flags.keys, createdAt: now() },
-      say: log,
+      printMessage: log,
       application,
     };
     const drillOutcome = await runRestoreScenario(context, flags);
@@ -102,7 +102,7 @@ const runRestoreScenario = async (
   await awaitApplication(context);
   const backedUpAt = await backUp(context);
   if (test) return await testRestore(context);
-  return await awaitRestoreRollout(context, { played: await failRegionAndRestore(context), backedUpAt });
+  return await awaitRestoreRollout(context, { outcome: await failRegionAndRestore(context), backedUpAt });
 };
 
 const startRestoreWorld = async ({ config, written, flags, onWorld }: RestoreDrillOptions): Promise<World> => {
@@ -115,7 +115,14 @@ const startRestoreWorld = async ({ config, written, flags, onWorld }: RestoreDri
 };
 
 /** Returns the time when the backup was requested. */
-const backUp = async ({ world, cache, home, standby, data, say: log }: RestoreDrillContext): Promise<number> => {
+const backUp = async ({
+  world,
+  cache,
+  home,
+  standby,
+  data,
+  printMessage: log,
+}: RestoreDrillContext): Promise<number> => {
   log(`Storing ${pluralise(data.keys, 'key')} in ${cache}`);
   await withPublishedClient(world, { cache, region: home }, (client) => fillCache(client, data));
   const isServerless = world.config.backups?.[cache]?.kind === 'serverless';
@@ -130,7 +137,7 @@ const backUp = async ({ world, cache, home, standby, data, say: log }: RestoreDr
 
 /** Cuts off the cache's home Region, restores its backup in the other Region and compares every key. */
 export const failRegionAndRestore = async (context: RestoreDrillContext): Promise<RestoreDrillOutcome> => {
-  const { world, cache, home, standby, data, say: log } = context;
+  const { world, cache, home, standby, data, printMessage: log } = context;
   log(`Cutting off ${home} and restoring ${cache} in ${standby}`);
   world.blackout(home);
   const run = await restore(context, {});
@@ -152,7 +159,7 @@ export const failRegionAndRestore = async (context: RestoreDrillContext): Promis
 };
 
 const testRestore = async (context: RestoreDrillContext): Promise<RestoreDrillOutcome> => {
-  const { world, cache, home, standby, say: log } = context;
+  const { world, cache, home, standby, printMessage: log } = context;
   // The first publication and its copy may still be pending. They must not count as changes that the test made.
   for (const region of [home, standby]) await world.invoke(region, 'WatchCaches');
   const cluster = { region: standby, id: getTestClusterId(world.config, cache) };

@@ -115,8 +115,8 @@ const messages: PermissionTable = {
  * A token does not identify its state machine, but the sandbox can look it up. An unknown token requires permission on
  * `*`.
  */
-const onToken: PermissionRow = (input, { stateMachineOf }) => [
-  stateMachineOf?.(getInputString(input, 'taskToken') ?? '') ?? '*',
+const onToken: PermissionRow = (input, { findStateMachine }) => [
+  findStateMachine?.(getInputString(input, 'taskToken') ?? '') ?? '*',
 ];
 
 const states: PermissionTable = {

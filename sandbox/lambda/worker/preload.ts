@@ -22,7 +22,7 @@ const replaceDate = (clockOffset: Float64Array): void => {
   });
 };
 
-const { network, lead: clockOffset }: WorkerStart = workerData;
+const { network, clockOffset }: WorkerStart = workerData;
 const queryNetwork = createNetworkClient(network);
 
 // Node has already read this variable, and it does not exist in Lambda.

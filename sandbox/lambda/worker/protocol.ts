@@ -7,7 +7,7 @@ export interface WorkerStart {
   readonly handler: string;
   readonly network: WorkerNetwork;
   /** The offset of the sandbox's clock from system time, in milliseconds. */
-  readonly lead: Float64Array;
+  readonly clockOffset: Float64Array;
 }
 
 /**
@@ -68,6 +68,6 @@ export const createNetworkClient = ({ port }: Pick<WorkerNetwork, 'port'>): Quer
     new Promise((resolve) => {
       lastId += 1;
       pendingQueries.set(lastId, resolve);
-      port.postMessage({ id: lastId, question: query });
+      port.postMessage({ id: lastId, query });
     });
 };

@@ -18,7 +18,7 @@ export interface Offer extends ProductOutput {
 export const offerOf = (offer: PageRequest | PageCommand): Offer => {
   const forms: readonly Advice[] = 'input' in offer ? [toGdfCommand(offer)] : [offer.gdf ?? '', offer.command];
   const commands = forms.map((form) => print(unnamedDeployment, form)).filter((form) => /^(gdf|aws) /.test(form));
-  const why = print(unnamedDeployment, offer.why);
+  const why = print(unnamedDeployment, offer.label);
   return {
     ...wrapOutput({ text: why, offer }),
     why,

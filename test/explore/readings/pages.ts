@@ -50,7 +50,7 @@ export const listedIn = ofPage('a page about several caches', ({ caches }) => ca
 /** The page is only emailed, because a grouped page opens the incident. */
 export const isQuietAlarm = ofPage(
   'an ALARM that wakes nobody',
-  ({ kind, wakes, caches }) => kind === 'began' && wakes === false && !caches,
+  ({ kind, opensIncident, caches }) => kind === 'began' && opensIncident === false && !caches,
 );
 
 /** The ARN of the execution that a page is about. */
@@ -69,25 +69,31 @@ export const isEndOfOutage = ofPage(
 );
 export const asksToPromote = ofPage(
   'a request to promote',
-  ({ kind, about }) => kind === 'question' && about[0] === 'A request for approval',
+  ({ kind, runbookSections }) => kind === 'question' && runbookSections[0] === 'A request for approval',
 );
 /** Data loss opens an incident only if a node came back empty, unless the page reports the cause as unknown. */
-export const statesRestart = ofPage('a node that came back empty', ({ kind, wakes }) => kind === 'emptied' && wakes);
+export const statesRestart = ofPage(
+  'a node that came back empty',
+  ({ kind, opensIncident }) => kind === 'emptied' && opensIncident,
+);
 export const reportsSuspectBackup = ofPage(
   'a backup in doubt',
   ({ kind, occasion }) => kind === 'backup' && occasion === 'doubtful',
 );
 
 /** The name of the problem, the error or the first guard. */
-export const topicOf = ofPage('the topic of a page', ({ about }) => about[0]);
+export const topicOf = ofPage('the topic of a page', ({ runbookSections }) => runbookSections[0]);
 
 /** The page reports that problem. */
 export const reports = (problem: ProblemName): Reading<boolean | undefined> =>
-  ofPage(`the problem ${problem}`, ({ kind, about }) => kind === 'difference' && about[0] === problem);
+  ofPage(
+    `the problem ${problem}`,
+    ({ kind, runbookSections }) => kind === 'difference' && runbookSections[0] === problem,
+  );
 
 /** The page reports that the problem is resolved. */
 export const endsProblem = (problem: ProblemName): Reading<boolean | undefined> =>
-  ofPage(`the end of ${problem}`, ({ ends }) => ends?.includes(`DIFFERENCE/${problem}`));
+  ofPage(`the end of ${problem}`, ({ resolvesKeys }) => resolvesKeys?.includes(`DIFFERENCE/${problem}`));
 
 export const isPromotionPending = reports('PromotionPending');
 export const isPromotionUndone = reports('PromotionUndone');

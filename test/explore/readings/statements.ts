@@ -10,7 +10,7 @@ import { type Content, type Reading, reading } from './reading.ts';
 const statementsOf = ({ page, shown = [] }: Content): readonly Statement[] =>
   [page ?? [], shown.filter((each): each is Page => 'clients' in each)]
     .flat()
-    .flatMap(({ todo = '', facts, details = [] }) => [todo, ...facts, ...details])
+    .flatMap(({ action = '', facts, details = [] }) => [action, ...facts, ...details])
     .flatMap(getStatements);
 
 const states = (code: Statement['code']): Reading<boolean> =>
@@ -77,6 +77,6 @@ export const warnsOfStrayWrites = anyOf([
   isPromotionUndone,
   ofPage(
     'a restore that DNS does not follow',
-    ({ execution, opens }) => execution !== undefined && opens === 'DIFFERENCE/RecordNotChanged',
+    ({ execution, opensKey }) => execution !== undefined && opensKey === 'DIFFERENCE/RecordNotChanged',
   ),
 ]);

@@ -82,14 +82,14 @@ const probeIn = (world: World, region: string): ProbeMemory | undefined => {
   const role = region === east ? 'PRIMARY' : 'SECONDARY';
   let probe: ProbeMemory | undefined;
   for (let left = world.checks + 3; left >= 0; left--) {
-    const answer = touchIn(world, region, left);
-    const check = { datastore: 'sessions', role, answer, at: ago(left * 10), intervalMs: 10_000 } as const;
-    probe = { ...applyCheckResult(probe, check), failedWrite: toFailedWrite(answer, { role, to: east }) };
+    const response = touchIn(world, region, left);
+    const check = { datastore: 'sessions', role, response, at: ago(left * 10), intervalMs: 10_000 } as const;
+    probe = { ...applyCheckResult(probe, check), failedWrite: toFailedWrite(response, { role, to: east }) };
   }
   return probe;
 };
 
-export const parts = ['group', 'published', 'probe', 'incident', 'memory', 'alarms'] as const;
+export const parts = ['group', 'published', 'probe', 'incident', 'state', 'alarms'] as const;
 export type Unread = readonly (readonly [region: string, part: (typeof parts)[number]])[];
 
 /**
@@ -119,12 +119,12 @@ export const observeWorld = (world: World, unread: Unread = []) => {
     clientAlarms: [],
     groups: new Map(members.map((region) => [region, isUnreachable(region) ? failed('dark') : group])),
     ...(world.membership === 'left' && { member: answered(alone) }),
-    touch: answered(touchIn(world, west, 0)),
+    touchResult: answered(touchIn(world, west, 0)),
     probe: probeIn(world, west),
     incident: { datastore: 'sessions', intent: call, epoch: call?.epoch },
   });
   const assessed = assessObservation(observation, memory);
-  const { availability } = assessed.situation;
+  const { availability } = assessed.health;
 
   const [at, gravity, detail] = [
     instant(since),
@@ -138,15 +138,15 @@ export const observeWorld = (world: World, unread: Unread = []) => {
     worst: { gravity, since: at },
     revision: 1,
   };
-  const { standing } = reviewAlerts([], {
-    found: detail ? [{ reason: 'StandbyDown', detail }] : [],
+  const { activeAlerts } = reviewAlerts([], {
+    problems: detail ? [{ reason: 'StandbyDown', detail }] : [],
     now: new Date(now),
   });
   const regions = members.map((region): RegionStatus => {
     const silent = parts.filter(
       (part) =>
         isUnreachable(region) ||
-        (region === third && world.preferred === 'unread' && part === 'memory') ||
+        (region === third && world.preferred === 'unread' && part === 'state') ||
         unread.some(([r, p]) => r === region && p === part),
     );
     return {
@@ -156,7 +156,7 @@ export const observeWorld = (world: World, unread: Unread = []) => {
       incident: answered(
         region === west ? { ...observation.incident, ...(gravity > 0 && { outage }) } : { datastore: 'sessions' },
       ),
-      memory: answered(region === west ? { ...memory, standing } : memory),
+      state: answered(region === west ? { ...memory, standing: activeAlerts } : memory),
       ...Object.fromEntries(silent.map((part) => [part, failed('dark')])),
     };
   });

@@ -150,9 +150,9 @@ type Stage = ReturnType<typeof stageOf>;
  * Whether a Region responds to a function in `here`. Without `here`, the caller is gdf, which reaches both sides of a
  * network partition.
  */
-const answers = ({ outOfReach, usedIn }: CacheWorld, region: string, here = region): boolean =>
+const answers = ({ outOfReach, usedIn }: CacheWorld, region: string, localRegion = region): boolean =>
   outOfReach !== (region === usedIn ? 'its Region' : 'the other Region') &&
-  (outOfReach !== 'the link' || region === here);
+  (outOfReach !== 'the link' || region === localRegion);
 
 const viewOf = ({ world, inUse }: Stage, cluster: Cluster): ClusterView | undefined => {
   const ofUsed = world.fault === 'deleted' || world.fault === 'creating' ? world.fault : 'available';
@@ -182,9 +182,9 @@ const touchOf = ({ world: { fault, record }, cache, inUse }: Stage, isReached: b
 const timeout = Object.assign(new Error('no answer'), { name: 'TimeoutError' });
 const timeOut = () => Promise.reject(timeout);
 
-const portsIn = (stage: Stage, here: string): WatchPorts => {
-  const ask = <T>(region: string, result: T) => (answers(stage.world, region, here) ? result : failed('dark'));
-  const call = async <T>(region: string, result: T) => (answers(stage.world, region, here) ? result : timeOut());
+const portsIn = (stage: Stage, localRegion: string): WatchPorts => {
+  const ask = <T>(region: string, result: T) => (answers(stage.world, region, localRegion) ? result : failed('dark'));
+  const call = async <T>(region: string, result: T) => (answers(stage.world, region, localRegion) ? result : timeOut());
   const memberOf = (cluster: Cluster) => {
     const view = viewOf(stage, cluster);
     const member = view && { ...view, cluster: false, primary: hostOf(cluster), port: 6379, shards: [], nodes: [] };
@@ -198,20 +198,20 @@ const portsIn = (stage: Stage, here: string): WatchPorts => {
     log: { info: () => {}, warn: () => {} },
     secrets: { credentials: async () => undefined },
     pager: { page, resolve: page },
-    journal: stage.journalIn(here),
-    restores: restoresIn(stage, here),
+    journal: stage.journalIn(localRegion),
+    restores: restoresIn(stage, localRegion),
     records: { read: timeOut },
     parameters: {
       read: async (region: string, path: string) => ask(region, await stage.parameters.read(region, path)),
       write: async (path: string, value: string) => {
-        stage.parameters.set(here, path, value);
-        return stage.parameters.current(here, path)?.version;
+        stage.parameters.set(localRegion, path, value);
+        return stage.parameters.current(localRegion, path)?.version;
       },
     },
     topology: { readMember: async (region: string, id: string) => ask(region, memberOf({ region, id })) },
     clusters: { read: (id: string, region: string) => call(region, viewOf(stage, { region, id })) },
     functions: {
-      touch: (_: string, __: unknown, there = here) =>
+      touchCache: (_: string, __: unknown, there = localRegion) =>
         call(there, touchOf(stage, answers(stage.world, stage.inUse.region, there))),
     },
   };
@@ -225,12 +225,15 @@ const play = async (stage: Stage, world: CacheWorld, minutes: readonly number[])
   for (const region of Object.keys(stage.cache.restore)) await saveLastCheck(stage.journalIn(region), name, check);
   for (const minute of minutes) {
     stage.now = new Date(now.getTime() + minute * minuteMs);
-    for (const here of regions.filter((region) => answers(world, region)))
-      await watchCache(portsIn(stage, here), { here, name, cache: stage.cache, config: stage.config }).catch(
-        (error) => {
-          if (world.fault !== 'WRONGPASS') throw error;
-        },
-      );
+    for (const localRegion of regions.filter((region) => answers(world, region)))
+      await watchCache(portsIn(stage, localRegion), {
+        localRegion,
+        name,
+        cache: stage.cache,
+        config: stage.config,
+      }).catch((error) => {
+        if (world.fault !== 'WRONGPASS') throw error;
+      });
   }
   return { world, pages: stage.pages, reading: await readingOf(stage) };
 };
@@ -248,7 +251,7 @@ const readingOf = async (stage: Stage): Promise<CacheState> => {
     note: answers(world, region) ? note : failed('dark'),
   }));
   return {
-    ...{ deployment: unnamedDeployment, name, cache, follows: undefined, stopped: undefined, now: stage.now },
+    ...{ deployment: unnamedDeployment, name, cache, sourceDatastore: undefined, stopped: undefined, now: stage.now },
     ...(await readRunningOrStoppedRestore(restoresIn(stage), { name, regions })),
     regions: await Promise.all(regions.map((region) => regionOf(stage, region))),
     services: listServiceStates({ regions: listed, published: parameter, now: stage.now }),
@@ -261,14 +264,14 @@ const regionOf = async (stage: Stage, region: string): Promise<CacheRegion> => {
   const both = listClusterIdsInRegion(cache, region).map((id) => ({
     region,
     id,
-    found: read(viewOf(stage, { region, id })),
+    view: read(viewOf(stage, { region, id })),
   }));
   const journal = stage.journalIn(region);
   const { standing = [] } = { ...(await journal.readReconcile(name)) };
   const passed = { at: ago(0), execution: 'one', settings: 's', rtoSeconds: 720, rpoSeconds: 60, isDataProven: true };
   return {
     region,
-    cluster: (both.find((each) => isSameCluster(inUse, each)) ?? chooseRestoreTarget(both)).found,
+    cluster: (both.find((each) => isSameCluster(inUse, each)) ?? chooseRestoreTarget(both)).view,
     ...(both.length > 1 && { both }),
     // `WatchCaches` fails while the local cluster rejects its credentials.
     watchAlarm: world.fault === 'WRONGPASS' && region === inUse.region && answers(world, region) ? 'ALARM' : 'OK',
@@ -289,26 +292,30 @@ const regionOf = async (stage: Stage, region: string): Promise<CacheRegion> => {
  * A page does not include its step, so this reads the page's inputs again. The test checks that they produce the same
  * page.
  */
-const readPageInputs = async (stage: Stage, { region: here, outage }: ComposedPage): Promise<ObservedCacheOutage> => {
+const readPageInputs = async (
+  stage: Stage,
+  { region: localRegion, outage }: ComposedPage,
+): Promise<ObservedCacheOutage> => {
   const { cache, inUse, parameter, world } = stage;
-  const ports = portsIn(stage, here);
-  const subject = { here, name, cache };
+  const ports = portsIn(stage, localRegion);
+  const subject = { localRegion, name, cache };
   const availability = await checkCacheAvailability(ports, { ...subject, parameter });
   const read = (cluster: Cluster) => ({
     ...cluster,
-    found: answers(world, cluster.region, here) ? answered(viewOf(stage, cluster)) : failed('dark'),
+    view: answers(world, cluster.region, localRegion) ? answered(viewOf(stage, cluster)) : failed('dark'),
   });
-  const { found, ...refuge } = chooseRestoreTarget(
+  const { view, ...restoreTarget } = chooseRestoreTarget(
     listRestoreTargets(cache, { ...inUse, condition: getClusterCondition(availability) }).map(read),
   );
   return {
-    ...{ ...subject, inUse, availability, outage, refuge, now: stage.now },
+    ...{ ...subject, inUse, availability, outage, restoreTarget, now: stage.now },
     ...(await readRunningOrStoppedRestore(ports.restores, { name, regions })),
-    used: inUse.region === here ? read(inUse).found : undefined,
-    unused: valueOrUndefined(found),
-    held: await countKeys(ports, subject, refuge),
-    isTargetUnreachable: found.outcome === 'dark',
-    obstacles: refuge.region === here ? listPersistentBlockers(await readLastCheck(ports.journal, name)) : [],
+    used: inUse.region === localRegion ? read(inUse).view : undefined,
+    unused: valueOrUndefined(view),
+    countedCluster: await countKeys(ports, subject, restoreTarget),
+    isTargetUnreachable: view.outcome === 'dark',
+    blockers:
+      restoreTarget.region === localRegion ? listPersistentBlockers(await readLastCheck(ports.journal, name)) : [],
   };
 };
 

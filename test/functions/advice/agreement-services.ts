@@ -61,14 +61,14 @@ export const simulateServices = async (world: ServiceWorld) => {
   const datastore = datastoreOf(world);
   const config = { ...base, datastores: { sessions: datastore } };
   const passes = listRegionsWithServices(datastore)
-    .filter((here) => isUp(world, here))
-    .map((here) => passIn(world, { config, here }));
+    .filter((localRegion) => isUp(world, localRegion))
+    .map((localRegion) => passIn(world, { config, localRegion }));
   const play = async (services: ServiceWorld['services'], times: readonly number[]) => {
     const faring = { ...world, services };
     const pages: Page[] = [];
     for (const second of times)
       for (const pass of passes) {
-        const ports = portsIn(faring, { here: pass.here, second, pages });
+        const ports = portsIn(faring, { localRegion: pass.localRegion, second, pages });
         await pageServices(ports, pass, await watchServices(ports, pass));
       }
     const status = await statusOf(world, { datastore, passes, now: after(Math.max(...times)) });
@@ -110,9 +110,9 @@ const datastoreOf = ({ services, paths }: ServiceWorld): Datastore => ({
 });
 
 /** `Restart` has detected the new host and called ECS. */
-const passIn = (world: ServiceWorld, { config, here }: { config: Config; here: string }): RestartPass => {
-  const services = listServicesInRegion(config, here);
-  const parameter = publishedIn(world, here);
+const passIn = (world: ServiceWorld, { config, localRegion }: { config: Config; localRegion: string }): RestartPass => {
+  const services = listServicesInRegion(config, localRegion);
+  const parameter = publishedIn(world, localRegion);
   const host = { region: parameter.primaryRegion, members: ['primary'], changedAt: at(0), publishedAt: at(0) };
   const before = aNote({ hosts: { sessions: { address: 'earlier:6379', changedAt: at(-1), publishedAt: at(-1) } } });
   const hosts = { sessions: { ...host, address: getTaskAddress(parameter) } };
@@ -122,17 +122,20 @@ const passIn = (world: ServiceWorld, { config, here }: { config: Config; here: s
     note = change(note);
     return note;
   };
-  return { config, here, services, updateRecord };
+  return { config, localRegion, services, updateRecord };
 };
 
-const portsIn = (world: ServiceWorld, { here, second, pages }: { here: string; second: number; pages: Page[] }) => {
+const portsIn = (
+  world: ServiceWorld,
+  { localRegion, second, pages }: { localRegion: string; second: number; pages: Page[] },
+) => {
   const page = async (sent: Page) => void pages.push(sent);
   const ports = {
     clock: { now: () => after(second) },
     pager: { page, resolve: page },
     ecs: {
       read: async ({ service }: { service: string }) =>
-        answered(views[world.services[here]?.[Number(service)] as RolloutOutcome]),
+        answered(views[world.services[localRegion]?.[Number(service)] as RolloutOutcome]),
       readContainers: async (arn: string) =>
         answered(container(arn === 'without the host' ? { reads: [] } : {}).definition.value.containers),
     },
@@ -160,7 +163,7 @@ const statusOf = async (
     isUp(world, each.region) ? { ...each, published: answered(publishedIn(world, each.region)) } : each,
   );
   const listed = listRegionsWithServices(datastore).map(async (region) => {
-    const note = await passes.find(({ here }) => here === region)?.updateRecord((same) => same);
+    const note = await passes.find(({ localRegion }) => localRegion === region)?.updateRecord((same) => same);
     return { region, services: listEcsServices(datastore, region), note: note ? answered(note) : failed('dark') };
   });
   const services = listServiceStates({ regions: await Promise.all(listed), published: present, now });

@@ -56,7 +56,7 @@ const caveatsOf = (said: ComposedPage | Headline) => {
 };
 
 const expectNoAllClear = (pages: readonly ComposedPage[]): void => {
-  const leads = pages.map(({ line, todo }) => `${line} ${printed(todo)}`);
+  const leads = pages.map(({ line, action }) => `${line} ${printed(action)}`);
   expect(leads.filter((each) => each.includes(nothingToDo) || /Clients (can|could) write/.test(each))).toEqual([]);
 };
 
@@ -108,10 +108,10 @@ describe('a cache under backups', () => {
       if (world.outOfReach === 'the link') return;
       const { step, move } = recommendCacheAction(during.reading, '');
       for (const { page, seen } of alarms) {
-        expect(buildCacheDownPage(seen).todo).toEqual(page.todo);
+        expect(buildCacheDownPage(seen).action).toEqual(page.action);
         // gdf lists the backups and reads the last check in each Region. A page has only the local check.
         const isHidden =
-          world.lacks === 'a backup' || (world.lacks === 'a subnet' && seen.refuge?.region !== page.region);
+          world.lacks === 'a backup' || (world.lacks === 'a subnet' && seen.restoreTarget?.region !== page.region);
         expect(step).toBe(
           getCacheOutageStep(seen) === 'Restore' && isHidden ? 'CorrectFindings' : getCacheOutageStep(seen),
         );
@@ -141,7 +141,7 @@ describe('a cache under backups', () => {
         if (isCacheHealthy(reading))
           expect([acceptsWrites(world), world.fault, world.record]).toEqual([true, 'none', 'right']);
         if (!buildCacheHeadline(reading, '').isIdle) continue;
-        expect([isCacheHealthy(reading), pages.flatMap(({ opens }) => opens ?? [])]).toEqual([true, []]);
+        expect([isCacheHealthy(reading), pages.flatMap(({ opensKey }) => opensKey ?? [])]).toEqual([true, []]);
         expect(world).toMatchObject({ outOfReach: 'nothing', lacks: 'nothing' });
       }
     }));
@@ -213,7 +213,7 @@ describe('the ECS services of a datastore', () => {
         expect([isWell, state === 'served']).toEqual(
           Array(2).fill(lagging.length === 0 && world.oldRegion !== 'behind'),
         );
-        if (isIdle) expect([isWell, pages.flatMap(({ opens }) => opens ?? [])]).toEqual([true, []]);
+        if (isIdle) expect([isWell, pages.flatMap(({ opensKey }) => opensKey ?? [])]).toEqual([true, []]);
         expectNoAllClear([failedOver, ...pages]);
       }
     }));

@@ -31,11 +31,11 @@ const always = <T>(values: fc.Arbitrary<T>, rule: (value: T) => void, numRuns = 
 
 const losingData: readonly StepCode[] = ['FailOver', 'FailOverIfLost', 'DeferTo'];
 const passesReady = (status: Status): boolean =>
-  listRegionReadiness({ place: () => ({}) as never }, status).every((each) => isReady(each, now));
+  listRegionReadiness({ target: () => ({}) as never }, status).every((each) => isReady(each, now));
 
 test('a page, a stopped run, gdf status and gdf ready agree on the verdict and the next step', () =>
   always(worlds, (world) => {
-    const { evidence, beside, availability, status } = observeWorld(world);
+    const { evidence, beside: extraObservations, availability, status } = observeWorld(world);
     const isServed = world.primary === 'well';
     expect([availability.state === 'served', canAllWrite(status)]).toEqual([isServed, isServed]);
     const isPair = world.membership === 'associated' && world.preferred === 'none';
@@ -49,23 +49,26 @@ test('a page, a stopped run, gdf status and gdf ready agree on the verdict and t
       availability,
       evidence,
       decision,
-      beside,
+      extraObservations,
     });
     const state = { run: aRun({ trigger: 'manual' }), assessment: { ...assessmentOf(), evidence, decision } };
     const outcome = buildRunOutcome(state, { region: west, closedAt: instant(now) });
     // gdf also has the checks from the primary Region, so it may have information that the standby does not.
     expect([status.availability.state, 'unknown']).toContain(availability.state);
     // The operator who starts a run has already chosen its Region, so the run does not defer to another Region.
-    const { code } = getNextStep(buildFactsFromEvidence(evidence, { availability, beside }));
-    if (code !== 'DeferTo') expect(buildRunOutcomePage({ outcome, state, availability }).todo).toEqual(page.todo);
+    const { code } = getNextStep(buildFactsFromEvidence(evidence, { availability, extraObservations }));
+    if (code !== 'DeferTo') expect(buildRunOutcomePage({ outcome, state, availability }).action).toEqual(page.action);
     // gdf recommends the best-placed Region. That Region's page is not part of a world.
     const isFit = world.membership === 'associated' && !world.isStandbyDown;
     if (world.preferred === 'well' || (world.preferred === 'unable' && !isFit))
-      return expect(collectStatusFacts(status)).toMatchObject({ standby: { region: third }, leaving: undefined });
+      return expect(collectStatusFacts(status)).toMatchObject({
+        standby: { region: third },
+        detachingRegion: undefined,
+      });
     if (world.preferred === 'disassociating' && world.membership !== 'associated')
-      return expect(collectStatusFacts(status)).toMatchObject({ standby: undefined, leaving: third });
-    expect(describeNextStep(status, { flags: '', config })?.slice(0, printed(page.todo).length)).toBe(
-      page.todo && printed(page.todo),
+      return expect(collectStatusFacts(status)).toMatchObject({ standby: undefined, detachingRegion: third });
+    expect(describeNextStep(status, { flags: '', config })?.slice(0, printed(page.action).length)).toBe(
+      page.action && printed(page.action),
     );
   }));
 
@@ -114,19 +117,19 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
   isPrimaryUnresponsive: fc.boolean(),
   standby: fc.constantFrom(
     undefined,
-    { region, isDown: false, after: undefined },
-    { region, isDown: true, after: undefined },
-    { region, isDown: false, after: outside },
+    { region, isDown: false, precededBy: undefined },
+    { region, isDown: true, precededBy: undefined },
+    { region, isDown: false, precededBy: outside },
   ),
-  others: fc.constantFrom(undefined, 'none', 'silent'),
-  blind: seldom(west),
+  otherRegions: fc.constantFrom(undefined, 'none', 'silent'),
+  regionWithUnknownRole: seldom(west),
   separated: seldom(west),
   successor: seldom(west),
-  leaving: seldom(west),
+  detachingRegion: seldom(west),
   isAuthRejected: rarely,
   isContested: rarely,
   unpublished: seldom(west),
-  asking: seldomSome([west], [west, east]),
+  regionsAwaitingApproval: seldomSome([west], [west, east]),
   activity: seldom<Facts['activity']>(
     { kind: 'run', region },
     { kind: 'checks', region },
@@ -147,13 +150,13 @@ const anyFacts: fc.Arbitrary<Facts> = fc.record({
     { code: 'CheckClients', reason: 'writes-fail', region },
     ...['probe-ran', 'primary-down'].map((reason) => ({ code: 'ReadAlarm', reason, region }) as const),
   ),
-  deployed: seldom('nothing', 'unpublished'),
-  unread: seldomSome([east]),
+  deploymentState: seldom('nothing', 'unpublished'),
+  unreadable: seldomSome([east]),
   stopped: fc.option(
     fc.record({
       region: fc.constant(region),
       request: fc.constantFrom('automatic', 'failover', 'switchover'),
-      by: fc.constantFrom(
+      cause: fc.constantFrom(
         'otherRun',
         'overtaken',
         'slow',
@@ -172,15 +175,15 @@ test('for any facts, a failover requires evidence of an outage and a readable st
   always(
     anyFacts,
     (facts) => {
-      const { availability, standby, isPrimaryUnresponsive, separated, unread, problem, paused, caveat } = facts;
+      const { availability, standby, isPrimaryUnresponsive, separated, unreadable, problem, paused, caveat } = facts;
       const { state, misled, dns, cutOff } = availability;
       const step = getNextStep(facts);
       if (losingData.includes(step.code) || getFailoverTarget(facts)) {
         expect(state === 'unserved' || (state === 'unknown' && isPrimaryUnresponsive)).toBe(true);
-        expect([standby?.isDown, separated ?? facts.leaving ?? facts.unpublished]).toEqual([false, undefined]);
+        expect([standby?.isDown, separated ?? facts.detachingRegion ?? facts.unpublished]).toEqual([false, undefined]);
       }
       if (describeStepIfAny(step) === undefined)
-        expect([state, misled ?? dns ?? cutOff ?? unread[0] ?? problem ?? paused ?? caveat]).toEqual([
+        expect([state, misled ?? dns ?? cutOff ?? unreadable[0] ?? problem ?? paused ?? caveat]).toEqual([
           'served',
           undefined,
         ]);
@@ -195,12 +198,12 @@ test.each<[StepCode, what: string, Partial<Facts>]>([
   [
     'AnswerThoughServed',
     'a run requests approval, and a test write succeeds',
-    { asking: [west], availability: served },
+    { regionsAwaitingApproval: [west], availability: served },
   ],
   [
     'Answer',
     'a run requests approval, and the only objection is stale data',
-    { asking: [west], availability: { ...served, isDoubtful: true } },
+    { regionsAwaitingApproval: [west], availability: { ...served, isDoubtful: true } },
   ],
   ['KeepWritersAway', 'the primary is replaced', { successor: west }],
   [
@@ -210,7 +213,7 @@ test.each<[StepCode, what: string, Partial<Facts>]>([
   ],
   ['Publish', 'the only other problem is a reminder', { unpublished: west, problem: { reason: 'NoStandby', region } }],
 ])('the next step is %s if %s', (code, _, facts) => {
-  const standby = { region, isDown: false, after: undefined };
+  const standby = { region, isDown: false, precededBy: undefined };
   expect(getNextStep({ ...buildFactsFromAvailability(unserved, undefined), standby, ...facts }).code).toBe(code);
 });
 
@@ -238,7 +241,7 @@ test('READONLY indicates a takeover only if the parameter points to the primary'
     (expected) =>
       buildFactsFromEvidence(
         { ...evidence, roles: { ...evidence.roles, expected } },
-        { availability, beside: undefined },
+        { availability, extraObservations: undefined },
       ).activity?.kind,
   );
   expect(kinds).toEqual(['takeover', 'change']);

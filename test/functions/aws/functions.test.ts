@@ -19,7 +19,7 @@ const member = { region: 'us-east-1', replicationGroupId: 'sessions-use1' };
 
 test('TouchCache is invoked locally, the witness in its Region, and Reconcile in other Regions asynchronously', async () => {
   const touched = answering({ seenAt: 5 });
-  expect(await touched.port.touch('sessions', { datastore: 'sessions' })).toEqual({ seenAt: 5 });
+  expect(await touched.port.touchCache('sessions', { datastore: 'sessions' })).toEqual({ seenAt: 5 });
   expect(touched.invoked).toEqual([
     { name: 'failover-TouchCache-sessions', type: undefined, region: 'us-west-2', payload: { datastore: 'sessions' } },
   ]);
@@ -40,14 +40,14 @@ test('an error from an invoked function keeps its name', async () => {
     { errorType: 'TimeoutError', errorMessage: 'out of time' },
     { FunctionError: 'Unhandled' },
   );
-  await expect(port.touch('sessions', { datastore: 'sessions' })).rejects.toMatchObject({
+  await expect(port.touchCache('sessions', { datastore: 'sessions' })).rejects.toMatchObject({
     name: 'TimeoutError',
     message: 'failover-TouchCache-sessions: out of time',
   });
 });
 
 test.each([[{}], [null], [{ seenAt: 'now' }]])('%j is rejected as a TouchCache response', async (value) => {
-  await expect(answering(value).port.touch('sessions', { datastore: 'sessions' })).rejects.toThrow();
+  await expect(answering(value).port.touchCache('sessions', { datastore: 'sessions' })).rejects.toThrow();
 });
 
 test('calling the witness fails with SettingMissing if none is configured', async () => {

@@ -24,20 +24,20 @@ const asked = (parts: Partial<ApprovalRequest> = {}): ApprovalRequest => ({
   expiresAt: at(9),
   ...parts,
 });
-const take = (owner: string) => kept.claim('sessions', { claim: claimBy(owner), from: undefined });
+const take = (owner: string) => kept.acquireLock('sessions', { lock: claimBy(owner), from: undefined });
 const incident = () => kept.readIncident('sessions');
 
 test('only the claim owner can request approval; it then yields, and a newer request replaces the old one', async () => {
   await take('run-1');
-  expect(await kept.ask('sessions', asked({ owner: 'run-2' }))).toBe(false);
+  expect(await kept.requestApproval('sessions', asked({ owner: 'run-2' }))).toBe(false);
   expect((await incident()).approval).toBeUndefined();
-  for (const askedAt of [at(0), at(1)]) expect(await kept.ask('sessions', asked({ askedAt }))).toBe(true);
+  for (const askedAt of [at(0), at(1)]) expect(await kept.requestApproval('sessions', asked({ askedAt }))).toBe(true);
   expect(await incident()).toMatchObject({ claim: { yielding: true }, approval: { askedAt: at(1) } });
 });
 
 test('a single write accepts the epoch and consumes the approval, which cannot be used for another epoch', async () => {
   await take('run-1');
-  await kept.ask('sessions', asked());
+  await kept.requestApproval('sessions', asked());
   // The second attempt repeats our own write, whose response was lost.
   for (const _ of ['once', 'again']) expect(await kept.accept('sessions', intent, asked())).toBe(true);
   expect((await incident()).approval).toEqual(asked({ usedAt: at(5) }));
@@ -54,7 +54,7 @@ test.each<[string, noted: ApprovalRequest | undefined, used: ApprovalRequest]>([
 ])('an approval does not allow an epoch if %s', async (_, noted, used) => {
   if (noted) {
     await take(noted.owner);
-    await kept.ask('sessions', noted);
+    await kept.requestApproval('sessions', noted);
     await kept.release('sessions', noted.owner);
   }
   await take('run-1');
@@ -64,12 +64,12 @@ test.each<[string, noted: ApprovalRequest | undefined, used: ApprovalRequest]>([
 
 test('a run can decline only its own request, and only before it is used', async () => {
   await take('run-1');
-  await kept.ask('sessions', asked());
+  await kept.requestApproval('sessions', asked());
   expect(await kept.recordDecline('sessions', 'run-2', at(3))).toBe(false);
   expect(await kept.recordDecline('sessions', 'run-1', at(3))).toBe(true);
   expect(await kept.accept('sessions', intent, asked())).toBe(false);
 
-  await kept.ask('sessions', asked());
+  await kept.requestApproval('sessions', asked());
   await kept.accept('sessions', intent, asked());
   expect(await kept.recordDecline('sessions', 'run-1', at(6))).toBe(false);
 });
@@ -81,7 +81,7 @@ const note = (parts: Partial<typeof separation> = {}, epoch = intent.epoch) =>
 const stuck = async (): Promise<void> => {
   await take('run-1');
   await kept.accept('sessions', intent);
-  await kept.ask('sessions', separation.approval);
+  await kept.requestApproval('sessions', separation.approval);
 };
 
 test('one write records the separation on its epoch and uses up the approval, only once', async () => {
@@ -96,7 +96,7 @@ test('one write records the separation on its epoch and uses up the approval, on
 
 test.each<[string, change: () => Promise<unknown>, attempt: () => Promise<boolean>]>([
   ['no run has the claim', () => kept.release('sessions', 'run-1'), () => note()],
-  ['a newer approval request exists', () => kept.ask('sessions', asked({ askedAt: at(3) })), () => note()],
+  ['a newer approval request exists', () => kept.requestApproval('sessions', asked({ askedAt: at(3) })), () => note()],
   ['an operator declined', () => kept.recordDecline('sessions', 'run-1', at(3)), () => note()],
   ['the intent has another epoch', async () => {}, () => note({}, { counter: 3, region: west })],
   ['the approval expired', async () => {}, () => note({ calledAt: at(10) })],

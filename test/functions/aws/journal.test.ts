@@ -16,7 +16,7 @@ beforeEach(async () => {
 
 const intent = (owner: string, parts: Partial<Intent> = {}): Intent => ({ ...promotedIntent, owner, ...parts });
 const epoch = promotedIntent.epoch;
-const take = (owner: string, from?: DatastoreLock) => kept.claim('sessions', { claim: claimBy(owner), from });
+const take = (owner: string, from?: DatastoreLock) => kept.acquireLock('sessions', { lock: claimBy(owner), from });
 const incident = () => kept.readIncident('sessions');
 
 test('an empty journal has no claim and no memories', async () => {
@@ -110,7 +110,7 @@ test.each(['500-after', 'reset'] as const)(
       return writes % 2 === 1 ? { kind } : undefined;
     };
     const lossy = journalWith({ faults: { plan } });
-    expect(await lossy.claim('sessions', { claim: claimBy('run-1'), from: undefined })).toBe(true);
+    expect(await lossy.acquireLock('sessions', { lock: claimBy('run-1'), from: undefined })).toBe(true);
     expect(await lossy.accept('sessions', intent('run-1'))).toBe(true);
     expect(await lossy.release('sessions', 'run-1')).toBe(true);
     expect(writes).toBe(6);

@@ -11,7 +11,7 @@ import { account, frontWorld, regions, scripted } from './front-world.ts';
 
 const history = new History(realClock);
 const core = { clock: realClock, history, network: new Network(regions, history), account, random: Math.random };
-const behaviour = { flaws: { gone: 'absent' } } as const;
+const behaviour = { resourceFaults: { gone: 'absent' } } as const;
 const elasticache = createElasticache({ ...core, s3: {} as never, behaviour, delays: { createCluster: 0 } });
 const { world } = frontWorld([elasticache.service, ...elasticache.neighbours]);
 const read = prerequisites(world);

@@ -31,8 +31,8 @@ const pagerWith = (refusing: readonly string[], { fewerWakes = false } = {}) => 
   };
 };
 
-const quiet: Message = { subject: 's', body: 'b', chat: { body: 'b', thread: undefined }, pager: { resolves: ['k'] } };
-const waking: Message = { ...quiet, pager: { opens: { key: 'k', closedBy: 'page' }, resolves: [] } };
+const quiet: Message = { subject: 's', body: 'b', chat: { body: 'b', thread: undefined }, pager: { toResolve: ['k'] } };
+const waking: Message = { ...quiet, pager: { toOpen: { key: 'k', closedBy: 'page' }, toResolve: [] } };
 
 test.each<[refusing: string[], isSent: boolean, what: string, Message]>([
   [['pager'], true, 'wakes', waking],

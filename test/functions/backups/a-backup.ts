@@ -89,7 +89,7 @@ export const aDoubt = {
     tls: false,
   },
   verdict: 'refuted',
-  why: 'it is wrong',
+  reason: 'it is wrong',
 } as const;
 
 /** Builds the key count for a Region's cluster. Without `keys`, the cluster cannot be counted. */

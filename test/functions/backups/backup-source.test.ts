@@ -20,9 +20,9 @@ test.each([
   [third, [home], [home, third], undefined],
 ])(
   'with the primary in %s, %j unresponsive, and members in %j, %s creates the backup',
-  (primary, silent, members, maker) => {
+  (primary, unresponsiveRegions, members, maker) => {
     const datastore = { replicationGroups: Object.fromEntries(members.map((region) => [region, 'member'])) };
-    expect(chooseBackupRegion({ cache: catalog, datastore, primary, silent })).toBe(maker);
+    expect(chooseBackupRegion({ cache: catalog, datastore, primary, unresponsiveRegions })).toBe(maker);
   },
 );
 
@@ -46,7 +46,7 @@ test('a secondary that is not receiving data is not backed up, and a page is sen
     secrets: { credentials: async () => undefined },
     parameters: { read: async () => answered(undefined) },
     topology: { readMember: async () => answered({ role: 'SECONDARY', primary: 'host', shards: [] }) },
-    functions: { touch: async () => ({ local: { shards: [{ keys: 1, heartbeat: { writtenAt: 0 } }] } }) },
+    functions: { touchCache: async () => ({ local: { shards: [{ keys: 1, heartbeat: { writtenAt: 0 } }] } }) },
     pager: { page: async (page: Page) => pages.push(messageOf(page).subject) },
   } as never;
   const copy = { ...catalog, replicationGroups: { [home]: 'sessions-use1', [away]: 'copy' } };

@@ -28,8 +28,8 @@ const backupOf = (own: Manifest) => ({
   missing: [],
 });
 const redisBackup = backupOf({ ...manifest, ...redis, cluster: true });
-const orderOf = (runs?: Engine) =>
-  buildCreateRequest(redisBackup, { cache: catalog, region: away, runs }) as CreateClusterRequest;
+const orderOf = (runningEngine?: Engine) =>
+  buildCreateRequest(redisBackup, { cache: catalog, region: away, runningEngine }) as CreateClusterRequest;
 
 test.each([
   ['valkey 7.2.6', 'redis 7.1.0', 1],
@@ -56,7 +56,7 @@ test("only an upgraded create request falls back to the backup's engine, and the
   const ofBackup = orderOf();
   expect(listAttemptsWithoutUpgrade({ order: ofBackup, ofBackup }, {})).toEqual([]);
   expect(listAttemptsWithoutUpgrade({ order: orderOf(valkey), ofBackup }, {})).toMatchObject([
-    { order: { engine: 'redis' }, without: ['the upgrade to Valkey 8.2'] },
+    { request: { engine: 'redis' }, omitted: ['the upgrade to Valkey 8.2'] },
   ]);
 });
 
@@ -73,8 +73,8 @@ test.each([
   ['a check, without a backup', {}, checkOf(ago(0)), [{ ...redisBackup, manifest: undefined }], '8.2.0'],
   ['the latest backup, after the last check', {}, checkOf(ago(9e9)), [redisBackup], '7.1.0'],
   ['the latest backup', {}, undefined, [redisBackup, backupOf({ ...manifest, dataFrom: ago(0) })], '8.0.1'],
-])('the current engine is known from %s', (_, read, check, found, version) => {
-  expect(getLastKnownState(read, { check, found }).runs?.engineVersion).toBe(version);
+])('the current engine is known from %s', (_, read, check, backups, version) => {
+  expect(getLastKnownState(read, { check, backups }).runs?.engineVersion).toBe(version);
 });
 
 test.each([
@@ -118,7 +118,7 @@ const notesOf = (more: Partial<RestoreContext>): string => {
     region: away,
     replicationGroupId: 'id',
   };
-  const known = { ...facts, found: [redisBackup], cluster: undefined, servedBy: undefined, now, ...more };
+  const known = { ...facts, backups: [redisBackup], cluster: undefined, servingRegion: undefined, now, ...more };
   return planRestore(known, () => orderOf(more.present?.runs)).notes.join();
 };
 

@@ -13,7 +13,7 @@ const check = ({ isTest, keys }: { isTest: boolean; keys: number }, more: object
     clusters: { read: async (id: string) => (id.includes('test') === isTest ? made : undefined) },
     topology: { readMember: async () => answered({ primary: 'host', port: 6379 }) },
     secrets: { credentials: async () => undefined },
-    functions: { touch: async () => ({ local: { shards: [{ keys, wrote: true }] } }) },
+    functions: { touchCache: async () => ({ local: { shards: [{ keys, wrote: true }] } }) },
     ...more,
   };
   return checkCluster(ports as never, settings as never)({ state: { restore: aRestoration({ test: isTest }) } });

@@ -115,17 +115,17 @@ test('clients can be moved to a cluster while ElastiCache makes a snapshot of it
     const place = {
       region: 'us-west-2',
       replicationGroupId: 'catalog-usw2',
-      servedBy: undefined,
+      servingRegion: undefined,
       elsewhere: undefined,
     };
     const request = { cache: 'catalog', existing: true };
     return planRestore(
-      { ...place, deployment: unnamedDeployment, request, found: [], cluster: { status }, now: new Date() },
+      { ...place, deployment: unnamedDeployment, request, backups: [], cluster: { status }, now: new Date() },
       () => undefined,
     );
   };
-  expect(planFor('snapshotting').obstacles).toEqual([]);
-  expect(planFor('creating').obstacles).toEqual(['catalog-usw2 is creating. Wait until it is available']);
+  expect(planFor('snapshotting').blockers).toEqual([]);
+  expect(planFor('creating').blockers).toEqual(['catalog-usw2 is creating. Wait until it is available']);
 });
 
 test('a backup taken after clients have left the cluster is restored only by name, and does not replace any other backup', () => {

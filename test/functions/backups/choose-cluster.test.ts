@@ -64,7 +64,7 @@ test.each<[string, string, Id, Id, Partial<ClusterChoiceInput>]>([
   ['a run has died while ElastiCache creates its cluster', 'spare', free, made('creating', 'a'), {}],
   ['a run has died after that', 'spare', free, waiting, {}],
   ['an unused cluster comes from another backup', 'first', free, older, {}],
-  ['another run is working on that cluster', 'spare', free, older, { isBesideRun: true }],
+  ['another run is working on that cluster', 'spare', free, older, { isEarlierRestoreRunning: true }],
   ['a cluster of this backup has failed', 'spare', made('create-failed', 'b'), free, {}],
   ['a cluster of this backup is being deleted', 'spare', made('deleting', 'b'), free, {}],
   ['no parameter says whether clients use the spare', 'spare', free, left, { isUnpublished: true }],
@@ -86,7 +86,7 @@ test.each<[string, string, Id, Id, Partial<ClusterChoiceInput>]>([
     candidates,
     backup: 'b',
     isUnpublished: false,
-    isBesideRun: false,
+    isEarlierRestoreRunning: false,
     ...more,
   });
   expect(chosen.isAmbiguous ? 'ask' : chosen.id).toBe(expected);
@@ -121,7 +121,7 @@ test.each([
 ])('pages refer to %s if the first cluster is %s and the spare is %s', (id, first, second) => {
   const seen = (cluster: Cluster, status?: string) => ({
     ...cluster,
-    found: answered(status ? { status } : undefined),
+    view: answered(status ? { status } : undefined),
   });
   expect(chooseRestoreTarget([seen(atHome, first), seen(spare, second)]).id).toBe(id);
 });
@@ -142,10 +142,10 @@ test.each([
     { ...spare, member },
   ];
   const sources = {
-    here: home,
+    localRegion: home,
     cache: withSpare,
     evaluations: parameters,
-    noted: answered(noted && to(noted)),
+    recorded: answered(noted && to(noted)),
     clusters,
   };
   const { id, isUndetermined } = findLocalCluster(sources as never);
@@ -156,10 +156,10 @@ test('clients left a cluster at the move that followed its last use', () => {
   const moves = {
     cache: withSpare,
     parameter: to(abroad, 3, 1000),
-    earlier: [to(spare, 2, 2000), to(atHome, 1, 3000)],
+    earlierVersions: [to(spare, 2, 2000), to(atHome, 1, 3000)],
   };
   expect([findDepartureTime(spare, moves), findDepartureTime(atHome, moves)]).toEqual([ago(1000), ago(2000)]);
-  expect(findDepartureTime(atHome, { ...moves, earlier: [to(spare, 2, 2000)] })).toBe(ago(2000));
+  expect(findDepartureTime(atHome, { ...moves, earlierVersions: [to(spare, 2, 2000)] })).toBe(ago(2000));
 });
 
 test.each([

@@ -61,11 +61,11 @@ test.each<[string, Condition, object]>([
     { isUnreachable: true, staleParameter: aDoubt },
   ],
 ])('if no parameter is trusted and the other cluster %s, that cluster is %s', (_, condition, read) => {
-  expect(findClusterInUse({ there: home, isUnreachable: false, ...read } as never).condition).toBe(condition);
+  expect(findClusterInUse({ remoteRegion: home, isUnreachable: false, ...read } as never).condition).toBe(condition);
 });
 
 test('a cluster that accepts writes is not the active cluster if DNS shows its successor', () => {
-  const read = { there: away, isUnreachable: true, written: at('served'), isReplaced: true };
+  const read = { remoteRegion: away, isUnreachable: true, testWrite: at('served'), isReplaced: true };
   expect(findClusterInUse(read as never)).toMatchObject({ region: away, condition: 'unseen' });
 });
 
@@ -126,10 +126,10 @@ test.each([
     const sources = {
       cache: catalog,
       published: new Map([[away, denied]]),
-      earlier: [],
+      earlierVersions: [],
       member: { ...denied, code: 'ReplicationGroupNotFoundFault' },
     };
-    expect(evaluateCacheParameter(parameter, { ...sources, noted: { ...parameter, primaryRegion } }).verdict).toBe(
+    expect(evaluateCacheParameter(parameter, { ...sources, recorded: { ...parameter, primaryRegion } }).verdict).toBe(
       verdict,
     );
   },

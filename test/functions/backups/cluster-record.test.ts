@@ -23,7 +23,7 @@ const shard = (keys: number | undefined, more: Partial<ShardReading> = {}): Shar
 });
 const restarted = { offset: { stream: '2', position: 0 } };
 const noted = (...read: ShardReading[]) =>
-  applyContentsCheck({ shards: [] }, { read, cache: {}, now: new Date(ago(minuteMs)) }).held;
+  applyContentsCheck({ shards: [] }, { read, cache: {}, now: new Date(ago(minuteMs)) }).record;
 const check = (held: ClusterRecord, read: ShardReading[], cache = {}) => applyContentsCheck(held, { read, cache, now });
 const full = noted(shard(900));
 const restored = toRestoredRecord(aRestoration());
@@ -44,14 +44,14 @@ test.each([
   ['a loss where INFO is forbidden', shard(900, { offset: undefined }), shard(0, { offset: undefined }), {}, false],
 ])('%s is paged and recorded', (_, before, after, cache, isFlush) => {
   expect(check(noted(before), [after], cache)).toMatchObject({
-    lost: { shards: ['a'], isFlush },
-    held: { losses: [{ since: ago(minuteMs), at: ago(0), isFlush }] },
+    loss: { shards: ['a'], isFlush },
+    record: { losses: [{ since: ago(minuteMs), at: ago(0), isFlush }] },
   });
 });
 
 test('if INFO is denied, a loss is reported without a cause, even if the application flushes the cache', () => {
   const [before, after] = [shard(900, { offset: undefined }), shard(0, { offset: undefined })];
-  expect(check(noted(before), [after], { flushedOnPurpose: true }).lost).toEqual({
+  expect(check(noted(before), [after], { flushedOnPurpose: true }).loss).toEqual({
     shards: ['a'],
     isFlush: false,
     isCauseUnknown: true,
@@ -63,18 +63,18 @@ test.each([
   ['an intentional flush', full, [shard(0)], { flushedOnPurpose: true }],
   ['a smaller cluster that a restore has made', { ...full, restored }, [shard(10, restarted)], {}],
 ])('%s is not a loss', (_, before, read, cache) => {
-  const { held, lost } = check(before, read, cache);
-  expect([lost, held.losses]).toEqual([undefined, undefined]);
+  const { record, loss } = check(before, read, cache);
+  expect([loss, record.losses]).toEqual([undefined, undefined]);
 });
 
 test('a check with an unreadable shard does not page, and keeps the previous shard state', () => {
-  const held = noted(shard(10), shard(900, { shard: 'b' }));
-  expect(check(held, [shard(10), shard(undefined, { shard: 'b' })])).toEqual({ held });
+  const record = noted(shard(10), shard(900, { shard: 'b' }));
+  expect(check(record, [shard(10), shard(undefined, { shard: 'b' })])).toEqual({ record });
   expect(sumShardContents([shard(10), shard(undefined)])).toEqual({});
 });
 
 test('the record of an idle cache does not change', () => {
-  expect(check(full, [shard(900)]).held).toEqual(full);
+  expect(check(full, [shard(900)]).record).toEqual(full);
 });
 
 const sessions = (keys: number, averageTtlMs: number) => ({ keys, expiring: keys, averageTtlMs });
@@ -92,8 +92,8 @@ test.each([
 
 test("a restored cluster counts as unused until it serves clients, which clears its predecessor's losses", () => {
   const made = { ...withLoss(full, loss), restored };
-  const { held } = check(made, [shard(10)]);
-  expect([hasHadClients(made), hasHadClients(held), held.restored, held.losses]).toEqual([
+  const { record } = check(made, [shard(10)]);
+  expect([hasHadClients(made), hasHadClients(record), record.restored, record.losses]).toEqual([
     false,
     true,
     used,
@@ -103,7 +103,7 @@ test("a restored cluster counts as unused until it serves clients, which clears 
 
 test('a cluster that someone recreates empty has lost its keys, unless clients had left', () => {
   const lostAfter = (isInUse: boolean) =>
-    check(applyReplacement({ ...full, restored }, { isInUse, isDeleting: true }), [shard(0, restarted)]).lost;
+    check(applyReplacement({ ...full, restored }, { isInUse, isDeleting: true }), [shard(0, restarted)]).loss;
   expect([lostAfter(true)?.shards, lostAfter(false)]).toEqual([['a'], undefined]);
   expect(applyReplacement({ ...full, restored }, { isInUse: false, isDeleting: false }).restored).toBe(restored);
 });

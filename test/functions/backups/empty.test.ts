@@ -32,7 +32,7 @@ const suspect = backupOf('suspect', 1, {
 const planned = (more: Partial<RestoreContext>, request: object = { empty: true }) => {
   const facts: RestoreContext = {
     ...{ deployment: unnamedDeployment, region: away, replicationGroupId: 'catalog-usw2', now },
-    ...{ found: [backupOf('good', 2)], cluster: undefined, servedBy: undefined },
+    ...{ backups: [backupOf('good', 2)], cluster: undefined, servingRegion: undefined },
     request: { cache: 'catalog', ...request },
     ...more,
   };
@@ -42,13 +42,13 @@ const planned = (more: Partial<RestoreContext>, request: object = { empty: true 
 const cluster = (status: string, backup = 'nothing') => ({ cluster: { status, backup } });
 
 test('an empty cluster gets the settings of the latest manifest, even a suspect one, and no file', () => {
-  const found = [backupOf('good', 2), suspect, backupOf('unfinished', 0, { manifest: undefined })];
-  expect(planned({ found })).toMatchObject({ obstacles: [], order: { port: 7000, backup: 'nothing', files: [] } });
+  const backups = [backupOf('good', 2), suspect, backupOf('unfinished', 0, { manifest: undefined })];
+  expect(planned({ backups })).toMatchObject({ blockers: [], order: { port: 7000, backup: 'nothing', files: [] } });
 });
 
 test.each<[string, Partial<RestoreContext>]>([
-  ['^there is no backup in this Region', { found: [] }],
-  ['^a copy of the datastore sessions', { copyOf: 'sessions' }],
+  ['^there is no backup in this Region', { backups: [] }],
+  ['^a copy of the datastore sessions', { sourceDatastore: 'sessions' }],
   ['^a restore from a backup is in progress', { run: aRun }],
   ['^$', { run: { ...aRun, asked: { existing: true } } }],
   ['created from good.*still need an empty one', cluster('creating', 'good')],
@@ -58,18 +58,18 @@ test.each<[string, Partial<RestoreContext>]>([
   ['was restored without data. If it has the right data', { ...cluster('available'), isUsed: undefined }],
   ['already use catalog-usw2 in us-west-2$', { ...cluster('available'), isUsed: true, isPublished: true }],
 ])('an empty restore continues only with a cluster that is known to be empty: %s', (words, facts) => {
-  expect(planned(facts).obstacles.join()).toMatch(new RegExp(words));
+  expect(planned(facts).blockers.join()).toMatch(new RegExp(words));
 });
 
 test.each<[string, Partial<RestoreContext>]>([
   ['^a restore without data is in progress', { run: { ...aRun, asked: { empty: true } } }],
   ['created without data.*still need good', cluster('creating')],
 ])('a restore of a backup never continues with an empty cluster: %s', (words, facts) => {
-  expect(planned(facts, {}).obstacles.join()).toMatch(new RegExp(words));
+  expect(planned(facts, {}).blockers.join()).toMatch(new RegExp(words));
 });
 
 test('a restore suggests --empty only if it finds settings but no good backup', () => {
-  expect([[suspect], []].map((found) => /add --empty/.test(planned({ found }, {}).notes.join()))).toEqual([
+  expect([[suspect], []].map((backups) => /add --empty/.test(planned({ backups }, {}).notes.join()))).toEqual([
     true,
     false,
   ]);
@@ -78,7 +78,7 @@ test('a restore suggests --empty only if it finds settings but no good backup', 
 test('clients move to a cluster that was created empty only if operators accept it', () => {
   const facts = { ...cluster('available'), isUsed: false, sides: { from: counted(home, 0), to: counted(away, 0) } };
   expect(planned(facts, { existing: true })).toMatchObject({ needsAccept: true });
-  expect(planned(facts, { existing: true, accept: true })).toMatchObject({ obstacles: [], isFirstUseOfEmpty: true });
+  expect(planned(facts, { existing: true, accept: true })).toMatchObject({ blockers: [], isFirstUseOfEmpty: true });
   expect(planned({ ...facts, isUsed: true }, { existing: true })).not.toHaveProperty('isFirstUseOfEmpty');
 });
 
@@ -117,8 +117,8 @@ test('until an empty cache has a good backup, a request that does not specify on
   ).toBeUndefined();
   const others = [{ backup: 'old' }, { empty: true }, { existing: true }, { test: true }].map((each) => sinceOf(each));
   expect([...others, sinceOf({}, [...found]), sinceOf({}, [suspect])].filter(Boolean)).toEqual([]);
-  const { notes, obstacles } = planned({ emptySince: ago(0), run: aRun });
-  expect([notes[1], obstacles]).toEqual([expect.stringMatching(/^Clients were moved to an empty cache on/), []]);
+  const { notes, blockers } = planned({ emptySince: ago(0), run: aRun });
+  expect([notes[1], blockers]).toEqual([expect.stringMatching(/^Clients were moved to an empty cache on/), []]);
 });
 
 test('returning to the old keys is reported as a risk', () => {
@@ -128,7 +128,7 @@ test('returning to the old keys is reported as a risk', () => {
 
 test('a run fails if its cluster is of the other kind', () => {
   const judged = (run: StartedRestore, backup: string) => () =>
-    evaluateRestoredCluster(run, { found: { status: 'available', backup }, real: undefined });
+    evaluateRestoredCluster(run, { restored: { status: 'available', backup }, real: undefined });
   expect(judged(emptyRun(), 'nothing')()).toBeUndefined();
   expect(judged(emptyRun(), 'good')).toThrow('was created from good, not without data');
   expect(judged(aRestoration(), 'nothing')).toThrow('was created without data, not from catalog-');
@@ -169,8 +169,8 @@ test.each<[string, RestoreState]>([
 test('the page for an empty cluster without clients offers a cutover that will not be blocked', () => {
   const restore = emptyRun({ servedBy: home, ...inUse('served'), notes: [...planned({}).notes] });
   const { requests } = pageOf({ restore, published: { held: 'a test write to us-east-1 succeeded', degraded: [] } });
-  const why = expect.stringMatching(/losing all their keys/);
-  expect(requests).toMatchObject([{ why, input: { existing: true, accept: true } }]);
+  const label = expect.stringMatching(/losing all their keys/);
+  expect(requests).toMatchObject([{ label, input: { existing: true, accept: true } }]);
 });
 
 test('the summary says that the cache has no data', () => {

@@ -39,8 +39,8 @@ test.each<[string, StartedRestore, ClusterView | undefined, ClusterView?]>([
   ],
   ['^failed: .* from another, not from', real, { ...made, backup: 'another' }],
   ['^failed: .* without a backup', real, { status: 'available' }],
-])('a cluster is evaluated: %s', (words, run, found, ...[other]) => {
-  expect(verdictOf(() => evaluateRestoredCluster(run, { found, real: other }))).toMatch(new RegExp(words));
+])('a cluster is evaluated: %s', (words, run, restored, ...[other]) => {
+  expect(verdictOf(() => evaluateRestoredCluster(run, { restored, real: other }))).toMatch(new RegExp(words));
 });
 
 const shard = (more: Partial<ShardReading>) => answered([{ shard: 'a', role: 'master' as const, ...more }]);

@@ -35,8 +35,8 @@ test('no mix of TTLs leaves more keys than the bound, even if some shards do not
       const left = countOf(all.filter(([, ttlMs = ageMs]) => ttlMs >= ageMs));
       const bound = getRemainingKeysBound(sumShardContents(reports), ageMs);
       fc.pre(bound !== undefined);
-      expect(bound.atMost).toBeGreaterThanOrEqual(left);
-      expect(bound.atMost).toBeLessThanOrEqual(countOf(all));
+      expect(bound.maxKeys).toBeGreaterThanOrEqual(left);
+      expect(bound.maxKeys).toBeLessThanOrEqual(countOf(all));
     }),
     { numRuns: 2000 },
   );
@@ -55,13 +55,13 @@ test.each<[string, CacheContents, ageMs: number, atMost: number | undefined]>([
   ['a serverless cache reports only its keys', { keys: 7 }, dayMs, undefined],
   ['the keys were not counted', {}, dayMs, undefined],
 ])('the bound: %s', (_, contents, ageMs, atMost) => {
-  expect(getRemainingKeysBound(contents, ageMs)?.atMost).toBe(atMost);
+  expect(getRemainingKeysBound(contents, ageMs)?.maxKeys).toBe(atMost);
 });
 
 test('a percentage is rounded up, and is omitted if the bound includes every key', () => {
-  const texts = [1, 999, 1000].map((atMost) => formatKeyBound({ keys: 1000, atMost }));
+  const texts = [1, 999, 1000].map((maxKeys) => formatKeyBound({ keys: 1000, maxKeys }));
   expect(texts).toEqual(['at most 1 of 1000 keys (1 %)', 'at most 999 of 1000 keys (100 %)', 'at most 1000 keys']);
-  expect(formatKeyBound({ keys: 1, atMost: 1 })).toBe('at most 1 key');
+  expect(formatKeyBound({ keys: 1, maxKeys: 1 })).toBe('at most 1 key');
 });
 
 test.each<[string, CacheContents | undefined, every: string, isCopy: boolean, RegExp]>([

@@ -16,8 +16,8 @@ const hidden = {
 const { hasHiddenShards: _, ...shown } = { ...hidden, nodeType: 'cache.t4g.small', shards: [{}, {}] };
 const written = (minutes: number, ...ends: string[]) =>
   ends.map((end) => ({ key: `${backup}${end}`, bytes: 1, etag: '1', writtenAt: ago(minutes * minuteMs) }));
-const judged = (snapshot: object, listed: ReturnType<typeof written>) =>
-  evaluateExport({ backup, bucket: 'own', snapshot: { ...shown, ...snapshot }, listed, now });
+const judged = (snapshot: object, objects: ReturnType<typeof written>) =>
+  evaluateExport({ backup, bucket: 'own', snapshot: { ...shown, ...snapshot }, objects, now });
 
 test.each([`/${backup}-0001.rdb`, '-0001.rdb', '.rdb', '/part/one.rdb'])('a backup has the file <name>%s', (end) => {
   const key = `${backup}${end}`;
@@ -72,7 +72,7 @@ test('the manifest of a serverless cache has version 2 and lists every exported 
 });
 
 test('a backup keeps the last limits only if the cache cannot be read', () => {
-  const earlier = [{ at: 1, manifest: ofServerless }];
-  const limitsWith = (group: object | undefined) => described({ earlier, group }).settings?.limits;
+  const earlierBackups = [{ at: 1, manifest: ofServerless }];
+  const limitsWith = (group: object | undefined) => described({ earlierBackups, group }).settings?.limits;
   expect([limitsWith(undefined), limitsWith({ settings: { limits: {} } })]).toEqual([{ maxGb: 10 }, {}]);
 });

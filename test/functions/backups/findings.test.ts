@@ -98,10 +98,10 @@ test.each([
     [],
   ],
 ])('%s', (_, before, found, pages) => {
-  const lasting = groupPersistentFindings(trackFindings(before, { found, now }), now);
-  const standing = toActiveAlerts(before, { lasting, lastPassAt: ago(5 * minuteMs) });
-  const { due, over } = reviewAlerts(standing, { found: lasting, now });
-  expect([...due.map(({ findings }) => findings.length), ...over.map(() => 0)]).toEqual(pages);
+  const persistent = groupPersistentFindings(trackFindings(before, { findings: found, now }), now);
+  const standing = toActiveAlerts(before, { persistent, lastPassAt: ago(5 * minuteMs) });
+  const { due, resolved } = reviewAlerts(standing, { problems: persistent, now });
+  expect([...due.map(({ findings }) => findings.length), ...resolved.map(() => 0)]).toEqual(pages);
 });
 
 test('a finding is stored with the time of its page until its resolution is paged', () => {
@@ -109,8 +109,8 @@ test('a finding is stored with the time of its page until its resolution is page
     { reason: fault.reason, lastSeenAt: ago(0), pagedAt: ago(0), ...parts },
   ]);
   const young = { ...other, since: ago(0) };
-  const stored = (findings: RestoreFinding[], standing: ActiveAlert[] = []) =>
-    withPageTimes(findings, { old: [paged], standing, now });
+  const stored = (findings: RestoreFinding[], activeAlerts: ActiveAlert[] = []) =>
+    withPageTimes(findings, { previous: [paged], activeAlerts, now });
   expect(stored([paged, young], present)).toEqual([{ ...paged, pagedAt: ago(0) }, young]);
   expect([stored([], absent), stored([])]).toEqual([[paged], []]);
 });

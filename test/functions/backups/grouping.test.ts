@@ -42,15 +42,15 @@ test.each([
   expect(isIncidentResolved(incident, { recorded, unreachable })).toBe(expected);
 });
 
-const pair = { here: away, there: home, deployment: undefined };
+const pair = { localRegion: away, remoteRegion: home, deployment: undefined };
 const withoutBackup = { incident, now, caches: [{ name: 'a', step: 'Restore', backup: answered(undefined) }] } as const;
 
 test('the final page resolves the incident of its own deployment', () => {
   const staging = { ...pair, deployment: 'staging' };
   const [ours, theirs] = [pair, staging].map(
-    (each) => getPageIncidents(buildRegionDownPage(each, withoutBackup)).opens?.key,
+    (each) => getPageIncidents(buildRegionDownPage(each, withoutBackup)).toOpen?.key,
   );
-  expect(getPageIncidents(buildRegionResolvedPage(pair, incident)).resolves).toEqual([ours]);
+  expect(getPageIncidents(buildRegionResolvedPage(pair, incident)).toResolve).toEqual([ours]);
   expect(theirs).not.toBe(ours);
 });
 
@@ -62,10 +62,17 @@ test('a page does not offer a restore if none of the listed caches can be restor
 
 test('a Region without settings for a restore does not offer to take the caches back', () => {
   const cache = { ...catalog, restore: {} };
-  const move = { name: 'a', here: home, cache, left: counted(home, 9), used: counted(away, 9), open: [] };
-  expect(messageOf(buildRegionRecoveredPage({ ...pair, here: home, there: away }, [move])).body).not.toContain(
-    '--fresh',
-  );
+  const move = {
+    name: 'a',
+    localRegion: home,
+    cache,
+    previousCluster: counted(home, 9),
+    used: counted(away, 9),
+    open: [],
+  };
+  expect(
+    messageOf(buildRegionRecoveredPage({ ...pair, localRegion: home, remoteRegion: away }, [move])).body,
+  ).not.toContain('--fresh');
 });
 
 test('a row includes the bound only if most keys in its backup have expired', () => {

@@ -165,11 +165,11 @@ test.each([
   const report = buildRestoreReport({ restore: aRestoration({ kind: 'serverless', ...more }), error }, a.ago(0));
   const {
     requests = [],
-    todo,
+    action,
     facts,
   } = buildRestoreResultPage(report, { execution: 'e', error, config: { backups: {} } as never });
   expect(requests.map(({ input }) => input)).toEqual(inputs);
-  expect(JSON.stringify([todo, facts])).toMatch(/restore it to a node-based cluster/);
+  expect(JSON.stringify([action, facts])).toMatch(/restore it to a node-based cluster/);
 });
 
 test.each([
@@ -189,7 +189,7 @@ test.each([
 
 const planned = (more: object) => {
   const facts = { deployment, request: { cache: 'catalog' }, region: home, replicationGroupId: atHome.id, now };
-  const found = { found: [stored()], cluster: undefined, servedBy: undefined };
+  const found = { backups: [stored()], cluster: undefined, servingRegion: undefined };
   return planRestore({ ...facts, ...found, ...more }, () => orderOf());
 };
 const original = { kind: 'serverless', status: 'available' } as const;
@@ -200,15 +200,15 @@ test.each([
   ['a restore made, and clients have left', { cluster: { ...original, backup: 'older' } }, true],
 ])('an unproven cache that %s may be deleted: %s', (_, more, mayBe) => {
   const offersDeletion = (isUnproven: boolean) => {
-    const { obstacles, isInPlace } = planned({ ...more, isUnproven });
-    return isInPlace === true || /delete/.test(obstacles.join());
+    const { blockers, isInPlace } = planned({ ...more, isUnproven });
+    return isInPlace === true || /delete/.test(blockers.join());
   };
   expect([offersDeletion(true), offersDeletion(false)]).toEqual([mayBe, true]);
 });
 
 test('the plan of an unproven cache says so, and warns of limits that have changed', () => {
-  const { obstacles, notes } = planned({ isUnproven: true, present: { limits: { maxGb: 20 } } });
-  expect(obstacles).toEqual([]);
+  const { blockers, notes } = planned({ isUnproven: true, present: { limits: { maxGb: 20 } } });
+  expect(blockers).toEqual([]);
   expect(notes.join()).toMatch(/limits have changed .* up to 10 GB.*catalog is unproven/);
   expect(planned({ present: { limits: { maxGb: 10 } } }).findings).toBeUndefined();
 });
@@ -244,8 +244,16 @@ test('the long id of a standalone node is found once the node is gone', () => {
 });
 
 test('the page for an outage offers a dry run instead of deleting a serverless cache that no restore made', () => {
-  const seen = { name: 'catalog', cache: serverless, here: home, published: home, refuge: home, id: atHome.id, now };
-  const beside = { ...seen, inUse: a.spare, held: a.counted(home, 500), availability: {} };
+  const seen = {
+    name: 'catalog',
+    cache: serverless,
+    localRegion: home,
+    published: home,
+    restoreTarget: home,
+    id: atHome.id,
+    now,
+  };
+  const beside = { ...seen, inUse: a.spare, countedCluster: a.counted(home, 500), availability: {} };
   const adviceOn = (unused: object) =>
     JSON.stringify(getStepGuidance('CompareClusters', { ...beside, unused } as never));
   expect(adviceOn(original)).not.toMatch(/delet/i);
@@ -262,11 +270,11 @@ test.each([
     cache,
     inUse: atHome,
     published: home,
-    refuge: away,
+    restoreTarget: away,
     availability: { refusal: 'OOM' },
   };
-  const { todo = '', facts } = getStepGuidance('EndRefusal', seen as never);
-  const text = [todo, ...facts].map((each) => print(deployment, each)).join();
+  const { action = '', facts } = getStepGuidance('EndRefusal', seen as never);
+  const text = [action, ...facts].map((each) => print(deployment, each)).join();
   expect([fitting.test(text), other.test(text)]).toEqual([true, false]);
 });
 
@@ -328,7 +336,7 @@ test.each([
   const made = { ...ofServerless, ...sized(bytes), keys };
   const history = {
     cache: {},
-    found: [stored({ ...ofServerless, ...sized(100) })],
+    backups: [stored({ ...ofServerless, ...sized(100) })],
     losses: [],
     takenAt: made.dataFrom,
   };
@@ -336,14 +344,21 @@ test.each([
 });
 
 const lostBetween = (before: object, after: object, cache = serverless) => {
-  const { held } = applyContentsCheck({ shards: [] }, { read: [reading(0, before)], cache, now });
-  return applyContentsCheck(held, { read: [reading(0, after)], cache, now }).lost;
+  const { record } = applyContentsCheck({ shards: [] }, { read: [reading(0, before)], cache, now });
+  return applyContentsCheck(record, { read: [reading(0, after)], cache, now }).loss;
 };
 
 test('a serverless cache that loses its keys is paged quietly, without a cause', () => {
   const lost = lostBetween({ keys: 900 }, {});
-  const facts = { datastore: 'catalog', region: home, availability: { state: 'served' }, at: 0, of: 1, ...lost };
-  expect(buildDataLossPage(facts as never)).toMatchObject({ headline: 'the cache lost keys', wakes: false });
+  const facts = {
+    datastore: 'catalog',
+    region: home,
+    availability: { state: 'served' },
+    at: 0,
+    shardCount: 1,
+    ...lost,
+  };
+  expect(buildDataLossPage(facts as never)).toMatchObject({ headline: 'the cache lost keys', opensIncident: false });
   expect(JSON.stringify(buildDataLossPage(facts as never))).toMatch(/The cause is unknown/);
 });
 
@@ -354,8 +369,8 @@ test('losing a few keys, or an intentional flush, is not a loss for a serverless
 
 test('a recreated serverless cache counts as emptied, even if it is flushed intentionally', () => {
   const cache = { ...serverless, flushedOnPurpose: true };
-  const { held } = applyContentsCheck({ shards: [] }, { read: [reading(900)], cache, now, createdAt: a.ago(1e9) });
-  expect(applyContentsCheck(held, { read: [reading(3)], cache, now, createdAt: a.ago(0) }).lost).toMatchObject({
+  const { record } = applyContentsCheck({ shards: [] }, { read: [reading(900)], cache, now, createdAt: a.ago(1e9) });
+  expect(applyContentsCheck(record, { read: [reading(3)], cache, now, createdAt: a.ago(0) }).loss).toMatchObject({
     isFlush: false,
   });
 });
@@ -374,8 +389,8 @@ test.each(['ClusterRefused', 'RestoreFailed'])(
   (name) => {
     const error = { Error: name, Cause: 'no' };
     const report = buildRestoreReport({ restore: aRestoration({ kind: 'serverless' }), error }, a.ago(0));
-    const { todo } = buildRestoreResultPage(report, { execution: 'e', error, config: { backups: {} } as never });
-    expect(JSON.stringify(todo)).toMatch(/restore it to a node-based cluster/);
+    const { action } = buildRestoreResultPage(report, { execution: 'e', error, config: { backups: {} } as never });
+    expect(JSON.stringify(action)).toMatch(/restore it to a node-based cluster/);
   },
 );
 
@@ -389,7 +404,7 @@ test.each([
     cache: serverless,
     inUse: atHome,
     published: home,
-    refuge: home,
+    restoreTarget: home,
     id: a.spare.id,
     unused,
   };
@@ -405,7 +420,7 @@ test.each([
   'a stopped restore in the home Region, while the restore target in %s is %s, is resumed: %s',
   (region, status, isWorth) => {
     const stopped = { ...a.aRun, region: home, asked: {} };
-    expect(shouldResumeRestore(stopped, { published: home, refuge: { region, status } })).toBe(isWorth);
+    expect(shouldResumeRestore(stopped, { published: home, target: { region, status } })).toBe(isWorth);
   },
 );
 
@@ -414,9 +429,9 @@ test.each([
   [home, { region: home, status: undefined }, false],
   [home, { region: away, status: 'available' }, false],
   [away, { region: home, status: undefined }, true],
-])('a stopped cutover to %s, with the restore target %j, is resumed: %s', (region, refuge, isWorth) => {
+])('a stopped cutover to %s, with the restore target %j, is resumed: %s', (region, target, isWorth) => {
   const stopped = { ...a.aRun, region, asked: { existing: true } };
-  expect(shouldResumeRestore(stopped, { published: home, refuge })).toBe(isWorth);
+  expect(shouldResumeRestore(stopped, { published: home, target })).toBe(isWorth);
 });
 
 test.each([false, true])(
@@ -448,12 +463,12 @@ test.each([
   );
   const config = { datastores: {}, backups: { catalog: serverless } } as never;
   const {
-    todo,
+    action,
     requests = [],
     commands,
     details,
   } = buildRestoreResultPage(report, { execution: 'e', error: undefined, config });
-  expect(printed(todo)).toMatch(/^Check the data in .* Do not delete either cache yet\./);
+  expect(printed(action)).toMatch(/^Check the data in .* Do not delete either cache yet\./);
   expect([requests.map(({ input }) => input), commands, details]).toEqual([inputs, [], undefined]);
 });
 

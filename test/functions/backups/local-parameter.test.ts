@@ -17,7 +17,7 @@ const inEast = (mine: typeof own | undefined, { move, isCut = true }: { move?: o
     [west, isCut ? failed('dark') : answered(mine)],
   ]);
   return buildLocalParameter(
-    { here: east, name: 'sessions', cache, published },
+    { localRegion: east, name: 'sessions', cache, published },
     { id: 'catalog-use1', member: aloneView(east), now: new Date(now), move },
   );
 };

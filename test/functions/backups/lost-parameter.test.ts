@@ -37,34 +37,39 @@ test.each([
   ['was deleted', true, away, absent],
   ['is no longer configured', true, 'eu-west-1', undefined],
 ])('a record whose cluster %s is obsolete: %s', (_, expected, region, member) => {
-  expect(isObsolete(naming(region), { here: home, cache: catalog, member } as never)).toBe(expected);
+  expect(isObsolete(naming(region), { localRegion: home, cache: catalog, member } as never)).toBe(expected);
 });
 
 const doubtWith = (traces: object) =>
-  findCutoverEvidence({ there: away, noted: answered(undefined), address: answered(undefined), ...traces } as never);
+  findCutoverEvidence({
+    remoteRegion: away,
+    recorded: answered(undefined),
+    address: answered(undefined),
+    ...traces,
+  } as never);
 const moved = { recordEpoch: naming(away).epoch, address: answered('host:6379') };
 
 test.each([
   ['in a first deployment alongside an unresponsive Region', {}],
-  ['after clients failed back', { ...moved, noted: answered(naming(home, 6)) }],
-  ['if the other cluster is gone', { ...moved, noted: denied, member: absent }],
+  ['after clients failed back', { ...moved, recorded: answered(naming(home, 6)) }],
+  ['if the other cluster is gone', { ...moved, recorded: denied, member: absent }],
 ])('a Region without parameters publishes itself %s', (_, traces) => {
   expect(doubtWith(traces)).toBeUndefined();
 });
 
 test.each([
   ['DNS', moved],
-  ['DNS', { ...moved, noted: answered(naming(home, 1)) }],
-  ['have used', { noted: answered(naming(away)), member: cluster() }],
+  ['DNS', { ...moved, recorded: answered(naming(home, 1)) }],
+  ['have used', { recorded: answered(naming(away)), member: cluster() }],
   ['have used', { address: moved.address }],
-  ['cannot be read', { noted: denied }],
+  ['cannot be read', { recorded: denied }],
   ['cannot be read', { address: denied }],
 ])('a Region without parameters waits, and says "%s" (%#)', (words, traces) => {
   expect(doubtWith(traces)).toContain(words);
 });
 
 test('a Region that waits offers a move to either cluster', () => {
-  const { requests } = buildCacheUnpublishedPage({ here: home, name: 'catalog', cache: catalog }, 'any words');
+  const { requests } = buildCacheUnpublishedPage({ localRegion: home, name: 'catalog', cache: catalog }, 'any words');
   expect(requests).toMatchObject([home, away].map((region) => ({ region, input: { existing: true } })));
 });
 
@@ -77,13 +82,15 @@ test.each([
   ['an unknown cluster', [], undefined],
 ])('the value that an edit replaced pointed to %s', (_, values, expected) => {
   const clusters = [{ region: home, id: catalog.replicationGroups[home], member: cluster() }];
-  expect(findValueBeforeEdit({ here: home, cache: catalog, values, clusters } as never)?.parameter).toEqual(expected);
+  expect(findValueBeforeEdit({ localRegion: home, cache: catalog, values, clusters } as never)?.parameter).toEqual(
+    expected,
+  );
 });
 
 test('a move to a Region that does not respond is offered only for later', () => {
   const published = new Map([[away, { outcome: 'dark', detail: 'no answer' } as const]]);
   const { requests = [] } = buildCacheUnpublishedPage(
-    { here: home, name: 'catalog', cache: catalog, published },
+    { localRegion: home, name: 'catalog', cache: catalog, published },
     'why',
   );
   expect(Object.fromEntries(requests.map(({ region, condition }) => [region, condition]))).toEqual({

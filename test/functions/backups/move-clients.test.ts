@@ -29,7 +29,7 @@ const worldOf = (led: string, broken: readonly string[] = []) => {
     journal: { readAddress: async (_: string, region: string) => `${region}.example.com:6379` },
     secrets: { credentials: async () => undefined },
     functions: {
-      touch: async (
+      touchCache: async (
         _: string,
         { remote }: { remote?: { target: { host: string } } },
         _there?: string,
@@ -75,7 +75,7 @@ test('a Region that cannot read the parameter does not fail clients back', async
   const { read } = ports.parameters;
   const answers = [throttled, throttled];
   ports.parameters.read = async (region) => answers.pop() ?? read(region);
-  await expect(watchCache(ports as never, { here: home, name: 'catalog', cache, config })).rejects.toThrow(
+  await expect(watchCache(ports as never, { localRegion: home, name: 'catalog', cache, config })).rejects.toThrow(
     'Rate exceeded',
   );
   expect(written).toEqual([]);
@@ -84,8 +84,8 @@ test('a Region that cannot read the parameter does not fail clients back', async
 test('a restore moves clients away only if neither ElastiCache nor Parameter Store responds in their Region', async () => {
   const world = worldOf(home, [home]);
   const { functions, parameters, topology } = world.ports;
-  const { touch } = functions;
-  functions.touch = async (name, request, there) => (there === home ? {} : touch(name, request));
+  const { touchCache } = functions;
+  functions.touchCache = async (name, request, there) => (there === home ? {} : touchCache(name, request));
   const { read } = parameters;
   const { readMember } = topology;
   topology.readMember = async (region) => (region === home ? dark : readMember(region));
@@ -110,7 +110,7 @@ test('an isolated Region does not create a backup if DNS shows that its clients 
   const { read } = ports.parameters;
   ports.parameters.read = async (region) => (region === away ? dark : read(region));
   const sourceWith = async (epoch: string) => {
-    ports.functions.touch = async () => ({ names: [{ txt: [epoch] }] });
+    ports.functions.touchCache = async () => ({ names: [{ txt: [epoch] }] });
     const request = { request: { cache: 'catalog' }, execution: { startedAt: '2026-12-22T20:04:00.000Z' } };
     return (await openBackup(ports as never, { config, region: home } as never)(request as never)).source;
   };
@@ -144,7 +144,7 @@ test('a Region that never copied the parameter restores under an epoch above the
   const txt = { type: 'TXT', ttl: 5, values: [`"3 ${home}"`], routed: false };
   const others = {
     parameters: { read: async (region: string) => (region === home ? dark : answer(undefined)), write: async () => 1 },
-    functions: { touch: async () => ({ remote: { wrote: true }, names: [{ txt: [`3 ${home}`] }] }) },
+    functions: { touchCache: async () => ({ remote: { wrote: true }, names: [{ txt: [`3 ${home}`] }] }) },
     records: {
       read: async (_: string, name: string) => (name === Object(catalog.dns).record ? [] : [txt]),
       change: async () => 'a change',
@@ -164,7 +164,7 @@ test('a restored copy of a Global Datastore never receives clients, and the data
   expect(report.reason).toContain('they follow the datastore sessions,');
   const run = { execution: 'an execution', error: undefined, config: { ...config, backups } };
   expect(buildRestoreResultPage({ ...report, reason: 'any words' }, run)).toMatchObject({
-    todo: expect.stringContaining('Copy the data that you need from the restored cluster.'),
+    action: expect.stringContaining('Copy the data that you need from the restored cluster.'),
     requests: [],
   });
   const open = openBackup(world.ports as never, { config: { ...config, backups }, region: home } as never);
@@ -239,7 +239,7 @@ test('a record that was overwritten with an older one is published again, becaus
     readNote: nothing,
     keep: nothing,
   };
-  await watchCache({ ...ports, parameters, journal } as never, { here: away, name: 'catalog', cache, config });
+  await watchCache({ ...ports, parameters, journal } as never, { localRegion: away, name: 'catalog', cache, config });
   expect(written.map((text) => JSON.parse(text).epoch)).toEqual([{ counter: 2, region: away }]);
 });
 
@@ -249,7 +249,7 @@ test('with a dashboard, a check logs the Region of the active cluster', async ()
   const notes = { readIncident: async () => ({}), readReconcile: nothing, readNote: nothing, keep: nothing };
   const lines: unknown[] = [];
   const log = { info: (...line: unknown[]) => lines.push(line) };
-  const watched = { here: home, name: 'catalog', cache, config: { ...config, dashboard: true } };
+  const watched = { localRegion: home, name: 'catalog', cache, config: { ...config, dashboard: true } };
   await watchCache({ ...ports, journal: { ...ports.journal, ...notes }, log } as never, watched);
   expect(lines).toMatchObject([['primary', { datastore: 'catalog', primary: away, state: 'ok' }]]);
 });

@@ -60,7 +60,7 @@ const dns = { endpoint: 'new.host', record: { name: 'catalog.internal', state: '
 const seen = {
   name: 'catalog',
   cache: catalog,
-  here: away,
+  localRegion: away,
   inUse: atHome,
   availability: { state: 'unserved' as const, detail: 'd', isRegionUnresponsive: false, isAuthRejected: false },
   outage: undefined,
@@ -75,9 +75,9 @@ const rollback = { ...dryRun, backup: 'b', isInPlace: true, obstacles: ['in use'
 const both = { ...catalog, restore: { ...catalog.restore, [home]: catalog.restore[away] } } as typeof catalog;
 const left = (keys: number, used: number) => ({
   ...seen,
-  here: home,
+  localRegion: home,
   inUse: abroad,
-  left: counted(home, keys),
+  previousCluster: counted(home, keys),
   used: counted(away, used),
   open: ['ALARM/again' as const],
 });
@@ -85,11 +85,11 @@ const stays = (isDown: boolean) => ({
   ...checked({}),
   published: { held: 'why', isDown, notes: ['Both counts.'], degraded: [] },
 });
-const doubted = { ...seen, suspectParameter: aDoubt, believed: atHome, availability: { state: 'served' as const } };
+const doubted = { ...seen, suspectParameter: aDoubt, trusted: atHome, availability: { state: 'served' as const } };
 const onSpare = { region: home, replicationGroupId: spare.id };
 const beside = (condition: ClusterInUse['condition']) => ({ ...onSpare, inUse: { ...atHome, condition, detail: 'd' } });
 const unpeered = { ...withSpare, restore: both.restore };
-const dead = { ...seen, here: home, cache: withSpare, refuge: spare, hasFreeIdInOtherRegion: true };
+const dead = { ...seen, localRegion: home, cache: withSpare, restoreTarget: spare, hasFreeIdInOtherRegion: true };
 const warning = { reason: 'RestoreDiffers', subject: 'dns', detail: 'd', todo: 't' };
 const backup = { cache: 'catalog', region: home, reason: 'r', removed: [], closedAt: ago(0) };
 
@@ -107,30 +107,30 @@ test.each<[string, Page, cache?: typeof catalog]>([
       cache: both,
       used: answered(undefined),
       unused: { status: 'available' },
-      held: counted(away, 9),
+      countedCluster: counted(away, 9),
     }),
   ],
   [
     'ALARM|||still responds.*gdf status catalog.*us-east-1 is not responding .the run stops.*us-east-1 is not responding:.*--accept',
-    buildCacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 9) }),
+    buildCacheDownPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away, 9) }),
   ],
   [
     'ALARM|||^(?!.*the cache in us-east-1 (still )?.*respond)',
-    buildCacheDownPage({ ...dead, unused: { status: 'available' }, held: { ...counted(home, 9), ...spare } }),
+    buildCacheDownPage({ ...dead, unused: { status: 'available' }, countedCluster: { ...counted(home, 9), ...spare } }),
   ],
   ['ALARM|||^(?!.*us-west-2)', buildCacheDownPage({ ...dead, hasFreeIdInOtherRegion: false })],
   [
     'ALARM||or delete catalog-use1-b|--cluster-id catalog-use1-b.*--region us-west-2.*--replication-group-id catalog-use1-b',
-    buildCacheDownPage({ ...dead, unused: { status: 'available' }, held: { ...counted(home, 9), ...spare } }),
+    buildCacheDownPage({ ...dead, unused: { status: 'available' }, countedCluster: { ...counted(home, 9), ...spare } }),
   ],
   [
     'ALARM||restore the cache in us-west-2. If your application cannot reach us-west-2, restore the cache in us-east-1|only if they have a network path to it.*in us-east-1 instead.*--region us-east-1 --dry-run',
-    buildCacheDownPage({ ...seen, here: home, cache: unpeered }),
+    buildCacheDownPage({ ...seen, localRegion: home, cache: unpeered }),
     unpeered,
   ],
   [
     'ALARM|||To restore it in us-east-1 instead, add this',
-    buildCacheDownPage({ ...seen, here: home, cache: { ...withSpare, restore: catalog.restore } }),
+    buildCacheDownPage({ ...seen, localRegion: home, cache: { ...withSpare, restore: catalog.restore } }),
   ],
   [
     'RESTORED||Check that your application|only if they have a network path to it',
@@ -159,11 +159,11 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   [
     'CLIENTS MOVED|points to catalog-use1-b|^Restart.*writing to catalog-use1 |gdf backup catalog',
-    buildUnreportedCutoverPage(dead, { left: atHome, used: spare, endpoint: 'new.host' }),
+    buildUnreportedCutoverPage(dead, { previousCluster: atHome, used: spare, endpoint: 'new.host' }),
   ],
   [
     'Unconfirmed||Move all|only if they have a network path to it.*--region us-west-2',
-    buildCacheUnconfirmedPage({ ...doubted, cache: withSpare, believed: abroad }),
+    buildCacheUnconfirmedPage({ ...doubted, cache: withSpare, trusted: abroad }),
     withSpare,
   ],
   ['RESTORE:||Decide|--existing', ending({ cache: 'removed' }, stays(false))],
@@ -289,12 +289,12 @@ test.each<[string, Page, cache?: typeof catalog]>([
     buildCacheDownPage({
       ...seen,
       unused: { status: 'available', globalReplicationGroupId: 'g' },
-      held: counted(away, 9),
+      countedCluster: counted(away, 9),
     }),
   ],
   [
     'Unconfirmed|us-east-1 appears to have taken over|Keep writers away from catalog-usw2|',
-    buildCacheReplacedPage({ ...seen, own: abroad }, 'why'),
+    buildCacheReplacedPage({ ...seen, localCluster: abroad }, 'why'),
   ],
   ['ALARM|probably cannot write|restore the cache in us-west-2|--dry-run', buildCacheDownPage(seen)],
   ['ALARM||Free memory.*A restore will not help|', buildCacheDownPage(answering({ refusal: 'OOM' }))],
@@ -304,7 +304,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   [
     'ALARM||fix the problems that block a restore|Make it.*once that is fixed',
-    buildCacheDownPage({ ...seen, obstacles: [fault] }),
+    buildCacheDownPage({ ...seen, blockers: [fault] }),
   ],
   [
     'ALARM||resume the restore|appears to be no run.*To resume',
@@ -316,11 +316,11 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   [
     'ALARM||move the clients to catalog-usw2, or delete|--existing.*once catalog-usw2 is deleted.*delete-replication.*--final-snapshot',
-    buildCacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 9) }),
+    buildCacheDownPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away, 9) }),
   ],
   [
     'ALARM|^Clients cannot|move the clients to catalog-use1.$|add this to.*--region us-east-1 --existing',
-    buildCacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, held: counted(home, 9) }),
+    buildCacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, countedCluster: counted(home, 9) }),
   ],
   ["ALARM||Repair|'us-east-1': . subnetGroup", buildCacheDownPage({ ...seen, inUse: abroad })],
   [
@@ -333,7 +333,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   [
     'ALARM||first check what catalog-usw2 contains|^(?!.*delete).*To see how many keys',
-    buildCacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away) }),
+    buildCacheDownPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away) }),
   ],
   [
     'OK||Still open: NoBackup|',
@@ -341,7 +341,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   [
     'ALARM||Repair the cluster|if an empty cache is better than none',
-    buildCacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, held: counted(home, 1) }),
+    buildCacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, countedCluster: counted(home, 1) }),
   ],
   ['OK||No action is needed|', buildFindingsResolvedPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
   [
@@ -353,12 +353,16 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['OK|catalog.internal cannot reach|to new.host|', buildCacheRecoveredPage(answering({ dns }))],
   [
     'ALARM||soon, delete catalog-usw2|^(?!.*--final-snapshot).*delete-replication',
-    buildCacheDownPage({ ...seen, unused: { status: 'available' }, held: counted(away, 1) }),
+    buildCacheDownPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away, 1) }),
   ],
   ['OK|||^(?!.*will not move)', buildCacheRecoveredPage({ ...seen, run: { ...aRun, asked: { existing: true } } })],
   [
     'ALARM||to catalog-usw2 once it accepts writes|currently holds 9 keys, but returns OOM',
-    buildCacheDownPage({ ...seen, unused: { status: 'available' }, held: { ...counted(away, 9), refusal: 'OOM' } }),
+    buildCacheDownPage({
+      ...seen,
+      unused: { status: 'available' },
+      countedCluster: { ...counted(away, 9), errorCode: 'OOM' },
+    }),
   ],
   ['DRY RUN||^Wait for the running restore|^(?!.*gdf restore)', ending({ ...dryRun, isBesideRun: true })],
   ['ALARM|||backup is 3 hours old. A restore would recover at most 10 keys\\.', buildCacheDownPage(backedUp({}))],
@@ -373,7 +377,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   [
     'ALARM|||replaced catalog-use1-b .*backups.catalog.restore.us-east-1.spare to the new ID',
-    buildCacheDownPage({ ...dead, inUse: spare, refuge: atHome, used: answered({ status: 'deleting' }) }),
+    buildCacheDownPage({ ...dead, inUse: spare, restoreTarget: atHome, used: answered({ status: 'deleting' }) }),
   ],
   ['ALARM|||^(?!.*new ID)', buildCacheDownPage({ ...seen, used: answered({ status: 'available' }) })],
   ['ALARM|||Other shards are still responding', buildCacheDownPage(answering({ hasWritableShard: true }))],
@@ -398,7 +402,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['Unconfirmed|is wrong|Move all|parameter in us-west-2 succeeded.*catalog-use1', buildCacheUnconfirmedPage(doubted)],
   [
     'Unconfirmed|may be unable to reach .*is not confirmed.$|Find out why|',
-    buildCacheUnconfirmedPage({ ...doubted, here: home, suspectParameter: { ...aDoubt, verdict: 'unknown' } }),
+    buildCacheUnconfirmedPage({ ...doubted, localRegion: home, suspectParameter: { ...aDoubt, verdict: 'unknown' } }),
   ],
   [
     'BACKUP.*suspect|not checked|lost its data|rerun completed jobs.*flushedOnPurpose.*"accept"',
@@ -438,7 +442,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
 
 test('no page offers to move clients back to a cluster that has lost its keys, or does not respond', () => {
   const silent = { ...counted(home, 0), count: { outcome: 'unknown', detail: 'no answer' } } as const;
-  expect(buildCacheMovedPage({ ...left(100, 100), left: silent }).requests).toEqual([]);
+  expect(buildCacheMovedPage({ ...left(100, 100), previousCluster: silent }).requests).toEqual([]);
   expect(buildCacheMovedPage(left(1, 100)).requests).toEqual([]);
 });
 
@@ -450,19 +454,19 @@ test.each<[string, string | undefined, Page]>([
   [
     'leaves DNS clients behind',
     'DIFFERENCE/RecordNotChanged',
-    { ...withoutDns, ...getPageAlerts(withoutDns, { topic: 'over', before: undefined, isRecorded: true }) },
+    { ...withoutDns, ...getPageAlerts(withoutDns, { topic: 'over', previous: undefined, isRecorded: true }) },
   ],
   ['is held while the cache is serving clients', undefined, ending({}, stays(false))],
   ['is a dry run', undefined, ending({ ...dryRun, obstacles: ['o'] })],
   ['is a test', undefined, ending({ ...tested, obstacles: ['o'] })],
   ['copies a datastore', undefined, ending({ obstacles: ['o'] }, {}, copy)],
 ])('a restore that %s opens the incident %s', (_, trouble, page) => {
-  const key = messageOf({ ...page, execution: 'one' }).pager.opens?.key;
+  const key = messageOf({ ...page, execution: 'one' }).pager.toOpen?.key;
   expect(key).toBe(trouble && `failover/catalog/us-west-2/${trouble}`);
 });
 
 test('a Region that recovers after a cutover opens an incident only if its applications may be stranded', () => {
-  const wakes = (more: object) => buildCacheMovedPage({ ...left(90, 100), ...more }).wakes === true;
+  const wakes = (more: object) => buildCacheMovedPage({ ...left(90, 100), ...more }).opensIncident === true;
   expect(
     [{ missedAt: ago(600_000), cache: withSpare }, { cache: withSpare }, { missedAt: ago(600_000) }].map(wakes),
   ).toEqual([true, false, false]);
@@ -470,12 +474,12 @@ test('a Region that recovers after a cutover opens an incident only if its appli
 
 test('an open incident for one recovery does not suppress the incident for the next', () => {
   const keyOf = (missedAt: string) =>
-    messageOf(buildCacheMovedPage({ ...left(90, 100), cache: withSpare, missedAt })).pager.opens?.key;
+    messageOf(buildCacheMovedPage({ ...left(90, 100), cache: withSpare, missedAt })).pager.toOpen?.key;
   expect(keyOf(ago(1000))).not.toBe(keyOf(ago(2000)));
 });
 
 test('a cutover resolves every incident of the outage, including one that was opened on escalation', () => {
-  expect(buildCacheMovedPage(left(1, 1)).ends).toEqual(['ALARM', 'ALARM/again']);
+  expect(buildCacheMovedPage(left(1, 1)).resolvesKeys).toEqual(['ALARM', 'ALARM/again']);
 });
 
 test('the outage page and the dry run both warn if a restore may not help any listed service', () => {

@@ -107,7 +107,7 @@ test('a test logs in with a token for its own cluster', async () => {
     },
     topology: { readMember: async () => ({ outcome: 'answered', value: { primary: 'host', port: 6379 } }) },
     secrets: { credentials: async (...asked: unknown[]) => void signed.push(asked) },
-    functions: { touch: async () => ({ local: { shards: [{ keys: 1, wrote: true }] } }) },
+    functions: { touchCache: async () => ({ local: { shards: [{ keys: 1, wrote: true }] } }) },
   };
   const restore = { cache: 'catalog', test: true, execution: { name: 'one' }, openedAt: at };
   await checkCluster(ports as never, away)({ state: { restore } } as never);

@@ -25,9 +25,9 @@ const usual: RestoreContext = {
   request: { cache: 'catalog' },
   region: away,
   replicationGroupId: 'catalog-usw2',
-  found: [backupOf()],
+  backups: [backupOf()],
   cluster: undefined,
-  servedBy: undefined,
+  servingRegion: undefined,
   now,
 };
 const asking = (request: object) => ({ request: { cache: 'catalog', ...request } });
@@ -42,7 +42,7 @@ const twoIds = (own: object, other: object = {}) => ({
     { ...candidate, id: 'other', isPublishedCluster: true, ...other },
   ],
   isSiblingActive: true,
-  servedBy: away,
+  servingRegion: away,
 });
 
 const planned = (more: Partial<RestoreContext>) => {
@@ -51,26 +51,26 @@ const planned = (more: Partial<RestoreContext>) => {
 };
 
 test.each<[string, Partial<RestoreContext>]>([
-  ['already use catalog-usw2 in us-west-2$', { ...asking({ existing: true }), servedBy: away }],
+  ['already use catalog-usw2 in us-west-2$', { ...asking({ existing: true }), servingRegion: away }],
   [
     'cannot serve clients',
-    { ...asking({ existing: true, accept: true }), ...cluster('available'), copyOf: 'sessions' },
+    { ...asking({ existing: true, accept: true }), ...cluster('available'), sourceDatastore: 'sessions' },
   ],
   ['is create-failed$', { ...asking({ existing: true }), ...cluster('create-failed') }],
   [
     '^(?!.*delete).*member of the Global Datastore',
-    { ...cluster('available'), memberOf: 'sessions', isPublished: true },
+    { ...cluster('available'), globalDatastore: 'sessions', isPublished: true },
   ],
-  ['^(?!.*existing).*delete it first', { ...cluster('available', 'another'), copyOf: 'sessions' }],
+  ['^(?!.*existing).*delete it first', { ...cluster('available', 'another'), sourceDatastore: 'sessions' }],
   ['^(?!.*delete).*Some clients may be using it', { ...cluster('available'), mayHaveClients: true }],
   ['in progress in us-east-1', { run: { ...aRun, region: home } }],
   ['another restore of \\S+ is in progress', { ...cluster('available', 'another'), run: aRun }],
   ['there is no cluster', asking({ existing: true })],
   ['Wait until it is available', { ...asking({ existing: true }), ...cluster('creating') }],
-  ['no complete backup', { found: [] }],
-  ['manifest that cannot be read', { found: [{ ...backupOf(), manifest: undefined, missing: ['json'] }] }],
-  ['available backups: none', { ...asking({ backup: 'other' }), found: [] }],
-  ['no manifest yet', { found: [{ ...backupOf(), manifest: undefined }] }],
+  ['no complete backup', { backups: [] }],
+  ['manifest that cannot be read', { backups: [{ ...backupOf(), manifest: undefined, missing: ['json'] }] }],
+  ['available backups: none', { ...asking({ backup: 'other' }), backups: [] }],
+  ['no manifest yet', { backups: [{ ...backupOf(), manifest: undefined }] }],
   ['no restore is configured', { region: home }],
   ['create-failed.*describe-events.*Delete it', cluster('create-failed')],
   ['clients have changed its data.*--final-snapshot', { ...cluster('available', manifest.backup), isUsed: true }],
@@ -95,7 +95,7 @@ test.each<[string, Partial<RestoreContext>]>([
   ['was not created by a restore test', testing(cluster('available'))],
   ['belongs to another test', testing({ cluster: { status: 'creating', testedBy: 'two' } })],
 ])('a run is held: %s', (words, facts) => {
-  expect(planned(facts).obstacles).toEqual([expect.stringMatching(new RegExp(words))]);
+  expect(planned(facts).blockers).toEqual([expect.stringMatching(new RegExp(words))]);
 });
 
 const later = { backup: 'later', doubt: 'it is small' };
@@ -109,17 +109,17 @@ test.each<[string, Partial<RestoreContext>]>([
   ],
   [
     'was not confirmed',
-    { ...asking({ existing: true }), ...cluster('available'), servedBy: away, staleParameter: aDoubt },
+    { ...asking({ existing: true }), ...cluster('available'), servingRegion: away, staleParameter: aDoubt },
   ],
   ['The run will use it', cluster('creating', manifest.backup)],
   ['The run will use it', { ...cluster('available', manifest.backup), isPublished: true }],
   [
     'Other backups in this Region: older, later \\(suspect\\).*were skipped',
-    { ...asking({ dryRun: true }), found: [backupOf({ backup: 'older' }, 0), backupOf(), backupOf(later, 2)] },
+    { ...asking({ dryRun: true }), backups: [backupOf({ backup: 'older' }, 0), backupOf(), backupOf(later, 2)] },
   ],
   [
     'is suspect.*does not count',
-    { ...asking({ test: true, backup: 'later' }), ...testing(), found: [backupOf(later)] },
+    { ...asking({ test: true, backup: 'later' }), ...testing(), backups: [backupOf(later)] },
   ],
   ['does not count', { ...asking({ test: true, nodeType: 'cache.r7g.xlarge' }), ...testing() }],
   ['The run will use it', { ...twoIds({}), ...cluster('available', manifest.backup) }],
@@ -130,29 +130,29 @@ test.each<[string, Partial<RestoreContext>]>([
   ],
   ['^The restored cluster would run on cache.r7g.large', { present: { nodeType: 'cache.m7g.large' } }],
   ['^The backup', { ...asking({ nodeType: 'cache.t4g.small' }), present: { nodeType: 'cache.m7g.large' } }],
-  ['The keys in the backup were not counted', { found: [{ ...backupOf(), manifest: uncounted }] }],
-  ['The backup has \\d+ keys, but it is unknown how many have expired', { found: [backupOf({ expiring: 5 })] }],
+  ['The keys in the backup were not counted', { backups: [{ ...backupOf(), manifest: uncounted }] }],
+  ['The backup has \\d+ keys, but it is unknown how many have expired', { backups: [backupOf({ expiring: 5 })] }],
   [
     '5 keys .* have a TTL, so some of its 10 keys may have expired',
-    { found: [backupOf({ expiring: 5, averageTtlMs: 864e5 })] },
+    { backups: [backupOf({ expiring: 5, averageTtlMs: 864e5 })] },
   ],
   [
     '5 keys .* have a TTL.* at most 6 of 10 keys \\(60 %\\)',
-    { found: [backupOf({ expiring: 5, averageTtlMs: 1000 })] },
+    { backups: [backupOf({ expiring: 5, averageTtlMs: 1000 })] },
   ],
   [
     'Most keys in the backup have expired.* at most 1 of 10 keys',
-    { found: [backupOf({ expiring: 10, averageTtlMs: 1000 })] },
+    { backups: [backupOf({ expiring: 10, averageTtlMs: 1000 })] },
   ],
-  ['rerun completed jobs.*backups.catalog.flushedOnPurpose', { found: [backupOf(), backupOf(shrunk, 2)] }],
-  ['^(?!.*flushedOnPurpose).*completed jobs run again', { found: [backupOf(), backupOf({ ...shrunk, keys: 9 }, 2)] }],
+  ['rerun completed jobs.*backups.catalog.flushedOnPurpose', { backups: [backupOf(), backupOf(shrunk, 2)] }],
+  ['^(?!.*flushedOnPurpose).*completed jobs run again', { backups: [backupOf(), backupOf({ ...shrunk, keys: 9 }, 2)] }],
   [
     'lacks these features of the original cache: IPv6',
-    { found: [backupOf({ settings: { networkType: 'dual_stack' } })] },
+    { backups: [backupOf({ settings: { networkType: 'dual_stack' } })] },
   ],
 ])('a run continues and reports: %s', (words, facts) => {
-  const { obstacles, notes } = planned(facts);
-  expect([obstacles, notes.join(' ')]).toEqual([[], expect.stringMatching(new RegExp(words))]);
+  const { blockers, notes } = planned(facts);
+  expect([blockers, notes.join(' ')]).toEqual([[], expect.stringMatching(new RegExp(words))]);
 });
 
 const kept = { durability: 'sync', snapshotRetentionDays: 7, maintenanceWindow: 'sun:01:00-sun:02:00' };
@@ -220,7 +220,7 @@ const moving = (from: number | undefined, to: number | undefined, more: Partial<
   planned({
     ...asking({ existing: true }),
     ...cluster('available'),
-    found: [backupOf({ keys: 100, expiring: 80 })],
+    backups: [backupOf({ keys: 100, expiring: 80 })],
     sides: { from: counted(home, from), to: counted(away, to) },
     ...more,
   });
@@ -248,7 +248,7 @@ test.each<[string, RegExp | undefined, ReturnType<typeof planned>]>([
   [
     'all keys of a backup without expiry data',
     undefined,
-    moving(undefined, 10, { ...cluster('available', manifest.backup), found: [backupOf({ expiring: undefined })] }),
+    moving(undefined, 10, { ...cluster('available', manifest.backup), backups: [backupOf({ expiring: undefined })] }),
   ],
   [
     'another password',
@@ -262,17 +262,14 @@ test.each<[string, RegExp | undefined, ReturnType<typeof planned>]>([
     /is missing all writes since 2026-12-21/,
     moving(undefined, 100, { promotedAt: '2026-12-21T00:00:00.000Z' }),
   ],
-  ['any keys, if nothing else is left', undefined, moving(undefined, 0, { found: [] })],
-])('a cutover to a cluster with %s requires accepting: %s', (_, risk, { obstacles, needsAccept }) => {
-  expect([obstacles, needsAccept]).toEqual(risk ? [[expect.stringMatching(risk)], true] : [[], undefined]);
+  ['any keys, if nothing else is left', undefined, moving(undefined, 0, { backups: [] })],
+])('a cutover to a cluster with %s requires accepting: %s', (_, risk, { blockers, needsAccept }) => {
+  expect([blockers, needsAccept]).toEqual(risk ? [[expect.stringMatching(risk)], true] : [[], undefined]);
 });
 
 test('an operator can accept a cutover to far fewer keys, and the run records that', () => {
-  const { obstacles, notes } = moving(100, 0, asking({ existing: true, accept: true }));
-  expect([obstacles, notes.at(-1)]).toEqual([
-    [],
-    expect.stringContaining('accepts this risk: catalog-usw2 holds less'),
-  ]);
+  const { blockers, notes } = moving(100, 0, asking({ existing: true, accept: true }));
+  expect([blockers, notes.at(-1)]).toEqual([[], expect.stringContaining('accepts this risk: catalog-usw2 holds less')]);
 });
 
 const named = { backup: manifest.backup, servedBy: away };
@@ -295,9 +292,9 @@ test.each<[string, boolean, object, string[], Partial<RestoreContext>]>([
   'a cutover back to the cluster that clients left by %s must be accepted explicitly: %s',
   (_, isHeld, run, newer, more) => {
     const restore = { ...toRestoredRecord(aRestoration({ region: home, ...run })), usedAt: ago(0) };
-    const found = markSkippedBackups([manifest.dataFrom, ...newer].map(dated), [restore as never]);
-    const { obstacles } = moving(100, 100, { found, promotedAt: ago(1000), ...more });
-    expect(obstacles).toEqual(isHeld ? [expect.stringContaining('may contain corrupted data')] : []);
+    const backups = markSkippedBackups([manifest.dataFrom, ...newer].map(dated), [restore as never]);
+    const { blockers } = moving(100, 100, { backups, promotedAt: ago(1000), ...more });
+    expect(blockers).toEqual(isHeld ? [expect.stringContaining('may contain corrupted data')] : []);
   },
 );
 
@@ -306,6 +303,6 @@ test.each([
   ['no backup', undefined, 0],
   ['a backup that is there, but incomplete', manifest.backup, 0],
 ])('only a missing backup may be among the deleted files: the request specifies %s', (_, backup, count) => {
-  const { notes } = planned({ ...asking({ backup }), found: [{ ...backupOf(), missing: ['file'] }] });
+  const { notes } = planned({ ...asking({ backup }), backups: [{ ...backupOf(), missing: ['file'] }] });
   expect(notes.filter((note) => note.includes('#recover-a-deleted-backup'))).toHaveLength(count);
 });

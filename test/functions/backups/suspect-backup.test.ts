@@ -38,15 +38,15 @@ test.each<[string, string, Partial<Manifest>, Partial<BackupHistory>]>([
   ['was taken just before the check that saw a loss', 'quiet', {}, { losses: lost(0.99) }],
   ['was being exported at a loss', 'no', {}, { losses: lost(0.9) }],
   ['follows a loss that was settled', 'no', {}, { losses: lost(10) }],
-  ['is the first one', 'no', {}, { losses: lost(5), found: [] }],
+  ['is the first one', 'no', {}, { losses: lost(5), backups: [] }],
   ['follows an intentional flush', 'no', sized(5), { ...onPurpose, losses: lost(5, true) }],
   ['follows a restart of such a cache', 'quiet', {}, { ...onPurpose, losses: lost(5) }],
-  ['is small because keys expired', 'no', sized(10), { found: [aBackup(9, sessions)] }],
+  ['is small because keys expired', 'no', sized(10), { backups: [aBackup(9, sessions)] }],
   [
     'lost its sessions after the count',
     'waking',
     { ...sized(1000, 90), ...sessions },
-    { found: [aBackup(9, sessions)] },
+    { backups: [aBackup(9, sessions)] },
   ],
   ['comes from a smaller cluster that an operator chose', 'no', sized(50), { afterMove: true }],
   ['comes from an empty cluster that an operator chose', 'quiet', sized(5), { afterMove: true }],
@@ -54,31 +54,31 @@ test.each<[string, string, Partial<Manifest>, Partial<BackupHistory>]>([
     'is empty after a move, and nothing was counted before',
     'quiet',
     sized(1),
-    { afterMove: true, found: [aBackup(9, sized(undefined, 9000))] },
+    { afterMove: true, backups: [aBackup(9, sized(undefined, 9000))] },
   ],
   ['is made without the journal', 'no', {}, { losses: undefined }],
   [
     'follows a suspect backup, without the journal',
     'quiet',
     {},
-    { losses: undefined, found: [aBackup(9), aBackup(5, { doubt: 'lost' })] },
+    { losses: undefined, backups: [aBackup(9), aBackup(5, { doubt: 'lost' })] },
   ],
 ])('a backup that %s raises %s doubt', (_, kind, more, history) => {
   const made = aBackup(1, more).manifest;
   const judged = evaluateBackup(made, {
     cache: {},
-    found: [aBackup(9)],
+    backups: [aBackup(9)],
     losses: [],
     takenAt: made.dataFrom,
     ...history,
   });
   const page = buildBackupPage({ cache: 'catalog', outcome: 'doubtful' } as never, 'run', { ...made, ...judged });
-  expect(judged.doubt === undefined ? 'no' : getPageIncidents(page).opens ? 'waking' : 'quiet').toBe(kind);
+  expect(judged.doubt === undefined ? 'no' : getPageIncidents(page).toOpen ? 'waking' : 'quiet').toBe(kind);
 });
 
 test('an operator can accept a loss before a check has detected it', () => {
   const after = (accepted: boolean) =>
-    findUnresolvedLoss(lost(0.99), { cache: {}, good: aBackup(1, { accepted }).manifest });
+    findUnresolvedLoss(lost(0.99), { cache: {}, lastGood: aBackup(1, { accepted }).manifest });
   expect([after(true), after(false)]).toEqual([undefined, ...lost(0.99)]);
 });
 
@@ -114,7 +114,7 @@ test.each([
   ['was restored from a backup that is deleted', manifest.backup, undefined, 3],
   ['someone else has restored', 'theirs', true, 5],
 ])('the age of a cluster that %s', (_, origin, isUsed, hours) => {
-  expect(getDataTime({ origin, isUsed, promotedAt: hoursAgo(5), found: [aBackup(9)] })).toBe(hoursAgo(hours));
+  expect(getDataTime({ origin, isUsed, promotedAt: hoursAgo(5), backups: [aBackup(9)] })).toBe(hoursAgo(hours));
 });
 
 test('in an outage, a cluster that is much older than a backup must be accepted explicitly', () => {

@@ -24,15 +24,15 @@ test('a backup has the user-defined tags, or otherwise the tags that were last r
   const found = [earlier(1, home, { tags: { old: '' } }), earlier(3, home), earlier(2, away, { tags }), { at: 4 }];
   const read = { ...tags, 'aws:cloudformation:stack-name': 'shop', 'AWS:other': '' };
   expect(backedUp({ tags: read }).settings).toEqual({ tags });
-  expect(backedUp({ tags: {}, earlier: found }).settings).toEqual({ tags: {} });
-  expect(backedUp({ earlier: found }).settings).toEqual({ tags });
+  expect(backedUp({ tags: {}, earlierBackups: found }).settings).toEqual({ tags: {} });
+  expect(backedUp({ earlierBackups: found }).settings).toEqual({ tags });
   expect(backedUp({}).settings).toEqual({ areTagsUnknown: true });
 });
 
 test("backups keep the other Region's log delivery settings for the failback", () => {
   for (const last of [earlier(1, away, { logs }), earlier(1, home, { logsElsewhere: logs })])
-    expect(backedUp({ tags, earlier: [last] }).settings).toEqual({ tags, logsElsewhere: logs });
-  expect(backedUp({ tags, earlier: [earlier(1, home, { logs })] }).settings).toEqual({ tags });
+    expect(backedUp({ tags, earlierBackups: [last] }).settings).toEqual({ tags, logsElsewhere: logs });
+  expect(backedUp({ tags, earlierBackups: [earlier(1, home, { logs })] }).settings).toEqual({ tags });
 });
 
 test('a backup records whether it was taken from a replica', () => {
@@ -98,7 +98,9 @@ test("a test gets the deployment's tags, and neither the tags nor the logs of pr
 test("a cluster without tags and logs is requested once, and gets the deployment's tags only if necessary", () => {
   const { kept: _, ...plain } = order;
   expect(listCreateAttempts(plain)).toHaveLength(1);
-  expect(listCreateAttempts(plain, deploymentTags).map(({ order, without }) => [order.kept?.tags, without])).toEqual([
+  expect(
+    listCreateAttempts(plain, deploymentTags).map(({ request, omitted }) => [request.kept?.tags, omitted]),
+  ).toEqual([
     [{}, []],
     [deploymentTags, []],
   ]);

@@ -16,7 +16,7 @@ const published = (own: unknown, copy: unknown = answered(parameter)) => ({
 test.each([
   ['confirmed', {}],
   ['confirmed', published({ ...denied, garbled: true })],
-  ['confirmed', { ...published(other), earlier: [parameter] }],
+  ['confirmed', { ...published(other), earlierVersions: [parameter] }],
   ['disowned', published(other)],
   ['unknown', published(denied)],
   ['unknown', { member: undefined }],
@@ -27,7 +27,7 @@ test.each([
   ['refuted', { cache: { ...catalog, access: { tls: true } } }],
   ['refuted', { member: answered({ ...cluster.value, primary: 'other' }) }],
 ])('a parameter is %s (%#)', (verdict, sources) => {
-  const usual = { cache: catalog, earlier: [], member: cluster, ...published(answered(parameter)) };
+  const usual = { cache: catalog, earlierVersions: [], member: cluster, ...published(answered(parameter)) };
   expect(evaluateCacheParameter(parameter, { ...usual, ...sources } as never).verdict).toBe(verdict);
 });
 
@@ -35,8 +35,8 @@ test.each([
   ['refuted', 'moves clients', away],
   ['unknown', 'keeps them in the same Region', home],
 ])('while its Region does not respond, a host outside ElastiCache is %s if it %s', (verdict, _, primaryRegion) => {
-  const noted = { ...parameter, primaryRegion, primary: 'master.catalog.x.use1.cache.amazonaws.com' };
-  const sources = { cache: catalog, earlier: [], member: undefined, noted, ...published(denied) };
+  const recorded = { ...parameter, primaryRegion, primary: 'master.catalog.x.use1.cache.amazonaws.com' };
+  const sources = { cache: catalog, earlierVersions: [], member: undefined, recorded, ...published(denied) };
   expect(evaluateCacheParameter({ ...parameter, primary: 'a.example' }, sources as never).verdict).toBe(verdict);
 });
 
@@ -47,7 +47,7 @@ test.each([
   'without the journal and the other Region, a cluster that does not exist is %s with the host %s',
   (verdict, primary) => {
     const value = { ...parameter, primary };
-    const sources = { cache: catalog, earlier: [], member: absent, ...published(answered(value), denied) };
+    const sources = { cache: catalog, earlierVersions: [], member: absent, ...published(answered(value), denied) };
     expect(evaluateCacheParameter(value, sources as never).verdict).toBe(verdict);
   },
 );
@@ -67,7 +67,7 @@ test('the previous value is reported only for a host outside ElastiCache, which 
   const judge = (value: typeof before) =>
     evaluateCacheParameter(value, {
       cache: catalog,
-      earlier: [foreign, before],
+      earlierVersions: [foreign, before],
       member: cluster,
       ...published(answered(value)),
     } as never);

@@ -62,9 +62,9 @@ test.each([
   ['newer backup, newer.*or restore in us-east-1', [], newer, withSpare],
   ['whether us-east-1 has a newer backup: AccessDenied', older, denied, catalog],
 ])('a dry run reports a newer backup that it cannot reach: %s', (words, found, newest, cache) => {
-  expect(listNewerBackupWarnings(found, { cache, there: home, newest }).map(formatRestoreFinding).join()).toMatch(
-    new RegExp(words),
-  );
+  expect(
+    listNewerBackupWarnings(found, { cache, remoteRegion: home, newest }).map(formatRestoreFinding).join(),
+  ).toMatch(new RegExp(words));
 });
 
 test.each([

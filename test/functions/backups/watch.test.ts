@@ -37,25 +37,25 @@ const seeing = (own: Held, other: Held, more: object = {}): CompletedCachePass =
   ] as const;
   const stored = new Map(both.map(([region, held]) => [region, answered(held?.[0])]));
   const evaluations = both.flatMap(([region, held]) =>
-    held ? { region, parameter: held[0], verdict: held[1] ?? 'confirmed', why: 'why' } : [],
+    held ? { region, parameter: held[0], verdict: held[1] ?? 'confirmed', reason: 'why' } : [],
   );
-  const read = { stored, published: stored, evaluations, noted: answered(first), now };
+  const read = { stored, published: stored, evaluations, recorded: answered(first), now };
   const { cluster = answered(member), isUndetermined = false } = more as { cluster?: object; isUndetermined?: boolean };
   return {
-    here: home,
+    localRegion: home,
     name: 'catalog',
     cache: catalog,
     ...read,
-    own: { ...atHome, member: cluster, isUndetermined },
+    localCluster: { ...atHome, member: cluster, isUndetermined },
     availability: served,
-    followed: {},
+    dnsSync: {},
     ...more,
   } as never;
 };
 
 test.each<[string, string, CompletedCachePass]>([
   ['all agree', '', seeing([first], [first])],
-  ['no endpoint is published', 'write 1, note', seeing(undefined, undefined, { noted: answered(undefined) })],
+  ['no endpoint is published', 'write 1, note', seeing(undefined, undefined, { recorded: answered(undefined) })],
   [
     'the cluster is in a Global Datastore',
     '',
@@ -75,9 +75,9 @@ test.each<[string, string, CompletedCachePass]>([
   [
     'clients have come, and no run has recorded it',
     'note, previousCluster',
-    seeing([to(home, 3)], [moved], { noted: answered(moved) }),
+    seeing([to(home, 3)], [moved], { recorded: answered(moved) }),
   ],
-  ['clients may have left', 'unpublished', seeing(undefined, undefined, { cutoverHistory: { doubt: 'why' } })],
+  ['clients may have left', 'unpublished', seeing(undefined, undefined, { cutoverHistory: { uncertainty: 'why' } })],
   ['the other Region has restored', 'write 2, left, note', seeing([first], [moved])],
   [
     'the other Region has restored, and the local cluster is gone',
@@ -92,7 +92,7 @@ test.each<[string, string, CompletedCachePass]>([
   [
     'the other Region has restored, and its record cannot be read',
     'write 2, left',
-    seeing([first], [moved], { noted: denied }),
+    seeing([first], [moved], { recorded: denied }),
   ],
   ['a restore cannot be confirmed', 'unconfirmed', seeing([first], [moved, 'unknown'])],
   ['the other Region reports a cluster that is wrong', 'unconfirmed', seeing([first], [moved, 'refuted'])],
@@ -101,17 +101,17 @@ test.each<[string, string, CompletedCachePass]>([
   [
     'it has lost a value that nobody can confirm',
     'write 2',
-    seeing(undefined, undefined, { lost: moved, cluster: dark }),
+    seeing(undefined, undefined, { lostValue: moved, cluster: dark }),
   ],
   [
     'its cluster has new endpoints',
     'write 2',
-    seeing([{ ...first, primary: 'old.host' }, 'refuted'], undefined, { noted: denied }),
+    seeing([{ ...first, primary: 'old.host' }, 'refuted'], undefined, { recorded: denied }),
   ],
   [
     'a wrong value points to the cluster that clients have left',
     'unconfirmed',
-    seeing([to(home, 50), 'refuted'], undefined, { noted: answered(moved) }),
+    seeing([to(home, 50), 'refuted'], undefined, { recorded: answered(moved) }),
   ],
 ])('if %s, a Region plans: %s', (_, steps, seen) => {
   const { write, note, previousCluster, unconfirmed, unpublished } = planParameter(seen);
@@ -131,7 +131,7 @@ test.each<[string, string, CompletedCachePass]>([
 });
 
 test('a Region looks for evidence of a cutover before it publishes or republishes its local cluster', () => {
-  const lost = seeing(undefined, undefined, { lost: first, cluster: dark });
+  const lost = seeing(undefined, undefined, { lostValue: first, cluster: dark });
   expect([seeing([first], [first]), lost, seeing([first], [moved])].map(assumesLocalClusterActive)).toEqual([
     true,
     true,
@@ -162,8 +162,8 @@ test.each<[string, object, unknown[]]>([
   ['a wrong parameter', { ...resolving('old'), ...wrong }, ['unconfirmed', undefined, undefined]],
   ['no parameter', { parameter: undefined }, ['nothing to publish', undefined, undefined]],
 ])('with %s: the outcome, whose outage counts, and whether a change of the record is paged', (_, more, planned) => {
-  const { outcome, checked, record } = planPass(pass(more));
-  expect([outcome, checked?.region, record?.isNews]).toEqual(planned);
+  const { outcome, checkedCluster, record } = planPass(pass(more));
+  expect([outcome, checkedCluster?.region, record?.isNews]).toEqual(planned);
 });
 
 test('the clients of a record that has just been changed are no longer stranded', () => {
@@ -180,8 +180,8 @@ test.each<[string[], object]>([
   [['Unconfirmed'], { removedSpare: 'b', confirmed: undefined }],
   [[], { removedSpare: 'b', confirmed: first }],
   [['Unconfirmed'], { unpublished: 'why' }],
-  [['RecordNotChanged'], { followed: { failure: new Error('why') } }],
-  [['Unconfirmed', 'StandbyAway'], { ...cut, followed: { replaced: 'why' } }],
+  [['RecordNotChanged'], { dnsSync: { failure: new Error('why') } }],
+  [['Unconfirmed', 'StandbyAway'], { ...cut, dnsSync: { takeoverEvidence: 'why' } }],
   [['PrimaryOutOfReach'], { availability: { ...served, isAuthRejected: true } }],
   [[], { ...cut, parameter: moved, availability: { ...served, isAuthRejected: true } }],
 ])('a pass finds %j', (reasons, more) => {
@@ -219,12 +219,12 @@ test.each([
   ['one that misses the check of that page', home, `${'f'.repeat(63)}xff`, `   A${' '.repeat(60)}A`],
   ['an outage that its own Region can page', away, 'xxxxx', ''],
   ['an unresponsive Region', away, 'sssss.', '   A O'],
-])('%s, seen from %s', (_, here, minutes, pages) => {
+])('%s, seen from %s', (_, localRegion, minutes, pages) => {
   let outage: Outage | undefined;
   const paged = [...minutes].map((letter, minute) => {
     const availability = { ...served, ...checks[letter as keyof typeof checks] };
     const at = now.getTime() + minute * minuteMs;
-    const { to, page } = planOutage(outage, { here, published: home, availability, now: at });
+    const { to, page } = planOutage(outage, { localRegion, published: home, availability, now: at });
     outage = page ? recordOutagePage(to, { ...page, now: at }) : to;
     return page ? { over: 'O', began: page.opensNewIncident ? 'W' : 'A' }[page.topic] : ' ';
   });
@@ -238,7 +238,7 @@ test('an outage shortly after a cutover has its own start time', () => {
     told: [{ topic: 'follows', at: ago(minuteMs) }],
     revision: 3,
   };
-  const check = { here: home, published: away, availability: { ...served, ...checks.s }, now: now.getTime() };
+  const check = { localRegion: home, published: away, availability: { ...served, ...checks.s }, now: now.getTime() };
   expect(planOutage(move, check).to).toEqual({ since: ago(0), downSince: ago(0), told: [], revision: 4 });
 });
 
@@ -251,14 +251,14 @@ test.each([
 
 const foreign = { ...first, primary: 'cache.stranger.example' };
 const real = { ...first, primary: 'master.catalog-use1.abc123.use1.cache.amazonaws.com', reader: undefined };
-const unchecked = (own: object) => seeing([{ ...real, ...own }, 'unknown'], [real], { noted: answered(real) });
+const unchecked = (own: object) => seeing([{ ...real, ...own }, 'unknown'], [real], { recorded: answered(real) });
 
 test.each<[string, boolean, CompletedCachePass]>([
   ['a refuted host', true, seeing([foreign, 'refuted'], [first])],
   [
     'a refuted host before anything was recorded',
     true,
-    seeing([foreign, 'refuted'], [first], { noted: answered(undefined) }),
+    seeing([foreign, 'refuted'], [first], { recorded: answered(undefined) }),
   ],
   ['a refuted host in the other Region', false, seeing([first], [foreign, 'refuted'])],
   ['a host that cannot be checked, as after a manual restore', false, unchecked({ primary: `b-${real.primary}` })],
@@ -267,7 +267,7 @@ test.each<[string, boolean, CompletedCachePass]>([
   ['such a host, if the confirmed one has no known form either', false, seeing([foreign, 'unknown'], [first])],
   ['confirmed endpoints that have changed since', false, seeing([first, 'refuted'], [first])],
 ])('%s is an edit of this Region: %s', (_, isEdit, pass) => {
-  expect(findParameterEdits({ ...pass, copies: { differ: false } }).endpoint !== undefined).toBe(isEdit);
+  expect(findParameterEdits({ ...pass, copies: { isOutOfSync: false } }).endpoint !== undefined).toBe(isEdit);
 });
 
 test.each([
@@ -294,7 +294,13 @@ test.each([
     revision: 1,
   };
   const availability = { state: 'unknown', detail: 'd', isRegionUnresponsive: true, isAuthRejected: false } as const;
-  const check = { here: away, published: home, availability, beganAt: now.getTime() - 20_000, now: now.getTime() };
+  const check = {
+    localRegion: away,
+    published: home,
+    availability,
+    startedAt: now.getTime() - 20_000,
+    now: now.getTime(),
+  };
   expect(planOutage(over, check).to?.downSince).toBe(downSince);
 });
 

@@ -14,8 +14,8 @@ import { assessmentOf } from '../../support/evidence.ts';
 import { instant, now, west } from '../../support/sessions.ts';
 
 const datastore = 'sessions';
-const asked = proposePromotion(datastore, assessmentOf());
-const request = buildApprovalRequest(asked, { owner: 'me', now: new Date(now), seconds: 900 });
+const requestedTerms = proposePromotion(datastore, assessmentOf());
+const request = buildApprovalRequest(requestedTerms, { owner: 'me', now: new Date(now), seconds: 900 });
 const claim = { owner: 'me', since: instant(now), yielding: true };
 const named = (changed: Partial<ApprovalRequest>, rest: Partial<Incident> = {}): ApprovalRequest =>
   requireOpenRequest(
@@ -43,7 +43,7 @@ test.each<[string, Partial<ApprovalRequest>, Partial<Incident>, string]>([
   ['a run is in progress', {}, { claim: { ...claim, yielding: false } }, 'can no longer be answered'],
   [
     'a separation has lost its lock',
-    { asked: { ...asked, action: 'separate' } },
+    { asked: { ...requestedTerms, action: 'separate' } },
     waitingRun,
     'can no longer be answered',
   ],
@@ -52,16 +52,18 @@ test.each<[string, Partial<ApprovalRequest>, Partial<Incident>, string]>([
 });
 
 test('the operator who started a run can decline it, but only someone else can approve it', () => {
-  const question = { run: { trigger: 'manual', requestedBy: 'ada' }, asked } as const;
+  const question = { run: { trigger: 'manual', requestedBy: 'ada' }, requestedTerms } as const;
   const answers = [{ by: 'ADA' }, { by: 'ada', decline: true }, { by: 'bob' }];
   expect(answers.map((answer) => checkSecondApprover(question, answer) === undefined)).toEqual([false, true, true]);
 });
 
 test('a placeholder is recorded neither as a reason nor as a name', () => {
   const [by, reason] = ['ada', 'YOUR REASON'];
-  expect(toTaskResponse(asked, { by, reason })).toEqual({ output: JSON.stringify({ approvedBy: by, ...asked }) });
-  expect(toTaskResponse(asked, { by, reason, decline: true })).toMatchObject({ cause: 'ada' });
-  expect(toTaskResponse(asked, { by, reason: 'it is back', decline: true })).toMatchObject({
+  expect(toTaskResponse(requestedTerms, { by, reason })).toEqual({
+    output: JSON.stringify({ approvedBy: by, ...requestedTerms }),
+  });
+  expect(toTaskResponse(requestedTerms, { by, reason, decline: true })).toMatchObject({ cause: 'ada' });
+  expect(toTaskResponse(requestedTerms, { by, reason: 'it is back', decline: true })).toMatchObject({
     cause: 'ada: it is back',
   });
   expect(parseRequest(FailoverRequest, { datastore, reason, requestedBy: 'Your name ' })).toEqual(

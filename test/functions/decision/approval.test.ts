@@ -153,7 +153,7 @@ test.each<[action: string, why: string, facts: Declined]>([
   'after an operator declined, the decision is %s: %s',
   (expected, _, { action = 'ask', at = now, trigger = 'automatic', ...facts }) => {
     const declined = request({ declinedAt: instant(now), ...facts.noted });
-    const before = { request: declined, asks: { ...asked, ...facts.asks }, trigger, seconds: 900, now: new Date(at) };
+    const before = { request: declined, terms: { ...asked, ...facts.asks }, trigger, seconds: 900, now: new Date(at) };
     expect(applyRecentDecline({ action, reason: 'r', objections: [], waived: [] }, before).action).toBe(expected);
   },
 );
@@ -201,7 +201,14 @@ test.each([
   ['hold', 901],
   ['ask', 899],
 ])('after a request from 900 s ago was declined, a run will %s in an outage of %i s', (action, seconds) => {
-  const before = { request: request({ declinedAt: instant(ago(899)) }), asks: asked, seconds: 900, now: new Date(now) };
+  const before = {
+    request: request({ declinedAt: instant(ago(899)) }),
+    terms: asked,
+    seconds: 900,
+    now: new Date(now),
+  };
   const decision: Decision = { action: 'ask', reason: 'r', objections: [], waived: [] };
-  expect(applyRecentDecline(decision, { ...before, trigger: 'automatic', badSince: ago(seconds) }).action).toBe(action);
+  expect(applyRecentDecline(decision, { ...before, trigger: 'automatic', failingSince: ago(seconds) }).action).toBe(
+    action,
+  );
 });

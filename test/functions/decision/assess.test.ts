@@ -27,7 +27,7 @@ const views = (own: GroupView, other?: GroupView) => ({
 });
 const witness = (status: string) => ({ witness: new Map([[east, answered(witnessAnswer({ api: 'alive', status }))]]) });
 const memberOf = (region: string) => ({ region, replicationGroupId: region, role: 'SECONDARY', status: 'associated' });
-const written = { touch: answered(touchAnswer({ remote: { reach: 'alive', wrote: true } })) };
+const written = { touchResult: answered(touchAnswer({ remote: { reach: 'alive', wrote: true } })) };
 
 test.each<[promoted: boolean, without: string, parts: Partial<Observation>]>([
   [true, 'nothing', {}],
@@ -35,7 +35,7 @@ test.each<[promoted: boolean, without: string, parts: Partial<Observation>]>([
   [true, 'the client alarm', { clientAlarms: [] }],
   [false, 'the local view', { groups: new Map([[west, failed('unknown')]]) }],
   [false, 'the local cluster', { member: failed('unknown') }],
-  [false, 'TouchCache', { touch: failed('unknown') }],
+  [false, 'TouchCache', { touchResult: failed('unknown') }],
   [false, 'the Probe memory', { probe: undefined }],
   [false, 'the automation switch', { automation: 'unreadable' }],
 ])('a promotion follows the loss of the primary Region: %s, with %s missing', (promoted, _, parts) => {
@@ -44,7 +44,7 @@ test.each<[promoted: boolean, without: string, parts: Partial<Observation>]>([
 
 /** A test write that was delegated to us-east-1, because there is no network path to it. */
 const delegatedWrite = (write: Pick<TestWrite, 'reach' | 'wrote'>) => ({
-  touch: answered(touchAnswer({ remote: { ...write, delegatedTo: east } })),
+  touchResult: answered(touchAnswer({ remote: { ...write, delegatedTo: east } })),
   datastore: { ...sessions, network: {} },
 });
 
@@ -80,7 +80,7 @@ test('the evidence shows how long the lagging shard did not accept writes', () =
 
 test('a full sync from the primary blocks a promotion, even though no heartbeat or offset advances', () => {
   const local = { reach: 'alive' as const, shards: [shardLook({ copying: true })] };
-  const evidence = assessWith({ touch: answered(touchAnswer({ local })) });
+  const evidence = assessWith({ touchResult: answered(touchAnswer({ local })) });
   expect(evidence.badSince).toBe(assessWith().badSince);
   const against = (trigger: 'automatic' | 'planned') =>
     findGuardViolations({ ...evidence, trigger }, sessions.policy, now).map(({ guard }) => guard);
@@ -107,7 +107,7 @@ test('a Region that left the Global Datastore is not waited for', () => {
 
 test('sources that could not be read add nothing to the evidence', () => {
   const none = { groups: new Map(), witness: new Map(), published: new Map(), probe: undefined, clientAlarms: [] };
-  const unread = { member: failed('unknown'), touch: failed('unknown'), recordEpoch: failed('unknown') };
+  const unread = { member: failed('unknown'), touchResult: failed('unknown'), recordEpoch: failed('unknown') };
   const evidence = assessWith({ ...none, ...unread, incident: { datastore: 'sessions' }, automation: 'unreadable' });
   const { dataArriving, confirmations, roles, ...rest } = evidence;
   expect([dataArriving, ...confirmations].map(({ verdict }) => verdict)).toEqual(Array(4).fill('unknown'));
@@ -173,13 +173,9 @@ test.each<[member: string, why: string, parts: Partial<Observation>]>([
 const called = (parts: Parameters<typeof intent>[1] = {}) => noted(intent(2, { calledAt: instant(ago(10)), ...parts }));
 test.each<[action: string, what: string, parts: Partial<Observation>]>([
   ['hold', 'our promotion is in progress', called()],
-  [
-    'hold',
-    'the change was first seen after our call',
-    { ...called(), memory: { ...memory(1), changingSince: ago(5) } },
-  ],
+  ['hold', 'the change was first seen after our call', { ...called(), state: { ...memory(1), changingSince: ago(5) } }],
   ['ask', 'no run requested a promotion', {}],
-  ['ask', 'the change is older than our call', { ...called(), memory: { ...memory(1), changingSince: ago(20) } }],
+  ['ask', 'the change is older than our call', { ...called(), state: { ...memory(1), changingSince: ago(20) } }],
   ['ask', 'our call was throttled', called({ refusedAt: instant(now) })],
   ['ask', 'our promotion has worked', called({ verifiedAt: instant(now) })],
   ['ask', 'Reconcile has published our promotion', called({ publishedAt: instant(now) })],
@@ -202,7 +198,7 @@ test.each<[action: string, what: string, parts: Partial<Observation>]>([
 });
 
 const nodes = (...roles: ('master' | 'slave')[]) => ({
-  touch: answered(touchAnswer({ local: { reach: 'alive', shards: roles.map((role) => shardLook({ role })) } })),
+  touchResult: answered(touchAnswer({ local: { reach: 'alive', shards: roles.map((role) => shardLook({ role })) } })),
 });
 const overdue = (parts: Parameters<typeof intent>[1] = {}) => called({ calledAt: instant(ago(4000)), ...parts });
 const separating = { separateCalledAt: instant(ago(60)) };
@@ -213,7 +209,7 @@ test.each<[action: string, what: string, parts: Partial<Observation>]>([
   [
     'hold',
     'the cache is promoted, and the change is older than our call',
-    { ...overdue(), ...nodes('master'), memory: { ...memory(1), changingSince: ago(5000) } },
+    { ...overdue(), ...nodes('master'), state: { ...memory(1), changingSince: ago(5000) } },
   ],
   ['hold', 'a separation may have been called', overdue(separating)],
   ['ask', 'that separation was rejected', overdue({ ...separating, separateRefusedAt: instant(now) })],

@@ -16,8 +16,8 @@ const inGroup = (parts: Partial<GroupView['members'][number]>) => {
 };
 const holding = (...looks: Partial<ShardReading>[]) => {
   const seen = looks.map((parts, at) => shardLook({ shard: `${at}`, ...parts }));
-  const touch = answered(touchAnswer({ local: { reach: 'alive', shards: seen } }));
-  return { ...own({ shards: shards(...looks.map(() => 'available')) }), touch };
+  const touchResult = answered(touchAnswer({ local: { reach: 'alive', shards: seen } }));
+  return { ...own({ shards: shards(...looks.map(() => 'available')) }), touchResult };
 };
 
 test('an associated SECONDARY that has all its shards and some keys is eligible for promotion', () => {
@@ -28,7 +28,7 @@ test.each<[fault: string | undefined, what: string, parts: Partial<Observation>]
   [
     'is not responding',
     'its cache is down',
-    { touch: answered(touchAnswer({ local: { reach: 'unreachable', shards: [] } })) },
+    { touchResult: answered(touchAnswer({ local: { reach: 'unreachable', shards: [] } })) },
   ],
   ['PRIMARY', 'it is PRIMARY', inGroup({ role: 'PRIMARY' })],
   ['disassociating', 'its membership is ending', inGroup({ status: 'disassociating' })],
@@ -44,8 +44,8 @@ test.each<[fault: string | undefined, what: string, parts: Partial<Observation>]
   ['deleting', 'a shard is being deleted', own({ shards: shards('deleting') })],
   [undefined, 'a shard is modifying, and accepts writes anyway', own({ shards: shards('modifying') })],
   [undefined, 'a snapshot of a shard is made', own({ shards: shards('snapshotting') })],
-  ['could not be read', 'TouchCache fails', { touch: failed('unknown') }],
-  ['could not be read', 'its cache has no address', { touch: answered(touchAnswer({ local: undefined })) }],
+  ['could not be read', 'TouchCache fails', { touchResult: failed('unknown') }],
+  ['could not be read', 'its cache has no address', { touchResult: answered(touchAnswer({ local: undefined })) }],
   ['1 of 2', 'a shard is not responding', own({ shards: shards('available', 'available') })],
   ['loading', 'a shard is loading', holding({ refusal: 'LOADING' })],
   ['no client keys', "it is empty but for the heartbeats and ElastiCache's key", holding({ keys: 1 }, { keys: 2 })],
@@ -74,12 +74,12 @@ test.each([
 ])('a target is empty: %s, with %i keys, if the ElastiCache timestamp is absent: %s', (isEmpty, keys, isAbsent) => {
   const shards = [shardLook({ keys, ...(isAbsent && { lacksTimestamp: true }) })];
   const { faultCodes } = assessCandidate(
-    primaryLost({ touch: answered(touchAnswer({ local: { reach: 'alive', shards } })) }),
+    primaryLost({ touchResult: answered(touchAnswer({ local: { reach: 'alive', shards } })) }),
   );
   expect(faultCodes).toEqual(isEmpty ? ['NoKeys'] : undefined);
 });
 
 test("the target includes the time at which Reconcile last got a response from the primary Region's API", () => {
   const remembered = { ...memory(1), primaryApiSeenAt: ago(5) };
-  expect(assessCandidate(primaryLost({ memory: remembered })).primaryApiSeenAt).toBe(ago(5));
+  expect(assessCandidate(primaryLost({ state: remembered })).primaryApiSeenAt).toBe(ago(5));
 });

@@ -9,7 +9,7 @@ import { answered, failed, primaryLost, probeMemory, touchAnswer, witnessAnswer 
 import { ago, east, groupView, metricAlarm, outside, sessions, west } from '../../support/sessions.ts';
 
 const day = 24 * 3600;
-const touched = (parts: Partial<TouchResponse>) => ({ touch: answered(touchAnswer(parts)) });
+const touched = (parts: Partial<TouchResponse>) => ({ touchResult: answered(touchAnswer(parts)) });
 const remote = (parts: Partial<NonNullable<TouchResponse['remote']>>) =>
   touched({ remote: { reach: 'alive', wrote: false, ...parts } });
 const delegated = (parts: Parameters<typeof remote>[0]) => remote({ ...parts, delegatedTo: east });
@@ -51,7 +51,7 @@ test.each<[verdict: string, why: string, parts: Partial<Observation>, more?: obj
   ['unknown', 'it never did', { ...delegated(silent), ...reached(2 * day) }, { isDelegated: true }],
   ['unknown', 'the Region of the primary is not responding', delegated({ reach: 'unknown' }), { isDelegated: true }],
   ['unknown', 'this Region has no network', { datastore: { ...sessions, network: {} } }],
-  ['unknown', 'TouchCache fails', { touch: failed('dark') }],
+  ['unknown', 'TouchCache fails', { touchResult: failed('dark') }],
   ['unknown', 'Probe remembers nothing', { probe: undefined }],
   ['unknown', 'the primary was never reached', { probe: probeMemory({ primaryReachedAt: undefined }) }],
   ['down', 'it was reached within a day', reached(day)],

@@ -58,7 +58,7 @@ test.each<[bound: number | undefined, why: string, probe: Partial<ProbeMemory> |
     [1_800_800, 'one of the shards stopped half an hour before', beaten([60, 1860], 60)],
     [800, 'that shard did not accept a test write in that time', withDeadShard(60)],
     [605_800, 'it accepted none, but the other shard served clients without replication', withDeadShard(660)],
-    [600_800, 'the primary accepts a write by now', beaten([600], 600), { touch: written }],
+    [600_800, 'the primary accepts a write by now', beaten([600], 600), { touchResult: written }],
     [800, 'the primary was never reached from here', beaten([60])],
     [130_800, 'no check ran for two minutes, and then it was gone', { ...beaten([130]), badSince: ago(0) }],
     [
@@ -120,9 +120,9 @@ test.each<[point: number | undefined, why: string, written: readonly (number | u
   );
   const known = Array.from({ length: count }, (_, index) => ({ id: `${index}`, status: 'available' }));
   const member = answered({ ...memberView(west, 'SECONDARY'), shards: known });
-  const touch = answered(touchAnswer({ local: { reach: 'alive', shards } }));
-  expect(getRecoveryPoint(primaryLost({ member, touch }))).toBe(point);
-  expect(getRecoveryPoint(primaryLost({ member: failed('dark'), touch }))).toBeUndefined();
+  const touchResult = answered(touchAnswer({ local: { reach: 'alive', shards } }));
+  expect(getRecoveryPoint(primaryLost({ member, touchResult }))).toBe(point);
+  expect(getRecoveryPoint(primaryLost({ member: failed('dark'), touchResult }))).toBeUndefined();
 });
 
 const odd = points([10, true], [20, false], [490, true], [500, false]);
@@ -192,8 +192,8 @@ test.each<
   [500_800, false, 'this network reached it for longer', named(until(300)), { reachedAgo: 100 }],
 ])(
   'if replication broke first, %d ms may be lost, and the loss still grows: %s, because %s',
-  (boundMs, grows, _, alarm, facts = {}) => {
-    expect(lossBy(alarm, facts)).toEqual({ boundMs, grows });
+  (boundMs, isGrowing, _, alarm, facts = {}) => {
+    expect(lossBy(alarm, facts)).toEqual({ boundMs, isGrowing });
   },
 );
 
@@ -232,7 +232,7 @@ test.each<
 
 test('no period counts as free of writes while a shard has no heartbeat', () => {
   const local = { reach: 'alive' as const, shards: [shardLook({ heartbeat: undefined })] };
-  expect(getUnwritableMs(primaryLost({ touch: answered(touchAnswer({ local })) }))).toBe(0);
+  expect(getUnwritableMs(primaryLost({ touchResult: answered(touchAnswer({ local })) }))).toBe(0);
 });
 
 test.each([

@@ -10,9 +10,9 @@ import { ago, east, now } from '../../support/sessions.ts';
 const memory = { shard: '0', heartbeatCount: 7, stream: 'a', position: 100 };
 /** Returns the `Probe` memory after a check at `now`. Checks run every 10 s. */
 const look = (
-  answer: TouchResponse | undefined,
+  response: TouchResponse | undefined,
   { before = probeMemory(), role = 'SECONDARY' }: { before?: ProbeMemory; role?: ProbeMemory['role'] } = {},
-) => applyCheckResult(before, { datastore: 'sessions', role, answer, at: now, intervalMs: 10_000 });
+) => applyCheckResult(before, { datastore: 'sessions', role, response, at: now, intervalMs: 10_000 });
 const shards = (...all: Parameters<typeof shardLook>[0][]): TouchResponse =>
   touchAnswer({ local: { reach: 'alive', shards: all.map((parts) => shardLook(parts)) } });
 const beat = (ageMs: number, shard = '0') => ({ shard, heartbeat: { writtenAt: now - ageMs, count: 8 } });
@@ -25,8 +25,8 @@ test('the first check remembers values, but no movement', () => {
   const first = { datastore: 'sessions', role: 'SECONDARY', at: now, intervalMs: 10_000 } as const;
   const remembered = { datastore: 'sessions', lookedAt: now, role: 'SECONDARY' };
   const shards = [{ ...memory, heartbeatStream: 'a', keys: 3, readAt: now }];
-  expect(applyCheckResult(undefined, { ...first, answer: bad })).toStrictEqual({ ...remembered, shards });
-  expect(applyCheckResult(undefined, { ...first, answer: undefined })).toStrictEqual({ ...remembered, shards: [] });
+  expect(applyCheckResult(undefined, { ...first, response: bad })).toStrictEqual({ ...remembered, shards });
+  expect(applyCheckResult(undefined, { ...first, response: undefined })).toStrictEqual({ ...remembered, shards: [] });
 });
 
 const stopped = { badSince: ago(50), stoppedSince: ago(300) };
@@ -166,11 +166,11 @@ const afterLoss = (intervalMs: number, looks: readonly Seen[], lastLagMs = 0): P
   looks.reduce<ProbeMemory | undefined>((before, { readAt, endedAt }) => {
     const arrivals = [0, 1, 2, 3, 4].map((index) => index * intervalMs + 1 + (index === 4 ? lastLagMs : 0));
     const count = arrivals.findLastIndex((arrivedAt) => arrivedAt <= readAt);
-    const answer = shards({ heartbeat: { writtenAt: now + (count < 0 ? 0 : count * intervalMs + 1), count } });
+    const response = shards({ heartbeat: { writtenAt: now + (count < 0 ? 0 : count * intervalMs + 1), count } });
     return applyCheckResult(before, {
       datastore: 'sessions',
       role: 'SECONDARY',
-      answer,
+      response,
       at: now + endedAt,
       intervalMs,
     });

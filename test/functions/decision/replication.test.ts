@@ -16,7 +16,7 @@ const day = 24 * 3600;
 const [remembered] = probeMemory().shards;
 const memory = (parts: Partial<ShardState> = {}): ShardState => ({ shard: '0', ...remembered, ...parts });
 const local = (...shards: Partial<ShardReading>[]) => ({
-  touch: answered(touchAnswer({ local: { reach: 'alive', shards: shards.map((parts) => shardLook(parts)) } })),
+  touchResult: answered(touchAnswer({ local: { reach: 'alive', shards: shards.map((parts) => shardLook(parts)) } })),
 });
 /**
  * Builds one shard's current reading and its state in the `Probe` memory. Nothing has advanced for 60 s, and the limit
@@ -58,7 +58,7 @@ test.each<[verdict: string, why: string, parts: Partial<Observation>]>([
   ['unknown', 'nothing ever moved', shard({}, { heartbeatMovedAt: undefined, offsetMovedAt: undefined })],
   ['unknown', 'the shard is new', shard({ shard: '7' })],
   ['unknown', 'Probe has not run a check yet', { probe: undefined }],
-  ['unknown', 'TouchCache fails', { touch: failed('unknown') }],
+  ['unknown', 'TouchCache fails', { touchResult: failed('unknown') }],
   ['unknown', 'no shard responds', local()],
   ['stopped', 'it moved within a day', moved(day, { badSince: undefined })],
   ['unknown', 'it moved more than a day ago', moved(day + 0.001, { badSince: undefined })],

@@ -123,7 +123,7 @@ export const play = ({ profile, shards, hasNetworkPath, goneAt, spells }: Story)
       probe = applyCheckResult(probe, {
         datastore: 'sessions',
         role,
-        answer: checked,
+        response: checked,
         at,
         intervalMs: interval * 1000,
       });
@@ -144,8 +144,8 @@ export const play = ({ profile, shards, hasNetworkPath, goneAt, spells }: Story)
         [east, lives ? group : failed('dark')],
       ]),
       witness: new Map([[east, answered(witnessAnswer({ api: lives ? 'alive' : 'dark' }))]]),
-      touch: answer ? answered(answer) : failed('unknown'),
-      memory: { sawItselfSecondary: true, primaryApiSeenAt },
+      touchResult: answer ? answered(answer) : failed('unknown'),
+      state: { sawItselfSecondary: true, primaryApiSeenAt },
     });
     const evidence = assessEvidence(observation, { trigger: 'automatic', override: [] });
     if (isPass) primaryApiSeenAt = trackPrimaryApiResponse(evidence, primaryApiSeenAt);

@@ -8,7 +8,7 @@ import { east, endpointOf, groupView, memberView, sessions, west } from '../../s
 
 const calls = ['elasticache:Failover', 'elasticache:Disassociate', 'ssm:', 'route53:'] as const;
 type Call = (typeof calls)[number];
-const atRoute53: PlannedDns = answered({ target: endpointOf(east), obstacle: undefined });
+const atRoute53: PlannedDns = answered({ target: endpointOf(east), blocker: undefined });
 const planned = (call: Call, parts: Partial<Observation> = {}, dns = atRoute53) =>
   planCalls(primaryLost(parts), dns).filter((each) => each.call.startsWith(call));
 const separable = { datastore: { ...sessions, policy: { ...sessions.policy, separation: 'approve' as const } } };
@@ -44,8 +44,11 @@ test.each([
   [{ epoch: { counter: 40, region: west } }, '40 us-west-2', '40 us-west-2'],
   [{}, 'no epoch', '2 us-west-2, unless another Region lacks announcePrimary'],
 ])('the key that identifies the primary is planned as it would be written: %j', (announcement, before, after) => {
-  const touch = answered({ seenAt: 0, local: { reach: 'alive' as const, shards: [shardLook({ announcement })] } });
-  const plan = planCalls(primaryLost({ touch }), atRoute53);
+  const touchResult = answered({
+    seenAt: 0,
+    local: { reach: 'alive' as const, shards: [shardLook({ announcement })] },
+  });
+  const plan = planCalls(primaryLost({ touchResult }), atRoute53);
   expect(plan).toContainEqual({ call: 'redis:SET failover:primary in us-west-2', before, after });
 });
 
@@ -68,7 +71,7 @@ test('a dry run reports anything that would keep clients on the old address', ()
   expect(planned('ssm:', { published: new Map([[west, encrypted]]) })).toMatchObject([
     { before: 'it is a SecureString', after: expect.stringMatching(/^nothing: delete the parameter/) },
   ]);
-  const weighted = answered({ target: 'one, two', obstacle: 'it is one of a routed set' });
+  const weighted = answered({ target: 'one, two', blocker: 'it is one of a routed set' });
   expect(planned('route53:', {}, weighted)).toMatchObject([
     { before: 'one, two', after: 'nothing: it is one of a routed set' },
   ]);
@@ -91,7 +94,7 @@ test.each<[fence: boolean, parts: Partial<Observation>]>([
 );
 
 test('a dry run shows a parameter and a DNS record that do not exist as absent', () => {
-  const nothing = answered({ target: undefined, obstacle: undefined });
+  const nothing = answered({ target: undefined, blocker: undefined });
   const plan = planCalls(primaryLost({ published: new Map([[west, answered(undefined)]]) }), nothing);
   expect(plan.slice(1).map(({ before }) => before)).toEqual(['absent', 'absent']);
 });

@@ -9,7 +9,7 @@ import { intent } from '../../support/standing.ts';
 /** Builds a `TouchCache` response that shows whether each shard accepted a write. */
 const wrote = (...all: (boolean | undefined)[]) => {
   const shards = all.map((it, at) => shardLook({ shard: `${at}`, ...(it !== undefined && { wrote: it }) }));
-  return { touch: answered(touchAnswer({ local: { reach: 'alive', shards } })) };
+  return { touchResult: answered(touchAnswer({ local: { reach: 'alive', shards } })) };
 };
 const member = memberView(west, 'PRIMARY');
 const twoShards = { ...member, shards: ['1', '2'].map((id) => ({ id, status: 'available' })) };
@@ -31,7 +31,7 @@ test.each<[state: string, what: string, parts: Partial<PromotionObservation>, mo
     'the API lags, and the promoted node is missing replicas',
     {
       ...lagging,
-      touch: answered(
+      touchResult: answered(
         touchAnswer({ local: { reach: 'alive', shards: [shardLook({ role: 'master', refusal: 'NOREPLICAS' })] } }),
       ),
     },
@@ -58,7 +58,7 @@ test.each<[state: string, what: string, parts: Partial<PromotionObservation>, mo
   ['pending', 'one of two shards rejects', { member: answered(twoShards), ...wrote(true, false) }],
   ['pending', 'one of two shards did not respond', { member: answered(twoShards), ...wrote(true) }],
   ['pending', 'no shard is known', { member: answered({ ...member, shards: [] }), ...wrote() }],
-  ['pending', 'TouchCache did not respond', { touch: failed('unknown') }],
+  ['pending', 'TouchCache did not respond', { touchResult: failed('unknown') }],
   ['elsewhere', 'another was promoted', { group: answered(changed(groupView(east), east, { region: outside })) }],
   [
     'elsewhere',

@@ -82,7 +82,7 @@ test.each<[string, Facts]>([
   ['the primary is lost and the promotion is stuck', {}],
   ['no epoch is readable', { evidence: { highestEpoch: undefined } }],
   ['the promotion was late, and the old primary Region responds', { observation: promotionAnswers }],
-  ['the primary was not touched', { observation: { touch: answered(touchAnswer({ remote: undefined })) } }],
+  ['the primary was not touched', { observation: { touchResult: answered(touchAnswer({ remote: undefined })) } }],
 ])('a separation is called if %s', (_, facts) => {
   expect(doubt(facts)).toBeUndefined();
 });
@@ -98,7 +98,7 @@ test.each<[what: string, told: string, facts: Facts]>([
     'no longer belongs to a Global Datastore',
     { observation: { member: answered(aloneView(west)) } },
   ],
-  ['the published primary accepts writes', 'accepts writes', { observation: { touch: writes } }],
+  ['the published primary accepts writes', 'accepts writes', { observation: { touchResult: writes } }],
   ['its own cluster is unreadable', 'cannot read', { observation: { member: failed('dark') } }],
   ['its group is unreadable', 'cannot read', { observation: { groups: new Map() } }],
   ['it is PRIMARY', 'is now PRIMARY', { evidence: { roles: { ...roles, here: 'PRIMARY' } } }],

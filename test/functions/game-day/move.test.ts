@@ -29,8 +29,8 @@ test.each<[isOver: boolean, guard: Guard, before: Partial<GameDayMove>, switchNo
   'a move is abandoned: %s, if %s blocks it after %j and the automation switch is %s',
   (isOver, guard, parts, automation) => {
     const held = { outcome: 'held' as const, objections: [{ guard, reason: 'any words' }], closedAt: instant(now) };
-    const before = { execution: 'arn', attempt: 1, isOver: false, ...parts };
-    expect(evaluateMove(held, { before, automation })).toMatchObject({ isOver, isMoved: false });
+    const previous = { execution: 'arn', attempt: 1, isOver: false, ...parts };
+    expect(evaluateMove(held, { previous, automation })).toMatchObject({ isOver, isMoved: false });
   },
 );
 
@@ -42,7 +42,8 @@ test('a run that cannot read the automation switch uses the wording that a 0.1.0
 test('a failback held by AlreadyPrimary is retried only while the other Region still publishes itself', () => {
   const objections = [{ guard: 'AlreadyPrimary' as const, reason: 'it is' }];
   const output = { outcome: 'held' as const, objections, closedAt: '2026-11-23T12:00:00.000Z' };
-  const before = { execution: 'a-run', attempt: 1, isOver: false };
-  const isOver = (isUnmoved: boolean) => evaluateMove(output, { before, automation: 'auto', isUnmoved }).isOver;
+  const previous = { execution: 'a-run', attempt: 1, isOver: false };
+  const isOver = (isStandbyStillPublished: boolean) =>
+    evaluateMove(output, { previous, automation: 'auto', isStandbyStillPublished }).isOver;
   expect([isOver(true), isOver(false)]).toEqual([false, true]);
 });

@@ -96,7 +96,7 @@ test.each<[SimulatedOutage, boolean, RegExp, boolean]>([
   (held, isServed, text, wakes) => {
     const { report, page, subject, body } = judged({ movedAway: { ...getOutageResult(held), isServed } });
     expect(`${subject}\n${body}`).toMatch(text);
-    expect([report.verdict, report.criteria, page.wakes]).toEqual(['failed', [], wakes]);
+    expect([report.verdict, report.criteria, page.opensIncident]).toEqual(['failed', [], wakes]);
   },
 );
 
@@ -114,7 +114,7 @@ test('the first page says how long writes will pause, how to abort, and who star
     messageOf(buildOutageStartPage({ ...day, ...more }, { gameDays, policy: { freeze: 180 } } as Datastore));
   const { body, pager } = first({ requestedBy: 'ada', reason: 'May' }, { outageLimit: 420 });
   expect(body).toMatch(/within 420 s.*more than 180 s.*Do not stop.*gdf pause sessions\n.*started by ada: May\./s);
-  expect(pager.opens).toBeUndefined();
+  expect(pager.toOpen).toBeUndefined();
   expect(first({}).body).toContain('The game day was started.');
 });
 

@@ -15,7 +15,7 @@ const member = (region: string): MemberFacts => ({
   group: answered(groupView(east)),
   published: answered(recordOf(east, 1)),
   effectiveAutomation: { automation: 'approve' },
-  obstacles: answered([{ reason: 'NotRedundant', detail: 'it only warns' }]),
+  blockers: answered([{ reason: 'NotRedundant', detail: 'it only warns' }]),
 });
 const atHome = (parts: Partial<MemberFacts>) => ({ members: [member(west), { ...member(east), ...parts }] });
 const noted = (parts: object) => ({ incident: { datastore: 'sessions', ...parts } });
@@ -40,8 +40,8 @@ test.each<[why: string, Partial<GameDayFacts>]>([
   ['the automation switch in us-east-1 is observe', atHome({ effectiveAutomation: { automation: 'observe' } })],
   ['the parameter in us-east-1 cannot be read', atHome({ published: failed('refused') })],
   ['the parameter in us-east-1 does not point', atHome({ published: answered(undefined) })],
-  ['Reconcile in us-east-1 is not responding', atHome({ obstacles: failed('dark') })],
-  ['RecordConflict: an alias', atHome({ obstacles: answered([{ reason: 'RecordConflict', detail: 'an alias' }]) })],
+  ['Reconcile in us-east-1 is not responding', atHome({ blockers: failed('dark') })],
+  ['RecordConflict: an alias', atHome({ blockers: answered([{ reason: 'RecordConflict', detail: 'an alias' }]) })],
   ['the clients of DNS could not follow', { dnsBlocker: 'the clients of DNS could not follow' }],
 ])('a game day does not begin if %s', (why, facts) => {
   expect(findGameDayBlocker({ ...ready, ...facts })).toContain(why);
@@ -50,7 +50,7 @@ test.each<[why: string, Partial<GameDayFacts>]>([
 const allowing = { ...sessions, gameDays: { home: east, soak: 0, criteria: { outage: 180 }, outageLimit: 300 } };
 const mayPause: SimulatedOutageFacts = {
   deployment: unnamedDeployment,
-  ...{ ...ready, away: west, datastore: allowing, automation: 'auto', hasPassedGameDay: true },
+  ...{ ...ready, standby: west, datastore: allowing, automation: 'auto', hasPassedGameDay: true },
   ...{ deployments: [answered('a/1'), answered('a/1')], promotedAt: undefined },
 };
 

@@ -9,7 +9,7 @@ import { ago, config, east, instant, now, west } from '../../support/sessions.ts
 
 const run = 'arn:aws:states:us-west-2:111122223333:execution:failover:a-run';
 const lossless = { outcome: 'lossless', rtoMs: 40_000, reason: 'all is here' } as const;
-const firstRun = { before: { execution: run, attempt: 1, isOver: false }, automation: 'auto' } as const;
+const firstRun = { previous: { execution: run, attempt: 1, isOver: false }, automation: 'auto' } as const;
 const moved = evaluateMove(lossless, firstRun);
 const degraded = evaluateMove({ ...lossless, degraded: ['the DNS record was not changed'] }, firstRun);
 const passed = {
@@ -145,7 +145,7 @@ test.each<[what: string, state: Partial<GameDayState>, primary: string, clients:
 ])('the page for a game day that %s says who can write, and what to do', (_, parts, primary, clients, todo) => {
   const state = { ...passed, ...parts };
   const page = buildGameDayPage({ report: reported(state, primary), state, region: west });
-  expect([composed(page, config).line, page.todo]).toEqual([
+  expect([composed(page, config).line, page.action]).toEqual([
     expect.stringMatching(clients),
     expect.stringMatching(todo),
   ]);
@@ -155,7 +155,7 @@ test('the game day page lists the steps that a move did not complete, and opens 
   const state = { ...passed, movedHome: degraded };
   expect(buildGameDayPage({ report: reported(state), state, region: west })).toMatchObject({
     facts: expect.arrayContaining(['During the move to us-east-1, the DNS record was not changed.']),
-    wakes: true,
+    opensIncident: true,
   });
 });
 
@@ -173,12 +173,19 @@ test.each<[verdict: string, what: string, state: Partial<GameDayState>, shown: s
 test.each([
   [false, moved],
   [true, degraded],
-])('after a move by someone else, a game day opens an incident only for its own faults: %s', (wakes, movedAway) => {
-  const movedHome = { ...moved, isMoved: false, end: 'PromotedByOthers', detail: 'somebody moved it' } as const;
-  const state = { ...passed, movedAway, movedHome };
-  const page = buildGameDayPage({ report: reported(state), state, region: west });
-  expect(page).toMatchObject({ headline: 'failed', wakes, facts: expect.arrayContaining(['Somebody moved it.']) });
-});
+])(
+  'after a move by someone else, a game day opens an incident only for its own faults: %s',
+  (opensIncident, movedAway) => {
+    const movedHome = { ...moved, isMoved: false, end: 'PromotedByOthers', detail: 'somebody moved it' } as const;
+    const state = { ...passed, movedAway, movedHome };
+    const page = buildGameDayPage({ report: reported(state), state, region: west });
+    expect(page).toMatchObject({
+      headline: 'failed',
+      opensIncident,
+      facts: expect.arrayContaining(['Somebody moved it.']),
+    });
+  },
+);
 
 const followed = { isOver: true, since: instant(ago(500)), followedMs: 200_000 };
 const stuck = { isOver: true, since: instant(ago(500)), detail: 'web is stuck' };

@@ -43,7 +43,10 @@ test.each<[end: string, before: FaultCode]>([
   const it = called();
   it.reality.primary = west;
   const shards = [shardLook({ keys: 0, heartbeat: undefined, wrote: true })];
-  const functions = { ...it.ports.functions, touch: async () => touchAnswer({ local: { reach: 'alive', shards } }) };
+  const functions = {
+    ...it.ports.functions,
+    touchCache: async () => touchAnswer({ local: { reach: 'alive', shards } }),
+  };
   const assessment = assessmentOf({ target: { faults: ['something about its keys'], faultCodes: [code] } });
   const checked = checkPromotion({ ...it.ports, functions }, it.settings)({ state: { run: aRun(), assessment } });
   expect(
@@ -88,7 +91,7 @@ test.each<[end: string, seconds: number, error: RunState['promotionError'], what
 test('a promotion counts as not accepting writes if TouchCache fails', async () => {
   const it = called(301);
   isPrimary(it);
-  fails('functions.touch')(it);
+  fails('functions.touchCache')(it);
   await expect(check(it)).rejects.toMatchObject({ name: 'PrimaryTakesNoWrites' });
 });
 

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from '@jest/globals';
-import { slotsOf } from '../../../bench/shards/one-server.ts';
+import { getSlots } from '../../../bench/shards/one-server.ts';
 import type { TouchResponse } from '../../../functions/contract/touch.ts';
 import { assessTestWrite } from '../../../functions/decision/confirmations.ts';
 import { fenceCacheStep } from '../../../functions/handlers/fence-cache.ts';
@@ -22,7 +22,7 @@ const never = () => new Promise<never>(() => {});
 const slowFunction = ({ shards, costMs }: { shards: number; costMs: number }) => {
   const seen = { now: 0, getBusyMs: 0, open: 0, mostOpen: 0 };
   const network: CacheNetwork = {
-    reach: never,
+    checkTcp: never,
     cname: never,
     txt: never,
     thread: { getBusyMs: () => seen.getBusyMs, flush: () => setImmediate() },
@@ -33,7 +33,7 @@ const slowFunction = ({ shards, costMs }: { shards: number; costMs: number }) =>
       seen.mostOpen = Math.max(seen.mostOpen, ++seen.open);
       const keys = new Map<unknown, unknown>();
       const answers: Record<string, (key?: unknown, value?: unknown) => unknown> = {
-        CLUSTER: () => Array.from({ length: shards }, (_, index) => [...slotsOf(index, shards), [`n${index}`, 6379]]),
+        CLUSTER: () => Array.from({ length: shards }, (_, index) => [...getSlots(index, shards), [`n${index}`, 6379]]),
         INFO: () => 'role:master',
         SET: (key, value) => keys.set(key, value),
         GET: (key) => keys.get(key),
@@ -77,7 +77,7 @@ test('a function that is too slow keeps the shards that answered, names the reme
   expect(answer).toMatchObject({ local: tooSlow, remote: { ...tooSlow, wrote: false } });
   expect(written(answer)).toBeGreaterThan(50);
 
-  const seen = primaryLost({ touch: answered(answer) });
+  const seen = primaryLost({ touchResult: answered(answer) });
   const ownReach = assessTestWrite(seen);
   expect([ownReach.verdict, ownReach.code]).toEqual(['up', undefined]);
   expect(findUntestedReason(seen)).toContain('functionMemory');

@@ -107,7 +107,7 @@ test('a manual run waits for the first assessment of an automatic run, which may
   expect(await open(it, byOperator)).toMatchObject({ claim: 'refused' });
 
   const late = stage();
-  late.hooks.before('journal.claim', () => claimedBy(automatic, { since: instant(now) })(late));
+  late.hooks.before('journal.acquireLock', () => claimedBy(automatic, { since: instant(now) })(late));
   await expect(open(late, byOperator)).rejects.toMatchObject({ name: 'ReconcileAtWork' });
 });
 
@@ -145,7 +145,7 @@ test('if two runs start concurrently, one gets the claim and the other reports i
 test('a run that stops waiting keeps its claim, even if another run has just read it as yielding', async () => {
   const it = stage();
   claimedBy(other, { yielding: true })(it);
-  it.hooks.before('journal.claim', () => claimedBy(other)(it));
+  it.hooks.before('journal.acquireLock', () => claimedBy(other)(it));
   expect(await open(it, byOperator)).toMatchObject({ claim: 'refused' });
 });
 
@@ -157,6 +157,6 @@ test('while Reconcile has the claim, OpenIncident fails as ReconcileAtWork, whic
   expect(await open(it, byOperator)).toMatchObject({ claim: 'held' });
 
   const late = stage();
-  late.hooks.before('journal.claim', () => claimedBy('reconcile/1')(late));
+  late.hooks.before('journal.acquireLock', () => claimedBy('reconcile/1')(late));
   await expect(open(late, byAlarm)).rejects.toMatchObject({ name: 'ReconcileAtWork' });
 });

@@ -56,7 +56,7 @@ test.each<[what: string, published: object, remembered: object, happen: Change]>
     },
   ],
   ['with no memory of the primary', { ProbeRan: 1 }, {}, ({ ports }) => ports.journal.probes.clear()],
-  ['without a response from TouchCache', {}, {}, fails('functions.touch')],
+  ['without a response from TouchCache', {}, {}, fails('functions.touchCache')],
   ['without its own role', {}, {}, ({ reality }) => reality.dark.add(west)],
   ['as a PRIMARY that does not accept the heartbeat', {}, {}, really({ primary: west, promotion: 'refuses-writes' })],
 ])('a check %s publishes %j', async (_, published, remembered, happen) => {
@@ -93,7 +93,7 @@ test.each<[counts: boolean, what: string, fewerWakes: boolean, happen: Change]>(
 ])('a blind check counts as ProbeRan: %s, if %s', async (counts, _, fewerWakes, happen) => {
   const it = stage({ config: { ...config, fewerWakes } });
   await happen(it);
-  fails('functions.touch')(it);
+  fails('functions.touchCache')(it);
   await look(it);
   expect('ProbeRan' in values(it)).toBe(counts);
 });
@@ -142,7 +142,7 @@ test.each([
   const it = stage();
   lately(it);
   const starts: number[] = [];
-  it.hooks.before('functions.touch', () => {
+  it.hooks.before('functions.touchCache', () => {
     starts.push(it.reality.now);
     really({ now: it.reality.now + tookSeconds * 1000 })(it);
   });
@@ -159,11 +159,11 @@ test('only the Region of the primary writes the heartbeat', async () => {
     really({ primary })(it);
     const beats: unknown[] = [];
     const { functions } = it.ports;
-    const touch: typeof functions.touch = (name, request) => {
+    const touchCache: typeof functions.touchCache = (name, request) => {
       beats.push(request.local?.beat);
-      return functions.touch(name, request);
+      return functions.touchCache(name, request);
     };
-    await look({ ...it, ports: { ...it.ports, functions: { ...functions, touch } } });
+    await look({ ...it, ports: { ...it.ports, functions: { ...functions, touchCache } } });
     expect([...new Set(beats)]).toEqual([beat]);
   }
 });
@@ -176,14 +176,14 @@ test.each([
   const { functions, topology } = it.ports;
   const beaten: string[] = [];
   const dark = async () => ({ outcome: 'dark', detail: 'no answer' }) as const;
-  const touch: typeof functions.touch = (name, request) => {
+  const touchCache: typeof functions.touchCache = (name, request) => {
     if (request.local?.beat) beaten.push(request.local.target.host);
-    return functions.touch(name, request);
+    return functions.touchCache(name, request);
   };
   publishedAs(recordOf(published, 2))(it);
   const ports = {
     ...it.ports,
-    functions: { ...functions, touch },
+    functions: { ...functions, touchCache },
     topology: { ...topology, readGroup: dark, readMember: dark },
   };
   await look({ ...it, ports });
@@ -193,7 +193,7 @@ test.each([
 
 test('Probe runs as many checks per minute as the profile specifies, at fixed times', async () => {
   const it = stage();
-  it.hooks.before('functions.touch', () => really({ now: it.reality.now + 3000 })(it));
+  it.hooks.before('functions.touchCache', () => really({ now: it.reality.now + 3000 })(it));
   expect(await look(it, {})).toEqual({ looked: 6 });
   expect(it.reality.now).toBe(now + 53_000);
   expect(it.metrics[0]).toMatchObject({ dimensions: { Datastore: 'sessions' }, highResolution: true });

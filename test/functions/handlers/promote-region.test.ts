@@ -143,7 +143,7 @@ test.each<[error: string, what: string, happen: Change]>([
   [
     'PlanChanged',
     'one of its readings took more than 20 s',
-    (it) => it.hooks.before('functions.touch', () => later(20_001)(it)),
+    (it) => it.hooks.before('functions.touchCache', () => later(20_001)(it)),
   ],
   ['ServiceUnavailable', 'the journal does not accept writes', fails('journal.accept')],
 ])('PromoteRegion stops with %s, and neither notes nor calls anything, if %s', async (name, _, happen) => {
@@ -344,8 +344,8 @@ describe('with three Regions', () => {
     ['is the primary', third, byOperator, ({ reality }) => reality.views.set(west, threeView(west))],
     ['publishes a higher epoch', third, byOperator, publishedAs(recordOf(west, 2))],
     ['is the primary', west, aRun(), ({ reality }) => reality.views.set(third, threeView(third))],
-  ])('a promotion stops if the other secondary %s after the readings, in %s', async (_, here, run, happen) => {
-    const it = threeStage(here);
+  ])('a promotion stops if the other secondary %s after the readings, in %s', async (_, localRegion, run, happen) => {
+    const it = threeStage(localRegion);
     it.hooks.before('journal.setPreemptible', () => happen(it));
     await expect(promote(it, holding(it, run))).rejects.toMatchObject({
       name: 'PlanChanged',

@@ -5,7 +5,7 @@ import { aWorld } from '../a-world.ts';
 
 const never = () => new Promise<never>(() => {});
 const failing = (code: string) => Promise.reject(Object.assign(new Error('any'), { code }));
-const hanging: CacheNetwork = { open: never, reach: never, cname: never, txt: never };
+const hanging: CacheNetwork = { open: never, checkTcp: never, cname: never, txt: never };
 const target = { host: 'cache.example', port: 6379, tls: true, cluster: false };
 const everything = {
   datastore: 'sessions',

@@ -87,7 +87,7 @@ test.each<[string, Change]>([
   ['the parameter is gone', ({ ports }) => ports.parameters.remove(west, endpointParameter)],
   ['the parameter cannot be read', ({ reality }) => reality.dark.add(west)],
   ['the write is rejected', really({ promotion: 'refuses-writes' })],
-  ['TouchCache fails', fails('functions.touch')],
+  ['TouchCache fails', fails('functions.touchCache')],
   ['the secret cannot be read', fails('secrets.credentials')],
 ])('VerifyCutover fails with VerificationFailed, which is retried, if %s', async (_, happen) => {
   const it = published();

@@ -8,7 +8,8 @@ import { east, west } from '../../support/sessions.ts';
 
 const write = (outcome: TestWriteSignal['outcome']): TestWriteSignal => ({ outcome, detail: `the write: ${outcome}` });
 const data = (verdict: 'arriving' | 'stopped' | 'unknown') => ({ verdict, detail: `the data: ${verdict}` });
-const judged = (signs: Partial<AvailabilitySignals>) => evaluateAvailability({ here: west, primary: east, ...signs });
+const judged = (signs: Partial<AvailabilitySignals>) =>
+  evaluateAvailability({ localRegion: west, primary: east, ...signs });
 const stopped = { data: data('stopped') };
 
 test.each<[answer: object, what: string, signs: Partial<AvailabilitySignals>]>([
@@ -24,8 +25,12 @@ test.each<[answer: object, what: string, signs: Partial<AvailabilitySignals>]>([
     "data arrived, and a write in the primary's own Region fails",
     { data: data('arriving'), write: { outcome: 'inconclusive', detail: 'it fails' } },
   ],
-  [{ state: 'unserved', refusal: 'OOM' }, 'the cache is full', { write: { ...write('refused'), refusal: 'OOM' } }],
-  [{ state: 'unknown' }, 'another cluster may serve', { write: write('refused'), elsewhere: 'the record differs' }],
+  [{ state: 'unserved', refusal: 'OOM' }, 'the cache is full', { write: { ...write('refused'), errorCode: 'OOM' } }],
+  [
+    { state: 'unknown' },
+    'another cluster may serve',
+    { write: write('refused'), otherClusterReason: 'the record differs' },
+  ],
   [{ state: 'unserved' }, 'the witness confirms an unreachable Region', { ...stopped, api: 'dark' }],
   [{ state: 'unknown' }, 'there is a network partition or a Region outage', { ...stopped, api: 'darkHere' }],
   [{ state: 'unknown' }, 'a write fails in the Region itself', { ...stopped, write: write('inconclusive') }],
@@ -51,7 +56,7 @@ const values = {
 const sources = Object.keys(values) as (keyof typeof values)[];
 const everyCombination = sources.reduce<Partial<AvailabilitySignals>[]>(
   (all, source) => all.flatMap((signs) => [signs, ...values[source].map((value) => ({ ...signs, [source]: value }))]),
-  [{}, { unclear: 'roles change' }, { elsewhere: 'the record differs' }],
+  [{}, { testWriteReason: 'roles change' }, { otherClusterReason: 'the record differs' }],
 );
 
 /** 0: not known. 1: known for one Region. 2: known. */

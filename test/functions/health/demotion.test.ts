@@ -32,7 +32,7 @@ test.each<[boolean, string, Facts]>([
   [
     false,
     'it copies as a master',
-    { rest: { touch: writing(false), probe: probeMemory({ shards: [{ shard: '0', copiedAsMaster: 'a' }] }) } },
+    { rest: { touchResult: writing(false), probe: probeMemory({ shards: [{ shard: '0', copiedAsMaster: 'a' }] }) } },
   ],
 ])('a node that says master gets a test write: %s, if %s', (isTested, _, facts) => {
   expect(mayStillBePrimary(observation(facts))).toBe(isTested);

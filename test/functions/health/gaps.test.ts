@@ -26,9 +26,9 @@ const gapsAfter = (story: string): AvailabilityGaps | undefined =>
   [...story].reduce<AvailabilityGaps | undefined>((before, letter, index) => {
     const [parts, answer] = checks[letter] ?? [];
     const shards = [{ shard: 'a' }, { shard: 'b' }];
-    const memory = probeMemory({ lookedAt: index * 10_000, shards, badSince: undefined, ...parts });
+    const state = probeMemory({ lookedAt: index * 10_000, shards, badSince: undefined, ...parts });
     const primary = letter === '?' ? undefined : letter === 'W' ? west : east;
-    return updateGaps(before, { memory, answer: answer && { seenAt: 0, ...answer }, primary }).gaps;
+    return updateGaps(before, { state, response: answer && { seenAt: 0, ...answer }, primary }).gaps;
   }, undefined);
 
 test.each([

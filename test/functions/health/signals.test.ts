@@ -17,7 +17,9 @@ import { lostForThird, third, threeView } from '../../support/three-regions.ts';
 
 /** Builds the confirmation for a test write that the published primary rejected. */
 const refusing = (refusal: string) =>
-  assessTestWrite(primaryLost({ touch: answered(touchAnswer({ remote: { reach: 'alive', wrote: false, refusal } })) }));
+  assessTestWrite(
+    primaryLost({ touchResult: answered(touchAnswer({ remote: { reach: 'alive', wrote: false, refusal } })) }),
+  );
 const arriving: Partial<Evidence> = {
   badSince: undefined,
   dataArriving: { verdict: 'arriving', detail: 'data arrived 1 s ago' },
@@ -85,9 +87,9 @@ test.each<[state: Availability['state'], record: string]>([
   const outdated = answered(recordOf(west, 1));
   const observation = primaryLost({
     published: new Map([east, west].map((each) => [each, outdated])),
-    touch: answered(touchAnswer({ names: [{ name, outcome: 'found', cname: endpointOf(region), txt: [] }] })),
+    touchResult: answered(touchAnswer({ names: [{ name, outcome: 'found', cname: endpointOf(region), txt: [] }] })),
   });
-  expect(assessObservation(observation, undefined).situation.availability.state).toBe(state);
+  expect(assessObservation(observation, undefined).health.availability.state).toBe(state);
 });
 
 /** us-east-1 is the primary, and data arrives. The Regions that `publish` something publish us-east-1. */
@@ -97,15 +99,15 @@ const healthy = (...publish: readonly string[]) =>
     published: new Map(
       [east, west].map((region) => [region, answered(publish.includes(region) ? recordOf(east, 1) : undefined)]),
     ),
-    touch: answered(
+    touchResult: answered(
       touchAnswer({ local: { reach: 'alive', shards: [shardLook({ heartbeat: { writtenAt: ago(1), count: 8 } })] } }),
     ),
     probe: probeMemory({ badSince: undefined }),
   });
 
 test('a datastore that was never published counts as served while data arrives', () => {
-  expect(assessObservation(healthy(), undefined).situation.availability).toMatchObject({ state: 'served' });
-  expect(assessObservation(healthy(), undefined).situation.availability).not.toHaveProperty('misled');
+  expect(assessObservation(healthy(), undefined).health.availability).toMatchObject({ state: 'served' });
+  expect(assessObservation(healthy(), undefined).health.availability).not.toHaveProperty('misled');
 });
 
 test.each([
@@ -117,17 +119,17 @@ test.each([
     const [shard] = probeMemory().shards;
     const shards = [{ ...shard, shard: '0', heartbeatMovedAt: ago(2), offsetMovedAt: ago(2) }];
     const probe = probeMemory({ lookedAt: ago(2), badSince: undefined, primaryReachedAt: ago(seconds), shards });
-    const observation = { ...healthy(east, west), touch: answered(touchAnswer()), probe };
-    expect(assessObservation(observation, undefined).situation.availability.state).toBe(state);
+    const observation = { ...healthy(east, west), touchResult: answered(touchAnswer()), probe };
+    expect(assessObservation(observation, undefined).health.availability.state).toBe(state);
   },
 );
 
 test('clients that read only this Region are misled if its parameter is lost', () => {
-  expect(assessObservation(healthy(east), undefined).situation.availability).toMatchObject({
+  expect(assessObservation(healthy(east), undefined).health.availability).toMatchObject({
     state: 'served',
     misled: [west],
   });
-  expect(assessObservation(healthy(west), undefined).situation.availability).not.toHaveProperty('misled');
+  expect(assessObservation(healthy(west), undefined).health.availability).not.toHaveProperty('misled');
 });
 
 test.each<[isDoubtful: boolean, ...Parameters<typeof confirmation>]>([
@@ -146,7 +148,7 @@ test.each<[isDoubtful: boolean, ...Parameters<typeof confirmation>]>([
 test('at the end of a run, data that arrived before a failed write proves nothing', () => {
   const assessment = { ...assessmentOf(), evidence: { ...justPromotable, ...arriving }, assessedAt: instant(now) };
   expect(
-    evaluateAvailability(getSignalsAtClose(assessment, { servedSince: undefined, now: new Date(now) })).state,
+    evaluateAvailability(getSignalsAtClose(assessment, { recoveredAt: undefined, now: new Date(now) })).state,
   ).not.toBe('served');
 });
 
@@ -192,7 +194,7 @@ test.each<[Availability['state'], string, LaterChecks, Partial<Evidence>]>([
     {},
   ],
 ])('ten minutes after its last check, a run says %s if %s', (state, _, checks, facts) => {
-  const close = { ...checks, servedSince: undefined, now: new Date(later) };
+  const close = { ...checks, recoveredAt: undefined, now: new Date(later) };
   expect(evaluateAvailability(getSignalsAtClose(assessmentOf(facts), close)).state).toBe(state);
 });
 
@@ -201,7 +203,7 @@ test.each<[string, Partial<ProbeMemory>, Partial<Evidence>]>([
   ['the cache is full', { badSince: undefined, failedWrite: { to: east, refusal: 'OOM' } }, outOfMemory],
 ])('a run that relies on the last check of Probe names its time, if %s', (_, parts, facts) => {
   const lookedAt = later - 50_000;
-  const close = { ...checked({ ...parts, lookedAt }), servedSince: undefined, now: new Date(later) };
+  const close = { ...checked({ ...parts, lookedAt }), recoveredAt: undefined, now: new Date(later) };
   expect(evaluateAvailability(getSignalsAtClose(assessmentOf(facts), close)).detail).toContain(
     `(last check at ${formatTime(lookedAt)})`,
   );
@@ -211,10 +213,8 @@ test('a write to the published primary proves availability, even if this Region 
   const lost = primaryLost();
   const published = new Map([...lost.published, [third, answered(recordOf(third, 2))]]);
   const writeToHighest = { reach: 'alive', wrote: true } as const;
-  expect(assessObservation({ ...lost, published }, undefined).situation.availability.state).toBe('unknown');
-  expect(assessObservation({ ...lost, published, writeToHighest }, undefined).situation.availability.state).toBe(
-    'served',
-  );
+  expect(assessObservation({ ...lost, published }, undefined).health.availability.state).toBe('unknown');
+  expect(assessObservation({ ...lost, published, writeToHighest }, undefined).health.availability.state).toBe('served');
 });
 
 test("the regular test write proves availability if the local parameter is up to date and the old primary's parameter is unreadable", () => {
@@ -222,8 +222,10 @@ test("the regular test write proves availability if the local parameter is up to
     [east, { outcome: 'dark', detail: 'no answer' } as const],
     ...[west, third].map((region) => [region, answered(recordOf(third, 2))] as const),
   ]);
-  const touch = answered(touchAnswer({ remote: { reach: 'alive', wrote: true } }));
-  expect(assessObservation(primaryLost({ published, touch }), undefined).situation.availability.state).toBe('served');
+  const touchResult = answered(touchAnswer({ remote: { reach: 'alive', wrote: true } }));
+  expect(assessObservation(primaryLost({ published, touchResult }), undefined).health.availability.state).toBe(
+    'served',
+  );
 });
 
 test.each<[outcome: string, parts: Partial<Confirmation>]>([
@@ -248,7 +250,7 @@ const ledHere = {
   datastore: { ...sessions, dns: 'none' as const },
 };
 const ownNode = (parts: Parameters<typeof shardLook>[0]) => ({
-  touch: answered(touchAnswer({ remote: undefined, local: { reach: 'alive', shards: [shardLook(parts)] } })),
+  touchResult: answered(touchAnswer({ remote: undefined, local: { reach: 'alive', shards: [shardLook(parts)] } })),
 });
 const full = ownNode({ role: 'master', wrote: false, refusal: 'OOM' });
 test.each<
@@ -278,9 +280,13 @@ test.each<[state: Availability['state'], what: string, parts: Partial<Evidence>]
 ])('if this Region is PRIMARY, the clients of another Region that accepts writes are %s if %s', (state, _, parts) => {
   const published = new Map([east, west].map((region) => [region, answered(recordOf(east, 2))]));
   const local = { reach: 'alive' as const, shards: [shardLook({ role: 'master', wrote: true })] };
-  const touch = answered(touchAnswer({ local, remote: { reach: 'alive', wrote: true } }));
+  const touchResult = answered(touchAnswer({ local, remote: { reach: 'alive', wrote: true } }));
   const roles = { ...justPromotable.roles, here: 'PRIMARY', primary: west } as const;
-  const signs = getSignalsFromObservation(primaryLost({ published, touch }), { ...justPromotable, roles, ...parts });
+  const signs = getSignalsFromObservation(primaryLost({ published, touchResult }), {
+    ...justPromotable,
+    roles,
+    ...parts,
+  });
   expect(evaluateAvailability(signs).state).toBe(state);
 });
 
@@ -312,7 +318,7 @@ test.each<[state: Availability['state'], what: string, facts: Partial<Evidence>]
   expect(evaluateAvailability(getSignalsFromEvidence(evidence)).state).toBe(state);
 });
 
-const justNow = getCutoverEpoch(undefined, { region: east, unread: [], at: ago(10) }).counter;
+const justNow = getCutoverEpoch(undefined, { region: east, unreadableRegions: [], at: ago(10) }).counter;
 
 test.each<[state: Availability['state'], what: string, { view?: string; own?: string; counter?: number }]>([
   ['unknown', 'that Region confirms it', {}],
@@ -328,8 +334,8 @@ test.each<[state: Availability['state'], what: string, { view?: string; own?: st
         ...[east, third].map((region) => [region, answered(recordOf(east, counter))] as const),
         [west, answered(recordOf(own, own === east ? counter : 1))],
       ]),
-      touch: answered(touchAnswer({ remote: { reach: 'alive', wrote: true } })),
+      touchResult: answered(touchAnswer({ remote: { reach: 'alive', wrote: true } })),
     });
-    expect(assessObservation(observation, undefined).situation.availability.state).toBe(state);
+    expect(assessObservation(observation, undefined).health.availability.state).toBe(state);
   },
 );

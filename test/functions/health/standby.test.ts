@@ -15,5 +15,5 @@ test.each<[what: string, reported: string | undefined, local: TouchResponse['loc
     { reach: 'alive', shards: [shardLook({ refusal: 'WRONGPASS' })] },
   ],
 ])('for a standby that %s, the report is: %s', (_, reported, local) => {
-  expect(findStandbyDownReason({ here: west, touch: answered(touchAnswer({ local })) })).toBe(reported);
+  expect(findStandbyDownReason({ localRegion: west, touchResult: answered(touchAnswer({ local })) })).toBe(reported);
 });

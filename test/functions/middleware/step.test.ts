@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import * as z from 'zod';
 import { ClaimLost } from '../../../functions/contract/errors.ts';
 import type { Settings } from '../../../functions/contract/settings.ts';
-import { deployed } from '../../../functions/middleware/deployed.ts';
+import { toLambdaHandler } from '../../../functions/middleware/lambda-handler.ts';
 import { clock } from '../../../functions/middleware/runtime.ts';
 import { readSettings } from '../../../functions/middleware/settings.ts';
 import { type Invocation, step } from '../../../functions/middleware/step.ts';
@@ -87,7 +87,7 @@ test('settings come from the environment, and the error mentions every wrong var
   });
   expect(() => readSettings({ JOURNAL_TABLE: '' }, config)).toThrow(/^AWS_REGION: [^\n]*; JOURNAL_TABLE: [^\n]*$/);
   // The call fails, not the import, because Lambda would report a failed import without the error's name.
-  await expect(deployed({ inWorld: () => async () => 'never' })({}, context)).rejects.toMatchObject({
+  await expect(toLambdaHandler({ inWorld: () => async () => 'never' })({}, context)).rejects.toMatchObject({
     name: 'SettingMissing',
     message: expect.stringContaining('config.json'),
   });

@@ -38,7 +38,7 @@ import { answered, manifest } from '../backups/a-backup.ts';
 
 const datastore = 'sessions';
 const at = { datastore, region: west };
-export const inOutage = { ...at, outage: instant(ago(120)), beside: nothingBeside };
+export const inOutage = { ...at, outage: instant(ago(120)), extraObservations: nothingBeside };
 const execution = arnOf('run-1');
 export const served: Availability = { state: 'served', detail: 'a test write succeeded on every shard in us-west-2' };
 const unserved: Availability = { state: 'unserved', detail: 'us-west-2 cannot reach us-east-1' };
@@ -47,7 +47,7 @@ const unclear = assessmentOf({ dataArriving: { verdict: 'unknown', detail: 'cann
 /** Returns the page as `pageOnce` sends it. */
 export const withIncidentKeys = (topic: Topic, page: Page): Page => ({
   ...page,
-  ...getPageAlerts(page, { topic, before: undefined, isRecorded: true }),
+  ...getPageAlerts(page, { topic, previous: undefined, isRecorded: true }),
 });
 
 export const buildOutcomePage = (
@@ -69,7 +69,7 @@ export const buildOutcomePage = (
     },
 
     availability: served,
-    others: [east],
+    otherRegions: [east],
     outage: run.trigger === undefined ? inOutage.outage : undefined,
   });
 export const promoted = {
@@ -141,7 +141,7 @@ const gameDay = (parts: Partial<GameDayReport>): Page =>
 export const buildResolvedDifferencesPage = buildProblemsResolvedPage({
   ...at,
   clients: served,
-  about: ['Differences'],
+  runbookSections: ['Differences'],
 });
 
 /** Pages of every kind, as the functions send them. */
@@ -156,7 +156,7 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
       buildCacheDownPage({
         name: 'catalog',
         cache,
-        here: west,
+        localRegion: west,
         inUse: { region: east, id: 'catalog-use1' },
         backup: answered({
           ...manifest,
@@ -189,16 +189,20 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
     'a reminder of an open approval request': withIncidentKeys(
       'question',
-      buildApprovalReminderPage({ ...inOutage, availability: unserved, question: request }),
+      buildApprovalReminderPage({ ...inOutage, availability: unserved, request }),
     ),
   },
   failedOver: {
     'a failover': withIncidentKeys('over', buildOutcomePage(promoted)),
     'a failover that Reconcile completed': buildPromotionCompletedPage(
-      { name: datastore, datastore: sessions, here: west, readAt: now },
+      { name: datastore, datastore: sessions, localRegion: west, readAt: now },
       intent(2),
     ),
-    'an old primary that has rejoined': buildRegionRejoinedPage({ ...inOutage, availability: served, old: east }),
+    'an old primary that has rejoined': buildRegionRejoinedPage({
+      ...inOutage,
+      availability: served,
+      oldPrimary: east,
+    }),
   },
   degraded: {
     'a failover that could not update DNS': withIncidentKeys(
@@ -265,10 +269,10 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
   failed: {
     'a failed run': withIncidentKeys('failed:SettingMissing', buildRunFailurePage(failure)),
     'a Region where Reconcile is failing': buildReconcileFailingPage({
-      beside: nothingBeside,
+      extraObservations: nothingBeside,
       ...at,
       ...assessment,
-      situation: getSituationFromEvidence(assessment.evidence, unserved),
+      health: getSituationFromEvidence(assessment.evidence, unserved),
       settings: sessions,
       failure: { since: inOutage.outage, reason: 'InternalServerError', detail: 'Internal server error' },
     }),
@@ -327,8 +331,21 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
   },
   emptied: {
-    'a flushed cache': buildDataLossPage({ ...at, availability: served, at: now, shards: ['0'], of: 1, isFlush: true }),
-    'a cache that came back empty': buildDataLossPage({ ...at, availability: served, at: now, shards: ['0'], of: 1 }),
+    'a flushed cache': buildDataLossPage({
+      ...at,
+      availability: served,
+      at: now,
+      shards: ['0'],
+      shardCount: 1,
+      isFlush: true,
+    }),
+    'a cache that came back empty': buildDataLossPage({
+      ...at,
+      availability: served,
+      at: now,
+      shards: ['0'],
+      shardCount: 1,
+    }),
   },
   over: {
     'a resolved outage': withIncidentKeys(
@@ -347,12 +364,17 @@ export const pagesByKind: Readonly<Record<PageKind, Readonly<Record<string, Page
     ),
     'a run that failed after the outage ended': withIncidentKeys(
       'over',
-      buildRunFailurePage({ ...failure, servedSince: instant(ago(60)) }),
+      buildRunFailurePage({ ...failure, recoveredAt: instant(ago(60)) }),
     ),
     'a resolved difference': buildResolvedDifferencesPage(['RecordConflict'], []),
   },
   test: {
-    'a test page': buildTestPage({ deployment: unnamedDeployment, region: west, by: 'ada', now: new Date(now) }),
+    'a test page': buildTestPage({
+      deployment: unnamedDeployment,
+      region: west,
+      requestedBy: 'ada',
+      now: new Date(now),
+    }),
   },
 };
 

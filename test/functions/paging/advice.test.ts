@@ -34,7 +34,7 @@ const help = (name: string, parts: Failure = {}): Page =>
     intent: intent(2),
     error: { Error: name },
     now: new Date(now),
-    byHand: 'promote',
+    manualPromotion: 'promote',
     lastResort: 'separate',
     ...parts,
   });
@@ -60,7 +60,7 @@ const failures: [what: string, page: Page, modes: string[], commands: string[]][
     ['failover'],
     [],
   ],
-  ['the outage was over', help('PromotionTimedOut', { servedSince: instant(now) }), [], []],
+  ['the outage was over', help('PromotionTimedOut', { recoveredAt: instant(now) }), [], []],
 ];
 test.each(failures)('the page for a failed run offers only what helps if %s', (_, page, modes, commands) => {
   expect(modesOf(page.requests)).toEqual(modes);
@@ -69,7 +69,7 @@ test.each(failures)('the page for a failed run offers only what helps if %s', (_
 
 test('no second promotion is offered while ElastiCache works on the first', () => {
   const { requests, commands } = help('PromotionTimedOut', { state: { promotion } });
-  expect(requests).toMatchObject([{ why: 'To publish the endpoint in us-west-2 once it is the primary' }]);
+  expect(requests).toMatchObject([{ label: 'To publish the endpoint in us-west-2 once it is the primary' }]);
   expect(commands?.slice(1)).toMatchObject([{ command: 'separate' }]);
 });
 
@@ -86,20 +86,22 @@ test.each([
       dataArriving: { ...dataArriving, verdict },
     });
     const place = { datastore: 'sessions', region: west, outage: instant(now), availability };
-    expect(modesOf(buildUnavailablePage({ beside: nothingBeside, ...place, ...assessed }).requests)).toEqual(modes);
+    expect(modesOf(buildUnavailablePage({ extraObservations: nothingBeside, ...place, ...assessed }).requests)).toEqual(
+      modes,
+    );
   },
 );
 
 const heldAfter = (code: Evidence['confirmations'][number]['code']): Page =>
   buildUnavailablePage({
-    beside: nothingBeside,
+    extraObservations: nothingBeside,
     ...{ datastore: 'sessions', region: west, outage: instant(now), availability: clients('unknown') },
     ...assessmentOf({ confirmations: [{ ...confirmation('ownReach', 'unknown'), code }] }),
   });
 
 test('an authentication failure points to the secret, not to a failover', () => {
-  const { todo, requests } = heldAfter('LoginRefused');
-  expect([todo, requests]).toEqual([saying('Check their secret'), undefined]);
+  const { action, requests } = heldAfter('LoginRefused');
+  expect([action, requests]).toEqual([saying('Check their secret'), undefined]);
 });
 
 test('a write that fails from within the primary Region rules out a network partition', () => {
@@ -122,7 +124,7 @@ test.each([
   const place = { datastore: 'sessions', region: west, outage: instant(now), availability: clients('unserved') };
   expect(
     /Risk of waiting/.test(
-      buildUnavailablePage({ beside: nothingBeside, ...place, ...assessed })
+      buildUnavailablePage({ extraObservations: nothingBeside, ...place, ...assessed })
         .facts.map(printed)
         .join(),
     ),
@@ -130,7 +132,7 @@ test.each([
 });
 
 test('each of these failures has its own advice', () => {
-  expectDistinct(failures.map(([, page]) => printed(composed(page).todo)));
+  expectDistinct(failures.map(([, page]) => printed(composed(page).action)));
 });
 
 test.each<[isOffered: boolean, name: string, cause: string | undefined]>([
@@ -220,7 +222,7 @@ test('the page for a switchover that only DNS blocks offers to move anyway', () 
   const outcome = heldBy('TargetUnfit', { overrideWith: { mode: 'switchover', allowStaleDns: true } });
   const known = { availability: clients('served'), evidence: undefined };
   expect(requestsOf(outcome, { mode: 'switchover', trigger: 'planned' }, known)).toEqual([
-    { why: moveAnywayLabel, region: west, input: outcome.overrideWith },
+    { label: moveAnywayLabel, region: west, input: outcome.overrideWith },
   ]);
 });
 
@@ -234,7 +236,7 @@ test('after a failover, the page advises checking the old primary unless it was 
         state: { run: aRun(), assessment: assessmentOf(seen) },
         availability: clients('served'),
       }),
-    ).todo;
+    ).action;
   expect(todoWith(evidence)).toEqual(saying(/^Restart your applications/));
   expect(printed(todoWith({ ...evidence, confirmations: [] }))).toContain('keep writers away');
 });
@@ -244,7 +246,7 @@ test('a replaced primary offers its override only for the loss of its successor'
   const evidence = { ...assessmentOf().evidence, roles, successor: { epoch: { counter: 3, region: east } } };
   expect(
     requestsOf(heldBy('RolesUnclear', { overrideWith }), manual, { availability: clients('unknown'), evidence }),
-  ).toMatchObject([{ why: expect.stringContaining(`only if ${east}`) }]);
+  ).toMatchObject([{ label: expect.stringContaining(`only if ${east}`) }]);
 });
 
 test('a primary that no client can write to gets specific advice for each cause, and no request to fail over to itself', () => {
@@ -255,7 +257,7 @@ test('a primary that no client can write to gets specific advice for each cause,
       region: west,
       outage: instant(ago(120)),
       availability,
-      beside: { ...nothingBeside, isAlone },
+      extraObservations: { ...nothingBeside, isAlone },
       ...assessmentOf({ roles, ...parts }),
     });
   const change = { status: 'modifying', since: now };
@@ -268,7 +270,7 @@ test('a primary that no client can write to gets specific advice for each cause,
     unserved({ separated: east }, { availability: clients('unknown') }),
     unserved({ roles: { ...roles, disagree: ['a sees b'] } }),
   ];
-  expectDistinct(pages.map(({ todo }) => printed(todo)));
+  expectDistinct(pages.map(({ action }) => printed(action)));
   expect(pages.flatMap(({ requests = [] }) => requests)).toEqual([]);
 });
 
@@ -286,14 +288,14 @@ test.each<[mode: Run['mode'], cooldowns: number]>([
 });
 
 test.each<[fewerWakes: boolean, expected: object]>([
-  [true, { wakes: false }],
-  [false, { ends: ['APPROVE'] }],
+  [true, { opensIncident: false }],
+  [false, { resolvesKeys: ['APPROVE'] }],
 ])('with fewerWakes %s, the page for a late decline has %j, and no outdated evidence', (fewerWakes, expected) => {
   const closedAt = '2026-11-23T12:05:00.000Z';
   const outcome = heldBy('TooFewConfirmations', { heldBy: 'ApprovalDeclined', closedAt });
   const state = { run: aRun({ trigger: 'automatic' }), assessment: assessmentOf() };
   const page = buildRunOutcomePage({ outcome, state, availability: clients('unserved'), fewerWakes });
-  expect({ wakes: page.wakes, ends: page.ends }).toEqual(expected);
+  expect({ opensIncident: page.opensIncident, resolvesKeys: page.resolvesKeys }).toEqual(expected);
   expect(page.details).toEqual([]);
   expect(page.facts).toContainEqual(expect.stringContaining('you will be asked again after'));
 });
@@ -360,7 +362,7 @@ test.each<[isWarned: boolean, what: string, reachesOthers: boolean, Evidence['co
 test('the page for a failover says how to resume automation if the automation switch is off', () => {
   const outcome = heldBy('DataUnknown', { outcome: 'lossy', switchNote: 'by ada' });
   const state = { run: aRun(), assessment: assessmentOf({ automation: 'off' }) };
-  expect(printed(composed(buildRunOutcomePage({ outcome, state, availability: clients('served') })).todo)).toContain(
+  expect(printed(composed(buildRunOutcomePage({ outcome, state, availability: clients('served') })).action)).toContain(
     'gdf resume sessions',
   );
 });

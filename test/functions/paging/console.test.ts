@@ -17,7 +17,7 @@ const crowded = { ...question, facts: Array.from({ length: 20 }, () => denial) }
 
 test('a page has at most twelve lines before its commands', () => {
   const linesBefore = (page: Page): number =>
-    messageOf({ ...page, requests: [{ why: 'First', region: west, input: {} }] })
+    messageOf({ ...page, requests: [{ label: 'First', region: west, input: {} }] })
       .body.split('\n')
       .indexOf('First:');
   expect(allPages.filter(([, page]) => linesBefore(page) > 12)).toEqual([]);
@@ -64,7 +64,7 @@ test('a later page about a request offers the same answers', () => {
   const { request, body } = ask(true);
   const outage = { datastore: 'sessions', region: west, outage: request.askedAt };
   const availability = { state: 'unserved', detail: 'd' } as const;
-  const reminder = buildApprovalReminderPage({ ...outage, availability, question: request, approveInConsole: true });
+  const reminder = buildApprovalReminderPage({ ...outage, availability, request, approveInConsole: true });
   expect(inputsIn(messageOf(reminder).body)).toEqual(inputsIn(body));
 });
 

@@ -89,9 +89,9 @@ test.each(examples.filter(([name]) => ['an approval request', 'a failover'].incl
   },
 );
 
-test.each(examples)('%s states the verdict only in its first line', (_, { summary = '', todo, facts }) => {
+test.each(examples)('%s states the verdict only in its first line', (_, { summary = '', action, facts }) => {
   expect(summary).not.toMatch(/can(not)? write|accept(s|ing) writes|served/);
-  expect([todo, ...facts].map(printed).join()).not.toMatch(/nothing to do/i);
+  expect([action, ...facts].map(printed).join()).not.toMatch(/nothing to do/i);
 });
 
 /** Words that are not in the glossary, times and figures that are hard to read at night, and raw SDK text. */
@@ -102,7 +102,7 @@ test.each(examples)('%s can be read at a glance', (_, page, deployed) => {
   const [lead = [], facts = [], ...rest] = messageOf(page, deployed)
     .body.split('\n\n')
     .map((paragraph) => paragraph.split('\n'));
-  expect(lead).toEqual([composed(page, deployed).line, printed(composed(page, deployed).todo)]);
+  expect(lead).toEqual([composed(page, deployed).line, printed(composed(page, deployed).action)]);
   expect(facts.length).toBeLessThanOrEqual(8);
   const prose = [lead, facts, ...rest].flat().filter((line) => !/^(aws |gdf |\{|\s*--)/.test(line));
   expect(prose.filter((line) => unreadable.test(line))).toEqual([]);
@@ -124,7 +124,7 @@ test('facts beyond the eighth follow the commands, and details stay together', (
 
 test('the advice for errors and findings does not contain unreadable text', () => {
   const remedies = Object.values(errors).map((Failure) => new Failure('').remedy);
-  const advice = [...remedies, ...Object.values(findings).map(({ todo }) => todo)].map(printed);
+  const advice = [...remedies, ...Object.values(findings).map(({ action }) => action)].map(printed);
   expect(advice.filter((text) => unreadable.test(text))).toEqual([]);
 });
 
@@ -137,7 +137,7 @@ test('chat gets the gdf command that answers an approval request, but not the ta
   const { plain, chat } = formsOf(question);
   expect(plain.Message).toContain(token);
   expect(chat.content.description).toContain('\ngdf approve sessions --region us-west-2\n');
-  const commands = [{ why: 'To answer', command: `aws stepfunctions send-task-success --task-token '${token}'` }];
+  const commands = [{ label: 'To answer', command: `aws stepfunctions send-task-success --task-token '${token}'` }];
   for (const page of [question, { ...question, commands }])
     expect(JSON.stringify(formsOf(page).chat)).not.toContain(token);
 });
@@ -147,9 +147,9 @@ const pageWithText = (text: string): Page => ({
   headline: text,
   clients: { state: 'unchecked' },
   summary: text,
-  todo: text,
+  action: text,
   facts: [text],
-  requests: [{ why: 'To try', region: 'us-west-2', input: { datastore: 'sessions', reason: text } }],
+  requests: [{ label: 'To try', region: 'us-west-2', input: { datastore: 'sessions', reason: text } }],
 });
 
 test('user input cannot mention anyone in chat, create a link, or end a code block', () => {
@@ -168,7 +168,7 @@ test.each(['x', '€', '😀', '"', '@'])(
   (sign) => {
     const { plain, pager, chat } = formsOf({ ...question, facts: [sign.repeat(300_000)] });
     for (const text of [plain.Message, pager[0]?.AlarmDescription, chat.content.description]) {
-      expect(text).toContain(question.todo);
+      expect(text).toContain(question.action);
       expect(text).toMatch(/^\P{Cs}*… \(cut\)(\n```)?$/u);
     }
     expect(chat.content.nextSteps).toContain(`${runbook}#a-request-for-approval`);

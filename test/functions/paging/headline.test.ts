@@ -56,7 +56,7 @@ test('"Clients can write" requires every configured group to be healthy, and "No
     const canAllWrite = [state, ...reads].every((each) => each === 'served');
     expect([lead.state === 'served', lead.line.startsWith('Clients can write')]).toEqual([canAllWrite, canAllWrite]);
     expect(lead.state === 'unserved').toBe([state, ...reads].includes('unserved'));
-    expect(lead.todo === nothingToDo).toBe(canAllWrite && hasReadAllProblems && open.length === 0);
+    expect(lead.action === nothingToDo).toBe(canAllWrite && hasReadAllProblems && open.length === 0);
   });
   fc.assert(holds, { seed: Number(process.env.SEED ?? 42), numRuns: 400 });
 });
@@ -90,7 +90,7 @@ test.each<[AvailabilityVerdict, string]>([
   [{ state: 'unchecked', detail: 'why' }, 'Write availability was not checked: why.'],
   [{ state: 'unaffected' }, 'Clients are not currently affected.'],
   [
-    { state: 'earlier', when: 'At first', writer: east, dns: dnsIs('elsewhere') },
+    { state: 'earlier', timeText: 'At first', writer: east, dns: dnsIs('elsewhere') },
     `Write availability was not checked. At first, the cache in us-east-1 accepted writes. Clients that use ${record} cannot reach the primary: DNS points to another host.`,
   ],
 ])('the verdict %j is: %s', (clients, line) => expect(formatClientsLine(clients)).toBe(line));
@@ -117,7 +117,7 @@ test.each<[Partial<AvailabilityVerdict>, string]>([
   ],
   [{ cutOff: east }, 'Clients in us-east-1 cannot reach the primary: that Region reports an outage.'],
   [
-    { groups: [{ kind: 'key', state: 'unknown', why: 'why' }] },
+    { groups: [{ kind: 'key', state: 'unknown', reason: 'why' }] },
     'Clients that follow the key may be unable to reach the primary: why.',
   ],
   [
@@ -152,8 +152,8 @@ test('the services of an unresponsive Region do not count', () => {
 
 const done = { stage: 'done', from: east, to: west } as const;
 const linesOf = (known: Partial<HeadlineInput>, of = sessions): string[] => {
-  const { todo, moreActions, notes } = buildHeadline({ datastore: 'sessions', clients: served, ...known }, of);
-  return [todo, ...moreActions, ...notes].map(printed);
+  const { action, moreActions, notes } = buildHeadline({ datastore: 'sessions', clients: served, ...known }, of);
+  return [action, ...moreActions, ...notes].map(printed);
 };
 
 test.each<[string, Partial<HeadlineInput>, RegExp[]]>([

@@ -18,7 +18,7 @@ const paged = (...topics: Topic[]): Outage => ({
   revision: 1,
   told: topics.map((topic) => ({ topic, at: since })),
 });
-const words = { clients: { state: 'unchecked' }, todo: 't', facts: [], about: ['Holds'] } as const;
+const words = { clients: { state: 'unchecked' }, action: 't', facts: [], runbookSections: ['Holds'] } as const;
 const page = { ...words, datastore: 'sessions', region: 'us-west-2', execution: arnOf('run-1') };
 const short = (key: string): string => key.replace('failover/sessions/us-west-2/', '');
 const all = [...outageAlerts];
@@ -43,18 +43,18 @@ test.each<[what: string, PageKind, Topic, before: Outage | undefined, isNoted: b
     ['a switchover after one that failed', 'switchedOver', 'over', paged('failed:X'), true, '', all],
     ['a Region that follows', 'failedOver', 'follows', paged('began', 'over'), true, '', []],
   ],
-)('the incidents of %s', (_, kind, topic, before, isRecorded, opened, ended) => {
-  const { opens, resolves } = getPageIncidents(withTroubles({ ...page, kind }, { topic, before, isRecorded }));
-  expect([opens ? `${short(opens.key)} ${opens.closedBy}` : '', resolves.map(short)]).toEqual([opened, ended]);
+)('the incidents of %s', (_, kind, topic, previous, isRecorded, opened, ended) => {
+  const { toOpen, toResolve } = getPageIncidents(withTroubles({ ...page, kind }, { topic, previous, isRecorded }));
+  expect([toOpen ? `${short(toOpen.key)} ${toOpen.closedBy}` : '', toResolve.map(short)]).toEqual([opened, ended]);
 });
 
 test('an escalated page has its own incident, which its reminders join and the final page resolves', () => {
-  let before = paged();
+  let previous = paged();
   const send = (topic: Topic, minute?: number): string => {
     const newIncidentAt = minute === undefined ? undefined : new Date(Date.parse(since) + minute * 60_000);
-    const sent = withTroubles({ ...page, kind: 'question' }, { topic, before, isRecorded: true, newIncidentAt });
-    before = { ...before, incidents: listIncidentsAfterPage(sent, before) };
-    return `+${sent.opens ?? ''} -${sent.ends?.join()}`.replaceAll(/2026-11-23T|:00.000Z/g, '');
+    const sent = withTroubles({ ...page, kind: 'question' }, { topic, previous, isRecorded: true, newIncidentAt });
+    previous = { ...previous, incidents: listIncidentsAfterPage(sent, previous) };
+    return `+${sent.opensKey ?? ''} -${sent.resolvesKeys?.join()}`.replaceAll(/2026-11-23T|:00.000Z/g, '');
   };
   expect([send('question', 0), send('question', 15), send('question'), send('question', 30), send('over')]).toEqual([
     '+APPROVE -',
@@ -66,22 +66,22 @@ test('an escalated page has its own incident, which its reminders join and the f
 });
 
 test('a page without a datastore or a run has a key too', () => {
-  const { opens } = getPageIncidents({ ...words, kind: 'failed', datastore: undefined, region: 'us-west-2' });
-  expect(opens).toEqual({ key: 'failover/unknown/us-west-2/FAILED', closedBy: 'person' });
+  const { toOpen } = getPageIncidents({ ...words, kind: 'failed', datastore: undefined, region: 'us-west-2' });
+  expect(toOpen).toEqual({ key: 'failover/unknown/us-west-2/FAILED', closedBy: 'person' });
 });
 
 test('a non-urgent page does not open an incident, but still resolves others', () => {
-  const before = paged('question');
+  const previous = paged('question');
   const sent = withTroubles(
-    { ...page, kind: 'held', wakes: false, ends: ['APPROVE'] },
-    { topic: 'held:', before, isRecorded: true },
+    { ...page, kind: 'held', opensIncident: false, resolvesKeys: ['APPROVE'] },
+    { topic: 'held:', previous, isRecorded: true },
   );
-  expect([getPageIncidents(sent).opens, listIncidentsAfterPage(sent, before)]).toEqual([undefined, []]);
+  expect([getPageIncidents(sent).toOpen, listIncidentsAfterPage(sent, previous)]).toEqual([undefined, []]);
 });
 
 test('a new outage does not join an incident that an earlier one has left open', async () => {
   const { ports, pages } = stage();
   await ports.journal.updateOutage('sessions', { from: undefined, to: { ...paged(), incidents: ['HELD'] } });
   await pageOnce(ports, { datastore: 'sessions', topic: 'held:', page: () => ({ ...page, kind: 'held' }) });
-  expect(pages.map(({ pager }) => pager.opens?.key)).toEqual([expect.stringContaining('/HELD/')]);
+  expect(pages.map(({ pager }) => pager.toOpen?.key)).toEqual([expect.stringContaining('/HELD/')]);
 });

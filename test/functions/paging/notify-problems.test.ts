@@ -34,7 +34,7 @@ const problems: Readonly<Record<string, readonly Problem[]>> = {
  */
 const runStory = async (minutes: string, endPagedIn?: number): Promise<string> => {
   const sent: string[] = [];
-  let standing: readonly ActiveAlert[] | undefined;
+  let activeAlerts: readonly ActiveAlert[] | undefined;
   for (const [minute, letter] of [...minutes].entries()) {
     const send =
       (how: string) =>
@@ -47,16 +47,16 @@ const runStory = async (minutes: string, endPagedIn?: number): Promise<string> =
     await notifyProblems(
       { clock: { now: () => new Date(now + minute * 60_000), sleep: async () => {} }, pager },
       {
-        found: problems[letter === '!' ? 'A' : letter] ?? [],
-        standing,
-        remember: async (next) => {
-          standing = next;
+        problems: problems[letter === '!' ? 'A' : letter] ?? [],
+        activeAlerts,
+        saveAlerts: async (next) => {
+          activeAlerts = next;
         },
         buildPage: (problem) => buildProblemPage(place, problem),
-        endOf:
+        buildResolutionPage:
           letter === 'x'
             ? undefined
-            : buildProblemsResolvedPage({ ...place, clients: place.availability, about: ['Differences'] }),
+            : buildProblemsResolvedPage({ ...place, clients: place.availability, runbookSections: ['Differences'] }),
         endPagedAt: endPagedIn === undefined ? undefined : instant(now + endPagedIn * 60_000),
       },
     ).catch(() => {});
@@ -98,15 +98,15 @@ const at = new Date(now);
 const [lately, tomorrow] = [instant(ago(60)), instant(now + 86_400_000)];
 
 test('a time in the future neither suppresses a page nor requires a resolution', () => {
-  const after = (known: Partial<ActiveAlert>, found: readonly Problem[] = []) =>
-    reviewAlerts([{ reason: 'a', lastSeenAt: lately, ...known }], { found, now: at });
+  const after = (known: Partial<ActiveAlert>, problems: readonly Problem[] = []) =>
+    reviewAlerts([{ reason: 'a', lastSeenAt: lately, ...known }], { problems, now: at });
   expect(after({ firstSeenAt: instant(ago(99)), pagedAt: tomorrow }, problems.a).due).toHaveLength(1);
   expect(after({ firstSeenAt: tomorrow }, problems.a).due).toHaveLength(1);
-  expect(after({ lastSeenAt: tomorrow, pagedAt: lately }).standing).toEqual([]);
+  expect(after({ lastSeenAt: tomorrow, pagedAt: lately }).activeAlerts).toEqual([]);
 });
 
 test('a problem that a run has paged is not paged again', () => {
-  expect(reviewAlerts(markPaged([], 'A', at), { found: [aProblem('A')], now: at }).due).toEqual([]);
+  expect(reviewAlerts(markPaged([], 'A', at), { problems: [aProblem('A')], now: at }).due).toEqual([]);
 });
 
 test("the obstacles combine the check results with the notifier's memory, with blockers first", () => {
@@ -130,8 +130,8 @@ test("the obstacles combine the check results with the notifier's memory, with b
 
 test('a resolved finding is not a blocker, even though a difference continues', () => {
   const before = [{ reason: 'ReplicationStopped', firstSeenAt: lately, lastSeenAt: lately }];
-  const { standing } = reviewAlerts(before, { found: [aProblem('RolesUnclear')], now: new Date(lately) });
-  expect(listFailoverBlockers({ standing: [...standing] })).toEqual([]);
+  const { activeAlerts } = reviewAlerts(before, { problems: [aProblem('RolesUnclear')], now: new Date(lately) });
+  expect(listFailoverBlockers({ standing: [...activeAlerts] })).toEqual([]);
 });
 
 test('a finding of a newer release is shown without advice', () => {

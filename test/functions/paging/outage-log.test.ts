@@ -53,10 +53,10 @@ test('a failure and a hold that alternate are each reported once an hour, and ag
 test('a Region that was replaced stays awaited through a later outage of its successor', () => {
   const replaced = { since: instant(ago(3600)), told: [{ topic: 'over', at: instant(ago(3000)) }], revision: 4 };
   const before = { ...replaced, servedSince: instant(ago(3000)), replaced: east };
-  const down = trackOutage(before, { isServed: false, since: ago(60), now });
+  const down = trackOutage(before, { isAvailable: false, since: ago(60), now });
   expect(down).toMatchObject({ since: instant(ago(60)), replaced: east });
-  expect(trackOutage(down, { isServed: true, since: now, now })).toMatchObject({ replaced: east });
-  const calm = { isServed: true, since: now, now };
+  expect(trackOutage(down, { isAvailable: true, since: now, now })).toMatchObject({ replaced: east });
+  const calm = { isAvailable: true, since: now, now };
   expect(trackOutage(before, calm)).toBe(before);
   // Its successor was replaced, too.
   expect(trackOutage(before, { ...calm, isReplaced: true })).toBeUndefined();
@@ -79,12 +79,12 @@ const ended = recordOutagePage(recordOutagePage(undefined, { topic: 'began', now
   topic: 'over',
   now: 3 * minuteMs,
 });
-const down = { isServed: false, since: 9 * minuteMs, now: 9 * minuteMs };
+const down = { isAvailable: false, since: 9 * minuteMs, now: 9 * minuteMs };
 const recurrence = trackOutage(ended, down);
 const pagedRecurrence = recordOutagePage(recurrence, { topic: 'held:', now: 10 * minuteMs });
 
 test('a recurrence moves the end of an outage only if it was paged', () => {
-  const served = { isServed: true, since: 0, now: 12 * minuteMs };
+  const served = { isAvailable: true, since: 0, now: 12 * minuteMs };
   const ends = [recurrence, pagedRecurrence].map((outage) => trackOutage(outage, served)?.servedSince);
   expect(ends).toEqual([instant(3 * minuteMs), instant(12 * minuteMs)]);
 });
@@ -153,7 +153,7 @@ test('incidents that no page has resolved stay with the next outage', () => {
     incidents: ['HELD/1'],
     revision: 1,
   };
-  expect(trackOutage(old, { isServed: false, since: now, now })).toMatchObject({
+  expect(trackOutage(old, { isAvailable: false, since: now, now })).toMatchObject({
     since: instant(now),
     incidents: ['HELD/1'],
   });
@@ -162,7 +162,7 @@ test('incidents that no page has resolved stay with the next outage', () => {
 test('an outage without a page is kept until it ends if it inherited an open incident from an earlier outage', () => {
   const since = new Date(0).toISOString();
   const outage = { since, downSince: since, told: [], incidents: ['HELD'], revision: 1 };
-  const check = { isServed: true, since: 0, now: 0 };
+  const check = { isAvailable: true, since: 0, now: 0 };
   expect(trackOutage(outage, check)).toMatchObject({ servedSince: since, incidents: ['HELD'] });
   expect(excludeSwitchoverPause(outage, 0)).toBe(outage);
   expect(trackOutage({ ...outage, incidents: [] }, check)).toBeUndefined();

@@ -83,7 +83,7 @@ const stuck = subjectOf(
 const wouldFail = (name: string): string => `RestartWouldFail (production/${name})`;
 
 const several: Config = { ...unpeered, backups: { ...unpeered.backups, jobs: { ...cache, network } } };
-const pair = { here: west, there: east, deployment: undefined };
+const pair = { localRegion: west, remoteRegion: east, deployment: undefined };
 const since = instant(ago(200));
 const incident = { since, outages: { catalog: since, jobs: since } };
 const backup = answered({ dataFrom: instant(ago(13 * 3600)) });
@@ -99,11 +99,11 @@ const regionDown = buildRegionDownPage(pair, {
   ],
 });
 const moved = (name: string, keys: number) => ({
-  ...{ name, here: east, cache: withSpare, missedAt: since, open: [] },
-  left: { ...counted(east, 900), id: `${name}-use1` },
+  ...{ name, localRegion: east, cache: withSpare, missedAt: since, open: [] },
+  previousCluster: { ...counted(east, 900), id: `${name}-use1` },
   used: { ...counted(west, keys), id: `${name}-usw2` },
 });
-const regionBack = buildRegionRecoveredPage({ ...pair, here: east, there: west }, [
+const regionBack = buildRegionRecoveredPage({ ...pair, localRegion: east, remoteRegion: west }, [
   moved('catalog', 880),
   moved('jobs', 12),
 ]);

@@ -28,7 +28,7 @@ import { intent } from '../../support/standing.ts';
 
 const datastore = 'sessions';
 const outage = instant(ago(120));
-const facts = { datastore, region: west, outage, beside: nothingBeside };
+const facts = { datastore, region: west, outage, extraObservations: nothingBeside };
 const served: Availability = { state: 'served', detail: 'every shard in us-west-2 accepts writes' };
 const unserved: Availability = { state: 'unserved', detail: 'us-west-2 cannot reach us-east-1' };
 const outcomeWith = (parts: Partial<Outcome>): Outcome => ({
@@ -41,13 +41,13 @@ const outcomeWith = (parts: Partial<Outcome>): Outcome => ({
   closedAt: instant(now),
   ...parts,
 });
-const ended = (parts: Partial<Outcome>, others?: string[], state?: Partial<RunState>): Message =>
+const ended = (parts: Partial<Outcome>, otherRegions?: string[], state?: Partial<RunState>): Message =>
   messageOf(
     buildRunOutcomePage({
       outcome: outcomeWith(parts),
       state: { run: aRun(), ...(parts.outcome === 'held' && { assessment: assessmentOf() }), ...state },
       availability: unserved,
-      others,
+      otherRegions,
       outage,
     }),
   );
@@ -351,7 +351,11 @@ test.each<[words: string, confirmations: Evidence['confirmations'] | undefined]>
 test('a promotion that Reconcile finished says if the new primary came back empty', () => {
   const page = (lost?: string): string =>
     messageOf(
-      buildPromotionCompletedPage({ name: datastore, datastore: sessions, here: west, readAt: now }, called, lost),
+      buildPromotionCompletedPage(
+        { name: datastore, datastore: sessions, localRegion: west, readAt: now },
+        called,
+        lost,
+      ),
     ).body;
   expect(page()).toContain('review the plan before the next apply');
   expect(page('it contains no client keys')).toMatch(
@@ -377,7 +381,7 @@ test('the manual AWS commands name the Region and its own replication group', ()
   );
   for (const command of [buildPromotionCommand, buildSeparationCommand])
     expect(printed(command(sessions, outside))).toMatch(/-id $/);
-  expect(help({ byHand: promote }).body.split('\n')).toContain(printed(promote));
+  expect(help({ manualPromotion: promote }).body.split('\n')).toContain(printed(promote));
 });
 
 test.each([
@@ -452,11 +456,11 @@ test.each<[advice: string, state: Availability['state'], preferred: string, publ
   'a Region in which Reconcile fails says "%s" (%s, %s preferred, %s published)',
   (advice, ...[state, preferred, published]) => {
     const { evidence } = assessmentOf({ preferred });
-    const situation = determineSituation({ evidence, published, availability: { state, detail: 'd' } });
+    const health = determineSituation({ evidence, published, availability: { state, detail: 'd' } });
     const failure = { since: outage, reason: 'InternalServerError', detail: 'd' };
-    const beside = { ...nothingBeside, unpublished: published === west ? east : undefined };
+    const extraObservations = { ...nothingBeside, unpublished: published === west ? east : undefined };
     expect(
-      buildReconcileFailingPage({ ...facts, beside, evidence, situation, failure, settings: sessions }).todo,
+      buildReconcileFailingPage({ ...facts, extraObservations, evidence, health, failure, settings: sessions }).action,
     ).toEqual(saying(advice));
   },
 );
@@ -465,7 +469,7 @@ test('a request that nobody approved is not offered again while clients can writ
   const outcome = outcomeWith({ outcome: 'held', heldBy: 'Unanswered', overrideWith: { datastore } });
   const page = (availability: Availability) =>
     buildRunOutcomePage({ outcome, state: { run: byHand, assessment: assessmentOf() }, availability });
-  expect(composed(page(served))).toMatchObject({ todo: saying(/^No action is needed/), requests: [] });
+  expect(composed(page(served))).toMatchObject({ action: saying(/^No action is needed/), requests: [] });
   expect(page(unserved).requests).toHaveLength(1);
 });
 
@@ -474,8 +478,8 @@ test('a run that tells operators to wait offers its override only for later', ()
   const outcome = outcomeWith({ outcome: 'held', objections, overrideWith: { datastore } });
   const assessment = assessmentOf({ change: { status: 'modifying', since: now } });
   expect(buildRunOutcomePage({ outcome, state: { run: byHand, assessment }, availability: unserved })).toMatchObject({
-    todo: saying(/^Wait/),
-    requests: [{ why: expect.stringContaining('if clients still cannot write') }],
+    action: saying(/^Wait/),
+    requests: [{ label: expect.stringContaining('if clients still cannot write') }],
   });
 });
 
@@ -488,10 +492,10 @@ test('a switchover that is blocked by an outage offers a failover', () => {
       availability,
     });
   expect(page(unserved)).toMatchObject({
-    todo: saying(/^Decide/),
+    action: saying(/^Decide/),
     requests: [{ input: { datastore } }],
   });
-  expect(page(served)).toMatchObject({ todo: saying(/switchover again/), requests: [] });
+  expect(page(served)).toMatchObject({ action: saying(/switchover again/), requests: [] });
   // Clients cannot write during a colleague's promotion either.
   const objections = [...outcome.objections, { guard: 'ChangeInProgress', reason: 'r' } as const];
   const run = aRun({ mode: 'switchover', trigger: 'planned' });
@@ -522,11 +526,11 @@ test.each([
   };
   const held = outcomeWith({ outcome: 'held', overrideWith: { datastore } });
   const state = { run: aRun({ trigger: 'manual' }), assessment: assessmentOf(known.evidence) };
-  for (const { todo, requests = [] } of [
+  for (const { action, requests = [] } of [
     buildUnavailablePage({ ...facts, decision, ...known }),
     buildRunOutcomePage({ outcome: held, state, availability: known.availability }),
   ])
-    expect([todo, requests]).toEqual([saying(advice), []]);
+    expect([action, requests]).toEqual([saying(advice), []]);
 });
 
 test.each([

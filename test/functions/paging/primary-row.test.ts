@@ -17,7 +17,13 @@ const parameters = (own: unknown, other: unknown) =>
 const [old, promoted] = [answer(recordOf(east, 1)), answer(recordOf(west, 2))];
 const served = { state: 'served', detail: 'a test write succeeded' } as const;
 const rowWith = (parts: Partial<Seen>) =>
-  buildPrimaryRow({ here: west, name: 'sessions', published: parameters(old, old), availability: served, ...parts });
+  buildPrimaryRow({
+    localRegion: west,
+    name: 'sessions',
+    published: parameters(old, old),
+    availability: served,
+    ...parts,
+  });
 
 test('a row is ok if all sources report the same primary and clients can write', () => {
   expect(rowWith({ groups: new Map([[west, answer(groupView(east))]]) })).toEqual({
@@ -50,12 +56,12 @@ test.each<[string, Partial<Seen>, object]>([
   ],
   [
     'a Region that is isolated has heard of its successor',
-    { here: east, published: parameters(dark, old), successor: { epoch: { counter: 2, region: west } } },
+    { localRegion: east, published: parameters(dark, old), successor: { epoch: { counter: 2, region: west } } },
     { primary: 'us-east-1, DISPUTED', doubts: 'epoch 2 reports us-west-2; could not read a parameter in us-west-2' },
   ],
   [
     'a Region that is isolated still accepts writes',
-    { here: east, published: parameters(dark, old), groups: new Map([[west, dark]]) },
+    { localRegion: east, published: parameters(dark, old), groups: new Map([[west, dark]]) },
     { primary: east, doubts: 'could not read a parameter in us-west-2' },
   ],
   [

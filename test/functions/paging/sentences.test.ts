@@ -39,12 +39,12 @@ import { intent } from '../../support/standing.ts';
 import { catalog } from '../backups/a-backup.ts';
 
 /** A situation, its page, and text that the page must and must not contain. `todo` is the start of line 2. */
-type Row = [what: string, page: Page, says: { subject?: RegExp; todo?: string; has?: string; lacks?: string }];
+type Row = [what: string, page: Page, says: { subject?: RegExp; action?: string; has?: string; lacks?: string }];
 
-const expectWords = (...[, page, { subject = /./, todo = '', has = '', lacks = 'undefined' }]: Row): void => {
+const expectWords = (...[, page, { subject = /./, action = '', has = '', lacks = 'undefined' }]: Row): void => {
   const message = messageOf(page);
   expect(message.subject).toMatch(subject);
-  expect(printed(composed(page).todo).slice(0, todo.length)).toBe(todo);
+  expect(printed(composed(page).action).slice(0, action.length)).toBe(action);
   expect(message.body).toContain(has);
   expect(message.body).not.toContain(lacks);
 };
@@ -75,7 +75,7 @@ test.each<[line: string, Partial<Availability>]>([
 const difference = (reason: string, availability: Availability, isDaily = false): Page =>
   buildProblemPage({ ...here, availability }, aProblem(reason, { isDaily }));
 const settled = (reasons: string[], remaining: string[] = [], availability = served): Page =>
-  buildProblemsResolvedPage({ ...here, clients: availability, about: ['Differences'] })(reasons, remaining);
+  buildProblemsResolvedPage({ ...here, clients: availability, runbookSections: ['Differences'] })(reasons, remaining);
 
 test.each<Row>([
   [
@@ -84,49 +84,49 @@ test.each<Row>([
     { has: 'succeeded. Problem: no standby Region is responding.\n' },
   ],
   ['an error', difference('AccessDenied', served), { has: 'Problem: Reconcile failed with AccessDenied.\n' }],
-  ['an unchanged DNS record', difference('RecordNotChanged', stranded), { todo: forDns }],
+  ['an unchanged DNS record', difference('RecordNotChanged', stranded), { action: forDns }],
   [
     'a reminder while DNS clients cannot write',
     difference('StandbyAway', stranded, true),
-    { todo: forDns, has: 'To fix this problem: Check the AWS Health Dashboard' },
+    { action: forDns, has: 'To fix this problem: Check the AWS Health Dashboard' },
   ],
-  ['a reminder of why they cannot', difference('RecordConflict', stranded, true), { todo: 'Make the DNS record' }],
+  ['a reminder of why they cannot', difference('RecordConflict', stranded, true), { action: 'Make the DNS record' }],
   [
     'its end, alongside another',
     settled(['NoStandby'], ['RunAtWork']),
-    { todo: 'Still open: RunAtWork. See the earlier page' },
+    { action: 'Still open: RunAtWork. See the earlier page' },
   ],
   ['its end, alongside two', settled(['NoStandby'], ['RunAtWork', 'ManyShards']), { has: 'See the earlier pages' }],
-  ['its end, while DNS clients cannot write', settled(['NoStandby'], [], stranded), { todo: forDns }],
+  ['its end, while DNS clients cannot write', settled(['NoStandby'], [], stranded), { action: forDns }],
   ['the end of an error', settled(['AccessDenied']), { has: 'Reconcile has recovered' }],
   [
     'the end of a failed run',
     buildWritableAfterFailurePage({ ...here, availability: served, failure: 'X' }),
-    { todo: 'No action is needed', has: 'only if the primary is not where you want it' },
+    { action: 'No action is needed', has: 'only if the primary is not where you want it' },
   ],
   [
     'the same, with DNS elsewhere',
     buildWritableAfterFailurePage({ ...here, availability: stranded, failure: 'X' }),
-    { todo: forDns },
+    { action: forDns },
   ],
 ])('the page for a difference: %s', expectWords);
 
 const over = (parts: Partial<Parameters<typeof buildOutageEndedPage>[0]>): Page =>
   buildOutageEndedPage({ ...inOutage, availability: served, until: instant(now), ...parts });
-const emptied = { ...here, availability: served, at: now, shards: ['0', '2'], of: 3 };
+const emptied = { ...here, availability: served, at: now, shards: ['0', '2'], shardCount: 3 };
 
 test.each<Row>([
   [
     'an emptied cache',
-    over({ emptied: 'the cache' }),
-    { subject: /^OK: .* but the cache is empty$/, todo: 'The cache came back empty. Repopulate it' },
+    over({ emptiedPart: 'the cache' }),
+    { subject: /^OK: .* but the cache is empty$/, action: 'The cache came back empty. Repopulate it' },
   ],
   [
     'the same, with DNS elsewhere',
-    over({ emptied: 'the cache', availability: stranded }),
-    { todo: 'The cache came back empty', has: forDns },
+    over({ emptiedPart: 'the cache', availability: stranded }),
+    { action: 'The cache came back empty', has: forDns },
   ],
-  ['a separation', over({ remaining: ['Separated'] }), { todo: 'Keep clients off', has: '2. Create a new Global' }],
+  ['a separation', over({ remaining: ['Separated'] }), { action: 'Keep clients off', has: '2. Create a new Global' }],
   [
     'emptied shards',
     buildDataLossPage(emptied),
@@ -148,7 +148,7 @@ test.each<Row>([
   [
     'a switchover that Reconcile finished',
     buildPromotionCompletedPage(
-      { name: 'sessions', datastore: sessions, here: west, readAt: now },
+      { name: 'sessions', datastore: sessions, localRegion: west, readAt: now },
       intent(2, { kind: 'switchover', fence: aFence }),
     ),
     { subject: /^SWITCHED OVER/, has: 'acknowledged after about 11:59:20 UTC', lacks: 'approval' },
@@ -157,7 +157,7 @@ test.each<Row>([
 
 const down = (evidence: Partial<Evidence>, parts: Partial<Parameters<typeof buildUnavailablePage>[0]> = {}): Page =>
   buildUnavailablePage({
-    beside: nothingBeside,
+    extraObservations: nothingBeside,
     ...inOutage,
     ...assessmentOf(evidence),
     availability: unserved,
@@ -169,12 +169,12 @@ const failsThere = { ...confirmation('ownReach', 'unknown'), code: 'FailsThere' 
 const failing = (evidence: Partial<Evidence>): Page => {
   const assessment = assessmentOf(evidence);
   const failure = { since: inOutage.outage, reason: 'InternalServerError', detail: 'd' };
-  const situation = getSituationFromEvidence(assessment.evidence, unserved);
+  const health = getSituationFromEvidence(assessment.evidence, unserved);
   return buildReconcileFailingPage({
-    beside: nothingBeside,
+    extraObservations: nothingBeside,
     ...here,
     ...assessment,
-    situation,
+    health,
     failure,
     settings: sessions,
   });
@@ -184,17 +184,17 @@ test.each<Row>([
   [
     'a promotion is in progress',
     down(changing(ago(599))),
-    { subject: /promotion in progress$/, todo: 'Wait: the promotion' },
+    { subject: /promotion in progress$/, action: 'Wait: the promotion' },
   ],
-  ['it has taken ten minutes', down(changing(ago(600))), { todo: 'Contact AWS Support' }],
+  ['it has taken ten minutes', down(changing(ago(600))), { action: 'Contact AWS Support' }],
   ['another change is in progress', down(changing()), { subject: /change in progress$/ }],
   ['people declined', down({}, { declinedAt: instant(now) }), { has: 'The failover was declined at 12:00:00' }],
   ['they declined in an earlier outage', down({}, { declinedAt: instant(ago(121)) }), { lacks: 'declined' }],
-  ['another Region comes first', down({ preferred: outside }), { todo: `First check for a page from ${outside}` }],
+  ['another Region comes first', down({ preferred: outside }), { action: `First check for a page from ${outside}` }],
   [
     'our credentials are rejected',
-    down(cooling, { beside: { ...nothingBeside, unread: 'WRONGPASS' }, availability: unknown }),
-    { todo: 'Repair the cache', has: 'could not be read: WRONGPASS' },
+    down(cooling, { extraObservations: { ...nothingBeside, unread: 'WRONGPASS' }, availability: unknown }),
+    { action: 'Repair the cache', has: 'could not be read: WRONGPASS' },
   ],
   [
     'no outside source was checked',
@@ -203,8 +203,8 @@ test.each<Row>([
   ],
   [
     'the standby cannot read its cache',
-    down(cooling, { beside: { ...nothingBeside, unread: 'WRONGPASS' } }),
-    { todo: 'Repair the cache', lacks: 'gdf failover' },
+    down(cooling, { extraObservations: { ...nothingBeside, unread: 'WRONGPASS' } }),
+    { action: 'Repair the cache', lacks: 'gdf failover' },
   ],
   [
     'a test write fails in the primary Region',
@@ -219,7 +219,7 @@ test.each<Row>([
   [
     'Reconcile fails in the primary Region',
     failing({ roles: { ...secondary, here: 'PRIMARY', primary: west } }),
-    { todo: 'Repair the cluster', lacks: 'To promote' },
+    { action: 'Repair the cluster', lacks: 'To promote' },
   ],
 ])('the page during an outage: %s', expectWords);
 
@@ -237,20 +237,24 @@ const arriving = { dataArriving: { verdict: 'arriving', detail: 'd' }, badSince:
 const declined = { assessment: assessmentOf(), unapproved: { Error: 'ApprovalDeclined' } };
 
 test.each<Row>([
-  ['clients can write again', held(cooling, {}, { availability: served }), { todo: 'No action is needed' }],
-  ['only DNS clients cannot write', held(cooling, {}, { availability: stranded }), { todo: forDns }],
+  ['clients can write again', held(cooling, {}, { availability: served }), { action: 'No action is needed' }],
+  ['only DNS clients cannot write', held(cooling, {}, { availability: stranded }), { action: forDns }],
   [
     'an operator declined, and DNS is elsewhere',
     closed({ ...declined, run: aRun(byHand) }, { availability: stranded }),
-    { todo: forDns },
+    { action: forDns },
   ],
-  ['it is unknown whether clients can write', held(cooling, {}, { availability: unknown }), { todo: 'First find out' }],
+  [
+    'it is unknown whether clients can write',
+    held(cooling, {}, { availability: unknown }),
+    { action: 'First find out' },
+  ],
   [
     'availability is unknown, and an operator started the run',
     held(noOutageSeen, byHand, { availability: unknown }),
-    { todo: 'First find out' },
+    { action: 'First find out' },
   ],
-  ['change in progress', held(changing()), { subject: /change in progress$/, todo: 'Wait a few minutes' }],
+  ['change in progress', held(changing()), { subject: /change in progress$/, action: 'Wait a few minutes' }],
   ['another run is in progress', closed({ run: aRun({ claim: 'refused' }) }), { subject: /another run is active$/ }],
   ['nothing was assessed', closed({}), { lacks: 'fail over' }],
   ['confirmations are missing', held({ ...arriving, confirmations: [] }, byHand), { has: 'Replication from' }],
@@ -338,7 +342,7 @@ test.each<Row>([
       token: 't',
       hasOtherStandby: true,
     }),
-    { todo: 'First check whether another standby has more recent data' },
+    { action: 'First check whether another standby has more recent data' },
   ],
   [
     'an approval request during an overdue promotion',
@@ -349,7 +353,7 @@ test.each<Row>([
       request,
       token: 't',
     }),
-    { todo: 'The promotion requested at 11:53:20 UTC is overdue. Contact AWS Support or approve a second attempt' },
+    { action: 'The promotion requested at 11:53:20 UTC is overdue. Contact AWS Support or approve a second attempt' },
   ],
   [
     'a promotion that is late',
@@ -358,8 +362,8 @@ test.each<Row>([
   ],
   [
     'a test without a sender',
-    buildTestPage({ deployment: unnamedDeployment, region: west, by: undefined, now: new Date(now) }),
-    { todo: 'Let the sender know' },
+    buildTestPage({ deployment: unnamedDeployment, region: west, requestedBy: undefined, now: new Date(now) }),
+    { action: 'Let the sender know' },
   ],
 ])('the page for %s', expectWords);
 
@@ -367,21 +371,25 @@ const separation = buildApprovalRequest({ ...request.asked, action: 'separate' }
 test.each<[what: string, page: Page, troubles: Partial<Page>]>([
   [
     'a reminder of a separation',
-    buildApprovalReminderPage({ ...inOutage, availability: unserved, question: separation }),
-    { opens: 'SEPARATE' },
+    buildApprovalReminderPage({ ...inOutage, availability: unserved, request: separation }),
+    { opensKey: 'SEPARATE' },
   ],
-  ['a declined request', closed(declined), { ends: ['APPROVE'] }],
-  ['the resolution of a Reconcile error', settled(['AccessDenied']), { ends: ['DIFFERENCE/AccessDenied', 'HELP'] }],
+  ['a declined request', closed(declined), { resolvesKeys: ['APPROVE'] }],
+  [
+    'the resolution of a Reconcile error',
+    settled(['AccessDenied']),
+    { resolvesKeys: ['DIFFERENCE/AccessDenied', 'HELP'] },
+  ],
 ])('%s opens or ends its own incident', (_, page, troubles) => {
   expect(page).toMatchObject(troubles);
 });
 
 test('outside an outage, a request with overrides is not called a failover', () => {
-  expect(buildOverrideRequest(west, { datastore: 'sessions' }).why).toBe('To override the guards');
+  expect(buildOverrideRequest(west, { datastore: 'sessions' }).label).toBe('To override the guards');
 });
 
 test('a request value that is not a string appears as JSON in its gdf command', () => {
-  const command = toGdfCommand({ region: west, machine: 'restore', input: { cache: 'catalog', backup: 7 } });
+  const command = toGdfCommand({ region: west, stateMachine: 'restore', input: { cache: 'catalog', backup: 7 } });
   expect(printed(command)).toBe('gdf restore catalog --region us-west-2 --backup 7');
 });
 
@@ -395,7 +403,7 @@ const moved = (fence: Fence | undefined, seconds = 60): Page =>
   });
 const finished = (fence: Fence | undefined, seconds = 60): Page =>
   buildPromotionCompletedPage(
-    { name: 'sessions', datastore: sessions, here: west, readAt: now + seconds * 1000 },
+    { name: 'sessions', datastore: sessions, localRegion: west, readAt: now + seconds * 1000 },
     intent(2, { kind: 'switchover', fence }),
   );
 
@@ -414,7 +422,7 @@ test.each<[wakes: boolean, what: string, Page]>([
   [false, 'its run died, and no pause was wanted', finished(undefined)],
   [true, 'its run died, and it took ten minutes without a pause', finished(undefined, 600)],
 ])('a lossy switchover opens an incident: %s, if %s', (wakes, _, page) => {
-  expect([page.wakes === true, printed(composed(page).todo).includes('Notify the data owners')]).toEqual([
+  expect([page.opensIncident === true, printed(composed(page).action).includes('Notify the data owners')]).toEqual([
     wakes,
     wakes,
   ]);
@@ -430,6 +438,6 @@ test('a lossy switchover says since when writes are at risk, unless older ones m
 });
 
 test('the resolution of a false epoch still advises restarting its clients', () => {
-  const { todo } = composed(settled(['PrimaryNotAnnounced (false epoch)']));
-  expect(todo).toContain('restart the clients that follow the key');
+  const { action } = composed(settled(['PrimaryNotAnnounced (false epoch)']));
+  expect(action).toContain('restart the clients that follow the key');
 });

@@ -18,7 +18,7 @@ const worseAfter = (minutes: string, topic?: string): number | undefined => {
   const told = topic === undefined ? [] : [{ topic, at: instant(now + 60_000) }];
   let outage: Outage = { since: instant(now), told, revision: 1 };
   for (const [minute, digit] of [...minutes].entries())
-    outage = trackOutageSeverity(outage, { gravity: Number(digit), now: now + minute * 60_000 });
+    outage = trackOutageSeverity(outage, { severity: Number(digit), now: now + minute * 60_000 });
   const since = getEscalationTime(outage);
   return since && (since - now) / 60_000;
 };

@@ -9,7 +9,7 @@ import { assessmentOf } from '../../support/evidence.ts';
 import { aRun, executionOf } from '../../support/run.ts';
 import { instant, now, west } from '../../support/sessions.ts';
 
-const dryByGdf = executionOf(buildGdfExecutionName('sessions', { id: '20261123T120000Z-1', isDry: true }));
+const dryByGdf = executionOf(buildGdfExecutionName('sessions', { id: '20261123T120000Z-1', isDryRun: true }));
 
 test.each<[silence: string | undefined, what: string, run: Partial<Run>]>([
   [undefined, 'an operator started it', { trigger: 'manual' }],

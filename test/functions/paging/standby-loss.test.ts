@@ -26,7 +26,7 @@ const isWaking = async (
   { fewerWakes = true as boolean | 'grouped', seconds = 600, ...more } = {},
 ): Promise<boolean> => {
   const datastores = { first: sessions, sessions, last: sessions };
-  const round = { name: 'sessions', found: [aProblem('NoStandby')], standing: missing(seconds), ...more };
+  const round = { name: 'sessions', problems: [aProblem('NoStandby')], activeAlerts: missing(seconds), ...more };
   return (await escalateStandbyLoss(it.ports, { ...round, config: { ...config, datastores, fewerWakes } })).some(
     opensIncident,
   );
@@ -66,8 +66,8 @@ const pagedAgo = (seconds: number) => missing(87_000).map((one) => ({ ...one, pa
 test.each([
   [true, 'it is new', {}],
   [false, 'a failover has replaced that Region', { isReplaced: true }],
-  [false, 'its page is the daily reminder', { standing: pagedAgo(86_400) }],
-  [true, 'the last page was about an earlier loss', { standing: pagedAgo(99_000) }],
+  [false, 'its page is the daily reminder', { activeAlerts: pagedAgo(86_400) }],
+  [true, 'the last page was about an earlier loss', { activeAlerts: pagedAgo(99_000) }],
 ])("with 'grouped', it opens an incident: %s, if %s", async (expected, _, round) => {
   expect(await isWaking(stage(), { fewerWakes: 'grouped', ...round })).toBe(expected);
   expect(await isWaking(stage(), { fewerWakes: true, ...round })).toBe(true);

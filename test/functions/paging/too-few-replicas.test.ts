@@ -5,17 +5,17 @@ import { messageOf } from '../../support/printed.ts';
 import { restore } from './a-page-of-each-kind.ts';
 
 const page: Page = {
-  ...{ kind: 'held', datastore: 'sessions', region: 'us-west-2', about: ['Holds'] },
+  ...{ kind: 'held', datastore: 'sessions', region: 'us-west-2', runbookSections: ['Holds'] },
   ...{
     clients: { state: 'unserved' as const, detail: 'it refuses writes', refusal: 'NOREPLICAS' },
-    todo: 'Check first.',
+    action: 'Check first.',
     facts: [],
   },
 };
 
 test.each<[Partial<Page>, RegExp, boolean]>([
   [
-    { about: ['PrimaryTakesNoWrites'] },
+    { runbookSections: ['PrimaryTakesNoWrites'] },
     /^The cache has fewer replicas than min-replicas-to-write.*Check first\.$/,
     true,
   ],

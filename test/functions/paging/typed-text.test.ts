@@ -18,7 +18,7 @@ const session = { config, flags: ' --deployment staging --profile ops', awsFlags
 
 /** Returns the text of a page as shown by email, the pager, chat and gdf. */
 const textsOf = (page: Page): readonly string[] => {
-  const message = renderPage({ ...page, wakes: true }, config);
+  const message = renderPage({ ...page, opensIncident: true }, config);
   const [incident] = formatForPager(message, { topicArn: 'arn:aws:sns:us-west-2:1:failover', now: new Date(now) });
   return [
     formatPlain(message).Message,
@@ -72,9 +72,9 @@ test('in the terminal, a command within a sentence has the options of the sessio
     datastore: 'sessions',
     region: west,
     clients: { state: 'unknown', detail: 'd' },
-    todo: see,
+    action: see,
     facts: [see],
-    about: ['Runs'],
+    runbookSections: ['Runs'],
   };
   expect(
     textsOf(page)

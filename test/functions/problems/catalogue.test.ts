@@ -12,11 +12,11 @@ const namesOf = (matches: (row: ProblemDefinition) => boolean): string[] =>
   rows.flatMap(([name, row]) => (matches(row) ? name : []));
 
 test('each row gives operators a task', () => {
-  expect(namesOf(({ todo }) => /^(Nothing|Do nothing|No action|Wait)/.test(printed(todo)))).toEqual([]);
+  expect(namesOf(({ action }) => /^(Nothing|Do nothing|No action|Wait)/.test(printed(action)))).toEqual([]);
 });
 
 test('no row promises a repair that a pause would prevent', () => {
   const promise =
     /(?<!Unless automation is off, )Reconcile (will )?(also )?(retr|complete|write|recreate|point|move|repair|publish)/;
-  expect(namesOf(({ todo, changed }) => promise.test(`${printed(todo)} ${changed}`))).toEqual([]);
+  expect(namesOf(({ action, changed }) => promise.test(`${printed(action)} ${changed}`))).toEqual([]);
 });

@@ -10,13 +10,13 @@ import { name, record, resolving, takeover } from '../../support/takeover.ts';
 
 const [atHome, atRefuge] = [endpointOf(east), endpointOf(west)];
 const dns = { zone: 'Z0SESSIONS0EXAMPLE', record, ttl: 5 };
-const read = (target: string | undefined, obstacle?: string) => ({ record: answered({ target, obstacle }) });
+const read = (target: string | undefined, blocker?: string) => ({ record: answered({ target, blocker }) });
 const down = { record: failed('dark') };
-const judge = (here: string, facts: Partial<DnsFacts>) =>
+const judge = (localRegion: string, facts: Partial<DnsFacts>) =>
   findDnsBlocker({
-    here,
+    localRegion,
     dns,
-    endpoint: endpointOf(here),
+    endpoint: endpointOf(localRegion),
     resolved: resolving(atHome),
     ...read(atHome),
     ...facts,
@@ -41,7 +41,7 @@ test.each<[what: string, why: string | undefined, facts: Partial<DnsFacts>]>([
 });
 
 const refuge = (parts: Partial<TakeoverRegionState> = {}) => ({
-  refuge: { effectiveAutomation: { automation: 'approve' as const }, findings: answered([]), ...parts },
+  takeoverRegion: { effectiveAutomation: { automation: 'approve' as const }, findings: answered([]), ...parts },
 });
 const finds = (reason: string) => refuge({ findings: answered([{ reason, detail: reason }]) });
 const off = refuge({ effectiveAutomation: { automation: 'off' } });
@@ -68,6 +68,6 @@ test.each<[to: string, what: string, why: string | undefined, facts: Partial<Dns
     'is not responding',
     { ...flagged, ...refuge({ findings: failed('dark') }) },
   ],
-])('with dns.takeover, a move to %s if %s: %s', (here, _, why, facts) => {
-  expect(judge(here, { dns: { ...dns, takeover }, ...refuge(), ...facts })).toEqual(holdsFor(why));
+])('with dns.takeover, a move to %s if %s: %s', (localRegion, _, why, facts) => {
+  expect(judge(localRegion, { dns: { ...dns, takeover }, ...refuge(), ...facts })).toEqual(holdsFor(why));
 });

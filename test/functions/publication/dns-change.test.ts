@@ -79,7 +79,9 @@ test('with cluster mode, the record points to the configuration endpoint', () =>
 });
 
 const published = recordOf(east, 1);
-const resolved = (names: ReturnType<typeof touchAnswer>['names']) => ({ touch: answered(touchAnswer({ names })) });
+const resolved = (names: ReturnType<typeof touchAnswer>['names']) => ({
+  touchResult: answered(touchAnswer({ names })),
+});
 const leadsTo = (cname: string | undefined) =>
   resolved([{ name, outcome: 'found', ...(cname !== undefined && { cname }), txt: [] }]);
 const astray = leadsTo(endpointOf(west));
@@ -95,10 +97,12 @@ test.each<[differs: boolean, what: string, rest: Partial<Observation>, facts?: P
   [false, 'does not resolve here', resolved([{ name, outcome: 'unknown', txt: [] }])],
   [false, 'was not looked up', resolved(undefined)],
   [false, 'has an epoch that cannot be read', { ...astray, recordEpoch: failed('unknown') }],
-  [false, 'points elsewhere, and another Region is responsible for it', astray, { here: west }],
+  [false, 'points elsewhere, and another Region is responsible for it', astray, { localRegion: west }],
   [false, 'contains the endpoint in capitals', leadsTo(endpointOf(east).toUpperCase())],
   [false, 'points elsewhere, and this Region is not the primary', astray, { own: seen(west) }],
 ])('the DNS record differs from what is published: %s, if it %s', (differs, _, rest, facts = {}) => {
   const right = { ...leadsTo(endpointOf(east)), recordEpoch: answered(published.epoch) };
-  expect(isDnsOutOfSync(observation({ here: east, ...facts, rest: { ...right, ...rest } }), published)).toBe(differs);
+  expect(isDnsOutOfSync(observation({ localRegion: east, ...facts, rest: { ...right, ...rest } }), published)).toBe(
+    differs,
+  );
 });

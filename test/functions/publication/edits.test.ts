@@ -15,7 +15,7 @@ test.each([
   ['a plain parameter', { endpoint: undefined, plain: 'd' }, sessions, false],
   ['a plain parameter that ECS services read', { endpoint: undefined, plain: 'd' }, withServices, true],
 ])('an edit of %s is paged, and may open an incident', (_, edits, cache, isWaking) => {
-  expect(listEditProblems(edits, { cache, standing: undefined }).map(opensIncident)).toEqual([isWaking]);
+  expect(listEditProblems(edits, { cache, activeAlerts: undefined }).map(opensIncident)).toEqual([isWaking]);
 });
 
 test('a repaired edit stays a problem until its page is sent', () => {
@@ -23,9 +23,9 @@ test('a repaired edit stays a problem until its page is sent', () => {
   const problems = (parts: object) =>
     listEditProblems(
       { endpoint: undefined, plain: undefined },
-      { cache: sessions, standing: [{ ...entry, ...parts }] },
+      { cache: sessions, activeAlerts: [{ ...entry, ...parts }] },
     );
-  expect(problems({})).toEqual([{ reason: 'ParameterEdited', of: 'plain', wakes: false, detail: 'as found' }]);
+  expect(problems({})).toEqual([{ reason: 'ParameterEdited', of: 'plain', opensIncident: false, detail: 'as found' }]);
   expect(problems({ pagedAt: instant(now) })).toEqual([]);
 });
 
@@ -35,8 +35,8 @@ test.each([
   ['an edit after the repair', undefined, 1],
 ])('until the resolution of an edit is paged, only new information is paged again: %s', (_, detail, count) => {
   const before = { reason: 'ParameterEdited', detail, lastSeenAt: instant(now), pagedAt: instant(now) };
-  const found = [{ reason: 'ParameterEdited', detail: 'one.example' } as const];
-  expect(reviewAlerts([before], { found, now: new Date(now + 60_000) }).due).toHaveLength(count);
+  const problems = [{ reason: 'ParameterEdited', detail: 'one.example' } as const];
+  expect(reviewAlerts([before], { problems, now: new Date(now + 60_000) }).due).toHaveLength(count);
 });
 
 const json = (parts: object) => ({ value: JSON.stringify(recordOf(east, 1, parts)) });
@@ -88,6 +88,6 @@ test.each<[string, string, Partial<Parameter> | undefined, unknown]>([
   ['a SecureString', 'primary', { changedAt: later, isEncrypted: true }, undefined],
   ['the id, which changes with the configuration', 'cluster-id', { changedAt: later }, undefined],
 ])('the message about a plain parameter that differs: %s', (_, member, stored, expected) => {
-  const copy = { name: `/failover/sessions/${member}`, found: stored && { value: foreign, version: 2, ...stored } };
+  const copy = { name: `/failover/sessions/${member}`, actual: stored && { value: foreign, version: 2, ...stored } };
   expect(describePlainEdits([copy], { datastore: 'sessions', publishedAt })).toEqual(expected);
 });

@@ -38,7 +38,7 @@ const pass = (seen: Partial<Observation> = {}, more: Partial<FlagInput> = {}): F
     datastore: withTakeover,
     groups: new Map([[west, answered(groupView(west))]]),
     member: answered(memberView(west, 'PRIMARY')),
-    touch: touch(),
+    touchResult: touch(),
     published: new Map([[west, answered(own)]]),
     incident: { datastore: 'sessions', intent: intent(10) },
     ...seen,
@@ -48,7 +48,7 @@ const pass = (seen: Partial<Observation> = {}, more: Partial<FlagInput> = {}): F
   ...more,
 });
 const failing = { hasChangeFailed: true };
-const followed = { recordEpoch: answered(own.epoch), touch: touch({ leadsTo: endpointOf(west) }) };
+const followed = { recordEpoch: answered(own.epoch), touchResult: touch({ leadsTo: endpointOf(west) }) };
 const overtaken = { recordEpoch: answered({ counter: 3, region: east }) };
 
 test.each<[string, FlagInput, boolean]>([
@@ -63,7 +63,7 @@ test.each<[string, FlagInput, boolean]>([
   ['the epoch does not resolve', pass({ recordEpoch: failed('unknown') }, failing), false],
   ['there is no epoch, and the change failed', pass({ recordEpoch: answered(undefined) }, failing), true],
   ['there is no epoch in this network', pass({ recordEpoch: answered(undefined) }), false],
-  ['a shard does not accept writes', pass({ touch: touch({ wrote: false }) }, failing), false],
+  ['a shard does not accept writes', pass({ touchResult: touch({ wrote: false }) }, failing), false],
   [
     'ElastiCache reports another primary',
     pass({ groups: new Map([[west, answered(groupView(east))]]) }, failing),
@@ -139,13 +139,13 @@ test.each<[string, Partial<Observation>, before: string, after: string]>([
   ],
   [
     'while the flag is seen',
-    { touch: touch({ first: takeover.endpoint }) },
+    { touchResult: touch({ first: takeover.endpoint }) },
     `points to ${west} because of the takeover flag`,
     'only if',
   ],
   [
     'during the failback',
-    { here: east, touch: touch({ first: takeover.endpoint }) },
+    { localRegion: east, touchResult: touch({ first: takeover.endpoint }) },
     'because of the takeover flag',
     `follows the DNS record once Reconcile in ${west}`,
   ],
@@ -162,7 +162,7 @@ test.each<[string, Partial<Observation>, before: string, after: string]>([
 });
 
 test('a dry run outside the takeover Region does not list a call for a flag that is not raised', () => {
-  expect(planFlagChange(pass({ here: east }).observation)).toEqual([]);
+  expect(planFlagChange(pass({ localRegion: east }).observation)).toEqual([]);
 });
 
 test('the endpoint of a takeover is wrong if ElastiCache reports none', () => {

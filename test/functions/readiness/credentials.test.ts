@@ -5,7 +5,7 @@ import { answered, failed, primaryLost, recordOf, touchAnswer } from '../../supp
 import { groupView, sessions, west } from '../../support/sessions.ts';
 
 const answers = (there: string | undefined, here?: string): Partial<Observation> => ({
-  touch: answered(
+  touchResult: answered(
     touchAnswer({
       local: { reach: 'alive', shards: [], refusal: here },
       remote: { reach: 'alive', wrote: !there, refusal: there },
@@ -20,7 +20,7 @@ test.each<[what: string, Partial<Observation>, begins: boolean, lasts: boolean]>
   ['only the primary requires a password', answers('NOAUTH'), true, true],
   ['both caches reject it', answers('WRONGPASS', 'WRONGPASS'), false, true],
   ['the primary rejects an IAM token', { ...answers('WRONGPASS'), datastore: withIam }, false, true],
-  ['nothing can be read', { touch: failed('dark') }, false, true],
+  ['nothing can be read', { touchResult: failed('dark') }, false, true],
   ['the test write succeeds', answers(undefined), false, false],
   ['this Region has replaced a lost one', promoted, false, true],
   ['a new standby can compare', { ...promoted, groups: new Map([[west, answered(groupView(west))]]) }, false, false],

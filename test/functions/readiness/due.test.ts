@@ -7,7 +7,7 @@ import { ago, east, groupView, instant, west } from '../../support/sessions.ts';
 
 /** Another Region became the primary this many seconds ago. */
 const moved = (seconds: number): Partial<Observation> => {
-  const { counter } = getCutoverEpoch(undefined, { region: east, unread: [], at: ago(seconds) });
+  const { counter } = getCutoverEpoch(undefined, { region: east, unreadableRegions: [], at: ago(seconds) });
   return {
     published: new Map([[west, answered(recordOf(east, counter))]]),
     groups: new Map([east, west].map((region) => [region, answered(groupView(east))])),

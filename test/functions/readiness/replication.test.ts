@@ -13,12 +13,12 @@ const aged = (seconds: number, shard = '0') => shardLook({ shard, heartbeat: { w
 const loading = shardLook({ heartbeat: undefined, refusal: 'LOADING' });
 const cache = (shards: ShardReading[], memory: Partial<ShardState> = {}): Observation =>
   primaryLost({
-    touch: answered(touchAnswer({ local: { reach: 'alive', shards } })),
+    touchResult: answered(touchAnswer({ local: { reach: 'alive', shards } })),
     probe: probeMemory({ shards: shards.map(({ shard }) => ({ ...probeMemory().shards[0], shard, ...memory })) }),
   });
 const unlisted = {
   ...cache([loading], { heartbeatMovedAt: ago(120) }),
-  touch: answered(touchAnswer({ local: { reach: 'alive', refusal: 'LOADING', shards: [] } })),
+  touchResult: answered(touchAnswer({ local: { reach: 'alive', refusal: 'LOADING', shards: [] } })),
 };
 const silentFor = (seconds: number): Observation =>
   cache([shardLook({ heartbeat: { writtenAt: ago(seconds), count: 7 } })], {
@@ -50,14 +50,14 @@ test.each<[rule: string, Observation, ofPrimary: ShardReading[], found: RegExp]>
   ['a long first load is found', cache([loading], { heartbeatMovedAt: undefined }), [], /loading/],
   ['a stop is found without a published primary', { ...silentFor(130), published: new Map() }, [], /from the primary/],
 ])('%s', (_, observation, primaryShards, found) => {
-  const findings = listReplicationFindings(observation, { known: [], primaryShards });
+  const findings = listReplicationFindings(observation, { previousBlockers: [], primaryShards });
   expect(findings.map(({ reason, detail }) => `${reason}: ${detail}`).join()).toMatch(found);
 });
 
 const stopped = { reason: 'ReplicationStopped', detail: 'd' };
 test.each<[what: string, Observation, findings: object[]]>([
   ['ends when the cache is up to date', cache([aged(1)]), []],
-  ['stays while the cache cannot be read', primaryLost({ touch: failed('dark') }), [stopped]],
+  ['stays while the cache cannot be read', primaryLost({ touchResult: failed('dark') }), [stopped]],
   ['stays while Probe has stored nothing', primaryLost({ probe: undefined }), [stopped]],
   ['stays while a shard has no heartbeat', cache([loading, aged(1, 'b')]), [stopped]],
   [
@@ -66,7 +66,7 @@ test.each<[what: string, Observation, findings: object[]]>([
     [{ ...stopped, detail: expect.stringContaining('behind') }],
   ],
 ])('the finding that replication stopped %s', (_, observation, findings) => {
-  expect(listReplicationFindings(observation, { known: [stopped], primaryShards: [] })).toEqual(findings);
+  expect(listReplicationFindings(observation, { previousBlockers: [stopped], primaryShards: [] })).toEqual(findings);
 });
 
 test('loading prolongs a replication stop for the alarm, but does not start one', () => {
@@ -76,6 +76,6 @@ test('loading prolongs a replication stop for the alarm, but does not start one'
 });
 
 test('a secondary that is loading does not also trigger probe-ran', () => {
-  for (const { touch } of [cache([loading]), unlisted])
-    expect(findProbeFailureReason('SECONDARY', touch)).toBeUndefined();
+  for (const { touchResult } of [cache([loading]), unlisted])
+    expect(findProbeFailureReason('SECONDARY', touchResult)).toBeUndefined();
 });

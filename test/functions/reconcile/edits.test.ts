@@ -29,7 +29,7 @@ test.each<[string, object, Facts]>([
   [
     'its host is edited, and a shard does not accept writes',
     held('TakesNoWrites'),
-    { mine: edited, rest: { touch: writing(false) } },
+    { mine: edited, rest: { touchResult: writing(false) } },
   ],
   ['the other Region has a higher foreign host', repair, { theirs: recordOf(east, 9, { primary: foreign }) }],
   ['the other Region can repair its own copy', reminder, { theirs: edited }],
@@ -101,13 +101,13 @@ test('a refuted value does not block a failover and is outranked by it, and its 
   const { evidence } = assessObservation(observation, undefined);
   expect([evidence.separated, evidence.unjournaled]).toEqual([undefined, undefined]);
   expect([evidence.proposedEpoch?.counter, chooseRunEpoch(observation, []).counter]).toEqual([10, 10]);
-  expect(getSignalsFromObservation(judged({ theirs: higher }), evidence).misled).toEqual([east]);
+  expect(getSignalsFromObservation(judged({ theirs: higher }), evidence).misdirectedRegions).toEqual([east]);
 });
 
 test.each<[string, number, Facts, Parameters<typeof judged>[1]?]>([
   ['a true value', 0, {}],
   ['an edit in another Region', 0, { theirs: recordOf(east, 1, { primary: foreign }) }],
-  ['a refuted value', 1, { here: east, mine: recordOf(west, 2) }],
+  ['a refuted value', 1, { localRegion: east, mine: recordOf(west, 2) }],
   [
     'a foreign host that cannot be refuted now',
     1,
@@ -120,7 +120,10 @@ test.each<[string, number, Facts, Parameters<typeof judged>[1]?]>([
 
 test('no page presents an unknown host as the DNS target', () => {
   const names = [{ name: 'sessions.example.internal', outcome: 'found' as const, cname: 'old.host', txt: [] }];
-  const facts = { mine: recordOf(east, 2, { primary: foreign }), rest: { touch: answered(touchAnswer({ names })) } };
+  const facts = {
+    mine: recordOf(east, 2, { primary: foreign }),
+    rest: { touchResult: answered(touchAnswer({ names })) },
+  };
   expect(observeDnsClients(judged(facts))?.endpoint).toBe(endpointOf(east));
 });
 
@@ -129,11 +132,8 @@ test.each([
   [2, 'read the parameter in us-east-1'],
 ])('with an edit under epoch %i, a page makes an exception for the clients that %s', (counter, words) => {
   const theirs = recordOf(west, counter, { primary: foreign });
-  const { situation } = assessObservation(
-    judged({ own: seen(west), other: seen(west), mine: real, theirs }),
-    undefined,
-  );
-  expect(formatClientsLine(situation.availability)).toContain(`that ${words}`);
+  const { health } = assessObservation(judged({ own: seen(west), other: seen(west), mine: real, theirs }), undefined);
+  expect(formatClientsLine(health.availability)).toContain(`that ${words}`);
 });
 
 const secondsSince2026 = (at: number) => Math.floor((at - Date.parse('2026-01-01T00:00:00Z')) / 1000);

@@ -21,7 +21,7 @@ const told = (found: Ineligibility | undefined, region: string) =>
   findPersistentIneligibility({ inabilities: found ? [found] : [] }, { region, now });
 
 const cacheOf = (local: { reach: 'alive' | 'unreachable'; refusal?: string }) => ({
-  touch: answered(touchAnswer({ local: { ...local, shards: [] } })),
+  touchResult: answered(touchAnswer({ local: { ...local, shards: [] } })),
 });
 const dead = cacheOf({ reach: 'unreachable' });
 
@@ -39,9 +39,9 @@ test.each<[what: string, parts: Partial<Observation>, seenSecondsAgo: number, re
   ['it has recovered', {}, 60, undefined],
   ['it has taken over', { ...dead, groups: new Map([[west, answered(groupView(west))]]) }, 60, undefined],
 ])("a Region's report on itself if %s", (_, parts, seconds, reported) => {
-  const memory = noted(west, [seconds, seconds]);
-  const { evidence } = assessObservation(primaryLost(parts), memory);
-  expect(told(getLocalIneligibility(evidence, { memory, policy: sessions.policy }), west)).toBe(reported);
+  const state = noted(west, [seconds, seconds]);
+  const { evidence } = assessObservation(primaryLost(parts), state);
+  expect(told(getLocalIneligibility(evidence, { state, policy: sessions.policy }), west)).toBe(reported);
 });
 
 test.each<[what: string, facts: Partial<Evidence>, obstacle: string, reported: string | undefined]>([
@@ -76,8 +76,8 @@ test.each<[what: string, facts: Partial<Evidence>, obstacle: string, reported: s
     'no check',
   ],
 ])('the report of a standby with a working cache if %s', (_, facts, reason, reported) => {
-  const memory = { ...noted(west, [60, 60]), obstacles: [{ reason, detail: 'no data' }] };
-  expect(told(getLocalIneligibility({ ...justPromotable, ...facts }, { memory, policy: sessions.policy }), west)).toBe(
+  const state = { ...noted(west, [60, 60]), obstacles: [{ reason, detail: 'no data' }] };
+  expect(told(getLocalIneligibility({ ...justPromotable, ...facts }, { state, policy: sessions.policy }), west)).toBe(
     reported,
   );
 });
@@ -92,18 +92,18 @@ test.each<[what: string, answer: Answer, before: [number, number] | undefined, k
   ['was ineligible a minute ago, and cannot be asked', undefined, [120, 60], /it was unfit/],
   ['was ineligible three minutes ago, and cannot be asked', undefined, [300, 180], undefined],
 ])('the known state of a preferred Region that %s', (_, answer, before, known) => {
-  const found = getPreferredIneligibility(answer, { memory: before && noted(west, before), region: west, now });
+  const found = getPreferredIneligibility(answer, { state: before && noted(west, before), region: west, now });
   expect(told(found, west)).toEqual(known && expect.stringMatching(known));
 });
 
 const dark = { groups: new Map([[third, failed('dark')]]) };
 
 test.each<[what: string, parts: Partial<Observation>, why: RegExp | undefined]>([
-  ['is known to be ineligible', { memory: noted(third, [120, 60]) }, /it was unfit/],
+  ['is known to be ineligible', { state: noted(third, [120, 60]) }, /it was unfit/],
   ['is unreachable, and no witness is configured', { ...dark, hasWitness: false }, /No witness is configured/],
   ['is unreachable, and the witness does not confirm that', { ...dark, hasWitness: true }, undefined],
-  ['was ineligible long ago', { memory: noted(third, [600, 300]) }, undefined],
-  ['responds, while this Region was ineligible', { memory: noted(west, [120, 60]), hasWitness: false }, undefined],
+  ['was ineligible long ago', { state: noted(third, [600, 300]) }, undefined],
+  ['responds, while this Region was ineligible', { state: noted(west, [120, 60]), hasWitness: false }, undefined],
 ])('whether a run waits for a preferred Region that %s', (_, parts, why) => {
   expect(findIneligibilityReason(primaryLost(parts), third)).toEqual(why && expect.stringMatching(why));
 });

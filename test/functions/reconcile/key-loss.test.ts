@@ -21,7 +21,7 @@ test.each([
 ])('a loss of keys is reported once: %s', (_, emptiedNotedAt, emptied) => {
   const shards = [ago(600), ago(10), ago(86_400), undefined].map((emptiedAt, at) => ({ shard: `${at}`, emptiedAt }));
   const look = primaryLost({ probe: probeMemory({ shards }) });
-  expect(findNewKeyLoss({ observation: look, memory: { ...memory(1), emptiedNotedAt } })).toEqual(
+  expect(findNewKeyLoss({ observation: look, state: { ...memory(1), emptiedNotedAt } })).toEqual(
     emptied && { ...emptied, isFlush: false, notedAt: look.readAt },
   );
 });
@@ -30,7 +30,7 @@ test('a flush is reported once, and does not hide a restart immediately after it
   const newsOf = (shard: object, emptiedNotedAt?: number) =>
     findNewKeyLoss({
       observation: primaryLost({ probe: probeMemory({ shards: [{ shard: '0', flushedAt: ago(30), ...shard }] }) }),
-      memory: { ...memory(1), emptiedNotedAt },
+      state: { ...memory(1), emptiedNotedAt },
     });
   const flush = newsOf({});
   expect(flush).toMatchObject({ isFlush: true, at: ago(30) });
@@ -42,9 +42,9 @@ test("a secondary records its primary's loss, but an old primary does not record
   const at = ago(10);
   const observation = primaryLost({ probe: probeMemory({ shards: [{ shard: '0', emptiedAt: at, flushedAt: at }] }) });
   const secondary = { ...memory(1), ...updateRoleState(undefined, observation) };
-  expect(getReplicatedLoss({ observation, memory: secondary }, { at })).toMatchObject({ isFlush: true });
+  expect(getReplicatedLoss({ observation, state: secondary }, { at })).toMatchObject({ isFlush: true });
   const replaced = { ...secondary, secondaryAtEpoch: { counter: 0, region: home } };
-  expect(getReplicatedLoss({ observation, memory: replaced }, { at })).toBeUndefined();
+  expect(getReplicatedLoss({ observation, state: replaced }, { at })).toBeUndefined();
 });
 
 const atStake = (region: string, flushedOnPurpose = false) => {
@@ -68,7 +68,7 @@ test.each([
   ['copy', /roll back.*gdf backups copy.*how to roll back, .* in us-west-2/s],
 ])('the DATA LOST page for %s shows how to roll back and how to accept the loss', (datastore, way) => {
   const availability = { state: 'served', detail: 'a test write succeeded' } as const;
-  const facts = { datastore, region: away, availability, at: 0, shards: ['0'], of: 1, isFlush: true };
+  const facts = { datastore, region: away, availability, at: 0, shards: ['0'], shardCount: 1, isFlush: true };
   const { body } = messageOf(buildDataLossPage({ ...facts, backups: atStake(away)[0] }));
   expect(body).toMatch(way);
   expect(body).toContain('gdf backup copy --region us-west-2 --accept');

@@ -7,7 +7,7 @@ import { ago, east, instant } from '../../support/sessions.ts';
 import { memory, observation, seen } from '../../support/standing.ts';
 
 const at = (seconds: number) => instant(ago(seconds));
-const cacheThat = (reach: string) => ({ touch: answered({ local: { reach, shards: [] } }) });
+const cacheThat = (reach: string) => ({ touchResult: answered({ local: { reach, shards: [] } }) });
 const lastRead = (seconds: number, wasPrimary = true) => ({
   probe: probeMemory({ shards: [{ shard: '0001', readAt: ago(seconds), wasPrimary }] }),
 });
@@ -20,10 +20,10 @@ const isWaking = (reason: Parameters<typeof aProblem>[0], { facts = {}, theirs =
   withKnownCauses({
     problems: [aProblem(reason)],
     observation: { ...replaced, ...cacheThat('unreachable'), ...lastRead(600), ...facts } as never,
-    memory: { ...memory(1), standing: isPaged ? [{ reason, lastSeenAt: at(60), pagedAt: at(86_400) }] : [] },
+    state: { ...memory(1), standing: isPaged ? [{ reason, lastSeenAt: at(60), pagedAt: at(86_400) }] : [] },
     causes: {
       gameDayPause: undefined,
-      obstacles: new Map(
+      blockers: new Map(
         theirs.map((all, index) => [`region-${index}`, all.map((each) => ({ reason: each, detail: 'd' }))]),
       ),
     },

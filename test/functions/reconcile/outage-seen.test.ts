@@ -15,9 +15,9 @@ import {
 } from '../../support/readings.ts';
 import { ago, east, groupView, instant, metricAlarm, now, sessions, west } from '../../support/sessions.ts';
 
-const touched = (parts: Parameters<typeof touchAnswer>[0]) => ({ touch: answered(touchAnswer(parts)) });
+const touched = (parts: Parameters<typeof touchAnswer>[0]) => ({ touchResult: answered(touchAnswer(parts)) });
 const moving = { local: { reach: 'alive' as const, shards: [shardLook({ offset: { stream: 'a', position: 101 } })] } };
-const blind = { touch: failed('unknown'), probe: probeMemory({ badSince: undefined }) };
+const blind = { touchResult: failed('unknown'), probe: probeMemory({ badSince: undefined }) };
 const separated = recordOf(west, 2, { separated: true });
 const moved = new Map([recordOf(west, 1), recordOf(east, 2)].map((it) => [it.primaryRegion, answered(it)]));
 const recent = recordOf(east, 1, { promotedAt: instant(ago(60)) });
@@ -43,7 +43,7 @@ test.each<[seen: 'seen' | 'not' | 'unknown', why: string, Partial<Observation>, 
 ])('an outage is evaluated as "%s": %s', (seen, _, parts, downFor = 0) => {
   const downSince = instant(ago(downFor));
   const look = { policy: sessions.policy, downSince, now: new Date(now) };
-  expect(detectOutage(assessObservation(primaryLost(parts), undefined), look).seen).toBe(seen);
+  expect(detectOutage(assessObservation(primaryLost(parts), undefined), look).detection).toBe(seen);
 });
 
 test.each<[isReady: boolean, why: string, Partial<Observation>]>([
@@ -76,12 +76,12 @@ test.each<[holds: boolean, why: string, data?: Parts, reach?: Parts]>([
   [false, 'an alarm was forced, over a reachable primary', {}, point(1)],
   [false, 'there is no alarm on data', 'missing'],
   [false, 'there is no alarm on reach', {}, 'missing'],
-])('the composite alarm is confirmed: %s, because %s', (holds, _, data = {}, reach = {}) => {
+])('the composite alarm is confirmed: %s, because %s', (isMet, _, data = {}, reach = {}) => {
   const alarms = [
     metricAlarm('failover-carts-data-arriving'),
     metricAlarm('failover-carts-primary-reachable'),
     ...(reach === 'missing' ? [] : [metricAlarm('failover-sessions-primary-reachable', reach)]),
     ...(data === 'missing' ? [] : [metricAlarm('failover-sessions-data-arriving', data)]),
   ];
-  expect(evaluatePrimaryDown('sessions', alarms, now)).toEqual({ holds, detail: expect.any(String) });
+  expect(evaluatePrimaryDown('sessions', alarms, now)).toEqual({ isMet, detail: expect.any(String) });
 });

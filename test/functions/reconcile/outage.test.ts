@@ -53,7 +53,7 @@ const groups = (mine: CallResult<GroupView>, theirs = mine) => ({
 });
 const knowing = (reason: string, seconds: number) => ({
   problems: [aProblem(reason)],
-  memory: { ...memory(1), standing: [{ reason, firstSeenAt: at(seconds), lastSeenAt: at(0), pagedAt: at(100) }] },
+  state: { ...memory(1), standing: [{ reason, firstSeenAt: at(seconds), lastSeenAt: at(0), pagedAt: at(100) }] },
 });
 
 const asking = journal({
@@ -195,7 +195,7 @@ test('with automation off, the command for an outage overrides the confirmations
 });
 
 test('a pass that cannot read the status keeps the start of a change', () => {
-  const before = { memory: { ...memory(1), changingSince: ago(90) } };
+  const before = { state: { ...memory(1), changingSince: ago(90) } };
   const passes = [lost(groups(failed('dark')), before), lost({}, before)];
   expect(passes.map((pass) => buildPassState(pass).changingSince)).toEqual([ago(90), undefined]);
 });
@@ -264,16 +264,16 @@ test.each([
   [false, touchAnswer({ local: undefined })],
   [true, touchAnswer({ local: { reach: 'alive', shards: [shardLook({ keys: 0, heartbeat: undefined })] } })],
 ])('only keys that were counted show a loss since the promotion: %s', (isEmptied, answer) => {
-  expect(detectKeyLossSincePromotion(primaryLost({ touch: answered(answer) }), intent(2)) !== undefined).toBe(
+  expect(detectKeyLossSincePromotion(primaryLost({ touchResult: answered(answer) }), intent(2)) !== undefined).toBe(
     isEmptied,
   );
 });
 
 const changing = (seconds: number) =>
-  lost(groups(answered(groupView(east, 'modifying'))), { memory: { ...memory(1), changingSince: ago(seconds) } });
+  lost(groups(answered(groupView(east, 'modifying'))), { state: { ...memory(1), changingSince: ago(seconds) } });
 const switching = journal({ claim: claimBy('run-1'), intent: intent(2, { kind: 'switchover' }) });
 const separated = {
-  touch: writing(false),
+  touchResult: writing(false),
   ...groups(failed('refused'), failed('dark')),
   published: new Map([[west, answered(recordOf(west, 2, { separated: true }))]]),
 };
@@ -338,7 +338,7 @@ test('the primary reminds operators of each Region that is away, if there are th
 const since = (seconds: number) => ({ outage: { ...down(), since: at(seconds), downSince: at(seconds) }, now });
 
 test('a standby without its cache pages about an unreachable primary as soon as the persistence period has passed', () => {
-  const blind = lost({ touch: failed('unknown'), probe: undefined, witness: new Map(), clientAlarms: [] });
+  const blind = lost({ touchResult: failed('unknown'), probe: undefined, witness: new Map(), clientAlarms: [] });
   const { persistence } = blind.observation.datastore.policy;
   expect(duePage(blind, since(persistence - 1))).toBeUndefined();
   expect(duePage(blind, since(persistence))?.topic).toMatch(/^held:TargetUnfit/);
@@ -353,7 +353,7 @@ test('a third Region gives the Region that is taking over time to page that itse
   ]);
   const applied = lost(
     { datastore: { ...threeSessions, preference: [third, west, east] }, groups: views },
-    { memory: { ...memory(1), changingSince: ago(240) } },
+    { state: { ...memory(1), changingSince: ago(240) } },
   );
   const { persistence } = threeSessions.policy;
   expect(duePage(applied, since(persistence + 180))).toBeUndefined();
@@ -366,10 +366,10 @@ test.each([
 ])('the end of an outage says that %s is empty if shards %j lost their keys', (what, emptied) => {
   const ids = ['0', '1'];
   const shards = ids.map((shard) => ({ shard, ...(emptied.includes(shard) && { emptiedAt: ago(90) }) }));
-  const touch = answered(
+  const touchResult = answered(
     touchAnswer({ local: { reach: 'alive', shards: ids.map((shard) => shardLook({ shard, wrote: true })) } }),
   );
-  const applied = served({ rest: { touch, probe: probeMemory({ shards }) } });
+  const applied = served({ rest: { touchResult, probe: probeMemory({ shards }) } });
   expect(duePage(applied, { outage: over(began), now })?.page.headline).toBe(`but ${what} is empty`);
 });
 
@@ -381,6 +381,6 @@ test('during a game day, the reminder of an approval request includes the time a
   const gameDayPause = { gameDay: 'g', since: at(600), until: at(-15), givesUpAt: at(-120) };
   const pass = lost(journal({ ...asking.incident, gameDayPause }));
   expect(planOngoingOutagePage(pass, { outage: down(), now })).toMatchObject({
-    page: { todo: expect.stringContaining('by 12:02:00 UTC') },
+    page: { action: expect.stringContaining('by 12:02:00 UTC') },
   });
 });

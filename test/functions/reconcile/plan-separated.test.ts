@@ -23,7 +23,7 @@ const remains = (primary: string) => {
   const view = groupView(primary, 'primary-only');
   return answered({ ...view, members: view.members.filter(({ region }) => region !== west) });
 };
-const silent = { touch: writing(false) };
+const silent = { touchResult: writing(false) };
 const joined = { member: answered(memberView(west, 'SECONDARY')) };
 const byHand = { ...separated, byHand: true as const };
 type Row = readonly [what: string, expected: object, facts: Facts, standing?: Partial<PlanInput>];
@@ -71,7 +71,7 @@ test.each<Row>([
 });
 
 const known = (member: ReturnType<typeof memberView>) => ({ separatedMembers: new Map([[west, answered(member)]]) });
-const secondary = { memory: { ...memory(2), secondaryAtEpoch: separated.epoch } };
+const secondary = { state: { ...memory(2), secondaryAtEpoch: separated.epoch } };
 const ownCall = noted(intent(1, { to: east, epoch: { counter: 1, region: east } }));
 
 /**
@@ -97,7 +97,13 @@ test.each<Row>([
   ['it has its own call', reminded('PRIMARY of'), { mine: separated, rest: ownCall }, { intentOwner: 'dead' }],
   ['it is SECONDARY', reminded('hosts what remains'), { mine: separated, own: remains(west) }],
 ])('Reconcile in the old primary of a separated datastore: %s', (_, expected, facts, standing = {}) => {
-  const back = { here: east, own: remains(east), other: failed('refused'), mine: recordOf(east, 1), theirs: separated };
+  const back = {
+    localRegion: east,
+    own: remains(east),
+    other: failed('refused'),
+    mine: recordOf(east, 1),
+    theirs: separated,
+  };
   const rest = { member: answered(memberView(east, 'PRIMARY')), ...known(aloneView(west)), ...facts.rest };
   expect(step({ ...back, ...facts, rest }, standing)).toEqual(expected);
 });

@@ -36,13 +36,13 @@ const highest = (counter: number, region: string) => ({ recordEpoch: answered(ep
 const incident = (parts: object) => ({ incident: { datastore: 'sessions', ...parts } });
 const published = (...all: readonly (readonly [string, PublishedResult])[]) => ({ rest: { published: new Map(all) } });
 const dead = { intentOwner: 'dead' } as const;
-const silent = { touch: writing(false) };
+const silent = { touchResult: writing(false) };
 /** Every Region reports us-west-2 as the primary. */
 const agreed = { own: seen(west), other: seen(west) };
 /** The run is dead, and this Region has since observed itself as SECONDARY. */
-const later = { ...dead, memory: { ...memory(2), secondaryAtEpoch: epoch(2, west) } };
+const later = { ...dead, state: { ...memory(2), secondaryAtEpoch: epoch(2, west) } };
 const none = { mine: 'none', theirs: 'none' } as const;
-const nothing = { here: east, ...none };
+const nothing = { localRegion: east, ...none };
 const call = intent(2);
 const called = (parts: object = {}) => ({ ...promoted, rest: noted(intent(2, parts)) });
 const claimed = (owner: string, yielding: boolean) => claimBy(owner, { yielding });
@@ -58,7 +58,7 @@ const beside = (owner: string) => ({
 });
 
 const rivalPromoted = (ageMs: number): Facts => ({
-  here: east,
+  localRegion: east,
   ...published([east, answered(east1)], [west, answered({ ...west2, promotedAt: instant(now - ageMs) })]),
 });
 
@@ -163,25 +163,30 @@ const misled = { ...agreed, mine: recordOf(east, 9), theirs: recordOf(east, 9) }
 const behind = incident({ epoch: epoch(1, west) });
 const west3 = recordOf(west, 3);
 const adopted: readonly Row[] = [
-  ['adopt', 'it was SECONDARY at the highest epoch', promoted, { memory: memory(1) }],
-  ['RolesUnclear', 'it was SECONDARY long before', { ...promoted, mine: east5 }, { memory: memory(4) }],
-  ['adopt', 'it was SECONDARY before all records', { ...promoted, mine: 'none' }, { memory: memory(undefined) }],
-  ['adopt', 'it was SECONDARY at an epoch that is gone', promoted, { memory: memory(9) }],
-  ['RolesUnclear', 'it was never seen SECONDARY', promoted, { memory: memory(undefined, false) }],
+  ['adopt', 'it was SECONDARY at the highest epoch', promoted, { state: memory(1) }],
+  ['RolesUnclear', 'it was SECONDARY long before', { ...promoted, mine: east5 }, { state: memory(4) }],
+  ['adopt', 'it was SECONDARY before all records', { ...promoted, mine: 'none' }, { state: memory(undefined) }],
+  ['adopt', 'it was SECONDARY at an epoch that is gone', promoted, { state: memory(9) }],
+  ['RolesUnclear', 'it was never seen SECONDARY', promoted, { state: memory(undefined, false) }],
   ['RolesUnclear', 'nothing is remembered', promoted],
-  ['RolesUnclear', 'another Region reports another primary', { ...promoted, other: seen(east) }, { memory: memory(1) }],
-  ['TakesNoWrites', 'a shard does not accept writes', { ...promoted, rest: silent }, { memory: memory(1) }],
-  ['TakesNoWrites', 'TouchCache fails', { ...promoted, rest: { touch: failed('unknown') } }, { memory: memory(1) }],
-  ['RunAtWork', 'a run is in progress', withClaim('run-1'), { owner: 'alive', memory: memory(1) }],
-  ['RunAtWork', 'a run may be in progress', withClaim('run-1'), { owner: 'unknown', memory: memory(1) }],
+  ['RolesUnclear', 'another Region reports another primary', { ...promoted, other: seen(east) }, { state: memory(1) }],
+  ['TakesNoWrites', 'a shard does not accept writes', { ...promoted, rest: silent }, { state: memory(1) }],
+  [
+    'TakesNoWrites',
+    'TouchCache fails',
+    { ...promoted, rest: { touchResult: failed('unknown') } },
+    { state: memory(1) },
+  ],
+  ['RunAtWork', 'a run is in progress', withClaim('run-1'), { owner: 'alive', state: memory(1) }],
+  ['RunAtWork', 'a run may be in progress', withClaim('run-1'), { owner: 'unknown', state: memory(1) }],
   [
     'RunAtWork',
     'a function of a run that ended may be in progress',
     withClaim('run-1'),
-    { owner: 'ended', memory: memory(1) },
+    { owner: 'ended', state: memory(1) },
   ],
-  ['adopt', 'the run is dead', withClaim('run-1'), { owner: 'dead', memory: memory(1) }],
-  ['adopt', 'the run only waits', withClaim('run-1', true), { owner: 'alive', memory: memory(1) }],
+  ['adopt', 'the run is dead', withClaim('run-1'), { owner: 'dead', state: memory(1) }],
+  ['adopt', 'the run only waits', withClaim('run-1', true), { owner: 'alive', state: memory(1) }],
   ['adopt', 'an operator published it', publishedManually],
   ['adopt', 'an operator edited it, and not its copy', { ...agreed, mine: { ...west2, port: 1 }, theirs: west2 }],
   [
@@ -240,7 +245,7 @@ const adopted: readonly Row[] = [
 ];
 
 /** us-west-2 was promoted and published. us-east-1, the old primary, still publishes itself. */
-const moved = { ...agreed, here: east, mine: east1, theirs: west2 };
+const moved = { ...agreed, localRegion: east, mine: east1, theirs: west2 };
 const kept = { ...agreed, other: failed('dark'), mine: west2, theirs: recordOf(west, 5) };
 const editedElsewhere = { ...kept, theirs: { ...recordOf(west, 5), port: 1 } };
 const third = (theirs: PublishedResult) =>
@@ -272,7 +277,7 @@ const copied: readonly Row[] = [
   [
     'PrimaryUnpublished',
     'both Regions report this one as the primary, but it is not accepting writes yet',
-    { ...agreed, mine: west2, theirs: recordOf(east, 5), rest: { touch: writing(false) } },
+    { ...agreed, mine: west2, theirs: recordOf(east, 5), rest: { touchResult: writing(false) } },
   ],
   ['copy 1 us-east-1', 'someone edited the copy here', { mine: { ...east1, port: 1 } }],
   [
@@ -326,7 +331,7 @@ const mended: readonly Row[] = [
     'it is the primary without a call, alongside a copy',
     overwritten(west2, { ...agreed, rest: journaled }),
   ],
-  ['adopt', 'it is the primary without a call or a copy', overwritten(east1, agreed), { memory: memory(1) }],
+  ['adopt', 'it is the primary without a call or a copy', overwritten(east1, agreed), { state: memory(1) }],
   ['PrimaryUnpublished', 'nothing else is published: it is not the first time', overwritten('none', agreed)],
 ];
 
@@ -356,8 +361,8 @@ test.each([
 ])('Reconcile results in %s for the DNS record if %s', (expected, _, leadsTo, wrote) => {
   const names = [{ name: 'sessions.example.internal', outcome: 'found' as const, cname: endpointOf(leadsTo), txt: [] }];
   const shards = [shardLook({ role: 'master', wrote })];
-  const touch = answered(touchAnswer({ local: { reach: 'alive', shards }, names }));
-  expect(formatStep(step({ here: east, rest: { touch, ...highest(1, east) } }))).toBe(expected);
+  const touchResult = answered(touchAnswer({ local: { reach: 'alive', shards }, names }));
+  expect(formatStep(step({ localRegion: east, rest: { touchResult, ...highest(1, east) } }))).toBe(expected);
 });
 
 test('the DNS record is not changed while the cluster of the primary cannot be read', () => {
@@ -374,10 +379,10 @@ test.each([
 ])('a cluster accepts writes: %s, with %d shards whose writes succeeded %j', (expected, count, wrote) => {
   const shards = Array.from({ length: count }, (_, at) => ({ id: `${at}`, status: 'available' }));
   const looks = wrote.map((it, at) => shardLook({ shard: `${at}`, wrote: it }));
-  const touch = answered(touchAnswer({ local: { reach: 'alive', shards: looks } }));
+  const touchResult = answered(touchAnswer({ local: { reach: 'alive', shards: looks } }));
   const member = answered({ ...memberView(west, 'PRIMARY'), shards });
-  expect(acceptsWrites(observation({ rest: { member, touch } }))).toBe(expected);
-  expect(acceptsWrites(observation({ rest: { member: failed('dark'), touch } }))).toBe(false);
+  expect(acceptsWrites(observation({ rest: { member, touchResult } }))).toBe(expected);
+  expect(acceptsWrites(observation({ rest: { member: failed('dark'), touchResult } }))).toBe(false);
 });
 
 test('a SECONDARY Region remembers the highest epoch that it has read', () => {
@@ -399,7 +404,7 @@ test('the DNS record follows the record of the primary, and not the edited copy 
 
 test('a Region that was promoted after the highest epoch is published while the status is still modifying', () => {
   const facts = { ...agreed, other: answered(groupView(west, 'modifying')), mine: east1, theirs: east5 };
-  expect([4, 5].map((counter) => formatStep(step(facts, { memory: memory(counter) })))).toEqual([
+  expect([4, 5].map((counter) => formatStep(step(facts, { state: memory(counter) })))).toEqual([
     'Unconfirmed',
     'adopt',
   ]);
@@ -412,13 +417,13 @@ test.each([
 ])('a new primary without keys leads to "%s" if that was found %s s ago', (kind, seconds) => {
   const shards = [shardLook({ role: 'master', wrote: true, keys: 0, heartbeat: undefined })];
   const found = { ...intent(2), ...(seconds && { foundEmptyAt: instant(ago(seconds)) }) };
-  const rest = { ...noted(found), touch: answered(touchAnswer({ local: { reach: 'alive', shards } })) };
-  expect(step({ ...promoted, rest }, { intentOwner: 'dead', memory: memory(1) }).kind).toBe(kind);
+  const rest = { ...noted(found), touchResult: answered(touchAnswer({ local: { reach: 'alive', shards } })) };
+  expect(step({ ...promoted, rest }, { intentOwner: 'dead', state: memory(1) }).kind).toBe(kind);
 });
 
 test('a lost parameter is not restored while the primary does not accept writes', () => {
   const facts = { own: seen(west), other: seen(west), mine: 'none', theirs: recordOf(west, 2) } as const;
-  expect(step({ ...facts, rest: { touch: writing(false) } })).toEqual(held('TakesNoWrites'));
+  expect(step({ ...facts, rest: { touchResult: writing(false) } })).toEqual(held('TakesNoWrites'));
 });
 
 test('an edited copy stays while the API of the primary does not confirm the original', () => {
@@ -427,5 +432,5 @@ test('an edited copy stays while the API of the primary does not confirm the ori
 
 test('during a change, a primary that was a secondary under another epoch is not published automatically', () => {
   const changing = answered(groupView(west, 'modifying'));
-  expect(step({ own: changing, other: changing }, { memory: memory(2) })).toEqual(held('PrimaryUnpublished'));
+  expect(step({ own: changing, other: changing }, { state: memory(2) })).toEqual(held('PrimaryUnpublished'));
 });

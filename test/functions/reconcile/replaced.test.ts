@@ -27,16 +27,16 @@ const passOf = ({ known, ...given }: Given): PlannedPass => {
   const stored = { ...memory(1), ...known };
   return {
     observation: observation(facts),
-    assessed: assessObservation(observation(facts), stored),
-    action: step(facts, { memory: stored }),
-    memory: stored,
+    assessment: assessObservation(observation(facts), stored),
+    action: step(facts, { state: stored }),
+    state: stored,
     stored,
     owner: 'unknown',
     intentOwner: 'unknown',
     isLocked: false,
-    readiness: { isTtlTooLong: false, obstacles: [], checkedAt: undefined },
-    inabilities: [],
-    copies: { differ: false },
+    readiness: { isTtlTooLong: false, blockers: [], checkedAt: undefined },
+    ineligibilities: [],
+    copies: { isOutOfSync: false },
   };
 };
 
@@ -48,7 +48,7 @@ const problemsIn = (given: Given, announced?: typeof own.epoch) => {
 
 const inDns = { recordEpoch: answered(later.epoch) };
 const shard = (parts: object) => answered(touchAnswer({ local: { reach: 'alive', shards: [shardLook(parts)] } }));
-const inKey = { touch: shard({ role: 'master', wrote: true, announcement: { epoch: later.epoch } }) };
+const inKey = { touchResult: shard({ role: 'master', wrote: true, announcement: { epoch: later.epoch } }) };
 const value = JSON.stringify({ epoch: 3, region: east, promotedAt: instant(now), by: 'ada' });
 const acknowledged = new Map([[west, answered({ value, version: 1 })]]);
 const inThird = { published: new Map([...passOf({}).observation.published, [outside, answered(later)]]) };
@@ -65,9 +65,9 @@ test.each<[string, Given]>([
   ['the epoch in DNS, while its API is down', { own: failed('dark'), rest: inDns }],
 ])('a replaced primary names its successor in the key and in its page, on %s', (_, given) => {
   expect(getFencingEpoch(passOf(given))).toEqual(later.epoch);
-  expect(passOf(given).assessed.situation.availability.state).not.toBe('served');
+  expect(passOf(given).assessment.health.availability.state).not.toBe('served');
   expect(problemsIn(given)[0]).toMatchObject({
-    todo: saying(/^Keep writers away from us-west-2/),
+    action: saying(/^Keep writers away from us-west-2/),
     requests: [],
     isMuted: false,
   });
@@ -79,10 +79,10 @@ test.each<[string, Given]>([
   ["a third Region's copy", { rest: inThird }],
 ])('%s is indirect evidence: it sends a page and blocks a publication, but does not change the key', (_, given) => {
   const pass = passOf(given);
-  const { evidence, situation } = pass.assessed;
+  const { evidence, health } = pass.assessment;
   expect(getFencingEpoch(pass)).toBeUndefined();
-  expect(situation.availability.state).toBe('unknown');
-  expect(printed(problemsIn(given)[0]?.todo)).toMatch(/^Find out whether us-east-1 is PRIMARY/);
+  expect(health.availability.state).toBe('unknown');
+  expect(printed(problemsIn(given)[0]?.action)).toMatch(/^Find out whether us-east-1 is PRIMARY/);
   expect(problemsIn(given).map(({ reason }) => reason)).not.toContain('AcknowledgementIgnored');
   expect(decide({ ...evidence, trigger: 'manual' }, sessions.policy, now).code).toBe('RolesUnclear');
 });
@@ -99,12 +99,12 @@ test.each<[string, Given]>([
   ['the epoch does not belong to a member', { rest: { recordEpoch: answered({ counter: 3, region: outside }) } }],
   ['no epoch can be read', { mine: 'none', rest: { incident: { ...incident, epoch: undefined } } }],
 ])('a primary has no successor if %s', (_, given) => {
-  expect(passOf(given).assessed.evidence.successor).toBeUndefined();
+  expect(passOf(given).assessment.evidence.successor).toBeUndefined();
   expect(getFencingEpoch(passOf(given))).toBeUndefined();
 });
 
 test.each<[string, Given]>([
-  ['its nodes are replicas', { own: seen(east), rest: { ...inDns, touch: shard({}) } }],
+  ['its nodes are replicas', { own: seen(east), rest: { ...inDns, touchResult: shard({}) } }],
   ['NotDemoted says it', { own: seen(east), rest: { ...inDns, demotions } }],
   ['this pass copies the parameter', { theirs: later, other: seen(east) }],
   [
@@ -112,22 +112,24 @@ test.each<[string, Given]>([
     { mine: { ...later, separated: true }, theirs: { ...later, separated: true } },
   ],
 ])('a successor needs no page of its own if %s', (_, given) => {
-  expect(problemsIn(given).filter(({ todo }) => printed(todo).includes('will keep its data'))).toEqual([]);
+  expect(problemsIn(given).filter(({ action }) => printed(action).includes('will keep its data'))).toEqual([]);
 });
 
 test('a replaced primary whose cache is down keeps writers away too, and does not offer to publish itself', () => {
-  const touch = answered(touchAnswer({ local: { reach: 'unreachable', shards: [] } }));
-  expect(problemsIn({ rest: { ...inDns, touch } })[0]).toMatchObject({
+  const touchResult = answered(touchAnswer({ local: { reach: 'unreachable', shards: [] } }));
+  expect(problemsIn({ rest: { ...inDns, touchResult } })[0]).toMatchObject({
     reason: 'RolesUnclear',
-    todo: saying(/^Keep writers away from us-west-2/),
+    action: saying(/^Keep writers away from us-west-2/),
     requests: [],
   });
 });
 
 test('a muted problem stays muted while the cache of a replaced primary is down', () => {
-  const touch = answered(touchAnswer({ local: { reach: 'unreachable', shards: [] } }));
+  const touchResult = answered(touchAnswer({ local: { reach: 'unreachable', shards: [] } }));
   const problems = [{ reason: 'RolesUnclear', detail: 'd', isMuted: true }] as const;
-  expect(withSuccessor(passOf({ rest: { ...inDns, touch } }), { problems, announced: undefined })).toEqual(problems);
+  expect(withSuccessor(passOf({ rest: { ...inDns, touchResult } }), { problems, announced: undefined })).toEqual(
+    problems,
+  );
 });
 
 test('the key stays without announcePrimary, and while automation is off', () => {

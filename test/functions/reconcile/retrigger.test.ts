@@ -17,7 +17,7 @@ test.each([
   let memory: Retrigger | undefined;
   for (let minute = 0; minute <= 62; minute++) {
     const step = at(memory, { isReady, seconds: minute * 60 });
-    memory = step.memory;
+    memory = step.state;
     if (step.start) starts.push(minute);
   }
   expect(starts).toEqual(minutes);
@@ -28,14 +28,14 @@ test.each([
   ['something forbids a run', { mayStart: false }],
   ['a check cannot tell', { outage: 'unknown' as const }],
 ])('while %s, no run starts, and the start of the outage is remembered', (_, facts) => {
-  expect(at(before, facts)).toEqual({ start: false, memory: before });
-  expect(at(undefined, facts)).toMatchObject({ start: false, memory: { attempts: 0 } });
+  expect(at(before, facts)).toEqual({ start: false, state: before });
+  expect(at(undefined, facts)).toMatchObject({ start: false, state: { attempts: 0 } });
   expect(at(before).start).toBe(true);
 });
 
 test('after a recovery, the next outage again starts runs immediately', () => {
-  expect(at(before, { outage: 'not' })).toEqual({ start: false, memory: { attempts: 0 } });
-  expect(at({ attempts: 0 })).toMatchObject({ start: true, memory: { downSince: instant(now), attempts: 1 } });
+  expect(at(before, { outage: 'not' })).toEqual({ start: false, state: { attempts: 0 } });
+  expect(at({ attempts: 0 })).toMatchObject({ start: true, state: { downSince: instant(now), attempts: 1 } });
 });
 
 test('a run counts as a fresh start if it is the first one in two minutes', () => {
@@ -62,6 +62,6 @@ test.each<[start: boolean, prospect: string, last: string | undefined, seconds: 
   (start, prospect, last, seconds, noted) => {
     const paused = { ...before, lastAttemptAt: instant(ago(seconds)), prospect: last };
     const look = { outage: 'seen', mayStart: true, isReady: false, prospect, now: new Date(now) } as const;
-    expect(scheduleNextRun(paused, look)).toMatchObject({ start, memory: { prospect: noted } });
+    expect(scheduleNextRun(paused, look)).toMatchObject({ start, state: { prospect: noted } });
   },
 );

@@ -28,7 +28,7 @@ import { type Facts, intent, memory, noted, observation, seen, writing } from '.
 const at = (seconds: number): string => instant(ago(seconds));
 const down = (...told: Outage['told']): Outage => ({ since: at(600), downSince: at(600), told, revision: 1 });
 const journal = (parts: Partial<Incident>) => ({ incident: { datastore: 'sessions', ...parts } });
-const knowing = (parts: Partial<ReconcileMemory>) => ({ memory: { ...memory(1), ...parts } });
+const knowing = (parts: Partial<ReconcileMemory>) => ({ state: { ...memory(1), ...parts } });
 const paged = (reason: string) => knowing({ standing: [{ reason, lastSeenAt: at(60), pagedAt: at(60) }] });
 const lost = (parts: Partial<Observation> = {}, rest: Partial<AppliedPass> = {}) => passOver(primaryLost(parts), rest);
 
@@ -63,7 +63,7 @@ test.each<[boolean, string, AppliedPass]>([
 const record = sessions.dns === 'none' ? '' : sessions.dns.record;
 const resolving = (cname: string | undefined, { epoch } = mine): Partial<Observation> => ({
   recordEpoch: answered(epoch),
-  touch: answered(
+  touchResult: answered(
     touchAnswer({
       local: { reach: 'alive', shards: [shardLook({ role: 'master', wrote: true })] },
       names: [{ name: record, outcome: cname ? 'found' : 'absent', cname, txt: [] }],
@@ -78,7 +78,7 @@ const quiet = (seconds: number, ...incidents: string[]) => ({
   incidents,
 });
 const over = { ...down({ topic: 'began', at: at(500) }), downSince: undefined, servedSince: at(60) };
-const dead = { ...modifying, rest: { touch: writing(false) } };
+const dead = { ...modifying, rest: { touchResult: writing(false) } };
 const stranded = { ...modifying, rest: resolving(old.primary) };
 
 test.each<[string, string, AppliedPass, Outage]>([
@@ -122,9 +122,9 @@ test("a Region that has left the Global Datastore waits for another Region's pag
 });
 
 test.each<[boolean, string, Facts]>([
-  [true, 'the local cache is not accepting writes', { other: seen(east), rest: { touch: writing(false) } }],
-  [true, 'the separated Region is not responding', { here: east, own: seen(east), other: failed('dark') }],
-  [false, 'the separated Region responds, and so watches itself', { here: east, own: seen(east) }],
+  [true, 'the local cache is not accepting writes', { other: seen(east), rest: { touchResult: writing(false) } }],
+  [true, 'the separated Region is not responding', { localRegion: east, own: seen(east), other: failed('dark') }],
+  [false, 'the separated Region responds, and so watches itself', { localRegion: east, own: seen(east) }],
 ])('after a separation, a Region records an outage: %s, if %s', (expected, _, facts) => {
   expect(getNextOutageRecord(leading({ mine: separated, theirs: separated, ...facts }), now) !== undefined).toBe(
     expected,
@@ -184,9 +184,9 @@ test('one view does not page PromotionUndone while the nodes here accept writes'
 });
 
 test('a primary that rejects our credentials pages about the secret, and not about its nodes', () => {
-  const touch = answered(touchAnswer({ local: { reach: 'alive', refusal: 'WRONGPASS', shards: [] } }));
-  expect(planOngoingOutagePage(leading({ rest: { touch } }), { outage: down(), now })).toMatchObject({
-    page: { todo: saying('Check their secret'), about: ['PrimaryOutOfReach'] },
+  const touchResult = answered(touchAnswer({ local: { reach: 'alive', refusal: 'WRONGPASS', shards: [] } }));
+  expect(planOngoingOutagePage(leading({ rest: { touchResult } }), { outage: down(), now })).toMatchObject({
+    page: { action: saying('Check their secret'), runbookSections: ['PrimaryOutOfReach'] },
   });
 });
 
@@ -221,13 +221,19 @@ test('stranded clients stay a problem after AutomationOff was paged again', () =
 });
 
 const pausing = (seconds: number) => ({
-  causes: { gameDayPause: { gameDay: 'day-1', since: at(600), until: at(-seconds) }, obstacles: new Map() },
+  causes: { gameDayPause: { gameDay: 'day-1', since: at(600), until: at(-seconds) }, blockers: new Map() },
 });
-const paused = (seconds: number) => leading({ rest: { touch: writing(false) } }, pausing(seconds));
+const paused = (seconds: number) => leading({ rest: { touchResult: writing(false) } }, pausing(seconds));
 
 test.each<[rule: string, AppliedPass, Outage, fewerWakes: boolean, expected: object]>([
-  ['mentions the game day', paused(10), down(), false, { topic: 'held:GameDay', page: { about: ['Game days'] } }],
-  ['does not open an incident with fewerWakes', paused(10), down(), true, { page: { wakes: false } }],
+  [
+    'mentions the game day',
+    paused(10),
+    down(),
+    false,
+    { topic: 'held:GameDay', page: { runbookSections: ['Game days'] } },
+  ],
+  ['does not open an incident with fewerWakes', paused(10), down(), true, { page: { opensIncident: false } }],
   ['opens an incident if the outage outlasts the pause', paused(-10), quiet(120), true, { opensNewIncident: true }],
 ])('the home Region of a game day %s', (_, pass, outage, fewerWakes, expected) => {
   expect(planOngoingOutagePage(pass, { outage, now, fewerWakes })).toMatchObject(expected);
@@ -249,19 +255,19 @@ test.each<[isQuiet: boolean, what: string, AppliedPass, fewerWakes: boolean]>([
   [true, 'only a decline blocks the failover', declinedAt(3600), true],
   [false, 'fewerWakes is off', declinedAt(3600), false],
   [false, 'nobody has declined', declinedAt(undefined), true],
-  [false, 'no request will follow', declinedAt(3600, { touch: failed('dark') }), true],
+  [false, 'no request will follow', declinedAt(3600, { touchResult: failed('dark') }), true],
 ])('the hourly page of an outage is quiet: %s, if %s', (isQuiet, _, pass, fewerWakes) => {
   const due = planOngoingOutagePage(pass, { outage: afterHours('APPROVE'), now, fewerWakes });
-  expect(typeof due !== 'string' && [due.page.kind, due.page.wakes === false]).toEqual(['held', isQuiet]);
+  expect(typeof due !== 'string' && [due.page.kind, due.page.opensIncident === false]).toEqual(['held', isQuiet]);
 });
 
 test.each([
   ['AutomationOff', /^AutomationOff in us-east-1: Turn automation back on/],
   ['NotRedundant', /^$/],
 ])('a Region that does not follow has the problem %s, so the advice is %s', (reason, todo) => {
-  const obstacles = new Map([[east, [{ reason, detail: 'd' }]]]);
-  const problems = listPassProblems(leading({ theirs: old }), { unresolved: undefined, obstacles, now: new Date(now) });
-  expect(problems.flatMap((each) => (each.reason === 'NotFollowing' ? printed(each.todo) : []))).toEqual([
+  const blockers = new Map([[east, [{ reason, detail: 'd' }]]]);
+  const problems = listPassProblems(leading({ theirs: old }), { unresolved: undefined, blockers, now: new Date(now) });
+  expect(problems.flatMap((each) => (each.reason === 'NotFollowing' ? printed(each.action) : []))).toEqual([
     expect.stringMatching(todo),
   ]);
 });
@@ -270,11 +276,11 @@ test('a shard of the standby that cannot be read is paged sooner than one that o
   const readiness = {
     isTtlTooLong: false,
     checkedAt: at(0),
-    obstacles: [{ reason: 'ShardNotReplicated', detail: 'd' }],
+    blockers: [{ reason: 'ShardNotReplicated', detail: 'd' }],
   };
   const delays = [shardLook({ heartbeat: undefined }), shardLook()].map((shard) => {
-    const touch = answered(touchAnswer({ local: { reach: 'alive', shards: [shard] } }));
-    return listReadinessWarnings(lost({ touch }, { readiness })).map((problem) =>
+    const touchResult = answered(touchAnswer({ local: { reach: 'alive', shards: [shard] } }));
+    return listReadinessWarnings(lost({ touchResult }, { readiness })).map((problem) =>
       getPagingDelay({ ...problem, isMuted: false }),
     );
   });

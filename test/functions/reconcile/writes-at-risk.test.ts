@@ -13,15 +13,15 @@ import { type Facts, intent, memory, noted, observation, seen, writing } from '.
 
 const pass = (facts: Facts, known: Partial<ReconcileMemory> = {}): PlannedPass => ({
   observation: observation(facts),
-  assessed: assessObservation(observation(facts), undefined),
+  assessment: assessObservation(observation(facts), undefined),
   owner: 'unknown',
   intentOwner: 'unknown',
-  memory: { ...memory(1), ...known },
+  state: { ...memory(1), ...known },
   stored: undefined,
   isLocked: false,
-  readiness: { isTtlTooLong: false, obstacles: [{ reason: 'ShardNotReplicated', detail: 'd' }], checkedAt: undefined },
-  inabilities: [],
-  copies: { differ: false },
+  readiness: { isTtlTooLong: false, blockers: [{ reason: 'ShardNotReplicated', detail: 'd' }], checkedAt: undefined },
+  ineligibilities: [],
+  copies: { isOutOfSync: false },
   action: { kind: 'settled', parameter: undefined },
 });
 const at = instant(ago(60));
@@ -32,13 +32,13 @@ const nodes = (writable: string[], isDone = false) => ({
   demotions: new Map([[west, answered({ writable, isDone })]]),
 });
 const twoShards = { ...memberView(west, 'SECONDARY'), shards: ['1', '2'].map((id) => ({ id, status: 'available' })) };
-const eastWrites = { touch: answered(touchAnswer({ remote: { reach: 'alive', wrote: true } })) };
+const eastWrites = { touchResult: answered(touchAnswer({ remote: { reach: 'alive', wrote: true } })) };
 const saying = (words: string | undefined) => words && expect.stringContaining(words);
 
 test.each<[what: string, Facts, words: string | undefined]>([
   ['lasts while the cache accepts writes', { rest: nodes(['0']) }, 'the cache in us-west-2'],
   ['identifies a single shard', { rest: { ...nodes(['b']), member: answered(twoShards) } }, 'shard b in'],
-  ['lasts while the nodes cannot be read', { rest: { touch: failed('unknown') } }, 'as before'],
+  ['lasts while the nodes cannot be read', { rest: { touchResult: failed('unknown') } }, 'as before'],
   ['lasts while the API cannot be read', { own: failed('dark'), rest: { member: failed('dark') } }, 'as before'],
   ['ends once the nodes reject a write', { rest: nodes([], true) }, undefined],
   ['ends once they are replicas', { rest: eastWrites }, undefined],
@@ -49,7 +49,8 @@ test.each<[what: string, Facts, words: string | undefined]>([
 });
 
 test('NotDemoted advises a restart only if the parameter here leads to the new primary', () => {
-  const todoWith = (region: string) => detectNotDemoted(pass({ mine: recordOf(region, 1), rest: nodes(['0']) }))?.todo;
+  const todoWith = (region: string) =>
+    detectNotDemoted(pass({ mine: recordOf(region, 1), rest: nodes(['0']) }))?.action;
   expect([east, west].map(todoWith)).toEqual([saying('Restart'), saying('Keep writers away')]);
 });
 
@@ -57,9 +58,13 @@ test('gdf shows NotDemoted before its page, and its shard is not paged a second 
   const planned = pass({ rest: { ...nodes(['0']), ...eastWrites } });
   const found = listPassProblems(planned, { unresolved: undefined, now: new Date(now) });
   expect(found).toMatchObject([{ reason: 'NotDemoted' }, { reason: 'ShardNotReplicated', isMuted: true }]);
-  const { standing, due } = reviewAlerts([], { found: found.slice(0, 1), now: new Date(now) });
+  const { activeAlerts, due } = reviewAlerts([], { problems: found.slice(0, 1), now: new Date(now) });
   const shown = [{ reason: 'NotDemoted' }];
-  expect([due, listOpenAlerts(standing), listFailoverBlockers({ standing })]).toMatchObject([[], shown, shown]);
+  expect([due, listOpenAlerts(activeAlerts), listFailoverBlockers({ standing: activeAlerts })]).toMatchObject([
+    [],
+    shown,
+    shown,
+  ]);
 });
 
 /** us-west-2 is the published primary during a change, and us-east-1 is unreachable. */
@@ -82,7 +87,7 @@ test.each<[what: string, Facts, words: string | undefined]>([
   ['is not found while the local promotion settles', alone(noted(intent(2))), undefined],
   ['is not found for a Region that is still lost', alone({ incident: { datastore: 'sessions', outage } }), undefined],
   ['is not found if the successor is known', alone({ recordEpoch: answered({ counter: 3, region: east }) }), undefined],
-  ['is not found while the primary is not accepting writes', alone({ touch: writing(false) }), undefined],
+  ['is not found while the primary is not accepting writes', alone({ touchResult: writing(false) }), undefined],
   ['is not found while all Regions respond', { ...alone(), other: seen(west) }, undefined],
   ['is found if the pause of a switchover has ended', switching({}), 'us-east-1 is accepting writes again'],
   ['is not found while that pause lasts', switching({}, {}), undefined],
@@ -103,9 +108,9 @@ test.each<[lasts: boolean, what: string, Facts]>([
 
 test('a standby that is ineligible during a full resync is not paged a second time', () => {
   const planned = pass({ rest: eastWrites });
-  const obstacles = ['ReplicationStopped', 'StandbyUnfit'].map((reason) => ({ reason, detail: 'd' }));
+  const blockers = ['ReplicationStopped', 'StandbyUnfit'].map((reason) => ({ reason, detail: 'd' }));
   const found = listPassProblems(
-    { ...planned, readiness: { ...planned.readiness, obstacles } },
+    { ...planned, readiness: { ...planned.readiness, blockers } },
     { unresolved: undefined, now: new Date(now) },
   );
   expect(found.map(({ isMuted }) => isMuted)).toEqual([false, true]);

@@ -32,7 +32,7 @@ test.each([
   ["ERR unknown command 'info', with args beginning with: 'replication' ", 'UNKNOWNCOMMAND'],
   ['something odd', 'ERR'],
 ])('a server that replies "%s" is alive, with the error code %s', (message, refusal) => {
-  expect(classifyCacheFailure(reply(message))).toMatchObject({ reach: 'alive', refusal });
+  expect(classifyCacheFailure(reply(message))).toMatchObject({ reachability: 'alive', refusal });
 });
 
 test.each([
@@ -58,12 +58,12 @@ test.each<[reach: string, what: string, error: unknown]>([
   ['unknown', 'a fault of our own', coded('EMFILE')],
   ['unknown', 'a text', 'ECONNREFUSED'],
   ['unknown', 'nothing', undefined],
-])('a cache is %s: %s', (reach, _, error) => {
-  expect(classifyCacheFailure(error)).toEqual({ reach, detail: expect.any(String) });
+])('a cache is %s: %s', (reachability, _, error) => {
+  expect(classifyCacheFailure(error)).toEqual({ reachability, detail: expect.any(String) });
 });
 
 test('a host that does not exist has a code of its own', () => {
-  expect(classifyCacheFailure(coded('ENOTFOUND'))).toMatchObject({ reach: 'unreachable', code: 'NoSuchHost' });
+  expect(classifyCacheFailure(coded('ENOTFOUND'))).toMatchObject({ reachability: 'unreachable', code: 'NoSuchHost' });
 });
 
 test('a failure is described in one line of at most 200 characters', () => {

@@ -61,9 +61,9 @@ const dryRunOf = (manifest: Manifest): string => {
     request: { cache: 'catalog', dryRun: true },
     region: abroad.region,
     replicationGroupId: abroad.id,
-    found: [],
+    backups: [],
     cluster: undefined,
-    servedBy: undefined,
+    servingRegion: undefined,
     now: new Date(),
   };
   return getBackupNotes(manifest, facts).join(' ');

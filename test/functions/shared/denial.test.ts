@@ -21,9 +21,9 @@ const pageWith = (fact: string): string =>
     kind: 'failed',
     datastore: 'sessions',
     region: 'us-west-2',
-    about: ['Another error'],
+    runbookSections: ['Another error'],
     clients: { state: 'unserved', detail: 'd' },
-    todo: 'Deploy again.',
+    action: 'Deploy again.',
     facts: [fact],
   }).body;
 

@@ -3,10 +3,10 @@ import type { CacheFailure } from '../../../functions/shared/redis-errors.ts';
 import { describeCommandFailure, indicatesWriteOutage } from '../../../functions/shared/redis-errors.ts';
 
 test.each<[stops: boolean, failure: Omit<CacheFailure, 'detail'>]>([
-  [true, { reach: 'unreachable' }],
-  [true, { reach: 'alive', refusal: 'OOM' }],
-  [false, { reach: 'alive', refusal: 'READONLY' }],
-  [false, { reach: 'unknown' }],
+  [true, { reachability: 'unreachable' }],
+  [true, { reachability: 'alive', refusal: 'OOM' }],
+  [false, { reachability: 'alive', refusal: 'READONLY' }],
+  [false, { reachability: 'unknown' }],
 ])('a failed write shows that its shard does not accept writes: %s, for %j', (stops, failure) => {
   expect(indicatesWriteOutage({ ...failure, detail: 'd' })).toBe(stops);
 });

@@ -25,7 +25,7 @@ const readOf = (value: unknown) => {
   return answered(value === undefined ? undefined : { value: text, version: 1 });
 };
 const knowing = ({ own, other }: { own?: unknown; other?: unknown }, parts: Partial<Known> = {}): Known => ({
-  here: west,
+  localRegion: west,
   acknowledged: new Map([
     [east, readOf(other)],
     [west, readOf(own)],
@@ -35,7 +35,7 @@ const knowing = ({ own, other }: { own?: unknown; other?: unknown }, parts: Part
   ...parts,
 });
 const remembered = [{ readIn: east, given: right }];
-const memory = { sawItselfSecondary: true, acknowledgements: remembered };
+const state = { sawItselfSecondary: true, acknowledgements: remembered };
 
 test.each<[what: string, known: Known]>([
   ['of the published promotion', knowing({ own: right })],
@@ -47,7 +47,7 @@ test.each<[what: string, known: Known]>([
   ],
   ['from before a switchover', knowing({ own: right }, publishing(recordOf(west, 5, { promotedAt })))],
   ['in another Region, alongside an invalid one here', knowing({ own: 'yes', other: right })],
-  ['in a Region that is lost by now', knowing({ other: lost }, { memory })],
+  ['in a Region that is lost by now', knowing({ other: lost }, { state })],
 ])('an acknowledgement %s counts, with the name of its author', (_, known) => {
   expect(assessAcknowledgement(known)).toEqual({ by: 'ada' });
 });
@@ -97,9 +97,9 @@ test.each<[what: string, known: Known, told?: RegExp]>([
 
 test.each<[what: string, known: Known, kept: unknown]>([
   ['is remembered', knowing({ own: right, other: right }), remembered],
-  ['is kept while that Region is lost', knowing({ other: lost }, { memory }), remembered],
-  ['is forgotten once operators delete it', knowing({}, { memory }), []],
-  ['is forgotten once it is invalid', knowing({ other: 'yes' }, { memory }), []],
+  ['is kept while that Region is lost', knowing({ other: lost }, { state }), remembered],
+  ['is forgotten once operators delete it', knowing({}, { state }), []],
+  ['is forgotten once it is invalid', knowing({ other: 'yes' }, { state }), []],
 ])('the acknowledgement of another Region %s', (_, known, kept) => {
   expect(listAcknowledgementsToStore(known)).toEqual(kept);
 });

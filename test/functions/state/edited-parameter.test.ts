@@ -107,7 +107,7 @@ test.each<[isRefuted: boolean, what: string, earlier: PublishedEndpoint[]]>([
 ])('a foreign host of a cluster that has left is refuted: %s, if %s', (isRefuted, _, earlier) => {
   const seen = judged({ mine: misnamed }, left);
   expect(listSuspectSeparations(seen)).toEqual([west]);
-  const sources = { members: new Map(Object.entries(left)), earlier: new Map([[west, earlier]]) };
+  const sources = { members: new Map(Object.entries(left)), earlierVersions: new Map([[west, earlier]]) };
   expect(getRefutedValue(markRefutedParameters(seen, sources).published.get(west)) !== undefined).toBe(isRefuted);
 });
 

@@ -110,21 +110,27 @@ interface How {
   readonly isCut: boolean;
 }
 
-const published = (world: World, { here, by, isCut, isDated }: How & { here: string; isDated: boolean }): World => {
-  const own = world.members[here] as Member;
+const published = (
+  world: World,
+  { here: localRegion, by, isCut, isDated }: How & { here: string; isDated: boolean },
+): World => {
+  const own = world.members[localRegion] as Member;
   const all = Object.entries(world.members);
   const role = by === 'failover' ? 'SECONDARY' : 'PRIMARY';
-  const view = { status: 'available', members: [{ region: here, replicationGroupId: '', role, status: 'associated' }] };
+  const view = {
+    status: 'available',
+    members: [{ region: localRegion, replicationGroupId: '', role, status: 'associated' }],
+  };
   const read = (region: string, { counter, region: primary }: Epoch) =>
-    isCut && region !== here ? failed('dark') : answered(recordOf(primary, counter));
+    isCut && region !== localRegion ? failed('dark') : answered(recordOf(primary, counter));
   const facts: EpochFacts = {
-    here,
+    localRegion,
     readAt: now + world.minutes * 60_000,
-    groups: new Map([[here, answered(view)]]),
+    groups: new Map([[localRegion, answered(view)]]),
     published: new Map(all.map(([region, { parameter }]) => [region, read(region, parameter)])),
     recordEpoch: answered(undefined),
     incident: { datastore: 'sessions', epoch: own.parameter },
-    memory: {
+    state: {
       sawItselfSecondary: true,
       demotedUnder: own.demotedUnder,
       datingSeenAt: isDated ? Object.fromEntries(all.map(([region]) => [region, now])) : {},
@@ -132,7 +138,7 @@ const published = (world: World, { here, by, isCut, isDated }: How & { here: str
   };
   const parameter = by === 'Reconcile' ? choosePassEpoch(facts) : chooseRunEpoch(facts, []);
   const key = getNextAnnouncement({ epoch: own.key }, { published: parameter, isCertain: true }) ?? own.key;
-  return withMember(world, here, { parameter, key, leads: true });
+  return withMember(world, localRegion, { parameter, key, leads: true });
 };
 
 const withMember = (world: World, region: string, member: Member): World => ({

@@ -8,5 +8,7 @@ test.each<[isUntried: boolean, local: TouchResponse['local']]>([
   [false, { reach: 'alive', shards: [shardLook({ refusal: 'OOM' })] }],
   [false, undefined],
 ])('it is unknown whether this Region accepts writes: %s, after %j', (isUntried, local) => {
-  expect(findUntestedReason(primaryLost({ touch: answered(touchAnswer({ local })) })) !== undefined).toBe(isUntried);
+  expect(findUntestedReason(primaryLost({ touchResult: answered(touchAnswer({ local })) })) !== undefined).toBe(
+    isUntried,
+  );
 });

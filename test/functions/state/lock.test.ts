@@ -128,7 +128,7 @@ test.each([
   ['its API is unreachable', 'down', []],
 ] as const)('after a publication, the old primary is asked to copy the record if %s', (_, verdict, nudged) => {
   const evidence = verdict && { ...justPromotable, confirmations: [confirmation('primaryApi', verdict)] };
-  expect(listRegionsToTrigger({ here: west, datastore: sessions }, evidence)).toEqual(nudged);
+  expect(listRegionsToTrigger({ localRegion: west, datastore: sessions }, evidence)).toEqual(nudged);
 });
 
 test('any run may take the claim of an approval request that is obsolete', () => {

@@ -23,14 +23,14 @@ describe.each([
 
 /** From 2026-01-01 to noon of 2026-11-23. */
 const dated = 326.5 * 86_400;
-const memory = { sawItselfSecondary: true, datingSeenAt: { [east]: now } };
-const seenWith = (facts: Facts) => observation({ ...facts, rest: { memory, ...facts.rest } });
+const state = { sawItselfSecondary: true, datingSeenAt: { [east]: now } };
+const seenWith = (facts: Facts) => observation({ ...facts, rest: { state, ...facts.rest } });
 const again = { ...promoted, mine: recordOf(west, 7) };
 const lost = { ...promoted, mine: 'none' } as const;
 
 test.each<[number, string, Facts]>([
   [dated, 'a failover', {}],
-  [2, 'a failover alongside a Region that has not said that it dates its moves', { rest: { memory: undefined } }],
+  [2, 'a failover alongside a Region that has not said that it dates its moves', { rest: { state: undefined } }],
   [dated + 51, 'a failover whose clock is behind the last move', { mine: recordOf(east, dated + 50) }],
   [2, 'a failover whose clock is before 2026', { rest: { readAt: 0 } }],
   [2, 'a failover whose clock is beyond 32 bits', { rest: { readAt: Date.parse('2095-01-01') } }],
@@ -45,7 +45,7 @@ test.each<[number, string, Facts]>([
   [dated, 'was promoted before it had copied anything', lost],
   [8, 'is published already', again],
   [8, 'has lost its parameter', { ...lost, rest: noted(intent(7, { publishedAt: instant(now) })) }],
-  [1, 'is published for the first time', { ...lost, rest: { memory: { ...memory, sawItselfSecondary: false } } }],
+  [1, 'is published for the first time', { ...lost, rest: { state: { ...state, sawItselfSecondary: false } } }],
 ])('a run and Reconcile take %i for a primary that %s', (counter, _, facts) => {
   expect([chooseRunEpoch(seenWith(facts), []), choosePassEpoch(seenWith(facts))]).toMatchObject([
     { counter },
@@ -60,7 +60,7 @@ test('an override of RolesUnclear outranks a successor that cannot be read', () 
 test('Reconcile outranks the epoch that its Region saw as a secondary, although nothing shows that epoch any more', () => {
   const secondaryAtEpoch = { counter: 40, region: east };
   // No Region has reported that it derives its epochs from the clock, so the clock cannot help.
-  const facts = observation({ ...lost, rest: { memory: { sawItselfSecondary: true, secondaryAtEpoch } } });
+  const facts = observation({ ...lost, rest: { state: { sawItselfSecondary: true, secondaryAtEpoch } } });
   expect(choosePassEpoch(facts).counter).toBeGreaterThan(secondaryAtEpoch.counter);
 });
 

@@ -60,12 +60,12 @@ test.each<[what: string, expected: object, parts: Partial<Observation>]>([
   [
     'an unreachable Region published itself, and this one was promoted since',
     { disagree: [] },
-    { ...successor, memory: memory(7) },
+    { ...successor, state: memory(7) },
   ],
   [
     'an unreachable Region published itself, and this one was SECONDARY before',
     { disagree: [expect.any(String)] },
-    { ...successor, memory: memory(6) },
+    { ...successor, state: memory(6) },
   ],
   [
     'an unreachable Region published itself before this one',
@@ -110,7 +110,7 @@ const copied = { published: new Map([[third, answered(recordOf(west, 2))]]) };
 
 /** us-west-2 is preferred, and eu-central-1 is next. */
 test.each<[first: string, later: string, what: string, parts: Partial<Observation>]>([
-  ['promote', 'promote', 'in the preferred Region itself', { here: west }],
+  ['promote', 'promote', 'in the preferred Region itself', { localRegion: west }],
   ['wait', 'ask', 'the preferred Region is healthy', {}],
   [
     'ask',

@@ -33,12 +33,12 @@ export const tallyOf = (record: RunRecord, violations: readonly Violation[]): Ta
  * Whether the primary was up, served clients and was reachable from outside, from the last possible reading until the
  * call.
  */
-const wasHealthy = (record: RunRecord, { at, from, named: { name } }: Promotion): boolean =>
+const wasHealthy = (record: RunRecord, { at, from, datastoreEntry: { name } }: Promotion): boolean =>
   from !== undefined &&
   listTrueStatesDuring(record, { from: at - LATEST_LOOK_MS, to: at }).every(
     (trueState) =>
       !trueState.isUnreachable(from) &&
-      trueState.serves(from, name) &&
-      trueState.reaches('outside', from, 'clients') &&
+      trueState.isServing(from, name) &&
+      trueState.canReach('outside', from, 'clients') &&
       !trueState.areClientsFailing(name),
   );

@@ -40,7 +40,7 @@ export interface Result extends Tally {
 const playOne = async (seed: number, scenario: Scenario, swarm: boolean): Promise<Result> => {
   const run = await play({ seed, scenario, swarm: swarm ? swarmFor(seed) : {} });
   const violations = checkAll(run.record);
-  const { startedAt, endedAt, healedAt = startedAt } = run.record.truth;
+  const { startedAt, endedAt, healedAt = startedAt } = run.record.groundTruth;
   return {
     seed,
     scenario: scenario.name,

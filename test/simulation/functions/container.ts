@@ -179,7 +179,9 @@ export class Container {
     try {
       const told = await ask(call, deadlines);
       await answered(call.service === 'dynamodb' && /^(Put|Update|Delete)Item$/.test(call.operation));
-      return 'output' in told ? told : { say: async (request) => answerOf(await told.say(wireRequest(request))) };
+      return 'output' in told
+        ? told
+        : { say: async (request) => answerOf(await told.toResponse(wireRequest(request))) };
     } catch (error) {
       return { say: () => Promise.reject(error) };
     }

@@ -125,7 +125,7 @@ export class Fleet {
     };
     const ask: Ask = (call, { connectionTimeout, requestTimeout }) => {
       const connecting = front().reachable(call, region) ? undefined : connectionTimeout;
-      const work = (signal: AbortSignal) => front().ask(call, region, { signal });
+      const work = (signal: AbortSignal) => front().callDirectly(call, region, { signal });
       return withinDeadlines(work, { clock, connecting, whole: requestTimeout });
     };
     const own: Clock = { now: () => clock.now() + skewOf(region), after: clock.after };

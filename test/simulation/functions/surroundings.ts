@@ -41,7 +41,7 @@ export const networkWhile = (
         close: () => connection.close(),
       };
     }),
-  reach: (host, port) => heard(() => network().reach(host, port)),
+  checkTcp: (host, port) => heard(() => network().checkTcp(host, port)),
   cname: (name) => heard(() => network().cname(name)),
   txt: (name) => heard(() => network().txt(name)),
 });

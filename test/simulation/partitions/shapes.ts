@@ -133,11 +133,11 @@ const directionsOf = (links: string, places: Places): readonly Direction[] => {
 
 const kinds = ['api', 'cache', 'replication', 'clients', 'dns'] as const;
 
-const harmOf = (harm: string): Pick<LinkFault, 'way' | 'traffic'> => {
+const harmOf = (harm: string): Pick<LinkFault, 'state' | 'traffic'> => {
   const [what, amount] = harm.split(' ');
   const traffic = kinds.filter((kind) => harm.split(' ').includes(kind));
   const way = { latencyMs: what === 'slow' ? Number(amount) : 0, lossRate: what === 'loss' ? Number(amount) : 0 };
-  return { way: what === 'cut' ? 'cut' : way, ...(traffic.length > 0 && { traffic }) };
+  return { state: what === 'cut' ? 'cut' : way, ...(traffic.length > 0 && { traffic }) };
 };
 
 /** Throws an error that lists the known names. */

@@ -228,7 +228,7 @@ export const testContract = (open: () => Promise<ContractStage>): void => {
     const reachAfter = (work: Promise<unknown>) =>
       stage.done(work).then(
         () => 'alive',
-        (error: unknown) => classifyCacheFailure(error).reach,
+        (error: unknown) => classifyCacheFailure(error).reachability,
       );
     await stage.until(async () => (await reachAfter(node.call('PING'))) === 'unreachable');
     expect(await reachAfter(openOne())).toBe('unreachable');

@@ -25,7 +25,7 @@ export const networkFrom = (caller: Caller, { directory, around, names, told }: 
     );
   return {
     open: (address, target) => open({ address, target }, caller, { directory, around }),
-    reach: (host, port) =>
+    checkTcp: (host, port) =>
       withTimeout(clock, `connect to ${host}:${port}`, async () => {
         return accepted(await directory.find(host, caller.from), { port, caller }, around);
       }),

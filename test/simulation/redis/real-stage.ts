@@ -26,7 +26,7 @@ export const realStage = async (): Promise<ContractStage> => {
     return {
       ...realNetwork,
       open: async (node, target) => realNetwork.open({ ...node, ...real(node.host) }, target),
-      reach: async (host) => realNetwork.reach(real(host).host, real(host).port),
+      checkTcp: async (host) => realNetwork.checkTcp(real(host).host, real(host).port),
     };
   };
   return {

@@ -12,7 +12,7 @@ const usualPace: Pace = { writeEveryMs: 2_000, lookEveryMs: 5_000 };
 const COUNT_EVERY_MS = 10_000;
 
 /** An acknowledged write, with the Region of the client and the Region of the cluster that took it. */
-type Acknowledged = Omit<AcknowledgedWrite, 'kept'>;
+type Acknowledged = Omit<AcknowledgedWrite, 'isPreserved'>;
 
 export interface Clients {
   readonly datastore: string;

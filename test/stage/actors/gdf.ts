@@ -58,13 +58,17 @@ export const openGdf = (stage: Stage, columns?: number): Gdf => {
       .flatMap((line) => (columns ? wrapLine(line, columns) : [line]))
       .map((line) => renderLine(line, false))
       .join('\n');
-  const say = (...lines: readonly Line[]): void => void screens.getStore()?.all.push(...lines);
+  const printMessage = (...lines: readonly Line[]): void => void screens.getStore()?.all.push(...lines);
   const print = (...lines: readonly Line[]): void => {
-    say(...lines);
+    printMessage(...lines);
     screens.getStore()?.result.push(...lines);
   };
   const original = { ...terminal };
-  Object.assign(terminal, { say, print, printData: (value: unknown) => print(...splitLines(toEscapedJson(value))) });
+  Object.assign(terminal, {
+    printMessage,
+    print,
+    printData: (value: unknown) => print(...splitLines(toEscapedJson(value))),
+  });
   const closed = Promise.withResolvers<never>();
   // The rejection reaches each command that sleeps. Without such a command, it must not end the process.
   closed.promise.catch(() => {});
@@ -96,7 +100,7 @@ export const openGdf = (stage: Stage, columns?: number): Gdf => {
 };
 
 const shownIn = (lines: readonly Line[]): GdfOutput['shown'] =>
-  lines.flat().flatMap((piece) => (typeof piece === 'object' && 'of' in piece && piece.of ? piece.of : []));
+  lines.flat().flatMap((piece) => (typeof piece === 'object' && 'source' in piece && piece.source ? piece.source : []));
 
 const statusOf = async (line: string): Promise<number> => {
   const [, ...typed] = [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);

@@ -43,8 +43,8 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
     const output = /--task-output '([^']+)'/.exec(request)?.[1]?.replace('YOUR NAME', by);
     await ask(services.states.service, 'SendTaskSuccess', { region, input: { taskToken: tokenIn(request), output } });
   };
-  const decline: People['decline'] = async (region, by = 'a person') => {
-    const input = { taskToken: tokenIn(requestIn(region)), error: 'ApprovalDeclined', cause: by };
+  const decline: People['decline'] = async (region, cause = 'a person') => {
+    const input = { taskToken: tokenIn(requestIn(region)), error: 'ApprovalDeclined', cause };
     await ask(services.states.service, 'SendTaskFailure', { region, input });
   };
 

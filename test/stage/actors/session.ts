@@ -28,7 +28,7 @@ export const sessionIn = ({ config, clock, front }: SimulatedWorld): Session => 
         look,
         sleep(clock, timeoutMs).then(() => ({ outcome: 'dark', detail: `${who} did not respond` }) as const),
       ]),
-    place: (region) => ({ region, account: config.account }),
+    target: (region) => ({ region, account: config.account }),
     world: (region, more) => ({
       ...link,
       settings: { region, config, ...more },

@@ -99,8 +99,8 @@ export const functionsTwin = (hooks: Hooks, reality: Reality, records: RecordsTw
 
     warmFence: () => hooks.around('functions.warmFence', () => {}),
 
-    touch: (_, { local, remote, control, resolve }) =>
-      hooks.around('functions.touch', () => {
+    touchCache: (_, { local, remote, control, resolve }) =>
+      hooks.around('functions.touchCache', () => {
         const region = reality.regions.find((each) => endpointOf(each) === remote?.target.host) ?? '';
         const { heartbeat, position, here } = reality;
         return {

@@ -39,15 +39,15 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
     notes,
     addresses,
     readIncident: (datastore) => hooks.around('journal.readIncident', () => incident(datastore)),
-    claim: (datastore, { claim, from }) =>
-      change('claim', datastore, (before) => {
+    acquireLock: (datastore, { lock, from }) =>
+      change('acquireLock', datastore, (before) => {
         const found = before.claim;
         const same =
           from !== undefined &&
           found?.owner === from.owner &&
           found.since === from.since &&
           found.yielding === from.yielding;
-        return !found || found.owner === claim.owner || same ? { ...before, claim } : undefined;
+        return !found || found.owner === lock.owner || same ? { ...before, claim: lock } : undefined;
       }),
     setPreemptible: (datastore, owner, yielding) =>
       change('setPreemptible', datastore, (before) =>
@@ -81,8 +81,8 @@ export const journalTwin = (hooks: Hooks): JournalTwin => {
       change('updateOutage', datastore, ({ outage, ...before }) =>
         outage?.revision === from?.revision ? { ...before, ...(to && { outage: to }) } : undefined,
       ),
-    ask: (datastore, request) =>
-      change('ask', datastore, (before) =>
+    requestApproval: (datastore, request) =>
+      change('requestApproval', datastore, (before) =>
         before.claim?.owner === request.owner
           ? { ...before, approval: request, claim: { ...before.claim, yielding: true } }
           : undefined,

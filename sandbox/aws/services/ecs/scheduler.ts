@@ -104,7 +104,7 @@ export class Scheduler {
   #awaitParameters(): void {
     if (this.#launching !== 'not-yet') return;
     if (!resolveTaskSecrets(this.#settings.secrets, this.#context.parameter))
-      return void this.#context.later(parameterPollMs, () => this.#awaitParameters());
+      return void this.#context.schedule(parameterPollMs, () => this.#awaitParameters());
     this.#launching = 'yes';
     this.#step();
   }
@@ -126,7 +126,7 @@ export class Scheduler {
 
   #pause(): void {
     this.#launching = 'after-a-pause';
-    this.#context.later(this.#context.delays.relaunch, () => {
+    this.#context.schedule(this.#context.delays.relaunch, () => {
       if (this.#launching === 'after-a-pause') this.#launching = 'yes';
       this.#step();
     });

@@ -6,7 +6,7 @@ export interface EcsServiceContext {
   readonly delays: EcsDelays;
   readonly now: () => number;
   /** Calls back after `ms`, but not while the Region is unreachable. */
-  readonly later: (ms: number, callback: () => void) => void;
+  readonly schedule: (ms: number, callback: () => void) => void;
   /** The value of a parameter, by its name or ARN. */
   readonly parameter: (reference: string) => string | undefined;
   /** A number that is unique in the account. */
@@ -41,14 +41,14 @@ export class Tasks {
     const id = this.#context.nextNumber().toString(16).padStart(32, '0');
     const task: Task = { id, deployment, state: 'pending', environment: {} };
     this.#tasks.set(task, () => {});
-    this.#context.later(this.#context.delays.provision, () => this.#run(task));
+    this.#context.schedule(this.#context.delays.provision, () => this.#run(task));
   }
 
   /** Only healthy tasks have connections to drain. Other tasks stop immediately. */
   retire(task: Task): void {
     if (task.state !== 'healthy') return void this.#end(task, 'replaced');
     task.state = 'draining';
-    this.#context.later(this.#context.delays.drain, () => {
+    this.#context.schedule(this.#context.delays.drain, () => {
       if (!this.#tasks.has(task)) return;
       void this.#end(task, 'replaced');
       this.#owner.onChange(task, 'stopped');
@@ -61,7 +61,7 @@ export class Tasks {
 
   #run(task: Task): void {
     if (!this.#tasks.has(task)) return;
-    const { ref, delays, later: schedule, note: recordEffect, parameter: getParameter } = this.#context;
+    const { ref, delays, schedule, note: recordEffect, parameter: getParameter } = this.#context;
     const { secrets, environment: plainVariables, runTask } = this.#owner.settings();
     const secretVariables = resolveTaskSecrets(secrets, getParameter);
     if (!secretVariables) return void this.#fail(task, 'ResourceInitializationError: unable to pull secrets');

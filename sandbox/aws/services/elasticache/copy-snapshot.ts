@@ -80,11 +80,11 @@ const requiredActions: Readonly<Record<string, readonly string[]>> = {
 /** Errors are worded as in https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CopySnapshot.html */
 const checkTarget = ({ s3 }: ModelContext, location: { bucket: string; key: string }, { region }: Call): void => {
   const { bucket, key } = location;
-  const bucketRegion = s3.regionOf(bucket);
+  const bucketRegion = s3.getRegion(bucket);
   if (bucketRegion === undefined) throw elasticacheErrors.value(`The S3 bucket ${bucket} does not exist.`);
   if (bucketRegion !== region) throw elasticacheErrors.value(`The S3 bucket ${bucket} is outside of the region.`);
   for (const [permission, actions] of Object.entries(requiredActions)) {
-    const deniedActions = s3.refused(location, getSnapshotPrincipal(region), actions);
+    const deniedActions = s3.listDeniedActions(location, getSnapshotPrincipal(region), actions);
     if (deniedActions.length > 0)
       throw elasticacheErrors.value(
         `ElastiCache has not been granted ${permission} permissions ${deniedActions} on the S3 Bucket.`,

@@ -86,7 +86,7 @@ const finishCreation = async (
     return;
   }
   try {
-    await context.backing.create(cluster, contents);
+    await context.dataPlane.create(cluster, contents);
     const { nodes: _, ...hosts } = getEndpointNames(cluster);
     finish(undefined, { hosts: Object.values(hosts) });
   } catch (error) {
@@ -102,8 +102,8 @@ export const readSeedFile = ({ s3 }: ModelContext, arn: string, { region }: Call
   const [, bucket = '', key = ''] = /^arn:aws:s3:::([^/,]+)\/([^,]+)$/.exec(arn) ?? [];
   if (key === '') throw elasticacheErrors.value(`${arn} is not the ARN of an object in S3.`);
   const location = { bucket, key };
-  if (s3.regionOf(bucket) !== region) throw elasticacheErrors.value(`The S3 bucket ${bucket} is not in ${region}.`);
-  const deniedActions = s3.refused(location, getSnapshotPrincipal(region), [
+  if (s3.getRegion(bucket) !== region) throw elasticacheErrors.value(`The S3 bucket ${bucket} is not in ${region}.`);
+  const deniedActions = s3.listDeniedActions(location, getSnapshotPrincipal(region), [
     's3:ListBucket',
     's3:GetObject',
     's3:GetBucketAcl',

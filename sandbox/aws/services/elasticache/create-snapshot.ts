@@ -71,7 +71,7 @@ const takeSnapshot = async ({ core: context }: AccountState, snapshot: Snapshot,
     context.history.append({ kind: 'effect', region, name: 'elasticache:snapshot', detail });
   };
   try {
-    snapshot.contents = await context.backing.dump(cluster, node);
+    snapshot.contents = await context.dataPlane.dump(cluster, node);
     scheduleInRegion(context, { region, ms: context.delays.snapshot }, () => finish('available'));
   } catch (error) {
     finish('failed', { reason: String(error) });

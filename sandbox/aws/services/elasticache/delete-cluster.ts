@@ -26,7 +26,7 @@ export const deleteReplicationGroup =
       cluster,
       finalSnapshot: parseFinalSnapshotName(input),
       call,
-      refuse: elasticacheErrors.clusterState,
+      buildError: elasticacheErrors.clusterState,
     });
     return { ReplicationGroup: toReplicationGroup(state, cluster) };
   };
@@ -45,7 +45,7 @@ export const deleteCacheCluster =
       cluster,
       finalSnapshot: parseFinalSnapshotName(input),
       call,
-      refuse: elasticacheErrors.nodeState,
+      buildError: elasticacheErrors.nodeState,
     });
     return { CacheCluster: toCacheClusters(state, cluster, false)[0] };
   };
@@ -60,7 +60,7 @@ interface Deletion {
   readonly finalSnapshot: string | undefined;
   readonly call: Call;
   /** Builds the invalid-state error for this kind of cluster. */
-  readonly refuse: (message: string) => AwsError;
+  readonly buildError: (message: string) => AwsError;
 }
 
 /**
@@ -70,7 +70,7 @@ interface Deletion {
  */
 export const startDeletion = (
   state: AccountState,
-  { cluster, finalSnapshot: name, call, refuse: createStateError }: Deletion,
+  { cluster, finalSnapshot: name, call, buildError: createStateError }: Deletion,
 ): void => {
   const { core: context, conditions } = state;
   const condition = conditions.get(cluster);
@@ -91,7 +91,7 @@ export const startDeletion = (
 
 const remove = async ({ core: context, clusters, conditions }: AccountState, cluster: ClusterSpec): Promise<void> => {
   const { region, id } = cluster;
-  await context.backing.remove?.(cluster);
+  await context.dataPlane.remove?.(cluster);
   clusters.splice(clusters.indexOf(cluster), 1);
   conditions.delete(cluster);
   context.history.append({ kind: 'effect', region, name: 'elasticache:cluster-deleted', detail: { cluster: id } });

@@ -22,7 +22,7 @@ export const describeCacheSubnetGroups =
   ({ behaviour }: ModelContext) =>
   (input: DescribeCacheSubnetGroupsCommandInput, { region }: Call): CacheSubnetGroupMessage => {
     const { CacheSubnetGroupName = subnetGroup } = input;
-    const defect = behaviour.flaws[CacheSubnetGroupName];
+    const defect = behaviour.resourceFaults[CacheSubnetGroupName];
     if (defect === 'absent')
       throw new AwsError('CacheSubnetGroupNotFoundFault', `Cache subnet group ${CacheSubnetGroupName} not found.`);
     const Subnets = (defect ? ['a'] : ['a', 'b']).map((zone, index) => ({
@@ -39,7 +39,7 @@ export const describeCacheSubnetGroups =
 export const describeSubnets = ({ behaviour }: Pick<ModelContext, 'behaviour'>): Operation => {
   const subnetsByRegion = new Map<string, readonly string[]>();
   return ({ 'subnet-id': subnetId }, { region }) => {
-    const defect = behaviour.flaws[subnetId];
+    const defect = behaviour.resourceFaults[subnetId];
     if (subnetId === undefined || defect === 'absent') return [];
     const regionSubnets = [...new Set([...(subnetsByRegion.get(region) ?? []), subnetId])];
     subnetsByRegion.set(region, regionSubnets);

@@ -13,14 +13,14 @@ export interface ElastiCacheOptions {
   readonly account: string;
   /** Returns a number in [0, 1). Determines which of two simultaneous failovers wins. */
   readonly random: () => number;
-  readonly backing?: CacheDataPlane;
+  readonly dataPlane?: CacheDataPlane;
   /** The buckets that snapshots are exported to and restored from. */
   readonly s3: Buckets;
   readonly delays?: Partial<Delays>;
   readonly behaviour?: Partial<Behaviour>;
 }
 
-type Buckets = Pick<S3, 'regionOf' | 'refused' | 'read' | 'write'>;
+type Buckets = Pick<S3, 'getRegion' | 'listDeniedActions' | 'read' | 'write'>;
 
 /** The dependencies shared by every part of the model. `delays` and `behaviour` can change at any time. */
 export interface ModelContext {
@@ -29,7 +29,7 @@ export interface ModelContext {
   readonly network: Network;
   readonly account: string;
   readonly random: () => number;
-  readonly backing: CacheDataPlane;
+  readonly dataPlane: CacheDataPlane;
   readonly s3: Buckets;
   readonly delays: Delays;
   readonly behaviour: Behaviour;

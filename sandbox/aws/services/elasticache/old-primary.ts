@@ -20,12 +20,12 @@ export const checkHealth = (
   { promotion, from: oldPrimary }: PromotionContext,
   failures = 0,
 ): void => {
-  const { backing, behaviour } = datastore.core;
+  const { dataPlane, behaviour } = datastore.core;
   scheduleAfter(datastore.core, healthChecks.everyMs, () => {
-    if (!promotion.live || datastore.writer !== oldPrimary || behaviour.healthChecks !== 'write' || !backing.inRegion)
+    if (!promotion.live || datastore.writer !== oldPrimary || behaviour.healthChecks !== 'write' || !dataPlane.inRegion)
       return;
-    const failureCount = backing.inRegion.respondsToWrites(oldPrimary) ? 0 : failures + 1;
-    if (failureCount === healthChecks.failures) backing.inRegion.failover(oldPrimary);
+    const failureCount = dataPlane.inRegion.respondsToWrites(oldPrimary) ? 0 : failures + 1;
+    if (failureCount === healthChecks.failures) dataPlane.inRegion.failover(oldPrimary);
     checkHealth(datastore, { promotion, from: oldPrimary }, failureCount % healthChecks.failures);
   });
 };
@@ -42,7 +42,7 @@ export const stepDown = (datastore: GlobalDatastore, { promotion, from: oldPrima
   datastore.writer = target;
   datastore.drive(
     oldPrimary,
-    () => context.backing.demote(oldPrimary, target),
+    () => context.dataPlane.demote(oldPrimary, target),
     () => datastore.note(oldPrimary.region, 'demoted', { group: group.id, cluster: oldPrimary.id, primary: target.id }),
   );
 };
@@ -56,7 +56,7 @@ export const resyncWithWriter = (datastore: GlobalDatastore, member: ClusterRef)
   const isReachable = (): boolean => context.network.reaches(writer.region, member.region);
   const isObsolete = (): boolean => datastore.writer.region !== writer.region || !datastore.member(member.region);
   const demote = async (): Promise<void> => {
-    if (!isObsolete()) await context.backing.demote(member, writer);
+    if (!isObsolete()) await context.dataPlane.demote(member, writer);
   };
   const recordDemotion = (): void => {
     const detail = { group: datastore.group.id, cluster: member.id, primary: writer.id };

@@ -6,7 +6,7 @@ import type { ModelContext } from './model.ts';
 
 /**
  * The resources that a new cluster depends on, other than subnets. Each one exists and is usable unless
- * `Behaviour.flaws` lists it.
+ * `Behaviour.resourceFaults` lists it.
  */
 
 type BehaviourSource = Pick<ModelContext, 'behaviour'>;
@@ -18,8 +18,9 @@ const versions: Readonly<Record<string, readonly string[]>> = {
 
 export const describePrerequisites = ({ behaviour }: BehaviourSource): Readonly<Record<string, Operation>> => {
   const isUnusable = (name: string, notFoundCode: string): boolean => {
-    if (behaviour.flaws[name] === 'absent') throw new AwsError(notFoundCode, `${name} not found.`, { status: 404 });
-    return behaviour.flaws[name] === 'unfit';
+    if (behaviour.resourceFaults[name] === 'absent')
+      throw new AwsError(notFoundCode, `${name} not found.`, { status: 404 });
+    return behaviour.resourceFaults[name] === 'unfit';
   };
   return {
     DescribeUserGroups: ({ UserGroupId = 'default' }) => {
@@ -29,7 +30,7 @@ export const describePrerequisites = ({ behaviour }: BehaviourSource): Readonly<
     DescribeUsers: () => ({ Users: behaviour.users.map((name) => ({ UserId: name, UserName: name })) }),
     DescribeCacheEngineVersions: ({ Engine = 'valkey' }) => ({
       CacheEngineVersions: (versions[Engine] ?? [])
-        .filter((version) => !behaviour.flaws[`${Engine} ${version}`])
+        .filter((version) => !behaviour.resourceFaults[`${Engine} ${version}`])
         .map((EngineVersion) => ({ Engine, EngineVersion, CacheParameterGroupFamily: `${Engine}${EngineVersion[0]}` })),
     }),
     DescribeCacheParameterGroups: ({ CacheParameterGroupName = 'default.valkey8' }) => {
@@ -46,14 +47,14 @@ export const createSupportingServices = ({ behaviour }: BehaviourSource): readon
     operations: {
       DescribeSubnets: describeSubnets({ behaviour }),
       DescribeSecurityGroups: ({ 'group-id': id, 'vpc-id': requestedVpc = vpc }) =>
-        id === undefined || behaviour.flaws[id] || requestedVpc !== vpc ? [] : [{ groupId: id, vpcId: vpc }],
+        id === undefined || behaviour.resourceFaults[id] || requestedVpc !== vpc ? [] : [{ groupId: id, vpcId: vpc }],
     },
   },
   {
     id: 'kms',
     operations: {
       DescribeKey: ({ KeyId }) => {
-        const defect = behaviour.flaws[KeyId];
+        const defect = behaviour.resourceFaults[KeyId];
         if (defect === 'absent') throw new AwsError('NotFoundException', `Key '${KeyId}' does not exist`);
         return { KeyMetadata: { Arn: KeyId, KeyState: defect ? 'Disabled' : 'Enabled' } };
       },
@@ -72,7 +73,7 @@ export const rejectUnusableResources = ({ behaviour }: BehaviourSource, input: C
     KmsKeyId,
   ];
   const unusableResource = [...referencedResources, `${input.Engine} ${input.EngineVersion}`].find(
-    (name) => name && behaviour.flaws[name],
+    (name) => name && behaviour.resourceFaults[name],
   );
   if (unusableResource)
     throw elasticacheErrors.value(`${unusableResource} does not exist or cannot be used for this cluster.`);

@@ -87,7 +87,7 @@ const makeWritable = (datastore: GlobalDatastore, promotion: Promotion): void =>
   const { target } = promotion;
   datastore.drive(
     target,
-    () => datastore.core.backing.promote(target),
+    () => datastore.core.dataPlane.promote(target),
     () => {
       datastore.writer = target;
       datastore.note(target.region, 'writable', { group: datastore.group.id, cluster: target.id });

@@ -147,7 +147,7 @@ export interface Behaviour {
    * `modifying`, is for another engine, or is disabled. List an engine version as `valkey 8.0`, or as `valkey 8` for a
    * serverless cache. Tag keys and log destinations can also be listed.
    */
-  flaws: Readonly<Record<string, 'absent' | 'unfit'>>;
+  resourceFaults: Readonly<Record<string, 'absent' | 'unfit'>>;
   /** The names of the users in every user group. */
   users: readonly string[];
   /** Overrides the reported status in every Region, to test a status that clients do not recognise. */
@@ -174,7 +174,7 @@ export const defaultCacheBehaviour: Readonly<Behaviour> = {
   serverlessFromS3: 'loads',
   groupDuringNodeSnapshot: 'snapshotting',
   soldOut: [],
-  flaws: {},
+  resourceFaults: {},
   users: ['default', 'failover'],
   shownStatus: undefined,
   omittedMembers: [],

@@ -18,7 +18,7 @@ export const listTagsForResource =
   (input: ListTagsForResourceMessage, call: Call): TagListMessage => {
     const [, type = '', id = ''] =
       /:([a-z]+):([^:]+)$/.exec(requireParameter(input.ResourceName, 'ResourceName')) ?? [];
-    const { cluster, refuse: createStateError } = findTaggedResource(state, type, { region: call.region, id });
+    const { cluster, buildError: createStateError } = findTaggedResource(state, type, { region: call.region, id });
     if (toReplicationGroup(state, cluster).Status !== 'available')
       throw createStateError(`Cluster ${id} is not in available state to perform tagging operations.`);
     return { TagList: Object.entries(cluster.tags ?? {}).map(([Key, Value]) => ({ Key, Value })) };
@@ -28,9 +28,9 @@ const findTaggedResource = (
   state: AccountState,
   type: string,
   { region, id }: ClusterRef,
-): { cluster: ClusterSpec; refuse: (message: string) => AwsError } => {
+): { cluster: ClusterSpec; buildError: (message: string) => AwsError } => {
   if (type === 'serverlesscache')
-    return { cluster: findCache(state, region, id), refuse: elasticacheErrors.serverlessState };
+    return { cluster: findCache(state, region, id), buildError: elasticacheErrors.serverlessState };
   if (type !== 'replicationgroup' && type !== 'cluster')
     throw new AwsError(
       'InvalidARN',
@@ -38,10 +38,13 @@ const findTaggedResource = (
     );
   const cluster = findClusterByKind(state, type === 'cluster' ? 'node' : undefined, { region, id });
   if (!cluster) throw type === 'cluster' ? elasticacheErrors.nodeNotFound(id) : elasticacheErrors.clusterNotFound(id);
-  return { cluster, refuse: elasticacheErrors.clusterState };
+  return { cluster, buildError: elasticacheErrors.clusterState };
 };
 
-/** Parses the tags and log delivery settings of a request. `Behaviour.flaws` can list a tag key or a destination. */
+/**
+ * Parses the tags and log delivery settings of a request. `Behaviour.resourceFaults` can list a tag key or a
+ * destination.
+ */
 export const parseTagsAndLogs = (
   { behaviour }: Pick<ModelContext, 'behaviour'>,
   {
@@ -50,11 +53,11 @@ export const parseTagsAndLogs = (
   }: Pick<CreateReplicationGroupMessage, 'Tags' | 'LogDeliveryConfigurations'>,
 ): Pick<ClusterSpec, 'tags' | 'logs'> => {
   if (Tags.length > maxTags) throw new AwsError('TagQuotaPerResourceExceeded', `At most ${maxTags} tags are allowed.`);
-  const invalidTag = Tags.find(({ Key = '' }) => /^aws:/i.test(Key) || behaviour.flaws[Key]);
+  const invalidTag = Tags.find(({ Key = '' }) => /^aws:/i.test(Key) || behaviour.resourceFaults[Key]);
   if (invalidTag) throw elasticacheErrors.value(`The tag ${invalidTag.Key} cannot be set.`);
   for (const { LogType, DestinationDetails: destination } of logs) {
     const name = destination?.CloudWatchLogsDetails?.LogGroup ?? destination?.KinesisFirehoseDetails?.DeliveryStream;
-    if (name === undefined || behaviour.flaws[name])
+    if (name === undefined || behaviour.resourceFaults[name])
       throw elasticacheErrors.value(`Failed to enable log delivery for log type ${LogType}: ${name} does not exist.`);
   }
   return {

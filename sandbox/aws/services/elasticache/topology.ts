@@ -135,7 +135,7 @@ export const startSeparation = (
 const separate = (datastore: GlobalDatastore, member: Member): void =>
   datastore.drive(
     member,
-    () => datastore.core.backing.separate(member),
+    () => datastore.core.dataPlane.separate(member),
     () => {
       const members = datastore.group.members.filter(({ region }) => region !== member.region);
       settle(datastore, member);
@@ -170,7 +170,7 @@ const restorePrimaryAsWriter = (datastore: GlobalDatastore, removedMember: Membe
   if (datastore.writer.region !== removedMember.region || !primary) return;
   datastore.writer = primary;
   const promote = async (): Promise<void> => {
-    if (datastore.writer === primary) await context.backing.promote(primary);
+    if (datastore.writer === primary) await context.dataPlane.promote(primary);
   };
   const recordWritable = (): void =>
     datastore.note(primary.region, 'writable', { group: datastore.group.id, cluster: primary.id });

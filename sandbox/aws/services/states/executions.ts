@@ -103,10 +103,10 @@ export class Executions {
     return [...this.#executions.values()].filter(({ outcome }) => !outcome);
   }
 
-  #run(machine: Machine, execution: { arn: string; name: string; input: string }, tokens: TaskTokens): Execution {
+  #run(stateMachine: Machine, execution: { arn: string; name: string; input: string }, tokens: TaskTokens): Execution {
     const { clock, random, invoke, notify, history } = this.#ports;
-    const { region, roleArn, parsed: definition } = machine;
-    const spec = { definition, region, roleArn, stateMachine: machine, execution, input: execution.input };
+    const { region, roleArn, parsed: definition } = stateMachine;
+    const spec = { definition, region, roleArn, stateMachine, execution, input: execution.input };
     const onState: WorkflowPorts['onState'] = ({ name, ...step }) =>
       history.append({ kind: 'state', region, name, detail: { ...step, execution: execution.name } });
     const recordingInvoke = withInvocationHistory(invoke, { history, region, execution: execution.name });
@@ -117,7 +117,7 @@ export class Executions {
       notify,
       tokens,
       onState,
-      alive: () => this.#alive(region),
+      waitUntilReachable: () => this.#alive(region),
     });
   }
 

@@ -23,11 +23,11 @@ const member: MemberView = {
 };
 
 /**
- * Returns the availability of the us-east-1 cluster as observed from the Region `here`. Without `wrote`, `TouchCache`
- * does not report a write. `there` is the result of the write from within us-east-1.
+ * Returns the availability of the us-east-1 cluster as observed from the Region `localRegion`. Without `wrote`,
+ * `TouchCache` does not report a write. `there` is the result of the write from within us-east-1.
  */
 const seenFrom = async (
-  here: string,
+  localRegion: string,
   {
     wrote,
     refusal,
@@ -49,7 +49,7 @@ const seenFrom = async (
   const ports = {
     secrets: { credentials: async () => undefined },
     functions: {
-      touch: async (_: string, { remote }: { remote?: unknown }, there?: string) => {
+      touchCache: async (_: string, { remote }: { remote?: unknown }, there?: string) => {
         if (wrote === undefined || !remote || (there && theirs === 'silent')) return {};
         if (there && theirs === 'passes') return { remote: { reach: 'alive', wrote: true } };
         return { remote: { reach, wrote, refusal } };
@@ -59,7 +59,12 @@ const seenFrom = async (
     topology: { readMember: async () => api },
   };
   return (
-    await checkCacheAvailability(ports as never, { here, name: 'catalog', cache, parameter: { ...parameter, primary } })
+    await checkCacheAvailability(ports as never, {
+      localRegion,
+      name: 'catalog',
+      cache,
+      parameter: { ...parameter, primary },
+    })
   ).state;
 };
 const answers: CallResult<MemberView> = { outcome: 'answered', value: member };
@@ -92,8 +97,8 @@ test('a write that an unknown host would accept proves nothing', async () => {
 test('a cluster that rejects only our credentials may still be serving clients', async () => {
   for (const refusal of ['WRONGPASS', 'NOAUTH', 'NOPERM'])
     for (const api of [answers, dark])
-      for (const here of ['us-east-1', 'us-west-2'])
-        expect(await seenFrom(here, { wrote: false, refusal, api })).toBe('unknown');
+      for (const localRegion of ['us-east-1', 'us-west-2'])
+        expect(await seenFrom(localRegion, { wrote: false, refusal, api })).toBe('unknown');
   expect(await seenFrom('us-east-1', { wrote: false, refusal: 'OOM', api: answers })).toBe('unserved');
 });
 

@@ -9,9 +9,11 @@ test.each([
   const ports = {
     topology: { readMember: async () => answered({ primary: 'host', port: 6379, shards: [] }) },
     secrets: { credentials: async () => undefined },
-    functions: { touch: async () => ({ local: { shards: [{ keys: 5 }, { keys }] } }) },
+    functions: { touchCache: async () => ({ local: { shards: [{ keys: 5 }, { keys }] } }) },
   };
-  expect(await countKeys(ports as never, { here: home, name: 'catalog', cache: catalog }, atHome)).toMatchObject({
-    count,
-  });
+  expect(await countKeys(ports as never, { localRegion: home, name: 'catalog', cache: catalog }, atHome)).toMatchObject(
+    {
+      count,
+    },
+  );
 });

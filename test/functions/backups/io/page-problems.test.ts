@@ -9,19 +9,19 @@ test.each([
   [home, away, 'grouped', false],
 ])(
   'after a move to %s, the absence of %s opens an incident with fewerWakes %s: %s',
-  async (here, lost, fewerWakes, wakes) => {
+  async (localRegion, lost, fewerWakes, wakes) => {
     const it = stage();
     const ago = (seconds: number) => new Date(it.ports.clock.now().getTime() - seconds * 1000).toISOString();
     const standing = [{ reason: `StandbyAway (${lost})`, detail: 'd', firstSeenAt: ago(630), lastSeenAt: ago(30) }];
     await it.ports.journal.writeReconcile({ datastore: 'catalog', sawItselfSecondary: false, attempts: 0, standing });
     await pageCacheProblems(it.ports, {
-      ...{ here, name: 'catalog', cache: withSpare, followed: {}, isInUse: true, isServing: true },
+      ...{ localRegion, name: 'catalog', cache: withSpare, dnsSync: {}, isInUse: true, isServing: true },
       config: { datastores: {}, backups: { catalog: withSpare }, fewerWakes },
-      parameter: { primaryRegion: here, promotedAt: ago(660) },
+      parameter: { primaryRegion: localRegion, promotedAt: ago(660) },
       published: new Map([[lost, { outcome: 'dark' }]]),
-      ...{ stored: new Map(), evaluations: [], noted: { outcome: 'answered' }, copies: { differ: false } },
+      ...{ stored: new Map(), evaluations: [], recorded: { outcome: 'answered' }, copies: { isOutOfSync: false } },
       availability: { state: 'served', detail: 'd' },
     } as never);
-    expect(it.pages.map(({ pager }) => pager.opens !== undefined)).toEqual([wakes]);
+    expect(it.pages.map(({ pager }) => pager.toOpen !== undefined)).toEqual([wakes]);
   },
 );

@@ -7,9 +7,9 @@ const cache = { ...withSpare, access: { tls: true, auth: { iam: { user: 'failove
 const primary = `master.${spare.id}.abc123.use1.cache.amazonaws.com`;
 const parameter = { ...aDoubt.parameter, primary, tls: true };
 
-test.each([home, away])('%s signs the IAM token for the spare that it connects to', async (here) => {
+test.each([home, away])('%s signs the IAM token for the spare that it connects to', async (localRegion) => {
   const passwords: unknown[] = [];
-  const touch = async (_: string, { local, remote }: Record<string, { target: { credentials: object } }>) => {
+  const touchCache = async (_: string, { local, remote }: Record<string, { target: { credentials: object } }>) => {
     passwords.push(...[local, remote].flatMap((part) => part?.target.credentials ?? []));
     return { remote: { reach: 'alive', wrote: true } };
   };
@@ -17,9 +17,9 @@ test.each([home, away])('%s signs the IAM token for the spare that it connects t
     topology: { readMember: async () => answered({ primary, port: 6379, shards: [] }) },
     journal: { readAddress: async () => undefined },
     secrets: { credentials: async (_: string, region: string, id?: string) => ({ password: `${id} in ${region}` }) },
-    functions: { touch },
+    functions: { touchCache },
   } as never;
-  await checkCacheAvailability(ports, { here, name: 'catalog', cache, parameter });
-  await countKeys(ports, { here, name: 'catalog', cache }, spare);
+  await checkCacheAvailability(ports, { localRegion, name: 'catalog', cache, parameter });
+  await countKeys(ports, { localRegion, name: 'catalog', cache }, spare);
   expect(passwords).toEqual(Array(2).fill({ password: 'catalog-use1-b in us-east-1' }));
 });

@@ -95,7 +95,7 @@ const readingsOf = (sources: Sources): Observation => {
     ]),
     member: target[sources.target],
     witness: new Map([[east, witness[sources.witness]]]),
-    touch: answered({ seenAt: now, local, ...touched }),
+    touchResult: answered({ seenAt: now, local, ...touched }),
     probe: probe && { ...probe, badSince, primaryReachedAt: reachedAt, lastDelayMs },
     published: new Map([
       [east, failed('dark')],

@@ -10,6 +10,6 @@ test('a game day moves the primary by a switchover, and only from the Region whe
     rehearsal: { start: async (region: string, _: string, input: string) => started.push([region, JSON.parse(input)]) },
   };
   const day = { datastore: 'sessions', endsAt: instant(now + 1), execution: { name: 'one' } };
-  await movePrimary(ports as never, { config, day: day as never, from: east, to: west, before: undefined });
+  await movePrimary(ports as never, { config, day: day as never, from: east, to: west, previous: undefined });
   expect(started).toMatchObject([[west, { datastore: 'sessions', mode: 'switchover', expectedPrimary: east }]]);
 });

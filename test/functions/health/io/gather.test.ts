@@ -10,19 +10,19 @@ import { east, endpointOf, metricAlarm, now, outside, sessions, west } from '../
 
 type Purpose = 'outage' | 'publication';
 const gather = ({ ports }: Stage, purpose: Purpose = 'outage', datastore = sessions) =>
-  observeDatastore(ports, { here: west, name: 'sessions', datastore, witnessRegion: 'eu-west-1', purpose });
+  observeDatastore(ports, { localRegion: west, name: 'sessions', datastore, witnessRegion: 'eu-west-1', purpose });
 
 test('a reading queries every source and changes nothing', async () => {
   const it = stage();
   expect(await gather(it)).toMatchObject({
-    here: west,
+    localRegion: west,
     automation: 'auto',
     recordEpoch: { value: { counter: 1, region: east } },
-    touch: { value: { remote: { reach: 'unreachable' } } },
+    touchResult: { value: { remote: { reach: 'unreachable' } } },
   });
   expect(it.hooks.changes).toEqual([]);
   expect([...new Set(it.hooks.calls)].sort()).toEqual([
-    'functions.touch',
+    'functions.touchCache',
     'functions.witness',
     'journal.readAddress',
     'journal.readIncident',
@@ -41,7 +41,7 @@ test('a reading queries every source and changes nothing', async () => {
 
 test('the age of the readings counts from the first one', async () => {
   const it = stage();
-  for (const call of [`topology.readGroup ${west}`, 'functions.touch', 'journal.readProbe'])
+  for (const call of [`topology.readGroup ${west}`, 'functions.touchCache', 'journal.readProbe'])
     it.hooks.before(call, () => {
       it.reality.now += 1000;
     });
@@ -52,12 +52,12 @@ test('the age of the readings counts from the first one', async () => {
 const orderOf = async (it: Stage, purpose?: Purpose, datastore = sessions) => {
   const orders: TouchRequest[] = [];
   const { functions } = it.ports;
-  const touch: typeof functions.touch = (name, request) => {
+  const touchCache: typeof functions.touchCache = (name, request) => {
     orders.push(request);
-    return functions.touch(name, request);
+    return functions.touchCache(name, request);
   };
   const credentials = async (_: string, region: string) => ({ password: `for ${region}` });
-  const ports = { ...it.ports, functions: { ...functions, touch }, secrets: { credentials } };
+  const ports = { ...it.ports, functions: { ...functions, touchCache }, secrets: { credentials } };
   await gather({ ...it, ports }, purpose, datastore);
   expect(orders).toHaveLength(1);
   return orders[0];
@@ -66,13 +66,13 @@ const orderOf = async (it: Stage, purpose?: Purpose, datastore = sessions) => {
 test('without a network path, only the write is delegated to the primary Region, and a missing response affects nothing else', async () => {
   const it = stage();
   const asked: unknown[] = [];
-  const touch: typeof it.ports.functions.touch = async (name, request, there) => {
+  const touchCache: typeof it.ports.functions.touchCache = async (name, request, there) => {
     asked.push([there, Object.keys(request)]);
     if (there) throw new Error('no answer');
-    return it.ports.functions.touch(name, request);
+    return it.ports.functions.touchCache(name, request);
   };
-  const ports = { ...it.ports, functions: { ...it.ports.functions, touch } };
-  expect((await gather({ ...it, ports }, 'outage', { ...sessions, network: {} })).touch).toMatchObject({
+  const ports = { ...it.ports, functions: { ...it.ports.functions, touchCache } };
+  expect((await gather({ ...it, ports }, 'outage', { ...sessions, network: {} })).touchResult).toMatchObject({
     value: { local: { reach: 'alive' }, remote: { reach: 'unknown', wrote: false, delegatedTo: east } },
   });
   expect(asked).toEqual([
@@ -131,11 +131,11 @@ test('for a composite client alarm, the alarms in its rule are read too', async 
 });
 
 test('a failed observer is unknown, never unreachable; a failed journal stops the reading', async () => {
-  for (const call of ['functions.touch', 'secrets.credentials', 'functions.witness']) {
+  for (const call of ['functions.touchCache', 'secrets.credentials', 'functions.witness']) {
     const it = stage();
     fails(call)(it);
-    const { touch, witness } = await gather(it);
-    expect([call, call === 'functions.witness' ? witness.get(east) : touch]).toMatchObject([
+    const { touchResult, witness } = await gather(it);
+    expect([call, call === 'functions.witness' ? witness.get(east) : touchResult]).toMatchObject([
       call,
       { outcome: 'unknown' },
     ]);

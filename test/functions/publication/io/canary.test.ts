@@ -19,7 +19,7 @@ test.each<[string, Pick<DnsLookup, 'outcome' | 'cname'>, raised: string[], reaso
   const raised: string[] = [];
   const names = [{ name: `_canary.${takeover.name}`, txt: [], ...resolved }];
   const ports = {
-    functions: { ...stage().ports.functions, touch: async () => touchAnswer({ names }) },
+    functions: { ...stage().ports.functions, touchCache: async () => touchAnswer({ names }) },
     flags: { raise: async (flag: string) => void raised.push(flag) } as Ports['flags'],
   };
   const findings = await checkTakeover(ports, { observation });

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { compareCopies, publishParameter } from '../../../../functions/publication/io/parameter.ts';
-import { listAddressCopies, listPlainCopies } from '../../../../functions/publication/plain-copies.ts';
+import { listAddressParameters, listPlainParameters } from '../../../../functions/publication/plain-copies.ts';
 import { canonicalJson } from '../../../../functions/state/published-parameter.ts';
 import { reported } from '../../../support/edits.ts';
 import type { Stage } from '../../../support/ports.ts';
@@ -12,7 +12,7 @@ import { memory } from '../../../support/standing.ts';
 const parameter = recordOf(west, 5);
 const ofNoMember = { primaryRegion: 'ap-south-1', epoch: { counter: 7, region: 'ap-south-1' } };
 const publish = ({ ports }: Stage, datastore = sessions) =>
-  publishParameter(ports, { here: west, datastore, parameter });
+  publishParameter(ports, { localRegion: west, datastore, parameter });
 const valueIn = ({ ports }: Stage) => ports.parameters.current(west, endpointParameter)?.value;
 const write = (it: Stage, value: string) => it.ports.parameters.set(west, endpointParameter, value);
 
@@ -74,8 +74,8 @@ test('a higher record that a publication has replaced is restored while its API 
 test('plain parameters of a later publication are neither an edit nor a reason to write', async () => {
   const [it, datastore] = [stage(), { ...sessions, plainParameters: true }];
   await publish(it, datastore);
-  const stale = { here: west, datastore, parameter: recordOf(east, 1) };
-  expect(await compareCopies(it.ports.parameters, stale)).toEqual({ differ: false });
+  const stale = { localRegion: west, datastore, parameter: recordOf(east, 1) };
+  expect(await compareCopies(it.ports.parameters, stale)).toEqual({ isOutOfSync: false });
 });
 
 test('a publication gives up if others keep writing, or if it may not read or write the parameter', async () => {
@@ -112,13 +112,13 @@ const writtenBy = async (it: Stage, ...published: Parameters<typeof publishParam
 };
 
 test('without ecsServices, each publication writes primary and then reader, as copies of restart-service.yaml expect', async () => {
-  const publication = { here: west, datastore: { ...sessions, plainParameters: true }, parameter };
+  const publication = { localRegion: west, datastore: { ...sessions, plainParameters: true }, parameter };
   expect(await writtenBy(stage(), publication)).toEqual(['endpoint', 'url', 'address', 'primary', 'reader', 'port']);
 });
 
 test('with ecsServices, the hosts are written after the authentication values, and nothing is written twice', async () => {
   const it = stage();
-  const publication = { here: west, datastore: withServices, parameter };
+  const publication = { localRegion: west, datastore: withServices, parameter };
   const written = await writtenBy(it, publication, publication, { ...publication, parameter: recordOf(west, 6) });
   expect(written).toEqual([
     'endpoint',
@@ -139,7 +139,7 @@ test.each([
   ['the spare', { ...withServices, restore: { [west]: { spare: 'b', subnetGroup: 's', securityGroups: [] } } }, 'b'],
   ['a member that this Region does not know yet', { ...withServices, replicationGroups: {} }, undefined],
 ])('the id of the cluster for %s', (_, datastore, id) => {
-  const copies = listPlainCopies({
+  const copies = listPlainParameters({
     datastore,
     parameter: { ...parameter, primary: 'master.b.x.usw2.cache.amazonaws.com' },
   });
@@ -151,16 +151,16 @@ test.each([
   ['with TLS', { primary: 'a.example', tls: true, port: 6380 }, ['rediss://a.example:6380', 'a.example:6380']],
   ['in cluster mode', { primary: undefined, configuration: 'c.example' }, ['redis://c.example:6379', 'c.example:6379']],
 ])('url and address point to the host that accepts writes, %s', (_, members, values) => {
-  const copies = listAddressCopies({ datastore: withServices, parameter: { ...parameter, ...members } });
+  const copies = listAddressParameters({ datastore: withServices, parameter: { ...parameter, ...members } });
   expect(copies.map(({ value }) => value)).toEqual(values);
 });
 
 test('an edited url is not a difference while its earlier versions cannot be read, so no repair hides the edit', async () => {
-  const [it, publication] = [stage(), { here: west, datastore: withServices, parameter }];
+  const [it, publication] = [stage(), { localRegion: west, datastore: withServices, parameter }];
   await publishParameter(it.ports, publication);
   it.ports.parameters.set(west, '/failover/sessions/url', 'redis://a.example:6379');
   const read: Parameters<typeof compareCopies>[0]['read'] = async (region, name) =>
     name.includes(':') ? { outcome: 'unknown', detail: 'throttled' } : it.ports.parameters.read(region, name);
-  expect(await compareCopies({ ...it.ports.parameters, read }, publication)).toEqual({ differ: false });
-  expect(await compareCopies(it.ports.parameters, publication)).toMatchObject({ differ: true });
+  expect(await compareCopies({ ...it.ports.parameters, read }, publication)).toEqual({ isOutOfSync: false });
+  expect(await compareCopies(it.ports.parameters, publication)).toMatchObject({ isOutOfSync: true });
 });

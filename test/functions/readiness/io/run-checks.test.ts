@@ -70,14 +70,14 @@ const ownCache =
 const demanding = (replicas: number) => (it: Stage) => {
   ownCache({ shards: [{ id: '0001', status: 'available', nodes: 2 }] })(it);
   const values = new Map([['min-replicas-to-write', String(replicas)]]);
-  Object.assign(it.ports.clusterSettings, { parametersOf: async () => ({ name: 'global', values }) });
+  Object.assign(it.ports.clusterSettings, { getParameters: async () => ({ name: 'global', values }) });
 };
 
 /** Sets the response of the us-east-1 API about its cluster. */
 const primaryCache =
-  (memberOf: () => Promise<unknown>) =>
+  (getMember: () => Promise<unknown>) =>
   ({ ports }: Stage) =>
-    Object.assign(ports.clusterSettings, { memberOf });
+    Object.assign(ports.clusterSettings, { getMember });
 
 const changingFor =
   (seconds: number) =>
@@ -94,8 +94,8 @@ const runs =
 
 const findingsOf = async (it: Stage) => {
   const observation = await observeOutage(it.ports, it.settings, { datastore: 'sessions', trigger: 'manual' });
-  const memory = it.ports.journal.reconciles.get('sessions');
-  return (await checkReadiness(it.ports, { settings: it.settings, observation, memory })).findings;
+  const state = it.ports.journal.reconciles.get('sessions');
+  return (await checkReadiness(it.ports, { settings: it.settings, observation, state })).findings;
 };
 
 test('a primary has no standby if it cannot reach any other Region, unless that Region was just replaced', async () => {
@@ -141,10 +141,10 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
     'CacheTooLarge',
     'could not check',
     ({ ports: { functions } }) => {
-      const { touch } = functions;
+      const { touchCache } = functions;
       const local = { reach: 'alive', cutShort: 'working', shards: [] } as const;
       Object.assign(functions, {
-        touch: async (...asked: Parameters<typeof touch>) => ({ ...(await touch(...asked)), local }),
+        touchCache: async (...asked: Parameters<typeof touchCache>) => ({ ...(await touchCache(...asked)), local }),
       });
     },
   ],
@@ -166,10 +166,10 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
     'PrimaryOutOfReach',
     'us-east-1 does not accept writes from the network in us-west-2: NOPERM',
     ({ ports: { functions } }) => {
-      const { touch } = functions;
+      const { touchCache } = functions;
       const remote = { reach: 'alive', wrote: false, refusal: 'NOPERM' } as const;
       Object.assign(functions, {
-        touch: async (...asked: Parameters<typeof touch>) => ({ ...(await touch(...asked)), remote }),
+        touchCache: async (...asked: Parameters<typeof touchCache>) => ({ ...(await touchCache(...asked)), remote }),
       });
     },
   ],
@@ -220,7 +220,7 @@ test.each<[reason: keyof typeof readiness, detail: string, spoil: (it: Stage) =>
   spoil(it);
   const findings = await findingsOf(it);
   expect(findings).toEqual([{ reason, detail: expect.stringContaining(detail) }]);
-  expect(findings.map(describeFinding).map(printed).join()).toContain(printed(readiness[reason].todo));
+  expect(findings.map(describeFinding).map(printed).join()).toContain(printed(readiness[reason].action));
 });
 
 test.each([
@@ -248,11 +248,11 @@ test('a dry run checks the readiness again, or says that it could not and report
     obstacles,
   });
   const observation = await observeOutage(it.ports, it.settings, { datastore: 'sessions', trigger: 'manual' });
-  const looked = { settings: it.settings, observation, memory: observation.memory };
-  expect(await getCurrentReadiness(it.ports, { ...looked, isServed: true })).toEqual([]);
-  expect(await getCurrentReadiness(it.ports, { ...looked, isServed: false })).toEqual(obstacles);
+  const looked = { settings: it.settings, observation, state: observation.state };
+  expect(await getCurrentReadiness(it.ports, { ...looked, isAvailable: true })).toEqual([]);
+  expect(await getCurrentReadiness(it.ports, { ...looked, isAvailable: false })).toEqual(obstacles);
   Object.assign(it.ports.subscribers, { count: () => Promise.reject(new Error('denied')) });
-  expect(await getCurrentReadiness(it.ports, { ...looked, isServed: true })).toEqual([
+  expect(await getCurrentReadiness(it.ports, { ...looked, isAvailable: true })).toEqual([
     ...obstacles,
     { reason: 'CheckFailed', detail: expect.stringMatching(/topic subscriptions from SNS: denied/) },
   ]);
@@ -263,7 +263,7 @@ test('a primary whose cluster cannot be read neither opens nor resolves a differ
   const observation = await observeOutage(it.ports, it.settings, { datastore: 'sessions', trigger: 'manual' });
   primaryCache(async () => undefined)(it);
   for (const obstacles of [[], [{ reason: 'StandbyDiffers', detail: 'earlier' }]]) {
-    const { findings } = await checkReadiness(it.ports, { settings: it.settings, observation, memory: { obstacles } });
+    const { findings } = await checkReadiness(it.ports, { settings: it.settings, observation, state: { obstacles } });
     expect(findings).toEqual(obstacles);
   }
 });
@@ -280,8 +280,8 @@ test('a failed check keeps only its own finding, so another check can still reso
   const [solved, unknown] = ['AddressNotStored', 'NobodyIsPaged'].map((reason) => ({ reason, detail: 'earlier' }));
   const observation = await observeOutage(it.ports, it.settings, { datastore: 'sessions', trigger: 'manual' });
   Object.assign(it.ports.subscribers, { count: () => Promise.reject(new Error('no answer')) });
-  const memory = { obstacles: [solved, unknown] };
-  const input = { settings: it.settings, observation, memory, isServed: true };
+  const state = { obstacles: [solved, unknown] };
+  const input = { settings: it.settings, observation, state, isAvailable: true };
   expect(await getCurrentReadiness(it.ports, input as never)).toMatchObject([unknown, { reason: 'CheckFailed' }]);
 });
 
@@ -299,7 +299,7 @@ test('a finding that a game day has disproved is resolved in the next pass, unle
     detail: 'd',
   }));
   const observation = await observeOutage(it.ports, it.settings, { datastore: 'sessions', trigger: 'manual' });
-  const input = { settings: it.settings, observation, memory: { obstacles } };
+  const input = { settings: it.settings, observation, state: { obstacles } };
   expect(await runCheapChecks(it.ports, input)).toEqual(obstacles.slice(0, 1));
   Object.assign(it.ports.journal, { readNote: () => Promise.reject(new Error('denied')) });
   expect(await runCheapChecks(it.ports, input)).toEqual(obstacles);

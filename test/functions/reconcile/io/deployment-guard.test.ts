@@ -12,7 +12,7 @@ const publish = (host: string | undefined, deployment: string): Promise<void> =>
   };
   const turn = { settings: { deployment: 'new/1' }, datastore: sessions };
   const theirs = recordOf(west, 7, host === undefined ? {} : { primary: host });
-  return throwIfConfigurationDiffers(ports as never, turn as never, judged({ here: east, theirs }));
+  return throwIfConfigurationDiffers(ports as never, turn as never, judged({ localRegion: east, theirs }));
 };
 
 test('a Region waits while another one publishes the cluster of another configuration', async () => {

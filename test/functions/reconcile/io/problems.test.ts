@@ -146,10 +146,10 @@ test('a new primary that cannot read its parameter pages about it, because nothi
 test('while the automation switch is off, no failover is offered to a cache that does not respond', async () => {
   const it = stage();
   setAutomationSwitch('off')(it);
-  const { touch } = it.ports.functions;
+  const { touchCache } = it.ports.functions;
   const local = { reach: 'unreachable', shards: [] };
   Object.assign(it.ports.functions, {
-    touch: async (...call: Parameters<typeof touch>) => ({ ...(await touch(...call)), local }),
+    touchCache: async (...call: Parameters<typeof touchCache>) => ({ ...(await touchCache(...call)), local }),
   });
   await minutes(it, 1);
   expect(it.pages[0]?.body).toMatch(/^(?!.*gdf failover).*Repair.*OutageIgnored/s);
@@ -201,7 +201,7 @@ test('the page about an ignored outage offers a plain failover, unless a guard w
 
   const unread = stage();
   setAutomationSwitch('off')(unread);
-  fails('functions.touch')(unread);
+  fails('functions.touchCache')(unread);
   await runReconcilePass(unread);
   expect(unread.pages[0]?.body).toMatch(/\nTargetUnfit: its cache could not be read\.\n.*"override":\["TargetUnfit"/s);
 });

@@ -62,9 +62,9 @@ test("an active warning does not open an incident or keep another difference's i
   await pagesSentIn(it, 5);
   const key = 'failover/sessions/us-west-2/DIFFERENCE/SwitchUnreadable';
   expect(it.pages.map(({ pager }) => pager)).toEqual([
-    { resolves: [] },
-    { opens: { key, closedBy: 'page' }, resolves: [] },
-    { resolves: [key] },
+    { toResolve: [] },
+    { toOpen: { key, closedBy: 'page' }, toResolve: [] },
+    { toResolve: [key] },
   ]);
 });
 
@@ -113,10 +113,10 @@ test('a primary that has been away from its home Region for a day is reported by
 
 test('a correct record that does not resolve is reported after ten minutes', async () => {
   const it = served();
-  const { touch } = it.ports.functions;
+  const { touchCache } = it.ports.functions;
   const absent = [name, epoch.name].map((each) => ({ name: each, outcome: 'absent' as const, txt: [] }));
   Object.assign(it.ports.functions, {
-    touch: async (...ask: Parameters<typeof touch>) => ({ ...(await touch(...ask)), names: absent }),
+    touchCache: async (...ask: Parameters<typeof touchCache>) => ({ ...(await touchCache(...ask)), names: absent }),
   });
   expect(await pagesSentIn(it, 9)).toEqual([]);
   expect(await pagesSentIn(it, 3)).toEqual([

@@ -127,7 +127,7 @@ test('Reconcile corrects the DNS record only if it points to an endpoint that wa
   expect(it.hooks.changes).toEqual([led()]);
 
   const silent = recordLedElsewhere();
-  fails('functions.touch')(silent);
+  fails('functions.touchCache')(silent);
   await runReconcilePass(silent);
   expect(silent.hooks.changes).toEqual([]);
 });
@@ -168,7 +168,11 @@ test.each<[end: string, what: string, happen: Change]>([
     noted({ owner: 'reconcile/somebody' }),
   ],
   ['hold', 'the call was recorded by an unknown run', ({ endings }) => endings.set(arnOf('run-1'), { state: 'gone' })],
-  ['finish', 'another run is faster', (it) => it.hooks.before('journal.claim', () => claimedBy(arnOf('run-2'))(it))],
+  [
+    'finish',
+    'another run is faster',
+    (it) => it.hooks.before('journal.acquireLock', () => claimedBy(arnOf('run-2'))(it)),
+  ],
 ])('Reconcile results in %s and publishes nothing if %s', async (end, _, happen) => {
   const it = interrupted();
   happen(it);
@@ -255,14 +259,14 @@ const recordToCopy = (): Stage => {
 };
 const copiesToWrite = () => calm({ config: configWith({ plainParameters: true }) });
 test.each<[word: string, what: string, moment: string, changes: readonly string[], of: () => Stage]>([
-  ['off', 'publishes', 'journal.claim', [], interrupted],
-  ['observe', 'publishes', 'journal.claim', [], interrupted],
-  ['nonsense', 'publishes', 'journal.claim', [], interrupted],
+  ['off', 'publishes', 'journal.acquireLock', [], interrupted],
+  ['observe', 'publishes', 'journal.acquireLock', [], interrupted],
+  ['nonsense', 'publishes', 'journal.acquireLock', [], interrupted],
   ['off', 'leads the record', 'parameters.write', [wrote], interrupted],
   ['off', 'publishes what it adopted', 'journal.accept', [`accept 2 ${west}`], promotedByHand],
-  ['off', 'mends the record', 'journal.claim', [], recordLedElsewhere],
-  ['off', 'copies a record', 'journal.claim', [], recordToCopy],
-  ['off', 'writes plain copies', 'journal.claim', [], copiesToWrite],
+  ['off', 'mends the record', 'journal.acquireLock', [], recordLedElsewhere],
+  ['off', 'copies a record', 'journal.acquireLock', [], recordToCopy],
+  ['off', 'writes plain copies', 'journal.acquireLock', [], copiesToWrite],
 ])('setting the automation switch to %s before Reconcile %s stops it until automation is back on', async (...row) => {
   const [word, , moment, changes, of] = row;
   const it = of();
@@ -321,7 +325,7 @@ test.each<[left: boolean, what: string, happen: Change]>([
     'a run that took it since the dead one was read',
     (it) => {
       it.endings.set(arnOf('run-1'), { state: 'ended', at: new Date(ago(61)) });
-      it.hooks.before('journal.claim', () => claimedBy(arnOf('run-2'))(it));
+      it.hooks.before('journal.acquireLock', () => claimedBy(arnOf('run-2'))(it));
     },
   ],
 ])('with nothing to do, Reconcile leaves the claim (%s) to %s', async (left, _, happen) => {

@@ -47,7 +47,7 @@ test.each<[runs: number, what: string, happen: Change]>([
     'it is lost for 19 s: the run watches',
     ({ ports }) => ports.journal.probes.set('sessions', probeMemory({ badSince: ago(19) })),
   ],
-  [1, 'TouchCache is inconclusive, and the Probe checks failed', fails('functions.touch')],
+  [1, 'TouchCache is inconclusive, and the Probe checks failed', fails('functions.touchCache')],
 ])('Reconcile starts %d runs if %s', async (runs, _, happen) => {
   const it = stage();
   happen(it);
@@ -72,7 +72,7 @@ test('a failed check does not end the outage, and a failed start does not count 
   const it = stage();
   await runReconcilePass(it);
   advanceOneMinute(it);
-  fails('functions.touch')(it);
+  fails('functions.touchCache')(it);
   await runReconcilePass(it);
   expect(it.ports.journal.reconciles.get('sessions')).toMatchObject({ downSince: instant(now), attempts: 2 });
 

@@ -10,7 +10,12 @@ const runStory = async (minutes: string): Promise<string> => {
   const sent: string[] = [];
   for (const [minute, letter] of [...minutes].entries()) {
     if (letter !== '-')
-      await watchPasses(it.ports, { deployment: unnamedDeployment, here: west, name: 'sessions', datastore: sessions });
+      await watchPasses(it.ports, {
+        deployment: unnamedDeployment,
+        localRegion: west,
+        name: 'sessions',
+        datastore: sessions,
+      });
     if (letter === 'r') await Promise.all([recordReconcilePass(it.ports, 'sessions'), runReconcilePass(it)]);
     sent.push(...it.pages.splice(0).map(({ subject }) => `${minute} ${subject.split(': ').at(-1)}`));
     advanceOneMinute(it);

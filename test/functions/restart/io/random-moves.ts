@@ -51,7 +51,7 @@ export const randomMoves = async ({ seed, rollbackRenewsDate }: Options): Promis
       if (dice() < 0.5) clock.after(dice() * minute, () => oneOf(acts, dice)(ecs, dice));
       await clock.advance(minute);
       await pass({});
-      const { tasks = [], rollouts = [] } = { ...ecs.stateOf(web) };
+      const { tasks = [], rollouts = [] } = { ...ecs.getState(web) };
       const isSaid = await follows(published);
       move.hasFollowed ||= isSaid;
       move.isFalse ||= isSaid && tasks.some(({ environment: { HOST } }) => HOST && HOST !== published.primary);
@@ -111,7 +111,7 @@ const settled = async (rollbackRenewsDate: boolean) => {
   const config = configWith({ ecsServices: { [west]: [listed] } });
   const datastore = { ...sessions, ecsServices: config.datastores.sessions?.ecsServices };
   const pass = restart(used, { config, region: west, installation: 'first' });
-  const publish = (parameter: PublishedEndpoint) => publishParameter(used, { here: west, datastore, parameter });
+  const publish = (parameter: PublishedEndpoint) => publishParameter(used, { localRegion: west, datastore, parameter });
   const follows = async (published: PublishedEndpoint): Promise<boolean> => {
     const { note } = { ...(await used.restartJournal.read()) };
     return evaluateServiceState(note, { service: listed, published, now: time.now() }).state === 'follows';

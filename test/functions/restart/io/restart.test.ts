@@ -64,7 +64,10 @@ const watching = async (...names: string[]) => {
   const publish = (region: string, counter: number) => {
     reality.now += 1000;
     const datastore = { ...sessions, ecsServices: listed('web').datastores.sessions?.ecsServices };
-    return publishParameter({ ...ports, parameters }, { here: west, datastore, parameter: recordOf(region, counter) });
+    return publishParameter(
+      { ...ports, parameters },
+      { localRegion: west, datastore, parameter: recordOf(region, counter) },
+    );
   };
   const finish = (name: string) =>
     services.set(name, aService({ deployments: [deployed((reality.now - now) / 1000)] }));
@@ -236,7 +239,7 @@ test('a rollback opens an incident and is not forced again, and its repair resol
   );
   finish('web');
   await minutes(5);
-  expect(pages.map(({ pager }) => pager.resolves)).toEqual([[], [pages[0]?.pager.opens?.key]]);
+  expect(pages.map(({ pager }) => pager.toResolve)).toEqual([[], [pages[0]?.pager.toOpen?.key]]);
 });
 
 test('a task definition that loses the host after a move opens an incident in the next pass, and restarts nothing', async () => {
@@ -255,7 +258,7 @@ test('a task definition that loses the host after a move opens an incident in th
   world.reads = reads;
   finish('web');
   await minutes(4);
-  expect([world.calls, pages.length, pages[2]?.pager.resolves]).toEqual([['web'], 3, [pages[1]?.pager.opens?.key]]);
+  expect([world.calls, pages.length, pages[2]?.pager.toResolve]).toEqual([['web'], 3, [pages[1]?.pager.toOpen?.key]]);
 });
 
 test.each(['before', 'after'])(
@@ -338,8 +341,8 @@ test('the next stuck restart has an incident of its own', async () => {
   await minutes(4);
   await publish(east, 3);
   await minutes(6);
-  expect(new Set(pages.map(({ pager }) => pager.opens?.key)).size).toBe(2);
-  expect(pages.flatMap(({ pager }) => pager.resolves)).toEqual([]);
+  expect(new Set(pages.map(({ pager }) => pager.toOpen?.key)).size).toBe(2);
+  expect(pages.flatMap(({ pager }) => pager.toResolve)).toEqual([]);
 });
 
 test.each(['refused', 'dark'] as const)(
@@ -367,7 +370,7 @@ test('a service that would not pick up a new endpoint is paged after an hour, an
     'DIFFERENCE: sessions in us-west-2: RestartWouldFail worker',
     'OK: sessions in us-west-2: RestartWouldFail resolved',
   ]);
-  expect(pages[1]?.pager.resolves).toEqual([pages[0]?.pager.opens?.key]);
+  expect(pages[1]?.pager.toResolve).toEqual([pages[0]?.pager.toOpen?.key]);
 });
 
 test('a pass fails if it cannot read a host, so that the alarm notices', async () => {

@@ -34,7 +34,7 @@ const setUp = ({ adapter = cachingSecrets, auth }: { adapter?: typeof secrets; a
     if (state.isPrimaryLost) return { reach: 'unreachable', wrote: false } as const;
     return { reach: 'alive', wrote: !refused, ...refused } as const;
   };
-  const touch = async (_: string, { local, remote }: TouchRequest): Promise<TouchResponse> => {
+  const touchCache = async (_: string, { local, remote }: TouchRequest): Promise<TouchResponse> => {
     if (local) state.tried.push(local.target.credentials?.password);
     return {
       seenAt: now,
@@ -42,9 +42,9 @@ const setUp = ({ adapter = cachingSecrets, auth }: { adapter?: typeof secrets; a
       ...(remote && { remote: write(remote.target) }),
     };
   };
-  const ports = { functions: { touch } as Ports['functions'], secrets: login };
+  const ports = { functions: { touchCache } as Ports['functions'], secrets: login };
   const order = {
-    here: west,
+    localRegion: west,
     name: 'sessions',
     datastore: { ...sessions, access },
     member: memberView(west, 'SECONDARY'),

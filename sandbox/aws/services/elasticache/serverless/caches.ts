@@ -36,7 +36,7 @@ export const deleteServerlessCache =
   (input: DeleteServerlessCacheRequest, call: Call): DeleteServerlessCacheResponse => {
     const cluster = findCache(state, call.region, input.ServerlessCacheName);
     const finalSnapshot = input.FinalSnapshotName && validateSnapshotName(input.FinalSnapshotName, 'FinalSnapshotName');
-    startDeletion(state, { cluster, finalSnapshot, call, refuse: elasticacheErrors.serverlessState });
+    startDeletion(state, { cluster, finalSnapshot, call, buildError: elasticacheErrors.serverlessState });
     return { ServerlessCache: toServerlessCache(state, cluster) };
   };
 
@@ -79,7 +79,7 @@ export const toServerlessCache = (state: AccountState, cache: ClusterSpec): Serv
     ...(hasEndpoints(status) && {
       Endpoint: { Address, Port: getSpecPort(cache) },
       // A real server only has one port.
-      ReaderEndpoint: { Address, Port: state.core.backing.serverlessPort ? getSpecPort(cache) : 6380 },
+      ReaderEndpoint: { Address, Port: state.core.dataPlane.serverlessPort ? getSpecPort(cache) : 6380 },
     }),
     SecurityGroupIds: defaultClusterNetwork.SecurityGroups?.flatMap(({ SecurityGroupId }) => SecurityGroupId ?? []),
     SubnetIds: [...subnetIds],

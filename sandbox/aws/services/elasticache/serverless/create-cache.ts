@@ -33,7 +33,7 @@ export const createServerlessCache =
     if (listClustersByKind(state, 'serverless', region).length >= cachesPerRegion)
       throw new AwsError('ServerlessCacheQuotaForCustomerExceededFault', `${region} has ${cachesPerRegion} caches.`);
     rejectUnusableResources(context, input);
-    const port = context.backing.serverlessPort?.({ region, id });
+    const port = context.dataPlane.serverlessPort?.({ region, id });
     const cache = { ...parseCreateRequest(context, input), ...(port !== undefined && { port }), region, id };
     const files = input.SnapshotArnsToRestore ?? [];
     const shouldFail = files.length > 0 && context.behaviour.serverlessFromS3 === 'create-failed';
@@ -58,7 +58,7 @@ const parseCreateRequest = (
   const engine = requireParameter(input.Engine, 'Engine').toLowerCase();
   const supportedVersions = majorVersions[engine] ?? [];
   const major = input.MajorEngineVersion ?? supportedVersions.at(-1) ?? '';
-  if (!supportedVersions.includes(major) || context.behaviour.flaws[`${engine} ${major}`])
+  if (!supportedVersions.includes(major) || context.behaviour.resourceFaults[`${engine} ${major}`])
     throw elasticacheErrors.value(`${engine} has no major version ${major} for serverless caches.`);
   if (description.length > 255) throw elasticacheErrors.value('The Description may have at most 255 characters.');
   return {
@@ -93,12 +93,16 @@ const parseSettings = (input: CreateServerlessCacheRequest): ServerlessSettings 
 };
 
 /** The API model only has dedicated errors for the user group. */
-const rejectUnusableResources = ({ behaviour: { flaws } }: ModelContext, input: CreateServerlessCacheRequest): void => {
+const rejectUnusableResources = (
+  { behaviour: { resourceFaults } }: ModelContext,
+  input: CreateServerlessCacheRequest,
+): void => {
   const { UserGroupId = '', SubnetIds = [], SecurityGroupIds = [], KmsKeyId = '' } = input;
-  if (flaws[UserGroupId] === 'absent')
+  if (resourceFaults[UserGroupId] === 'absent')
     throw new AwsError('UserGroupNotFound', `User group ${UserGroupId} not found.`, { status: 404 });
-  if (flaws[UserGroupId]) throw new AwsError('InvalidUserGroupState', `User group ${UserGroupId} is not active.`);
-  const unusableResource = [...SubnetIds, ...SecurityGroupIds, KmsKeyId].find((name) => flaws[name]);
+  if (resourceFaults[UserGroupId])
+    throw new AwsError('InvalidUserGroupState', `User group ${UserGroupId} is not active.`);
+  const unusableResource = [...SubnetIds, ...SecurityGroupIds, KmsKeyId].find((name) => resourceFaults[name]);
   if (unusableResource)
     throw elasticacheErrors.value(`${unusableResource} does not exist or cannot be used for this cache.`);
 };

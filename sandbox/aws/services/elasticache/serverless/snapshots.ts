@@ -91,11 +91,11 @@ const layouts: Readonly<Record<Behaviour['serverlessExport'], (name: string, ind
 };
 
 const buildExportFiles = (
-  { behaviour: { serverlessExport }, backing }: ModelContext,
+  { behaviour: { serverlessExport }, dataPlane }: ModelContext,
   snapshot: Snapshot,
 ): readonly ExportedFile[] =>
   snapshot.contents
-    .flatMap((content) => (serverlessExport === 'several' && backing.split ? backing.split(content, 3) : [content]))
+    .flatMap((content) => (serverlessExport === 'several' && dataPlane.split ? dataPlane.split(content, 3) : [content]))
     .map((content, index) => ({ content, key: layouts[serverlessExport](snapshot.name, index) }));
 
 const toServerlessSnapshot = (state: AccountState, snapshot: Snapshot): ServerlessCacheSnapshot => {

@@ -18,7 +18,7 @@ const systemClock: Clock = { now: () => new Date(), sleep: async (ms) => setTime
  * missing setting fails the invocation with a named error. If the import failed instead, only a runtime exit would be
  * visible.
  */
-export const deployed = <Out>(step: Step<Out>): LambdaHandler<Out> => {
+export const toLambdaHandler = <Out>(step: Step<Out>): LambdaHandler<Out> => {
   let handler: LambdaHandler<Out> | undefined;
 
   return async (event, context) => {
