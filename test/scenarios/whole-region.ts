@@ -90,7 +90,7 @@ export const wholeRegion: readonly Scenario[] = [
       const order = {
         failover: true,
         override: ['DataStillArriving', 'TooFewConfirmations', 'NotPersistent'],
-        requestedBy: 'ada',
+        by: 'ada',
       } as const;
       const untilAsking = (count: number) =>
         stage.until(`${count} runs asked`, () => questionsOf(stage) === count, { within: minute });

@@ -136,6 +136,12 @@ test('gdf evacuate lists the restarts, and prints one command for the caches wit
     expect(await gdf(offered(lost, 'To move them'))).toMatchObject(saying(0, /Restored 5 of 5/));
   }));
 
+test('the override that gdf evacuate suggests keeps the name from --by', () =>
+  told({ shape: 'seven', ecsServices: true }, async (_, gdf) => {
+    const { text } = await gdf(`gdf evacuate ${home} --failover --by ada --dry-run`);
+    expect(text).toMatch(/gdf evacuate .*--override .*--by ada/);
+  }));
+
 test('--all restores the caches of a lost Region while the checks of the other Region have stopped', () =>
   told('caches', async (stage, gdf) => {
     await backUpAll(stage, gdf);
