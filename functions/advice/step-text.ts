@@ -101,7 +101,7 @@ const stepTexts: { readonly [Code in ActionableStepCode]: (step: Step<Code>) => 
     `Reconcile in ${region} has not run its checks for two hours. Check that its schedule is enabled.`,
   Resume: ({ region }) => `The automation switch is restricting automation in ${region}.`,
   EndCooldown: ({ until }) =>
-    `The cooldown lasts until ${formatTime(until)}. Until then, a new outage will page you but requires a manual failover.`,
+    `The cooldown lasts until ${formatTime(until)}. Until then, you will be paged for a new outage, but you must fail over manually.`,
 
   AwaitOtherRun: () => 'Wait for the other run, which is named below. If it requests approval, approve or decline it.',
   SeeStatus: () =>

@@ -30,8 +30,9 @@ const maxNames = 100;
 const retryLimits = { maxRetryMs: 8000, maxPauseMs: 2000 };
 
 /**
- * Route 53. The SDK locates the control plane from this Region's partition. Only throttled calls are retried: after a
- * lost response, the DNS record must be read first. https://docs.aws.amazon.com/Route53/latest/APIReference/
+ * Route 53. The SDK locates the control plane from this Region's partition. Only throttled calls are retried. If a
+ * response is lost, the caller must re-read the record before retrying.
+ * https://docs.aws.amazon.com/Route53/latest/APIReference/
  */
 export const records: Adapter<DnsRecords> = (runtime) => {
   const clients = createClientCache(runtime, (options) => new Route53Client(options));

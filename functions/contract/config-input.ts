@@ -141,7 +141,7 @@ type DatastoreInput = {
   dns: 'none' | DnsInput;
   /**
    * Your application's CloudWatch alarms, which count as one of the signals that confirm an outage. They must fire only
-   * when clients in every Region are unable to write. Create them in a Region without members.
+   * when clients in every Region are unable to write. Create them in a Region that does not host a member cluster.
    * @default []
    */
   clientAlarms?: ClientAlarmInput[] | undefined;
@@ -237,7 +237,7 @@ type PolicyInput = {
   promotion?: number | undefined;
   /**
    * How long a switchover may pause writes, in seconds. If the secondary has not been promoted by then, the old primary
-   * resumes accepting writes, which may be lost. Allow more time than a promotion takes.
+   * starts accepting writes again. Those writes may be lost. Allow more time than a promotion takes.
    * @default 180
    */
   freeze?: number | undefined;
@@ -302,8 +302,8 @@ type NetworkInput = {
   /** The IDs of up to 16 subnets that can reach the cache. They do not need NAT or VPC endpoints. */
   subnets?: string[] | undefined;
   /**
-   * The IDs of up to 5 security groups for the functions. They must allow outbound traffic to the cache's port, which
-   * the cache's own security group often does not. The cache must allow inbound traffic from these groups.
+   * The IDs of up to 5 security groups for the functions. They must allow outbound traffic to the cache's port. The
+   * cache's own security group often lacks this rule. The cache must allow inbound traffic from these groups.
    */
   securityGroups?: string[] | undefined;
   /**
@@ -353,8 +353,8 @@ type DnsInput = {
 /** A static name in front of the DNS record. See docs/takeover.md. */
 type TakeoverInput = {
   /**
-   * A new name in the same hosted zone. It normally points to `record`. If you change it, the deployment deletes the
-   * old name immediately, so move its clients to `record` first.
+   * A new name in the same hosted zone. It normally points to `record`. Changing it deletes the old name as soon as you
+   * deploy, so point clients to `record` first.
    */
   name: string;
   /**

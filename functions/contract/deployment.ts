@@ -53,7 +53,7 @@ export const deploymentNames = (deployment: Deployment) => {
      * datastore.
      */
     flagBucket: bucket('flags'),
-    /** The bucket for the code and templates of an export. */
+    /** The bucket for exported code and templates. */
     codeBucket: bucket('code'),
   };
 };

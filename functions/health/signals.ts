@@ -22,7 +22,7 @@ import type { AvailabilitySignals, TestWriteSignal } from './availability.ts';
 export const getPublishedPrimary = ({ requested, published, expected }: Evidence['roles']): Region | undefined =>
   requested === undefined ? expected : published;
 
-/** Derives the signals from the evidence of one assessment, which is all that a run's later steps have. */
+/** Derives the signals from a single assessment's evidence, because later steps in a run have no other input. */
 export const getSignalsFromEvidence = (evidence: Evidence): AvailabilitySignals => {
   const { here: localRegion, roles } = evidence;
   const published = getPublishedPrimary(roles);
@@ -42,8 +42,8 @@ export const getSignalsFromEvidence = (evidence: Evidence): AvailabilitySignals 
 
 /**
  * The test write follows this Region's parameter, whereas clients follow the highest epoch. If that epoch belongs to
- * another Region, a successful write says nothing about those clients. A primary that knows about its successor is
- * described separately.
+ * another Region, a successful write says nothing about those clients. A primary that has detected that it was replaced
+ * is handled separately.
  */
 const getNewerEpochSignals = (evidence: Evidence): AvailabilitySignals | undefined => {
   const { here: localRegion, roles, confirmations, successor } = evidence;
@@ -89,8 +89,8 @@ const getPrimarySignals = (evidence: Evidence): AvailabilitySignals => {
 };
 
 /**
- * A cache that is full or has lost a shard still sends data. After a rejected write, arriving data therefore does not
- * show that clients can write.
+ * A cache that is full or has lost a shard still sends data. So once a write has been rejected, active replication does
+ * not prove that clients can write.
  */
 export const toDataSignal = ({
   dataArriving: data,
@@ -151,7 +151,7 @@ const describeOtherPrimary = (evidence: Evidence): string | undefined => {
   // The test write used this Region's parameter, which only follows a new primary once ElastiCache reports the new
   // roles.
   const newerRegion = roles.requested === undefined ? findNewerPublisher(evidence, roles.primary) : undefined;
-  if (newerRegion !== undefined) return `${newerRegion} has since published itself`;
+  if (newerRegion !== undefined) return `${newerRegion} has since published its own endpoint`;
   const isOtherRegionActive =
     roles.requested !== undefined && dataArriving.verdict === 'arriving' && !isShardDown(evidence);
   return isOtherRegionActive ? 'a Region that is sending data may be serving clients' : undefined;
@@ -196,7 +196,7 @@ const listRegionsWithStaleParameter = (
     return regionPrimary === published || (regionPrimary === undefined && !isParameterMissing) ? [] : [region];
   });
 
-/** Within one epoch, a client that reads all Regions may choose either value. */
+/** If the epochs are equal, a client that reads every Region's parameter may pick either value. */
 const isHighestRefuted = ({ published }: Observation): boolean => {
   const [editedValue, validValue] = [
     findHighestEpochValue([...published.values()].map(getRefutedValue)),
@@ -216,7 +216,8 @@ const findPrimaryWithoutParameter = (
   const { primary } = evidence.roles;
   // After a separation, clients should not use the primary of the remaining Global Datastore.
   if (primary === undefined || primary === published || evidence.separated !== undefined) return undefined;
-  // Until something is published, no client is pointed elsewhere. The primary Region itself reports what is missing.
+  // Clients cannot be misdirected before an endpoint has been published. The primary Region itself reports what is
+  // missing.
   if (published === undefined && primary !== localRegion && parameters.get(primary)?.outcome === 'answered')
     return undefined;
   return valueOrUndefined(parameters.get(primary)) === undefined ? primary : undefined;
@@ -255,8 +256,8 @@ const hasTakenOver = (observation: Observation, { roles, successor, separated }:
 
 /**
  * Finds a Region that was promoted after the last publication. Both that Region and this one report it as the primary,
- * but its parameter has the highest epoch and still points to the published Region. Because it copied that parameter,
- * it must have been promoted later, unless both views are merely lagging.
+ * but its parameter has the highest epoch and still points to the published Region. The candidate must have been
+ * promoted after it copied the parameter, unless both Regions are reporting stale roles.
  */
 const findRegionPromotedSincePublication = (
   observation: Observation,
@@ -369,7 +370,7 @@ const getOtherRegionSignals = (
   return signals;
 };
 
-/** Whether a write over this network's own path failed to reach a cache. */
+/** Whether a direct (non-delegated) test write failed to reach the cache. */
 export const isPrimaryUnreachableFromHere = (write: TestWrite | undefined): boolean =>
   write?.reach === 'unreachable' && write.delegatedTo === undefined;
 

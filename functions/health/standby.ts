@@ -6,8 +6,8 @@ import type { Observation } from '../state/observation.ts';
 import { getHighestEpochParameter } from '../state/published-parameter.ts';
 
 /**
- * Lists the Regions that are unreachable from this published primary. A Region that was replaced is excluded for a day,
- * because operators know that it is down and are notified when it recovers.
+ * If this Region is the published primary, lists the Regions that it cannot reach. A Region that was replaced is
+ * excluded for a day, because operators know that it is down and are notified when it recovers.
  */
 export const listUnreachableStandbys = (observation: Observation): Region[] => {
   const { localRegion, groups, incident, readAt } = observation;

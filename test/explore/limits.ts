@@ -100,7 +100,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'a loss of keys while the cache refuses our login',
     place: 'docs/backups.md#suspect-backups',
-    words: 'Data loss that the health checks miss does not make a backup suspect',
+    words: 'If the health checks miss the data loss',
     kinds: /^cache, data is kept: a restore brings a loss that nobody accepted/,
     applies: (story, at) => {
       const wholeAt = snapshotsBetween(story, 0, at).findLast(({ contents }) => contents?.isWhole)?.at ?? 0;
@@ -191,7 +191,7 @@ export const limits: readonly Limit[] = [
   {
     name: 'expiry while INFO is forbidden',
     place: 'docs/backups.md#suspect-backups',
-    words: "If the functions' user is not allowed to run `INFO`",
+    words: "If the functions' ElastiCache user cannot run `INFO`",
     kinds: /^cache, true: a loss or a doubt, and nothing is lost/,
     applies: (story, at) =>
       story.events

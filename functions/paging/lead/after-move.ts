@@ -22,7 +22,7 @@ export const buildRestartClientsAdvice = (cache: Cache | undefined): Advice =>
 export const buildResumeAdvice = (name: string): Advice =>
   advice`Regions where automation is paused will not pick up the new endpoint. To resume automation: ${gdfCommand('resume', name)}`;
 
-/** The closing facts of a cutover page. They state what the ECS services need without promising a restart. */
+/** The notes at the end of a cutover page. They state what the ECS services need without promising a restart. */
 export const listCutoverNotes = (
   move: PageMove,
   { name, cache }: { name: string; cache: Cache | undefined },

@@ -74,7 +74,7 @@ export const observe = async (
 };
 
 /**
- * Queries whether the preferred Region can take over, while there is no evidence that clients can write. Runs read the
+ * Checks whether the preferred Region can take over. Skipped if clients are known to be able to write. Runs read the
  * response from the journal, so they never wait for this call.
  */
 const queryPreferredRegion = async (
@@ -84,7 +84,7 @@ const queryPreferredRegion = async (
   const { localRegion, name, groups, readAt: now } = observation;
   const { preferred: region = localRegion } = assessment.evidence;
   if (region === localRegion || assessment.health.availability.state === 'served') return undefined;
-  // A missing response during a network partition would prove nothing.
+  // During a network partition, a timeout would be inconclusive.
   const isUnreachable = groups.get(region)?.outcome === 'dark';
   const response = isUnreachable
     ? undefined

@@ -16,7 +16,8 @@ const cachesPerRegion = 40;
 const majorVersions: Readonly<Record<string, readonly string[]>> = { valkey: ['7', '8', '9'], redis: ['7'] };
 
 /**
- * The cache goes from `creating` to `available` or `create-failed`. `Behaviour.serverlessFromS3` determines its data.
+ * The cache goes from `creating` to `available` or `create-failed`. `Behaviour.serverlessFromS3` controls which data is
+ * loaded into it.
  */
 export const createServerlessCache =
   (state: AccountState) =>
