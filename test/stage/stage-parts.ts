@@ -5,6 +5,7 @@ import type { Behaviour, ClusterRef, Delays, ElastiCache } from '../../sandbox/a
 import type { QueueBehaviour } from '../../sandbox/aws/services/sqs.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import type { InactivitySettings } from '../../sandbox/lambda/inactivity.ts';
+import type { DeliveryQuality } from '../../sandbox/world/deliveries.ts';
 import type { Nemesis } from '../simulation/redis/model-redis.ts';
 import type { EngineBehaviour } from '../simulation/redis/surroundings.ts';
 import type { Site } from './clusters.ts';
@@ -159,7 +160,7 @@ export interface StageEvents {
   /**
    * `dropRate` and `duplicate` are probabilities from 0 to 1. A duplicate has its own random delay, of up to `delayMs`.
    */
-  readonly set: (how: { readonly dropRate?: number; readonly duplicate?: number; readonly delayMs?: number }) => void;
+  readonly set: (how: Partial<DeliveryQuality>) => void;
 }
 
 export interface StageClocks {
