@@ -1,7 +1,6 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
+import { runChild } from './run-child.ts';
 import { UsageError } from './usage-error.ts';
 
 /**
@@ -14,10 +13,5 @@ export const runInCheckout = async (program: string, args: readonly string[]): P
   const file = path.join(root, program);
   if (!existsSync(file) || !existsSync(node))
     throw new UsageError('the dependencies of this checkout are not installed: run script/bootstrap');
-  const child = spawn(node, [file, ...args], { stdio: 'inherit' });
-  // Both processes receive Ctrl-C. gdf ignores it and waits for the child process to exit.
-  process.on('SIGINT', () => {});
-  process.on('SIGTERM', () => child.kill('SIGTERM'));
-  const [status] = await once(child, 'close');
-  return Number(status ?? 1);
+  return await runChild(node, [file, ...args]);
 };

@@ -53,6 +53,31 @@ test('sandbox up shows its steps, and Ctrl-C during startup stops it silently an
   await eventually(() => !pids.some(isAlive) && readdirSync(TMPDIR).length === 0);
 });
 
+test.each([
+  ['SIGINT', 'sandbox up --demo --port 0', 130],
+  ['SIGTERM', 'sandbox up --demo --port 0', 143],
+  ['SIGHUP', 'sandbox up --demo --port 0', 129],
+  ['SIGINT', 'drill', 130],
+] as const)('%s to the process of "gdf %s" alone stops every process that it started', async (signal, args, status) => {
+  const cwd = mkdtempSync(join(tmpdir(), 'test-'));
+  const child = spawn(resolve('script/gdf'), args.split(' '), { cwd, stdio: 'ignore' });
+  let pids: number[] = [];
+  ending.push(() => {
+    for (const pid of pids.filter(isAlive)) process.kill(pid);
+    rmSync(cwd, { recursive: true });
+  });
+  const hasStartedServers = () => {
+    pids = listDescendantProcesses(child.pid).map(({ pid }) => pid);
+    return pids.length > 4;
+  };
+  await eventually(hasStartedServers, { everyMs: 200 });
+
+  child.kill(signal);
+
+  expect(await eventually(() => child.exitCode ?? child.signalCode ?? false)).toBe(status);
+  await eventually(() => !pids.some(isAlive));
+});
+
 test('sandbox up reads the configuration in its folder, without a warning about package.json', async () => {
   const cwd = mkdtempSync(join(tmpdir(), 'failover-folder-'));
   ending.push(() => rmSync(cwd, { recursive: true }));
