@@ -6,15 +6,7 @@ import { unnamedDeployment } from '../functions/contract/deployment.ts';
 import * as errors from '../functions/contract/errors.ts';
 import { guards } from '../functions/contract/request.ts';
 import { appliesTo, guardTable } from '../functions/decision/guards.ts';
-import { differences, findings, restoreFindings } from '../functions/problems/catalogue.ts';
-import {
-  getPagingDelay,
-  getProblemDefinition,
-  getRunbookHeading,
-  isProblemName,
-  opensIncident,
-  type Problem,
-} from '../functions/problems/problem.ts';
+import { getPagingDelay, getProblemDefinition, isProblemName, opensIncident } from '../functions/problems/problem.ts';
 import { minuteMs } from '../functions/shared/time.ts';
 import {
   getBackupAgeAlarmAdvice,
@@ -23,16 +15,17 @@ import {
 } from '../infra/constructs/alarms/descriptions.ts';
 
 /*
- * `node script/write-runbook.ts` writes the generated parts of docs/runbook.md: the paragraphs after `<!--index-->` and
- * `<!--wakes-->`, and each line that ends with one of these markers. The heading above the line is its subject.
+ * `node script/write-runbook.ts` writes the generated parts of docs/runbook.md: the paragraph after `<!--index-->`, and
+ * each line that ends with one of these markers. The heading above the line is its subject.
  *
  * | marker         | the line                                                             |
  * |----------------|----------------------------------------------------------------------|
  * | `<!--what-->`  | a problem's summary, an error's comment, or an alarm's description   |
  * | `<!--do-->`    | the advice for a problem or an error, as it appears in the page      |
  * | `<!--guard-->` | which runs a guard stops, and whether its override needs an approval |
+ * | `<!--wakes-->` | when a problem is paged, and whether its page opens an incident      |
  *
- * A section can omit the first two if it needs to say more than the code does. The third is required.
+ * A section can omit the first two if it needs to say more than the code does. The others are required.
  */
 
 export const pageFile = path.join(import.meta.dirname, '../docs/runbook.md');
@@ -43,15 +36,15 @@ export const rewritten = (page: string): string =>
     .split(/^(?=##+ )/m)
     .map(rewriteSection)
     .join('')
-    .replace(/(?<=<!--index-->\n\n).*?(?=\n\n)/s, () => buildIndex(page))
-    .replace(/(?<=<!--wakes-->\n\n).*?(?=\n\n)/s, buildIncidentTable);
+    .replace(/(?<=<!--index-->\n\n).*?(?=\n\n)/s, () => buildIndex(page));
 
 const rewriteSection = (section: string): string => {
   const [, name] = /^### (.+)/.exec(section) ?? [];
   if (name === undefined) return section;
-  if (writers.guard(name) !== undefined && !section.includes('<!--guard-->'))
-    throw new Error(`docs/runbook.md: the section ${name} needs a line <!--guard-->`);
-  return section.replace(/^.*<!--(what|do|guard)-->$/gm, (_, mark: keyof typeof writers) => {
+  for (const mark of ['guard', 'wakes'] as const)
+    if (writers[mark](name) !== undefined && !section.includes(`<!--${mark}-->`))
+      throw new Error(`docs/runbook.md: the section ${name} needs a line <!--${mark}-->`);
+  return section.replace(/^.*<!--(what|do|guard|wakes)-->$/gm, (_, mark: keyof typeof writers) => {
     const text = writers[mark](name);
     if (text === undefined) throw new Error(`docs/runbook.md: the code has no <!--${mark}--> for ${name}: delete it`);
     return `${text}<!--${mark}-->`;
@@ -108,7 +101,17 @@ const consequences = {
   'ask where the policy asks people': ['Under `approve`, an automatic run requests approval.'],
 } as const;
 
-const writers = { what: describeSubject, do: describeAction, guard: describeGuard };
+const describePaging = (name: string): string | undefined => {
+  if (!isProblemName(name)) return undefined;
+  const problem = { reason: name, detail: '' };
+  const delayMs = getPagingDelay(problem);
+  if (!Number.isFinite(delayMs)) return 'It has no `DIFFERENCE` page.';
+  const effect = opensIncident(problem) ? 'opens an incident' : 'is a warning';
+  const delay = delayMs % minuteMs === 0 ? `${delayMs / minuteMs} min` : `${delayMs / 1000} s`;
+  return `Its \`DIFFERENCE\` page ${effect}${delayMs > 0 ? `, usually after ${delay}` : ''}.`;
+};
+
+const writers = { what: describeSubject, do: describeAction, guard: describeGuard, wakes: describePaging };
 
 /** Names of functions, states, settings and files. Pages are plain text, so they have no backticks around these. */
 const code =
@@ -139,29 +142,6 @@ const buildIndex = (page: string): string => {
   return [...groups, ['Alarms', namesUnder(['Alarms'])] as const]
     .map(([label, members]) => `- **${label.replace('-', '–')}:** ${members.map(linkTo).join(', ')}`)
     .join('\n');
-};
-
-/** Tabulates every problem by how long it must last before it is paged, and by whether the page opens an incident. */
-const buildIncidentTable = (): string => {
-  const problems = Object.keys({ ...differences, ...findings, ...restoreFindings })
-    .filter(isProblemName)
-    .filter((reason) => getRunbookHeading(reason) === reason)
-    .toSorted()
-    .map((reason) => ({ reason, detail: '' }));
-  const cell = (members: readonly Problem[]): string => members.map(({ reason }) => linkTo(reason)).join(', ');
-  const rows = [...Map.groupBy(problems, (problem) => getPagingDelay(problem))]
-    .toSorted(([a], [b]) => a - b)
-    .map(([ms, members]) => {
-      const urgent = members.filter((problem) => Number.isFinite(ms) && opensIncident(problem));
-      return `| ${delayText(ms)} | ${cell(urgent)} | ${cell(members.filter((each) => !urgent.includes(each)))} |`;
-    });
-  return ['| paged | opens an incident | does not open an incident |', '|---|---|---|', ...rows].join('\n');
-};
-
-const delayText = (ms: number): string => {
-  if (ms === 0) return 'when found';
-  if (!Number.isFinite(ms)) return 'never';
-  return ms % minuteMs === 0 ? `after ${ms / minuteMs} min` : `after ${ms / 1000} s`;
 };
 
 if (import.meta.main) writeFileSync(pageFile, rewritten(readFileSync(pageFile, 'utf8')));

@@ -26,16 +26,13 @@ export const formatEntryLines = (
   const formatExplainCommand = (name: string): string => `${gdf} explain ${name}${flags}`;
   /** The footnote label for each command or location. */
   const notes = new Map<string, string>();
-  let count = 0;
   const toPlainText: ToPlainText = (text) =>
     text.replace(/\[([^\]]+)\]\(([^)]+)\)/g, (_, linkText: string, link: string) => {
       const section = findLinkedSection(link, { entry, entries });
       if (section && matches.includes(section)) return linkText;
-      // Otherwise, a table of names would get a footnote for every name.
-      const isName = section?.title === linkText && entry.title === urgencySection;
-      const target = section ? formatExplainCommand(isName ? 'NAME' : section.names[0]) : resolveLink(link);
-      if (!notes.has(target)) notes.set(target, isName ? 'Each name' : `[${++count}]`);
-      return isName ? linkText : `${linkText}${notes.get(target)}`;
+      const target = section ? formatExplainCommand(section.names[0]) : resolveLink(link);
+      if (!notes.has(target)) notes.set(target, `[${notes.size + 1}]`);
+      return `${linkText}${notes.get(target)}`;
     });
   const body = entry.blocks.flatMap((block, index) => [
     ...(isListItem(block) && isListItem(entry.blocks[index - 1]) ? [] : ['']),
@@ -52,8 +49,6 @@ export const formatEntryLines = (
   ];
   return [formatTitle(entry), ...body, ...(rows.length > 0 ? ['', ...columns(rows)] : [])];
 };
-
-const urgencySection = 'What wakes you';
 
 const kindLabels = { section: '', subject: ' (page subject)', word: ' (glossary)' } as const;
 

@@ -27,9 +27,10 @@ test('docs/runbook.md matches the output of `node script/write-runbook.ts`', () 
 });
 
 test('the generator replaces an edited line, and rejects a marker that is missing or has no source', () => {
-  expect(rewritten('### NoBackup\n\nEdited.<!--what-->\nKept.\n')).toBe(
-    '### NoBackup\n\nThere is no complete backup.<!--what-->\nKept.\n',
+  expect(rewritten('### NoBackup\n\nEdited.<!--what-->\nKept.\n<!--wakes-->\n')).toBe(
+    '### NoBackup\n\nThere is no complete backup.<!--what-->\nKept.\nIt has no `DIFFERENCE` page.<!--wakes-->\n',
   );
+  expect(() => rewritten('### StandbyDown\n\nDown.\n')).toThrow(/StandbyDown needs a line <!--wakes-->/);
   expect(() => rewritten('### LossAboveLimit\n\nToo much.\n')).toThrow(/LossAboveLimit needs a line <!--guard-->/);
   expect(() => rewritten('### Renamed\n\nOld.<!--what-->\n')).toThrow(/the code has no <!--what--> for Renamed/);
 });
