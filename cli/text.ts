@@ -159,3 +159,11 @@ export const formatCompactTime = (instant: string | number | Date, now: number):
   const [day, time = ''] = new Date(instant).toISOString().split('T');
   return `${new Date(now).toISOString().startsWith(`${day}T`) ? '' : `${day} `}${time.slice(0, 8)} UTC`;
 };
+
+/** Prints each distinct text once, after the names that it applies to: `carts, jobs: text`. */
+export const mergeRepeatedLines = (
+  lines: readonly { readonly name: string; readonly text: string }[],
+): readonly string[] =>
+  [...Map.groupBy(lines, ({ text }) => text)].map(
+    ([text, group]) => `${group.map(({ name }) => name).join(', ')}: ${text}`,
+  );

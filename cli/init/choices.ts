@@ -1,6 +1,7 @@
 import { findExhaustedPartition } from '../../functions/contract/aws-regions.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { isTtlAboveLimit } from '../../functions/publication/dns-change.ts';
+import { mergeRepeatedLines } from '../text.ts';
 import { getClusterId } from './cache-names.ts';
 import { chooseRecord, type RecordChoice } from './choose-record.ts';
 import { getHomeSettings } from './compose-backups.ts';
@@ -22,8 +23,10 @@ interface AccountFindings {
 /** Explains each setting that gdf chose instead of reading it from AWS, one per line. Pure. */
 export const explainChoices = (config: ConfigInput, account: AccountFindings): readonly string[] => [
   ...(config.backups && account.datastores.length === 0 ? [] : explainDatastoreChoices(config, account)),
-  ...(account.caches ?? []).flatMap((cache) =>
-    explainCacheChoices(cache, config, account).map((line) => `${cache.name}.${line}`),
+  ...mergeRepeatedLines(
+    (account.caches ?? []).flatMap((cache) =>
+      explainCacheChoices(cache, config, account).map((text) => ({ name: cache.name, text })),
+    ),
   ),
   ...(config.backups
     ? [
@@ -46,17 +49,19 @@ const explainDatastoreChoices = (
   witness === undefined
     ? `witness: none, because ${explainMissingWitness(regions)}`
     : `witness: ${witness}, which has no members and accepts these credentials. A small stack is deployed there`,
-  ...Object.entries(datastores).flatMap(([name, { globalReplicationGroupId, preference, access, functionMemory }]) => {
-    const clusters = findClusters(discoveredDatastores, globalReplicationGroupId);
-    return [
-      `preference: ${preference?.join(', ')}; the current primary comes last`,
-      ...explainAuthChoice(access.auth),
-      ...(functionMemory
-        ? [`functionMemory: ${functionMemory} MB, to read ${getShardCount(clusters)} shards in time`]
-        : []),
-      ...explainRecordChoice(chooseRecord(clusters, records)).map((line) => `dns: ${line}`),
-    ].map((line) => `${name}.${line}`);
-  }),
+  ...mergeRepeatedLines(
+    Object.entries(datastores).flatMap(([name, { globalReplicationGroupId, preference, access, functionMemory }]) => {
+      const clusters = findClusters(discoveredDatastores, globalReplicationGroupId);
+      return [
+        `preference: ${preference?.join(', ')}; the current primary comes last`,
+        ...explainAuthChoice(access.auth),
+        ...(functionMemory
+          ? [`functionMemory: ${functionMemory} MB, to read ${getShardCount(clusters)} shards in time`]
+          : []),
+        ...explainRecordChoice(chooseRecord(clusters, records)).map((line) => `dns: ${line}`),
+      ].map((text) => ({ name, text }));
+    }),
+  ),
   "policy: 'approve', so that each promotion requires your approval",
   "profile: 'fast', so that the caches are checked every 10 s. 'economy' checks every 60 s and costs less",
   Object.values(datastores).some(({ announcePrimary }) => announcePrimary)

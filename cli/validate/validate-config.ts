@@ -1,7 +1,7 @@
-import { joinAdvice, print } from '../../functions/contract/advice.ts';
+import { print } from '../../functions/contract/advice.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
 import { listConfiguredCaches } from '../../functions/contract/protected-caches.ts';
-import { getPathWarning, getServiceWarning } from '../../functions/paging/lead/reachability.ts';
+import { getServiceWarning } from '../../functions/paging/lead/reachability.ts';
 import { loadCdk } from '../../infra/load-cdk.ts';
 import { NotSynthesised } from '../../infra/not-synthesised.ts';
 import { synthesise } from '../../infra/synthesise.ts';
@@ -16,6 +16,7 @@ import { capitaliseFirst } from '../options.ts';
 import { gdf } from '../programs.ts';
 import type { Connection } from '../session.ts';
 import { terminal } from '../terminal.ts';
+import { mergeRepeatedLines } from '../text.ts';
 
 interface Findings {
   readonly synthesised: boolean;
@@ -92,13 +93,14 @@ const checkStacks = async (config: Config): Promise<Findings> => {
 
 /** Warns ahead of an outage if a cutover would not help any of the listed services. */
 const getServiceWarnings = (config: Config): readonly string[] =>
-  listConfiguredCaches(config).flatMap(([name, cache]) =>
-    Object.keys(cache.replicationGroups).flatMap((to) => {
-      const move = { stage: 'offered', to } as const;
-      const warning = getServiceWarning(cache, move);
-      const line = warning && print(config, joinAdvice([warning, getPathWarning(cache, move) ?? ''], ' '));
-      return line ? `${name}: ${line} See docs/restart.md#without-peering` : [];
-    }),
+  mergeRepeatedLines(
+    listConfiguredCaches(config).flatMap(([name, cache]) =>
+      Object.keys(cache.replicationGroups).flatMap((to) => {
+        const warning = getServiceWarning(cache, { stage: 'offered', to });
+        const remedy = `List a service in ${to} under ecsServices, or set reachesOthers if the VPCs are connected. See docs/restart.md#without-peering`;
+        return warning ? { name, text: `${print(config, warning)} ${remedy}` } : [];
+      }),
+    ),
   );
 
 const catchSynthesisError = async (operation: Promise<unknown>): Promise<string | undefined> => {

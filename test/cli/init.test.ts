@@ -138,7 +138,7 @@ test.each([
     datastores,
     records,
   });
-  expect(lines.find((line) => line.startsWith('sessions.dns'))).toMatch(says);
+  expect(lines.find((line) => line.startsWith('sessions: dns'))).toMatch(says);
 });
 
 test('gdf init does not require a witness if there is no third Region', () => {
