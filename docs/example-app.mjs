@@ -1,37 +1,50 @@
-// Stands in for your application in `gdf sandbox up --tls --run`. It counts once a second, and says when its writes
-// begin to work or to fail. Like an unchanged application, it knows only the host that it got at its start.
+// A sample application for `gdf sandbox up --tls --run`. It increments a counter once a second, and reports when its
+// writes start to succeed or fail. Like an unmodified application, it reads its hosts only at startup.
+// The arguments are cache names: `sessions` uses SESSIONS_HOST and SESSIONS_PORT. The default is REDIS_HOST and REDIS_PORT.
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'node:tls';
 
-const { REDIS_HOST, REDIS_PORT, REDIS_PASSWORD } = process.env;
+/** All caches in the sandbox have the same password. */
+const { REDIS_PASSWORD } = process.env;
 
-/** Returns the server's answer, such as `:42` or `-READONLY …`. A lost Region gives none, so the wait has a limit. */
+/** Returns the server's reply, such as `:42` or `-READONLY …`. A failed Region never replies, so the call times out. */
 const increment = (host, port) =>
   new Promise((resolve) => {
     const socket = connect({ host, port: Number(port), timeout: 2000 });
-    const end = (answer) => {
+    const end = (reply) => {
       socket.destroy();
-      resolve(answer);
+      resolve(reply);
     };
-    socket.on('timeout', () => end('-no answer')).on('close', () => end('-the connection was closed'));
+    socket.on('timeout', () => end('-no response')).on('close', () => end('-the connection was closed'));
     createInterface(socket)
       .on('error', (error) => end(`-${error.message}`))
       .on('line', (line) => line === '+OK' || end(line));
     socket.write(`${REDIS_PASSWORD ? `AUTH ${REDIS_PASSWORD}\r\n` : ''}INCR counter\r\n`);
   });
 
-/** In cluster mode, another node may own the key. A secondary redirects for ever, so only one redirection is followed. */
-const write = async () => {
-  const answer = await increment(REDIS_HOST, REDIS_PORT);
-  const [, host, port] = /^-MOVED \d+ (.+):(\d+)$/.exec(answer) ?? [];
-  return host ? increment(host, port) : answer;
+/** In cluster mode, another node may own the key. A secondary redirects forever, so only one redirection is followed. */
+const write = async (host, port) => {
+  const reply = await increment(host, port);
+  const [, ownerHost, ownerPort] = /^-MOVED \d+ (.+):(\d+)$/.exec(reply) ?? [];
+  return ownerHost ? increment(ownerHost, ownerPort) : reply;
 };
 
-for (let couldWrite; ; await sleep(1000)) {
-  const answer = await write();
-  const canWrite = answer.startsWith(':');
-  if (canWrite !== couldWrite)
-    console.log(canWrite ? `writes, and the counter is ${answer.slice(1)}` : `cannot write: ${answer.slice(1)}`);
-  couldWrite = canWrite;
-}
+const count = async (prefix, label) => {
+  const [host, port] = [process.env[`${prefix}_HOST`], process.env[`${prefix}_PORT`]];
+  if (!host || !port) {
+    console.error(`${prefix}_HOST and ${prefix}_PORT are not set: list this service in the cache's ecsServices`);
+    process.exit(1);
+  }
+  for (let couldWrite; ; await sleep(1000)) {
+    const reply = await write(host, port);
+    const canWrite = reply.startsWith(':');
+    if (canWrite !== couldWrite)
+      console.log(`${label}${canWrite ? 'writes, and the counter is' : 'cannot write:'} ${reply.slice(1)}`);
+    couldWrite = canWrite;
+  }
+};
+
+const names = process.argv.slice(2);
+if (names.length === 0) await count('REDIS', '');
+else await Promise.all(names.map((name) => count(name.toUpperCase().replaceAll('-', '_'), `${name}: `)));

@@ -113,8 +113,9 @@ const formatBanner = (
   { plan, addresses }: { plan: Plan; addresses: Addresses },
 ): readonly Line[] => {
   const { provision, healthCheck, drain } = services.ecs.delays;
+  const caches = [...new Set(plan.services.flatMap((service) => service.caches))];
   return [
-    { text: `Your command runs as an ECS service that uses ${plan.cache}:`, style: 'strong' },
+    { text: `Your command runs as an ECS service that uses ${caches.join(', ')}:`, style: 'strong' },
     ...columns(
       plan.services.map((service) => [
         service.region,

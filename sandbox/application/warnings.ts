@@ -1,7 +1,7 @@
 import type { Line } from '../../cli/text.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { listServicesInRegion } from '../../functions/contract/protected-caches.ts';
-import { isMapped, type PlanFlags } from './plan.ts';
+import { buildApplicationPlan, isMapped, type PlanFlags } from './plan.ts';
 
 export interface RehearsalFlags extends PlanFlags {
   readonly run?: string | undefined;
@@ -19,7 +19,11 @@ export const getRehearsalWarnings = (
 ): readonly Line[] => {
   const hasServices = config.regions.some((region) => listServicesInRegion(config, region).length > 0);
   const hasCommand = flags.run !== undefined;
+  const [firstService, ...otherServices] = hasCommand ? buildApplicationPlan(config, flags).services : [];
   const warnings = [
+    firstService &&
+      otherServices.length === 0 &&
+      `Your command runs only in ${firstService.region}, so it stops during a blackout of that Region. To rehearse one, also list the service in another Region under ecsServices.`,
     hasServices &&
       !flags['no-peering'] &&
       `The sandbox assumes that your VPCs are connected, for example by peering. If they are not, ${hasCommand ? 'add' : 'use --run with'} --no-peering.`,

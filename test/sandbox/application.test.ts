@@ -82,11 +82,14 @@ test.each([
 
 const real = { REDIS_URL: 'redis://:secret@real.example' };
 const cutOff = /^Without peering, tasks receive no-peering\.invalid/;
+const ecsServices = { 'us-east-1': [{ cluster: 'production', service: 'web' }] };
+const inOneRegion = { ...demo, datastores: { sessions: Object({ ...demo.datastores.sessions, ecsServices }) } };
 const alone = { run: 'app', 'no-peering': true };
 test.each([
   ['no services', demo, {}, real, []],
   ['services', listed, {}, real, [/assumes that your VPCs are connected.* use --run with --no-peering/]],
   ['a command', listed, { run: 'app' }, {}, [/assumes that your VPCs are connected.* add --no-peering/]],
+  ['a service in one Region', inOneRegion, alone, {}, [/^Your command runs only in us-east-1/, cutOff]],
   ['an inherited URL', listed, alone, real, [cutOff, /^Your command inherits REDIS_URL .* --env REDIS_URL=url/]],
   ['an inherited URL alongside another', listed, { ...alone, env: ['URL=url'] }, real, [cutOff, /inherits REDIS_URL/]],
   ['an inherited URL that is replaced', listed, { ...alone, env: ['REDIS_URL=url'] }, real, [cutOff]],
