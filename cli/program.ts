@@ -4,6 +4,7 @@ import { acknowledge } from './commands/acknowledge.ts';
 import { approve } from './commands/approve.ts';
 import { backup } from './commands/backup.ts';
 import { backups } from './commands/backups.ts';
+import { checklist } from './commands/checklist.ts';
 import { drill } from './commands/drill.ts';
 import { evacuate } from './commands/evacuate.ts';
 import { explain } from './commands/explain.ts';
@@ -36,7 +37,7 @@ export const groups = {
   'After an outage': [resume, acknowledge, switchover, history, report],
   Readiness: [ready, plan, gameDay, backup, backups],
   'Try it': [drill, sandbox, trial],
-  'Set up': [init, validate, exportStacks, proxy],
+  'Set up': [init, validate, checklist, exportStacks, proxy],
 } as const;
 
 export const commands = Object.values(groups).flat();

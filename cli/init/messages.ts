@@ -1,5 +1,4 @@
 import type { ConfigInput } from '../../functions/contract/config.ts';
-import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { getKindTraits } from '../../functions/contract/kinds.ts';
 import { gdf, sandboxProgram } from '../programs.ts';
 import { terminal } from '../terminal.ts';
@@ -17,7 +16,6 @@ const infrastructureAsCodeWarning =
   'If Terraform or CloudFormation manages these caches, its next run may undo a failover or a restore. Protect them first: see docs/terraform.md#protect-your-caches';
 
 interface GeneratedConfig {
-  readonly config: ConfigInput;
   readonly to: string;
   readonly dryRun?: true | undefined;
 }
@@ -26,7 +24,7 @@ interface GeneratedConfig {
 export const printRemainingSteps = (
   problems: readonly string[],
   replacementWarnings: readonly string[],
-  { to: file, dryRun, config }: GeneratedConfig,
+  { to: file, dryRun }: GeneratedConfig,
 ): void => {
   warn(['', infrastructureAsCodeWarning]);
   printList('Fix these problems before you deploy:', problems);
@@ -36,7 +34,7 @@ export const printRemainingSteps = (
       '',
       'Review the configuration and add your email addresses to pageTo.',
       `To rehearse without AWS: ${sandboxProgram} up${formatConfigOption(file)}`,
-      `To deploy after you add the stacks to your CDK app: npx cdk deploy "${deploymentNames(config).stem}-*"`,
+      `To list the steps of a deployment: ${gdf} checklist${formatConfigOption(file)}`,
     );
 };
 

@@ -45,7 +45,7 @@ export const findMissingRules = (
   firewall: Firewall,
 ): { readonly lines: readonly string[]; readonly isComplete: boolean } => {
   const evaluations = connections.flatMap((connection) =>
-    (['ingress', 'egress'] as const).map((direction) => {
+    directions.map((direction) => {
       const requirement = getRuleRequirement(connection, direction);
       return { sides: requirement, isAllowed: isAllowed(requirement, firewall) };
     }),
@@ -61,6 +61,16 @@ export const findMissingRules = (
     isComplete: evaluations.every((entry) => entry.isAllowed !== undefined),
   };
 };
+
+/** Returns the commands that add every rule that these connections need, whether or not it exists. Pure. */
+export const listRuleCommands = (connections: readonly Connection[], awsFlags: string): readonly string[] => {
+  const requirements = connections
+    .filter(({ from, to }) => from.length > 0 && to.length > 0)
+    .flatMap((connection) => directions.map((direction) => getRuleRequirement(connection, direction)));
+  return [...new Set(requirements.map((requirement) => formatRuleCommand(requirement, awsFlags)))];
+};
+
+const directions = ['ingress', 'egress'] as const;
 
 type RuleRequirement = ReturnType<typeof getRuleRequirement>;
 
@@ -98,5 +108,17 @@ const containsCidr = (outer: string, inner = '0.0.0.0/0'): boolean => {
   return Number(bits) <= Number(innerBits) && list.check(address);
 };
 
-const describeMissingRule = ({ region, port, direction, own: [group], peers: [peer] }: RuleRequirement): string =>
-  `${group} in ${region} needs an ${direction === 'ingress' ? 'inbound' : 'outbound'} rule: aws ec2 authorize-security-group-${direction} --region ${region} --group-id ${group} --protocol tcp --port ${port} --source-group ${peer}`;
+const describeMissingRule = (requirement: RuleRequirement): string => {
+  const {
+    region,
+    direction,
+    own: [group],
+  } = requirement;
+  return `${group} in ${region} needs an ${direction === 'ingress' ? 'inbound' : 'outbound'} rule: ${formatRuleCommand(requirement)}`;
+};
+
+const formatRuleCommand = (
+  { region, port, direction, own: [group], peers: [peer] }: RuleRequirement,
+  awsFlags = '',
+): string =>
+  `aws${awsFlags} ec2 authorize-security-group-${direction} --region ${region} --group-id ${group} --protocol tcp --port ${port} --source-group ${peer}`;

@@ -1,7 +1,5 @@
-import { getRegionPartition } from '../../functions/contract/aws-regions.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { formatServiceName } from '../../functions/contract/ecs-services.ts';
-import { names } from '../../functions/contract/names.ts';
 import { gdf } from '../programs.ts';
 import { hang, type Line } from '../text.ts';
 import type { CacheClient } from './choose-services.ts';
@@ -56,9 +54,6 @@ const describeCacheServices = (
       formatListItem(formatServices(group)),
       ...group.slice(0, 1).flatMap(({ change }) => formatContainerChange(change)),
     ]),
-    ...(blocks.length > 0
-      ? [formatListItem('Add this statement to their execution roles:'), ...formatPolicyStatement(cache, config)]
-      : []),
     ...(clientsWithoutRole.length > 0
       ? [formatListItem(`Create an execution role for ${formatServices(clientsWithoutRole)}`)]
       : []),
@@ -79,16 +74,6 @@ const formatContainerChange = ({ moved: movedVariables, secrets, notes }: Contai
     ...notes.map((note) => formatIndentedLine(4, note)),
   ];
 };
-
-/**
- * The Region is a wildcard because one role often serves several Regions, and none of these parameters contains a
- * secret.
- */
-const formatPolicyStatement = (cache: string, { account, regions: [region = ''] }: ConfigInput): readonly Line[] =>
-  [
-    '{"Effect": "Allow", "Action": "ssm:GetParameters", "Resource":',
-    ` "arn:${getRegionPartition(region)}:ssm:*:${account}:parameter${names.parametersOf(cache)}"}`,
-  ].map((line) => formatIndentedLine(6, line));
 
 const describeExcludedServices = (clients: readonly CacheClient[]): readonly Line[] => {
   const excludedClients = clients.filter(({ exclusionReason }) => exclusionReason !== undefined);
@@ -117,7 +102,7 @@ const formatRolloutSteps = (listedClients: readonly CacheClient[], config: Confi
     { text: 'Change the services in this order:', style: 'strong' },
     ...[
       'Deploy this configuration. Its parameters are created within two minutes. Until then, a task that reads one fails to start.',
-      'Update the execution roles, then update the task definitions and deploy the services.',
+      `Give the execution roles the policy that ${gdf} checklist prints. Then update the task definitions and deploy the services.`,
       `Check them with ${gdf} ready`,
     ].map((text, index) => [`  ${index + 1}. `, hang, text]),
     [

@@ -154,7 +154,7 @@ const generateConfig = async (aws: Aws, context: InitContext, options: InitOptio
     ...findNameConflicts(nearbyCaches, config),
     ...listOpenChoices(config, { ...discovery, datastores: selectedDatastores }),
   ];
-  printRemainingSteps(problems, describeReplacement(deployedCaches, listNames(config)), { ...options, config });
+  printRemainingSteps(problems, describeReplacement(deployedCaches, listNames(config)), options);
   terminal.printMessage(...formatProtectionTable(accountCaches, context));
   warnAboutUnprovenCaches(config, options.to);
   return problems.length > 0 ? 1 : 0;

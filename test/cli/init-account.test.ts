@@ -138,7 +138,7 @@ test('gdf init selects the only simple DNS record for the primary despite thrott
     /pool.example.internal .* is not used: .* routing policy/,
     /network: .*egress/,
     /ldgnf-sessions +us-west-2 +6.60 +failover to us-east-1, as sessions\nlone +us-east-1 +nothing yet: specify lone-use1/,
-    /To rehearse without AWS: .* up --config .*\nTo deploy.*: npx cdk deploy/,
+    /To rehearse without AWS: .* up --config .*\nTo list the steps.*gdf checklist --config /,
   ])
     expect(err).toMatch(line);
 });
@@ -149,7 +149,7 @@ test('gdf init lists what the deployed configuration protects but the new one do
   });
   expect(status).toBe(0);
   expect(err).toMatch(/already deployed in us-east-1, us-west-2\..*\n.*no longer be protected: carts, catalog\.\n/);
-  expect(err).not.toContain('cdk deploy');
+  expect(err).not.toContain('gdf checklist');
   expect(written).not.toMatch(/announcePrimary|approveInConsole|wakeOnCompositeAlarms|fewerWakes|compact/);
   expect(err).toContain('announcePrimary: not set');
 });
@@ -214,6 +214,6 @@ test('gdf init --deployment writes a new deployment alongside the others, withou
     init({ functions: [names.touchCache('sessions')], owner: 'shop' }),
   ]);
   expect(beside).toMatchObject({ status: 0, written: expect.stringMatching(/name: 'trial'.*announcePrimary/s) });
-  expect(beside.err).toMatch(/If Terraform or CloudFormation manages.*cdk deploy "trial-failover-\*"/s);
+  expect(beside.err).toMatch(/If Terraform or CloudFormation manages.*gdf checklist --config /s);
   expect(taken).toMatchObject({ status: 2, written: false, err: expect.stringContaining('to the deployment shop') });
 });

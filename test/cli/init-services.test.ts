@@ -187,18 +187,13 @@ test('services that need the same change share one block of JSON to paste', () =
       { name: 'READER', valueFrom: '/failover/sessions/reader' },
       { name: 'REDIS_URL', valueFrom: '/failover/sessions/url' },
     ],
-    [
-      {
-        Effect: 'Allow',
-        Action: 'ssm:GetParameters',
-        Resource: `arn:aws:ssm:*:${account}:parameter/failover/sessions/*`,
-      },
-    ],
   ]);
 });
 
 test('whenever a service is listed, the output explains what is paged, and any change comes after the deployment', () => {
-  expect(textOf([found(fixed)])).toMatch(/1\. Deploy this conf.*2\. Update .*An hour after .* RestartWouldFail pages/s);
+  expect(textOf([found(fixed)])).toMatch(
+    /1\. Deploy this conf.*2\. .*gdf checklist.*An hour after .* RestartWouldFail pages/s,
+  );
   expect(textOf([found(following)])).toMatch(/An hour after .* RestartWouldFail pages/);
 });
 

@@ -12,7 +12,7 @@ const [install = ''] = commandsUnder('README.md', 'Install');
 const [init = '', example = '', validate = '', ...rehearsal] = commandsUnder('README.md', 'Rehearse a failover');
 const [up = '', proxy = '', haproxy = '', _application, blackout = '', approve = '', status = '', ...rest] = rehearsal;
 const [explain = '', heal = '', failBack = ''] = rest;
-const [bootstrap = '', _diff, deploy = ''] = commandsUnder('docs/deploy.md', '3. Deploy');
+const [bootstrap = '', _diff, deploy = ''] = commandsUnder('docs/deploy.md', 'Deploy the stacks');
 const [initTrial = '', deployTrial = ''] = commandsUnder('docs/trial.md', 'Create a test datastore').slice(-2);
 
 /** The commands in the README's failover walkthrough and in the pages that it links to. */
@@ -40,7 +40,7 @@ export const restorePath = {
 /** The URL that the application gets. */
 export const [url = ''] = /redis:\/\/[^`]+/.exec(section('README.md', 'Rehearse a failover')) ?? [];
 
-const [stacks] = codeUnder(pageOf('docs/deploy.md'), '3. Deploy');
+const [stacks] = codeUnder(pageOf('docs/deploy.md'), 'Deploy the stacks');
 const [_alarm, ...settings] = codeUnder(pageOf('docs/deploy.md'), 'Turn on automatic failover');
 
 /** The code for the CDK app, and the settings for automatic failover. */

@@ -1,0 +1,225 @@
+import { getRegionPartition } from '../../functions/contract/aws-regions.ts';
+import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
+import type { Config } from '../../functions/contract/config.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { formatServiceName, hasServices } from '../../functions/contract/ecs-services.ts';
+import { listConfiguredCaches, listServicesInRegion } from '../../functions/contract/protected-caches.ts';
+import { listCacheConnections, listRuleCommands } from '../init/security-rules.ts';
+import { gdf } from '../programs.ts';
+import { listLifecycleBlocks } from './lifecycle-blocks.ts';
+import {
+  buildConnectStatement,
+  buildEndpointStatement,
+  formatPolicy,
+  hasBackups,
+  listEngineerStatements,
+  listPipelineStatements,
+} from './policies.ts';
+
+interface Step {
+  /** A heading in docs/deploy.md. */
+  readonly title: string;
+  readonly actions: readonly Action[];
+}
+
+interface Action {
+  readonly instruction: string;
+  /** The commands, policy or Terraform block to paste. */
+  readonly text?: string;
+}
+
+interface Context {
+  readonly config: Config;
+  /** The options that gdf commands repeat, and those that the AWS CLI and the CDK repeat. */
+  readonly flags: string;
+  readonly awsFlags: string;
+}
+
+/** Lists the deployment steps that follow a valid configuration, and omits those that it does not need. Pure. */
+export const listSteps = (context: Context): readonly Step[] =>
+  [
+    { title: 'Security group rules', actions: listFirewallActions(context) },
+    { title: 'Permissions in the cache', actions: listCacheUserActions(context) },
+    { title: 'Protect your caches', actions: listProtectionActions(context) },
+    { title: 'Deploy the stacks', actions: listDeployActions(context) },
+    { title: 'Subscribe to pages', actions: listSubscribeActions(context) },
+    { title: 'Grant access', actions: listAccessActions(context) },
+    { title: 'Connect your applications', actions: listApplicationActions(context) },
+    { title: 'Verify', actions: listVerifyActions(context) },
+    { title: 'Rehearse in AWS', actions: listRehearsalActions(context) },
+  ].filter(({ actions }) => actions.length > 0);
+
+/** `gdf init` checks the groups of existing caches. Users often create the groups in a recovery Region after that. */
+const listFirewallActions = ({ config, awsFlags }: Context): readonly Action[] => {
+  const connections = Object.entries(config.backups ?? {}).flatMap(([name, { home }]) =>
+    listCacheConnections(config, [{ name, clusters: [] }]).filter(({ region }) => region !== home),
+  );
+  const commands = listRuleCommands(connections, awsFlags);
+  return [
+    { instruction: 'Add the rules that gdf init reported as missing for your existing caches.' },
+    ...onlyIf(commands.length > 0, {
+      instruction:
+        'Let the functions reach the clusters that a restore creates. Skip any rule that exists, and change 6379 for a cache with another port:',
+      text: commands.join('\n'),
+    }),
+    ...onlyIf(connections.length > 0, {
+      instruction: 'Allow inbound traffic from your applications in the security groups under `restore`.',
+    }),
+  ];
+};
+
+const accessString =
+  'on ~failover:* +get +strlen +set +del +ping +info +role +dbsize +cluster|slots +readonly +client|pause +client|unpause +multi +exec +discard';
+
+const listCacheUserActions = ({ config }: Context): readonly Action[] => {
+  const caches = listConfiguredCaches(config).flatMap(([name, { access }]) => (access.auth === 'none' ? [] : name));
+  return onlyIf(caches.length > 0, {
+    instruction: `For ${caches.join(', ')}, check that the functions' user has at least these permissions in every Region. An AUTH token already has them:`,
+    text: accessString,
+  });
+};
+
+const listProtectionActions = ({ config }: Context): readonly Action[] => {
+  const records = listConfiguredCaches(config).flatMap(([, { dns }]) => (dns === 'none' ? [] : dns.record));
+  return [
+    {
+      instruction: 'Attach this policy to the role with which Terraform or CloudFormation manages your caches:',
+      text: formatPolicy(listPipelineStatements(config)),
+    },
+    ...listLifecycleBlocks(config).map(({ resourceType, ids, block }) => ({
+      instruction: `With Terraform, add this to the ${resourceType} of ${ids.join(', ')}:`,
+      text: block,
+    })),
+    { instruction: 'With CloudFormation, set DeletionPolicy and UpdateReplacePolicy to Retain on each cache.' },
+    ...onlyIf(records.length > 0, {
+      instruction: `Remove these DNS records from your infrastructure code without deleting them: ${records.join(', ')}`,
+    }),
+  ];
+};
+
+const listDeployActions = ({ config, flags, awsFlags }: Context): readonly Action[] => {
+  const { stem } = deploymentNames(config);
+  const environments = [config.regions, config.witness ?? []]
+    .flat()
+    .map((region) => `aws://${config.account}/${region}`);
+  return [
+    {
+      instruction: 'With Terraform or the AWS CLI, export the stacks, and follow the instructions that gdf prints:',
+      text: `${gdf} export --to infra/${stem}${flags}`,
+    },
+    {
+      instruction: 'With the CDK, call addFailoverStacks(app, config) in your app instead, and run:',
+      text: [`npx cdk bootstrap ${environments.join(' ')}`, `npx cdk diff "${stem}-*"`, `npx cdk deploy "${stem}-*"`]
+        .map((command) => `${command}${awsFlags}`)
+        .join('\n'),
+    },
+  ];
+};
+
+const listSubscribeActions = ({ config, awsFlags }: Context): readonly Action[] => {
+  const { account, regions, pageTo, pager, chat } = config;
+  const { pagerTopic, chatTopic } = deploymentNames(config);
+  const getTopicArn = (region: string, topic: string): string =>
+    `arn:${getRegionPartition(region)}:sns:${region}:${account}:${topic}`;
+  const formatSubscription = (region: string): string =>
+    `aws${awsFlags} sns subscribe --region ${region} --topic-arn ${getTopicArn(region, pagerTopic)} --protocol https --notification-endpoint URL`;
+  return [
+    ...onlyIf(pageTo.length > 0, {
+      instruction: `Confirm one email from each of ${regions.join(', ')} within 48 hours: ${pageTo.join(', ')}`,
+    }),
+    pager
+      ? {
+          instruction: 'Create a CloudWatch integration in your pager for each Region, and subscribe its URL:',
+          text: regions.map(formatSubscription).join('\n'),
+        }
+      : { instruction: 'If you have a pager, set pager: true before you deploy, and print this checklist again.' },
+    ...onlyIf(chat === true, {
+      instruction: 'Add these topics to your channel in Amazon Q Developer:',
+      text: regions.map((region) => getTopicArn(region, chatTopic)).join('\n'),
+    }),
+  ];
+};
+
+const listAccessActions = ({ config, awsFlags }: Context): readonly Action[] => {
+  const formatQuery = (region: string): string =>
+    `aws${awsFlags} cloudformation describe-stacks --region ${region} --stack-name ${deploymentNames(config).stem}-${region} --query "Stacks[0].Outputs[?ends_with(OutputKey, 'PolicyArn')].[OutputKey, OutputValue]" --output text`;
+  return [
+    {
+      instruction:
+        "Attach each Region's operator and approver policies to different roles, and its reader policy to both. To list them:",
+      text: config.regions.map(formatQuery).join('\n'),
+    },
+    {
+      instruction: `Attach this policy to your engineers' roles${hasBackups(config) ? '. Omit NoBackups for those who may restore without gdf' : ''}:`,
+      text: formatPolicy(listEngineerStatements(config)),
+    },
+    ...onlyIf(config.approveInConsole === true, {
+      instruction: 'Restrict who can approve in the console: see SECURITY.md#restrict-who-can-approve',
+    }),
+    {
+      instruction:
+        'Give the on-call engineer a way to sign in while us-east-1 is down, and a copy of gdf and the configuration.',
+    },
+  ];
+};
+
+const listApplicationActions = ({ config }: Context): readonly Action[] => {
+  // The backups of a datastore have no clients of their own.
+  const caches = listConfiguredCaches(config).filter(
+    ([, cache]) => !('home' in cache && findBackedUpDatastore(config, cache)),
+  );
+  const restarted = caches.flatMap(([name, cache]) => (hasServices(cache) ? name : []));
+  const others = caches.flatMap(([name, cache]) => (hasServices(cache) ? [] : name));
+  const services = config.regions.flatMap((region) => listServicesInRegion(config, region).map(formatServiceName));
+  return [
+    ...onlyIf(
+      restarted.length > 0,
+      {
+        instruction: `Attach this policy to the execution roles of ${[...new Set(services)].join(', ')}:`,
+        text: formatPolicy([buildEndpointStatement(config, restarted)]),
+      },
+      {
+        instruction:
+          'Make the changes that gdf init printed in their task definitions, and deploy them in each Region.',
+      },
+    ),
+    ...onlyIf(others.length > 0, {
+      instruction: `No ECS services are listed for ${others.join(', ')}. Choose how their clients get a new endpoint.`,
+    }),
+    ...caches.flatMap(([name, cache]) => {
+      const { auth } = cache.access;
+      if (auth === 'none' || !('iam' in auth)) return [];
+      return {
+        instruction: `Attach this policy to the task or pod roles that use ${name}. Replace ${auth.iam.user} if they have another cache user:`,
+        text: formatPolicy([buildConnectStatement(config, { cache, user: auth.iam.user })]),
+      };
+    }),
+  ];
+};
+
+const listVerifyActions = ({ flags }: Context): readonly Action[] => [
+  {
+    instruction: 'Check the deployment, and send a test page from each Region:',
+    text: ['status', 'ready', 'ready --page'].map((command) => `${gdf} ${command}${flags}`).join('\n'),
+  },
+];
+
+const listRehearsalActions = ({ config, flags }: Context): readonly Action[] => {
+  const datastores = Object.keys(config.datastores);
+  return [
+    ...onlyIf(hasBackups(config), {
+      instruction: 'After the first backups, test the restores. AWS charges for each test cluster:',
+      text: `${gdf} restore --all --test${flags}`,
+    }),
+    ...onlyIf(
+      datastores.length > 0,
+      { instruction: 'Run the trial against a test datastore: see docs/trial.md' },
+      {
+        instruction: 'At a quiet time, move each primary and then move it back. Writes pause each time:',
+        text: datastores.map((name) => `${gdf} switchover ${name}${flags}`).join('\n'),
+      },
+    ),
+  ];
+};
+
+const onlyIf = (isNeeded: boolean, ...actions: readonly Action[]): readonly Action[] => (isNeeded ? actions : []);
