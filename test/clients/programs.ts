@@ -2,6 +2,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { createInterface } from 'node:readline';
 import type { World } from '../../sandbox/world.ts';
+import { showErrorsOnCrash } from '../support/show-errors-on-crash.ts';
 
 /** The result of one write. */
 export interface WriteResult {
@@ -59,7 +60,8 @@ export class Programs {
   }
 
   #run([command = '', ...args]: readonly string[], env: NodeJS.ProcessEnv): readonly WriteResult[] {
-    const child = spawn(command, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'inherit'] });
+    const child = spawn(command, args, { cwd: root, env, stdio: ['ignore', 'pipe', 'pipe'] });
+    showErrorsOnCrash(child);
     this.#children.push(child);
     const written: WriteResult[] = [];
     // GLIDE writes its log to the same stream.

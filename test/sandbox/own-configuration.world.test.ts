@@ -13,6 +13,7 @@ import { isAlive, listDescendantProcesses } from '../../sandbox/drill/machine.ts
 import { runGdf } from '../cli/run-gdf.ts';
 import { run, sandbox } from '../script/run-script.ts';
 import { eventually } from '../support/eventually.ts';
+import { showErrorsOnCrash } from '../support/show-errors-on-crash.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'own-configuration-'));
 const ending: (() => unknown)[] = [() => rmSync(folder, { recursive: true })];
@@ -49,7 +50,8 @@ let child: ChildProcess;
 let card: SandboxConnectionInfo;
 beforeAll(async () => {
   const args = ['sandbox/main.ts', 'up', '--json', '--port', '0', '--config', file];
-  const started = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  const started = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] });
+  showErrorsOnCrash(started);
   child = started;
   const ended = once(child, 'exit');
   ending.push(() => child.kill('SIGINT') && ended);
