@@ -23,6 +23,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/grouped-paging.test.ts',
     'test/simulation/kinds.test.ts',
     'test/simulation/monitoring.test.ts',
+    'test/simulation/restore-all.test.ts',
     'test/simulation/restore-several.test.ts',
     'test/simulation/overview.test.ts',
     'test/simulation/restored-cluster.test.ts',
@@ -31,10 +32,12 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/spares.test.ts',
     'test/simulation/terminal.test.ts',
     'test/simulation/two-deployments.test.ts',
+    'test/simulation/url.test.ts',
   ],
-  "The README's paths, and a client program of the manual. Each starts many processes, as a user would.": [
+  "The README's paths, and programs from the manual. Each starts many processes, as a user would.": [
     'test/package/packed.world.test.ts',
     'test/clients/multi-db.world.test.ts',
+    'test/docs/entry-point.world.test.ts',
   ],
   'Upgrades from before the last release.': ['test/upgrade/earlier-releases.test.ts'],
   'An upgrade in place. Each synthesises the stacks of a release, and those of today in both layouts.': [
@@ -53,6 +56,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/world/application.world.test.ts',
     'test/world/cluster-mode.world.test.ts',
     'test/world/empty-restore.world.test.ts',
+    'test/world/first-backups.world.test.ts',
     'test/world/spare.world.test.ts',
   ],
   'Slow validators of the templates, and the largest deployments.': [
@@ -62,6 +66,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/infra/valid.world.test.ts',
   ],
   'Mistakes and odd accounts. Each case starts gdf or the sandbox in a new process.': [
+    'test/cli/approve.test.ts',
     'test/cli/init-account.test.ts',
     'test/cli/init-backups.test.ts',
     'test/cli/init-connections.test.ts',
