@@ -40,6 +40,11 @@ export interface LambdaRuntime {
   readonly list: (region: string) => readonly FunctionSpec[];
   /** Throws `AwsError` if Lambda rejects the request. A function error is returned as a result. */
   readonly invoke: (invocation: Invocation) => Promise<InvocationResult>;
+  /**
+   * Initialises a worker for each of these functions, as far as the pool has room, without invoking them. The workers
+   * start one at a time, so each can use the code that the previous ones compiled.
+   */
+  readonly warmUp: (specs: readonly FunctionSpec[]) => Promise<void>;
   /** Immediately kills all of a function's workers, even if they are busy. Returns the number of workers. */
   readonly kill: (nameOrArn: string, region?: string) => number;
   readonly idleness: InactivitySettings;
@@ -66,7 +71,8 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
   const blackouts = createBlackoutWaiter(ports.network);
   const { environment = (spec, logStream) => new FunctionWorker(spec, ports, logStream) } = ports;
   const start = (spec: FunctionSpec) => environment(spec, formatLogStreamName(clock.now(), uuid()));
-  const pool = createPool(start, ports.maxWorkers ?? MAX_WORKERS);
+  const { maxWorkers = MAX_WORKERS } = ports;
+  const pool = createPool(start, maxWorkers);
   const activeAttempts = new Set<Attempt>();
   const invocationDependencies = { ports, pool, blackouts, running: activeAttempts };
   const events = new Set<Promise<void>>();
@@ -109,6 +115,13 @@ export const createLambdaRuntime = (ports: LambdaPorts): LambdaRuntime => {
     find: (nameOrArn, region) => registry.get(region, resolveFunctionName(nameOrArn, region)),
     list: registry.inRegion,
     invoke,
+    warmUp: async (specs) => {
+      for (const spec of specs.slice(0, maxWorkers)) {
+        const worker = await pool.acquire(spec, { nested: false });
+        const { kind } = await worker.started;
+        pool.release(worker, { reusable: kind === 'ready' });
+      }
+    },
     kill: (nameOrArn, region = parseFunctionRegion(nameOrArn)) => {
       const name = parseFunctionName(nameOrArn);
       return pool.kill(({ spec }) => spec.name === name && (region === undefined || spec.region === region));

@@ -98,6 +98,9 @@ const start = async (options: WorldOptions, cleanup: Cleanup): Promise<World> =>
   options.onStep?.('Deploying to the simulated AWS');
   const stacks = await deployAssembly(assembly, targets);
   const orchestrator = createOrchestratorControl({ assembly, targets, stacks, services, lambda, account });
+  // Other functions wait only a few seconds for those in a VPC. In AWS, that includes a cold start, but here all cold
+  // starts share one machine, and the schedules are about to fire together.
+  await lambda.warmUp(regions.flatMap((region) => lambda.list(region)).filter(({ inVpc }) => inVpc));
   services.cloudwatch.start();
   const backupMachineSuffix = `:${deploymentNames(config).machine(names.backup)}`;
   // A scheduled backup would keep its cluster busy for as long as it does in AWS, which would delay the caller's

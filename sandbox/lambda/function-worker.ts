@@ -108,7 +108,7 @@ const getCompileCacheFolder = (): string => {
   return folder;
 };
 
-/** Returns the heap limit in MB: the function's memory size, clamped so that eight workers fit on a laptop. */
+/** Returns the heap limit in MB: the function's memory size, clamped so that the workers fit on a laptop. */
 const getHeapLimitMb = (memoryMb: number): number => Math.min(Math.max(memoryMb, 128), 512);
 
 const parseEndpoint = (endpoint: string): { host: string; port: number } => {

@@ -57,7 +57,8 @@ const dropEvent = (
 };
 
 /**
- * "The Init phase is limited to 10 seconds":
+ * "The Init phase is limited to 10 seconds". A slower one does not fail the invocation: Lambda runs it again within the
+ * function's timeout. The sandbox lets it continue for that long instead.
  * https://docs.aws.amazon.com/lambda/latest/dg/lambda-runtime-environment.html
  */
 const INIT_LIMIT_MS = 10_000;
@@ -109,7 +110,8 @@ const runAttempt = async (dependencies: InvocationDependencies, attempt: Attempt
 
   const isColdStart = worker.invocations === 0;
   const initStartedAt = ports.clock.now();
-  const initResult = isColdStart ? await withTimeout(ports, { work: worker.started, ms: INIT_LIMIT_MS }) : undefined;
+  const initLimitMs = INIT_LIMIT_MS + spec.timeoutMs;
+  const initResult = isColdStart ? await withTimeout(ports, { work: worker.started, ms: initLimitMs }) : undefined;
   const startedAt = ports.clock.now();
   if (isColdStart) recordPhase('cold', { initMs: startedAt - initStartedAt });
   log.start();

@@ -31,7 +31,7 @@ export interface WorldDependencies {
  */
 const getMaxWorkers = ({ datastores, backups = {} }: Config): number => {
   const countAdditional = (items: object): number => Math.max(0, Object.keys(items).length - 1);
-  return Math.min(8 + 16 * countAdditional(datastores) + 4 * countAdditional(backups), 64);
+  return Math.min(24 + 16 * countAdditional(datastores) + 4 * countAdditional(backups), 64);
 };
 
 /**

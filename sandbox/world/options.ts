@@ -49,7 +49,7 @@ export interface WorldOptions {
    */
   readonly alarms?: 'running' | 'asked';
   /**
-   * The maximum number of warm Lambda workers. Fewer workers use less memory, and more avoid cold starts. @default 8,
+   * The maximum number of warm Lambda workers. Fewer workers use less memory, and more avoid cold starts. @default 24,
    * scaled up for additional caches
    */
   readonly maxWorkers?: number;

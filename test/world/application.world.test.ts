@@ -43,7 +43,7 @@ let catalogApplication: DrillApplication;
 
 beforeAll(async () => {
   const assembly = await getCloudAssembly(config);
-  world = await startWorld({ config, assembly, delays: noWorldDelays, schedules: 'never', maxWorkers: 20 });
+  world = await startWorld({ config, assembly, delays: noWorldDelays, schedules: 'never' });
   await runFirstChecks(world);
   clients = startClients(world, scene, () => 0.5);
   application = new DrillApplication(world, 'sessions');

@@ -29,7 +29,7 @@ let world: World;
 let applications: DrillApplication[];
 beforeAll(async () => {
   const [assembly, behaviour] = [await getCloudAssembly(config), { serverlessExport: 'several' } as const];
-  world = await startWorld({ config, assembly, behaviour, delays: noWorldDelays, schedules: 'never', maxWorkers: 20 });
+  world = await startWorld({ config, assembly, behaviour, delays: noWorldDelays, schedules: 'never' });
   applications = Object.keys(backups).map((cache) => new DrillApplication(world, cache));
 });
 afterAll(async () => {
