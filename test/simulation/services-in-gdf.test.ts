@@ -12,7 +12,7 @@ test('gdf reports a cutover as complete only when the services have the new endp
 
     ecs.change(ecs.web(home), { runTask: failingTask });
     const moved = await gdf(`gdf switchover sessions --region ${away}`);
-    expect(moved).toMatchObject(saying(0, /They need a restart to pick up a new endpoint/));
+    expect(moved).toMatchObject(saying(0, /They are set to restart automatically when the endpoint changes/));
     expect(await gdf('gdf status sessions')).toMatchObject(saying(1, /2 restarting\.\n +Wait for the restart/));
 
     await advance(6 * minuteMs);

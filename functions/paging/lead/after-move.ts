@@ -22,7 +22,7 @@ export const buildRestartClientsAdvice = (cache: Cache | undefined): Advice =>
 export const buildResumeAdvice = (name: string): Advice =>
   advice`Regions where automation is paused will not pick up the new endpoint. To resume automation: ${gdfCommand('resume', name)}`;
 
-/** The notes at the end of a cutover page. They state what the ECS services need without promising a restart. */
+/** The notes at the end of a cutover page. They do not claim that the ECS services have restarted. */
 export const listCutoverNotes = (
   move: PageMove,
   { name, cache }: { name: string; cache: Cache | undefined },
@@ -30,7 +30,7 @@ export const listCutoverNotes = (
   const serviceList = cache && hasServices(cache) ? formatServiceList(cache) : undefined;
   if (move.stage === 'offered')
     return serviceList
-      ? [`These ECS services need a restart to pick up the new endpoint, which takes minutes: ${serviceList}.`]
+      ? [`These ECS services are set to restart automatically, which takes minutes: ${serviceList}.`]
       : [];
   if (move.stage === 'past') return [];
   return [

@@ -90,6 +90,6 @@ const describeServices = ({ verdict, groups, move, outage, serviceCaveat }: Firs
     return undefined;
   const servicesNotChecked = 'The listed ECS services were not checked';
   if (move?.stage === 'done')
-    return `${servicesNotChecked}. They need a restart to pick up a new endpoint, which takes several minutes.`;
+    return `${servicesNotChecked}. They are set to restart automatically when the endpoint changes, which takes several minutes.`;
   return outage === undefined ? undefined : `${servicesNotChecked}.`;
 };

@@ -190,12 +190,12 @@ test('the copy of a datastore has no clients, so its status needs no verdict to 
   expect(buildHeadline({ clients: { state: 'unchecked' }, hasReadAllProblems: true }, cache).isIdle).toBe(true));
 
 test.each(['offered', 'done'] as const)(
-  'a move that is %s lists the services and does not promise a restart',
+  'a move that is %s lists the services and does not ask for a manual restart',
   (stage) => {
     const { line, notes } = buildHeadline({ clients: served, move: { ...done, stage } }, withAll);
     expect(line.includes('The listed ECS services were not checked')).toBe(stage === 'done');
     expect([line, ...notes.map(printed)].join()).toMatch(
-      /need a restart to pick up (a|the) new endpoint.*production\/web in us-west-2/,
+      /are set to restart automatically.*production\/web in us-west-2/,
     );
   },
 );
