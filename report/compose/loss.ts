@@ -1,5 +1,6 @@
+import { formatUpperBound } from '../../functions/shared/time.ts';
 import type { Loss } from '../contract.ts';
-import { formatClockTime, formatElapsed, formatNumber, pluralise } from '../format.ts';
+import { formatClockTime, formatNumber, pluralise } from '../format.ts';
 import type { DrillObservations } from '../source.ts';
 import { describeRestoreLoss } from './restore.ts';
 import { getPrimaryChange, type RunFacts } from './run-facts.ts';
@@ -61,7 +62,7 @@ const describeEstimatedLoss = ({ verdict, boundMs, recoveryPoint, from = 'the ol
   if (verdict === 'nothing-moved') return 'The primary did not move, so this run did not lose any writes.';
   if (verdict === 'since-backup') return describeRestoreLoss(recoveryPoint);
   if (verdict === 'none') return 'No acknowledged writes were lost.';
-  if (boundMs !== undefined) return `About the last ${formatElapsed(boundMs)} of writes to ${from} may be lost.`;
+  if (boundMs !== undefined) return `About the last ${formatUpperBound(boundMs)} of writes to ${from} may be lost.`;
   const scope = recoveryPoint === undefined ? '' : ` to ${from} since ${formatClockTime(recoveryPoint)}`;
   return `Acknowledged writes${scope} may be lost. The number is unknown.`;
 };

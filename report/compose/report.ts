@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import { formatUpperBound } from '../../functions/shared/time.ts';
 import type { Downtime, Figure, Loss, Report, RunSummary } from '../contract.ts';
 import { formatElapsed, formatNumber, pluralise, toIsoString } from '../format.ts';
 import type { DrillObservations, Source } from '../source.ts';
@@ -162,7 +163,7 @@ const buildLossFigure = (loss: Loss): Figure => {
     return { name, value: 'none', note: 'verified: all writes were replicated before the move' };
   return loss.boundMs === undefined
     ? { name, value: 'not known' }
-    : { name, value: `about ${formatElapsed(loss.boundMs)}`, note: 'of writes may be lost' };
+    : { name, value: `about ${formatUpperBound(loss.boundMs)}`, note: 'of writes may be lost' };
 };
 
 const buildPromotionFigure = ([first]: readonly RunFacts[], origin: Origin): Report['figures'] => {

@@ -300,3 +300,9 @@ test('for a loss of unknown size, the report shows the time from which writes ma
   const loss = { verdict: 'possible', from: 'us-east-1', recoveryPoint: '2026-11-23T08:05:07.000Z' } as const;
   expect(describeLoss(loss)).toMatch(/writes to us-east-1 since 08:05:07.* may be lost/);
 });
+
+test('the loss is rounded up, as in pages', () => {
+  const { verdict, figures } = jsonOf({ run: { ...run, output: { ...outcome, rpoBoundMs: 16_200 } } });
+  expect(verdict.sentences).toContain('About the last 17 s of writes to us-east-1 may be lost.');
+  expect(figures.map(({ value }) => value)).toContain('about 17 s');
+});
