@@ -5,7 +5,7 @@ import { classifyCallFailure } from '../functions/shared/call-result.ts';
 import type { ReportedDatastore } from './aws/connect.ts';
 import { readExecution } from './aws/read-execution.ts';
 import { getRestoreOutageStart } from './compose/restore-outage.ts';
-import type { PastRun } from './read-history.ts';
+import type { PastRun, PastRuns } from './read-history.ts';
 import type { RunRecord } from './source.ts';
 
 /** The specified run does not exist, or the datastore has no runs. */
@@ -16,13 +16,18 @@ export class UnknownRun extends Error {
 /** Finds the run with this name or ARN. Defaults to the latest run that made a change, or otherwise the latest run. */
 export const findRun = async (
   target: ReportedDatastore,
-  pastRuns: readonly PastRun[],
+  { runs: pastRuns, readErrors }: PastRuns,
   requestedRun: string | undefined,
 ): Promise<RunRecord> => {
   const { datastore, regions } = target;
   const defaultRun = requestedRun === undefined ? (pastRuns.find(({ counts }) => counts) ?? pastRuns[0]) : undefined;
   const run = requestedRun ?? defaultRun?.run;
-  if (run === undefined) throw new UnknownRun(`${datastore} has no finished runs in ${regions.join(', ')}`);
+  if (run === undefined)
+    throw new UnknownRun(
+      readErrors.length > 0
+        ? `no finished run of ${datastore} was found, but gdf could not read ${readErrors.join('; ')}`
+        : `${datastore} has no finished runs in ${regions.join(', ')}`,
+    );
   const candidateRegions = run.startsWith('arn:') ? [run.split(':')[3] ?? ''] : regions;
   let failure: unknown;
   for (const region of defaultRun ? [defaultRun.region] : candidateRegions) {

@@ -24,7 +24,7 @@ export interface PastRun {
   readonly rawRecord: unknown;
 }
 
-interface PastRuns {
+export interface PastRuns {
   /** Most recent first. */
   readonly runs: readonly PastRun[];
   /** The journals that could not be read, with the reason. */

@@ -35,7 +35,7 @@ export const readSource = async (
     }
   };
 
-  const main = await findRun(target, history.runs, run);
+  const main = await findRun(target, history, run);
   const recordedRuns = await readOrFallback('the other runs', [], () => readOtherRuns(target, main, history.runs));
   const window = computeWindow([main, ...recordedRuns], now);
   const published: Record<string, readonly PublishedVersion[]> = {};

@@ -93,9 +93,9 @@ test("gdf does not build a report from another datastore's run", async () => {
   const input = JSON.stringify({ datastore: 'carts' });
   const { connect } = respondingWith({ events: [{ stateEnteredEventDetails: { name: 'OpenIncident', input } }] });
   const subject = { connect, deployment: { account: '1' }, datastore: 'sessions', regions: ['us-west-2'] };
-  await expect(findRun(subject, [], 'arn:aws:states:us-west-2:1:execution:failover:one')).rejects.toThrow(
-    'belongs to carts, not to sessions',
-  );
+  await expect(
+    findRun(subject, { runs: [], readErrors: [] }, 'arn:aws:states:us-west-2:1:execution:failover:one'),
+  ).rejects.toThrow('belongs to carts, not to sessions');
 });
 
 test.each([

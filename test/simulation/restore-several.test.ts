@@ -199,3 +199,9 @@ test('two commands that start a run of one cache in the same millisecond both st
     );
     expect(new Set(arns).size).toBe(2);
   }));
+
+test('gdf report does not claim that an unreachable Region has no runs', () =>
+  told('caches', async (stage, gdf) => {
+    await loseHome(stage);
+    expect(await gdf('gdf report catalog')).toMatchObject(saying(2, /could not read the journal in us-east-1/));
+  }));
