@@ -2,7 +2,7 @@ import type { BackedUpCache } from '../functions/contract/backups.ts';
 import type { Config, Datastore } from '../functions/contract/config.ts';
 import type { Region } from '../functions/contract/region.ts';
 import { gdf } from './programs.ts';
-import { requireOneOf } from './require-one-of.ts';
+import { requireOneOf, requireRegionOf } from './require-one-of.ts';
 import { UsageError } from './usage-error.ts';
 
 export type NamedDatastore = readonly [name: string, datastore: Datastore];
@@ -81,5 +81,14 @@ export const selectMemberRegions = (
   region: string | undefined,
 ): readonly Region[] => {
   const members = Object.keys(replicationGroups);
-  return region === undefined ? members : [requireOneOf(`Region of ${name}`, region, members)];
+  return region === undefined ? members : [requireRegionOf(name, region, members)];
+};
+
+/** Like `resolveCache`, for `gdf restore`, which also accepts `--all`. */
+export const resolveCacheToRestore = (config: Config, name: string | undefined): readonly [string, BackedUpCache] => {
+  const names = Object.keys(config.backups ?? {});
+  if (name === undefined && names.length > 1) throw new UsageError(`specify --all or a cache: ${names.join(', ')}`);
+  if (name === 'all' && !names.includes(name))
+    throw new UsageError("unknown backed-up cache 'all': did you mean --all?");
+  return resolveCache(config, name);
 };

@@ -1,7 +1,7 @@
 import type { Config } from '../../functions/contract/config.ts';
 import { names as machines } from '../../functions/contract/names.ts';
 import { resolveCache } from '../datastores.ts';
-import { requireOneOf } from '../require-one-of.ts';
+import { requireRegionOf } from '../require-one-of.ts';
 import { checkRequest, toOptionName } from '../runs/check-request.ts';
 import { createPrompter } from '../runs/prompts.ts';
 import { checkRestoreOptions } from '../runs/restore-cache.ts';
@@ -84,7 +84,7 @@ const resolveCaches = (config: Config, { all, names, region, request }: Batch): 
   const [firstName, ...otherNames] = new Set(all ? Object.keys(config.backups ?? {}) : names);
   const caches = [firstName, ...otherNames].map((name) => resolveCache(config, name));
   const regions = new Set(caches.flatMap(([, cache]) => Object.keys(cache.replicationGroups)));
-  if (region !== undefined) requireOneOf('Region of these caches', region, [...regions]);
+  if (region !== undefined) requireRegionOf('these caches', region, [...regions]);
   checkRequest(machines.restore, { cache: firstName, ...request });
   return caches;
 };

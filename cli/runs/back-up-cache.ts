@@ -13,7 +13,7 @@ import { readRegionParameter } from '../../functions/state/io/read-published.ts'
 import { findActiveRegionName, readParameters } from '../caches/read-cache.ts';
 import { pause } from '../concurrency.ts';
 import { resolveCache } from '../datastores.ts';
-import { requireOneOf } from '../require-one-of.ts';
+import { requireRegionOf } from '../require-one-of.ts';
 import { type ChangeOptions, openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { printRunResult } from './dry-run-then-run.ts';
@@ -53,7 +53,7 @@ export const backUpCache = async (
   const [cache, { home, replicationGroups }] = namedCache;
   const backupRegion = await readBackupRegion(session, namedCache);
   const requestedRegion = options.region ?? backupRegion ?? home;
-  const region = requireOneOf(`Region of ${cache}`, requestedRegion, Object.keys(replicationGroups));
+  const region = requireRegionOf(cache, requestedRegion, Object.keys(replicationGroups));
   const request = { cache, accept: options.accept };
   if (backupRegion !== undefined && backupRegion !== region)
     terminal.printMessage({ text: `Backups of ${cache} are currently taken only in ${backupRegion}.`, style: 'warn' });

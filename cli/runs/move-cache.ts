@@ -6,7 +6,7 @@ import { getFirstCluster } from '../../functions/state/published-cluster.ts';
 import { findCurrentCluster, pickRestoreTarget, withUsableSpares } from '../caches/cache-clusters.ts';
 import { type CacheState, readCache } from '../caches/read-cache.ts';
 import { describeRejectedReads } from '../caches/read-caches.ts';
-import { resolveCache } from '../datastores.ts';
+import { resolveCacheToRestore } from '../datastores.ts';
 import { warnOnConfigDrift } from '../deployed.ts';
 import { formatAsInPage } from '../format-advice.ts';
 import { describeMoveLocation, isMoveSuccess, type Move, type MoveResult, type Reporter } from '../move/move.ts';
@@ -14,7 +14,7 @@ import { formatMoveResult, withConnectivityWarning } from '../move/move-lines.ts
 import { findMoveBlocker } from '../move/preconditions.ts';
 import { dryRunMove, executeMove, type MoveContext } from '../move/steps.ts';
 import { gdf } from '../programs.ts';
-import { requireOneOf } from '../require-one-of.ts';
+import { requireRegionOf } from '../require-one-of.ts';
 import { openSession, type Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
@@ -25,7 +25,7 @@ import { assertInteractive, confirm } from './prompts.ts';
 export const moveCache = async (options: RunOptions, cacheName: string | undefined): Promise<number> => {
   assertInteractive(options.yes ?? options.dryRun);
   const session = await openSession(options);
-  const [name, cache] = resolveCache(session.config, cacheName);
+  const [name, cache] = resolveCacheToRestore(session.config, cacheName);
   const region = resolveRequestedRegion(session, { name, cache, region: options.region });
   const [cacheState] = await Promise.all([
     readCache(session, [name, cache]),
@@ -67,7 +67,7 @@ export const resolveRequestedRegion = (
       `${name} is a copy of the datastore ${datastore} and has no clients to move. To move the datastore's clients, run: ${gdf} switchover ${datastore}${flags}`,
     );
   if (region === undefined) return undefined;
-  const to = requireOneOf(`Region of ${name}`, region, Object.keys(cache.replicationGroups));
+  const to = requireRegionOf(name, region, Object.keys(cache.replicationGroups));
   if (cache.restore[to]) return to;
   throw new UsageError(
     `no restore of ${name} is configured in ${to}. To move its data there, ${describeSettingsToAdd(name, cache)}`,

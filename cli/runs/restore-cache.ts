@@ -16,7 +16,7 @@ import { parseStoredAdvice } from '../../functions/shared/stored-advice.ts';
 import { formatDuration, minuteMs } from '../../functions/shared/time.ts';
 import { evaluateActiveCluster } from '../caches/cache-clients.ts';
 import { readCache } from '../caches/read-cache.ts';
-import { resolveCache } from '../datastores.ts';
+import { resolveCacheToRestore } from '../datastores.ts';
 import { openSession } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
@@ -33,10 +33,7 @@ export const restoreCache = async (options: RunOptions, cacheName: string | unde
   checkRestoreOptions(options);
   const { empty, keepClients, test } = options.request;
   const session = await openSession(options);
-  const cacheNames = Object.keys(session.config.backups ?? {});
-  if (cacheName === undefined && cacheNames.length > 1)
-    throw new UsageError(`specify --all or a cache: ${cacheNames.join(', ')}`);
-  const [name, cache] = resolveCache(session.config, cacheName);
+  const [name, cache] = resolveCacheToRestore(session.config, cacheName);
   const cacheState = test ? undefined : await readCache(session, [name, cache]);
   const region = chooseRestoreRegion(session, { name, cache, regions: cacheState?.regions ?? [] }, options);
   const observation = cacheState && evaluateActiveCluster(cacheState);

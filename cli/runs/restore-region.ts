@@ -11,7 +11,7 @@ import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { findCurrentCluster, listObservedClusters, withUsableSpares } from '../caches/cache-clusters.ts';
 import type { CacheState } from '../caches/read-cache.ts';
 import { gdf } from '../programs.ts';
-import { requireOneOf } from '../require-one-of.ts';
+import { requireRegionOf } from '../require-one-of.ts';
 import type { Session } from '../session.ts';
 import { UsageError } from '../usage-error.ts';
 import type { RunOptions } from './dry-run-then-run.ts';
@@ -51,7 +51,7 @@ const getRequestedRegion = (
   const region =
     requestedRegion === undefined
       ? undefined
-      : requireOneOf(`Region for ${name}`, requestedRegion, [getRecoveryRegion(cache), cache.home]);
+      : requireRegionOf(name, requestedRegion, [getRecoveryRegion(cache), cache.home]);
   if (typeof clusterId !== 'string') return region;
   const clusters = listCacheClusters(cache).filter((cluster) => cluster.region === (region ?? cluster.region));
   const [match, duplicate] = clusters.filter(({ id }) => id === clusterId);

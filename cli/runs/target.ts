@@ -5,7 +5,7 @@ import { readByRegion } from '../../functions/state/io/by-region.ts';
 import { getReportedPrimary } from '../../functions/state/roles.ts';
 import type { NamedDatastore } from '../datastores.ts';
 import { assertValidCredentials, explainFailure } from '../failure.ts';
-import { requireOneOf } from '../require-one-of.ts';
+import { requireRegionOf } from '../require-one-of.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
@@ -20,7 +20,7 @@ export const chooseTargetRegion = async (
   region: string | undefined,
 ): Promise<Region> => {
   const members = Object.keys(datastore.replicationGroups);
-  if (region !== undefined) return requireOneOf(`Region of ${name}`, region, members);
+  if (region !== undefined) return requireRegionOf(name, region, members);
   const groups = await readByRegion(members, (member) => {
     const read = singleAttemptTopology(session.world(member)).readGroup(member, datastore.globalReplicationGroupId);
     return session.withTimeout(member, read);

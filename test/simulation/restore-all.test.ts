@@ -44,6 +44,9 @@ test('a mistake in a multi-cache command prints one line and does not start anyt
       '--all --fresh': 'specify it with --region',
       '--all --test --existing': 'either --test or --existing',
       '--all --region us-west-3': 'did you mean us-west-2',
+      all: 'did you mean --all?',
+      'all --fresh': 'did you mean --all?',
+      'catalog --fresh --region eu-north-1': "'eu-north-1' is not a Region of catalog",
       'catalog cart': 'did you mean carts',
     };
     for (const [words, remedy] of Object.entries(mistakes))
