@@ -86,6 +86,9 @@ export const createDryRunOption = () => new Option('--dry-run', 'show what would
 /** For commands that prompt you to type a name before making a change. */
 export const createYesOption = () => new Option('-y, --yes', 'skip the confirmation prompt');
 
+/** For operations that never prompt, so that a script can pass `--yes` to every operation. */
+export const createIgnoredYesOption = () => createYesOption().hideHelp();
+
 export const createReasonOption = () =>
   new Option('--reason <text>', 'the reason for the change; shown in pages and reports').argParser(parseReason);
 

@@ -1,4 +1,4 @@
-import { command, createDryRunOption, createReasonOption } from '../options.ts';
+import { command, createDryRunOption, createIgnoredYesOption, createReasonOption } from '../options.ts';
 
 export const acknowledge = command('acknowledge', {
   summary: 'acknowledge the last failover and end its cooldown',
@@ -11,6 +11,7 @@ export const acknowledge = command('acknowledge', {
   .addOption(createReasonOption())
   .option('--by <name>', 'your name (default: your user name)')
   .addOption(createDryRunOption())
+  .addOption(createIgnoredYesOption())
   .action(async (name, { by, reason, ...options }) => {
     const { acknowledgePromotion } = await import('../operator/acknowledge-promotion.ts');
     const { resolveOperatorName } = await import('../operator/operator-name.ts');

@@ -1,4 +1,4 @@
-import { command, createDryRunOption } from '../options.ts';
+import { command, createDryRunOption, createIgnoredYesOption } from '../options.ts';
 
 export const backup = command('backup', {
   summary: 'take an on-demand backup of a cache',
@@ -12,6 +12,7 @@ export const backup = command('backup', {
   .option('--region <region>', 'the Region that takes the backup (default: the Region that clients use)')
   .option('--accept', 'confirm that the cache contents are correct, even though the cache is much smaller than before')
   .addOption(createDryRunOption())
+  .addOption(createIgnoredYesOption())
   .action(async (name, options) => {
     const { backUpCache } = await import('../runs/back-up-cache.ts');
     process.exitCode = await backUpCache(options, name);

@@ -1,4 +1,4 @@
-import { command, createDryRunOption, createReasonOption } from '../options.ts';
+import { command, createDryRunOption, createIgnoredYesOption, createReasonOption } from '../options.ts';
 
 export const pause = command('pause', {
   summary: 'pause automation for a datastore',
@@ -16,6 +16,7 @@ export const pause = command('pause', {
   .option('--by <name>', 'your name (default: your user name)')
   .option('--region <region>', 'pause only this Region')
   .addOption(createDryRunOption())
+  .addOption(createIgnoredYesOption())
   .action(async (name, { until, reason, by, ...options }) => {
     const { setAutomationSwitch } = await import('../operator/set-switch.ts');
     const { parseUntil } = await import('../operator/until.ts');

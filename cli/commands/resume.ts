@@ -1,4 +1,4 @@
-import { command, createDryRunOption } from '../options.ts';
+import { command, createDryRunOption, createIgnoredYesOption } from '../options.ts';
 
 export const resume = command('resume', {
   summary: 'resume automation for a datastore',
@@ -10,6 +10,7 @@ export const resume = command('resume', {
   .argument('<datastore>')
   .option('--region <region>', 'resume only this Region')
   .addOption(createDryRunOption())
+  .addOption(createIgnoredYesOption())
   .action(async (name, options) => {
     const { setAutomationSwitch } = await import('../operator/set-switch.ts');
     process.exitCode = await setAutomationSwitch(options, { name, to: undefined });

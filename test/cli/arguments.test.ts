@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { suggestCommandForSynonym, truncateEchoedArguments, withCommandFirst } from '../../cli/arguments.ts';
 import { commands } from '../../cli/program.ts';
+import { parseOnly } from './parse-only.ts';
 import { runGdf } from './run-gdf.ts';
 
 test.each([
@@ -32,3 +33,10 @@ test('an error repeats only the start of a long argument', () => {
 test('gdf --version prints the package version', async () => {
   expect(await runGdf(['--version'])).toEqual({ status: 0, out: expect.stringMatching(/^\d+\.\d+\.\d+\n$/), err: '' });
 });
+
+test.each(['acknowledge', 'pause', 'resume', 'backup'])(
+  'gdf %s accepts --yes, although it does not prompt',
+  async (name) => {
+    expect(await parseOnly(`gdf ${name} sessions --yes`)).toMatchObject({ yes: true });
+  },
+);
