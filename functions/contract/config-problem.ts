@@ -6,6 +6,8 @@ export interface ConfigProblem {
   readonly path: readonly PropertyKey[];
   readonly expected: string;
   readonly actual: string;
+  /** The last key of `path` is not a setting. */
+  readonly isUnknownKey?: true;
 }
 
 /**
@@ -60,6 +62,7 @@ const toProblems = (issue: z.core.$ZodIssue, input: unknown): readonly ConfigPro
       return issue.keys.map((key) => ({
         path: [...issue.path, key],
         expected: 'no such member (is it misspelt?)',
+        isUnknownKey: true,
         actual: formatConfigValue(getValueAtPath(input, [...issue.path, key])),
       }));
     case 'invalid_key':

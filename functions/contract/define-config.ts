@@ -13,6 +13,7 @@ import {
 import { checkRegions, type NamedDatastore } from './config-regions.ts';
 import { findCdkTokens } from './config-tokens.ts';
 import { checkServiceCount } from './ecs-services.ts';
+import { suggestSetting } from './suggest-setting.ts';
 import { checkTakeovers } from './takeover.ts';
 
 /**
@@ -39,7 +40,7 @@ export const defineConfig = (input: ConfigInput): Config => {
     tokens.length > 0
       ? tokens
       : [
-          ...(parsed.success ? [] : listSchemaProblems(parsed.error, input)),
+          ...(parsed.success ? [] : listSchemaProblems(parsed.error, input).map(withSuggestion)),
           ...findInconsistencies(input, parsed.error?.issues ?? []),
         ];
   if (parsed.success && problems.length === 0) return parsed.data;
@@ -47,6 +48,12 @@ export const defineConfig = (input: ConfigInput): Config => {
   // The stack trace begins at the caller, because the error is in the caller's file.
   Error.captureStackTrace(invalid, defineConfig);
   throw invalid;
+};
+
+const withSuggestion = (problem: ConfigProblem): ConfigProblem => {
+  const { path, isUnknownKey } = problem;
+  const setting = isUnknownKey && suggestSetting(Config, path.slice(0, -1), String(path.at(-1)));
+  return setting ? { ...problem, expected: `no such member (did you mean ${setting}?)` } : problem;
 };
 
 /** Cross-checks every part that is valid on its own, so that one invalid part does not hide problems in the others. */

@@ -294,3 +294,14 @@ test('all problems with a takeover are reported together', () => {
     expect.stringContaining('dns.takeover.endpoint'),
   ]);
 });
+
+test.each([
+  ['did you mean witness?', changed({}, { witnes: 'x' })],
+  ['did you mean lossLimit?', changed(policy({ losslimit: 1 }))],
+  ['did you mean ttl?', changed({ dns: { ...Object(sessions.dns), tttl: 5 } })],
+  ['did you mean service?', changed({ ecsServices: { 'us-west-2': [{ cluster: 'c', servce: 's' }] } })],
+  ['did you mean subnetGroup?', catalog({ restore: { 'us-west-2': { subnetgroup: 'g' } } })],
+  ['is it misspelt?', changed({ colour: 'red' })],
+])('the problem for an unknown setting asks: %s', (question, input) => {
+  expect(problemsOf(input).join()).toContain(`no such member (${question})`);
+});
