@@ -100,6 +100,7 @@ test.each([
   ['Lambda.ServiceException', ['Another error']],
   ['fence', ['failover, switchover, fence']],
   ['refuge', ['refuge']],
+  ['rejoined', ['After it is over']],
 ])('gdf explain %s prints %j', (typed, expected) => {
   expect(titles(typed)).toEqual(expected);
 });

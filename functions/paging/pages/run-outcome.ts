@@ -83,7 +83,7 @@ export const buildRunOutcomePage = (facts: OutcomePageInput): Page => {
       : { ...buildStoppedOpening(facts), ...describeStop(facts) }),
     commands: isSuperseded(state) ? [] : listAcknowledgeCommands(outcome, { otherRegions, mode: run.mode }),
     execution: run.execution.id,
-    runbookSections: listRunbookSections(outcome),
+    runbookSections: listRunbookSections(outcome, state.run),
     ...(hasEvidenceOfLoss(state) && { opensIncident: true }),
     ...(outcome.heldBy === 'ApprovalDeclined' && getDeclineOverrides(facts)),
   };
@@ -351,12 +351,16 @@ const getPageKind = ({ outcome, degraded }: Outcome, { mode }: Pick<Run, 'mode'>
 };
 
 /** The page's runbook sections: one for each reason that the run was held, or the section on what to do next. */
-const listRunbookSections = ({ outcome, degraded, objections: blockers, heldBy }: Outcome): Page['runbookSections'] => {
+const listRunbookSections = (
+  { outcome, degraded, objections: blockers, heldBy }: Outcome,
+  { mode }: Pick<Run, 'mode'>,
+): Page['runbookSections'] => {
   if (outcome === 'separated') return [rebuildSection];
   if (outcome === 'lossless' || outcome === 'lossy' || outcome === 'adopted')
     return degraded.length > 0 ? ['What is left to do', afterOutageSection] : [afterOutageSection];
   const guards = listCurrentBlockers({ heldBy, objections: blockers }).map(({ guard }) => guard);
-  const [first = outcome === 'planned' ? afterOutageSection : 'Holds', ...otherRegions] = [
+  const operationSection = mode === 'switchover' ? 'Switch over' : 'Fail over';
+  const [first = outcome === 'planned' ? operationSection : 'Holds', ...otherRegions] = [
     ...(heldBy ? [heldBy] : []),
     ...guards,
   ];

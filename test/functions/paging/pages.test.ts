@@ -550,6 +550,10 @@ test.each([
   expect(body.includes('PromotionUntried')).toBe(isAdvised);
 });
 
-test('a dry run without objections does not link to the runbook section on holds', () => {
-  expect(ended({ outcome: 'planned' }).body).toMatch(/^Runbook: docs\/runbook\.md#after-it-is-over$/m);
+test.each([
+  ['failover', 'fail-over'],
+  ['switchover', 'switch-over'],
+] as const)('the dry run of a %s without objections links only to %s', (mode, anchor) => {
+  const { body } = ended({ outcome: 'planned' }, [], { run: { ...aRun(), mode } });
+  expect(body.split('\n')).toContain(`Runbook: docs/runbook.md#${anchor}`);
 });
