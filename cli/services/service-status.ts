@@ -58,17 +58,10 @@ const formatWarning = (item: RegionalServiceState): string =>
 /** A hundred services could each have a finding for the `latest` tag. */
 const maxFindings = 5;
 
-/**
- * Lists the problems that would affect the next restart, most severe first. The row of a stuck service already shows
- * its cause.
- */
+/** Lists the problems that would affect the next restart, most severe first. */
 const formatFindingLines = (services: readonly RegionalServiceState[]): readonly Line[] => {
   const sortedFindings = services
-    .flatMap(({ region, state, findings = [] }) =>
-      findings
-        .map((item) => ({ ...item, region, blocks: isBlocking(item) }))
-        .filter(({ blocks }) => !blocks || state !== 'stuck'),
-    )
+    .flatMap(({ region, findings = [] }) => findings.map((item) => ({ ...item, region, blocks: isBlocking(item) })))
     .toSorted((a, b) => Number(b.blocks) - Number(a.blocks));
   const findingGroups = groupItems(sortedFindings, ({ reason, detail }) => `${reason}: ${detail}`);
   const hiddenCount = findingGroups.length - maxFindings;

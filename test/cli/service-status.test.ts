@@ -1,5 +1,7 @@
 import { expect, test } from '@jest/globals';
+import { formatServiceLines } from '../../cli/services/service-status.ts';
 import { buildStatusHeadline } from '../../cli/status/headline.ts';
+import { renderLine } from '../../cli/text.ts';
 import { nothingToDo } from '../../functions/paging/lead/headline.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
 import { config, east, sessions, west } from '../support/sessions.ts';
@@ -67,4 +69,10 @@ test('a service that has the current endpoint but no path prevents the all-clear
     line: 'The cache accepts writes: a test write passed. The ECS services in us-east-1 may have no network path to the cache.',
   });
   expect(headlineWith(true)).toMatchObject({ line: 'Clients can write: a test write passed.', action: nothingToDo });
+});
+
+test('the status shows the blocking findings of a stuck service, because they include the remedy', () => {
+  const findings = [{ reason: 'RestartWouldFail', detail: 'set maximumPercent to 200' }];
+  const lines = formatServiceLines([{ ...web, region: east, state: 'stuck', detail: 'no progress', findings }]);
+  expect(lines.map((line) => renderLine(line, false)).join()).toContain('set maximumPercent to 200');
 });
