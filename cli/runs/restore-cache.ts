@@ -1,5 +1,5 @@
 import { isWarning } from '../../functions/backups/checks/findings.ts';
-import { isBlockedOnlyByFindings } from '../../functions/backups/restore/follow-up-requests.ts';
+import { isBlockedOnlyByFindings, wouldDuplicateRestore } from '../../functions/backups/restore/follow-up-requests.ts';
 import {
   buildRestoreResultPage,
   dataNotVerifiedSummary,
@@ -168,6 +168,7 @@ const getSummary = ({ end }: CompletedRun): Advice | undefined => {
     activeCluster?.condition === 'refusing' && !request?.existing
       ? 'a real run would not move the clients'
       : findingsText;
+  const unblockedText = wouldDuplicateRestore(report) ? 'another restore is already running' : dryRunText;
   const notMovedText = request?.keepClients
     ? `${id} is ready, and clients were not moved`
     : `Clients were not moved: ${reason}`;
@@ -176,7 +177,7 @@ const getSummary = ({ end }: CompletedRun): Advice | undefined => {
   const summaries: Readonly<Record<RestoreReport['outcome'], Advice>> = {
     restored: `${cache} was restored in ${region}${request?.empty ? ' without data' : ''}, and its parameter points to the new cluster.${actionNote}`,
     published: `The parameter for ${cache} points to ${location}.${actionNote}`,
-    planned: `Dry run: ${blockers.length > 0 ? 'a real run would be blocked or fail' : dryRunText}. Nothing changed.`,
+    planned: `Dry run: ${blockers.length > 0 ? 'a real run would be blocked or fail' : unblockedText}. Nothing changed.`,
     passed: passedWithoutVerifyingData(report) ? dataNotVerifiedSummary : `The restore test passed.${actionNote}`,
     held: blockers.length > 0 ? 'The run stopped without making changes.' : withFullStop(notMovedText),
     yielded: withFullStop(`The test ended early: ${reason}`),

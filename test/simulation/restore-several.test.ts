@@ -205,3 +205,13 @@ test('gdf report does not claim that an unreachable Region has no runs', () =>
     await loseHome(stage);
     expect(await gdf('gdf report catalog')).toMatchObject(saying(2, /could not read the journal in us-east-1/));
   }));
+
+test('a dry run during a restore says to wait, and does not report that nothing was found', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    await gdf('gdf restore legacy', afterNextStart(stage));
+    const { result } = await gdf('gdf restore legacy --dry-run');
+    expect(result).toMatch(/Wait for the running restore.*Dry run: another restore is already running/s);
+    expect(result).not.toContain('found no problems');
+  }));

@@ -62,7 +62,11 @@ export const isAwaitingRequestedCutover = ({ outcome, obstacles, asked, isDown }
   outcome === 'held' && obstacles.length === 0 && asked?.keepClients === true && !isDown;
 
 /** Whether a dry run shows a restore that would only duplicate a running restore of the same cluster. */
-export const wouldDuplicateRestore = ({ outcome, isBesideRun, asked }: RestoreResult): boolean =>
+export const wouldDuplicateRestore = ({
+  outcome,
+  isBesideRun,
+  asked,
+}: Pick<RestoreResult, 'outcome' | 'isBesideRun' | 'asked'>): boolean =>
   outcome === 'planned' && isBesideRun === true && !asked?.existing;
 
 /** Lists the suggested commands that are not `restore` runs. */

@@ -322,6 +322,7 @@ const listFacts = (result: RestoreResult, leadingFacts: readonly Advice[] = []):
   const hasNoProblems =
     outcome === 'planned' &&
     obstacles.length === 0 &&
+    !wouldDuplicateRestore(result) &&
     !result.findings?.some(isWarning) &&
     !asked?.existing &&
     result.inUse?.condition !== 'refusing';
