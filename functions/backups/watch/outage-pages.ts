@@ -87,6 +87,9 @@ const describeSurvivingShards = (availability: CacheAvailability): readonly stri
 export const getCacheOutageStep = (outageState: ObservedCacheOutage): CacheStep => {
   const { cache, inUse, availability, run, unused, isTargetUnreachable, blockers = [] } = outageState;
   const restoreTarget = getRestoreTarget(outageState).region;
+  const { backup, localRegion } = outageState;
+  // A Region reads only its own backups.
+  const hasNoBackup = restoreTarget === localRegion && backup?.outcome === 'answered' && !backup.value;
   return getNextCacheStep({
     condition: getClusterCondition(availability),
     isRestoring: run !== undefined,
@@ -101,7 +104,7 @@ export const getCacheOutageStep = (outageState: ObservedCacheOutage): CacheStep 
       : {
           status: unused?.status,
           isConfigured: cache.restore[restoreTarget] !== undefined,
-          hasRestoreBlockers: blockers.length > 0,
+          hasRestoreBlockers: hasNoBackup || blockers.length > 0,
         },
   });
 };

@@ -192,9 +192,9 @@ const portsIn = (stage: Stage, localRegion: string): WatchPorts => {
   };
   const page = async (sent: ComposedPage) => void stage.pages.push(composePage(sent, stage.config));
   const ports = {
-    // S3 responds in time with an empty list of backups.
+    // A page finds that there is no backup, or else cannot read the backups.
     clock: { now: () => stage.now, sleep: () => new Promise(() => {}) },
-    objects: { list: async () => [] },
+    objects: { list: async () => (stage.world.lacks === 'a backup' ? [] : timeOut()) },
     log: { info: () => {}, warn: () => {} },
     secrets: { credentials: async () => undefined },
     pager: { page, resolve: page },
@@ -312,6 +312,7 @@ const readPageInputs = async (
     ...(await readRunningOrStoppedRestore(ports.restores, { name, regions })),
     used: inUse.region === localRegion ? read(inUse).view : undefined,
     unused: valueOrUndefined(view),
+    backup: answered(world.lacks === 'a backup' ? undefined : manifest),
     countedCluster: await countKeys(ports, subject, restoreTarget),
     isTargetUnreachable: view.outcome === 'dark',
     blockers:

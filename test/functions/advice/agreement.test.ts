@@ -109,9 +109,8 @@ describe('a cache under backups', () => {
       const { step, move } = recommendCacheAction(during.reading, '');
       for (const { page, seen } of alarms) {
         expect(buildCacheDownPage(seen).action).toEqual(page.action);
-        // gdf lists the backups and reads the last check in each Region. A page has only the local check.
-        const isHidden =
-          world.lacks === 'a backup' || (world.lacks === 'a subnet' && seen.restoreTarget?.region !== page.region);
+        // gdf lists the backups and reads the last check in each Region. A page reads only its own Region.
+        const isHidden = world.lacks !== 'nothing' && seen.restoreTarget?.region !== page.region;
         expect(step).toBe(
           getCacheOutageStep(seen) === 'Restore' && isHidden ? 'CorrectFindings' : getCacheOutageStep(seen),
         );

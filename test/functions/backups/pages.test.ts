@@ -118,6 +118,14 @@ test.each<[string, Page, cache?: typeof catalog]>([
     'ALARM|||^(?!.*the cache in us-east-1 (still )?.*respond)',
     buildCacheDownPage({ ...dead, unused: { status: 'available' }, countedCluster: { ...counted(home, 9), ...spare } }),
   ],
+  [
+    'ALARM||fix the problems that block a restore in us-west-2|no good backup in us-west-2',
+    buildCacheDownPage({ ...seen, backup: answered(undefined) }),
+  ],
+  [
+    'ALARM||soon, restore the cache in us-west-2|no good backup in us-east-1',
+    buildCacheDownPage({ ...seen, localRegion: home, backup: answered(undefined) }),
+  ],
   ['ALARM|||^(?!.*us-west-2)', buildCacheDownPage({ ...dead, hasFreeIdInOtherRegion: false })],
   [
     'ALARM||or delete catalog-use1-b|--cluster-id catalog-use1-b.*--region us-west-2.*--replication-group-id catalog-use1-b',
