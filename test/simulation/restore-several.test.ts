@@ -215,3 +215,18 @@ test('a dry run during a restore says to wait, and does not report that nothing 
     expect(result).toMatch(/Wait for the running restore.*Dry run: another restore is already running/s);
     expect(result).not.toContain('found no problems');
   }));
+
+test('if a restored cluster fails at once, its outage does not get the start time of the previous one', () =>
+  told('cache', async (stage, gdf) => {
+    await gdf('gdf backup catalog');
+    await stage.advance(5 * minuteMs);
+    await loseHome(stage);
+    await stage.advance(3 * minuteMs);
+    await gdf('gdf restore catalog');
+    const failedAt = stage.now();
+    stage.caches.kill(away);
+    await stage.advance(6 * minuteMs);
+    const { outage } = stage.see.incident(away);
+    expect(Date.parse(String(outage?.since))).toBeGreaterThanOrEqual(failedAt);
+    expect(outage?.incidents).toEqual(['ALARM']);
+  }));

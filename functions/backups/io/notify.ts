@@ -79,6 +79,7 @@ export const pageAvailability = async (
     published,
     availability,
     ...runs,
+    movedAt,
     startedAt,
     now: now.getTime(),
   });

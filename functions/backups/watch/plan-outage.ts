@@ -18,6 +18,8 @@ interface OutageCheck {
   readonly availability: CacheAvailability;
   /** A stopped restore, if no other restore is running. */
   readonly stopped?: RestoreExecution | undefined;
+  /** When clients were moved to the cluster that was checked. */
+  readonly movedAt?: string | undefined;
   /** When the pass began to read. Reading takes many seconds while a Region is not responding. */
   readonly startedAt?: number;
   readonly now: number;
@@ -32,7 +34,7 @@ export interface OutagePlan {
 /** Plans a page every hour while clients cannot write, and one page when they can write again. */
 export const planOutage = (
   from: Outage | undefined,
-  { localRegion, published, availability, stopped, now, startedAt = now }: OutageCheck,
+  { localRegion, published, availability, stopped, movedAt, now, startedAt = now }: OutageCheck,
 ): OutagePlan => {
   const { state, isAuthRejected, isRegionUnresponsive } = availability;
   // A cluster that rejects the orchestrator's credentials is responding again. Leaving the outage open would hide the
@@ -43,7 +45,7 @@ export const planOutage = (
   if (!isAvailable && !isDown) return { to: from };
   // A restore ended the outage during this pass, so the pass checked the cluster that clients have left.
   if (isDown && from?.servedSince && getTimestampAgeMs(from.servedSince, now) < now - startedAt) return { to: from };
-  const to = trackOutage(isAvailable ? from : withoutCutoverMarker(from, now), {
+  const to = trackOutage(isAvailable ? from : resetAfterCutover(from, { movedAt, now }), {
     isAvailable,
     since: now,
     now,
@@ -63,13 +65,21 @@ export const mayHaveBeenPaged = (outage: Outage, now: number): boolean =>
   listPagesSinceEnd(outage).length === 0;
 
 /**
- * A record that only marks a cutover is not an outage. A failure soon after it is therefore not a recurrence, and gets
- * its own start time.
+ * A failure soon after a cutover affects a different cluster. It is therefore not a recurrence, and gets its own start
+ * time.
  */
-const withoutCutoverMarker = (outage: Outage | undefined, now: number): Outage | undefined =>
-  outage?.told[0]?.topic === 'follows' && outage.told.length === 1
-    ? { since: new Date(now).toISOString(), told: [], revision: outage.revision }
+const resetAfterCutover = (
+  outage: Outage | undefined,
+  { movedAt = '', now }: Pick<OutageCheck, 'movedAt' | 'now'>,
+): Outage | undefined => {
+  if (!outage) return undefined;
+  const { since, servedSince, told: pagesSent, incidents, revision } = outage;
+  const isCutoverMarker = pagesSent[0]?.topic === 'follows' && pagesSent.length === 1;
+  const wasEndedByCutover = servedSince !== undefined && wasEndPaged(outage) && movedAt > since;
+  return isCutoverMarker || wasEndedByCutover
+    ? { since: new Date(now).toISOString(), told: [], ...(incidents && { incidents }), revision }
     : outage;
+};
 
 /** gdf does not send a test write, so it needs the error code from the journal. */
 const withCause = (

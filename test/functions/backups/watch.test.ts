@@ -231,6 +231,17 @@ test.each([
   expect(paged.join('').trimEnd()).toBe(pages);
 });
 
+test.each([
+  ['a restore is a new outage', 2, 0],
+  ['a recovery of the same cluster is a recurrence', 60, 20],
+])('a failure shortly after %s', (_, movedMinutesAgo, beganMinutesAgo) => {
+  const told = [{ topic: 'over', at: ago(minuteMs) }];
+  const ended = { since: ago(20 * minuteMs), servedSince: ago(minuteMs), told, incidents: [], revision: 3 };
+  const check = { localRegion: away, published: away, availability: { ...served, ...checks.x }, now: now.getTime() };
+  const { to } = planOutage(ended, { ...check, movedAt: ago(movedMinutesAgo * minuteMs) });
+  expect(to).toMatchObject({ since: ago(beganMinutesAgo * minuteMs), downSince: ago(0) });
+});
+
 test('an outage shortly after a cutover has its own start time', () => {
   const move = {
     since: ago(minuteMs),
