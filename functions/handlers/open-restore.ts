@@ -9,6 +9,7 @@ import { restores } from '../aws/restores.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import { getBackedUpCache } from '../backups/catalog.ts';
+import { listStalePasswordNotes } from '../backups/checks/findings.ts';
 import { getRecoveryRegion } from '../backups/checks/recovery-region.ts';
 import { withFindings } from '../backups/io/dry-run.ts';
 import type { RestorePorts } from '../backups/io/observe-restore.ts';
@@ -60,6 +61,7 @@ export const openRestore =
     const warmUp = request.existing || request.test ? undefined : cache.restore[region]?.warmUp;
     const { restoredAs, requiresRestoreTest } = getKindTraits(cache);
     const kind = (!facts.test && facts.cluster?.kind) || restoredAs;
+    const next = blockers.length > 0 || request.dryRun ? 'close' : request.existing ? 'publish' : 'create';
     const restore: StartedRestore = {
       ...facts.request,
       region,
@@ -67,10 +69,14 @@ export const openRestore =
       openedAt: facts.now.toISOString(),
       replicationGroupId,
       ...(kind && { kind }),
-      next: blockers.length > 0 || request.dryRun ? 'close' : request.existing ? 'publish' : 'create',
+      next,
       obstacles: [...blockers],
       ...plan,
-      notes: [...notes, ...(requiresRestoreTest && request.test && backup ? [describeExport(backup.manifest)] : [])],
+      notes: [
+        ...(next === 'create' && !request.test ? listStalePasswordNotes(observation.lastFindings, region) : []),
+        ...notes,
+        ...(requiresRestoreTest && request.test && backup ? [describeExport(backup.manifest)] : []),
+      ],
       ...(facts.run && { isBesideRun: true }),
       ...(clients?.isAlone && { isAlone: true }),
       ...(tests?.passed && { lastPass: tests.passed }),

@@ -3,6 +3,8 @@ import type { Entry } from '../../sandbox/history.ts';
 import { minute, untilPaged } from '../scenarios/moves.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
 import { play } from './run.ts';
+import { loseHome } from './several-caches.ts';
+import { home, told } from './with-gdf.ts';
 
 /**
  * Returns the history from two minutes after a five-minute boundary, by which time every periodic check has read the
@@ -51,3 +53,13 @@ test('a password that the caches refuse fails the next check, and operators are 
   });
   expect(Number(entries.find(isFailedCheck)?.at) - Number(entries[0]?.at)).toBeLessThan(11_000);
 });
+
+test('the result of a restore warns if the secret in its Region has missed a rotation', () =>
+  told('cache', async (stage, gdf) => {
+    await gdf('gdf backup catalog');
+    stage.caches.rotate('the-password-after-the-rotation');
+    stage.people.putSecret(home, JSON.stringify({ password: stage.caches.password }));
+    await stage.advance(15 * minute);
+    await loseHome(stage);
+    expect((await gdf('gdf restore catalog')).result).toMatch(/WRONGPASS.*was restored in us-west-2/s);
+  }));

@@ -129,6 +129,16 @@ export const getPreviousPasswordFindings = (previousFindings: readonly RestoreFi
       todo: `If you have not already done so: ${remedy}`,
     }));
 
+/** A real run does not test the password, and its test write succeeds with the password that it has just set. */
+export const listStalePasswordNotes = (
+  previousFindings: readonly RestoreFinding[],
+  region: string,
+): readonly string[] =>
+  getPreviousPasswordFindings(previousFindings).map(
+    () =>
+      `At the last check, the old cluster rejected the password in the secret in ${region} (WRONGPASS). The restore uses that secret, so check that your applications can authenticate.`,
+  );
+
 export const getPasswordFindings = (
   passwordFindings: readonly Finding[],
   previousFindings: readonly RestoreFinding[],

@@ -9,7 +9,7 @@ import type { Execution } from '../../contract/execution.ts';
 import { getClusterKind } from '../../contract/kinds.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { RestoreRequest } from '../../contract/restore.ts';
-import type { LastTests, RestoreCheck } from '../../contract/restore-checks.ts';
+import type { LastTests, RestoreCheck, RestoreFinding } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { hasStaleDnsClients } from '../../publication/dns-advice.ts';
 import { attempt, attemptOrUnknown, valueOrUndefined } from '../../shared/call-result.ts';
@@ -59,6 +59,7 @@ export interface RestoreObservation {
   /** Undefined for a datastore's backup copy. */
   readonly clients: ClientStatus | undefined;
   readonly tests: LastTests | undefined;
+  readonly lastFindings: readonly RestoreFinding[];
   /** The time of the first failed health check, if the cache is down and this Region has recorded it. */
   readonly downSince: string | undefined;
 }
@@ -149,6 +150,7 @@ export const observeRestore = async (
     facts,
     clients,
     tests,
+    lastFindings: check?.findings ?? [],
     downSince: servingRegion ? undefined : incident?.outage?.downSince,
   };
 };
