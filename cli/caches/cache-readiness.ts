@@ -316,6 +316,10 @@ export const summariseCacheReadiness = (results: readonly CacheReadiness[]): rea
   return results.length > 0 ? [{ state: 'ready', text: 'Ready for a restore.' }] : [];
 };
 
+/** Whether a Region that is not ready needs only a backup. A restore without data may still work there. Pure. */
+export const lacksOnlyBackup = ({ failure, findings }: CacheReadiness): boolean =>
+  !failure && findings.every(({ reason, isBlocking }) => !isBlocking || reason === 'NoBackup');
+
 /** Builds the row that shows whether a Region is ready for a restore. Pure. */
 export const buildCacheReadinessRow = (
   session: Pick<Session, 'config' | 'flags' | 'awsFlags'>,
@@ -324,7 +328,8 @@ export const buildCacheReadinessRow = (
   const { datastore, region, checkedAt, findings, failure, dataFrom, lastPass, isInUse, isReady } = readiness;
   const formatAge = (instant: string): string => formatDuration(now.getTime() - Date.parse(instant));
   const readyText = isInUse ? 'clients use this Region' : 'no blockers for a restore';
-  const verdict = isReady ? readyText : 'a restore would not work';
+  const blockedText = lacksOnlyBackup(readiness) ? 'there is no good backup to restore' : 'a restore would not work';
+  const verdict = isReady ? readyText : blockedText;
   const uncheckedResult = isReady ? 'MeasureBackups has not run a check yet' : verdict;
   const heading = checkedAt ? `${verdict} (last full check ${formatAge(checkedAt)} ago)` : uncheckedResult;
   return {

@@ -37,7 +37,7 @@ import {
   getDefaultRestoreTarget,
   listObservedClusters,
 } from './cache-clusters.ts';
-import { evaluateCacheReadiness } from './cache-readiness.ts';
+import { evaluateCacheReadiness, lacksOnlyBackup } from './cache-readiness.ts';
 import {
   type CacheRegion,
   type CacheState,
@@ -57,7 +57,6 @@ export const recommendCacheAction = (cacheState: CacheState, flags: string): Rec
   const phrases = {
     command: formatCommand,
     unread: readFailureMessage,
-    blockedMessage: `A restore would not work. For details: ${formatCommand('ready')}`,
   };
   const inUse = evaluateActiveCluster(cacheState);
   if (inUse && findCacheOutage(cacheState)) return recommendForOutage({ ...cacheState, inUse }, phrases);
@@ -88,7 +87,6 @@ interface Recommendation {
 interface Phrases {
   readonly command: (verb: string) => string;
   readonly unread: string;
-  readonly blockedMessage: string;
 }
 
 type OutageState = CacheState & { readonly inUse: ClusterInUse };
@@ -205,7 +203,7 @@ const describeRestoreTarget = ({ cluster, published, backup, notes }: CacheRegio
 
 const recommendWithoutOutage = (
   cacheState: CacheState,
-  { command: formatCommand, unread: readFailureMessage, blockedMessage }: Phrases,
+  { command: formatCommand, unread: readFailureMessage }: Phrases,
 ): string | undefined => {
   const { regions, now } = cacheState;
   const loss = findOpenKeyLoss(cacheState);
@@ -230,7 +228,13 @@ const recommendWithoutOutage = (
   const spare = readiness.find(({ findings }) => findings.some(({ subject }) => subject === 'cluster'));
   if (spare)
     return `${spare.region} has a cluster that the parameter does not point to. That cluster blocks a restore in the Region. For next steps: ${formatCommand('ready')}`;
-  if (readiness.some(({ isReady }) => !isReady)) return blockedMessage;
+  const unready = readiness.filter(({ isReady }) => !isReady);
+  if (unready.length > 0) {
+    const problem = unready.every(lacksOnlyBackup)
+      ? `There is no good backup in ${unready.map(({ region }) => region).join(' or ')}`
+      : 'A restore would not work';
+    return `${problem}. For details: ${formatCommand('ready')}`;
+  }
   const findings = readiness.flatMap((item) => item.findings);
   const openFinding = findings.find(({ pagedAt, reason }) => pagedAt || reason === 'backup-age');
   if (openFinding) return `${openFinding.reason} is unresolved. For next steps: ${formatCommand('ready')}`;

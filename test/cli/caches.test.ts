@@ -86,7 +86,7 @@ const textOf = (lines: readonly Line[]): string => lines.map((line) => renderLin
 test.each([
   [/us-east-1 is in use.*Nothing to do.*3 hours old +passed 3 days ago, in 12 min/s, true, reading()],
   [/restore catalog --sandbox --test.*never/s, true, reading(notes({ tests: {} }))],
-  [/would not work.*none/s, true, reading({ backup: answered(undefined) })],
+  [/no good backup.*none/s, true, reading({ backup: answered(undefined) })],
   [/not read/, true, reading({ backup: denied })],
   [
     /cannot write: writes to us-east-1 have been failing since 2026-12-22 02:00:00 UTC.*restore the cache/s,

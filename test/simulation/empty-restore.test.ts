@@ -55,6 +55,7 @@ test('until the empty cache has a backup, a restore starts empty again', () =>
     stage.faults.add({ service: 'elasticache', region: home, operation: 'CreateSnapshot' }, { kind: '500-before' });
     expect(await gdf(empty)).toMatchObject({ status: 0 });
     await stage.advance(5 * minuteMs);
+    expect(await gdf('gdf ready catalog')).toMatchObject(saying(1, /us-west-2: there is no good backup to restore/));
     stage.network.blackout(home);
     await stage.advance(3 * minuteMs);
     const again = /Clients were moved to an empty cache on.*restored in us-west-2 without data/s;
