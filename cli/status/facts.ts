@@ -50,6 +50,7 @@ export const collectStatusFacts = (status: Status): Facts => {
     separated: currentPrimary?.separated ? currentPrimary.primaryRegion : undefined,
     successor:
       findUnreadableSuccessor(regions)?.epoch.region ?? (isContested ? currentPrimary?.primaryRegion : undefined),
+    isSuccessorConfirmed: isContested && isTakeoverConfirmed(regions, primaries),
     isContested,
     unpublished: isReplaced && !isAheadOfApi && primary !== currentPrimary?.primaryRegion ? primary : undefined,
     regionsAwaitingApproval: filterRegions(
@@ -64,6 +65,22 @@ export const collectStatusFacts = (status: Status): Facts => {
     unreadable: listUnreadableSources(status),
     stopped: undefined,
   };
+};
+
+/**
+ * A replaced primary still publishes itself, under an older epoch. A primary that publishes another Region may have
+ * been promoted manually since then.
+ */
+const isTakeoverConfirmed = (regions: readonly RegionStatus[], primaries: readonly Region[]): boolean => {
+  const selfPublished = filterRegions(
+    regions,
+    ({ region, published }) => valueOrUndefined(published)?.primaryRegion === region,
+  );
+  return (
+    !findUnreadableSuccessor(regions) &&
+    primaries.some((region) => region === getHighestPublished(regions)?.primaryRegion) &&
+    primaries.every((region) => selfPublished.includes(region))
+  );
 };
 
 const filterRegions = (regions: readonly RegionStatus[], predicate: (regionState: RegionStatus) => unknown): Region[] =>

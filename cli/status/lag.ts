@@ -33,7 +33,8 @@ export const isLagCurrent = ({ probe }: RegionStatus, { availability, datastore,
 export const formatReplicationLag = (regionState: RegionStatus, context: Context): string => {
   const check = valueOrUndefined(regionState.probe);
   if (regionState.probe.outcome !== 'answered') return 'not read';
-  if (!check || getLastProgressTime(check) === 0) return 'not measured yet';
+  // A check from before the Region became a secondary saw its own writes, not replicated data.
+  if (!check || check.role === 'PRIMARY' || getLastProgressTime(check) === 0) return 'not measured yet';
   if (!isLagCurrent(regionState, context))
     return `data last seen ${formatDuration(context.readAt - getLastProgressTime(check))} ago`;
   const seconds = valueOrUndefined(regionState.lag);

@@ -36,6 +36,8 @@ export interface Facts {
   readonly detachingRegion: Region | undefined;
   /** The Region that has replaced, or may have replaced, the published primary. */
   readonly successor: Region | undefined;
+  /** The observer has read both Regions, and their roles and parameters prove that `successor` has taken over. */
+  readonly isSuccessorConfirmed?: boolean;
   /** The Regions report different primaries. */
   readonly isContested: boolean;
   /** The primary Region, if it is responding but the parameters still point to a secondary's endpoint. */

@@ -103,9 +103,9 @@ const adviseWhenSeparated = ({ separated: region, availability }: Facts): Step |
 };
 
 /** Stopping writes that will be discarded is more urgent than any problem that can be fixed later. */
-const adviseOnWriteLoss = ({ problem, successor }: Facts): Step | undefined => {
+const adviseOnWriteLoss = ({ problem, successor, isSuccessorConfirmed: isConfirmed }: Facts): Step | undefined => {
   if (problem && getProblemDefinition(problem).dataLossFollowUp) return { code: 'Correct', ...problem };
-  return successor === undefined ? undefined : { code: 'KeepWritersAway', region: successor };
+  return successor === undefined ? undefined : { code: 'KeepWritersAway', region: successor, isConfirmed };
 };
 
 const adviseOnUnpublishedPrimary = (facts: Facts): Step | undefined =>

@@ -45,7 +45,10 @@ const stepTexts: { readonly [Code in ActionableStepCode]: (step: Step<Code>) => 
   CallSupport: (step) => `Contact AWS Support: ${describePendingPromotion(step)}.`,
 
   Rebuild: ({ region }) => `Stop all writes to the old primary. Then rebuild the Global Datastore from ${region}.`,
-  KeepWritersAway: ({ region }) => `If ${region} has taken over, stop all writes to the other Regions.`,
+  KeepWritersAway: ({ region, isConfirmed }) =>
+    isConfirmed
+      ? `${region} has taken over. Stop all writes to the other Regions.`
+      : `If ${region} has taken over, stop all writes to the other Regions.`,
   FindPrimary: () => 'First find out which Region is the primary. Another Region may be accepting writes.',
   Publish: ({ region }) => `If this persists for two minutes, point clients to ${region}, which is the primary.`,
   PointClients: ({ misdirectedRegions }) =>

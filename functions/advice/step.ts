@@ -25,7 +25,7 @@ export interface StepArguments {
   CallSupport: WithRegion & { readonly calledAt: number };
 
   Rebuild: WithRegion;
-  KeepWritersAway: WithRegion;
+  KeepWritersAway: WithRegion & { readonly isConfirmed?: boolean | undefined };
   FindPrimary: object;
   Publish: WithRegion;
   PointClients: { readonly misdirectedRegions: readonly Region[] };

@@ -145,6 +145,20 @@ test('right after a switchover, gdf status treats an outdated view as lag, not a
   expect(shown({ regions })).toMatch(/Nothing to do.\n.*us-east-1 does not report the switchover yet/);
 });
 
+test('with two primaries, gdf status states a takeover as a fact only if the parameters prove it', () => {
+  const promoted = { ...reportOf(west), group: alsoPrimary };
+  expect(shown({ regions: [reportOf(east), promoted] })).toContain('If us-east-1 has taken over');
+  expect(shown({ regions: [reportOf(east), { ...promoted, published: answered(recordOf(west)) }] })).toContain(
+    'us-west-2 has taken over. Stop all writes',
+  );
+});
+
+test('gdf status does not derive a lag from a check that a Region ran as the primary', () => {
+  expect(shown({ regions: [reportOf(west, { role: 'PRIMARY', lookedAt: now - 600_000 })] })).toMatch(
+    /SECONDARY +not measured yet/,
+  );
+});
+
 test('gdf status only shows a lag while data is arriving', () => {
   const lagging = (probe: Partial<ProbeMemory>) => [{ ...reportOf(west, probe), lag: answered(3) }];
   expect(shown({ regions: lagging({}) })).toMatch(/SECONDARY +3 s/);

@@ -11,7 +11,7 @@ import { buildFactsFromAvailability } from '../../../functions/advice/facts-from
 import { buildFactsFromEvidence } from '../../../functions/advice/facts-from-evidence.ts';
 import { getFailoverTarget, getNextStep } from '../../../functions/advice/next-step.ts';
 import type { StepCode } from '../../../functions/advice/step.ts';
-import { describeStepIfAny } from '../../../functions/advice/step-text.ts';
+import { describeStep, describeStepIfAny } from '../../../functions/advice/step-text.ts';
 import { decide } from '../../../functions/decision/decide.ts';
 import { buildRunOutcome } from '../../../functions/failover/outcome.ts';
 import { assessObservation } from '../../../functions/health/assess-observation.ts';
@@ -256,4 +256,11 @@ test.each([
   const published = new Map([[west, answered(recordOf(west, 2))]]);
   const observation = primaryLost({ groups: new Map<string, CallResult<GroupView>>([...groups, ...dark]), published });
   expect(getExtraObservations(observation, assessObservation(observation, undefined)).unpublished).toBe(unpublished);
+});
+
+test.each([
+  [true, /^us-west-2 has taken over/],
+  [false, /^If us-west-2 has taken over/],
+])('a takeover is stated as a fact only if it is confirmed: %s', (isConfirmed, text) => {
+  expect(printed(describeStep({ code: 'KeepWritersAway', region: west, isConfirmed }))).toMatch(text);
 });
