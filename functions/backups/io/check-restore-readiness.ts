@@ -87,7 +87,7 @@ export const checkRestoreReadiness = async (
   ]);
   const [previous, now, hash] = [valueOrUndefined(readResult), ports.clock.now(), hashRestoreSettings(cache, region)];
   const previousFindings = previous?.findings ?? [];
-  const hourlyFindings = previousFindings.filter(({ subject: cacheEntry }) => !everyPassSubjects.includes(cacheEntry));
+  const hourlyFindings = previousFindings.filter(({ subject }) => !everyPassSubjects.includes(subject));
   const isCheckRecent = previous?.settings === hash && now.getTime() - Date.parse(previous.checkedAt) < checkIntervalMs;
   const reusableCheck = !isOnDemand && isCheckRecent && !hourlyFindings.some(isBlocking) ? previous : undefined;
   const parameter = valueOrUndefined(published);
@@ -147,15 +147,15 @@ const runHourlyCheck = async (
   const restore = cache.restore[region];
   if (!restore) return { ageHours: undefined, findings: [] };
   const seenAt = ports.clock.now().toISOString();
-  const [currentFindings, readResult] = await Promise.all([
+  const [backups, cluster] = await Promise.all([
     readBackups(ports, settings, name),
     inUse && readCurrentCluster(ports, inUse),
   ]);
-  const manifest = findLatestGoodBackup(markAbandonedClusterBackups(currentFindings, parameter))?.manifest;
+  const manifest = findLatestGoodBackup(markAbandonedClusterBackups(backups, parameter))?.manifest;
   const ageHours = manifest ? (ports.clock.now().getTime() - Date.parse(manifest.dataFrom)) / hourMs : noBackupHours;
   const value = { name: metrics.backupAge, value: ageHours, highResolution: false };
   ports.meter.record([value], { [metrics.dimension]: name });
-  const runningEngine = readResult && getLastKnownState(readResult, { check: previous, backups: currentFindings }).runs;
+  const runningEngine = cluster && getLastKnownState(cluster, { check: previous, backups }).runs;
   const restoreContext = {
     name,
     region,
@@ -168,7 +168,7 @@ const runHourlyCheck = async (
   const blockers = await findRestoreBlockers(ports, restoreContext);
   return {
     ageHours,
-    present: readResult?.runs && { ...readResult, seenAt },
+    present: cluster?.runs && { ...cluster, seenAt },
     findings: [...(manifest ? [] : [buildNoBackupFinding(settings.config, { name, region })]), ...blockers],
   };
 };
@@ -213,7 +213,7 @@ const checkRecoveryRegion = async (
 interface CheckUpdate {
   readonly previous: RestoreCheck | undefined;
   readonly current: RestoreCheck;
-  /** The findings in `after` that may be paged. */
+  /** The findings in `current` that may be paged. */
   readonly due: readonly RestoreFinding[];
 }
 
@@ -226,7 +226,7 @@ const pageFindings = (
   const now = ports.clock.now();
   const currentFindings = groupPersistentFindings(due, now);
   const previousFindings = previous?.findings ?? [];
-  let reusableCheck = JSON.stringify(previous);
+  let storedJson = JSON.stringify(previous);
   return notifyProblems(ports, {
     problems: currentFindings,
     activeAlerts: toActiveAlerts(previousFindings, {
@@ -234,13 +234,12 @@ const pageFindings = (
       lastPassAt: new Date(now.getTime() - passIntervalMs).toISOString(),
     }),
     saveAlerts: async (alerts) => {
-      const runHourlyCheck = {
+      const check = {
         ...current,
         findings: withPageTimes(current.findings, { previous: previousFindings, activeAlerts: alerts, now }),
       };
-      if (JSON.stringify(runHourlyCheck) !== reusableCheck)
-        await saveLastCheck(ports.journal, context.datastore, runHourlyCheck);
-      reusableCheck = JSON.stringify(runHourlyCheck);
+      if (JSON.stringify(check) !== storedJson) await saveLastCheck(ports.journal, context.datastore, check);
+      storedJson = JSON.stringify(check);
     },
     buildPage: (problem) => buildFindingsPage(context, problem),
     buildResolutionPage: (reasons, remaining) => buildFindingsResolvedPage(context, reasons, remaining),
