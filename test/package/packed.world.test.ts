@@ -17,10 +17,10 @@ import { freePort } from '../../sandbox/world/datastores.ts';
 import { parseOnly } from '../cli/parse-only.ts';
 import { linksOf, pageOf } from '../docs/markdown.ts';
 import { eventually } from '../support/eventually.ts';
-import { checkCode, code, commands, restorePath, url } from './readme-path.ts';
+import { checkCode, code, commands, lostRegionPath, restorePath, url } from './readme-path.ts';
 import { app, install, removeApp, run, start, write } from './user-app.ts';
 
-// The numbered tests follow the README with its own commands, and each builds on the previous one. The other tests are
+// The numbered tests follow the manual with its own commands, and each builds on the previous one. The other tests are
 // placed where that sequence has to wait.
 
 beforeAll(() => install((tarball) => commands.install.replace('<git URL or tarball>', tarball)));
@@ -69,7 +69,10 @@ test('1. the example is a valid configuration', async () => {
 });
 
 test('1. gdf init writes a configuration from the account', async () => {
-  expect(await run(commands.init, inAccount)).toContain('Wrote failover.config.ts with sessions.');
+  const { out } = await start(commands.init, inAccount).ended;
+  expect(out).toContain('Wrote failover.config.ts with sessions, catalog.');
+  // The following tests need only the datastore.
+  await run(`rm failover.config.ts && ${gdf} init`, inAccount);
 });
 
 test('the report of a sandbox run is marked as such, however gdf was pointed to the sandbox', async () => {
@@ -329,10 +332,23 @@ test('4. the Region recovers, and gdf accepts the failback command', async () =>
 });
 
 /** The restore itself takes minutes, so the drills cover it. */
-test("in the README's restore walkthrough, the example application writes to the example cache", async () => {
+test('in the restore rehearsal, the example application writes to the example cache', async () => {
   await sandbox.stop();
   await run(restorePath.example);
   write('failover.config.ts', read('failover.config.ts').replace("dns: 'none',", `$& ${restorePath.services}`));
-  const { out } = await start(restorePath.up, onPort).prints('the counter is');
+  sandbox = start(restorePath.up, onPort);
+  const { out } = await sandbox.prints('the counter is');
   expect(out).toMatch(/^us-east-1 task 1 \| writes, and the counter is 1$/m);
+});
+
+test("in the README's walkthrough, the example application writes to all three caches, but only in their Region", async () => {
+  await sandbox.stop();
+  await run(lostRegionPath.example);
+  expect(await run(commands.validate)).not.toContain('Warning');
+  sandbox = start(lostRegionPath.up, onPort);
+  for (const name of ['sessions', 'catalog', 'carts']) {
+    await sandbox.prints(`us-east-1 task 1 | ${name}: writes`);
+    await sandbox.prints(`us-west-2 task 1 | ${name}: cannot write`);
+  }
+  expect((await sandbox.prints('Ctrl-C')).out).toContain('an ECS service that uses sessions, catalog, carts');
 });

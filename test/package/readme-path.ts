@@ -9,13 +9,20 @@ const commandsUnder = (file: string, heading: string): readonly string[] =>
   [...section(file, heading).matchAll(/^ {4}(.+?)(?: +#.*)?$/gm)].map(([, line = '']) => line);
 
 const [install = ''] = commandsUnder('README.md', 'Install');
-const [init = '', example = '', validate = '', ...rehearsal] = commandsUnder('README.md', 'Rehearse a failover');
-const [up = '', proxy = '', haproxy = '', _application, blackout = '', approve = '', status = '', ...rest] = rehearsal;
-const [explain = '', heal = '', failBack = ''] = rest;
+const lostRegion = commandsUnder('README.md', 'Rehearse a lost Region');
+const inReadme = (text: string): string => lostRegion.find((line) => line.includes(text)) ?? '';
+const [init, validate, status, explain] = [
+  inReadme('init'),
+  inReadme('validate'),
+  inReadme('status'),
+  inReadme('explain'),
+];
+const [example = '', up = '', proxy = '', ...rest] = commandsUnder('docs/rehearse.md', 'A failover through the proxy');
+const [haproxy = '', _application, blackout = '', approve = '', heal = '', failBack = ''] = rest;
 const [bootstrap = '', _diff, deploy = ''] = commandsUnder('docs/deploy.md', 'Deploy the stacks');
 const [initTrial = '', deployTrial = ''] = commandsUnder('docs/trial.md', 'Create a test datastore').slice(-2);
 
-/** The commands in the README's failover walkthrough and in the pages that it links to. */
+/** The commands in the README and in the pages that it links to. */
 export const commands = {
   ...{ install, init, example, validate },
   ...{ up, proxy, haproxy, blackout, approve, status, explain, heal, failBack },
@@ -27,18 +34,21 @@ const [ofExport = '', ofAsset = ''] = commandsUnder('SECURITY.md', 'Check the co
 /** The commands that a reviewer uses to compare the functions' code with the package. */
 export const checkCode = { ofExport, ofAsset };
 
-const restoring = commandsUnder('README.md', 'Rehearse a restore');
-const [services] = codeUnder(pageOf('README.md'), '2. Start your application as a service');
+const restoring = commandsUnder('docs/rehearse.md', 'A failed cache');
+const [services] = codeUnder(pageOf('docs/rehearse.md'), 'A failed cache');
 
-/** The parts of the README's restore walkthrough that work without an account or an application. */
+/** The parts of the restore rehearsal that work without an account or an application. */
 export const restorePath = {
   example: restoring.find((line) => line.startsWith('cp ')) ?? '',
   services,
   up: restoring.find((line) => line.includes('example-app.mjs')) ?? '',
 };
 
+/** The same for the README's walkthrough. */
+export const lostRegionPath = { example: inReadme('cp '), up: inReadme('example-app.mjs') };
+
 /** The URL that the application gets. */
-export const [url = ''] = /redis:\/\/[^`]+/.exec(section('README.md', 'Rehearse a failover')) ?? [];
+export const [url = ''] = /redis:\/\/[^`]+/.exec(section('docs/rehearse.md', 'A failover through the proxy')) ?? [];
 
 const [stacks] = codeUnder(pageOf('docs/deploy.md'), 'Deploy the stacks');
 const [_alarm, ...settings] = codeUnder(pageOf('docs/deploy.md'), 'Turn on automatic failover');
