@@ -116,6 +116,11 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
   const testBlocker = hasClusterFinding || isStateVerified(cacheState) ? describeTestBlocker(context) : undefined;
   const action =
     testBlocker && hasClusterFinding ? 'A test cannot start while an existing cluster is blocking it.' : testBlocker;
+  // The cluster is billed even while no test is due.
+  const unusedClusterFindings =
+    testBlocker && !hasClusterFinding && testCoverageFindings.every(isBlocking)
+      ? [{ reason: 'TestClusterLeft', subject: 'test', detail: `${region} has an unused cluster`, todo: testBlocker }]
+      : [];
   // A datastore's copy has no clients, so missing settings do not matter.
   const missingSettings =
     cacheState.sourceDatastore === undefined
@@ -123,6 +128,7 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
       : [];
   const findings = [
     ...targetFindings,
+    ...unusedClusterFindings,
     ...listBackupFindings(source, cacheState),
     ...recordedFindings,
     ...missingSettings,

@@ -238,14 +238,18 @@ const recommendWithoutOutage = (
   const findings = readiness.flatMap((item) => item.findings);
   const openFinding = findings.find(({ pagedAt, reason }) => pagedAt || reason === 'backup-age');
   if (openFinding) return `${openFinding.reason} is unresolved. For next steps: ${formatCommand('ready')}`;
-  const untestedRegion = readiness.find((item) => item.findings.some(({ reason }) => reason === 'RestoreUntested'));
-  if (!untestedRegion) return undefined;
   const inUse = findCurrentCluster(cacheState);
+  const regionsWithTestFinding = readiness.flatMap((item) =>
+    item.findings.some(({ subject }) => subject === 'test') ? item.region : [],
+  );
   const unusedCluster = listObservedClusters(cacheState).find(
-    (item) => item.region === untestedRegion.region && valueOrUndefined(item.view) && !isSameCluster(inUse, item),
+    (item) =>
+      regionsWithTestFinding.includes(item.region) && valueOrUndefined(item.view) && !isSameCluster(inUse, item),
   );
   if (unusedCluster)
-    return `${unusedCluster.region} has a cluster that the parameter does not point to. Restore tests cannot run while it exists. For next steps: ${formatCommand('ready')}`;
+    return `${unusedCluster.region} has a cluster that the parameter does not point to. Restore tests cannot run there while it exists. For next steps: ${formatCommand('ready')}`;
+  const untestedRegion = readiness.find((item) => item.findings.some(({ reason }) => reason === 'RestoreUntested'));
+  if (!untestedRegion) return undefined;
   const regionOption = untestedRegion.region === cacheState.cache.home ? ` --region ${untestedRegion.region}` : '';
   return `When convenient, test a restore: ${formatCommand('restore')} --test${regionOption}`;
 };

@@ -371,3 +371,19 @@ test("a cache's JSON does not claim that its clients can write, because `clients
     detail: expect.stringMatching(/^The cache accepted writes at the last check/),
   });
 });
+
+test('a cluster that clients have left is listed with its deletion, even if it blocks no restore and no test is due', () => {
+  const left = answered({ status: 'available', backup: 'catalog-202611230800' });
+  const [id, spareId] = [String(catalog.replicationGroups[away]), 'catalog-usw2-b'];
+  const both = [
+    { region: away, id, view: left },
+    { region: away, id: spareId, view: answered(undefined) },
+  ];
+  const cache = { ...catalog, restore: { [away]: Object({ ...catalog.restore[away], spare: spareId }) } };
+  const state = { ...reading({ cluster: left, both }), cache };
+  const rows = evaluateCacheReadiness(state).map((readiness) =>
+    buildCacheReadinessRow({ config, flags: '', awsFlags: '' }, { readiness, now }),
+  );
+  expect(rows).toMatchObject([{ state: 'ready', findings: [{ deletion: { command: expect.stringContaining(id) } }] }]);
+  expect(todoOf(state)).toMatch(/^us-west-2 has a cluster that the parameter does not point to.*gdf ready/);
+});
