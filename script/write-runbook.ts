@@ -121,7 +121,7 @@ const alarmName = new RegExp(`\\b(?:${Object.keys(alarms).join('|')})\\b`, 'g');
 /** Adapts a page's text for the runbook. Details that are "below" in a page are not below in the runbook. */
 const toMarkdown = (text: Advice): string =>
   print(unnamedDeployment, text)
-    .replace(/\b(named|cause) below/g, '$1 in the page')
+    .replace(/\bnamed below/g, 'named in the page')
     .split('`')
     .map((piece, at) => (at % 2 === 0 ? piece.replace(code, '`$&`').replace(alarmName, linkTo) : piece))
     .join('`');

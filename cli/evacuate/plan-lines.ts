@@ -71,7 +71,7 @@ export const formatRequiredRestarts = (
   if (uses.length === 0) return [];
   return [
     '',
-    'These ECS services must be restarted to pick up the new endpoint, which takes several minutes:',
+    'The new endpoints trigger a restart of these ECS services, which takes minutes:',
     ...[...Map.groupBy(uses, ({ service }) => service)].map(
       ([service, group]) => `  ${service}, for ${group.map(({ name }) => name).join(', ')}`,
     ),

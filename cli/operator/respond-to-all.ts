@@ -89,6 +89,6 @@ const readPendingApprovals = async (session: Session, region: Region | undefined
     }),
   );
   for (const reason of new Set(results.flatMap(({ readErrors: readFailures }) => readFailures)))
-    printMessage({ text: `Could not check for requests: ${reason}`, style: 'warn' });
+    printMessage({ text: `Could not check every Region for requests: ${reason}`, style: 'warn' });
   return results.flatMap(({ open: approvals }) => approvals);
 };

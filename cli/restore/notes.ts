@@ -3,6 +3,7 @@ import { type Advice, advice, gdf, getAdviceParts } from '../../functions/contra
 import type { PageRequest } from '../../functions/contract/message.ts';
 import { composePage } from '../../functions/paging/pages/compose.ts';
 import { toGdfCommand } from '../../functions/paging/pages/gdf-command.ts';
+import { restartNotePrefix } from '../../functions/paging/lead/after-move.ts';
 import { formatForTerminal, type PrintOptions } from '../format-advice.ts';
 import type { SuggestedCommand } from '../move/move.ts';
 import { capitaliseFirst } from '../options.ts';
@@ -86,10 +87,7 @@ const routineNotePatterns: readonly RegExp[] = [
  * the screen.
  */
 const perCacheNotes: readonly (readonly [start: string, general: Advice])[] = [
-  [
-    'These ECS services need a restart',
-    'Their ECS services must be restarted to pick up the new endpoint, which takes several minutes.',
-  ],
+  [restartNotePrefix, 'A new endpoint triggers a restart of their ECS services, which takes minutes.'],
   ['The older cluster ', 'Their older clusters are left unchanged, and those keys are not included in the move.'],
   ['Data written to ', 'Data written to the old clusters after the backups was not moved.'],
   [

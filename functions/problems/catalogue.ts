@@ -56,7 +56,7 @@ const unreachableMs = 10 * minuteMs;
 const flagDelayMs = 2.5 * minuteMs;
 
 export const rebuildAdvice = 'Keep clients off the old primary. Then rebuild the Global Datastore.';
-const fixCauseAdvice = 'Fix the cause below. If it is on the AWS side, check the AWS Health Dashboard.';
+const fixCauseAdvice = 'Fix the cause. If it is on the AWS side, check the AWS Health Dashboard.';
 const findPrimaryAdvice =
   'Find out which Region is the primary. If clients are pointed elsewhere, start a run in that Region.';
 const recordUnchangedNote = 'The DNS record was not changed.';
@@ -83,7 +83,7 @@ export const differences = {
   },
   TakesNoWrites: {
     summary: 'a shard of the primary is not accepting writes',
-    action: 'Repair the cluster named below, but save its data first.',
+    action: 'Repair the affected cluster, but save its data first.',
     changed: 'Warning: new nodes start empty, and the other Regions will copy the empty cache.',
     blocksFailover: true,
     // A switchover pauses writes, and a promoted node takes a while to accept them.
@@ -111,7 +111,7 @@ export const differences = {
   },
   Unconfirmed: {
     summary: 'a parameter points to a primary that its Region does not confirm',
-    action: 'Check whether the Region named below is the primary. If it is not, find out who wrote the parameter.',
+    action: 'Check whether the Region in the parameter is the primary. If it is not, find out who wrote the parameter.',
     blocksFailover: true,
     // A single late response from another Region's API after a promotion looks the same.
     afterMs: transientMs,
@@ -164,21 +164,21 @@ export const differences = {
   },
   RunAtWork: {
     summary: 'a run is stuck and is blocking all other runs',
-    action: 'Open the execution named below, and stop it if it is not making progress.',
+    action: 'Open its execution, and stop it if it is not making progress.',
     changed: 'It blocks other runs until one minute after it ends.',
     blocksFailover: true,
   },
   NotFollowing: {
     summary: 'the parameter in one Region does not point to the primary',
     action:
-      'Find out why Reconcile is not updating the parameter named below. If its clients cannot wait, point them to the primary manually.',
+      'Find out why Reconcile is not updating that parameter. If its clients cannot wait, point them to the primary manually.',
     blocksFailover: true,
     // A Region that was replaced or unreachable needs up to two passes to copy the parameter.
     afterMs: 2.5 * minuteMs,
   },
   PrimaryNotAnnounced: {
     summary: 'the key failover:primary does not contain the published epoch',
-    action: 'Follow the runbook steps for the cause below.',
+    action: 'Follow the runbook steps for the cause.',
     changed: 'Until then, clients that follow the key may be unable to start or to write.',
     blocksFailover: true,
     afterMs: transientMs,
@@ -212,7 +212,7 @@ export const differences = {
   },
   ParameterEncrypted: {
     summary: 'a parameter has become a SecureString',
-    action: 'Delete the parameter named below. Unless automation is off, Reconcile will recreate it.',
+    action: 'Delete that parameter. Unless automation is off, Reconcile will recreate it.',
     changed: 'Until then, its clients get an old address or none at all.',
     blocksFailover: true,
   },
@@ -268,7 +268,7 @@ export const differences = {
   },
   RestartStuck: {
     summary: 'an ECS service is not picking up the new endpoint',
-    action: 'Fix the cause below. Then restart the service, unless ECS completes the rollout on its own.',
+    action: 'Fix the cause. Then restart the service, unless ECS completes the rollout on its own.',
     blocksFailover: true,
     causes: 'nothing',
   },
@@ -500,7 +500,7 @@ export const findings = {
   },
   UnknownMember: {
     summary: 'the Global Datastore has a member that is not configured',
-    action: 'Add the Region named below to failover.config.ts, or destroy its old stack.',
+    action: 'Add its Region to failover.config.ts, or destroy its old stack.',
     changed: 'An old stack may still promote and publish its Region.',
     afterMs: transientMs,
     opensIncident: true,

@@ -22,16 +22,15 @@ export const buildRestartClientsAdvice = (cache: Cache | undefined): Advice =>
 export const buildResumeAdvice = (name: string): Advice =>
   advice`Regions where automation is paused will not pick up the new endpoint. To resume automation: ${gdfCommand('resume', name)}`;
 
+export const restartNotePrefix = 'A new endpoint triggers a restart of these ECS services, which takes minutes: ';
+
 /** The notes at the end of a cutover page. They do not claim that the ECS services have restarted. */
 export const listCutoverNotes = (
   move: PageMove,
   { name, cache }: { name: string; cache: Cache | undefined },
 ): readonly Advice[] => {
   const serviceList = cache && hasServices(cache) ? formatServiceList(cache) : undefined;
-  if (move.stage === 'offered')
-    return serviceList
-      ? [`These ECS services are set to restart automatically, which takes minutes: ${serviceList}.`]
-      : [];
+  if (move.stage === 'offered') return serviceList ? [`${restartNotePrefix}${serviceList}.`] : [];
   if (move.stage === 'past') return [];
   return [
     ...(serviceList

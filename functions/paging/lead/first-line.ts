@@ -83,7 +83,7 @@ const describeServices = ({ verdict, groups, move, outage, serviceCaveat }: Firs
   if (verdict.state !== 'served' || serviceCaveat !== undefined) return undefined;
   const unresponsiveRegions = listRegionsWhereAll(verdict.services, 'isSilent');
   if (unresponsiveRegions.length > 0)
-    return `Cannot confirm that the ECS services in ${unresponsiveRegions.join(' and ')} have picked up the new endpoint.`;
+    return `The ECS services in ${unresponsiveRegions.join(' and ')} could not be checked.`;
   if (
     !groups.some(({ kind, state, reason: explanation }) => kind === 'services' && state === 'unknown' && !explanation)
   )

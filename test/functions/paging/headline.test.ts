@@ -131,7 +131,7 @@ test.each<[Partial<AvailabilityVerdict>, string]>([
   ],
   [
     { services: [{ region: east, state: 'unknown', isSilent: true }] },
-    'Cannot confirm that the ECS services in us-east-1 have picked up the new endpoint.',
+    'The ECS services in us-east-1 could not be checked.',
   ],
 ])('a group gets a sentence if something was found about it: %j', (parts, words) =>
   expect(exceptionsOf(parts)).toBe(words),
@@ -195,7 +195,7 @@ test.each(['offered', 'done'] as const)(
     const { line, notes } = buildHeadline({ clients: served, move: { ...done, stage } }, withAll);
     expect(line.includes('The listed ECS services were not checked')).toBe(stage === 'done');
     expect([line, ...notes.map(printed)].join()).toMatch(
-      /are set to restart automatically.*production\/web in us-west-2/,
+      /triggers a restart of these ECS services.*production\/web in us-west-2/,
     );
   },
 );
