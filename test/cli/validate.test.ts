@@ -22,7 +22,7 @@ test('gdf validate prints one line for each error, with its file and location', 
   expect({ status, err }).toEqual({ status: 1, err: '' });
   expect(out.trimEnd().split('\n')).toEqual([
     `${file}: account: expected a 12-digit AWS account id, got "1"`,
-    expect.stringMatching(/json: datastores\.sessions\.policy\.losLimit: .*misspelt/),
+    expect.stringMatching(/json: datastores\.sessions\.policy\.losLimit: .*did you mean lossLimit/),
   ]);
 });
 
