@@ -108,6 +108,7 @@ const start = async (options: StartOptions, cleanupSteps: (() => Promise<void>)[
   const {
     seedProbeMetric,
     runFirstChecks,
+    repeatRestoreChecks,
     runFirstCacheWatch: watchCachesFirst,
   } = await import('../world/first-checks.ts');
   await seedProbeMetric(world);
@@ -115,6 +116,7 @@ const start = async (options: StartOptions, cleanupSteps: (() => Promise<void>)[
   await watchCachesFirst(world);
   if (Object.keys(config.backups ?? {}).length > 0) onStep('Taking the first backups');
   await (await import('../world/first-backups.ts')).makeFirstBackups(world);
+  await repeatRestoreChecks(world);
   cleanupSteps.push(await registerSandbox(world));
   return world;
 };

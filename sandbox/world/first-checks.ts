@@ -29,10 +29,20 @@ export const seedProbeMetric = async ({
  * other in the second. Users can then kill a cache and restore it under its spare id immediately.
  */
 export const runFirstCacheWatch = async ({ config, invoke }: World): Promise<void> => {
-  const caches = Object.values(config.backups ?? {});
-  const regions = new Set(caches.flatMap(({ home, replicationGroups }) => [home, ...Object.keys(replicationGroups)]));
+  const regions = getCacheRegions(config);
   for (const region of [...regions, ...regions]) await invoke(region, 'WatchCaches');
 };
+
+/**
+ * Runs `MeasureBackups` again after startup. Its first run competes with every other cold start, so on a busy machine
+ * its calls time out, and it would report `NotChecked` for the next five minutes.
+ */
+export const repeatRestoreChecks = async ({ config, invoke }: World): Promise<void> => {
+  for (const region of getCacheRegions(config)) await invoke(region, 'MeasureBackups');
+};
+
+const getCacheRegions = ({ backups = {} }: World['config']): ReadonlySet<string> =>
+  new Set(Object.values(backups).flatMap(({ home, replicationGroups }) => [home, ...Object.keys(replicationGroups)]));
 
 /**
  * If the endpoints are not published and replicating after this many rounds, the sandbox starts anyway and its pages

@@ -1,13 +1,14 @@
 import { afterAll, expect, test } from '@jest/globals';
-import demo from '../../failover.config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { hourMs } from '../../functions/shared/time.ts';
+import { loadSimulatedConfig } from '../../sandbox/commands/simulated-config.ts';
 import { makeFirstBackups } from '../../sandbox/world/first-backups.ts';
-import { runFirstCacheWatch } from '../../sandbox/world/first-checks.ts';
+import { repeatRestoreChecks, runFirstCacheWatch } from '../../sandbox/world/first-checks.ts';
 import { getCloudAssembly, startWorld, type World } from '../../sandbox/world.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, west } from '../support/world.ts';
 
+const demo = await loadSimulatedConfig({ tls: true });
 const backups = { catalog: { ...Object(demo.backups?.catalog), every: '2h' } };
 const config = defineConfig({ account: demo.account, regions: [east, west], datastores: {}, backups });
 
@@ -19,12 +20,32 @@ const regionsThatStartedBackup = () =>
     .filter(({ name, detail }) => name === 'scheduler:Fired' && String(detail?.target).endsWith(':backup'))
     .map(({ region }) => region);
 
-test('the first backup does not wait for a scheduled one, and the schedules fire one period later', async () => {
+test('the first backup does not wait for a scheduled one', async () => {
   world = await startWorld({ config, assembly: await getCloudAssembly(config), makesFirstBackups: true });
   await runFirstCacheWatch(world);
   await makeFirstBackups(world);
   expect(regionsThatStartedBackup()).toEqual([]);
+});
 
+test('a restore check that timed out during startup is replaced without a page', async () => {
+  const { entries } = world.history;
+  const listWrites = () => entries.filter(({ kind, region }) => kind === 'effect' && region === west);
+  const isUnchecked = (item: unknown) => JSON.stringify(item ?? '').includes('NotChecked');
+  await world.drained();
+  world.network.cut(east, west);
+  await world.invoke(west, 'MeasureBackups');
+  world.heal(east);
+  expect(listWrites().some(({ detail }) => isUnchecked(detail?.after))).toBe(true);
+
+  const before = entries.length;
+  await repeatRestoreChecks(world);
+
+  const lastWrite = listWrites().findLast(({ detail }) => isUnchecked(detail));
+  expect(isUnchecked(lastWrite?.detail?.after)).toBe(false);
+  expect(entries.slice(before).filter(({ kind }) => kind === 'page')).toEqual([]);
+});
+
+test('the backup schedules fire one period later', async () => {
   world.advance(2 * hourMs);
   await eventually(() => regionsThatStartedBackup().length === 2);
 });
