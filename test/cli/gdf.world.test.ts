@@ -6,7 +6,7 @@ import { Redis } from 'ioredis';
 import { type RunningProxy, startHaproxy } from '../../sandbox/proxy.ts';
 import type { World } from '../../sandbox/world.ts';
 import { eventually } from '../support/eventually.ts';
-import { east, look, settledWorld, stop, west } from '../support/world.ts';
+import { east, settledWorld, stop, west, whileProbing } from '../support/world.ts';
 import { runGdf } from './run-gdf.ts';
 
 /** The CLI on real servers, as shown in docs/cli.md. */
@@ -16,11 +16,12 @@ beforeAll(async () => {
 });
 afterAll(() => stop(world));
 
-const sandbox = () => ({ GDF_SANDBOX: '1', GDF_PORT: new URL(world.endpoint).port });
+/** On a busy machine, a healthy Region can take longer to respond than gdf waits by default. */
+const sandbox = () => ({ GDF_SANDBOX: '1', GDF_TIMEOUT: '60', GDF_PORT: new URL(world.endpoint).port });
 const gdf = (...args: string[]) => runGdf(args, sandbox());
 
 test('gdf status reports that clients can write and identifies the primary', async () => {
-  const { out, status } = await gdf('status', 'sessions', '--timeout', '60');
+  const { out, status } = await whileProbing(world, () => gdf('status', 'sessions'));
   expect(out).toMatch(/Clients can write: a test write to us-east-1 succeeded/);
   expect(status).toBe(0);
   expect(out).toMatch(/us-east-1 +PRIMARY/);
@@ -39,7 +40,7 @@ test('gdf ready --page makes each Region send a page and an alarm', async () => 
 
 test('gdf status reports an unreachable Region as not responding, and still shows the other Region', async () => {
   world.blackout(east);
-  const { out, status } = await gdf('status', 'sessions');
+  const { out, status } = await gdf('status', 'sessions', '--timeout', '10');
   world.heal(east);
   expect(status).toBe(1);
   expect(out).toMatch(/us-east-1 +not responding\n +us-west-2 +SECONDARY/);
@@ -65,7 +66,7 @@ afterAll(() => Promise.all([application?.disconnect(), proxy?.stop()]));
 
 test('a standard client writes to the sandbox through the proxy that gdf proxy configures', async () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'gdf-proxy-'));
-  const { out } = await gdf('proxy', '--to', folder, '--timeout', '60');
+  const { out } = await gdf('proxy', '--to', folder);
   expect(out).toContain(`\n  haproxy -f ${folder}/haproxy.cfg\n`);
   const files = new Map(readdirSync(folder).map((name) => [name, readFileSync(path.join(folder, name), 'utf8')]));
   rmSync(folder, { recursive: true });
@@ -75,9 +76,9 @@ test('a standard client writes to the sandbox through the proxy that gdf proxy c
 });
 
 test('gdf switchover stops after the dry run if the user types anything but the datastore name', async () => {
-  await look(world, [east, west]);
   const before = world.history.entries.length;
-  expect(await runGdf(['switchover', 'sessions'], { ...sandbox(), TYPED: 'yes' })).toMatchObject({
+  const switchOver = () => runGdf(['switchover', 'sessions'], { ...sandbox(), TYPED: 'yes' });
+  expect(await whileProbing(world, switchOver)).toMatchObject({
     status: 2,
     err: expect.stringContaining("you typed 'yes', not sessions"),
   });
@@ -87,8 +88,7 @@ test('gdf switchover stops after the dry run if the user types anything but the 
 });
 
 test('gdf switchover shows the dry run, moves the primary, and reports that nothing was lost', async () => {
-  await look(world, [east, west]);
-  const { out, err, status } = await gdf('switchover', 'sessions', '--yes');
+  const { out, err, status } = await whileProbing(world, () => gdf('switchover', 'sessions', '--yes'));
   expect(err).toMatch(/Would call elasticache:FailoverGlobalReplicationGroup/);
   expect({ out, status }).toEqual({ out: expect.stringContaining('No acknowledged writes were lost.'), status: 0 });
   expect((await gdf('history')).out).toMatch(/us-west-2 +sessions +switchover +lossless +sessions-gdf-/);

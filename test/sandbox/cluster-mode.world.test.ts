@@ -37,11 +37,14 @@ afterEach(() => {
 afterAll(() => redis.stop());
 
 const addressOf = (member: Member, last = 1) => ({ host: `127.0.${clusters.indexOf(member) + 1}.${last}`, port });
+/** The relays and the TLS handshakes share the tests' thread, so a response can take seconds on a busy machine. */
+const timeoutMs = 60_000;
 /** No server name: the certificate must be valid for each address that the nodes announce. */
 const access = () => ({
   tls: { ca: redis.clientOptions.tls?.ca },
   password: login.password,
-  commandTimeout: 1000,
+  commandTimeout: timeoutMs,
+  connectTimeout: timeoutMs,
   disconnectTimeout: 50,
 });
 
@@ -55,7 +58,14 @@ const nodeAt = (member: Member, last = 1, more = {}) =>
 
 /** A newly started standard client that only has the configuration endpoint. */
 const clientOf = (member: Member) =>
-  kept(new Cluster([addressOf(member)], { maxRedirections: 2, clusterRetryStrategy: null, redisOptions: access() }));
+  kept(
+    new Cluster([addressOf(member)], {
+      maxRedirections: 2,
+      clusterRetryStrategy: null,
+      slotsRefreshTimeout: timeoutMs,
+      redisOptions: access(),
+    }),
+  );
 
 const write = (member: Member, name: string) => {
   const client = clientOf(member);
@@ -101,7 +111,7 @@ test('after a Region outage, the third Region replicates from the promoted one, 
   network.cut(east.region, europe.region);
   await write(east, 'tail');
   network.blackout(east.region);
-  await expect(nodeAt(east).ping()).rejects.toThrow('timed out');
+  await expect(nodeAt(east, 1, { commandTimeout: 1000 }).ping()).rejects.toThrow('timed out');
 
   await redis.promote(west);
   await redis.demote(europe, west);

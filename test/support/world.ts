@@ -1,3 +1,4 @@
+import { setTimeout as wait } from 'node:timers/promises';
 import { CloudWatchClient, PutMetricDataCommand } from '@aws-sdk/client-cloudwatch';
 import { type AttributeValue, DynamoDBClient, GetItemCommand } from '@aws-sdk/client-dynamodb';
 import { expect } from '@jest/globals';
@@ -20,7 +21,7 @@ export const datastore = 'sessions';
  * primary. Schedules and alarms act only when a test triggers them.
  */
 export const settledWorld = async (options: WorldOptions = {}): Promise<World> => {
-  const world = await startWorld({ delays: noWorldDelays, schedules: 'never', maxWorkers: 20, ...options });
+  const world = await startWorld({ delays: noWorldDelays, schedules: 'never', ...options });
   await settle(world);
   return world;
 };
@@ -79,6 +80,18 @@ const isAlive = (pid: number): boolean => {
 export const look = async (world: World, regions: readonly string[]): Promise<void> => {
   for (const region of regions)
     expect(await world.invoke(region, 'Probe', { looks: 1 })).toMatchObject({ payload: { looked: 1 } });
+};
+
+/**
+ * Keeps `Probe` running in both Regions during an action, as its schedule would. On a busy machine, a single check is
+ * out of date before a new process has read it.
+ */
+export const whileProbing = async <T>(world: World, action: () => Promise<T>): Promise<T> => {
+  await look(world, [east, west]);
+  const result = action();
+  const finished = result.then(() => true);
+  while (!(await Promise.race([finished, wait(5000, false, { ref: false })]))) await look(world, [east, west]);
+  return result;
 };
 
 /** Runs `Reconcile` once, and returns its result for the demo's datastore. */
