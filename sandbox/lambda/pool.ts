@@ -30,7 +30,7 @@ interface Waiter<W> {
 
 /**
  * Keeps at most `max` busy and idle workers, not counting nested ones. Evicts the least recently used idle worker to
- * make room.
+ * make room. The only worker of a function in a VPC goes last, because its callers cannot wait for a slow cold start.
  */
 export const createPool = <W extends PoolWorker>(start: (spec: FunctionSpec) => W, max: number): Pool<W> => {
   const workers = new Set<W>();
@@ -46,13 +46,19 @@ export const createPool = <W extends PoolWorker>(start: (spec: FunctionSpec) => 
     const termination = worker.kill().finally(() => terminations.delete(termination));
     terminations.add(termination);
   };
+  const isExpendable = (worker: W): boolean =>
+    !worker.spec.inVpc || [...workers].some((other) => other !== worker && other.spec === worker.spec);
+  const evict = (): void => {
+    const candidates = [...idleWorkers];
+    const worker = candidates.find(isExpendable) ?? candidates[0];
+    if (worker) terminate(worker);
+  };
   const tryAcquire = (spec: FunctionSpec, force: boolean): W | undefined => {
     for (const worker of idleWorkers) if (worker.ended) terminate(worker);
     const warmWorker = [...idleWorkers].findLast((worker) => worker.spec === spec);
     if (warmWorker) idleWorkers.delete(warmWorker);
     if (warmWorker) return warmWorker;
-    const [oldestWorker] = idleWorkers;
-    if (workers.size >= max && oldestWorker) terminate(oldestWorker);
+    if (workers.size >= max) evict();
     if (workers.size >= max && !force) return undefined;
     const worker = start(spec);
     workers.add(worker);
@@ -79,7 +85,7 @@ export const createPool = <W extends PoolWorker>(start: (spec: FunctionSpec) => 
       if (reusable && !worker.ended && workers.has(worker)) idleWorkers.add(worker);
       else terminate(worker);
       assignWaiters();
-      for (const oldestWorker of idleWorkers) if (workers.size > max) terminate(oldestWorker);
+      while (workers.size > max && idleWorkers.size > 0) evict();
     },
     kill: (matches) => {
       const matchingWorkers = [...workers].filter(matches);

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { sleep } from '../../sandbox/clock.ts';
 import { History } from '../../sandbox/history.ts';
+import { createPool } from '../../sandbox/lambda/pool.ts';
 import { createLambdaRuntime, type FunctionSpec } from '../../sandbox/lambda.ts';
 import { Network } from '../../sandbox/network.ts';
 import { manualClock } from '../support/manual-clock.ts';
@@ -66,4 +67,16 @@ test('the first caller of a function that was warmed up does not wait for its in
   const { clock, runtime, invoke } = deploy(8000);
   await Promise.all([runtime.warmUp([spec]), clock.advance(8000)]);
   expect(await invoke()).toEqual({ payload: '"done"', waitedMs: 0 });
+});
+
+test('a full pool evicts the only worker of a function in a VPC last', async () => {
+  const pool = createPool((started) => ({ spec: started, ended: false, kill: async () => {} }), 2);
+  const use = async (used: FunctionSpec) => {
+    const worker = await pool.acquire(used, { nested: false });
+    pool.release(worker, { reusable: true });
+    return worker;
+  };
+  const first = await use(spec);
+  for (const other of ['a', 'b']) await use({ ...spec, name: other, inVpc: false });
+  expect(await use(spec)).toBe(first);
 });
