@@ -5,6 +5,7 @@ import { listLaggingServices, usesCurrentEndpoint } from '../../functions/paging
 import type { Headline } from '../../functions/paging/lead/headline.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
+import { isSplitFinding } from '../../functions/restart/split-caches.ts';
 import { formatDuration } from '../../functions/shared/time.ts';
 import { recommendCacheAction } from '../caches/cache-recommendation.ts';
 import { type CacheRegion, type CacheState, findActiveRegionName } from '../caches/read-cache.ts';
@@ -38,6 +39,7 @@ export const formatServicesCell = (services: readonly RegionalServiceState[] = [
   if (laggingStates.includes('stuck')) return danger('stuck');
   const worstState = laggingStates.find((state) => state !== 'restarting') ?? laggingStates[0];
   if (worstState) return warning(worstState);
+  if (services.some(({ findings }) => findings?.some(isSplitFinding))) return danger('split');
   if (services.some(({ findings }) => findings?.some(isBlocking))) return warning('at risk');
   const currentServices = services.filter(usesCurrentEndpoint);
   if (currentServices.length === 0) return warning('unknown');

@@ -81,10 +81,7 @@ export const buildServiceReadinessRow = ({
   const location = `ECS services of ${datastore} in ${region}`;
   if (failure) return { where: location, state: 'unready', text: failure };
   const displayedFindings = findings.map((item) =>
-    toDisplayedFinding(
-      item,
-      `${item.isBlocking ? 'Would not pick up a new endpoint' : 'Warning'}: ${item.reason}: ${item.detail}`,
-    ),
+    toDisplayedFinding(item, `${item.isBlocking ? 'Blocker' : 'Warning'}: ${item.reason}: ${item.detail}`),
   );
   return { where: location, ...buildCheckedHeading(checkedAt, findings.length === 0), findings: displayedFindings };
 };

@@ -11,6 +11,7 @@ import {
 } from '../../functions/paging/lead/reachability.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
+import { isSplitFinding } from '../../functions/restart/split-caches.ts';
 import { formatRunbookReference } from '../format-advice.ts';
 import { gdf } from '../programs.ts';
 import { availabilityStyles, hang, indented, type Line } from '../text.ts';
@@ -52,12 +53,17 @@ export const buildStatusHeadline = (
   const { move = currentMove } = cacheFindings;
   const isWritable = cacheFindings.clients.state === 'served';
   const noServiceWarning = isWritable && move && getServiceWarning(cache, { ...move, services });
-  const disconnectedRegions =
-    isWritable && move && !noServiceWarning ? listRegionsWithoutPath(cache, { ...move, services }) : [];
+  const isSplit = services.some(({ findings }) => findings?.some(isSplitFinding));
+  const needsPathCheck = isWritable && !noServiceWarning && !isSplit && hasMoved(context);
+  const disconnectedRegions = needsPathCheck && move ? listRegionsWithoutPath(cache, { ...move, services }) : [];
   const checks = disconnectedRegions.map(
     (region) => `If the ECS services in ${region} are meant to serve traffic, check that they can write.`,
   );
-  const serviceActions = [noServiceWarning && adviseOnMissingService(context, hints), adviseOnRestart(context, hints)];
+  const serviceActions = [
+    isWritable && isSplit && adviseOnSplit(services, hints),
+    noServiceWarning && adviseOnMissingService(context, hints),
+    adviseOnRestart(context, hints),
+  ];
   // A service cannot get the new endpoint before its Region has published it.
   const servicesFirst = isWritable && !listLaggingServices(services).some(({ state }) => state === 'behind');
   const actions = [
@@ -86,6 +92,16 @@ export const formatHeadline = (name: string, headline: Headline, config: Audienc
     ...warnings.map((item) => indented({ text: print(config, item), style: 'warn' })),
   ];
 };
+
+/** A standby Region normally has no path to the cache. That needs attention only once the cache has moved. */
+const hasMoved = ({ cache, services = [], inUse: activeRegion }: StatusContext): boolean =>
+  'home' in cache ? activeRegion !== cache.home : services.some(({ state }) => state !== 'unchanged');
+
+/** While a Region is down, the caches that have not left it have their own next step. */
+const adviseOnSplit = (services: readonly RegionalServiceState[], { config }: Hints): string | undefined =>
+  services.some(({ isSilent }) => isSilent)
+    ? undefined
+    : `Move the caches of each ECS service to one Region. See: ${formatRunbookReference(config, 'CachesSplit')}`;
 
 const adviseOnMissingService = (
   { name, services, cache, inUse: activeRegion, canSwitchOver }: StatusContext,

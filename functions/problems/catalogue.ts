@@ -272,6 +272,14 @@ export const differences = {
     blocksFailover: true,
     causes: 'nothing',
   },
+  CachesSplit: {
+    summary: 'an ECS service has caches in different Regions, and may be unable to reach all of them',
+    action:
+      'Move the caches to one Region, unless a move is in progress. If the VPCs are connected, set reachesOthers instead.',
+    // A failback moves the datastores first, and then the backed-up caches.
+    afterMs: 15 * minuteMs,
+    causes: 'nothing',
+  },
   /** Any error without an entry of its own. The page shows the error's name. */
   ReconcileFailed: { summary: 'Reconcile failed', action: fixCauseAdvice },
 } as const satisfies Record<string, ProblemDefinition>;

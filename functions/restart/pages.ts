@@ -19,6 +19,7 @@ import {
 import { withFullStop } from '../shared/sentence.ts';
 import { getRecordedHost } from './changes.ts';
 import { formatServiceState, getServiceState } from './service-state.ts';
+import { isSplitFinding } from './split-caches.ts';
 
 /** The pages about the ECS services of one datastore or cache in one Region. */
 
@@ -44,7 +45,8 @@ export const listServiceProblems = ({ cache, services, note: record }: ServicePa
     const { restart, findings = [] } = { ...record.services[formatServiceName(service)] };
     const owner = restart?.caches.find((item) => service.caches.includes(item)) ?? service.caches[0];
     const stuckProblems = restart && owner === cache ? buildStuckProblem(service, restart) : [];
-    const reasons = service.caches[0] === cache ? new Set(findings.map(({ reason }) => reason)) : [];
+    const reasons =
+      service.caches[0] === cache ? new Set(findings.flatMap((item) => (isSplitFinding(item) ? [] : item.reason))) : [];
     const findingProblems = [...reasons].filter(isProblemName).map((reason): ServiceProblem => {
       const detail = findings.flatMap((item) => (item.reason === reason ? withFullStop(item.detail) : [])).join(' ');
       // The page for a stuck restart comes first and has the same cause.
@@ -53,6 +55,26 @@ export const listServiceProblems = ({ cache, services, note: record }: ServicePa
     });
     return [...stuckProblems, ...findingProblems];
   });
+
+/** One problem covers all the services in the record whose caches are split. */
+export const buildSplitProblem = (service: ListedService, record: RestartRecord): ServiceProblem => {
+  const regions = new Set(service.caches.map((cache) => getRecordedHost(record, cache)?.region).filter(Boolean));
+  return {
+    reason: 'CachesSplit',
+    service,
+    detail: listSplitDetails(Object.keys(record.services), record).join(' '),
+    commands: [...regions].map((region) => ({
+      label: `To see what leaving ${region} would move`,
+      command: gdf(`evacuate ${region} --dry-run`),
+    })),
+  };
+};
+
+const listSplitDetails = (services: readonly string[], record: RestartRecord): readonly string[] =>
+  services
+    .flatMap((name) => record.services[name]?.findings ?? [])
+    .filter(isSplitFinding)
+    .map(({ detail }) => withFullStop(detail));
 
 /** That deployment also restarts the service, so the page does not suggest a separate restart. */
 const readParameterAdvice = 'Deploy a task definition that reads the host from its parameter.';
@@ -98,9 +120,7 @@ export const buildServiceProblemPage = (context: ServicePageContext, problem: Se
     headline: `${reason} ${service.service}`,
     clients: { state: 'unchecked' },
     move: isStuck ? getMove(context) : undefined,
-    summary: isStuck
-      ? `The ECS service ${name} in ${region} has not picked up the new endpoint for ${cache}. Its tasks may still be using the old host.`
-      : `This is not an outage. Problem with the ECS service ${name}: ${getProblemDefinition(problem).summary}.`,
+    summary: summariseProblem(context, problem),
     action,
     facts: isStuck
       ? [
@@ -115,6 +135,15 @@ export const buildServiceProblemPage = (context: ServicePageContext, problem: Se
     opensKey: toDedupKey(getAlertName(problem)),
     opensIncident: opensIncident(problem),
   };
+};
+
+const summariseProblem = ({ cache, region }: ServicePageContext, problem: ServiceProblem): string => {
+  const [name, { summary }] = [formatServiceName(problem.service), getProblemDefinition(problem)];
+  if (problem.reason === 'RestartStuck')
+    return `The ECS service ${name} in ${region} has not picked up the new endpoint for ${cache}. Its tasks may still be using the old host.`;
+  return isSplitFinding(problem)
+    ? `Problem: ${summary}.`
+    : `This is not an outage. Problem with the ECS service ${name}: ${summary}.`;
 };
 
 /**
@@ -133,6 +162,7 @@ export const buildServicesUpdatedPage = (
   clients: { state: 'unchecked' },
   move: getMove(context),
   facts: [
+    ...listSplitDetails(context.services.map(formatServiceName), context.note),
     withStatement('ServicesFollow', formatHostLine(context), getRecordedHost(context.note, context.cache)?.address),
     ...formatStateLines(context),
   ],

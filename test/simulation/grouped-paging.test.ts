@@ -152,3 +152,25 @@ test.each([
       if (fewerWakes === 'grouped') expect(await wokenIn(() => stage.advance(60 * minute))).toContain('NotFollowing');
     }),
 );
+
+test('without peering, caches that end up in different Regions open one incident, but only once both Regions respond', () =>
+  told({ ...grouped, ecsServices: true }, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    expect((await gdf('gdf status')).text).not.toContain('check that they can write');
+    let healedAt = 0;
+    const incidents = await collectIncidents(stage, async () => {
+      await lose(stage);
+      await gdf('gdf restore catalog');
+      await stage.advance(20 * minute);
+      expect((await gdf('gdf status')).text).not.toContain('to one Region');
+      healedAt = stage.now();
+      await heal(stage);
+      expect((await gdf('gdf status')).text).toMatch(/^legacy .* split .*to one Region/ms);
+      await gdf(`gdf restore --all --fresh --region ${home}`);
+      await stage.advance(8 * minute);
+    });
+    const [split, ...others] = incidents.filter(({ key }) => key.endsWith('CachesSplit'));
+    expect(others).toEqual([]);
+    expect(split?.at).toBeGreaterThan(healedAt);
+    expect(split?.resolvedAt).toBeLessThanOrEqual(stage.now());
+  }));

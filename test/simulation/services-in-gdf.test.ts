@@ -19,7 +19,7 @@ test('gdf reports a cutover as complete only when the services have the new endp
     expect(JSON.parse((await gdf('gdf status sessions --json')).result)).toMatchObject([
       { canAllWrite: false, services: [{ state: 'stuck' }, { region: away, service: 'web', state: 'follows' }] },
     ]);
-    expect(await gdf('gdf ready sessions')).toMatchObject(saying(1, /Would not pick up a new endpoint: RestartStuck/));
+    expect(await gdf('gdf ready sessions')).toMatchObject(saying(1, /Blocker: RestartStuck/));
     expect(await sentencesOf()).toMatch(/web in us-east-1 is stuck.*\n.*web in us-west-2 has the new endpoint/);
 
     await gdf(`gdf switchover sessions --region ${home} --wait`);

@@ -13,10 +13,12 @@ import {
   buildServiceProblemPage,
   buildServiceProblemsResolvedPage,
   buildServicesUpdatedPage,
+  buildSplitProblem,
   isSettled,
   listServiceProblems,
   type ServicePageContext,
 } from '../pages.ts';
+import { findServiceToPage } from '../split-caches.ts';
 import type { RestartPass, RestartPorts } from './pass.ts';
 
 type PagingPorts = Pick<RestartPorts, 'clock' | 'pager' | 'parameters'>;
@@ -30,6 +32,7 @@ export const pageServices = async (ports: PagingPorts, pass: RestartPass, record
   // A cache that is no longer listed may still have an open incident.
   const caches = new Set([...listServiceCaches(pass.services), ...storedAlerts.keys()]);
   const entries = [...caches].map((cache) => [cache, storedAlerts.get(cache) ?? []] as const);
+  const splitService = findServiceToPage(pass.localRegion, { config: pass.config, record });
   await settleAll(entries, async (cache, previousAlerts) => {
     const services = pass.services.filter((service) => service.caches.includes(cache));
     const context = {
@@ -44,7 +47,12 @@ export const pageServices = async (ports: PagingPorts, pass: RestartPass, record
     const activeAlerts = isDone
       ? await pageServicesUpdated(ports, { pass, subject: context, activeAlerts: previousAlerts })
       : previousAlerts;
-    const problems = listServiceProblems(context);
+    const splitProblems =
+      splitService?.caches[0] === cache
+        ? // While a Region is down, the caches that have not left it have their own incident.
+          [{ ...buildSplitProblem(splitService, record), isMuted: await isAnyRegionDown(ports, { pass, cache }) }]
+        : [];
+    const problems = [...listServiceProblems(context), ...splitProblems];
     if (problems.length + activeAlerts.length === 0) return;
     await notifyProblems(ports, {
       problems,
@@ -70,6 +78,20 @@ const findUnreachableRegion = (
   return isCutOff ? to : undefined;
 };
 
+interface CacheInPass {
+  readonly pass: RestartPass;
+  readonly cache: string;
+}
+
+/** Reads a cache's parameter in each of its Regions. Undefined if the cache is no longer configured. */
+const readEndpoints = async (ports: PagingPorts, { pass: { config, localRegion }, cache }: CacheInPass) => {
+  const datastore = new Map(listConfiguredCaches(config)).get(cache);
+  return datastore && (await readPublished(ports, { localRegion, name: cache, datastore }));
+};
+
+const isAnyRegionDown = async (ports: PagingPorts, subject: CacheInPass): Promise<boolean> =>
+  [...((await readEndpoints(ports, subject)) ?? [])].some(([, { outcome }]) => outcome === 'dark');
+
 /**
  * A Region that is paused or has just recovered may publish a superseded host. Its services count as up to date only
  * once they have the latest host. The record stores that the host was superseded, because the Region that reported this
@@ -80,10 +102,7 @@ const isCurrent = async (
   { pass, subject: context }: { pass: RestartPass; subject: ServicePageContext },
 ): Promise<boolean> => {
   const { cache } = context;
-  const reads = listConfiguredCaches(pass.config)
-    .filter(([name]) => name === cache)
-    .map(([name, datastore]) => readPublished(ports, { localRegion: pass.localRegion, name, datastore }));
-  const [published] = await Promise.all(reads);
+  const published = await readEndpoints(ports, { pass, cache });
   const latestEndpoint = published && getHighestEpochParameter({ published });
   const host = getRecordedHost(context.note, cache);
   if (!latestEndpoint || !host) return false;

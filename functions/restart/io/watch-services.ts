@@ -10,6 +10,7 @@ import type { Inspection } from '../findings.ts';
 import { fitToItemLimit } from '../fit-record.ts';
 import { applyInspection, updateLastRestart } from '../service-record.ts';
 import { renewMs } from '../service-state.ts';
+import { listSplitFindings } from '../split-caches.ts';
 import type { Publication } from '../task-definition.ts';
 import type { RestartPass, RestartPorts } from './pass.ts';
 import { storeTransitions } from './record.ts';
@@ -41,7 +42,9 @@ export const watchServices = async (ports: WatchPorts, pass: RestartPass): Promi
   return pass.updateRecord((record) => {
     const updatedServices = inspections.map((inspection) => {
       const name = formatServiceName(inspection.service);
-      return [name, applyInspection(record.services[name], inspection)];
+      const { findings = [], ...serviceRecord } = applyInspection(record.services[name], inspection);
+      const splitFindings = listSplitFindings(inspection.service, { config: pass.config, record });
+      return [name, { ...serviceRecord, findings: [...splitFindings, ...findings] }];
     });
     const { services } = fitToItemLimit({ ...record, services: Object.fromEntries(updatedServices) });
     // When nothing changes, most passes do not write anything.
