@@ -2,7 +2,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { isClusterDown } from '../../functions/backups/advice/condition.ts';
 import { listRecoveryClusters } from '../../functions/backups/advice/restore-targets.ts';
 import { getRecoveryRegion } from '../../functions/backups/checks/recovery-region.ts';
-import type { Advice } from '../../functions/contract/advice.ts';
+import { formatRestoreTestAdvice, formatUntestedWarning } from '../../functions/backups/checks/restore-test-status.ts';
+import { type Advice, advice } from '../../functions/contract/advice.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../functions/shared/call-result.ts';
@@ -18,7 +19,17 @@ export type CacheMigration = { readonly fresh?: true; readonly region: Region } 
 export interface RemainingCache {
   readonly name: string;
   readonly migration: CacheMigration;
+  readonly isUnproven: boolean | undefined;
 }
+
+/** Warns about each cache that `--fresh` would skip. A restore during an outage does not need a proof. Pure. */
+export const listUnprovenWarnings = (caches: readonly RemainingCache[]): readonly Advice[] =>
+  caches
+    .filter(({ migration, isUnproven }) => isUnproven && migration !== 'status' && migration.fresh)
+    .flatMap(({ name }) => [
+      advice`${formatUntestedWarning(name)}. --fresh will not move it until a test passes.`,
+      advice`  ${formatRestoreTestAdvice(name)}`,
+    ]);
 
 /**
  * Builds one command for each group of caches that need the same options. The command lists the caches by name, because

@@ -7,7 +7,7 @@ import { formatDuration } from '../../functions/shared/time.ts';
 import { formatForTerminal, type PrintOptions } from '../format-advice.ts';
 import { gdf } from '../programs.ts';
 import { type Line, type Piece, table } from '../text.ts';
-import { buildCacheMigrationCommands, type RemainingCache } from './cache-migration.ts';
+import { buildCacheMigrationCommands, listUnprovenWarnings, type RemainingCache } from './cache-migration.ts';
 import type { ActiveRun } from './datastore-state.ts';
 import { blocksEvacuation, type Plan } from './plan-move.ts';
 import { type EvacuationRequest, formatEvacuateCommand } from './request.ts';
@@ -97,6 +97,7 @@ export const formatRemainingResources = (
     ? ['', `These caches have no standby and will stay in ${from}. To move them, start with:`]
     : []),
   ...buildCacheMigrationCommands(caches).map((command) => `  ${formatForTerminal(session, command)}`),
+  ...listUnprovenWarnings(caches).map((warning) => formatForTerminal(session, warning)),
 ];
 
 /** Suggests commands to get past blocked dry runs. Pure. */

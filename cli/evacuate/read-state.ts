@@ -76,5 +76,9 @@ export const listCachesUsingRegion = async (session: Session, from: Region): Pro
   const cacheStates = await Promise.all(caches.map((entry) => readCache(session, entry, runs)));
   return cacheStates
     .filter(({ regions, cache }) => (findActiveRegionName(regions) ?? cache.home) === from)
-    .map((cacheState) => ({ name: cacheState.name, migration: planCacheMigration(cacheState, from) }));
+    .map((cacheState) => ({
+      name: cacheState.name,
+      migration: planCacheMigration(cacheState, from),
+      isUnproven: cacheState.isUnproven,
+    }));
 };
