@@ -69,7 +69,7 @@ export const isPasswordTested = (cache: BackedUpCache, region: string): boolean 
 };
 
 /**
- * The key of the file that records that a restore test has loaded this cache's data. It is stored next to the backups,
+ * The key of the file that records that a restore or test has loaded this cache's data. It is stored next to the backups,
  * so S3 replicates it to the other Region. No release mistakes it for a backup, because its name has no timestamp.
  */
 export const getRestoreTestKey = (cache: string): string => `${cache}-proof.json`;

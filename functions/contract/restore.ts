@@ -136,6 +136,8 @@ export const StartedRestore = RestoreRequest.extend({
   manifest: Manifest.optional(),
   /** With `existing`: the cluster was created empty, and clients have not used it before. */
   isFirstUseOfEmpty: z.boolean().optional(),
+  /** The cache is unproven, and the keys that this real restore counts can only have come from the backup. */
+  canProveCache: z.boolean().optional(),
   order: CreateClusterRequest.optional(),
   /** The function that warms up the cache before clients are moved to it. */
   warmUp: z.string().optional(),

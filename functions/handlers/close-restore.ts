@@ -7,7 +7,8 @@ import { recordRestoreCutover } from '../backups/io/lineage.ts';
 import { recordDnsPage } from '../backups/io/page-problems.ts';
 import { pageRejectedRun, type RejectedRunOutput } from '../backups/io/page-rejected.ts';
 import { recordRestoreTest, saveLastPublished } from '../backups/io/records.ts';
-import { saveRestoreTestResult } from '../backups/io/restore-test-record.ts';
+import { saveProof } from '../backups/io/restore-test-record.ts';
+import { hasRestoreProvenCache } from '../backups/restore/evaluate-restored.ts';
 import { buildRestoreResultPage } from '../backups/restore/restore-pages.ts';
 import { buildRestoreReport } from '../backups/restore/restore-report.ts';
 import { formatRestoreSummary } from '../backups/summary.ts';
@@ -52,7 +53,7 @@ export const closeRestore =
     // These writes come first so that they are retried until they succeed. A passed test does not count unless both are
     // stored.
     if (report.outcome === 'passed') await recordRestoreTest(journal, report, { execution, config });
-    await saveRestoreTestResult(ports, settings, report);
+    if (report.measured?.isDataProven) await saveProof(ports, settings, report);
     const isPermanent = report.endpoint !== undefined || report.outcome === 'passed';
     const published = state.published?.record;
     const { failed } = await notifyAll(log, {
@@ -85,6 +86,8 @@ export const closeRestore =
         backup: () => startBackup(ports, restore),
       }),
       ...(restore.test && error && { tests: () => recordRestoreTest(journal, report, { execution, config }) }),
+      // A real restore does not depend on its proof, so this write comes last and may fail.
+      ...(hasRestoreProvenCache({ ...state, restore }) && { proof: () => saveProof(ports, settings, report) }),
     });
     throwIfPageFailed(failed);
     return withSummary(formatRestoreSummary(report), report);

@@ -119,17 +119,17 @@ test('a planned move of a serverless cache starts only once a test has proven it
   expect(moves?.map(({ status }) => status)).toEqual([1, 0]);
 });
 
-test('the caches of a failed Region are restored despite Ctrl-C, and all but the unproven one are failed back', async () => {
+test('the caches of a failed Region are restored despite Ctrl-C, and are failed back', async () => {
   const { findings, stories } = await judgedOnce(lostRegion, caches);
   expect(findings).toEqual([]);
   const restores = stories[0]?.commands.filter(({ line }) => line.startsWith('gdf restore'));
-  expect(restores?.map(({ shared }) => shared?.status)).toEqual([130, 0, 1]);
+  expect(restores?.map(({ shared }) => shared?.status)).toEqual([130, 0, 0]);
   expect(stories.map(({ restored }) => restored.map(({ id }) => id))).toEqual([
     ['catalog-usw2', 'catalog-use1-b'],
     ['legacy-usw2', 'legacy-use1-b'],
-    ['carts-usw2'],
+    ['carts-usw2', 'carts-use1-b'],
   ]);
-  expect(stories.map(({ looks }) => looks.at(-1)?.writer)).toEqual(['us-east-1', 'us-east-1', 'us-west-2']);
+  expect(stories.map(({ looks }) => looks.at(-1)?.writer)).toEqual(['us-east-1', 'us-east-1', 'us-east-1']);
 }, 300_000);
 
 test('a dead cache is restored with its new engine, and with no more keys than were reported', async () => {

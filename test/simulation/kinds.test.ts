@@ -74,6 +74,54 @@ test('an export in an unknown layout fails clearly, and an unproven cache is res
     expect(inUse(stage)).toBe(away);
   }));
 
+test('a restore that loads the data proves a serverless cache in both Regions, so that it can fail back', () =>
+  told('serverless', async (stage, gdf) => {
+    await backUp(stage, gdf);
+    await stage.advance(2 * minuteMs);
+    stage.network.blackout(home);
+    const { status, result } = await gdf('gdf restore catalog --json');
+    expect([status, result]).toEqual([0, expect.not.stringContaining('unproven')]);
+    stage.network.heal(home);
+    await stage.advance(15 * minuteMs);
+    expect((await gdf(`gdf restore catalog --region ${home} --dry-run`)).text).not.toContain('unproven');
+    expect((await gdf(`gdf evacuate ${away} --dry-run`)).text).not.toContain('unproven');
+    expect(await gdf(`gdf restore catalog --fresh --region ${home}`)).toMatchObject({ status: 0 });
+    await stage.advance(2 * minuteMs);
+    expect(inUse(stage)).toBe(home);
+  }));
+
+test('a restore under the name that clients are still connecting to does not prove the cache', () =>
+  told('serverless', async (stage, gdf) => {
+    await backUp(stage, gdf);
+    await stage.people.deleteCluster(first);
+    await stage.advance(10 * minuteMs);
+    expect(await gdf(`gdf restore catalog --region ${home} --cluster-id ${first.id}`)).toMatchObject({ status: 0 });
+    expect((await gdf('gdf ready catalog')).text).toContain('catalog is unproven');
+  }));
+
+test('a restore succeeds even if its proof cannot be stored', () =>
+  told('serverless', async (stage, gdf) => {
+    await backUp(stage, gdf);
+    await stage.advance(2 * minuteMs);
+    stage.network.blackout(home);
+    stage.faults.add({ service: 's3', operation: 'PutObject', function: 'CloseRestore' }, { kind: 'timeout-before' });
+    expect(await gdf('gdf restore catalog')).toMatchObject({ status: 0 });
+    expect(inUse(stage)).toBe(away);
+  }));
+
+test('a restore that loads part of the data leaves the cache unproven, and the plan of an evacuation says so', () =>
+  told('serverless', async (stage, gdf) => {
+    Object.assign(stage.elasticache.behaviour, { serverlessExport: 'several', serverlessFromS3: 'first-file' });
+    await backUp(stage, gdf);
+    await stage.advance(2 * minuteMs);
+    stage.network.blackout(home);
+    expect((await gdf(`gdf evacuate ${home} --dry-run`)).text).not.toContain('unproven');
+    await gdf('gdf restore catalog');
+    stage.network.heal(home);
+    await stage.advance(15 * minuteMs);
+    expect((await gdf(`gdf evacuate ${away} --dry-run`)).text).toMatch(/catalog is unproven.*catalog --test/s);
+  }));
+
 test('clients move to a serverless cache that loaded nothing only if an operator accepts that, even in an outage', () =>
   told('serverless', async (stage, gdf) => {
     stage.elasticache.behaviour.serverlessFromS3 = 'empty';

@@ -4,9 +4,9 @@ import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Finding } from './findings.ts';
 
 /**
- * Some kinds of cache require a restore test. Such a cache is *unproven* until a test in either Region has loaded its
- * data. Until then, the cache is the only copy that is known to work, so no advice recommends abandoning or deleting
- * it.
+ * Some kinds of cache require a restore test. Such a cache is *unproven* until a test or a real restore in either
+ * Region has loaded its data. Until then, the cache is the only copy that is known to work, so no advice recommends
+ * abandoning or deleting it.
  */
 
 export const formatUntestedWarning = (name: string): string =>

@@ -1,4 +1,5 @@
 import type { BackupPorts } from '../../backup-ports.ts';
+import { isTestedInRegion } from '../../contract/backup-clusters.ts';
 import { deploymentNames } from '../../contract/deployment.ts';
 import { getKindTraits, getRestoreTestKey } from '../../contract/kinds.ts';
 import type { RestoreReport } from '../../contract/restore.ts';
@@ -21,14 +22,17 @@ export const isCacheUntested = async (
   );
 };
 
-/** Saves the report of a test that loaded the data, if the cache requires a restore test. Idempotent. */
-export const saveRestoreTestResult = async (
+/**
+ * Saves the report of a run that loaded the data, if the cache requires a restore test. Only a Region that can run
+ * tests has permission to write the file. Idempotent.
+ */
+export const saveProof = async (
   { objects }: ProofPorts,
   { config, region }: RegionSettings,
   report: RestoreReport,
 ): Promise<void> => {
-  if (!report.measured?.isDataProven || !getKindTraits(getBackedUpCache(config, report.cache)).requiresRestoreTest)
-    return;
+  const cache = getBackedUpCache(config, report.cache);
+  if (!getKindTraits(cache).requiresRestoreTest || !isTestedInRegion(cache, region)) return;
   await objects.write(
     deploymentNames(config).backupBucket(region),
     getRestoreTestKey(report.cache),

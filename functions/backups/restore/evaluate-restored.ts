@@ -2,7 +2,7 @@ import type { ClusterView } from '../../backup-ports.ts';
 import { aws, formatAwsCommand } from '../../contract/advice.ts';
 import { BackupNotLoaded, RestoreFailed } from '../../contract/errors.ts';
 import type { Manifest } from '../../contract/manifest.ts';
-import type { ClusterCheck, StartedRestore } from '../../contract/restore.ts';
+import type { ClusterCheck, RestoreState, StartedRestore } from '../../contract/restore.ts';
 import type { ShardReading } from '../../contract/touch.ts';
 import type { CallResult } from '../../ports.ts';
 import { describeCommandFailure } from '../../shared/redis-errors.ts';
@@ -132,6 +132,10 @@ export const evaluateRestoredShards = (
   const detail = `${id} accepted a write and has ${keys} keys${isDataProven ? '' : ': data not proven'}`;
   return { ...result, detail, measured: { rtoSeconds, rpoSeconds, isDataProven } };
 };
+
+/** Whether a real restore has proven its cache, by finding as many keys as a test must find. Pure. */
+export const hasRestoreProvenCache = ({ restore: { canProveCache, manifest }, cluster }: RestoreState): boolean =>
+  canProveCache === true && manifest !== undefined && isFullyLoaded(cluster?.keys ?? 0, manifest);
 
 /**
  * Whether a cluster has enough keys to prove that every file was loaded, meaning that the shortfall is less than half

@@ -35,6 +35,7 @@ export interface RestorePlan {
   readonly needsAccept?: true;
   readonly isInPlace?: true;
   readonly isFirstUseOfEmpty?: true;
+  readonly canProveCache?: true;
   readonly backup?: CompleteBackup;
   /** The notes that are warnings. */
   readonly findings?: Finding[];
@@ -86,6 +87,7 @@ const buildPlan: typeof planRestore = (facts, buildRequest) => {
   return {
     blockers: blocker === undefined ? [] : [blocker],
     ...(clusterBlocker?.isActiveCluster && { isInPlace: true }),
+    ...(canProveCache(facts) && { canProveCache: true }),
     notes: [
       ...changes.map(formatRestoreFinding),
       ...(request.empty ? getEmptyClusterNotes(backup.name, facts.emptySince) : getBackupNotes(backup.manifest, facts)),
@@ -101,6 +103,13 @@ const buildPlan: typeof planRestore = (facts, buildRequest) => {
     order: createRequest,
   };
 };
+
+/**
+ * A key count proves nothing if anything else may have written to the cluster. Clients reconnect to a cache that is
+ * recreated under its old name, and a cluster from an earlier run may have been warmed up.
+ */
+const canProveCache = ({ isUnproven = false, test, cluster, isPublished, mayHaveClients }: RestoreContext): boolean =>
+  isUnproven && !test && !isPublished && !mayHaveClients && (cluster === undefined || cluster.status === 'creating');
 
 const findRequestBlocker = ({
   request,
@@ -164,7 +173,8 @@ const getChoiceNotes = (
     .map(({ name, manifest }) => (manifest?.doubt ? `${name} (suspect)` : name));
   const skippedBackups = request.backup === undefined ? explainSkippedBackups(backups, backup) : undefined;
   return [
-    ...(isUnproven && !test ? [`${formatUntestedWarning(request.cache)}.`] : []),
+    // A real run reports its notes when it ends, and by then it may have proven the cache.
+    ...(isUnproven && request.dryRun && !test ? [`${formatUntestedWarning(request.cache)}.`] : []),
     ...(request.dryRun && otherBackups.length > 0 ? [`Other backups in this Region: ${otherBackups.join(', ')}.`] : []),
     ...(request.test && (request.backup ?? request.nodeType) ? [testNotCountedNote] : []),
     ...(skippedBackups === undefined ? [] : [`Newer backups were skipped: ${skippedBackups}.`]),

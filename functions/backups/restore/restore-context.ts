@@ -42,7 +42,7 @@ export interface RestoreContext {
   readonly mayHaveClients?: boolean;
   /** Another restore of the cache that started earlier. */
   readonly run?: RestoreExecution | undefined;
-  /** The cache requires a restore test, and none has loaded its data. */
+  /** The cache requires a restore test, and no test or restore has loaded its data. */
   readonly isUnproven?: boolean;
   /** Present for a test. */
   readonly test?: TestFacts | undefined;

@@ -3,7 +3,7 @@ import { type Finding, formatStoryTime, isUnproven, type Story, snapshotsBetween
 import { type Text, textsOf } from './texts.ts';
 
 /**
- * Until a restore test has loaded its data, a serverless cache is the only copy that is known to work. No output may
+ * Until a test or restore has loaded its data, a serverless cache is the only copy that is known to work. No output may
  * steer operators away from it, and `gdf ready` must explain why.
  */
 export const proofComesFirst = (story: Story): readonly Finding[] => [
@@ -21,9 +21,11 @@ export const proofComesFirst = (story: Story): readonly Finding[] => [
 
 const falseProof = (story: Story): readonly Finding[] => {
   const { canLoad, testedAt = Infinity, provenAt: at } = { ...story.serverless };
-  if (at === undefined || (canLoad && testedAt < at)) return [];
+  if (at === undefined) return [];
+  const wasRestored = story.restored.some((each) => each.at < at && !each.isEmpty && Number(each.keys) > 0);
+  if (canLoad && (testedAt < at || wasRestored)) return [];
   return [
-    { kind: 'a proof, and no test has loaded the data', at, text: `it is written at ${formatStoryTime(story, at)}` },
+    { kind: 'a proof, and no run has loaded the data', at, text: `it is written at ${formatStoryTime(story, at)}` },
   ];
 };
 

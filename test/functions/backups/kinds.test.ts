@@ -7,7 +7,7 @@ import { sumShardContents } from '../../../functions/backups/contents.ts';
 import { buildDeleteWithSnapshot, buildDeletionWaitStep } from '../../../functions/backups/deletion.ts';
 import { pointsToPreviousCluster } from '../../../functions/backups/restore/client-location.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
-import { evaluateRestoredShards } from '../../../functions/backups/restore/evaluate-restored.ts';
+import { evaluateRestoredShards, hasRestoreProvenCache } from '../../../functions/backups/restore/evaluate-restored.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import { buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
 import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
@@ -126,6 +126,16 @@ test.each([
     now,
   });
   expect(measured?.isDataProven).toBe(isDataProven);
+  const restore = aRestoration({ canProveCache: true, manifest: run.manifest });
+  expect(hasRestoreProvenCache({ restore, cluster: { isOver: true, detail: '', keys } })).toBe(isDataProven);
+});
+
+test('a restore proves nothing without a backup, without a key count, or if its plan rules that out', () => {
+  const restore = aRestoration({ canProveCache: true, manifest: ofServerless });
+  const cluster = { isOver: true, detail: '', keys: 1000 };
+  expect(hasRestoreProvenCache({ restore: { ...restore, manifest: undefined }, cluster })).toBe(false);
+  expect(hasRestoreProvenCache({ restore })).toBe(false);
+  expect(hasRestoreProvenCache({ restore: { ...restore, canProveCache: undefined }, cluster })).toBe(false);
 });
 
 test('a restore whose keys may all have expired does not fail, and its page starts with the missing keys', () => {
@@ -206,8 +216,20 @@ test.each([
   expect([offersDeletion(true), offersDeletion(false)]).toEqual([mayBe, true]);
 });
 
+test.each([
+  [{}, true],
+  [{ cluster: { ...original, status: 'creating' } }, true],
+  [{ cluster: original }, undefined],
+  [{ isPublished: true }, undefined],
+  [{ mayHaveClients: true }, undefined],
+  [{ isUnproven: false }, undefined],
+])('a restore can prove an unproven cache only if nothing else can have written to its cluster: %j', (more, canProve) =>
+  expect(planned({ isUnproven: true, ...more }).canProveCache).toBe(canProve),
+);
+
 test('the plan of an unproven cache says so, and warns of limits that have changed', () => {
-  const { blockers, notes } = planned({ isUnproven: true, present: { limits: { maxGb: 20 } } });
+  const request = { cache: 'catalog', dryRun: true };
+  const { blockers, notes } = planned({ request, isUnproven: true, present: { limits: { maxGb: 20 } } });
   expect(blockers).toEqual([]);
   expect(notes.join()).toMatch(/limits have changed .* up to 10 GB.*catalog is unproven/);
   expect(planned({ present: { limits: { maxGb: 10 } } }).findings).toBeUndefined();
