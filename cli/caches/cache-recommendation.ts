@@ -224,6 +224,8 @@ const recommendWithoutOutage = (
     return 'WatchCaches tries to fix this every minute. If the problem persists, point the affected clients to the cluster manually.';
   if (!isCacheWritable(cacheState))
     return `WatchCaches checks every minute. Check again in a few minutes: ${formatCommand('status')}`;
+  if (cacheState.suspectReason !== undefined)
+    return `The latest backup is suspect: ${cacheState.suspectReason}. If the data in the cache is correct: ${formatCommand('backup')} --accept`;
   const readiness = evaluateCacheReadiness(cacheState);
   const spare = readiness.find(({ findings }) => findings.some(({ subject }) => subject === 'cluster'));
   if (spare)

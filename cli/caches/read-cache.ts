@@ -94,6 +94,8 @@ export interface CacheState {
   readonly regions: readonly CacheRegion[];
   /** The last good backup in either Region. */
   readonly lastGoodBackup?: Manifest | undefined;
+  /** The reason why the latest backup of the active cluster is suspect, if it is. */
+  readonly suspectReason?: string | undefined;
   /** The cache requires a restore test, and neither Region has recorded a passing test. */
   readonly isUnproven?: boolean;
   /** The oldest restore that is still running. */
@@ -184,7 +186,7 @@ export const readCache = async (
   const stopped = discardIfSuperseded(lastStopped, activeEndpoint?.promotedAt);
   const findLastGood = (backups: readonly StoredBackup[]) =>
     findLatestGoodBackup(markAbandonedClusterBackups(backups, activeEndpoint))?.manifest;
-  const lastGoodBackup = findLastGood(read.flatMap(({ backups }) => valueOrUndefined(backups) ?? []));
+  const allBackups = read.flatMap(({ backups }) => valueOrUndefined(backups) ?? []);
   const regions = read.map(({ backups, seen: observedClusters, notes, isProven: _, ...regionState }): CacheRegion => {
     const { id, view } =
       observedClusters.find((candidate) =>
@@ -212,13 +214,25 @@ export const readCache = async (
     cache,
     sourceDatastore: datastoreName,
     regions,
-    lastGoodBackup,
+    lastGoodBackup: findLastGood(allBackups),
+    suspectReason: findSuspectReason(allBackups, activeEndpoint),
     isUnproven,
     run,
     stopped,
     services,
     now: new Date(),
   };
+};
+
+/** Backups from before the last cutover or from the other Region are of another cluster, and need no decision. */
+const findSuspectReason = (
+  backups: readonly StoredBackup[],
+  inUse: PublishedEndpoint | undefined,
+): string | undefined => {
+  const movedAt = inUse?.promotedAt === undefined ? 0 : Date.parse(inUse.promotedAt);
+  return backups
+    .filter(({ at, manifest }) => manifest && at > movedAt && (!inUse || manifest.region === inUse.primaryRegion))
+    .toSorted((a, b) => b.at - a.at)[0]?.manifest?.doubt;
 };
 
 /** Lists running and recently stopped restores. The result is shared by all caches that are read together. */

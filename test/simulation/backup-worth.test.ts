@@ -58,18 +58,21 @@ test.each([
   }),
 );
 
-test('after a queue has drained, the page and the dry run warn that completed jobs would run again', () =>
+test('after a queue has drained, the page and the dry run warn of its old jobs, and gdf status offers to accept it', () =>
   told('spares', async (stage, gdf) => {
     stage.caches.store(home, 90, { prefix: 'job' });
     await gdf('gdf backup');
     // The per-minute check does not treat so few keys as data loss.
-    stage.caches.flush(home);
+    stage.caches.store(home, 90, { prefix: 'job', ttlMs: 1 });
     await stage.advance(2 * minuteMs);
     await gdf('gdf backup');
     await stage.advance(2 * minuteMs);
     const warning = /will rerun completed jobs.*backups\.catalog\.flushedOnPurpose/s;
     expect(pageWith(stage, /suspect/)).toMatch(warning);
     expect((await gdf(`gdf restore --region ${away} --dry-run`)).text).toMatch(warning);
+    expect((await gdf('gdf status')).text).toMatch(/The latest backup is suspect: .*gdf backup catalog --accept/);
+    await gdf('gdf backup --accept');
+    expect((await gdf('gdf status')).text).not.toContain('suspect');
   }));
 
 test('if the cluster is gone, the page and gdf suggest that it may have a new id', () =>
