@@ -4,6 +4,7 @@ import { configIn, play, type SequenceRun, type World } from './play.ts';
 import { findGuaranteeViolations } from './promises.ts';
 import { isAlarm } from './readings/pages.ts';
 import type { Quotation } from './readings/reading.ts';
+import { splitIsReported, withSplits } from './rules/split-is-reported.ts';
 import { generateSequence, type Sequence, shrink } from './sequence.ts';
 import { type Finding, formatStoryTime, type Story } from './story.ts';
 
@@ -32,13 +33,14 @@ export const runAndJudge = async (sequence: Sequence, world: World): Promise<Jud
 };
 
 /** Checks each story against the search's rules, and the whole run against the guarantees. */
-export const judge = ({ stories, runRecord }: SequenceRun): Judgement => {
+export const judge = ({ stories: recorded, runRecord }: SequenceRun): Judgement => {
+  const stories = withSplits(recorded);
   const all = [
     ...stories.flatMap((story) =>
       collectStoryFindings(story).map((finding) => ({ finding, limit: findLimit(story, finding) })),
     ),
-    // A violation does not belong to a single story, so any story may match a limit.
-    ...findGuaranteeViolations(runRecord).map((finding) => ({
+    // These findings do not belong to a single story, so any story may match a limit.
+    ...[...findGuaranteeViolations(runRecord), ...splitIsReported(stories)].map((finding) => ({
       finding,
       limit: stories.map((story) => findLimit(story, finding)).find(Boolean),
     })),

@@ -5,6 +5,7 @@ import { difference, east, event, incident, page, ran, type StoryOverrides, stat
 import { idleIsReported } from './rules/idle-is-reported.ts';
 import { missingPathIsReported } from './rules/missing-path-is-reported.ts';
 import { servicesFollow } from './rules/services-follow.ts';
+import { splitIsReported, withSplits } from './rules/split-is-reported.ts';
 import type { ServiceSnapshot } from './services.ts';
 import { MINUTE_MS as minute } from './story.ts';
 
@@ -139,4 +140,16 @@ test.each<[string, StoryOverrides, boolean]>([
   expect(missingPathIsReported(story(told)).map(({ kind }) => kind)).toEqual(
     isRight ? [] : ['not in the page of a restart'],
   );
+});
+
+test.each([
+  ['in different Regions without an incident', west, [], 1],
+  ['in different Regions with an incident', west, incident(16, undefined, { key: 'DIFFERENCE/CachesSplit' }), 0],
+  ['in the same Region', east, [], 0],
+])('two caches of a service without peering are judged: %s', (_, secondRegion, alerts, count) => {
+  const stories = [east, secondRegion].map((active) => {
+    const services = [east, west].map((region) => ({ ...following, region, lacksPath: region !== active }));
+    return story({ events: [], alerts, looks: story({}).looks.map((look) => ({ ...look, services })) });
+  });
+  expect(splitIsReported(withSplits(stories))).toHaveLength(count);
 });

@@ -84,11 +84,12 @@ export const getIncidentTopic = ({ name }: Story, { key }: Pick<Alert, 'key'>): 
     : key.replace(/^(\w+-)?failover-/, '').replace(`${name}-`, '');
 
 /**
- * Whether the problem in a page or incident outlasts a story. Only an operator can rebuild after a separation or give a
- * cache a new recovery Region, and backup age is evaluated over three hours.
+ * Whether the problem in a page or incident outlasts a story. Only an operator can rebuild after a separation, give a
+ * cache a new recovery Region or move split caches, and backup age is evaluated over three hours.
  */
 export const outlastsStory = ({ looks, events, pages }: Story, name: string): boolean => {
   if (name.includes('RestoreWouldFail')) return looks.at(-1)?.hasRefuge === false;
+  if (name.includes('CachesSplit')) return looks.at(-1)?.isSplit === true;
   const isSeparated = events.some((event) => isA(event, 'separatedByHand')) || pages.some(isSeparation);
   return name.includes('backup-age') || (isSeparated && /Separated|NoStandby|NotAMember|replication-broken/.test(name));
 };

@@ -120,6 +120,8 @@ export interface Snapshot {
   readonly isPartitioned: boolean;
   /** The application in the home Region is running but has no path to the writer's Region. */
   readonly isOutOfReach?: boolean;
+  /** No Region's ECS service has a path to all the caches in the world. */
+  readonly isSplit?: boolean;
   /** A standby or recovery Region is available, whatever else is wrong. */
   readonly hasRefuge: boolean;
   readonly services?: readonly ServiceSnapshot[];

@@ -19,8 +19,8 @@ export const noFalseIncidents = (story: Story): readonly Finding[] =>
     const { at, key, subject } = incident;
     const from = at - 5 * MINUTE_MS;
     const isWell = snapshotsBetween(story, from, at).every(
-      ({ down, hasRefuge, services = [] }) =>
-        down.length === 0 && hasRefuge && !services.some((each) => lacks(each, each.newest)),
+      ({ down, hasRefuge, isSplit, services = [] }) =>
+        down.length === 0 && hasRefuge && !isSplit && !services.some((each) => lacks(each, each.newest)),
     );
     const isDisturbed = story.events.some(
       (event) => event.at <= at && event.until === undefined && ['fault', 'person', 'record'].includes(event.by),
