@@ -14,6 +14,7 @@ import {
   formatRemainingResources,
   formatRequiredRestarts,
   formatSuggestedCommands,
+  listPathWarnings,
   type RemainingResources,
 } from './plan-lines.ts';
 import { blocksEvacuation, type Plan, planDatastoreMove } from './plan-move.ts';
@@ -36,7 +37,13 @@ export const evacuate = async (session: Session, request: EvacuationRequest, pro
 
   const show = shouldProceed || output === 'json' ? prompter.printMessage : prompter.print;
   if (plans.length === 0) show(`No datastore has its primary in ${request.from}.`);
-  else show('', ...formatPlanLines(plans, request), ...formatRequiredRestarts(plans, session.config));
+  else
+    show(
+      '',
+      ...formatPlanLines(plans, request),
+      ...formatRequiredRestarts(plans, session.config),
+      ...listPathWarnings(plans, request, session),
+    );
   show(
     ...formatGameDayImpact(session, request, gameDays),
     ...formatRemainingResources(remainingResources, request, session),

@@ -2,11 +2,12 @@ import type { Config } from '../../functions/contract/config.ts';
 import { formatServiceName, listEcsServices, listRegionsWithServices } from '../../functions/contract/ecs-services.ts';
 import { namePlaceholder, reasonPlaceholder } from '../../functions/contract/placeholders.ts';
 import { dataLosingGuards } from '../../functions/decision/guards.ts';
+import { getPathWarning, getServiceWarning } from '../../functions/paging/lead/reachability.ts';
 import { moveAnywayLabel } from '../../functions/paging/pages/run-advice.ts';
 import { formatDuration } from '../../functions/shared/time.ts';
 import { formatForTerminal, type PrintOptions } from '../format-advice.ts';
 import { gdf } from '../programs.ts';
-import { type Line, type Piece, table } from '../text.ts';
+import { type Line, mergeRepeatedLines, type Piece, table, warning } from '../text.ts';
 import { buildCacheMigrationCommands, listUnprovenWarnings, type RemainingCache } from './cache-migration.ts';
 import type { ActiveRun } from './datastore-state.ts';
 import { blocksEvacuation, type Plan } from './plan-move.ts';
@@ -78,6 +79,23 @@ export const formatRequiredRestarts = (
   ];
 };
 
+/** Warns if applications may be unable to reach the new primaries. Pure. */
+export const listPathWarnings = (
+  plans: readonly Plan[],
+  { from }: EvacuationRequest,
+  session: PrintOptions & { readonly config: Config },
+): readonly Line[] => {
+  const warnings = plans.flatMap(({ name, step, to }) => {
+    const datastore = session.config.datastores[name];
+    if (step !== 'start' || !datastore) return [];
+    const move = { stage: 'offered', from, to } as const;
+    return [getServiceWarning(datastore, move), getPathWarning(datastore, move)].flatMap((advice) =>
+      advice ? { name, text: formatForTerminal(session, advice) } : [],
+    );
+  });
+  return warnings.length > 0 ? ['', ...mergeRepeatedLines(warnings).map(warning)] : [];
+};
+
 /** The other resources that depend on the Region. */
 export interface RemainingResources {
   readonly withoutStandby: readonly string[];
@@ -97,7 +115,7 @@ export const formatRemainingResources = (
     ? ['', `These caches have no standby and will stay in ${from}. To move them, start with:`]
     : []),
   ...buildCacheMigrationCommands(caches).map((command) => `  ${formatForTerminal(session, command)}`),
-  ...listUnprovenWarnings(caches).map((warning) => formatForTerminal(session, warning)),
+  ...listUnprovenWarnings(caches).map((advice) => formatForTerminal(session, advice)),
 ];
 
 /** Suggests commands to get past blocked dry runs. Pure. */

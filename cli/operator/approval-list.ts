@@ -1,4 +1,5 @@
 import { checkSecondApprover } from '../../functions/decision/approval-response.ts';
+import { getReportedLossMs } from '../../functions/decision/data-loss.ts';
 import { evaluateAvailability } from '../../functions/health/availability.ts';
 import { getSignalsFromEvidence } from '../../functions/health/signals.ts';
 import { describeGameDayPause } from '../../functions/paging/lead/game-day.ts';
@@ -106,7 +107,7 @@ const toRow = (
   formatRequestAge(request, now),
   availabilityLabels[assessment ? evaluateAvailability(getSignalsFromEvidence(assessment.evidence)).state : 'unknown'],
   `${details.action} ${details.target}`,
-  details.lossBoundMs === 'unknown' ? 'unknown' : `at most ${formatUpperBound(details.lossBoundMs)}`,
+  formatLoss(assessment && getReportedLossMs(assessment.evidence), details.lossBoundMs),
   [
     ...new Set([
       ...details.waives.filter((guard) => !(assessment && isUnconfiguredConfirmation(guard, assessment.evidence))),
@@ -114,6 +115,13 @@ const toRow = (
     ]),
   ].join(', ') || 'none',
 ];
+
+/** The estimate is the figure in the page. An approval allows that much plus the policy's `lossLimit`. */
+const formatLoss = (expectedMs: number | undefined, allowedMs: number | 'unknown'): string => {
+  if (allowedMs === 'unknown') return 'unknown';
+  const limit = `at most ${formatUpperBound(allowedMs)}`;
+  return expectedMs === undefined ? limit : `about ${formatUpperBound(expectedMs)}, ${limit}`;
+};
 
 const describeSkip = (
   { region, request: { asked: details } }: PendingApproval,

@@ -1,3 +1,4 @@
+import { formatUntestedWarning } from '../../functions/backups/checks/restore-test-status.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { type Advice, advice, gdf, getAdviceParts } from '../../functions/contract/advice.ts';
 import type { PageRequest } from '../../functions/contract/message.ts';
@@ -105,6 +106,8 @@ const generaliseNote = (
   const text = formatForTerminal(session, note);
   const [, genericNote] = perCacheNotes.find(([start]) => text.startsWith(start)) ?? [];
   if (genericNote) return formatForTerminal(session, genericNote);
+  // This note is about the cache, whose name is often also the ID of its first cluster.
+  if (text.includes(formatUntestedWarning(name))) return text;
   if (!ok || getAdviceParts(note).some((rowGroup) => typeof rowGroup === 'object' && rowGroup.kind !== 'runbook'))
     return text;
   const { dns = 'none' } = session.config.backups?.[name] ?? {};

@@ -230,3 +230,14 @@ test('if a restored cluster fails at once, its outage does not get the start tim
     expect(Date.parse(String(outage?.since))).toBeGreaterThanOrEqual(failedAt);
     expect(outage?.incidents).toEqual(['ALARM']);
   }));
+
+test('before they prompt, gdf evacuate warns of a missing network path, and gdf approve --all shows the expected loss', () =>
+  told('default', async (stage, gdf) => {
+    expect((await gdf(`gdf evacuate ${home} --dry-run`)).text).toMatch(
+      /sessions: Applications in us-east-1 .*network path/,
+    );
+    stage.network.blackout(home);
+    await stage.advance(4 * minuteMs);
+    const [, expected] = /Expected loss: (about \d+ s)/.exec(JSON.stringify(stage.see.pages())) ?? [];
+    expect((await gdf('gdf approve --all --dry-run')).text).toContain(`${expected}, at most `);
+  }));
