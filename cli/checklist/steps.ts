@@ -62,9 +62,7 @@ const listFirewallActions = ({ config, awsFlags }: Context): readonly Action[] =
         'Let the functions reach the clusters that a restore creates. Skip any rule that exists, and change 6379 for a cache with another port:',
       text: commands.join('\n'),
     }),
-    ...onlyIf(connections.length > 0, {
-      instruction: 'Allow inbound traffic from your applications in the security groups under `restore`.',
-    }),
+    { instruction: 'In each standby and recovery Region, allow inbound traffic from your applications to the caches.' },
   ];
 };
 
@@ -215,7 +213,8 @@ const listRehearsalActions = ({ config, flags }: Context): readonly Action[] => 
       datastores.length > 0,
       { instruction: 'Run the trial against a test datastore: see docs/trial.md' },
       {
-        instruction: 'At a quiet time, move each primary and then move it back. Writes pause each time:',
+        instruction:
+          'At a quiet time, run each command twice, to move the primary and move it back. Writes pause each time. Without peering, your application cannot write to it from the old Region in between:',
         text: datastores.map((name) => `${gdf} switchover ${name}${flags}`).join('\n'),
       },
     ),
