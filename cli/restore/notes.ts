@@ -1,10 +1,10 @@
-import { formatUntestedWarning } from '../../functions/backups/checks/restore-test-status.ts';
 import { isDeepStrictEqual } from 'node:util';
+import { formatUntestedWarning } from '../../functions/backups/checks/restore-test-status.ts';
 import { type Advice, advice, gdf, getAdviceParts } from '../../functions/contract/advice.ts';
 import type { PageRequest } from '../../functions/contract/message.ts';
+import { restartNotePrefix } from '../../functions/paging/lead/after-move.ts';
 import { composePage } from '../../functions/paging/pages/compose.ts';
 import { toGdfCommand } from '../../functions/paging/pages/gdf-command.ts';
-import { restartNotePrefix } from '../../functions/paging/lead/after-move.ts';
 import { formatForTerminal, type PrintOptions } from '../format-advice.ts';
 import type { SuggestedCommand } from '../move/move.ts';
 import { capitaliseFirst } from '../options.ts';
