@@ -72,7 +72,7 @@ export const formatRequiredRestarts = (
   if (uses.length === 0) return [];
   return [
     '',
-    'The new endpoints trigger a restart of these ECS services, which takes minutes:',
+    'The new endpoints restart these ECS services in minutes, but do not scale them up:',
     ...[...Map.groupBy(uses, ({ service }) => service)].map(
       ([service, group]) => `  ${service}, for ${group.map(({ name }) => name).join(', ')}`,
     ),

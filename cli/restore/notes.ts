@@ -88,7 +88,7 @@ const routineNotePatterns: readonly RegExp[] = [
  * the screen.
  */
 const perCacheNotes: readonly (readonly [start: string, general: Advice])[] = [
-  [restartNotePrefix, 'A new endpoint triggers a restart of their ECS services, which takes minutes.'],
+  [restartNotePrefix, 'A new endpoint restarts their ECS services in minutes, but does not scale them up.'],
   ['The older cluster ', 'Their older clusters are left unchanged, and those keys are not included in the move.'],
   ['Data written to ', 'Data written to the old clusters after the backups was not moved.'],
   [

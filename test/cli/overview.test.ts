@@ -85,7 +85,7 @@ test.each<[string, Partial<Status>, RegExp]>([
 test('gdf restore --all is only suggested if every cache that is down needs a restore', () => {
   const caches = [downCache('a'), downCache('b')];
   expect(textOf(overviewOf({ caches }))).toMatch(
-    /^If the cluster does not recover soon: \S+ restore --all --sandbox$/m,
+    /^If your application is also failing and the cluster does not recover soon: \S+ restore --all --sandbox$/m,
   );
   const full = downCache('c', { cause: { refusal: 'OOM' } });
   expect(textOf(overviewOf({ caches: [...caches, full] }))).toMatch(/ restore a b --sandbox\nc: Free memory/);

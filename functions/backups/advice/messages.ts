@@ -70,11 +70,12 @@ export const describeCacheStep = (step: CacheStep, facts: StepFacts): string => 
   }[step];
 };
 
-/** Returns the opening clause for steps that lose writes. */
+/**
+ * Returns the opening clause for steps that lose writes. A partition or a missing security group rule can cut off the
+ * functions while the application still writes.
+ */
 export const formatOutageCondition = ({ inUse, isClientRegionUnreachable }: StepFacts): string =>
-  isClientRegionUnreachable
-    ? `If your application is also failing and ${inUse.region} does not recover soon`
-    : 'If the cluster does not recover soon';
+  `If your application is also failing and ${isClientRegionUnreachable ? inUse.region : 'the cluster'} does not recover soon`;
 
 export const formatDeletionAdvice = ({ id, region }: Cluster): string =>
   `Find out who deleted ${id} and why. Once the deletion has finished, restore a backup by name in ${region}.`;

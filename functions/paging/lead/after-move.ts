@@ -22,7 +22,7 @@ export const buildRestartClientsAdvice = (cache: Cache | undefined): Advice =>
 export const buildResumeAdvice = (name: string): Advice =>
   advice`Regions where automation is paused will not pick up the new endpoint. To resume automation: ${gdfCommand('resume', name)}`;
 
-export const restartNotePrefix = 'A new endpoint triggers a restart of these ECS services, which takes minutes: ';
+export const restartNotePrefix = 'A new endpoint restarts these ECS services in minutes, but does not scale them up: ';
 
 /** The notes at the end of a cutover page. They do not claim that the ECS services have restarted. */
 export const listCutoverNotes = (

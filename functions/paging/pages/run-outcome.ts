@@ -377,7 +377,7 @@ const formatDowntime = ({ region, rtoMs }: Outcome, bound: 'at most' | 'about'):
   const prefix =
     bound === 'about'
       ? `As observed from ${region}, writes were unavailable`
-      : `For clients that read the parameter in ${region}, writes were interrupted`;
+      : `For clients that follow the parameter in ${region} without a restart, writes were interrupted`;
   if (rtoMs === undefined) return `${prefix} for an unknown time.`;
   return advice`${prefix} for ${bound} ${bound === 'about' ? formatTaggedDuration('WaitedMs', rtoMs) : formatUpperBound(rtoMs)}.`;
 };

@@ -195,7 +195,7 @@ test.each(['offered', 'done'] as const)(
     const { line, notes } = buildHeadline({ clients: served, move: { ...done, stage } }, withAll);
     expect(line.includes('The listed ECS services were not checked')).toBe(stage === 'done');
     expect([line, ...notes.map(printed)].join()).toMatch(
-      /triggers a restart of these ECS services.*production\/web in us-west-2/,
+      /(restarts these ECS services|set to restart automatically).*production\/web in us-west-2/,
     );
   },
 );
