@@ -182,7 +182,7 @@ const listApplicationActions = ({ config }: Context): readonly Action[] => {
       },
     ),
     ...onlyIf(others.length > 0, {
-      instruction: `No ECS services are listed for ${others.join(', ')}. Choose how their clients get a new endpoint.`,
+      instruction: `No ECS services are listed for ${others.join(', ')}. To give their clients a new endpoint, see docs/kubernetes.md or docs/clients.md`,
     }),
     ...caches.flatMap(([name, cache]) => {
       const { auth } = cache.access;

@@ -46,7 +46,7 @@ const comments: Readonly<Record<string, string>> = {
 
 /** A choice that the user must make for each datastore, because gdf cannot detect whether the VPCs are peered. */
 export const peeringNote =
-  "You do not need restarts if the VPCs are not peered and each Region runs a service that uses its local cluster's endpoint. In that case, omit `ecsServices` unless a service reads the failover parameters. If the VPCs are peered, set `reachesOthers` in each `network`.";
+  "You do not need restarts if the VPCs are not peered and each Region runs a service that uses its local cluster's endpoint. In that case, omit `ecsServices` unless a service reads the failover parameters or uses other caches too. If the VPCs are peered, set `reachesOthers` in each `network`.";
 
 /** Useful optional settings. Each list is written as comments below the setting with the same key. */
 const optionalSettings: Readonly<Record<string, readonly string[]>> = {
