@@ -15,7 +15,7 @@ export const monthlyUsd = {
   /** With the `fast` profile. */
   datastore: { first: 10.42, further: 6.6 },
   /** With a spare in both Regions. `first` applies if there is no datastore. */
-  cache: { first: 4.58, further: 1.41 },
+  cache: { first: 4.59, further: 1.42 },
   gigabyte: 0.69,
 } as const;
 
