@@ -65,6 +65,28 @@ test('bootstrap retries a failed installation', async () => {
   expect(ran().match(/^npm ci/gm)).toHaveLength(2);
 });
 
+/** Adds a `timeout` whose limit expires for the first few installations. It exits with 137 after a SIGKILL. */
+const stallInstallations = (count: number): void =>
+  program(
+    'timeout',
+    'while [ "$1" != npm ]; do shift || exit 0; done',
+    `for attempt in {1..${count}}; do if mkdir stalled-$attempt 2>/dev/null; then exit 137; fi; done`,
+    '"$@"',
+  );
+
+test('bootstrap restarts an installation that has stalled', async () => {
+  stallInstallations(2);
+  expect(await bootstrap()).toMatchObject({ status: 0, err: expect.stringContaining('attempt 2 of 3') });
+  expect(await bootstrap()).toEqual({ status: 0, out: '', err: '' });
+});
+
+test('bootstrap gives up after three stalled installations, and installs the packages in its next run', async () => {
+  stallInstallations(3);
+  expect(await bootstrap()).toMatchObject({ status: 2, err: expect.stringMatching(/check your connection.*\n$/) });
+  expect((await bootstrap()).status).toBe(0);
+  expect(ran().match(/^npm ci/gm)).toHaveLength(1);
+});
+
 test.each([
   ['no node', () => rmSync(join(bin, 'node')), /^bootstrap: node is not on the PATH: install Node 20 .*\n$/],
   [
