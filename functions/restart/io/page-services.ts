@@ -1,11 +1,11 @@
 import type { ActiveAlert } from '../../contract/journal.ts';
-import { listConfiguredCaches } from '../../contract/protected-caches.ts';
+import { type ListedService, listConfiguredCaches } from '../../contract/protected-caches.ts';
 import type { RestartRecord } from '../../contract/restarts.ts';
 import { notifyProblems } from '../../paging/io/notify-problems.ts';
 import { hasDeclaredPath } from '../../paging/lead/reachability.ts';
 import { listPagedAlerts } from '../../problems/active-alerts.ts';
 import { toProblemName } from '../../problems/problem.ts';
-import { readPublished } from '../../state/io/read-published.ts';
+import { readPublished, readRegionParameter } from '../../state/io/read-published.ts';
 import { settleAll } from '../../state/io/settle-all.ts';
 import { getHighestEpochParameter } from '../../state/published-parameter.ts';
 import { getRecordedHost, getTaskAddress, listServiceCaches } from '../changes.ts';
@@ -50,7 +50,12 @@ export const pageServices = async (ports: PagingPorts, pass: RestartPass, record
     const splitProblems =
       splitService?.caches[0] === cache
         ? // While a Region is down, the caches that have not left it have their own incident.
-          [{ ...buildSplitProblem(splitService, record), isMuted: await isAnyRegionDown(ports, { pass, cache }) }]
+          [
+            {
+              ...buildSplitProblem(splitService, record),
+              isMuted: await isAnyCacheRegionDown(ports, { service: splitService, record }),
+            },
+          ]
         : [];
     const problems = [...listServiceProblems(context), ...splitProblems];
     if (problems.length + activeAlerts.length === 0) return;
@@ -78,19 +83,17 @@ const findUnreachableRegion = (
   return isCutOff ? to : undefined;
 };
 
-interface CacheInPass {
-  readonly pass: RestartPass;
-  readonly cache: string;
-}
-
-/** Reads a cache's parameter in each of its Regions. Undefined if the cache is no longer configured. */
-const readEndpoints = async (ports: PagingPorts, { pass: { config, localRegion }, cache }: CacheInPass) => {
-  const datastore = new Map(listConfiguredCaches(config)).get(cache);
-  return datastore && (await readPublished(ports, { localRegion, name: cache, datastore }));
+/** Whether a Region that currently has one of the service's caches is not responding. */
+const isAnyCacheRegionDown = async (
+  ports: PagingPorts,
+  { service, record }: { service: ListedService; record: RestartRecord },
+): Promise<boolean> => {
+  const reads = service.caches.flatMap((name) => {
+    const region = getRecordedHost(record, name)?.region;
+    return region === undefined ? [] : readRegionParameter(ports, { region, name });
+  });
+  return (await Promise.all(reads)).some(({ outcome }) => outcome === 'dark');
 };
-
-const isAnyRegionDown = async (ports: PagingPorts, subject: CacheInPass): Promise<boolean> =>
-  [...((await readEndpoints(ports, subject)) ?? [])].some(([, { outcome }]) => outcome === 'dark');
 
 /**
  * A Region that is paused or has just recovered may publish a superseded host. Its services count as up to date only
@@ -102,7 +105,9 @@ const isCurrent = async (
   { pass, subject: context }: { pass: RestartPass; subject: ServicePageContext },
 ): Promise<boolean> => {
   const { cache } = context;
-  const published = await readEndpoints(ports, { pass, cache });
+  const datastore = new Map(listConfiguredCaches(pass.config)).get(cache);
+  const published =
+    datastore && (await readPublished(ports, { localRegion: pass.localRegion, name: cache, datastore }));
   const latestEndpoint = published && getHighestEpochParameter({ published });
   const host = getRecordedHost(context.note, cache);
   if (!latestEndpoint || !host) return false;

@@ -13,7 +13,16 @@ import { manyDatastores } from '../../../support/many-datastores.ts';
 import { endpointParameter, stage } from '../../../support/ports.ts';
 import { messageOf } from '../../../support/printed.ts';
 import { recordOf } from '../../../support/readings.ts';
-import { configWith, east, endpointOf, now, sessions, west } from '../../../support/sessions.ts';
+import {
+  configWith,
+  configWithPath,
+  east,
+  endpointOf,
+  now,
+  outside,
+  sessions,
+  west,
+} from '../../../support/sessions.ts';
 import { answer, aService, deployed } from '../fixtures.ts';
 import { restartJournalTwin, withDates } from './twins.ts';
 
@@ -398,4 +407,25 @@ test('100 services that read none of their 10 caches fit into the record, and ar
     expect.stringContaining('has 9 more problems of this kind'),
   ]);
   expect((await noted())?.checkedAt).toBe(first?.checkedAt);
+});
+
+test.each([
+  ['a Region that has one of the caches', east, false],
+  ['a third member', outside, true],
+])('while %s (%s) is down, split caches are paged: %s', async (_, down, isPaged) => {
+  const { world, ports, parameters, reality, pages, minutes, publish } = await watching('web');
+  const datastore = {
+    ...sessions,
+    ...configWithPath(false).datastores.sessions,
+    replicationGroups: { ...sessions.replicationGroups, [outside]: 'sessions-euw1' },
+    ecsServices: world.config.datastores.sessions?.ecsServices,
+  };
+  world.config = { ...world.config, datastores: { sessions: datastore, carts: datastore } };
+  const parameter = recordOf(east, 1, { datastore: 'carts' });
+  await publishParameter({ ...ports, parameters }, { localRegion: west, datastore, parameter });
+  await publish(west, 2);
+  reality.dark.clear();
+  reality.dark.add(down);
+  await minutes(17);
+  expect(subjectsOf(pages).some((subject) => subject.includes('CachesSplit'))).toBe(isPaged);
 });
