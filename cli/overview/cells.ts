@@ -32,7 +32,7 @@ export const formatWritesCell = (
   return { text: isAccepted ? 'accepted' : 'unknown', style: availabilityStyles[state] };
 };
 
-/** Shows the worst service state, or how many services have the current endpoint. */
+/** Shows the worst service state, or how many services are in an unreachable Region. */
 export const formatServicesCell = (services: readonly RegionalServiceState[] = []): Piece | undefined => {
   if (services.length === 0) return undefined;
   const laggingStates = listLaggingServices(services).map(({ state }) => state);
@@ -44,7 +44,8 @@ export const formatServicesCell = (services: readonly RegionalServiceState[] = [
   const currentServices = services.filter(usesCurrentEndpoint);
   if (currentServices.length === 0) return warning('unknown');
   if (currentServices.every(({ isIdle }) => isIdle)) return warning('no tasks');
-  return currentServices.length === services.length ? 'ok' : warning(`${currentServices.length}/${services.length} ok`);
+  const unreachableCount = services.length - currentServices.length;
+  return unreachableCount === 0 ? 'ok' : warning(`${unreachableCount}/${services.length} unreachable`);
 };
 
 /** The Region that would take over. */

@@ -195,7 +195,7 @@ test.each([
 
 test.each<[string, Partial<RegionalServiceState>[]]>([
   ['ok', [{}, { isIdle: true }]],
-  ['1/2 ok', [{}, { state: 'unknown', isSilent: true }]],
+  ['1/3 unreachable', [{}, {}, { state: 'unknown', isSilent: true }]],
   ['unknown', [{ state: 'unknown', isSilent: true }]],
   ['no tasks', [{ isIdle: true }]],
   ['at risk', [{ findings: [{ reason: 'RestartWouldFail', detail: '' }] }]],
