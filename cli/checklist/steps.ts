@@ -15,6 +15,7 @@ import {
   listEngineerStatements,
   listPipelineStatements,
 } from './policies.ts';
+import { splitPolicy } from './split-policy.ts';
 
 interface Step {
   /** A heading in docs/deploy.md. */
@@ -80,10 +81,13 @@ const listCacheUserActions = ({ config }: Context): readonly Action[] => {
 const listProtectionActions = ({ config }: Context): readonly Action[] => {
   const records = listConfiguredCaches(config).flatMap(([, { dns }]) => (dns === 'none' ? [] : dns.record));
   return [
-    {
-      instruction: 'Attach this policy to the role with which Terraform or CloudFormation manages your caches:',
-      text: formatPolicy(listPipelineStatements(config)),
-    },
+    ...splitPolicy(listPipelineStatements(config)).map((text, index) => ({
+      instruction:
+        index === 0
+          ? 'Attach this policy to the role with which Terraform or CloudFormation manages your caches:'
+          : 'The remaining clusters do not fit in that policy. Attach this one too, as a managed policy:',
+      text,
+    })),
     ...listLifecycleBlocks(config).map(({ resourceType, ids, block }) => ({
       instruction: `With Terraform, add this to the ${resourceType} of ${ids.join(', ')}:`,
       text: block,

@@ -6,6 +6,7 @@ import { createIam } from '../../sandbox/iam.ts';
 import { codeUnder, pageOf } from '../docs/markdown.ts';
 import { iamFaultsIn } from '../infra/iam-reference.ts';
 import { configOf } from '../simulation/assembly/shapes.ts';
+import { manyDatastores } from '../support/many-datastores.ts';
 import { parseOnly } from './parse-only.ts';
 import { runGdf } from './run-gdf.ts';
 
@@ -62,6 +63,16 @@ test.each([
   const statements = [allowAll, ...statementsOf(seven, /^Keep/)];
   const arns = [resource, `${resource}-staging`].map((each) => cacheArn(region, each));
   expect(arns.map((arn) => isAllowed(statements, `elasticache:${action}`, arn))).toEqual([false, true]);
+});
+
+test('with 39 datastores, each policy fits in a managed policy, and together they protect every cluster', () => {
+  const config = manyDatastores(39, { nameLength: 24 });
+  expect(Math.max(...policiesOf(config).map((policy) => JSON.stringify(policy).length))).toBeLessThanOrEqual(6144);
+  const statements = [allowAll, ...statementsOf(config, /^Keep/)];
+  const clusters = Object.values(config.datastores)
+    .flatMap(({ replicationGroups }) => Object.entries(replicationGroups))
+    .map(([region, id]) => cacheArn(region, `replicationgroup:${id}`));
+  expect(clusters.filter((arn) => isAllowed(statements, 'elasticache:DeleteReplicationGroup', arn))).toEqual([]);
 });
 
 test('the access string, the lifecycle blocks and the denied actions are those of the manual', () => {
