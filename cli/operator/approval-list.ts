@@ -10,6 +10,7 @@ import {
 } from '../../functions/paging/pages/unconfigured-confirmation.ts';
 import { formatUpperBound } from '../../functions/shared/time.ts';
 import { gdf } from '../programs.ts';
+import { listIdleWarnings } from '../services/service-status.ts';
 import { getWritablePrimaryWarning } from '../status/current-availability.ts';
 import { availabilityLabels, type Line, table } from '../text.ts';
 import { formatRequestAge, type PendingApproval } from './pending-approvals.ts';
@@ -85,7 +86,7 @@ export const formatApprovalList = (
 };
 
 const listRisks = (
-  { request, gameDayPause, state: { assessment } }: PendingApproval,
+  { region, request, gameDayPause, idleServices, state: { assessment } }: PendingApproval,
   now: number,
 ): readonly string[] => {
   const { evidence } = assessment ?? {};
@@ -95,6 +96,7 @@ const listRisks = (
     ...describeGameDayPause(gameDayPause, now),
     ...(replacesConfirmation ? [describeUnconfiguredConfirmation(evidence, 'your approval takes its place')] : []),
     ...(evidence ? formatRisks(evidence) : []),
+    ...listIdleWarnings(region, idleServices),
   ];
 };
 

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import { createApprovalRequests } from '../../functions/aws/approval-requests.ts';
 import type { ApprovalRequest } from '../../functions/contract/approval.ts';
+import type { EcsService } from '../../functions/contract/ecs-services.ts';
 import type { GameDayPause } from '../../functions/contract/journal.ts';
 import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import type { Region } from '../../functions/contract/region.ts';
@@ -15,6 +16,7 @@ import { readRegionIncident } from '../aws/region-journal.ts';
 import { resolveDatastore } from '../datastores.ts';
 import { assertValidCredentials, callOrExplain, explainFailure } from '../failure.ts';
 import { createStepFunctionsClient } from '../runs/start-run.ts';
+import { readIdleServices } from '../services/read-services.ts';
 import type { Session } from '../session.ts';
 import { type CurrentAvailability, startAvailabilityRead } from '../status/current-availability.ts';
 import { UsageError } from '../usage-error.ts';
@@ -31,6 +33,8 @@ export interface PendingApproval {
    * Whether clients can write right now. The evidence in `state` dates from the request and comes from only one Region.
    */
   readonly clients: CurrentAvailability;
+  /** The ECS services in `region` that are scaled to zero. */
+  readonly idleServices?: readonly EcsService[];
 }
 
 type WaitingRun = Omit<PendingApproval, 'clients'>;
@@ -46,7 +50,8 @@ export const listPendingApprovals = async (
   session: Session,
   { name, regions }: { readonly name: string; readonly regions: readonly Region[] },
 ): Promise<{ readonly open: readonly PendingApproval[]; readonly readErrors: readonly string[] }> => {
-  const readClients = startAvailabilityRead(session, resolveDatastore(session.config, name));
+  const [, cache] = resolveDatastore(session.config, name);
+  const readClients = startAvailabilityRead(session, [name, cache]);
   const source = await readByRegion(regions, (region) => readRegionIncident(session, { name, region }));
   assertValidCredentials(session, source);
   const readFailures = [...source].flatMap(([region, incident]) =>
@@ -61,7 +66,13 @@ export const listPendingApprovals = async (
   const pending = result.flatMap((approval) => approval ?? []);
   if (pending.length === 0) return { open: [], readErrors: readFailures };
   const { clients } = await readClients();
-  return { open: pending.map((approval) => ({ ...approval, clients })), readErrors: readFailures };
+  const open = await Promise.all(
+    pending.map(async (approval) => {
+      const idleServices = await readIdleServices(session, { cache, region: approval.region });
+      return { ...approval, clients, idleServices };
+    }),
+  );
+  return { open, readErrors: readFailures };
 };
 
 /** Formats the age of a request, such as `95 s ago`. Pure. */

@@ -10,6 +10,7 @@ import { gdf } from '../programs.ts';
 import { formatPageForTerminal } from '../runs/page-lines.ts';
 import { assertInteractive, confirm } from '../runs/prompts.ts';
 import { createStepFunctionsClient } from '../runs/start-run.ts';
+import { listIdleWarnings } from '../services/service-status.ts';
 import type { ChangeOptions, Session } from '../session.ts';
 import { getWritablePrimaryWarning } from '../status/current-availability.ts';
 import { terminal } from '../terminal.ts';
@@ -115,11 +116,18 @@ const describeConsequence = (
 };
 
 /** The current state is shown before the run's earlier observations. */
-const formatCurrentStateLines = ({ region, request, clients, gameDayPause }: PendingApproval): readonly Line[] => [
+const formatCurrentStateLines = ({
+  region,
+  request,
+  clients,
+  gameDayPause,
+  idleServices,
+}: PendingApproval): readonly Line[] => [
   ...(clients.state === 'served'
     ? getWritablePrimaryWarning(request.asked, clients)
     : [{ text: `Now: ${formatClientsLine(clients)}`, style: undefined, source: clients }]),
   ...describeGameDayPause(gameDayPause, Date.now()),
+  ...listIdleWarnings(region, idleServices),
   `${region} requested approval ${formatRequestAge(request, Date.now())}, based on these observations:`,
 ];
 

@@ -116,7 +116,7 @@ const generaliseNote = (
     [id, 'the target cluster'],
     [dns === 'none' ? undefined : dns.record, 'the DNS record'],
   ]);
-  return text.replace(/(?:[Tt]he DNS record )?(\w[\w.-]*\w)/g, (match, word: string, offset: number) => {
+  return text.replace(/(?:[Tt]he DNS record )?(\w[\w./-]*\w)/g, (match, word: string, offset: number) => {
     const genericText = replacements.get(word);
     return genericText && offset === 0 ? capitaliseFirst(genericText) : (genericText ?? match);
   });

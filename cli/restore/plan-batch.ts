@@ -5,6 +5,7 @@ import { createRestoreLister, listUnreadableRegions, readCache } from '../caches
 import { describeRejectedReads } from '../caches/read-caches.ts';
 import { mapThrottled, pause } from '../concurrency.ts';
 import { warnOnConfigDrift } from '../deployed.ts';
+import { listIdleWarnings } from '../services/service-status.ts';
 import type { Session } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
@@ -65,14 +66,22 @@ const readCandidates = async (session: Session, caches: readonly NamedCache[]): 
 const performDryRun = async (session: Session, batch: Batch, candidate: Candidate): Promise<BatchRow> => {
   const { name } = candidate.state;
   try {
-    return await Promise.race([
+    const row = await Promise.race([
       batch.fresh ? planMove(session, batch, candidate.state) : planRestore(session, batch, candidate),
       pause(session, maxDryRunMs).then(() =>
         buildSkippedRow(name, `the dry run took more than ${formatDuration(maxDryRunMs)}`),
       ),
     ]);
+    return batch.request.test ? row : withIdleWarnings(row, candidate);
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     return buildSkippedRow(name, 'it cannot start', { notes: [`Cause: ${error.message}`] });
   }
+};
+
+const withIdleWarnings = (row: BatchRow, { state: { services } }: Candidate): BatchRow => {
+  const { outcome, region, notes = [] } = row;
+  if (outcome !== 'planned' || region === undefined) return row;
+  const idleServices = services?.filter((service) => service.region === region && service.isIdle);
+  return { ...row, notes: [...notes, ...listIdleWarnings(region, idleServices)] };
 };

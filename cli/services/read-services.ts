@@ -1,5 +1,12 @@
 import { restartJournal } from '../../functions/aws/restart-journal.ts';
-import { listEcsServices, listRegionsWithServices, type WithServices } from '../../functions/contract/ecs-services.ts';
+import {
+  type EcsService,
+  formatServiceName,
+  listEcsServices,
+  listRegionsWithServices,
+  type WithServices,
+} from '../../functions/contract/ecs-services.ts';
+import type { Region } from '../../functions/contract/region.ts';
 import { variables } from '../../functions/contract/settings.ts';
 import {
   listServiceStates,
@@ -18,15 +25,30 @@ import type { Session } from '../session.ts';
  * rejects.
  */
 export const readServices = (session: Session, cache: WithServices): Promise<readonly RegionServices[]> =>
-  Promise.all(
-    listRegionsWithServices(cache).map(async (region) => {
-      const record = await callWithTimeout(session, region, async () => {
-        const journalTable = (await getReconcileVariables(session, region))[variables.journalTable];
-        return (await restartJournal(session.world(region, { journalTable })).read())?.note;
-      });
-      return { region, services: listEcsServices(cache, region), note: record };
-    }),
-  );
+  Promise.all(listRegionsWithServices(cache).map((region) => readRegionServices(session, { cache, region })));
+
+interface CacheInRegion {
+  readonly cache: WithServices;
+  readonly region: Region;
+}
+
+/** Lists the services that are known to be scaled to zero. Does not wait for any other Region, and never rejects. */
+export const readIdleServices = async (
+  session: Session,
+  { cache, region }: CacheInRegion,
+): Promise<readonly EcsService[]> => {
+  if (listEcsServices(cache, region).length === 0) return [];
+  const { services, note: record } = await readRegionServices(session, { cache, region });
+  return services.filter((service) => valueOrUndefined(record)?.services[formatServiceName(service)]?.isIdle);
+};
+
+const readRegionServices = async (session: Session, { cache, region }: CacheInRegion): Promise<RegionServices> => {
+  const record = await callWithTimeout(session, region, async () => {
+    const journalTable = (await getReconcileVariables(session, region))[variables.journalTable];
+    return (await restartJournal(session.world(region, { journalTable })).read())?.note;
+  });
+  return { region, services: listEcsServices(cache, region), note: record };
+};
 
 /** Evaluates each service against the highest epoch that any Region has published. */
 export const evaluateServiceStates = (

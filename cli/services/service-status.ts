@@ -1,4 +1,5 @@
-import { formatServiceName } from '../../functions/contract/ecs-services.ts';
+import { type EcsService, formatServiceName } from '../../functions/contract/ecs-services.ts';
+import type { Region } from '../../functions/contract/region.ts';
 import { listLaggingServices } from '../../functions/paging/lead/groups.ts';
 import { isBlocking } from '../../functions/problems/problem.ts';
 import { formatServiceState, type RegionalServiceState } from '../../functions/restart/service-state.ts';
@@ -7,7 +8,7 @@ import { groupItems } from '../group-items.ts';
 import { gdf } from '../programs.ts';
 import { indented, type Line, table, warning } from '../text.ts';
 
-/** The ECS services section of `gdf status`, for both datastores and caches. Every function in this file is pure. */
+/** What gdf prints about ECS services, for both datastores and caches. Every function in this file is pure. */
 
 export const areAllServicesCurrent = (services: readonly RegionalServiceState[] = []): boolean =>
   listLaggingServices(services).length === 0;
@@ -54,6 +55,14 @@ const formatWarning = (item: RegionalServiceState): string =>
   item.state === 'unknown'
     ? `Cannot confirm that the ECS services in ${item.region} have the current endpoint: ${withFullStop(item.detail)}`
     : formatServiceState(item);
+
+/** Warns before a cutover to `region` about its services that are scaled to zero. Empty if there are none. */
+export const listIdleWarnings = (region: Region, idleServices: readonly EcsService[] = []): readonly string[] =>
+  idleServices.length === 0
+    ? []
+    : [
+        `These ECS services in ${region} have no tasks: ${idleServices.map(formatServiceName).join(', ')}. To serve traffic there, scale them up after the cutover.`,
+      ];
 
 /** A hundred services could each have a finding for the `latest` tag. */
 const maxFindings = 5;

@@ -121,3 +121,19 @@ test('gdf status shows later changes to a service that had picked up the new end
       ),
     );
   }));
+
+test.each([
+  ['default', ['gdf approve --all', 'gdf approve sessions']],
+  ['spares', ['gdf restore --all --empty']],
+] as const)('in the shape %s, %j name the services in the target Region that have no tasks', (shape, commands) =>
+  told({ shape, ecsServices: true }, async ({ advance, ecs, network }, gdf) => {
+    await advance(2 * minuteMs);
+    network.blackout(home);
+    await advance(5 * minuteMs);
+    for (const command of commands) expect((await gdf(`${command} --dry-run`)).text).not.toContain('no tasks');
+    ecs.change(ecs.web(away), { desiredCount: 0 });
+    await advance(3 * minuteMs);
+    for (const command of commands)
+      expect(await gdf(`${command} --dry-run`)).toMatchObject(saying(0, /in us-west-2 have no tasks: production\/web/));
+  }),
+);
