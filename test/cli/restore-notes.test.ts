@@ -20,3 +20,11 @@ test('notes about clusters are merged, but a note about an unproven cache keeps 
 
 test('an ECS service that is named after its cache is not mistaken for the cluster', () =>
   expect(notesOf((name) => `production/${name} has no tasks.`)).toMatch(/production\/carts.*production\/search/s));
+
+test.each(['The backup has N keys, none of which have a TTL.', 'The restored cluster holds N keys.'])(
+  '"%s" is shown only for zero keys',
+  (note) => {
+    expect(notesOf(() => note.replace('N', '100'))).toBe('');
+    expect(notesOf(() => note.replace('N', '0'))).toContain(' 0 keys');
+  },
+);
