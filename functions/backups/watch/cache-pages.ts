@@ -54,7 +54,7 @@ export const buildCacheMovedPage = ({
   summary: `The parameter in ${localRegion} now also points to ${published}. Existing connections still go to ${localRegion}.`,
   move: { stage: 'done', from: localRegion, to: published },
   action: hasFarFewerKeys(used, previousCluster)
-    ? `${isEmptied ? `Delete ${previousCluster.id} only if its keys are no longer needed` : `Do not delete ${previousCluster.id} yet`}: it holds far more keys than the cluster that clients use.`
+    ? `${isEmptied ? `Keep ${previousCluster.id} if you may still need its keys` : `Do not delete ${previousCluster.id} yet`}: it holds far more keys than the cluster that clients use.`
     : `Decide what to do with ${previousCluster.id} in ${localRegion}.`,
   facts: [
     formatKeyCount(previousCluster),

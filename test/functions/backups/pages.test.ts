@@ -399,7 +399,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['Unconfirmed|||move all clients.*the run stops if(?!.*--accept)', buildCacheUnconfirmedPage(doubted)],
   ['OK|||no backup can be restored', buildCacheMovedPage({ ...left(90, 100), cache: both })],
   [
-    'OK||only if its keys are no longer needed: it holds far more|^(?!.*--existing).*created without data',
+    'OK||if you may still need its keys: it holds far more|^(?!.*--existing).*created without data',
     buildCacheMovedPage({ ...left(100, 1), isEmptied: true }),
   ],
   ['OK||Do not delete catalog-use1 yet|currently holds 1 key\\.', buildCacheMovedPage(left(100, 1))],
