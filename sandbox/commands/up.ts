@@ -106,17 +106,17 @@ const start = async (options: StartOptions, cleanupSteps: (() => Promise<void>)[
   cleanupSteps.push(world.stop);
   onStep('Running the first checks');
   const {
-    seedProbeMetric,
     runFirstChecks,
     repeatRestoreChecks,
     runFirstCacheWatch: watchCachesFirst,
   } = await import('../world/first-checks.ts');
-  await seedProbeMetric(world);
+  const evaluateAlarms = (await import('../world/seed-metrics.ts')).seedMetrics(world);
   await runFirstChecks(world);
   await watchCachesFirst(world);
   if (Object.keys(config.backups ?? {}).length > 0) onStep('Taking the first backups');
   await (await import('../world/first-backups.ts')).makeFirstBackups(world);
   await repeatRestoreChecks(world);
+  await evaluateAlarms();
   cleanupSteps.push(await registerSandbox(world));
   return world;
 };

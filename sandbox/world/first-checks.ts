@@ -1,28 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { CloudWatchClient, PutMetricDataCommand } from '@aws-sdk/client-cloudwatch';
-import { metrics, names } from '../../functions/contract/names.ts';
+import { names } from '../../functions/contract/names.ts';
 import type { Entry } from '../history.ts';
 import type { World } from './world.ts';
-
-/**
- * Publishes one `Probe` check for the previous minute, as if the deployment were older. Otherwise the `probe-ran` alarm
- * pages before the first check, as it can after a deployment in AWS.
- */
-export const seedProbeMetric = async ({
-  config,
-  clock,
-  client,
-}: Pick<World, 'config' | 'clock' | 'client'>): Promise<void> => {
-  const Timestamp = new Date(clock.now() - 60_000);
-  for (const [name, { replicationGroups }] of Object.entries(config.datastores)) {
-    const Dimensions = [{ Name: metrics.dimension, Value: name }];
-    const MetricData = [{ MetricName: metrics.probeRan, Dimensions, Timestamp, Value: 1, Unit: 'Count' as const }];
-    for (const region of Object.keys(replicationGroups))
-      await client(CloudWatchClient, region).send(
-        new PutMetricDataCommand({ Namespace: metrics.namespace, MetricData }),
-      );
-  }
-};
 
 /**
  * Runs `WatchCaches` ahead of its schedule. The home Region publishes in the first round, and each Region detects the
