@@ -21,6 +21,8 @@ export interface Task {
   readonly number: number;
   /** The published host that the task started with. */
   readonly host: string;
+  /** The hosts of its service's other caches. */
+  readonly otherHosts: readonly string[];
   /** The value of `PORT`, which is unique to the task. */
   readonly port: number;
 }
@@ -96,7 +98,10 @@ export class Application {
     const groupPromise = freePort().then((port) => {
       if (isStopRequested || this.#stopped) return undefined;
       const number = this.tasks.filter((task) => task.region === region).length + 1;
-      const task = { id, region, number, port, host: environment[getHostVariableName(this.#plan.cache)] ?? '' };
+      const { cache, services } = this.#plan;
+      const caches = new Set([cache, ...(services.find((service) => service.region === region)?.caches ?? [])]);
+      const [host = '', ...otherHosts] = [...caches].map((name) => environment[getHostVariableName(name)] ?? '');
+      const task = { id, region, number, port, host, otherHosts };
       return this.#start(task, { environment, reports, isRetired: () => isStopRequested });
     });
     return async () => {

@@ -137,7 +137,7 @@ const createOutputListener = (print: Print): Required<TaskListener> => {
   const formatPrefix = ({ region, number }: Task): Piece => ({ text: `${region} task ${number} | `, style: 'dim' });
   const printStatus = (task: Task, text: string): void => print([formatPrefix(task), hang, { text, style: 'strong' }]);
   return {
-    onStart: (task) => printStatus(task, `ECS is starting the task with ${task.host}`),
+    onStart: (task) => printStatus(task, `ECS is starting the task with ${[task.host, ...task.otherHosts].join(', ')}`),
     onLine: (task, line) => print([formatPrefix(task), hang, stripVTControlCharacters(line).replaceAll('\t', '  ')]),
     onEnd: (task, exitReason) =>
       printStatus(task, exitReason === undefined ? 'ECS stopped the task' : `the task exited with ${exitReason}`),

@@ -350,5 +350,7 @@ test("in the README's walkthrough, the example application writes to all three c
     await sandbox.prints(`us-east-1 task 1 | ${name}: writes`);
     await sandbox.prints(`us-west-2 task 1 | ${name}: cannot write`);
   }
-  expect((await sandbox.prints('Ctrl-C')).out).toContain('an ECS service that uses sessions, catalog, carts');
+  const { out } = await sandbox.prints('Ctrl-C');
+  expect(out).toContain('an ECS service that uses sessions, catalog, carts');
+  expect(out).toMatch(/starting the task with \S*sessions\S+, \S*catalog\S+, \S*carts/);
 });
