@@ -152,7 +152,7 @@ const listAccessActions = ({ config, awsFlags }: Context): readonly Action[] => 
       text: config.regions.map(formatQuery).join('\n'),
     },
     {
-      instruction: `Attach this policy to your engineers' roles${hasBackups(config) ? '. Omit NoBackups for those who may restore without gdf' : ''}:`,
+      instruction: `Attach this policy to your engineers' roles${hasBackups(config) ? '. Omit NoBackups for those who may restore without gdf. To forbid restores, add NoRestores from SECURITY.md' : ''}:`,
       text: formatPolicy(listEngineerStatements(config)),
     },
     ...onlyIf(config.approveInConsole === true, {
@@ -174,6 +174,10 @@ const listApplicationActions = ({ config }: Context): readonly Action[] => {
   const others = caches.flatMap(([name, cache]) => (hasServices(cache) ? [] : name));
   const services = config.regions.flatMap((region) => listServicesInRegion(config, region).map(formatServiceName));
   return [
+    {
+      instruction:
+        "Create your applications' services in each Region that they may move to, and a way to shift their traffic.",
+    },
     ...onlyIf(
       restarted.length > 0,
       {
