@@ -1,7 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { MetricDatum } from '@aws-sdk/client-cloudwatch';
 import { metrics } from '../../functions/contract/names.ts';
-import { minuteMs } from '../../functions/shared/time.ts';
 import { cloudwatchDelays } from '../aws/services/cloudwatch.ts';
 import { buildLambdaMetrics } from '../lambda/outcome.ts';
 import type { World } from './world.ts';
@@ -12,7 +11,7 @@ import type { World } from './world.ts';
  * Returns a function that evaluates the alarms once CloudWatch can see that data.
  */
 export const seedMetrics = ({ config, clock, lambda, services, evaluateAlarms }: World): (() => Promise<void>) => {
-  const Timestamp = new Date(clock.now() - minuteMs);
+  const Timestamp = new Date(clock.now() - 60_000);
   const publish = (region: string, batch: { Namespace: string; MetricData: readonly MetricDatum[] }): void =>
     services.cloudwatch.publish(region, {
       ...batch,
