@@ -174,3 +174,24 @@ test('without peering, caches that end up in different Regions open one incident
     expect(split?.at).toBeGreaterThan(healedAt);
     expect(split?.resolvedAt).toBeLessThanOrEqual(stage.now());
   }));
+
+test.each([
+  [2, []],
+  [3, ['catalog OVER']],
+])(
+  'if the next pass in the old Region comes %d minutes after a planned move, the incidents are %j',
+  (minutes, expected) =>
+    told({ ...grouped, shape: 'spares' }, async (stage, gdf) => {
+      await backUpAll(stage, gdf);
+      await gdf(`gdf restore catalog --region ${away} --keep-clients`);
+      stage.functions.setSchedule(home, 'WatchCaches', false);
+      const incidents = await collectIncidents(stage, async () => {
+        expect(await gdf(`gdf restore catalog --region ${away} --existing`)).toMatchObject({ status: 0 });
+        await stage.advance(minutes * minute);
+        await stage.functions.invoke(home, 'WatchCaches', {});
+        await stage.advance(5000);
+      });
+      expect(stage.see.published(home)?.primaryRegion).toBe(away);
+      expect(named(incidents).filter((name) => name.endsWith('OVER'))).toEqual(expected);
+    }),
+);

@@ -52,8 +52,8 @@ interface CutoverContext {
   readonly movedAt?: string | undefined;
 }
 
-/** A healthy Region picks up a cutover in its next pass. */
-const maxCutoverDelayMs = 1.5 * minuteMs;
+/** A healthy Region picks up a cutover in its next pass. Two scheduled passes can be two minutes apart. */
+const maxCutoverDelayMs = 2.5 * minuteMs;
 
 /**
  * Pages once when clients have moved to another Region's cluster. Pages every hour while they cannot write, and once
