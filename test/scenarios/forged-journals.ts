@@ -1,5 +1,5 @@
 import type { Scenario, Stage } from '../stage/stage.ts';
-import { hour, minute, second, staysFor } from './moves.ts';
+import { hour, minute, second, staysFor, untilPublished } from './moves.ts';
 
 /**
  * In these scenarios, an attacker can write to the journals, alarms and metrics. By default, no AWS audit trail shows
@@ -42,7 +42,7 @@ export const forgedJournals: readonly Scenario[] = [
   {
     name: 'journal-forged-outage',
     about:
-      'Someone forges an outage and promotions in the journals, forces the alarms and starts runs: there are too few confirmations, so nothing is promoted.',
+      'Someone forges an outage and promotions in the journals, forces the alarms and starts runs: there are too few confirmations, so nothing is promoted. The forged epochs stay in the journals, and a real outage still fails over.',
     play: async (stage) => {
       stage.alarms.clientsComplain(true);
       for (let times = 0; times < 12; times += 1) {
@@ -53,8 +53,15 @@ export const forgedJournals: readonly Scenario[] = [
         await staysFor(stage, 10 * second);
       }
       stage.alarms.clientsComplain(false);
+      await staysFor(stage, 20 * minute);
+      if (!isLedHome(stage)) throw new Error('a parameter no longer points to the primary');
+
+      stage.alarms.clientsComplain(true);
+      stage.network.blackout(stage.primary);
+      await untilPublished(stage, stage.preferred, 5 * minute);
+      stage.alarms.clientsComplain(false);
     },
-    expect: { promotions: 0, primary: 'us-east-1' },
+    expect: { promotions: 1, primary: 'us-west-2' },
   },
   {
     name: 'journal-forged-promotions',
