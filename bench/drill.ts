@@ -3,7 +3,8 @@ import { getResidentMb } from '../sandbox/drill/machine.ts';
 import { printTable } from './table.ts';
 
 const limitSeconds = 120;
-const limitMb = 1024;
+/** The sandbox keeps 24 functions warm, because cold starts make steps time out on a busy machine. */
+const limitMb = 2048;
 const sampleMs = 200;
 
 /**
