@@ -137,3 +137,12 @@ test.each([
       expect(await gdf(`${command} --dry-run`)).toMatchObject(saying(0, /in us-west-2 have no tasks: production\/web/));
   }),
 );
+
+test('a planned move warns only about the target Region, and not about idle services in the Region that it leaves', () =>
+  told({ shape: 'spares', ecsServices: true }, async ({ advance, ecs }, gdf) => {
+    for (const region of [home, away]) ecs.change(ecs.web(region), { desiredCount: 0 });
+    await advance(5 * minuteMs);
+    expect(await gdf(`gdf restore --all --fresh --region ${away} --dry-run`)).toMatchObject(
+      saying(0, /in us-west-2 have no tasks: production\/web\. /),
+    );
+  }));
