@@ -60,6 +60,7 @@ export const Network = z
     subnets: Subnets.optional(),
     securityGroups: SecurityGroups.optional(),
     reachesOthers: z.boolean().default(false),
+    isolated: z.boolean().optional(),
     control: z.strictObject({ host: z.string().min(1), port: z.number().int().min(1).max(65_535) }).optional(),
   })
   .refine(

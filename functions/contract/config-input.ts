@@ -314,6 +314,11 @@ type NetworkInput = {
    */
   reachesOthers?: boolean | undefined;
   /**
+   * Whether your applications cannot reach this network. Applies only under `backups`.
+   * @default false
+   */
+  isolated?: boolean | undefined;
+  /**
    * A TCP endpoint, such as a host in a third Region behind the same transit gateway, that is used to tell a routing
    * failure from a primary failure. Applies only with `reachesOthers`. It must not be in another member Region. While
    * it is unreachable, a failed test write does not confirm an outage.

@@ -23,6 +23,8 @@ export const deploymentNames = (deployment: Deployment) => {
   return {
     /** The prefix of all stack names and operational alarm names. */
     stem,
+    /** The stack that `gdf init --bootstrap` creates. It is not part of the CDK app or the export. */
+    bootstrapStack: (region: Region): string => `${stem}-bootstrap-${region}`,
     /** Functions that this Region or another one invokes by name. */
     reconcile: `${stem}-Reconcile`,
     witness: `${stem}-Witness`,
