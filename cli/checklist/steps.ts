@@ -4,7 +4,7 @@ import type { Config } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { formatServiceName, hasServices } from '../../functions/contract/ecs-services.ts';
 import { listConfiguredCaches, listServicesInRegion } from '../../functions/contract/protected-caches.ts';
-import { listCacheConnections, listRuleCommands } from '../init/security-rules.ts';
+import { listCacheConnections, listRuleCommands } from '../firewall/security-rules.ts';
 import { gdf } from '../programs.ts';
 import { listLifecycleBlocks } from './lifecycle-blocks.ts';
 import {

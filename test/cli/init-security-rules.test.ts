@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { findMissingRules } from '../../cli/init/security-rules.ts';
+import { findMissingRules } from '../../cli/firewall/security-rules.ts';
 import type { SecurityRule } from '../../functions/aws/ec2.ts';
 
 const connection = { region: 'us-east-1', port: 6379, subnets: ['a', 'b'], from: ['sg-1'], to: ['sg-1', 'sg-2'] };

@@ -1,7 +1,7 @@
 import { BlockList } from 'node:net';
 import type { SecurityGroupRules, SecurityRule } from '../../functions/aws/ec2.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
-import { getClusterPort, type NamedCache } from './cache-hosts.ts';
+import { getClusterPort, type NamedCache } from '../init/cache-hosts.ts';
 
 /** A connection from the functions to a cache in one Region. The functions run in the cache's subnets. */
 export interface Connection {

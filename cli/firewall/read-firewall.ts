@@ -4,7 +4,7 @@ import { initPlaceholder } from '../../functions/contract/placeholders.ts';
 import { type Aws, callWithTimeout } from '../aws/connect-to-aws.ts';
 import { resolveServiceEndpoint } from '../aws/endpoints.ts';
 import { mapWithConcurrency } from '../concurrency.ts';
-import { type ReadFailure, retryIfThrottled } from './read-failures.ts';
+import { type ReadFailure, retryIfThrottled } from '../init/read-failures.ts';
 import type { Connection, Firewall } from './security-rules.ts';
 
 /** Describes each security group and subnet of these connections once. Read-only, and never rejects. */
