@@ -25,6 +25,8 @@ export const deploymentNames = (deployment: Deployment) => {
     stem,
     /** The stack that `gdf init --bootstrap` creates. It is not part of the CDK app or the export. */
     bootstrapStack: (region: Region): string => `${stem}-bootstrap-${region}`,
+    /** The secret in that stack that holds a copy of a cache's password. */
+    passwordCopy: (cache: DatastoreName): string => `${stem}-bootstrap/${cache}`,
     /** Functions that this Region or another one invokes by name. */
     reconcile: `${stem}-Reconcile`,
     witness: `${stem}-Witness`,
