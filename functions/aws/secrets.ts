@@ -1,44 +1,14 @@
 import { GetSecretValueCommand, SecretsManagerClient } from '@aws-sdk/client-secrets-manager';
-import * as z from 'zod';
 import type { Config } from '../contract/config.ts';
 import { SettingMissing } from '../contract/errors.ts';
 import { getClusterKind } from '../contract/kinds.ts';
-import { parseJson } from '../contract/parse-json.ts';
 import type { Credentials } from '../contract/touch.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { Secrets } from '../ports.ts';
+import { credentialFormats, parseCredentials } from '../shared/credentials.ts';
 import { minuteMs } from '../shared/time.ts';
 import { createClientCache } from './clients.ts';
 import { generateIamToken } from './iam-token.ts';
-
-const Secret = z.object({ username: z.string().optional(), password: z.string() });
-
-/**
- * A secret is either JSON with a password or a bare AUTH token, which is common with Terraform's `secret_string`. A
- * token contains no spaces or double quotes, so malformed JSON is never sent to a cache as a password.
- * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_CreateReplicationGroup.html
- */
-const parseCredentials = (text: string): Credentials | undefined => {
-  const isToken = /^[^\s"]+$/.test(text) && !/^\{.*\}$/.test(text);
-  if (isToken) return { password: text };
-  const json = parseJson(text);
-  return Secret.safeParse(json).data ?? parseAlternativeKeys(json);
-};
-
-/**
- * Finds credentials under keys such as `auth_token` or `REDIS_PASSWORD`, provided that their values agree. A secret may
- * also contain passwords for other systems, so keys such as `token` or `db_password` are never used.
- */
-const parseAlternativeKeys = (json: unknown): Credentials | undefined => {
-  const findValues = (keyPattern: RegExp): readonly unknown[] => {
-    const entries = Object.entries(Object(json)).filter(([key]) => keyPattern.test(key.replace(/[-_]/g, '')));
-    return [...new Set(entries.map(([, value]) => value))];
-  };
-  const passwords = findValues(/^(redis|valkey)?(password|authtoken)$/i);
-  const users = findValues(/^(redis|valkey)?user(name)?$/i);
-  if (passwords.length > 1 || users.length > 1) return undefined;
-  return Secret.safeParse({ password: passwords[0], ...(users.length > 0 && { username: users[0] }) }).data;
-};
 
 /**
  * Reads credentials from Secrets Manager in this Region, or computes an IAM token locally. Error messages never include
@@ -50,11 +20,9 @@ export const secrets: Adapter<Secrets> = (runtime) => {
 
   const read = async (SecretId: string): Promise<Credentials> => {
     const { SecretString } = await client(region).send(new GetSecretValueCommand({ SecretId }));
-    const cacheCredentials = parseCredentials(SecretString?.trim() ?? '');
+    const cacheCredentials = parseCredentials(SecretString ?? '');
     if (cacheCredentials) return cacheCredentials;
-    throw new SettingMissing(
-      `${SecretId}: expected only the AUTH token, or JSON with "password" and, optionally, "username"`,
-    );
+    throw new SettingMissing(`${SecretId}: expected ${credentialFormats}`);
   };
 
   return {

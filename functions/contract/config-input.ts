@@ -274,8 +274,8 @@ type AccessInput = {
 
 type SecretAuthInput = {
   /**
-   * The complete ARN of a secret in each of the cache's Regions. The secret contains either a bare AUTH token or
-   * `{"username": "…", "password": "…"}`, where the user name is optional. All secrets must contain the same
+   * The complete ARN of a secret in each of the cache's Regions. The secret contains a bare AUTH token, a `rediss://`
+   * URL, or `{"username": "…", "password": "…"}`, where the user name is optional. All secrets must contain the same
    * credentials, and every Region must accept them. [Other keys](clients.md#authentication), such as `auth_token`, are also
    * supported.
    */

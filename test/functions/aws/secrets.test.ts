@@ -32,6 +32,7 @@ test.each(['hunter2-of-the-cache', '12345678901234567890', '1e345678901234567890
 test.each([
   '{"auth_token":"hunter2","host":"x"}',
   '{"authToken":"hunter2"}',
+  'rediss://:hunter2@host:6379',
   '{"AUTH-TOKEN":"hunter2"}',
   '{"REDIS_PASSWORD":"hunter2","valkey_auth_token":"hunter2"}',
   '{"password":"hunter2","auth_token":"other","user":"other"}',
@@ -49,6 +50,7 @@ test.each([
   '{"auth_token":"hunter2","user":"a","username":"b"}',
   '{"db_password":"hunter2","token":"hunter2"}',
   '',
+  'rediss://hunter2:6379',
   '{password:hunter2}',
   '{"password":"hunter2"',
   '{"pass":"hunter2"}',
