@@ -184,7 +184,7 @@ export const callOrExplain = async <T>(target: CallTarget, call: () => Promise<T
  * Whether a failed call is known to have had no effect. The SDK retries a call that gets no response and reports only
  * the last error, so an earlier attempt may have succeeded.
  */
-const hadNoEffect = (error: unknown): boolean =>
+export const hadNoEffect = (error: unknown): boolean =>
   !(Object(Object(error).$metadata).attempts > 1) &&
   (classifyCallFailure(error) === 'refused' || isCredentialFailure(formatErrorSummary(error)));
 
