@@ -42,7 +42,7 @@ export const readFirewall = async (
       rules.some((rule) => rule.ranges.some((range) => range !== '0.0.0.0/0')),
     );
   const ranges = await readAll(
-    ({ from, to, subnets }) => ([...from, ...to].some(hasCidrRule) ? subnets : []),
+    ({ from, to, subnets, cacheSubnets }) => ([...from, ...to].some(hasCidrRule) ? [...subnets, ...cacheSubnets] : []),
     async (client, id) => (await readSubnet(client, id, endpoint))?.range,
   );
   return { groups, ranges, readFailures: [...readFailures.values()] };

@@ -1,13 +1,17 @@
-import { BlockList } from 'node:net';
 import type { SecurityGroupRules, SecurityRule } from '../../functions/aws/ec2.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { getClusterPort, type NamedCache } from '../init/cache-hosts.ts';
+import type { Cluster } from '../init/inventory.ts';
+import { containsCidr } from './cidr.ts';
 
-/** A connection from the functions to a cache in one Region. The functions run in the cache's subnets. */
+/** A connection from the functions to a cache in one Region. */
 export interface Connection {
+  readonly cache: string;
   readonly region: string;
   readonly port: number;
+  /** `subnets` lists the functions' subnets, and `cacheSubnets` lists the cache's. */
   readonly subnets: readonly string[];
+  readonly cacheSubnets: readonly string[];
   /** `from` lists the functions' security groups, and `to` lists the cache's. */
   readonly from: readonly string[];
   readonly to: readonly string[];
@@ -20,8 +24,19 @@ export interface Firewall {
   readonly ranges: ReadonlyMap<string, string>;
 }
 
+/** A rule that `group` needs. `peer` is its source or destination. */
+export interface MissingRule extends Pick<Connection, 'cache' | 'region' | 'port'> {
+  readonly direction: 'ingress' | 'egress';
+  readonly group: string;
+  readonly peer: string;
+}
+
 /** A serverless cache advertises a replica on this port, and restore tests connect to it. */
 const readerPort = 6380;
+
+/** Lists the ports that the functions connect to. */
+export const listClusterPorts = (cluster: Cluster): readonly number[] =>
+  cluster.kind === 'serverless' ? [getClusterPort(cluster), readerPort] : [getClusterPort(cluster)];
 
 /**
  * Lists one connection per cache, Region and port. A cluster that a restore would create uses the groups under
@@ -32,10 +47,13 @@ export const listCacheConnections = (config: ConfigInput, caches: readonly Named
     Object.entries({ ...config.datastores, ...config.backups }[name]?.network ?? {}).flatMap(([region, network]) => {
       const { subnets = [], securityGroups: from = [] } = network;
       const cluster = clusters.find((entry) => entry.region === region);
-      const to = cluster?.securityGroups ?? config.backups?.[name]?.restore[region]?.securityGroups ?? [];
+      const restore = config.backups?.[name]?.restore[region];
+      // ElastiCache lists no group for a cluster in the VPC's default group.
+      const to = cluster?.securityGroups.length ? cluster.securityGroups : (restore?.securityGroups ?? []);
+      const cacheSubnets = cluster?.subnets.length ? cluster.subnets : (restore?.subnets ?? subnets);
       const [port = 6379] = (cluster ? [cluster] : clusters).map(getClusterPort);
       const ports = config.backups?.[name]?.kind === 'serverless' ? [port, readerPort] : [port];
-      return ports.map((entry) => ({ region, port: entry, subnets, from, to }));
+      return ports.map((entry) => ({ cache: name, region, port: entry, subnets, cacheSubnets, from, to }));
     }),
   );
 
@@ -43,42 +61,39 @@ export const listCacheConnections = (config: ConfigInput, caches: readonly Named
 export const findMissingRules = (
   connections: readonly Connection[],
   firewall: Firewall,
-): { readonly lines: readonly string[]; readonly isComplete: boolean } => {
-  const evaluations = connections.flatMap((connection) =>
-    directions.map((direction) => {
-      const requirement = getRuleRequirement(connection, direction);
-      return { sides: requirement, isAllowed: isAllowed(requirement, firewall) };
-    }),
-  );
-  return {
-    lines: [
-      ...new Set(
-        evaluations
-          .filter((entry) => entry.isAllowed === false)
-          .map(({ sides: requirement }) => describeMissingRule(requirement)),
-      ),
-    ],
-    isComplete: evaluations.every((entry) => entry.isAllowed !== undefined),
-  };
-};
+): { readonly lines: readonly string[]; readonly isComplete: boolean } => ({
+  lines: [...new Set(listMissingRules(connections, firewall).map(describeMissingRule))],
+  isComplete: connections.flatMap(listRequirements).every((entry) => isAllowed(entry, firewall) !== undefined),
+});
+
+/** Lists the rules that are known to be missing. Pure. */
+export const listMissingRules = (connections: readonly Connection[], firewall: Firewall): readonly MissingRule[] =>
+  connections
+    .flatMap(listRequirements)
+    .filter((requirement) => isAllowed(requirement, firewall) === false)
+    .map(toRule);
 
 /** Returns the commands that add every rule that these connections need, whether or not it exists. Pure. */
 export const listRuleCommands = (connections: readonly Connection[], awsFlags: string): readonly string[] => {
-  const requirements = connections
-    .filter(({ from, to }) => from.length > 0 && to.length > 0)
-    .flatMap((connection) => directions.map((direction) => getRuleRequirement(connection, direction)));
-  return [...new Set(requirements.map((requirement) => formatRuleCommand(requirement, awsFlags)))];
+  const requirements = connections.filter(({ from, to }) => from.length > 0 && to.length > 0).flatMap(listRequirements);
+  return [...new Set(requirements.map((requirement) => formatRuleCommand(toRule(requirement), awsFlags)))];
 };
 
-const directions = ['ingress', 'egress'] as const;
+const listRequirements = (connection: Connection): readonly RuleRequirement[] => [
+  getRuleRequirement(connection, 'ingress'),
+  getRuleRequirement(connection, 'egress'),
+];
 
 type RuleRequirement = ReturnType<typeof getRuleRequirement>;
 
-/** `own` lists the groups that need the rule, and `peers` lists the groups that the rule can reference. */
-const getRuleRequirement = ({ from, to, ...connection }: Connection, direction: 'ingress' | 'egress') => ({
+/** `own` lists the groups that need the rule. `peers` and `subnets` describe the other end of the connection. */
+const getRuleRequirement = (
+  { from, to, cacheSubnets, ...connection }: Connection,
+  direction: 'ingress' | 'egress',
+) => ({
   ...connection,
   direction,
-  ...(direction === 'ingress' ? { own: to, peers: from } : { own: from, peers: to }),
+  ...(direction === 'ingress' ? { own: to, peers: from } : { own: from, peers: to, subnets: cacheSubnets }),
 });
 
 /** Undefined if the result depends on something that was not read, such as a prefix list. */
@@ -97,28 +112,20 @@ const isAllowed = (requirement: RuleRequirement, { groups, ranges }: Firewall): 
   return isUnknown ? undefined : false;
 };
 
-const allowsPort = ({ protocol, fromPort, toPort }: SecurityRule, port: number): boolean =>
+export const allowsPort = ({ protocol, fromPort, toPort }: SecurityRule, port: number): boolean =>
   protocol === '-1' || (['tcp', '6'].includes(protocol) && fromPort <= port && port <= toPort);
 
-/** Whether one IPv4 CIDR block contains another. Only `0.0.0.0/0` is guaranteed to contain an unknown block. */
-const containsCidr = (outer: string, inner = '0.0.0.0/0'): boolean => {
-  const [[network = '', bits], [address = '', innerBits]] = [outer.split('/'), inner.split('/')];
-  const list = new BlockList();
-  list.addSubnet(network, Number(bits));
-  return Number(bits) <= Number(innerBits) && list.check(address);
-};
+const toRule = ({ cache, region, port, direction, own, peers }: RuleRequirement): MissingRule => ({
+  cache,
+  region,
+  port,
+  direction,
+  group: own[0] ?? '',
+  peer: peers[0] ?? '',
+});
 
-const describeMissingRule = (requirement: RuleRequirement): string => {
-  const {
-    region,
-    direction,
-    own: [group],
-  } = requirement;
-  return `${group} in ${region} needs an ${direction === 'ingress' ? 'inbound' : 'outbound'} rule: ${formatRuleCommand(requirement)}`;
-};
+const describeMissingRule = (rule: MissingRule): string =>
+  `${rule.group} in ${rule.region} needs an ${rule.direction === 'ingress' ? 'inbound' : 'outbound'} rule: ${formatRuleCommand(rule)}`;
 
-const formatRuleCommand = (
-  { region, port, direction, own: [group], peers: [peer] }: RuleRequirement,
-  awsFlags = '',
-): string =>
+export const formatRuleCommand = ({ region, port, direction, group, peer }: MissingRule, awsFlags = ''): string =>
   `aws${awsFlags} ec2 authorize-security-group-${direction} --region ${region} --group-id ${group} --protocol tcp --port ${port} --source-group ${peer}`;

@@ -64,7 +64,7 @@ export const readSecurityGroup = async (
   return { ingress: parseRules(group.ipPermissions), egress: parseRules(group.ipPermissionsEgress) };
 };
 
-const parseRules = (permissions: unknown): readonly SecurityRule[] =>
+export const parseRules = (permissions: unknown): readonly SecurityRule[] =>
   toItems(permissions).map(({ ipProtocol, fromPort, toPort, groups, ipRanges, prefixListIds }) => ({
     protocol: String(ipProtocol),
     fromPort: Number(fromPort),
@@ -75,10 +75,10 @@ const parseRules = (permissions: unknown): readonly SecurityRule[] =>
   }));
 
 /** The XML parser only returns an array if there is more than one item. */
-const toItems = (list: unknown): readonly Record<string, unknown>[] => [Object(list).item ?? []].flat();
+export const toItems = (list: unknown): readonly Record<string, unknown>[] => [Object(list).item ?? []].flat();
 
 /** Calls EC2 with the Region, signer and timeouts of another client. The EC2 client would add 570 KB to a bundle. */
-const callEc2 = async ({ config }: ElastiCacheClient, parameters: Record<string, string>, endpoint?: string) => {
+export const callEc2 = async ({ config }: ElastiCacheClient, parameters: Record<string, string>, endpoint?: string) => {
   const signingRegion = await config.region();
   const { url } = config.endpointProvider({ Region: signingRegion, UseFIPS: false, UseDualStack: false });
   const { protocol, host, hostname, port, pathname } = new URL(

@@ -2,7 +2,15 @@ import { expect, test } from '@jest/globals';
 import { findMissingRules } from '../../cli/firewall/security-rules.ts';
 import type { SecurityRule } from '../../functions/aws/ec2.ts';
 
-const connection = { region: 'us-east-1', port: 6379, subnets: ['a', 'b'], from: ['sg-1'], to: ['sg-1', 'sg-2'] };
+const connection = {
+  cache: 'catalog',
+  region: 'us-east-1',
+  port: 6379,
+  subnets: ['a', 'b'],
+  cacheSubnets: ['a', 'b'],
+  from: ['sg-1'],
+  to: ['sg-1', 'sg-2'],
+};
 const ranges = new Map(Object.entries({ a: '10.0.1.0/24', b: '10.0.2.0/24' }));
 const fromItself = {
   protocol: 'tcp',
