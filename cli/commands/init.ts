@@ -3,10 +3,10 @@ import { command, createDryRunOption } from '../options.ts';
 export const init = command('init', {
   summary: 'scan the account and generate failover.config.ts',
   description:
-    'Discovers the caches in every Region, with their networks and DNS records, and writes a commented configuration. Global Datastores are configured for failover. Replication groups, standalone nodes and serverless caches are backed up to a second Region. By default, gdf includes all Global Datastores, or all other caches if the account has no Global Datastore. It searches the ECS services in those Regions for cache endpoints, adds the matching services to `ecsServices`, and prints the changes that each task definition needs. It also prints any missing security group rules. The command does not change anything in AWS. It lists the choices that it made and the resources that it could not read, and ends with a table that shows how each cache is protected (or why it is not) and the monthly cost. If a configuration is already deployed, it lists the caches that would no longer be protected. With --dry-run, it prints the configuration instead of writing it. The exit status is 1 if the file has values that you must fill in.',
+    'Discovers the caches in every Region, with their networks and DNS records, and writes a commented configuration. Global Datastores are configured for failover. Replication groups, standalone nodes and serverless caches are backed up to a second Region. By default, gdf includes all Global Datastores, or all other caches if the account has no Global Datastore. The comments explain its choices, and what to change in each ECS service that uses a cache. Only services that already read the failover parameters are added to `ecsServices`. The command does not change anything in AWS. It prints how each cache is protected (or why it is not), the monthly cost, and what blocks the deployment, such as missing security group rules. If a configuration is already deployed, it keeps the cache names and the top-level settings, and lists the caches that would no longer be protected. With --dry-run, it prints the configuration instead of writing it. The exit status is 1 if the file has values that you must fill in.',
   examples: [
     'gdf init',
-    'gdf init --backup-region us-west-2',
+    'gdf init --backup-region us-west-2 --page-to sre@example.com',
     'gdf init sessions catalog --backup-region us-west-2',
     'gdf init --profile production --to production.config.ts',
     'gdf init test --deployment trial',
@@ -19,8 +19,13 @@ export const init = command('init', {
     'the Regions to copy backups to, separated by commas; each cache uses the first Region other than its own (default: prompt, or write FILL IN)',
   )
   .option(
+    '--page-to <addresses>',
+    'the email addresses that receive pages, separated by commas; can be repeated',
+    (list: string, previous: readonly string[] | undefined) => [...(previous ?? []), list],
+  )
+  .option(
     '--to <file>',
-    'the file to write; it must not exist (default: failover.config.ts, or failover.<deployment>.config.ts)',
+    'the file to write; only an incomplete, unedited file from gdf init is replaced (default: failover.config.ts, or failover.<deployment>.config.ts)',
   )
   .option('--region <region>', 'any Region in the partition to search', 'us-east-1')
   .addOption(createDryRunOption())

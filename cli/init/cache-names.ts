@@ -1,6 +1,8 @@
 import { areIdsAmbiguous } from '../../functions/contract/backup-clusters.ts';
 import { maxIdLength } from '../../functions/contract/kinds.ts';
 import type { Cluster } from './inventory.ts';
+import type { ProtectedCache } from './read-protected.ts';
+import { createShortener, truncate } from './shorten-ids.ts';
 
 /** A cluster that `backups` can protect, with the name that it would get in the configuration. */
 export interface Candidate {
@@ -15,21 +17,60 @@ export const getClusterId = ({ group }: Cluster): string => group.ReplicationGro
 /**
  * Derives a name for each cluster from its ID. A name never equals a datastore name, and never begins with another name
  * followed by a hyphen. Pass all clusters in the account, so that names do not depend on which caches the user selects.
- * Pure.
+ * A deployed cache keeps its name, because its clients and backups depend on it. Pure.
  */
-export const assignCacheNames = (clusters: readonly Cluster[], datastores: readonly string[]): readonly Candidate[] => {
-  const assignedNames = new Map<Cluster, string>();
+export const assignCacheNames = (
+  clusters: readonly Cluster[],
+  datastores: readonly string[],
+  deployed: readonly ProtectedCache[] = [],
+): readonly Candidate[] => {
+  // If a deployed configuration cannot be read, a cache is recognised by the name that earlier releases gave it.
+  const truncated = deriveNames(clusters, { datastores, keptNames: new Map(), shorten: truncate });
+  const keptNames = new Map(
+    truncated.flatMap((candidate) => {
+      const match = deployed.find((entry) => isDeployedAs(candidate, entry));
+      return match ? [[candidate.cluster, match.name] as const] : [];
+    }),
+  );
+  return deriveNames(clusters, { datastores, keptNames, shorten: createShortener(clusters.map(getStem)) });
+};
+
+const isDeployedAs = ({ name, cluster }: Candidate, deployed: ProtectedCache): boolean => {
+  if (deployed.region !== cluster.region) return false;
+  if (!deployed.config) return deployed.name === name;
+  const cache = deployed.config.backups?.[deployed.name];
+  return (
+    cache?.home === cluster.region &&
+    cache.replicationGroups[cluster.region]?.toLowerCase() === getClusterId(cluster) &&
+    (cache.kind === 'serverless') === (cluster.kind === 'serverless')
+  );
+};
+
+interface NamingRules {
+  readonly datastores: readonly string[];
+  readonly keptNames: ReadonlyMap<Cluster, string>;
+  readonly shorten: (stem: string, length: number) => string;
+}
+
+const deriveNames = (
+  clusters: readonly Cluster[],
+  { datastores, keptNames, shorten }: NamingRules,
+): readonly Candidate[] => {
+  const assignedNames = new Map(keptNames);
   const { isFree, take } = createNameRegistry(datastores);
+  for (const name of keptNames.values()) take(name);
   const stems = clusters.map((cluster) => ({ cluster, stem: getStem(cluster), rank: getNamingPriority(cluster) }));
   const byStem = Map.groupBy(stems, ({ stem }) => stem);
   // The shortest ID is named first, so that `catalog` does not lose its name to `catalog-staging`.
   for (const { cluster, stem, rank } of stems.toSorted((a, b) => a.rank - b.rank || a.stem.length - b.stem.length)) {
+    if (keptNames.has(cluster)) continue;
     const hasSameStemElsewhere = byStem
       .get(stem)
       ?.some((other) => other.cluster.region !== cluster.region && other.rank <= rank);
-    const regionalName = appendSuffix(stem, `-${abbreviateRegion(cluster.region)}`, maxNameLength);
-    const plainName = hasSameStemElsewhere ? regionalName : appendSuffix(stem, '', maxNameLength);
-    const compactName = (hasSameStemElsewhere ? regionalName : stem).replaceAll('-', '');
+    const suffix = `-${abbreviateRegion(cluster.region)}`;
+    const regionalName = shorten(stem, maxNameLength - suffix.length) + suffix;
+    const plainName = hasSameStemElsewhere ? regionalName : shorten(stem, maxNameLength);
+    const compactName = (stem.startsWith(plainName) ? stem : plainName).replaceAll('-', '');
     const preferredName = [plainName, regionalName, appendSuffix(compactName, '', maxNameLength)].find(isFree);
     const name =
       preferredName ??
@@ -100,7 +141,7 @@ const getStem = (cluster: Cluster): string =>
 
 /** Truncates the stem so that the suffix fits, and removes any hyphen left at the end of the stem. */
 const appendSuffix = (stem: string, suffix: string, length: number): string =>
-  `${stem.slice(0, length - suffix.length).replace(/-+$/, '')}${suffix}`;
+  truncate(stem, length - suffix.length) + suffix;
 
 const findFirstFreeName = (buildCandidate: (count: number) => string, isFree: (word: string) => boolean): string => {
   let count = 0;

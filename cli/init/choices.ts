@@ -1,11 +1,12 @@
 import { findExhaustedPartition } from '../../functions/contract/aws-regions.ts';
 import type { ConfigInput } from '../../functions/contract/config.ts';
+import { initPlaceholder } from '../../functions/contract/placeholders.ts';
 import { isTtlAboveLimit } from '../../functions/publication/dns-change.ts';
 import { mergeRepeatedLines } from '../text.ts';
 import { getClusterId } from './cache-names.ts';
 import { chooseRecord, type RecordChoice } from './choose-record.ts';
 import { getHomeSettings } from './compose-backups.ts';
-import { type DiscoveredDatastore, getShardCount, shortTtl } from './compose-config.ts';
+import { type DiscoveredDatastore, getIdsOrPlaceholder, shortTtl } from './compose-config.ts';
 import type { DiscoveredRecord } from './find-record.ts';
 import type { RegionInventory } from './inventory.ts';
 import type { CacheDetails } from './read-settings.ts';
@@ -20,119 +21,80 @@ interface AccountFindings {
   readonly areRulesKnown?: boolean;
 }
 
-/** Explains each setting that gdf chose instead of reading it from AWS, one per line. Pure. */
-export const explainChoices = (config: ConfigInput, account: AccountFindings): readonly string[] => [
-  ...(config.backups && account.datastores.length === 0 ? [] : explainDatastoreChoices(config, account)),
-  ...mergeRepeatedLines(
-    (account.caches ?? []).flatMap((cache) =>
-      explainCacheChoices(cache, config, account).map((text) => ({ name: cache.name, text })),
+/** A comment about one value in the file. `path` has the form `backups.catalog.dns`, and is empty for the whole file. */
+export interface Note {
+  readonly path: string;
+  readonly text: string;
+}
+
+/** Explains the values that depend on what gdf found in the account, and those that it could not find. Pure. */
+export const explainChoices = (config: ConfigInput, account: AccountFindings): readonly Note[] => [
+  ...buildNotes('', [
+    account.datastores.length > 0 &&
+      !config.witness &&
+      `There is no witness, because ${explainMissingWitness(config.regions)}`,
+    account.areRulesKnown === false &&
+      "gdf could not check every security group. The functions' groups must allow outbound traffic to the cache port, and the caches' groups must allow it in",
+  ]),
+  ...Object.entries(config.datastores).flatMap(([name, { globalReplicationGroupId, access }]) => [
+    ...buildNotes(`datastores.${name}.access.auth`, explainAuthChoice(access.auth)),
+    ...buildNotes(
+      `datastores.${name}.dns`,
+      explainRecordChoice(chooseRecord(findClusters(account.datastores, globalReplicationGroupId), account.records)),
     ),
-  ),
-  ...(config.backups
-    ? [
-        "every: '1d' and keep: 2, so a restore loses up to a day of writes and can go back about two days. Restored sessions that last less than a day may all have expired, and completed jobs in a queue will run again",
-      ]
-    : []),
-  config.fewerWakes
-    ? "fewerWakes: 'grouped' and wakeOnCompositeAlarms: false, so that your pager opens fewer incidents"
-    : 'fewerWakes and wakeOnCompositeAlarms: not set, because a configuration is already deployed. They change which pages open an incident',
-  config.compact
-    ? 'compact: true, so that there are half as many roles to review'
-    : 'compact: not set, because a configuration is already deployed. Keep the deployed value, because changing it deletes the function logs',
-  `network: the functions run in the same subnets and security groups as the caches${account.areRulesKnown ? '' : '. gdf could not check every group. Each group must allow the cache port from itself (ingress) and to itself (egress). Cache security groups often lack the egress rule'}`,
+  ]),
+  ...(account.caches ?? []).flatMap((cache) => explainCacheChoices(cache, config, account)),
 ];
 
-const explainDatastoreChoices = (
-  { regions, witness, datastores, approveInConsole }: ConfigInput,
-  { datastores: discoveredDatastores, records }: AccountFindings,
-): readonly string[] => [
-  witness === undefined
-    ? `witness: none, because ${explainMissingWitness(regions)}`
-    : `witness: ${witness}, which has no members and accepts these credentials. A small stack is deployed there`,
-  ...mergeRepeatedLines(
-    Object.entries(datastores).flatMap(([name, { globalReplicationGroupId, preference, access, functionMemory }]) => {
-      const clusters = findClusters(discoveredDatastores, globalReplicationGroupId);
-      return [
-        `preference: ${preference?.join(', ')}; the current primary comes last`,
-        ...explainAuthChoice(access.auth),
-        ...(functionMemory
-          ? [`functionMemory: ${functionMemory} MB, to read ${getShardCount(clusters)} shards in time`]
-          : []),
-        ...explainRecordChoice(chooseRecord(clusters, records)).map((line) => `dns: ${line}`),
-      ].map((text) => ({ name, text }));
-    }),
-  ),
-  "policy: 'approve', so that each promotion requires your approval",
-  "profile: 'fast', so that the caches are checked every 10 s. 'economy' checks every 60 s and costs less",
-  Object.values(datastores).some(({ announcePrimary }) => announcePrimary)
-    ? 'announcePrimary: true, so that the failover:primary key in each cache identifies the primary Region'
-    : 'announcePrimary: not set, because a configuration is already deployed. Turn it on after every Region runs this version',
-  approveInConsole
-    ? 'approveInConsole: true, so that you can approve without a shell. Anyone with permission to start all workflows in the account can then also approve'
-    : 'approveInConsole: not set, because a configuration is already deployed. See SECURITY.md for who would be able to approve',
-];
+const buildNotes = (path: string, texts: readonly (string | false | undefined)[]): readonly Note[] =>
+  texts.flatMap((text) => (text ? { path, text: `${text}.` } : []));
 
 const explainCacheChoices = (
   cache: CacheDetails,
   { backups = {} }: ConfigInput,
   { records, inventories = [] }: AccountFindings,
-): readonly string[] => {
-  const { name, cluster, recoveryRegion, inRecoveryRegion: recoverySettings } = cache;
-  const { restore, access, functionMemory } = backups[name] ?? {};
-  const spare = restore?.[cluster.region]?.spare ?? '';
-  const homeSettings = getHomeSettings(cache);
-  const missingSettings = [
-    homeSettings.parameterGroup &&
-      !recoverySettings.parameterGroup &&
-      `a parameter group equivalent to ${homeSettings.parameterGroup}`,
-    homeSettings.userGroup &&
-      !recoverySettings.userGroup &&
-      `a user group with the same users as ${homeSettings.userGroup}`,
-    homeSettings.kmsKey && !recoverySettings.kmsKey && 'a KMS key, as in the home Region',
-  ].filter(Boolean);
-  const { reasons } = chooseRecoveryNetwork(cache, inventories);
+): readonly Note[] => {
+  const { name, cluster, recoveryRegion = '' } = cache;
+  const { restore = {}, access } = backups[name] ?? {};
+  const [home, recovery] = [restore[cluster.region], restore[recoveryRegion]];
+  const { parameterGroup, userGroup } = getHomeSettings(cache);
+  const { reasons, securityGroups } = chooseRecoveryNetwork(cache, inventories);
+  // The reasons do not apply to a network from the bootstrap stack.
+  const isInferred = recovery?.securityGroups.join() === getIdsOrPlaceholder(securityGroups).join();
   return [
-    cluster.kind === 'node' &&
-      "kind: 'node', so a restore creates a single-node replication group with a different endpoint",
-    cluster.vpc !== '' &&
-      cluster.securityGroups.length === 0 &&
-      `restore.${cluster.region}: the cache does not report a security group, so fill in the default security group of ${cluster.vpc}`,
-    recoveryRegion && `restore.${recoveryRegion}: ${reasons.join('; ')}`,
-    recoveryRegion &&
-      missingSettings.length > 0 &&
-      `restore.${recoveryRegion}: create or specify ${missingSettings.join(', and ')}`,
-    !spare.startsWith(getClusterId(cluster)) &&
-      `restore.${cluster.region}.spare: ${spare}, because the first ID is too long for a suffix. Your policies must match both IDs`,
-    ...explainAuthChoice(access?.auth),
-    functionMemory && `functionMemory: ${functionMemory} MB, to read ${getShardCount([cluster])} shards in time`,
-    ...explainRecordChoice(chooseRecord([cluster], records)).map((line) => `dns: ${line}`),
-  ].filter((line) => typeof line === 'string');
+    ...buildNotes(`backups.${name}.restore.${cluster.region}`, [
+      cluster.kind === 'node' && 'A restore creates a single-node replication group with a different endpoint',
+      cluster.vpc !== '' &&
+        home?.securityGroups.includes(initPlaceholder) &&
+        `The cache does not report a security group, so fill in the default security group of ${cluster.vpc}`,
+      !home?.spare?.startsWith(getClusterId(cluster)) &&
+        "The cluster's ID is too long for a suffix, so your policies must match the spare's ID separately",
+    ]),
+    ...buildNotes(`backups.${name}.restore.${recoveryRegion}`, [
+      isInferred && `Network: ${reasons.join('; ')}`,
+      recovery?.parameterGroup === initPlaceholder &&
+        `Create or specify a parameter group equivalent to ${parameterGroup}`,
+      recovery?.userGroups?.includes(initPlaceholder) &&
+        `Create or specify a user group with the same users as ${userGroup}`,
+      recovery?.kmsKey === initPlaceholder && 'Create or specify a KMS key, as in the home Region',
+    ]),
+    ...buildNotes(`backups.${name}.access.auth`, explainAuthChoice(access?.auth)),
+    ...buildNotes(`backups.${name}.dns`, explainRecordChoice(chooseRecord([cluster], records))),
+  ];
 };
 
 const explainAuthChoice = (auth: ConfigInput['datastores'][string]['access']['auth'] = 'none'): readonly string[] => {
   if (auth === 'none') return [];
-  return 'iam' in auth
-    ? [
-        'access: IAM, because none of the cache users has a password. The user must be allowed to run the commands in docs/deploy.md#permissions-in-the-cache',
-      ]
-    : [
-        'access: the cache requires authentication. Store the credentials in Secrets Manager in each Region and fill in the ARNs',
-      ];
+  if ('iam' in auth)
+    return auth.iam.user === initPlaceholder
+      ? [
+          'Choose or create an IAM-enabled cache user that can read and write failover:* in every Region. See docs/deploy.md#permissions-in-the-cache',
+        ]
+      : [];
+  return Object.values(auth.secret).includes(initPlaceholder)
+    ? ['Store credentials that can write failover:* in Secrets Manager in each Region, and fill in the ARNs']
+    : [];
 };
-
-/** Lists settings that most users want but that gdf cannot derive from the account. */
-export const listSuggestedSettings = ({ datastores, backups }: ConfigInput): readonly string[] => [
-  'runbook: the URL of your copy of the runbook. Every page and alarm links to it',
-  ...(Object.keys(datastores).length > 0
-    ? [
-        'clientAlarms, in each datastore: an alarm on your application. It provides the second confirmation of an outage that automatic failover requires',
-      ]
-    : []),
-  ...(backups
-    ? ['testSchedule, under restore: only a test proves that a restore works. AWS charges for each test cluster']
-    : []),
-  'dashboard: true, for a CloudWatch dashboard in each Region',
-];
 
 const explainMissingWitness = (regions: readonly string[]): string =>
   findExhaustedPartition(regions)
@@ -144,20 +106,21 @@ const explainRecordChoice = ({
   ambiguousRecords,
   excluded: excludedRecords,
 }: RecordChoice): readonly string[] => [
-  selectedRecord
-    ? `${describeRecord(selectedRecord)}, the only simple CNAME record found that points to the primary${explainTtl(selectedRecord)}`
-    : ambiguousRecords.length > 0
-      ? `'none', because several records point to the primary: ${ambiguousRecords.map(describeRecord).join(', ')}`
-      : "'none', because no simple CNAME record that points to the primary was found. Clients must read the parameter",
+  ...(selectedRecord ? explainTtl(selectedRecord) : []),
+  ...(!selectedRecord && ambiguousRecords.length > 0
+    ? [`Several records point to the primary: ${ambiguousRecords.map(describeRecord).join(', ')}`]
+    : []),
   ...excludedRecords.map((record) => `${describeRecord(record)} is not used: ${record.reason}`),
 ];
 
 /** A failover preserves the TTL of an existing DNS record, unless the TTL is too long. */
-const explainTtl = ({ ttl }: DiscoveredRecord): string => {
-  if (ttl <= shortTtl) return '';
+const explainTtl = ({ ttl }: DiscoveredRecord): readonly string[] => {
+  if (ttl <= shortTtl) return [];
   return isTtlAboveLimit({ ttl })
-    ? `. Its TTL of ${ttl} s changes to ${shortTtl} s after you deploy`
-    : `. Its TTL is not changed, so clients can take up to ${ttl} s to follow a failover. Lower the TTL to ${shortTtl} s in Route 53`;
+    ? [`The record's TTL of ${ttl} s changes to ${shortTtl} s after you deploy`]
+    : [
+        `The record's TTL is not changed, so clients can take up to ${ttl} s to follow a failover. Lower the TTL to ${shortTtl} s in Route 53`,
+      ];
 };
 
 const describeRecord = ({ record, zone }: DiscoveredRecord): string => `${record} in zone ${zone}`;
@@ -172,18 +135,20 @@ export const listOpenChoices = (
     isAllDnsRead,
   }: AccountFindings & { readonly isAllDnsRead: boolean },
 ): readonly string[] =>
-  [
-    ...Object.entries(datastores).map(([name, { globalReplicationGroupId }]) => ({
-      path: `datastores.${name}`,
-      clusters: findClusters(discoveredDatastores, globalReplicationGroupId),
-    })),
-    ...caches.map(({ name, cluster }) => ({ path: `backups.${name}`, clusters: [cluster] })),
-  ].flatMap(({ path, clusters }) => {
-    const { taken: selectedRecord, ambiguousRecords } = chooseRecord(clusters, records);
-    return selectedRecord || (ambiguousRecords.length === 0 && isAllDnsRead)
-      ? []
-      : [`${path}.dns: if writers use a DNS record, replace 'none' with its { zone, record }`];
-  });
+  mergeRepeatedLines(
+    [
+      ...Object.entries(datastores).map(([name, { globalReplicationGroupId }]) => ({
+        path: `datastores.${name}`,
+        clusters: findClusters(discoveredDatastores, globalReplicationGroupId),
+      })),
+      ...caches.map(({ name, cluster }) => ({ path: `backups.${name}`, clusters: [cluster] })),
+    ].flatMap(({ path, clusters }) => {
+      const { taken: selectedRecord, ambiguousRecords } = chooseRecord(clusters, records);
+      return selectedRecord || (ambiguousRecords.length === 0 && isAllDnsRead)
+        ? []
+        : { name: `${path}.dns`, text: "if writers use a DNS record, replace 'none' with its { zone, record }" };
+    }),
+  );
 
 const findClusters = (
   discoveredDatastores: readonly DiscoveredDatastore[],

@@ -7,7 +7,7 @@ import type { DiscoveredService } from './read-services.ts';
 /** A service that uses a cache. Its containers include only the references to that cache. */
 export interface CacheClient extends DiscoveredService {
   readonly cache: string;
-  /** The reason why the service is not added to `ecsServices`, and how to fix it. Undefined if it is added. */
+  /** The reason why the service cannot be added to `ecsServices`, and how to fix it. */
   readonly exclusionReason?: string | undefined;
 }
 
@@ -34,17 +34,24 @@ export const chooseServices = (services: readonly DiscoveredService[], config: C
   );
 };
 
-/** Adds `ecsServices` to each cache in the configuration that has eligible services. Pure. */
+/** A service that does not read its host from a parameter yet would open an incident an hour after the deployment. */
+export const isListed = (client: CacheClient): boolean => client.exclusionReason === undefined && readsHost(client);
+
+/**
+ * Adds the services that are ready to `ecsServices`. If a cache has other services, it gets the parameters that they
+ * will read. Pure.
+ */
 export const withServices = (config: ConfigInput, clients: readonly CacheClient[]): ConfigInput => {
   const addServices = <Cache extends object>(caches: Readonly<Record<string, Cache>>): Record<string, Cache> =>
     Object.fromEntries(
       Object.entries(caches).map(([name, cache]) => {
-        const eligibleClients = clients.filter((item) => item.cache === name && item.exclusionReason === undefined);
-        const ecsServices = [...Map.groupBy(eligibleClients, ({ region }) => region)].map(([region, group]) => [
-          region,
-          group.map(({ cluster, service }) => ({ cluster, service })),
-        ]);
-        return [name, eligibleClients.length > 0 ? { ...cache, ecsServices: Object.fromEntries(ecsServices) } : cache];
+        const ownClients = clients.filter((client) => client.cache === name);
+        const listedClients = ownClients.filter(isListed);
+        const settings = {
+          ...(listedClients.length < ownClients.length && { plainParameters: true }),
+          ...(listedClients.length > 0 && { ecsServices: groupServicesByRegion(listedClients) }),
+        };
+        return [name, { ...cache, ...settings }];
       }),
     );
   return {
@@ -53,6 +60,15 @@ export const withServices = (config: ConfigInput, clients: readonly CacheClient[
     ...(config.backups && { backups: addServices(config.backups) }),
   };
 };
+
+/** Builds the value of `ecsServices`. Pure. */
+export const groupServicesByRegion = (clients: readonly CacheClient[]): Record<string, EcsService[]> =>
+  Object.fromEntries(
+    [...Map.groupBy(clients, ({ region }) => region)].map(([region, group]) => [
+      region,
+      group.map(({ cluster, service }) => ({ cluster, service })),
+    ]),
+  );
 
 /** Whether a service already reads its host from a parameter in its own Region. Pure. */
 export const readsHost = ({ containers }: CacheClient): boolean =>

@@ -12,6 +12,7 @@ import {
 } from './compose-config.ts';
 import type { DiscoveredRecord } from './find-record.ts';
 import type { Network, RegionInventory } from './inventory.ts';
+import { findReplacementNodeType } from './node-types.ts';
 import type { CacheDetails } from './read-settings.ts';
 import type { Vpcs } from './read-vpcs.ts';
 import { chooseRecoveryNetwork } from './recovery-network.ts';
@@ -51,6 +52,7 @@ export const composeBackups = (caches: readonly CacheDetails[], { inventories, r
     const recoveryNetwork = chooseRecoveryNetwork(cache, inventories);
     const id = allocateId(recoveryRegion, (ids) => generateRecoveryClusterId(cluster, cache.recoveryRegion, ids));
     const { kind } = cluster;
+    const nodeType = findReplacementNodeType(cluster.group.CacheNodeType);
     const functionMemory = getRequiredFunctionMemory(getShardCount([cluster]));
     return {
       home,
@@ -63,11 +65,13 @@ export const composeBackups = (caches: readonly CacheDetails[], { inventories, r
         [home]: buildRestoreSettings(cluster, {
           ...getHomeSettings(cache),
           kind,
+          nodeType,
           spare: allocateId(home, (ids) => generateSpareId(getClusterId(cluster), ids)),
         }),
         [recoveryRegion]: buildRestoreSettings(recoveryNetwork, {
           ...getRecoverySettings(cache),
           kind,
+          nodeType,
           spare: allocateId(recoveryRegion, (ids) => generateSpareId(id, ids)),
         }),
       },
@@ -108,11 +112,19 @@ const listUsedIds = ({ clusters, memcached }: RegionInventory): Set<string> =>
 
 const buildRestoreSettings = (
   { subnetGroup = initPlaceholder, subnets, securityGroups }: Network,
-  { kind, spare, parameterGroup, userGroup, kmsKey }: Settings & Pick<CacheInput, 'kind'> & { readonly spare: string },
+  {
+    kind,
+    spare,
+    nodeType,
+    parameterGroup,
+    userGroup,
+    kmsKey,
+  }: Settings & Pick<CacheInput, 'kind'> & Pick<CacheInput['restore'][string], 'spare' | 'nodeType'>,
 ): CacheInput['restore'][string] => ({
   spare,
   ...(kind === 'serverless' ? { subnets: getIdsOrPlaceholder(subnets) } : { subnetGroup }),
   securityGroups: getIdsOrPlaceholder(securityGroups),
+  ...(nodeType && { nodeType }),
   ...(parameterGroup && { parameterGroup }),
   ...(userGroup && { userGroups: [userGroup] }),
   ...(kmsKey && { kmsKey }),

@@ -14,6 +14,8 @@ type DatastoreInput = ConfigInput['datastores'][string];
 export interface DiscoveredDatastore {
   readonly id: string;
   readonly clusters: readonly Cluster[];
+  /** Its name in the deployment that already protects it. */
+  readonly deployedName?: string | undefined;
 }
 
 /**
@@ -63,6 +65,7 @@ export const shortTtl = 5;
 
 interface AccountContext {
   readonly name?: string | undefined;
+  readonly pageTo?: readonly string[];
   /** All Global Datastores in the account. Their names must be unique, even across deployments. */
   readonly allDatastores?: readonly DiscoveredDatastore[];
   readonly account: string;
@@ -81,6 +84,7 @@ export const composeConfig = (
   selectedDatastores: readonly DiscoveredDatastore[],
   {
     name,
+    pageTo = [],
     allDatastores = selectedDatastores,
     account,
     records,
@@ -111,7 +115,7 @@ export const composeConfig = (
     account,
     regions,
     ...(witness && { witness }),
-    pageTo: [],
+    pageTo: [...pageTo],
     ...onCallSettings,
     // Enabling `compact` on an existing deployment would delete its logs and roles.
     ...(!isDeployed && { compact: true }),
@@ -133,9 +137,12 @@ export const getUniqueDatastoreName = (
   datastore: DiscoveredDatastore,
   allDatastores: readonly DiscoveredDatastore[],
 ): string =>
-  allDatastores.some((other) => other !== datastore && getBaseName(other) === getBaseName(datastore))
+  datastore.deployedName ??
+  (allDatastores.some(
+    (other) => other !== datastore && [getBaseName(other), other.deployedName].includes(getBaseName(datastore)),
+  )
     ? datastore.id.toLowerCase()
-    : getBaseName(datastore);
+    : getBaseName(datastore));
 
 /** Prefers a widely used Region. */
 const chooseWitness = (regions: readonly string[]): string | undefined =>

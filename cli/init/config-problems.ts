@@ -1,22 +1,19 @@
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import { defineConfig, InvalidConfig } from '../../functions/contract/define-config.ts';
 import { initPlaceholder } from '../../functions/contract/placeholders.ts';
+import { stackCapacity } from '../../infra/not-synthesised.ts';
 import { gdf } from '../programs.ts';
+import { shellQuote } from '../text.ts';
 import { regionPlaceholder } from './compose-backups.ts';
+import { formatConfigOption, formatInitCommand, type InitRequest, isJsonFile } from './init-options.ts';
 
 /**
  * Lists the problems that make a configuration invalid. All placeholders share one line, because they are easy to find
  * in the file. Pure.
  */
-export const listConfigProblems = (config: ConfigInput): readonly string[] => {
-  const cachesWithoutRegion = Object.entries(config.backups ?? {}).filter(
-    ([, cache]) => regionPlaceholder in cache.replicationGroups,
-  );
-  if (cachesWithoutRegion.length > 0)
-    return [
-      `no recovery Region is specified for ${cachesWithoutRegion.map(([name]) => name).join(', ')}. Delete the file and run this command again with --backup-region REGION, so that gdf can look up the network in that Region. If that Region also has caches, specify two Regions: REGION,REGION`,
-      `or replace ${regionPlaceholder} and each ${initPlaceholder} manually. ${gdf} validate lists the remaining placeholders`,
-    ];
+export const listConfigProblems = (config: ConfigInput, request: InitRequest): readonly string[] => {
+  const firstProblem = findCapacityProblem(config) ?? findMissingRegion(config, request);
+  if (firstProblem) return [firstProblem];
   const problems = validate(config);
   const entries = Object.entries({ ...config.datastores, ...config.backups });
   const incompleteEntries = [
@@ -25,11 +22,60 @@ export const listConfigProblems = (config: ConfigInput): readonly string[] => {
   ];
   if (incompleteEntries.length === 0) return problems;
   return [
-    `replace each ${initPlaceholder} in ${incompleteEntries.join(', ')}. To list the remaining placeholders: ${gdf} validate`,
+    `replace each ${initPlaceholder} in ${incompleteEntries.join(', ')}. To list them: ${gdf} validate${formatConfigOption(request)}`,
+    ...suggestBootstrap(config, request),
     // In a long list, the last line is only a count of the remaining problems.
     ...problems.filter((line) => line.includes('expected ') && !line.includes(initPlaceholder)),
   ];
 };
+
+/** Explains in one line that a Region has more caches than are known to fit in its stack. Accepts placeholders. Pure. */
+export const findCapacityProblem = (config: ConfigInput): string | undefined => {
+  for (const region of config.regions.filter((entry) => entry !== regionPlaceholder)) {
+    const [datastores = 0, backups = 0] = [config.datastores, config.backups ?? {}].map(
+      (caches) => Object.values(caches).filter(({ replicationGroups }) => region in replicationGroups).length,
+    );
+    if (datastores / stackCapacity.datastores + backups / stackCapacity.backups > 1)
+      return `${region} would have ${datastores + backups} caches, but only about ${stackCapacity.backups} backed-up caches or ${stackCapacity.datastores} Global Datastores fit in one deployment. Split them into several deployments: ${gdf} init NAME... --deployment NAME`;
+  }
+  return undefined;
+};
+
+const findMissingRegion = ({ backups = {} }: ConfigInput, request: InitRequest): string | undefined => {
+  const names = Object.entries(backups).flatMap(([name, cache]) =>
+    regionPlaceholder in cache.replicationGroups ? name : [],
+  );
+  if (names.length === 0) return undefined;
+  const command = formatRetry({ ...request, backupRegions: [...request.backupRegions, 'REGION'] });
+  return `no recovery Region is specified for ${names.join(', ')}. Choose one, and run: ${command}`;
+};
+
+const suggestBootstrap = ({ datastores, backups = {} }: ConfigInput, request: InitRequest): readonly string[] => {
+  const targets = Object.values(backups).flatMap(({ home, restore }) =>
+    Object.entries(restore).flatMap(([region, settings]) => (region === home ? [] : { region, ...settings })),
+  );
+  const resources = Object.entries({
+    'recovery network': targets.map(({ subnetGroup, subnets, securityGroups }) => [
+      subnetGroup,
+      subnets,
+      securityGroups,
+    ]),
+    'parameter groups': targets.map(({ parameterGroup }) => parameterGroup),
+    'KMS key': targets.map(({ kmsKey }) => kmsKey),
+    secrets: Object.values({ ...datastores, ...backups }).map(({ access }) => Object(access.auth).secret),
+  }).flatMap(([resource, values]) => (hasPlaceholder(values) ? resource : []));
+  if (resources.length === 0) return [];
+  // The Regions may have been typed at the prompt.
+  const backupRegions =
+    request.backupRegions.length > 0 ? request.backupRegions : [...new Set(targets.map(({ region }) => region))];
+  return [
+    `or let gdf create the ${new Intl.ListFormat('en-GB').format(resources)}: ${formatRetry({ ...request, backupRegions })} --bootstrap`,
+  ];
+};
+
+/** A JSON file cannot carry the comment that lets the next attempt replace it. */
+const formatRetry = (request: InitRequest): string =>
+  `${isJsonFile(request.to) && !request.dryRun ? `rm ${shellQuote(request.to)} && ` : ''}${formatInitCommand(request)}`;
 
 const hasPlaceholder = (value: unknown): boolean => JSON.stringify(value).includes(`"${initPlaceholder}"`);
 

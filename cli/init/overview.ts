@@ -101,11 +101,11 @@ const buildCacheRows = (
 const formatCostLines = (datastores: number, caches: number): readonly Line[] => {
   if (datastores + caches === 0) return [];
   const { first: firstCost, further: additionalCost } = datastores > 0 ? monthlyUsd.datastore : monthlyUsd.cache;
-  const storage = `S3 storage and transfer for backups (US$ ${formatUsd(monthlyUsd.gigabyte)} per month for each GB of backup size), restored clusters, `;
+  const storage = `backups (US$ ${formatUsd(monthlyUsd.gigabyte)} per GB each month), restored clusters`;
   return [
     '',
-    `Total: about US$ ${formatUsd(estimateMonthlyUsd(datastores, caches))} per month, including US$ ${formatUsd(firstCost - additionalCost)} for shared resources (us-east-1 list prices, with a pager).`,
-    `Not included: ${caches > 0 ? storage : ''}your caches and secrets, GuardDuty and a second CloudTrail trail. See docs/measurements.md#cost`,
+    `Total: about US$ ${formatUsd(estimateMonthlyUsd(datastores, caches))} per month at us-east-1 prices, including US$ ${formatUsd(firstCost - additionalCost)} for shared resources.`,
+    `Not included: ${caches > 0 ? storage : 'your caches and secrets'}. See docs/measurements.md#cost`,
   ];
 };
 

@@ -1,12 +1,14 @@
 import { LambdaClient, ListFunctionsCommand } from '@aws-sdk/client-lambda';
 import { readAllPages } from '../../functions/aws/paginate.ts';
-import type { ConfigInput } from '../../functions/contract/config.ts';
+import type { Config, ConfigInput } from '../../functions/contract/config.ts';
 import { ownerVariable } from '../../functions/contract/deployed-settings.ts';
 import { describeDeployment } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { type Aws, callWithTimeout } from '../aws/connect-to-aws.ts';
 import { gdf } from '../programs.ts';
+import { readDeployedConfig } from './deployed-config.ts';
 import { type ReadFailure, retryIfThrottled } from './read-failures.ts';
 
 /** A datastore or backed-up cache that is protected by a stack in a Region. */
@@ -15,15 +17,18 @@ export interface ProtectedCache {
   readonly name: string;
   /** The name of the stack's deployment, if it is named. */
   readonly deployment: string | undefined;
+  /** That deployment's configuration, if it could be read. */
+  readonly config?: Config | undefined;
 }
 
 /**
  * Lists the caches that are currently protected. Every release deploys one `TouchCache` function per datastore and
- * backed-up cache. Read-only, and never rejects.
+ * backed-up cache. The configurations of `knownCaches` are not downloaded again. Read-only, and never rejects.
  */
 export const listProtectedCaches = async (
   aws: Aws,
   regions: readonly Region[],
+  knownCaches: readonly ProtectedCache[] = [],
 ): Promise<{ readonly deployed: readonly ProtectedCache[]; readonly readFailures: readonly ReadFailure[] }> => {
   const results = await Promise.all(
     regions.map(async (region) => ({
@@ -31,14 +36,25 @@ export const listProtectedCaches = async (
       result: await callWithTimeout(aws, region, () => listInRegion(aws, region)),
     })),
   );
-  return {
-    deployed: results.flatMap(({ result }) => (result.outcome === 'answered' ? result.value : [])),
-    readFailures: results.flatMap(({ region, result }) =>
-      result.outcome === 'answered'
-        ? []
-        : { resource: 'whether a configuration is deployed', region, detail: result.detail },
-    ),
-  };
+  const caches = results.flatMap(({ result }) => (result.outcome === 'answered' ? result.value : []));
+  const readFailures: ReadFailure[] = results.flatMap(({ region, result }) =>
+    result.outcome === 'answered'
+      ? []
+      : { resource: 'whether a configuration is deployed', region, detail: result.detail },
+  );
+  const configs = new Map(knownCaches.map(({ deployment, config }) => [deployment, config]));
+  for (const { deployment, region, name } of caches) {
+    if (configs.has(deployment)) continue;
+    const result = await callWithTimeout(aws, region, () => readDeployedConfig(aws, { region, name }));
+    configs.set(deployment, valueOrUndefined(result));
+    if (result.outcome !== 'answered')
+      readFailures.push({
+        resource: `the configuration of ${describeDeployment(deployment)}`,
+        region,
+        detail: result.detail,
+      });
+  }
+  return { deployed: caches.map((cache) => ({ ...cache, config: configs.get(cache.deployment) })), readFailures };
 };
 
 const listInRegion = async (aws: Aws, region: Region): Promise<readonly ProtectedCache[]> => {
@@ -84,8 +100,11 @@ export const describeReplacement = (
   const droppedNames = [...new Set(protectedCaches.map(({ name }) => name))]
     .filter((name) => !retainedNames.includes(name))
     .sort();
+  const replaced = protectedCaches.some(({ config }) => config)
+    ? "each cache's settings. It keeps the cache names and the top-level settings"
+    : 'the deployed one and all of its settings, including compact and pageTo';
   return [
-    `A configuration is already deployed in ${regions}. The new configuration uses the same stacks, so it would replace the deployed one and all of its settings.`,
+    `A configuration is already deployed in ${regions}. The new configuration uses the same stacks, so it would replace ${replaced}.`,
     ...(droppedNames.length > 0
       ? [
           `The following are deployed but are not in the new configuration, so they would no longer be protected: ${droppedNames.join(', ')}.`,

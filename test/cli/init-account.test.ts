@@ -7,6 +7,7 @@ import path from 'node:path';
 import { text } from 'node:stream/consumers';
 import { expect, test } from '@jest/globals';
 import { names } from '../../functions/contract/names.ts';
+import { unwrapComments } from './mock-account.ts';
 import { runGdf } from './run-gdf.ts';
 
 interface Account {
@@ -131,14 +132,15 @@ test('gdf init selects the only simple DNS record for the primary despite thrott
     /wakeOnCompositeAlarms: false,.*fewerWakes: 'grouped',.*approveInConsole: true,.*compact: true,/s,
   );
   for (const line of [
-    /witness: us-east-2/,
-    /functionMemory: 1769 MB, to read 500 shards/,
-    /sessions.example.internal in zone Z1, .* TTL is not changed, .* up to 60 s to follow a failover/,
+    /witness: 'us-east-2'/,
+    /TTL is not changed, .* up to 60 s to follow a failover/,
     /east.example.internal .* is not used: it points to the secondary/,
     /pool.example.internal .* is not used: .* routing policy/,
-    /network: .*egress/,
+  ])
+    expect(unwrapComments(written)).toMatch(line);
+  for (const line of [
     /ldgnf-sessions +us-west-2 +6.60 +failover to us-east-1, as sessions\nlone +us-east-1 +nothing yet: specify lone-use1/,
-    /To rehearse without AWS: .* up --config .*\nTo list the steps.*gdf checklist --config /,
+    /gdf deploy --config \S+\n$/,
   ])
     expect(err).toMatch(line);
 });
@@ -149,13 +151,13 @@ test('gdf init lists what the deployed configuration protects but the new one do
   });
   expect(status).toBe(0);
   expect(err).toMatch(/already deployed in us-east-1, us-west-2\..*\n.*no longer be protected: carts, catalog\.\n/);
-  expect(err).not.toContain('gdf checklist');
+  expect(err).not.toContain('gdf deploy');
   expect(written).not.toMatch(/announcePrimary|approveInConsole|wakeOnCompositeAlarms|fewerWakes|compact/);
-  expect(err).toContain('announcePrimary: not set');
+  expect(err).toMatch(/Could not read the configuration of the unnamed deployment.*including compact/s);
 });
 
 test('gdf init lets the user choose between several DNS records for the primary', async () => {
-  const { status, err, written } = await init({
+  const { status, written } = await init({
     records: [
       ['sessions', 'us-west-2'],
       ['west', 'us-west-2'],
@@ -163,7 +165,7 @@ test('gdf init lets the user choose between several DNS records for the primary'
   });
   expect({ status, written }).toEqual({ status: 1, written: expect.stringContaining("dns: 'none'") });
   expect(written).not.toContain('functionMemory');
-  expect(err).toMatch(/several records .* sessions.example.internal .* west.example.internal/);
+  expect(unwrapComments(written)).toMatch(/Several records .* sessions.example.internal .* west.example.internal/);
 });
 
 test('gdf init writes what it found, reports what it could not read, and does not choose a denied Region as the witness', async () => {
@@ -214,6 +216,6 @@ test('gdf init --deployment writes a new deployment alongside the others, withou
     init({ functions: [names.touchCache('sessions')], owner: 'shop' }),
   ]);
   expect(beside).toMatchObject({ status: 0, written: expect.stringMatching(/name: 'trial'.*announcePrimary/s) });
-  expect(beside.err).toMatch(/If Terraform or CloudFormation manages.*gdf checklist --config /s);
+  expect(beside.err).toMatch(/Terraform or CloudFormation can undo.*gdf checklist --config /s);
   expect(taken).toMatchObject({ status: 2, written: false, err: expect.stringContaining('to the deployment shop') });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { defineConfig } from '../../functions/contract/define-config.ts';
-import { away, cache, datastore, home, init, keyIn, subnets, toAway, user } from './mock-account.ts';
+import { away, cache, datastore, home, init, keyIn, readComments, subnets, toAway, user } from './mock-account.ts';
 
 const secured = cache(
   'catalog-use1',
@@ -17,7 +17,7 @@ const mirrored = [
 ];
 const plain = { [home]: [cache('catalog'), subnets('caches')] };
 
-test('gdf init writes a complete entry if it can read everything, and ends by listing every cache and the cost', async () => {
+test('gdf init writes a complete entry if it can read everything, and lists every cache and the cost', async () => {
   const others = {
     CacheClusters: [{ CacheClusterId: 'catalog-use1-b', Engine: 'memcached' }],
     ServerlessCaches: [{ ServerlessCacheName: 'jobs', Engine: 'memcached' }],
@@ -43,7 +43,7 @@ test('gdf init writes a complete entry if it can read everything, and ends by li
   });
   expect(config).not.toHaveProperty('witness');
   expect(err).toMatch(
-    /catalog-use1 +us-east-1 +[\d.]+ +daily backups in us-west-2, as catalog\n.*Memcached.*\njobs .*Memcached.*\n.*data tiering.*\n\nTotal: about US\$ [\d.]+ .*\nNot included: .*S3.*\n$/,
+    /catalog-use1 +us-east-1 +[\d.]+ +daily backups in us-west-2, as catalog\n.*Memcached.*\njobs .*Memcached.*\n.*data tiering.*\n\nTotal: about US\$ [\d.]+ .*\nNot included: backups/,
   );
 });
 
@@ -60,8 +60,11 @@ test('gdf init leaves placeholders for what the recovery Region lacks or what it
     subnetGroup: 'FILL IN',
     securityGroups: ['FILL IN'],
   });
+  expect(await readComments({ regions: { [home]: withIam } }, toAway)).toMatch(
+    /there is no subnet group.*a parameter group equivalent to tuned/,
+  );
   expect(empty.err).toMatch(
-    /there is no subnet group.*create or specify a parameter group equivalent to tuned.*Fix these problems.*replace each FILL IN in catalog/s,
+    /replace each FILL IN in catalog.*\n.*create the recovery network, parameter groups and KMS key: rm (\S+) && \S+ init --backup-region us-west-2 --to \1 --bootstrap/,
   );
   expect(empty.err.match(/FILL IN/g)).toHaveLength(1);
   expect(unread.config.backups.catalog).toMatchObject({
@@ -74,13 +77,13 @@ test('gdf init leaves placeholders for what the recovery Region lacks or what it
 test('gdf init does not guess between subnet groups or between security groups', async () => {
   const other = { SecurityGroups: { member: { SecurityGroupId: 'sg-00000002' } } };
   const [networks, groups] = await Promise.all([
-    init({ regions: { ...plain, [away]: [subnets('a'), subnets('b')] } }, toAway),
+    readComments({ regions: { ...plain, [away]: [subnets('a'), subnets('b')] } }, toAway),
     init({ regions: { ...plain, [away]: [subnets('caches'), cache('a'), cache('b', {}, other)] } }, [
       'catalog',
       ...toAway,
     ]),
   ]);
-  expect(networks.err).toContain('choose a subnet group from a (vpc-1), b (vpc-1)');
+  expect(networks).toContain('choose a subnet group from a (vpc-1), b (vpc-1)');
   expect(groups.config.backups.catalog.restore[away]).toMatchObject({
     subnetGroup: 'caches',
     securityGroups: ['FILL IN'],

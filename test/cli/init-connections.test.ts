@@ -1,6 +1,17 @@
 import { expect, test } from '@jest/globals';
 import { defineConfig } from '../../functions/contract/define-config.ts';
-import { away, cache, datastore, home, init, subnets, toAway, user } from './mock-account.ts';
+import {
+  away,
+  cache,
+  datastore,
+  home,
+  init,
+  readComments,
+  subnets,
+  toAway,
+  unwrapComments,
+  user,
+} from './mock-account.ts';
 import { container, service } from './mock-ecs.ts';
 
 const host = 'master.sessions.abc123.use1.cache.amazonaws.com';
@@ -9,10 +20,9 @@ const regions = {
   [home]: [...datastore('sessions', endpoint), subnets('caches')],
   [away]: [...datastore('sessions'), subnets('caches')],
 };
-const web = { cluster: 'production', service: 'web' };
 
-test('gdf init lists the services in both Regions that use an endpoint or DNS record, and prints the change that they need', async () => {
-  const { status, err, config } = await init({
+test('gdf init finds the services in both Regions that use an endpoint or DNS record, and describes the change that they need', async () => {
+  const comments = await readComments({
     regions,
     records: { 'sessions.example.internal.': host },
     services: {
@@ -20,9 +30,8 @@ test('gdf init lists the services in both Regions that use an endpoint or DNS re
       [away]: [service('web', { REDIS_URL: 'redis://sessions.example.internal:6400' })],
     },
   });
-  expect(status).toBe(0);
-  expect(defineConfig(config).datastores.sessions?.ecsServices).toEqual({ [home]: [web], [away]: [web] });
-  expect(err.match(/\{"name".*/g)).toEqual(['{"name": "REDIS_URL", "valueFrom": "/failover/sessions/url"}']);
+  expect(comments).toContain('production/web in us-east-1; production/web in us-west-2:');
+  expect(comments.match(/\{"name".*?\}/g)).toEqual(['{"name": "REDIS_URL", "valueFrom": "/failover/sessions/url"}']);
 });
 
 test.each([
@@ -46,20 +55,24 @@ test.each([
     file,
   );
   expect(status).toBe(0);
-  expect(err).toMatch(
-    /1 of the 4 ECS task definitions.*REDIS_URL.*docs\/url\.md.*The command contains.*production\/blue/s,
-  );
+  expect(err).toMatch(/1 of the 4 ECS task definitions.*3 ECS services will not be restarted/s);
+  if (file.endsWith('.ts'))
+    expect(written ?? out).toMatch(/REDIS_URL.*docs\/url\.md.*The command contains.*production\/blue/s);
   expect(`${out}${err}${written}`).not.toContain(password);
 });
 
 test('without ECS and EC2 permissions, gdf init prints one line for each and still writes its file', async () => {
-  const { status, err, config } = await init({ regions, denied: ['ListClusters', 'DescribeSecurityGroups'] });
-  expect({ status, config }).toMatchObject({ status: 0, config: { datastores: { sessions: {} } } });
+  const { status, err, written } = await init(
+    { regions, denied: ['ListClusters', 'DescribeSecurityGroups'] },
+    [],
+    'failover.config.ts',
+  );
+  expect(status).toBe(0);
   expect(err.match(/^Could not read.*/gm)).toEqual([
     expect.stringMatching(/the ECS clusters in us-east-1, us-west-2: the permission ecs:ListClusters is missing/),
     expect.stringContaining('the security group rules'),
   ]);
-  expect(err).toContain('gdf could not check every group');
+  expect(unwrapComments(written)).toContain('gdf could not check every security group');
 });
 
 test('gdf init describes a shared security group only once, and prints its missing rule', async () => {
@@ -89,7 +102,9 @@ test('gdf init describes a shared security group only once, and prints its missi
 test('an unknown security group only has to be filled in once for both the restored cluster and the functions', async () => {
   const account = { regions: { [home]: [cache('catalog'), subnets('caches')], [away]: [subnets('caches')] } };
   const { written = '' } = await init(account, toAway, 'failover.config.ts');
-  const filledIn = written.replace('FILL IN', 'sg-2').replace(/^import .*/, 'const defineConfig = (config) => config;');
+  const filledIn = written
+    .replace('FILL IN', 'sg-2')
+    .replace(/^import .*/m, 'const defineConfig = (config) => config;');
   const { default: config } = await import(`data:text/javascript,${encodeURIComponent(filledIn)}`);
   const groups = { [away]: { securityGroups: ['sg-2'] } };
   expect(defineConfig(config).backups?.catalog).toMatchObject({ restore: groups, network: groups });

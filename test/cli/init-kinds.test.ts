@@ -39,7 +39,7 @@ test('gdf init writes a complete entry for a serverless cache, and ends by sugge
       dns: { zone: 'Z1', record: 'carts.example.internal', ttl: 5 },
     },
   });
-  expect(err).toMatch(/is unproven until a restore test has passed.*\n.*gdf restore carts-use1 --test --config \S+\n$/);
+  expect(err).toMatch(/is unproven until a restore test passes in your account: carts-use1\n/);
 });
 
 test('gdf init writes a complete entry for a standalone node with a maximum-length id', async () => {
@@ -59,7 +59,6 @@ test('gdf init writes a complete entry for a standalone node with a maximum-leng
     access: { tls: false, auth: 'none' },
     dns: { record: 'old.example.internal' },
   });
-  expect(err).toContain('a restore creates a single-node replication group');
   expect(err).not.toContain('unproven');
 });
 

@@ -44,6 +44,38 @@ test.each([
 });
 
 test.each([
+  ['media-library-api-redis-%', ['media-library-api-red-ci', 'media-library-production']],
+  ['media-library-api-cac-%', ['media-library-api-cac-ci', 'media-library-production']],
+  ['media-library-api-cache-%-redis', ['media-library-api-cac-ci', 'media-library-production']],
+  ['medialibraryapirediscache%', ['medialibraryapiredisc-ci', 'medialibrarya-production']],
+  ['%-media-library-api-redis', ['ci-media-library-api-red', 'production-media-library']],
+])('a shortened name keeps the environment in %s', (pattern, names) => {
+  const clusters = ['ci', 'production'].map((environment) => clusterOf(pattern.replace('%', environment)));
+  expect(assignCacheNames(clusters, []).map(({ name }) => name)).toEqual(names);
+});
+
+test('a shortened name keeps both the environment and the Region', () => {
+  const clusters = ['us-east-1', 'us-west-2'].flatMap((region) =>
+    ['ci', 'prod'].map((environment) => clusterOf(`media-library-api-redis-${environment}`, region)),
+  );
+  expect(assignCacheNames(clusters, []).map(({ name }) => name.split('-').slice(-2).join('-'))).toEqual([
+    'ci-use1',
+    'prod-use1',
+    'ci-usw2',
+    'prod-usw2',
+  ]);
+});
+
+test('a cache keeps the truncated name that an earlier release deployed, even if that configuration is unreadable', () => {
+  const clusters = ['ci', 'qa'].map((environment) => clusterOf(`media-library-api-redis-${environment}`));
+  const deployed = { region: 'us-east-1', name: 'media-library-api-redis', deployment: undefined };
+  expect(assignCacheNames(clusters, [], [deployed]).map(({ name }) => name)).toEqual([
+    deployed.name,
+    'media-library-api-red-qa',
+  ]);
+});
+
+test.each([
   ['catalog', [], 'catalog-b'],
   ['catalog', ['catalog-b'], 'catalog-c'],
   ['c'.repeat(39), [], `${'c'.repeat(39)}b`],

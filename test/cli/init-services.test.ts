@@ -8,8 +8,7 @@ import { generateConfigFile } from '../../cli/init/config-text.ts';
 import { normaliseCaches } from '../../cli/init/normalise-caches.ts';
 import type { DiscoveredService } from '../../cli/init/read-services.ts';
 import { listContainerChanges } from '../../cli/init/service-changes.ts';
-import { describeDiscoveredServices } from '../../cli/init/services-text.ts';
-import { renderLine } from '../../cli/text.ts';
+import { describeServiceChanges } from '../../cli/init/services-text.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { container } from './mock-ecs.ts';
 
@@ -65,9 +64,7 @@ const found = (
   ...more,
 });
 const textOf = (services: readonly DiscoveredService[], chosen = config) =>
-  describeDiscoveredServices(chooseServices(services, chosen), chosen)
-    .map((line) => renderLine(line, false))
-    .join('\n');
+  describeServiceChanges(chooseServices(services, chosen), chosen).join('\n');
 const changeOf = (definition: ContainerDefinition, chosen = config) =>
   chooseServices([found(definition)], chosen).flatMap((each) => listContainerChanges(each, chosen))[0]?.change;
 const listedOf = (services: readonly DiscoveredService[]) =>
@@ -113,10 +110,8 @@ test.each<[string, ContainerDefinition, boolean]>([
   ['a longer host', container({ A: `x${primary}`, B: `${primary}.example.com` }), false],
   ['only our port', container({}, { A: '/failover/sessions/port' }), false],
   ['the parameter of another cache', container({}, { A: '/failover/sessions-old/url' }), false],
-])('a service with %s is listed only if it uses the cache', (_, definition, isListed) => {
-  expect(listedOf([found(definition)])).toEqual(
-    isListed ? { [east]: [{ cluster: 'production', service: 'web' }] } : undefined,
-  );
+])('a service with %s counts only if it uses the cache', (_, definition, isClient) => {
+  expect(chooseServices([found(definition)], config)).toHaveLength(Number(isClient));
 });
 
 test.each<[Partial<DiscoveredService>, string]>([
@@ -128,14 +123,14 @@ test.each<[Partial<DiscoveredService>, string]>([
   [found(container({ EAST: primary, WEST: hostOf('master', west) })), 'the endpoints of several members'],
 ])('a service that a restart cannot help is reported but not listed: %#', (facts, why) => {
   expect(listedOf([found(fixed, facts)])).toBeUndefined();
-  expect(textOf([found(fixed, facts)])).toMatch(new RegExp(`will not be restarted:\n.*production/.*${why}`));
+  expect(textOf([found(fixed, facts)])).toMatch(new RegExp(`production/.* will not be restarted: .*${why}`));
 });
 
 test('with 101 services in a Region, one that still needs changes is omitted, and another Region has its own limit', () => {
   const many = Array.from({ length: 100 }, (_, at) => found(following, { service: `worker-${at}` }));
-  const services = [found(fixed, { service: 'api' }), ...many, found(fixed, { region: west })];
+  const services = [found(fixed, { service: 'api' }), ...many, found(following, { region: west })];
   expect(Object.values(listedOf(services) ?? {}).map(({ length }) => length)).toEqual([100, 1]);
-  expect(textOf(services)).toMatch(/production\/api in us-east-1, for sessions: .* 100 services per Region/);
+  expect(textOf(services)).toMatch(/production\/api in us-east-1 will not be restarted: .* 100 services per Region/);
 });
 
 test.each([
@@ -165,8 +160,8 @@ test('with IAM authentication, a service also gets cluster-id and region if it l
   expect(sourcesOf({ A: '/failover/sessions/url', B: '/failover/sessions/region' })).toEqual(['cluster-id']);
   expect(sourcesOf({ A: '/failover/sessions/endpoint' })).toBeUndefined();
   // These two parameters do not exist without `ecsServices`, so a task that reads them would not start.
-  expect(textOf([found(fixed)], withIam)).not.toContain('plainParameters');
-  expect(textOf([found(fixed)])).toContain('plainParameters');
+  expect(textOf([found(fixed)], withIam)).toContain('list a service and deploy before');
+  expect(textOf([found(fixed)])).not.toContain('list a service');
 });
 
 test('services that need the same change share one block of JSON to paste', () => {
@@ -177,12 +172,10 @@ test('services that need the same change share one block of JSON to paste', () =
     found(both, { region: west, hasExecutionRole: false }),
     found(following, { service: 'done' }),
   ]);
-  expect(text).toContain(
-    '- production/api (container app), production/web in us-east-1; production/web in us-west-2\n',
-  );
-  expect(text).toContain('No change is needed in production/done in us-east-1\n');
-  expect(text).toContain('Create an execution role for production/web in us-west-2\n');
-  expect((text.match(/(^ {6}.*\n)+/gm) ?? []).map((block) => JSON.parse(`[${block}]`))).toEqual([
+  expect(text).toContain('production/api (container app), production/web in us-east-1; production/web in us-west-2:\n');
+  expect(text).not.toContain('production/done');
+  expect(text).toContain('Create an execution role for production/web in us-west-2.');
+  expect((text.match(/(^ {2}.*\n)+/gm) ?? []).map((block) => JSON.parse(`[${block}]`))).toEqual([
     [
       { name: 'READER', valueFrom: '/failover/sessions/reader' },
       { name: 'REDIS_URL', valueFrom: '/failover/sessions/url' },
@@ -190,17 +183,22 @@ test('services that need the same change share one block of JSON to paste', () =
   ]);
 });
 
-test('whenever a service is listed, the output explains what is paged, and any change comes after the deployment', () => {
-  expect(textOf([found(fixed)])).toMatch(
-    /1\. Deploy this conf.*2\. .*gdf checklist.*An hour after .* RestartWouldFail pages/s,
-  );
-  expect(textOf([found(following)])).toMatch(/An hour after .* RestartWouldFail pages/);
-});
-
-test('if nothing is found, the output explains what gdf cannot detect', () => {
-  expect(textOf([])).toMatch(
-    /did not find an endpoint of sessions in any task definition.* cannot detect hosts in secrets, files/,
-  );
+test.each([
+  ['none is ready', [], undefined],
+  ['one is ready', [found(following, { service: 'api' })], { [east]: [{ cluster: 'production', service: 'api' }] }],
+])('a service with a hard-coded host is commented out, and can be uncommented: %s', async (_, ready, listed) => {
+  const lineBreaks = container({ 'A\nthrow 1\u2028throw 2': primary });
+  const clients = chooseServices([...ready, found(fixed), found(lineBreaks, { region: west })], config);
+  const text = generateConfigFile(withServices(config, clients), 'x', { clients });
+  const load = async (source: string) => {
+    const code = source.replace(/^import .*/, 'const defineConfig = (config) => config;');
+    return defineConfig((await import(`data:text/javascript,${encodeURIComponent(code)}`)).default).datastores.sessions;
+  };
+  const written = await load(text);
+  expect([written?.plainParameters, written?.ecsServices]).toEqual([true, listed]);
+  const web = { cluster: 'production', service: 'web' };
+  const edited = await load(text.replace(/(\/\/ )?ecsServices: .*/s, (block) => block.replaceAll('// ', '')));
+  expect(edited?.ecsServices).toEqual({ [east]: [...(listed?.[east] ?? []), web], [west]: [web] });
 });
 
 test.each([[[found(fixed)]], [[]]])(

@@ -62,7 +62,9 @@ test('gdf init suggests a takeover in a comment if a member with a DNS record is
   const clusters = [{ region: 'us-west-2', group, vpc: '', subnets: [], securityGroups: [] }];
   const textOf = (change: object): string => {
     const input = { ...config, datastores: { sessions: Object({ ...sessions, dns: plain, ...change }) } };
-    return generateConfigFile(input, 'x', buildTakeoverProposals(input, [{ id: 'ldgnf-sessions', clusters }]));
+    return generateConfigFile(input, 'x', {
+      proposals: buildTakeoverProposals(input, [{ id: 'ldgnf-sessions', clusters }]),
+    });
   };
   expect(textOf({})).toContain(
     `// takeover: { name: '${takeover.name}', region: 'us-west-2', endpoint: '${takeover.endpoint}' },\n      },`,
@@ -128,7 +130,7 @@ test.each<[string, ReplicationGroup, string | undefined]>([
 });
 
 test.each([
-  [5, /found that points to the primary$/],
+  [5, /^$/],
   [300, /TTL is not changed, so clients can take up to 300 s to follow a failover/],
   [301, /TTL of 301 s changes to 5 s/],
 ])('gdf init explains what happens to a TTL of %d s', (ttl, says) => {
@@ -138,12 +140,14 @@ test.each([
     datastores,
     records,
   });
-  expect(lines.find((line) => line.startsWith('sessions: dns'))).toMatch(says);
+  expect(lines.find((note) => note.path === 'datastores.sessions.dns')?.text ?? '').toMatch(says);
 });
 
 test('gdf init does not require a witness if there is no third Region', () => {
   const config = { account: '111122223333', regions: ['us-gov-east-1', 'us-gov-west-1'], datastores: {} };
-  expect(explainChoices(config, { datastores: [], records: [] })[0]).toMatch(/^witness: none, .* has no third Region/);
+  expect(explainChoices(config, { datastores: [{ id: '', clusters: [] }], records: [] })[0]?.text).toMatch(
+    /no witness, .* has no third Region/,
+  );
 });
 
 test.each(['profile', 'constructor'])(

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
+import { strToU8, zipSync } from 'fflate';
 import { names } from '../../functions/contract/names.ts';
 import { type MockService, mockEcs } from './mock-ecs.ts';
 import { runGdf } from './run-gdf.ts';
@@ -24,6 +25,8 @@ interface Account {
   readonly denied?: readonly string[];
   /** A protected name and its deployment, by Region. */
   readonly deployed?: Readonly<Record<string, readonly string[]>>;
+  /** The configuration in the deployed functions' zip file. */
+  readonly deployedConfig?: object;
   /** The ECS services in each Region. */
   readonly services?: Readonly<Record<string, readonly MockService[]>>;
   /** Each security group's rules, as EC2 returns them. No other groups exist. */
@@ -151,6 +154,8 @@ const ecsResponse = (ask: () => object): readonly [number, string] => {
   }
 };
 
+const codePath = '/code.zip?X-Amz-Signature=a%2Fb';
+
 /** Responds as AWS would for this account. The subnet `subnet-x` is in `vpc-x` unless it belongs to a subnet group. */
 export const createMockServer = (account: Account): Server => {
   const { regions, denied = [], deployed = {}, services = {} } = account;
@@ -165,6 +170,10 @@ export const createMockServer = (account: Account): Server => {
         : (query.get('Action') ?? service);
     const replaced = await account.intercept?.({ action, body });
     if (replaced !== undefined) return response.end(replaced);
+    if (request.url === codePath)
+      return response.end(zipSync({ 'config.json': strToU8(JSON.stringify(account.deployedConfig)) }));
+    if (account.deployedConfig && request.url?.includes(names.touchCache('')))
+      return response.end(JSON.stringify({ Code: { Location: `http://${request.headers.host}${codePath}` } }));
     if (service === 'ecs') {
       const [status, answer] = ecsResponse(() =>
         (ecs.get(region) ?? mockEcs([], { denied })).answer(action, JSON.parse(body)),
@@ -191,7 +200,7 @@ export const init = async (account: Account, more: readonly string[] = [], name 
   const server = createMockServer(account);
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const folder = mkdtempSync(path.join(tmpdir(), 'gdf-init-'));
-  const file = path.join(folder, name);
+  const file = path.resolve(folder, name);
   try {
     const ran = await runGdf(['init', '--to', file, '--timeout', '60', ...more], {
       AWS_ACCESS_KEY_ID: 'key',
@@ -206,6 +215,13 @@ export const init = async (account: Account, more: readonly string[] = [], name 
     rmSync(folder, { recursive: true });
   }
 };
+
+/** Joins the wrapped lines of each comment. */
+export const unwrapComments = (source: unknown): string => String(source).replace(/\n *\/\/ (?! )/g, ' ');
+
+/** The commented configuration that `gdf init` generates for this account. */
+export const readComments = async (account: Account, more: readonly string[] = []): Promise<string> =>
+  unwrapComments((await init(account, more, 'failover.config.ts')).written);
 
 const members = [
   ...datastore('sessions'),

@@ -1,0 +1,75 @@
+import { buffer } from 'node:stream/consumers';
+import { GetFunctionCommand, LambdaClient } from '@aws-sdk/client-lambda';
+import { HttpRequest } from '@smithy/core/protocols';
+import { strFromU8, unzipSync } from 'fflate';
+import { Config, type ConfigInput } from '../../functions/contract/config.ts';
+import { names, runbookPath } from '../../functions/contract/names.ts';
+import { parseJson } from '../../functions/contract/parse-json.ts';
+import type { Aws } from '../aws/connect-to-aws.ts';
+import { retryIfThrottled } from './read-failures.ts';
+
+/**
+ * Downloads the configuration of the deployment that protects a cache. Only the functions' zip file contains it.
+ * Read-only. https://docs.aws.amazon.com/lambda/latest/api/API_GetFunction.html
+ */
+export const readDeployedConfig = async (
+  aws: Aws,
+  { region, name }: { readonly region: string; readonly name: string },
+): Promise<Config> => {
+  const client = aws.connect(LambdaClient, region);
+  const { Code } = await retryIfThrottled(() =>
+    client.send(new GetFunctionCommand({ FunctionName: names.touchCache(name) })),
+  );
+  if (!Code?.Location) throw new Error('Lambda did not return a link to the code');
+  const { protocol, hostname, port, pathname, search } = new URL(Code.Location);
+  // The client's handler applies the proxy settings. The URL is presigned, so its query must not be encoded again.
+  const { response } = await client.config.requestHandler.handle(
+    new HttpRequest({ protocol, hostname, ...(port && { port: Number(port) }), path: pathname + search }),
+  );
+  const zip = await buffer(response.body);
+  if (response.statusCode !== 200) throw new Error(`the download failed with HTTP status ${response.statusCode}`);
+  const [file] = Object.values(unzipSync(zip, { filter: (entry) => entry.name === 'config.json' }));
+  const { data: config } = Config.safeParse(parseJson(file && strFromU8(file)));
+  if (!config) throw new Error('it was deployed by an incompatible version');
+  return config;
+};
+
+/**
+ * Keeps the settings that apply to the whole deployment, and those that its clients depend on. Without this, deploying
+ * the new file would delete logs, subscriptions and parameters. Pure.
+ */
+export const keepDeployedSettings = (draft: ConfigInput, deployed: Config | undefined): ConfigInput => {
+  if (!deployed) return draft;
+  const { datastores, backups, ...draftSettings } = draft;
+  const { regions: _, witness, runbook, datastores: oldDatastores, backups: oldBackups, ...settings } = deployed;
+  return {
+    ...draftSettings,
+    ...settings,
+    ...(draft.witness && witness && !draft.regions.includes(witness) && { witness }),
+    pageTo: [...new Set([...deployed.pageTo, ...(draft.pageTo ?? [])])],
+    ...(runbook !== runbookPath && { runbook }),
+    datastores: keepClientSettings(datastores, oldDatastores),
+    ...(backups && { backups: keepClientSettings(backups, oldBackups) }),
+  };
+};
+
+type ClientSettings = Pick<ConfigInput['datastores'][string], 'announcePrimary' | 'plainParameters' | 'ecsServices'>;
+
+const keepClientSettings = <Cache extends object>(
+  caches: Readonly<Record<string, Cache>>,
+  deployed: Readonly<Record<string, ClientSettings>> = {},
+): Record<string, Cache> =>
+  Object.fromEntries(
+    Object.entries(caches).map(([name, cache]) => {
+      const { announcePrimary, plainParameters, ecsServices } = deployed[name] ?? {};
+      return [
+        name,
+        {
+          ...cache,
+          ...(announcePrimary && { announcePrimary }),
+          ...(plainParameters && { plainParameters }),
+          ...(ecsServices && { ecsServices }),
+        },
+      ];
+    }),
+  );

@@ -1,0 +1,38 @@
+import type { ConfigInput } from '../../functions/contract/config.ts';
+import type { Aws } from '../aws/connect-to-aws.ts';
+import { readFirewall } from '../firewall/read-firewall.ts';
+import { findMissingRules, listCacheConnections } from '../firewall/security-rules.ts';
+import { listOpenChoices } from './choices.ts';
+import { listConfigProblems } from './config-problems.ts';
+import type { Draft } from './draft-config.ts';
+import type { InitRequest } from './init-options.ts';
+import { warn } from './messages.ts';
+import { describeReadFailures } from './read-failures.ts';
+import { findNameConflicts } from './read-protected.ts';
+
+interface FinalConfig {
+  readonly request: InitRequest;
+  readonly draft: Draft;
+  /** The configuration to write. It may have values that the draft lacked. */
+  readonly config: ConfigInput;
+}
+
+export interface Review extends FinalConfig {
+  /** What the user must change in the file. */
+  readonly problems: readonly string[];
+  /** The missing security group rules, and whether every group could be checked. */
+  readonly rules: { readonly lines: readonly string[]; readonly isComplete: boolean };
+}
+
+/** Finds what stands between a configuration and a working deployment. Read-only, and never rejects. */
+export const reviewConfig = async (aws: Aws, { request, draft, config }: FinalConfig): Promise<Review> => {
+  const connections = listCacheConnections(config, draft.namedCaches);
+  const firewall = await readFirewall(aws, connections);
+  warn(describeReadFailures(firewall.readFailures, draft.target));
+  const problems = [
+    ...listConfigProblems(config, request),
+    ...findNameConflicts(draft.nearbyCaches, config),
+    ...listOpenChoices(config, { ...draft, datastores: draft.found }),
+  ];
+  return { request, draft, config, problems, rules: findMissingRules(connections, firewall) };
+};

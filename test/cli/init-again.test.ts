@@ -1,0 +1,50 @@
+import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { afterAll, expect, test } from '@jest/globals';
+import { defineConfig } from '../../functions/contract/define-config.ts';
+import { hashConfiguration } from '../../functions/contract/deployed-settings.ts';
+import { away, cache, datastore, home, init, subnets, toAway } from './mock-account.ts';
+
+const folder = mkdtempSync(path.join(tmpdir(), 'gdf-init-again-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const member = [...datastore('sessions'), subnets('caches')];
+const regions = { [home]: [...member, cache('catalog-live')], [away]: member };
+const { config: first } = await init({ regions }, ['catalog-live', ...toAway, '--page-to', 'a@example.com']);
+const deployment = { deployed: { [home]: ['catalog-live'] }, deployedConfig: defineConfig(first) };
+
+test('gdf init replaces its own incomplete file until somebody edits it', async () => {
+  const [account, file] = [{ regions: { [home]: [cache('catalog')] } }, path.join(folder, 'failover.config.ts')];
+  expect(await init(account, [], file)).toMatchObject({
+    status: 1,
+    written: expect.stringContaining('FILL IN REGION'),
+  });
+  expect((await init(account, toAway, file)).written).not.toContain('FILL IN REGION');
+  appendFileSync(file, '// edited\n');
+  expect(await init(account, toAway, file)).toMatchObject({ status: 2, written: expect.stringContaining('// edited') });
+});
+
+test('in an unchanged account, gdf init writes the deployed configuration again', async () => {
+  const { config } = await init({ regions, ...deployment }, ['catalog-live', ...toAway]);
+  expect(hashConfiguration(defineConfig(config))).toBe(hashConfiguration(deployment.deployedConfig));
+});
+
+test('a deployed cache keeps its name and settings when a similar cache and a datastore are added', async () => {
+  const grown = { ...regions, [home]: [...(regions[home] ?? []), cache('catalog')] };
+  const { config } = await init({ regions: grown, ...deployment }, ['--all', ...toAway, '--page-to', 'b@example.com']);
+  expect(defineConfig(config)).toMatchObject({
+    compact: true,
+    fewerWakes: 'grouped',
+    pageTo: ['a@example.com', 'b@example.com'],
+    datastores: { sessions: {} },
+    backups: { 'catalog-live': { replicationGroups: { [home]: 'catalog-live' } }, 'catalog-use1': {} },
+  });
+});
+
+test('a datastore keeps the name that its owner gave it', async () => {
+  const { config: original } = await init({ regions });
+  const renamed = { ...original, datastores: { logins: original.datastores.sessions } };
+  const { config } = await init({ regions, deployed: { [home]: ['logins'] }, deployedConfig: defineConfig(renamed) });
+  expect(config).toEqual(renamed);
+});
