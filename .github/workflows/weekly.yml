@@ -28,7 +28,7 @@ jobs:
           - name: search with backups
             script: explore -- --runs 9999 --minutes 20 --shape cache,cache-both-ways,backups,sharded-backups,spares,sharded-spares
           - name: search with other kinds of cache
-            script: explore -- --runs 9999 --minutes 15 --shape serverless,lone-node
+            script: explore -- --runs 9999 --minutes 15 --shape serverless,lone-node,isolated
           - name: search with several caches
             script: explore -- --runs 9999 --minutes 20 --shape caches
           - name: search with ECS services

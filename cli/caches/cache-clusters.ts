@@ -3,6 +3,7 @@ import type { Condition } from '../../functions/backups/advice/condition.ts';
 import {
   chooseRestoreTarget,
   type DescribedCluster,
+  findPendingCutover,
   listRestoreTargets,
 } from '../../functions/backups/advice/restore-targets.ts';
 import { isSameCluster, withKnownSpares } from '../../functions/backups/clusters.ts';
@@ -52,8 +53,15 @@ export const pickRestoreTarget = (cacheState: ClusterLookup, clusters: readonly 
     ),
   );
 
-/** The cluster that a restore would create by default. */
+/** The cluster that a restore would create by default, or has already created in an isolated network. */
 export const getDefaultRestoreTarget = (
   cacheState: ClusterLookup,
   activeCluster: Cluster & { readonly condition: Condition },
-): DescribedCluster => pickRestoreTarget(cacheState, listRestoreTargets(withUsableSpares(cacheState), activeCluster));
+): DescribedCluster => {
+  const { cache, regions } = cacheState;
+  const target = pickRestoreTarget(cacheState, listRestoreTargets(withUsableSpares(cacheState), activeCluster));
+  const isInTargetRegion = ({ region }: Pick<Cluster, 'region'>): boolean => region === target.region;
+  const latestBackup = valueOrUndefined(regions.find(isInTargetRegion)?.backup)?.backup;
+  const clusters = listObservedClusters(cacheState).filter(isInTargetRegion);
+  return findPendingCutover(clusters, { cache, from: activeCluster.region, latestBackup }) ?? target;
+};

@@ -20,10 +20,12 @@ import { listChangeWarnings } from '../../functions/backups/restore/warnings.ts'
 import { advice, getAdviceParts, machineName, print } from '../../functions/contract/advice.ts';
 import { getSpareId, isTestedInRegion } from '../../functions/contract/backup-clusters.ts';
 import { parseIntervalMs } from '../../functions/contract/backups.ts';
+import { entersIsolatedNetwork, listPrivateZoneWarnings } from '../../functions/contract/isolation.ts';
 import type { Manifest } from '../../functions/contract/manifest.ts';
 import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { LastTests, RestoreFinding } from '../../functions/contract/restore-checks.ts';
+import { formatIsolationWarning } from '../../functions/paging/lead/reachability.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { getAlertName, isBlocking } from '../../functions/problems/problem.ts';
 import { valueOrUndefined } from '../../functions/shared/call-result.ts';
@@ -284,6 +286,17 @@ export const formatOutageLines = (cacheState: CacheState, flags: string): readon
         `  For the next step, run: ${gdf} status ${cacheState.name}${flags}`,
       ]
     : [];
+
+/** The data can be restored in an isolated network, so these warnings do not affect the result. Pure. */
+export const listIsolationNotes = ({ cache, regions, sourceDatastore }: CacheState): readonly string[] => {
+  const move = { stage: 'offered', from: findActiveRegionName(regions), to: getRecoveryRegion(cache) } as const;
+  return sourceDatastore === undefined && entersIsolatedNetwork(cache, move)
+    ? [formatIsolationWarning(cache, move), ...listPrivateZoneWarnings(cache)]
+    : [];
+};
+
+export const formatIsolationLines = (cacheState: CacheState): readonly Line[] =>
+  listIsolationNotes(cacheState).map((note) => warning(`${cacheState.name}: ${note}`));
 
 /** A backup can be restored even if its keys expire, so this warning does not affect the result. Pure. */
 export const listExpiryNotes = ({ lastGoodBackup, cache, sourceDatastore }: CacheState): readonly string[] =>

@@ -15,6 +15,7 @@ import { isUsableStatus } from '../../functions/backups/catalog.ts';
 import { listPersistentBlockers } from '../../functions/backups/checks/recovery-region.ts';
 import { getIdIfAmbiguous, isSameCluster, toCluster } from '../../functions/backups/clusters.ts';
 import { getResumeOptions } from '../../functions/backups/restore/empty.ts';
+import { acceptCaveat, entersIsolatedNetwork } from '../../functions/contract/isolation.ts';
 import type { PageMove } from '../../functions/contract/page.ts';
 import type { ClusterInUse } from '../../functions/contract/restore.ts';
 import { hasDeclaredPath } from '../../functions/paging/lead/reachability.ts';
@@ -131,24 +132,28 @@ const recommendForOutage = (cacheState: OutageState, phrases: Phrases): Recommen
 const describeCommand = (
   step: CacheStep,
   {
-    state: { cache, run, stopped: stoppedRun },
+    state: { cache, inUse, run, stopped: stoppedRun },
     target,
   }: { readonly state: OutageState; readonly target: DescribedCluster },
   { command: formatCommand, unread: readFailureMessage }: Phrases,
 ): string | undefined => {
   const formatRestore = (options = {}): string => [formatCommand('restore'), ...toGdfArguments(options)].join(' ');
   const { region, id, view } = target;
+  const acceptsIsolation =
+    stoppedRun?.asked.accept && entersIsolatedNetwork(cache, { from: inUse.region, to: stoppedRun.region });
   switch (step) {
     case 'AwaitRun':
       return `${run && formatRunningRestore(run)} To view it: ${formatCommand('history')}`;
     case 'ChooseBackup':
       return `To choose one: ${formatCommand('backups')}`;
+    case 'RestoreInPlace':
+      return `For the steps: ${formatRestore({ region: inUse.region, dryRun: true })}`;
     case 'ReadRefuge':
       return readFailureMessage;
     // Repeating the same request resumes a restore. A different request might restore a different backup.
     case 'ResumeRestore':
       return stoppedRun
-        ? `It was stopped manually. To resume: ${formatRestore({ region: stoppedRun.region, ...stoppedRun.asked })}`
+        ? `It was stopped manually. To resume${acceptsIsolation ? ` ${acceptCaveat}` : ''}: ${formatRestore({ region: stoppedRun.region, ...stoppedRun.asked })}`
         : `ElastiCache is creating its cluster, but no run was found. To resume: ${formatRestore(getResumeOptions(valueOrUndefined(view)))}`;
     case 'CompareClusters':
       return `To check: ${formatRestore({ existing: true, region, clusterId: getIdIfAmbiguous(cache, target), dryRun: true })}`;
@@ -189,6 +194,7 @@ const buildOutage = (
     }),
     used: regions.find(({ region }) => region === inUse.region)?.cluster,
     isReplaceable: cache.restore[inUse.region] !== undefined,
+    isTargetIsolated: entersIsolatedNetwork(cache, { from: inUse.region, to: target.region }),
     target: targetState,
   };
 };

@@ -4,7 +4,7 @@ import { command, createDryRunOption, createReasonOption, createYesOption } from
 export const restore = command('restore', {
   summary: 'restore or migrate caches from backups, or test a restore',
   description:
-    'Restores caches that are listed under `backups` in the configuration. A dry run first shows the backup, its age, and anything that is missing. After you type the cache name to confirm, gdf restores the cache and moves its clients. All writes since the backup are lost.\n\nWith --empty, gdf creates an empty cluster with the same settings. Use this option if old data must not come back, such as completed jobs in a queue or revoked sessions.\n\nWith --fresh, gdf migrates a cache that still has its data. It takes a backup, restores it in the same Region or the other Region, and moves the clients. Stop all writers first, because writes after the snapshot are lost.\n\nWith --existing, gdf moves the clients to an existing cluster without restoring a backup, after showing the number of keys in each cluster. With --test, it restores to a temporary cluster, without moving clients or prompting.\n\nWith several names or --all, gdf shows one table, prompts once, and processes the caches in parallel. If a cache has a problem, it is skipped and the exit status is 1. If you press Ctrl-C, gdf prints how to resume.',
+    'Restores caches that are listed under `backups` in the configuration. A dry run first shows the backup, its age, and anything that is missing. After you type the cache name to confirm, gdf restores the cache and moves its clients. All writes since the backup are lost. In an isolated network, gdf only creates the cluster, and exits with status 1. Moving the clients there requires --existing --accept.\n\nWith --empty, gdf creates an empty cluster with the same settings. Use this option if old data must not come back, such as completed jobs in a queue or revoked sessions.\n\nWith --fresh, gdf migrates a cache that still has its data. It takes a backup, restores it in the same Region or the other Region, and moves the clients. Stop all writers first, because writes after the snapshot are lost.\n\nWith --existing, gdf moves the clients to an existing cluster without restoring a backup, after showing the number of keys in each cluster. With --test, it restores to a temporary cluster, without moving clients or prompting.\n\nWith several names or --all, gdf shows one table, prompts once, and processes the caches in parallel. If a cache has a problem, it is skipped and the exit status is 1. If you press Ctrl-C, gdf prints how to resume.',
   task: 'backups.md#restore-a-cache',
   examples: [
     'gdf restore --all',
@@ -23,7 +23,7 @@ export const restore = command('restore', {
   .option('--all', 'all caches with a detected outage; with --fresh or --test, all healthy caches')
   .option(
     '--region <region>',
-    'the target Region (default: the Region that clients use, if it has a spare and is reachable, and otherwise the other Region; for --test, and for --fresh or --existing without a spare, the Region that is not the home Region)',
+    'the target Region (default: the Region that clients use, if it is reachable and has a spare or the other network is isolated, and otherwise the other Region; for --test, and for --fresh or --existing without a spare, the Region that is not the home Region)',
   )
   .option('--cluster-id <id>', 'with a spare: the ID of the cluster to create, or with --existing, to move clients to')
   .option('--backup <name>', 'the backup to restore (default: the one that gdf backups marks)')
@@ -48,7 +48,10 @@ export const restore = command('restore', {
   .option('--node-type <type>', 'use a different node type, such as cache.r7g.xlarge')
   .option('--keep-clients', 'create the cluster without moving the clients')
   .option('--existing', 'move clients to an existing cluster, for example to fail back')
-  .option('--accept', 'with --existing: proceed even if the data in that cluster may be incomplete, stale or corrupt')
+  .option(
+    '--accept',
+    'with --existing: proceed even if the data in that cluster may be incomplete, stale or corrupt, or its network is isolated',
+  )
   .option('--test', 'restore to a temporary cluster, verify it, and measure the duration; AWS charges for its nodes')
   .addOption(createReasonOption())
   .option('--by <name>', 'your name')

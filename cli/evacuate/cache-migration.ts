@@ -3,7 +3,8 @@ import { isClusterDown } from '../../functions/backups/advice/condition.ts';
 import { listRecoveryClusters } from '../../functions/backups/advice/restore-targets.ts';
 import { getRecoveryRegion } from '../../functions/backups/checks/recovery-region.ts';
 import { formatRestoreTestAdvice, formatUntestedWarning } from '../../functions/backups/checks/restore-test-status.ts';
-import { type Advice, advice } from '../../functions/contract/advice.ts';
+import { type Advice, advice, runbookSection } from '../../functions/contract/advice.ts';
+import { entersIsolatedNetwork } from '../../functions/contract/isolation.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../functions/shared/call-result.ts';
@@ -13,7 +14,7 @@ import type { CacheState } from '../caches/read-cache.ts';
 import { buildRestoreCommand, getRowNames } from '../restore/batch.ts';
 
 /** The options for `gdf restore`, or `status` if the next step is not a restore. */
-export type CacheMigration = { readonly fresh?: true; readonly region: Region } | 'status';
+export type CacheMigration = { readonly fresh?: true; readonly keepClients?: true; readonly region: Region } | 'status';
 
 /** A backed-up cache that an evacuation does not move. */
 export interface RemainingCache {
@@ -30,6 +31,16 @@ export const listUnprovenWarnings = (caches: readonly RemainingCache[]): readonl
       advice`${formatUntestedWarning(name)}. --fresh will not move it until a test passes.`,
       advice`  ${formatRestoreTestAdvice(name)}`,
     ]);
+
+/** Explains why the command for a working cache neither backs it up nor moves its clients. Pure. */
+export const listIsolationWarnings = (caches: readonly RemainingCache[]): readonly Advice[] => {
+  const names = getRowNames(caches.filter(({ migration }) => migration !== 'status' && migration.keepClients));
+  return names.length > 0
+    ? [
+        advice`The recovery network of ${names.join(', ')} is isolated, so this only restores the latest backup. For the other steps, see ${runbookSection('Restore into an isolated network')}`,
+      ]
+    : [];
+};
 
 /**
  * Builds one command for each group of caches that need the same options. The command lists the caches by name, because
@@ -55,7 +66,8 @@ export const planCacheMigration = (cacheState: CacheState, from: Region): CacheM
   const isSourceDown =
     isClusterDown(evaluateActiveCluster(cacheState)?.condition ?? 'unknown') ||
     !valueOrUndefined(sourceRegion?.cluster);
-  if (!isSourceDown) return { fresh: true, region };
+  const isIsolated = entersIsolatedNetwork(cache, { from, to: region });
+  if (!isSourceDown && !isIsolated) return { fresh: true, region };
   const { view } = pickRestoreTarget(cacheState, listRecoveryClusters(withUsableSpares(cacheState), { region: from }));
-  return valueOrUndefined(view) ? 'status' : { region };
+  return valueOrUndefined(view) ? 'status' : { region, ...(!isSourceDown && { keepClients: true }) };
 };

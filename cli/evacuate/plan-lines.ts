@@ -8,7 +8,12 @@ import { formatDuration } from '../../functions/shared/time.ts';
 import { formatForTerminal, type PrintOptions } from '../format-advice.ts';
 import { gdf } from '../programs.ts';
 import { type Line, mergeRepeatedLines, type Piece, table, warning } from '../text.ts';
-import { buildCacheMigrationCommands, listUnprovenWarnings, type RemainingCache } from './cache-migration.ts';
+import {
+  buildCacheMigrationCommands,
+  listIsolationWarnings,
+  listUnprovenWarnings,
+  type RemainingCache,
+} from './cache-migration.ts';
 import type { ActiveRun } from './datastore-state.ts';
 import { blocksEvacuation, type Plan } from './plan-move.ts';
 import { type EvacuationRequest, formatEvacuateCommand } from './request.ts';
@@ -115,7 +120,9 @@ export const formatRemainingResources = (
     ? ['', `These caches have no standby and will stay in ${from}. To move them, start with:`]
     : []),
   ...buildCacheMigrationCommands(caches).map((command) => `  ${formatForTerminal(session, command)}`),
-  ...listUnprovenWarnings(caches).map((advice) => formatForTerminal(session, advice)),
+  ...[...listUnprovenWarnings(caches), ...listIsolationWarnings(caches)].map((advice) =>
+    formatForTerminal(session, advice),
+  ),
 ];
 
 /** Suggests commands to get past blocked dry runs. Pure. */

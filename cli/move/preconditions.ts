@@ -9,6 +9,7 @@ import { getIdIfAmbiguous, isSameCluster } from '../../functions/backups/cluster
 import { buildDeleteCommand, buildDeleteWithSnapshot } from '../../functions/backups/deletion.ts';
 import { describeOrigin } from '../../functions/backups/restore/empty.ts';
 import { type Cluster, getSpareId } from '../../functions/contract/backup-clusters.ts';
+import { acceptCaveat, describeIsolation, entersIsolatedNetwork } from '../../functions/contract/isolation.ts';
 import { emptyOrigin } from '../../functions/contract/lineage.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { RestoreReport } from '../../functions/contract/restore.ts';
@@ -52,10 +53,28 @@ export const findMoveBlocker = (move: Move, cacheState: CacheState): MoveResult 
     return toBlockedMove(`no parameter for ${name} points to a cluster`, suggestStatus(move));
   if (findClusterView(cacheState, activeCluster)?.status === 'deleting')
     return toBlockedMove(`${activeCluster.id} is being deleted, so ElastiCache cannot back it up`, suggestStatus(move));
+  if (entersIsolatedNetwork(cache, { from: activeCluster.region, to: to.region })) return blockIsolatedMove(move);
   if (cacheState.isUnproven) return blockUntilTested(move, cacheState);
   if (!cacheState.run) return undefined;
   const { region, startedAt } = cacheState.run;
   return toBlockedMove(`a restore has been running in ${region} since ${formatTime(startedAt)}. Wait for its page`);
+};
+
+/** The last step needs `accept`, which gdf never adds on the user's behalf. */
+const blockIsolatedMove = ({ name, cache, to, request: { nodeType } }: Move): MoveResult => {
+  const target = { region: to.region, clusterId: getIdIfAmbiguous(cache, to) };
+  return toBlockedMove(
+    describeIsolation(to.region),
+    [
+      'To move them in steps, connect your application, stop your writers, and create a backup',
+      gdfCommand('backup', name),
+    ],
+    [
+      `Restore it when it has replicated to ${to.region}`,
+      gdfCommand('restore', name, { ...target, nodeType, keepClients: true }),
+    ],
+    [`Then move the clients ${acceptCaveat}`, gdfCommand('restore', name, { ...target, existing: true, accept: true })],
+  );
 };
 
 /**

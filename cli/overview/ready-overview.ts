@@ -4,7 +4,12 @@ import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { withFullStop } from '../../functions/shared/sentence.ts';
 import { formatDuration } from '../../functions/shared/time.ts';
 import { findCacheOutage } from '../caches/cache-clients.ts';
-import { buildCacheReadinessRow, evaluateCacheReadiness, listExpiryNotes } from '../caches/cache-readiness.ts';
+import {
+  buildCacheReadinessRow,
+  evaluateCacheReadiness,
+  listExpiryNotes,
+  listIsolationNotes,
+} from '../caches/cache-readiness.ts';
 import type { CacheState } from '../caches/read-cache.ts';
 import { formatRunbookReference } from '../format-advice.ts';
 import { gdf } from '../programs.ts';
@@ -44,6 +49,8 @@ interface ReadyEntry extends Entry {
   readonly step?: string | undefined;
   /** Empty unless most keys expire between two backups. */
   readonly expiry?: readonly string[];
+  /** Empty unless the recovery network is isolated. */
+  readonly isolation?: readonly string[];
 }
 
 /** Formats `gdf ready` for several datastores and caches: one row each, followed by findings and next steps. Pure. */
@@ -78,6 +85,7 @@ export const formatReadyOverview = (
       ),
     ),
     ...(isUrgent ? [] : formatExpiryLines(entries)),
+    ...formatNoteLines(entries, ({ isolation = [] }) => isolation.map(warning)),
     ...formatNoteLines(entries, (entry) => buildSteps(entry, session)),
     ...formatDeletionLines(collectFindings(entries.flatMap(getVisibleChecks))),
   ];
@@ -120,6 +128,7 @@ const buildCacheEntry = (cacheState: CacheState, session: PrintSession): ReadyEn
     })),
     isInOutage: findCacheOutage(cacheState) !== undefined,
     expiry: listExpiryNotes(cacheState),
+    isolation: listIsolationNotes(cacheState),
   };
 };
 

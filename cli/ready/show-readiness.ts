@@ -3,6 +3,7 @@ import {
   buildCacheReadinessRow,
   evaluateCacheReadiness,
   formatExpiryLines,
+  formatIsolationLines,
   formatOutageLines,
   summariseCacheReadiness,
 } from '../caches/cache-readiness.ts';
@@ -86,6 +87,7 @@ const formatDetailLines = (
       formatRowLines(session.config, buildCacheReadinessRow(session, { readiness, now: new Date() })),
     ),
   ...caches.flatMap(formatExpiryLines),
+  ...caches.flatMap(formatIsolationLines),
   ...caches.flatMap((item) => formatOutageLines(item, session.flags)),
   ...services.flatMap((item) => formatRowLines(session.config, buildServiceReadinessRow(item))),
   '',

@@ -2,6 +2,7 @@ import { composePage } from '../../functions/paging/pages/compose.ts';
 import { formatDuration } from '../../functions/shared/time.ts';
 import { pluralise } from '../../report/format.ts';
 import { formatForTerminal } from '../format-advice.ts';
+import { isolatedCutoverWarning } from '../runs/restore-cache.ts';
 import { actionRequiredNote } from '../runs/run-workflow.ts';
 import { type Line, type Piece, table } from '../text.ts';
 import { type Batch, type BatchMode, type BatchRow, getBatchMode, getRowNames } from './batch.ts';
@@ -54,7 +55,9 @@ const formatResultCell = ({ ok, summary, hasWarnings }: Pick<BatchRow, 'ok' | 's
 
 /** Describes the change that the user must confirm. */
 export const describeBatchChange = (batch: Batch, rows: readonly BatchRow[]): string => {
-  const caches = pluralise(rows.filter(({ outcome }) => outcome === 'planned').length, 'cache');
+  const planned = rows.filter(({ outcome }) => outcome === 'planned');
+  const isolated = getRowNames(planned.filter(({ isIsolated }) => isIsolated));
+  const caches = pluralise(planned.length, 'cache');
   const verb = batch.dryRun ? 'would' : 'will';
   const { empty } = batch.request;
   const label = `${caches}${empty ? ' without data' : ''}`;
@@ -68,14 +71,23 @@ export const describeBatchChange = (batch: Batch, rows: readonly BatchRow[]): st
     test: `gdf ${verb} test a restore of ${caches}. Clients are not affected. The test clusters are deleted afterwards.`,
     fresh: `gdf ${verb} back up ${caches} and move each one to ${batch.region} with its clients. Stop your writers first, and keep gdf running until it finishes.`,
   };
-  return `${changes[getBatchMode(batch)]}${describeProblems(rows)}`;
+  const isolatedChanges: Partial<typeof changes> = {
+    restore:
+      isolated.length === planned.length
+        ? `gdf ${verb} restore ${label} in an isolated network, without moving any clients.`
+        : `${changes.restore} It ${verb} not move the clients of ${isolated.join(', ')} into the isolated network.`,
+    existing: `${changes.existing} ${isolatedCutoverWarning}`,
+  };
+  const mode = getBatchMode(batch);
+  return `${(isolated.length > 0 && isolatedChanges[mode]) || changes[mode]}${describeProblems(rows)}`;
 };
 
 const describeProblems = (rows: readonly BatchRow[]): string =>
   [
     ...Map.groupBy(
       rows.filter(({ ok }) => !ok),
-      ({ outcome }) => (outcome === 'skipped' ? 'Skipped' : 'Not done'),
+      ({ outcome, needsCutover }) =>
+        outcome === 'skipped' ? 'Skipped' : needsCutover ? 'Clients not moved' : 'Not done',
     ),
   ]
     .map(([label, group]) => ` ${label}: ${getRowNames(group).join(', ')}.`)
@@ -98,7 +110,9 @@ export const summariseBatchResults = (batch: Batch, rows: readonly BatchRow[]): 
   const relevantRows = batch.fresh ? rows.filter(({ outcome }) => outcome !== 'unchanged') : rows;
   const countText = `${relevantRows.filter(({ ok }) => ok).length} of ${pluralise(relevantRows.length, 'cache')}`;
   const summaries: Readonly<Record<BatchMode, string>> = {
-    restore: `Restored ${countText}.`,
+    restore: rows.some(({ needsCutover }) => needsCutover)
+      ? `Created clusters for ${rows.filter(({ ok, needsCutover }) => ok || needsCutover).length} of ${pluralise(rows.length, 'cache')}.`
+      : `Restored ${countText}.`,
     keepClients: `Created clusters for ${countText}.`,
     existing: `Moved the clients of ${countText}.`,
     test: `The restore test passed for ${countText}.`,

@@ -49,6 +49,8 @@ export interface BatchRow {
   readonly needsCutover?: boolean;
   /** The target cluster was created without data. */
   readonly isEmpty?: boolean | undefined;
+  /** The target cluster is in an isolated network, and clients are outside it. */
+  readonly isIsolated?: boolean | undefined;
   readonly runs?: MoveContext['runs'];
   /** Executes the plan. Throws `UsageError`. */
   readonly run?: (progress: BatchProgress) => Promise<BatchRow>;

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { gdf } from '../../functions/contract/advice.ts';
 import { BackupReport } from '../../functions/contract/backup-run.ts';
+import { entersIsolatedNetwork } from '../../functions/contract/isolation.ts';
 import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { gdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../functions/shared/call-result.ts';
@@ -82,6 +83,7 @@ const findUnfinishedMove = (move: MoveContext): BatchRow | undefined => {
     notes: [result.summary, ...(result.facts ?? [])],
     suggestions: result.suggestions,
     needsCutover: true,
+    isIsolated: entersIsolatedNetwork(move.cache, { from: from.region, to: to.region }),
   });
 };
 

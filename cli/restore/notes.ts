@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { formatUntestedWarning } from '../../functions/backups/checks/restore-test-status.ts';
 import { type Advice, advice, gdf, getAdviceParts } from '../../functions/contract/advice.ts';
+import { acceptCaveat } from '../../functions/contract/isolation.ts';
 import type { PageRequest } from '../../functions/contract/message.ts';
 import { restartNotePrefix } from '../../functions/paging/lead/after-move.ts';
 import { composePage } from '../../functions/paging/pages/compose.ts';
@@ -57,7 +58,7 @@ export const listRowNotes = (
     (needsCutover && !page?.opensIncident) ||
     (outcome === 'passed' && page?.action === undefined);
   return [line, ...denial, isCovered ? undefined : action, ...facts, ...details, ...notes]
-    .concat(!ok && outcome !== 'skipped' && page?.execution ? `Execution: ${page.execution}` : [])
+    .concat(!ok && !needsCutover && outcome !== 'skipped' && page?.execution ? `Execution: ${page.execution}` : [])
     .filter((note) => note !== undefined)
     .filter((note) => !routineNotePatterns.some((pattern) => pattern.test(formatForTerminal(session, note))));
 };
@@ -100,7 +101,7 @@ const perCacheNotes: readonly (readonly [start: string, general: Advice])[] = [
 /** Rewords a note so that it can apply to other caches too. Notes that contain a command keep their names. */
 const generaliseNote = (
   session: BatchPrintOptions,
-  { name, id, sourceId, outcome, ok }: BatchRow,
+  { name, id, sourceId, outcome, ok, isIsolated, needsCutover }: BatchRow,
   note: Advice,
 ): string => {
   const text = formatForTerminal(session, note);
@@ -108,7 +109,11 @@ const generaliseNote = (
   if (genericNote) return formatForTerminal(session, genericNote);
   // This note is about the cache, whose name is often also the ID of its first cluster.
   if (text.includes(formatUntestedWarning(name))) return text;
-  if (!ok || getAdviceParts(note).some((rowGroup) => typeof rowGroup === 'object' && rowGroup.kind !== 'runbook'))
+  const hasProblem = !ok && !(isIsolated && needsCutover);
+  if (
+    hasProblem ||
+    getAdviceParts(note).some((rowGroup) => typeof rowGroup === 'object' && rowGroup.kind !== 'runbook')
+  )
     return text;
   const { dns = 'none' } = session.config.backups?.[name] ?? {};
   const replacements = new Map([
@@ -155,15 +160,20 @@ export const listCutoverSuggestions = (
   const heading = fresh
     ? 'If your writers have remained stopped, move the clients after the restores finish'
     : 'To move the clients, if losing the writes since the backups is acceptable';
-  const groups = Map.groupBy(rows, ({ region, isEmpty = false }) => `${region} ${isEmpty}`);
+  const groups = Map.groupBy(
+    rows,
+    ({ region, isEmpty = false, isIsolated = false }) => `${region} ${isEmpty} ${isIsolated}`,
+  );
   return [...groups.values()].map((group) => {
-    const { region, isEmpty } = { ...group[0] };
-    // `--all` skips a cache that has recovered in the meantime. However, `--accept` must apply only to the empty
-    // clusters.
-    const canUseAll = all && !fresh && !isEmpty && groups.size === 1;
+    const { region, isEmpty, isIsolated } = { ...group[0] };
+    const accept = isEmpty || isIsolated;
+    // `--all` skips a cache that has recovered in the meantime. However, `--accept` must apply only to the
+    // clusters that need it.
+    const canUseAll = all && !fresh && !accept && groups.size === 1;
+    const purpose = isEmpty ? 'To move the clients to the empty clusters, if losing all keys is acceptable' : heading;
     return [
-      isEmpty ? 'To move the clients to the empty clusters, if losing all keys is acceptable' : heading,
-      buildRestoreCommand(canUseAll ? [] : getRowNames(group), { existing: true, accept: isEmpty, region }),
+      isIsolated ? `${purpose}, once your applications can reach the isolated network ${acceptCaveat}` : purpose,
+      buildRestoreCommand(canUseAll ? [] : getRowNames(group), { existing: true, accept, region }),
     ];
   });
 };

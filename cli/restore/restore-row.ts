@@ -4,7 +4,7 @@ import { isWarning } from '../../functions/backups/checks/findings.ts';
 import { getIdIfAmbiguous } from '../../functions/backups/clusters.ts';
 import { getRemainingKeysBound, isMostlyExpired } from '../../functions/backups/contents.ts';
 import { isBlockedOnlyByFindings, wouldCutOver } from '../../functions/backups/restore/follow-up-requests.ts';
-import { passedWithoutVerifyingData } from '../../functions/backups/restore/restore-pages.ts';
+import { isHeldByIsolation, passedWithoutVerifyingData } from '../../functions/backups/restore/restore-pages.ts';
 import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { RestoreReport, RestoreState } from '../../functions/contract/restore.ts';
 import { valueOrUndefined } from '../../functions/shared/call-result.ts';
@@ -95,16 +95,32 @@ const findSkipReason = (batch: Batch, { sourceDatastore }: CacheState, report: R
   if (isRecovery(batch) && (servedBy !== undefined || stillHasData(activeCluster?.condition)))
     return activeCluster?.condition === 'refusing' ? 'it still has its data' : 'it is accepting writes';
   if (blockers.length > 0) return isBlockedOnlyByFindings(report) ? 'it would probably fail' : 'it cannot start';
-  const result = { ...report, sourceDatastore, error: undefined, isDown: false, errorCode: undefined };
+  // An isolated network only postpones the cutover, so a cache that is down still needs its cluster.
+  const result = {
+    ...report,
+    isIsolated: false,
+    sourceDatastore,
+    error: undefined,
+    isDown: false,
+    errorCode: undefined,
+  };
   return getBatchMode(batch) === 'restore' && !wouldCutOver(result) ? 'it would not move any clients' : undefined;
 };
 
-const getTarget = ({ cache: name, region, replicationGroupId: id, dataFrom, inUse: activeCluster }: RestoreReport) => ({
+const getTarget = ({
+  cache: name,
+  region,
+  replicationGroupId: id,
+  dataFrom,
+  inUse: activeCluster,
+  isIsolated,
+}: RestoreReport) => ({
   name,
   region,
   id,
   dataFrom,
   sourceId: activeCluster?.id,
+  isIsolated,
 });
 
 interface PlannedRestore {
@@ -175,7 +191,7 @@ const toResultRow = ({ output, page, result }: FinishedRun): Omit<BatchRow, 'nam
   if (!report) return { outcome: 'failed', ok: false, summary: 'failed', page };
   const { outcome, measured: measurements } = report;
   const ok = result === 'done';
-  const needsCutover = outcome === 'held' && ok && page.move !== undefined;
+  const needsCutover = isHeldByIsolation(report) || (outcome === 'held' && ok && page.move !== undefined);
   const summaries: Readonly<Record<RestoreReport['outcome'], string>> = {
     restored: report.asked?.empty ? 'restored without data' : 'restored',
     published: 'clients moved',

@@ -57,13 +57,13 @@ export const runBatch = async (
 
 /** Reports a result immediately, so that the user can act on it while the other caches finish, which can take hours. */
 const reportEarly = (session: Session, row: BatchRow, progress: BatchProgress): void => {
-  if (!row.ok)
+  if (!row.ok && !row.needsCutover)
     terminal.printMessage(
       ...formatBatchNoteLines(session, [row]),
       ...formatSuggestions(session, listRowSuggestions(session, [row])),
       '',
     );
-  else if (row.hasWarnings)
+  else if (row.hasWarnings || !row.ok)
     progress.printMessage(
       `for the remaining steps, run: ${formatForTerminal(session, gdfCommand('status', row.name))}`,
     );

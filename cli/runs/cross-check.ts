@@ -44,7 +44,7 @@ export const applyCrossCheck = (
       ...observation,
       facts: [`Clients that move will lose any data that exists only in ${observedCluster.region}.`, ...page.facts],
     };
-  if (request?.keepClients || blockers.length > 0)
+  if (request?.keepClients || report.isIsolated || blockers.length > 0)
     return { ...page, ...observation, action: page.action && withStatement('SeenByGdf', page.action) };
   const purpose = `To create the cluster anyway, if clients cannot reach ${observedCluster.region}`;
   return {
@@ -80,7 +80,11 @@ export const withCrossCheck = (
     const observedCluster = report?.outcome === 'planned' ? findClusterMissedByRun(report, observation) : undefined;
     return (
       report &&
-      observedCluster && { report, seen: observedCluster, holds: !report.asked?.existing && !report.asked?.keepClients }
+      observedCluster && {
+        report,
+        seen: observedCluster,
+        holds: !report.asked?.existing && !report.asked?.keepClients && !report.isIsolated,
+      }
     );
   };
   return {

@@ -18,7 +18,7 @@ export interface RunPlan {
   readonly request: Request;
   /** The name that the user types to confirm. */
   readonly name: string;
-  readonly change: string;
+  readonly change: string | ((dryRunOutput: unknown) => string);
   /** Additional warnings to show with the dry run, before the user confirms. */
   readonly warnings?: (() => Promise<readonly Line[]>) | undefined;
   /** Given the output of a blocked dry run, optionally waits for the blocker to clear. Returns whether it waited. */
@@ -48,7 +48,7 @@ export const dryRunThenRun = async (session: Session, plan: RunPlan, yes: true |
     '',
     ...((await plan.warnings?.()) ?? []),
   );
-  if (!yes) await confirm(plan.change, plan.name);
+  if (!yes) await confirm(typeof plan.change === 'string' ? plan.change : plan.change(dryRunResult.output), plan.name);
   return runAndPrint(session, plan);
 };
 

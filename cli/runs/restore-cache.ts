@@ -3,6 +3,7 @@ import { isBlockedOnlyByFindings, wouldDuplicateRestore } from '../../functions/
 import {
   buildRestoreResultPage,
   dataNotVerifiedSummary,
+  isHeldByIsolation,
   passedWithoutVerifyingData,
 } from '../../functions/backups/restore/restore-pages.ts';
 import { describeTestCost } from '../../functions/backups/restore/test-notes.ts';
@@ -31,7 +32,7 @@ import { waitForLatestBackup } from './wait-for-backup.ts';
 /** Restores a cache from its backup. Returns the exit status. */
 export const restoreCache = async (options: RunOptions, cacheName: string | undefined): Promise<number> => {
   checkRestoreOptions(options);
-  const { empty, keepClients, test } = options.request;
+  const { empty, existing, keepClients, test } = options.request;
   const session = await openSession(options);
   const [name, cache] = resolveCacheToRestore(session.config, cacheName);
   const cacheState = test ? undefined : await readCache(session, [name, cache]);
@@ -50,10 +51,12 @@ export const restoreCache = async (options: RunOptions, cacheName: string | unde
     );
     return runAndPrint(session, plan);
   }
-  const change =
-    keepClients || cacheState?.sourceDatastore
+  const change = (dryRunOutput: unknown): string => {
+    const isIsolated = parseLenient(RestoreReport, dryRunOutput)?.isIsolated;
+    return keepClients || cacheState?.sourceDatastore || (isIsolated && !existing)
       ? `${name} will be restored in ${region}${empty ? ' without data' : ''}. No clients will be moved.`
-      : describeRestoreChange(name, region, options.request);
+      : `${describeRestoreChange(name, region, options.request)}${isIsolated ? ` ${isolatedCutoverWarning}` : ''}`;
+  };
   return dryRunThenRun(
     session,
     { ...plan, workflow: withCrossCheck(overridableRestoreWorkflow, observation), name, change },
@@ -72,6 +75,9 @@ export const checkRestoreOptions = (options: RunOptions): void => {
   if (test && clusterId) throw new UsageError('a test creates its own cluster: specify either --test or --cluster-id');
   if (!options.dryRun && !test) assertInteractive(options.yes);
 };
+
+export const isolatedCutoverWarning =
+  'Applications that you have not connected to the isolated network will be unable to reach the cache.';
 
 /** Describes the change that the user must confirm before the run starts. */
 export const describeRestoreChange = (
@@ -165,13 +171,13 @@ const getSummary = ({ end }: CompletedRun): Advice | undefined => {
     ? 'a real run would start, but review the warnings'
     : 'no blockers were found';
   const dryRunText =
-    activeCluster?.condition === 'refusing' && !request?.existing
+    (report.isIsolated || activeCluster?.condition === 'refusing') && !request?.existing
       ? 'a real run would not move the clients'
       : findingsText;
   const unblockedText = wouldDuplicateRestore(report) ? 'another restore is already running' : dryRunText;
   const notMovedText = request?.keepClients
     ? `${id} is ready, and clients were not moved`
-    : `Clients were not moved: ${reason}`;
+    : `${isHeldByIsolation(report) ? `${id} is ready, but clients` : 'Clients'} were not moved: ${reason}`;
   const location = activeCluster?.id === undefined ? `its cluster in ${region}` : `${id} in ${region}`;
   const actionNote = requiresAction(report) ? ` ${actionRequiredNote}` : '';
   const summaries: Readonly<Record<RestoreReport['outcome'], Advice>> = {

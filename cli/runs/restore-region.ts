@@ -5,6 +5,7 @@ import {
   isTestedInRegion,
   listCacheClusters,
 } from '../../functions/contract/backup-clusters.ts';
+import { entersIsolatedNetwork } from '../../functions/contract/isolation.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { truncateLine } from '../../functions/contract/sanitise-line.ts';
 import { valueOrUndefined } from '../../functions/shared/call-result.ts';
@@ -85,7 +86,10 @@ const getDefaultCutoverRegion = ({ flags }: Session, location: CacheLocation): R
   );
 };
 
-/** Chooses the clients' Region if it has a spare and is reachable, and otherwise the other Region. */
+/**
+ * Chooses the clients' Region if it is reachable, and either has a spare or is the only alternative to an isolated
+ * network. Otherwise chooses the other Region.
+ */
 const getDefaultRegion = (location: CacheLocation): Region => {
   const { cache, regions } = location;
   const activeCluster = findCurrentCluster(location);
@@ -97,7 +101,8 @@ const getDefaultRegion = (location: CacheLocation): Region => {
     activeCluster &&
     activeRegion &&
     activeRegion.cluster.outcome !== 'dark' &&
-    getSiblingCluster(withUsableSpares(location), activeCluster)
+    (getSiblingCluster(withUsableSpares(location), activeCluster) ||
+      (cache.restore[activeRegion.region] && entersIsolatedNetwork(cache, { to: otherRegion })))
   )
     return activeRegion.region;
   // If the other Region is not configured for restores, a restore can still replace the cluster that clients use.

@@ -1,7 +1,7 @@
 import { areIdsAmbiguous, isTestedInRegion, listClusterIdsInRegion, type WithClusters } from './backup-clusters.ts';
 import { type BackedUpCache, parseIntervalMs } from './backups.ts';
 import type { Datastore } from './config.ts';
-import { type ConfigScope, checkAccess, checkNetwork, checkUnlistedRegions } from './config-checks.ts';
+import { type ConfigScope, checkAccess, checkNetwork, checkUnlistedRegions, rejectIsolation } from './config-checks.ts';
 import { type ConfigProblem, formatConfigValue, listOrNone, withPathPrefix } from './config-problem.ts';
 import { checkServices, hasServices } from './ecs-services.ts';
 import { checkKind } from './kind-checks.ts';
@@ -19,6 +19,7 @@ export const checkBackups = (
       ...checkRegions(cache, scope),
       ...checkKind(cache, [...datastores, ...backups.filter(([other]) => other !== name)]),
       ...checkUserGroups(cache),
+      ...checkIsolation(cache),
       ...checkAccess(cache),
       ...checkBackupSchedule(cache),
       ...checkTestSchedules(cache),
@@ -71,6 +72,14 @@ const checkUserGroups = (cache: BackedUpCache): readonly ConfigProblem[] => {
       actual: 'nothing',
     }));
 };
+
+const checkIsolation = (cache: BackedUpCache): readonly ConfigProblem[] =>
+  rejectIsolation(
+    cache,
+    Object.values(cache.network).some(({ reachesOthers }) => reachesOthers)
+      ? { regions: Object.keys(cache.network), reason: 'reachesOthers declares a path between the Regions' }
+      : { regions: [cache.home], reason: 'your applications use the cache in its home Region' },
+  );
 
 /** Finds the datastore whose cluster this cache backs up. */
 const findSourceDatastore = (

@@ -48,6 +48,21 @@ export const checkNetwork = (cache: Pick<Datastore, 'network' | 'replicationGrou
     description: 'a network in each Region of replicationGroups and no other',
   });
 
+/** Rejects `isolated` in the given Regions. */
+export const rejectIsolation = (
+  { network }: Pick<Datastore, 'network'>,
+  { regions, reason }: { readonly regions: readonly Region[]; readonly reason: string },
+): readonly ConfigProblem[] =>
+  regions
+    .filter((region) => network[region]?.isolated)
+    .map((region) => ({ path: ['network', region, 'isolated'], expected: `false, because ${reason}`, actual: 'true' }));
+
+const checkIsolation: DatastoreCheck = (datastore) =>
+  rejectIsolation(datastore, {
+    regions: listMemberRegions(datastore),
+    reason: 'a failover always moves the clients (this setting applies only under backups)',
+  });
+
 const checkPreference: DatastoreCheck = ({ preference: checkPreference, replicationGroups }) => {
   const checkMembers = Object.keys(replicationGroups);
   const isComplete =
@@ -181,6 +196,7 @@ const checkGameDaySchedule: DatastoreCheck = ({ gameDays: checkGameDayHome }) =>
 const checks: readonly DatastoreCheck[] = [
   checkMembers,
   checkNetwork,
+  checkIsolation,
   checkPreference,
   checkAccess,
   checkLossLimit,

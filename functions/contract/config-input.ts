@@ -314,7 +314,9 @@ type NetworkInput = {
    */
   reachesOthers?: boolean | undefined;
   /**
-   * Whether your applications cannot reach this network. Applies only under `backups`.
+   * Marks a network that your applications cannot reach yet, such as the VPC that `gdf init --bootstrap` creates. A
+   * restore there creates the cluster, but [moves clients](backups.md#restore-into-an-isolated-network) only with
+   * `--existing --accept`. Allowed only in the recovery Region of a cache under `backups`, and not with `reachesOthers`.
    * @default false
    */
   isolated?: boolean | undefined;

@@ -26,8 +26,8 @@ export const RestoreRequest = z.strictObject({
    */
   existing: z.boolean().optional(),
   /**
-   * With `existing`: moves the clients even though the cluster may contain little, stale or damaged data, or may reject
-   * them.
+   * With `existing`: moves the clients even though the cluster may contain little, stale or damaged data, may reject
+   * them, or is in an isolated network.
    */
   accept: z.boolean().optional(),
   /** Creates the cluster without moving the clients. */
@@ -107,8 +107,10 @@ export const StartedRestore = RestoreRequest.extend({
   next: z.enum(['create', 'publish', 'close']),
   /** The blockers that stop the run or, in a dry run, would stop it. */
   obstacles: z.array(z.string()),
-  /** The only blocker is one that `accept` overrides. */
+  /** `accept` overrides all the blockers. */
   needsAccept: z.boolean().optional(),
+  /** The run's cluster is in an isolated network, and clients are outside it. */
+  isIsolated: z.boolean().optional(),
   /** The first blocker is that the cluster in use has the id that the restored cluster needs. */
   isInPlace: z.boolean().optional(),
   /** An earlier restore of the cache was still running when this run started. */
@@ -178,6 +180,8 @@ export const CachePublishResult = z.strictObject({
   held: z.string().optional(),
   /** With `held`: there is no proof that clients can write to the cluster that they remain on. */
   isDown: z.boolean().optional(),
+  /** With `held`: the restored cluster is in an isolated network, and clients are outside it. */
+  isIsolated: z.boolean().optional(),
   /** With `held`: the error code with which that cluster rejects writes. */
   refusal: z.string().optional(),
   /** With `held`: the contents of each cluster. */
@@ -238,8 +242,10 @@ export const RestoreReport = z.strictObject({
   /** Set if the DNS record did not point DNS clients to the cluster in use. */
   dns: DnsClients.optional(),
   obstacles: z.array(z.string()),
-  /** The only blocker is one that `accept` overrides. */
+  /** `accept` overrides all the blockers. */
   needsAccept: z.boolean().optional(),
+  /** The run's cluster is in an isolated network, and clients are outside it. */
+  isIsolated: z.boolean().optional(),
   /** The first blocker is that the cluster in use has the id that the restored cluster needs. */
   isInPlace: z.boolean().optional(),
   /** An earlier restore of the cache was still running when this run started. */

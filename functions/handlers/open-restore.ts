@@ -77,6 +77,7 @@ export const openRestore =
         ...notes,
         ...(requiresRestoreTest && request.test && backup ? [describeExport(backup.manifest)] : []),
       ],
+      ...(facts.isIsolated && { isIsolated: true }),
       ...(facts.run && { isBesideRun: true }),
       ...(clients?.isAlone && { isAlone: true }),
       ...(tests?.passed && { lastPass: tests.passed }),

@@ -25,6 +25,7 @@ import { findTrustedParameter } from '../backups/parameter/trust.ts';
 import { findReasonToSkipCutover, pointsToPreviousCluster } from '../backups/restore/client-location.ts';
 import { formatKeyCount } from '../backups/restore/compare-clusters.ts';
 import { PublicationFailed, VerificationFailed } from '../contract/errors.ts';
+import { entersIsolatedNetwork } from '../contract/isolation.ts';
 import { type CachePublishResult, RestoreInput } from '../contract/restore.ts';
 import type { Settings } from '../contract/settings.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
@@ -43,7 +44,7 @@ type HandlerPorts = Pick<Ports, 'clock' | 'functions' | 'journal' | 'parameters'
 /**
  * Task state `PublishCache`: points clients to the run's cluster, and writes through the published endpoint. If their
  * current cluster responds or may still be serving them, an operator has to decide: a request with `"existing": true`
- * moves them anyway. Safe to retry.
+ * moves them anyway. The same applies to a cluster in an isolated network. Safe to retry.
  */
 export const publishLocalCache =
   (ports: HandlerPorts, { config, region: here }: Settings) =>
@@ -63,10 +64,12 @@ export const publishLocalCache =
       staleParameter,
       parameter: trustedParameter,
     } = { ...(existing ? undefined : await readClients(ports, parameters)) };
+    // Clients may have left this Region since the run began.
+    const isIsolated = entersIsolatedNetwork(entry.cache, { from: inUse?.region, to: here });
     const skipReason =
       inUse &&
       (trustedParameter || !pointsToPreviousCluster(run, staleParameter)) &&
-      findReasonToSkipCutover(run, inUse);
+      findReasonToSkipCutover({ ...run, isIsolated }, inUse);
     if (inUse && skipReason) {
       const [{ from, to }, member] = await Promise.all([
         countSourceAndTargetKeys(ports, parameters, { from: toCluster(entry.cache, inUse), to: cluster }),

@@ -45,6 +45,7 @@ export const shapes: readonly Shape[] = [
   'serverless',
   'lone-node',
   'caches',
+  'isolated',
 ];
 
 /** These shapes are used only if specified. */

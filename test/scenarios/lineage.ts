@@ -46,4 +46,25 @@ export const lineage: readonly Scenario[] = [
     },
     expect: { promotions: 0, pages: ['found that the cache had lost keys', 'CLIENTS MOVED'] },
   },
+  {
+    name: 'restore-into-an-isolated-network',
+    about:
+      'The home Region is lost, and an operator restores the cache into an isolated network from the console. Neither the restore nor a plain cutover moves the clients. A cutover with accept does.',
+    shape: 'isolated',
+    play: async (stage) => {
+      await start(stage, home, 'backup');
+      await untilBackup(stage, 'complete');
+      stage.network.blackout(home);
+      await untilPaged(stage, 'ALARM: catalog');
+      await start(stage, away, 'restore');
+      await untilPaged(stage, 'clients were not moved', 30 * minute);
+      await start(stage, away, 'restore', { existing: true });
+      await stage.advance(5 * minute);
+      if (stage.see.published(away)?.primaryRegion !== home) throw new Error('the clients were moved without accept');
+      await start(stage, away, 'restore', { existing: true, accept: true });
+      await untilPaged(stage, 'CLIENTS MOVED');
+      stage.network.heal(home);
+    },
+    expect: { promotions: 0, pages: ['Cause: the network in us-west-2 is isolated'] },
+  },
 ];

@@ -55,6 +55,9 @@ export type {
  * - `lone-node`: as `spares`, for a node without a replication group, TLS or a password.
  * - `caches`: one cache of each kind, as above: the replication group `catalog`, the node `legacy` and the serverless
  *   `carts`.
+ * - `isolated`: as `spares`, with an isolated recovery network.
+ * - `isolated-caches`: as `caches`, but the recovery networks of `catalog` and `legacy` are isolated, and `legacy` has
+ *   no spares.
  * - `seven`: adds the group `jobs`, the serverless `search`, and the datastores `sessions` and `accounts` as in
  *   `default`. Nothing has a DNS record.
  */
@@ -78,6 +81,8 @@ export type Shape =
   | 'sharded-spares'
   | 'serverless'
   | 'lone-node'
+  | 'isolated'
+  | 'isolated-caches'
   | 'caches'
   | 'seven';
 

@@ -21,6 +21,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/empty-restore.test.ts',
     'test/simulation/garbled.test.ts',
     'test/simulation/grouped-paging.test.ts',
+    'test/simulation/isolated-network.test.ts',
     'test/simulation/kinds.test.ts',
     'test/simulation/monitoring.test.ts',
     'test/simulation/restore-all.test.ts',

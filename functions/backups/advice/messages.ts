@@ -60,6 +60,7 @@ export const describeCacheStep = (step: CacheStep, facts: StepFacts): string => 
     AwaitRun: 'Wait for the restore. You will be paged when it finishes.',
     AwaitCluster: `Wait: ElastiCache is recreating the cluster in ${inUse.region}.`,
     ChooseBackup: formatDeletionAdvice(inUse),
+    RestoreInPlace: `${formatOutageCondition(facts)}, restore the cache in ${inUse.region}, which requires deleting ${inUse.id}.`,
     ReadRefuge: `${repair} ${target.region} could not be read, so it may be unable to take over.`,
     ResumeRestore: `${formatOutageCondition(facts)}, resume the restore in ${stoppedIn}.`,
     CompareClusters: `${formatOutageCondition(facts)}, first check what ${target.id} contains.`,

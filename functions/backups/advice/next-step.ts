@@ -17,6 +17,8 @@ export interface CacheOutage {
   /** The active cluster, and whether its Region has restore settings. */
   readonly used: CallResult<ClusterView | undefined> | undefined;
   readonly isReplaceable: boolean;
+  /** The restore target is in an isolated network, and clients are outside it. */
+  readonly isTargetIsolated: boolean;
   /** The restore target. Undefined if it could not be read. */
   readonly target: TargetState | undefined;
 }
@@ -34,6 +36,7 @@ export type CacheStep =
   | 'AwaitRun'
   | 'AwaitCluster'
   | 'ChooseBackup'
+  | 'RestoreInPlace'
   | 'ReadRefuge'
   | 'ResumeRestore'
   | 'CompareClusters'
@@ -49,6 +52,7 @@ export const getNextCacheStep = ({
   isStopped,
   used,
   isReplaceable,
+  isTargetIsolated,
   target,
 }: CacheOutage): CacheStep => {
   // A restore does not move clients away from a cache that still responds, so waiting for one would not help.
@@ -57,6 +61,8 @@ export const getNextCacheStep = ({
   if (isStopped) return 'ResumeRestore';
   // Clients will use the cluster once it is created, whether or not a restore runs.
   if (valueOrUndefined(used)?.status === 'creating') return 'AwaitCluster';
+  if (isTargetIsolated && isReplaceable && condition !== 'unseen')
+    return isDeleted(used) ? 'ChooseBackup' : 'RestoreInPlace';
   // A rollback begins by deleting the cluster.
   if (isDeleted(used) && isReplaceable && target?.status === undefined) return 'ChooseBackup';
   if (!target) return 'ReadRefuge';

@@ -44,6 +44,22 @@ export const buildCutoverRequest = (
   };
 };
 
+/** The dry run and the request that move clients to a cluster in an isolated network. */
+export const listIsolatedCutoverRequests = (cutover: PageRequest): readonly PageRequest[] => [
+  {
+    ...cutover,
+    label: 'Just before you move the clients, check their current cluster and the risks',
+    condition: 'once',
+    input: { ...cutover.input, dryRun: true },
+  },
+  {
+    ...cutover,
+    label: `${cutover.label}, once your application can reach it`,
+    condition: 'once',
+    input: { ...cutover.input, accept: true },
+  },
+];
+
 /**
  * A caveat for the cutover request's label. A page cannot predict the result, because it lacks the backups and history
  * that the run uses to evaluate the cluster.

@@ -1,8 +1,11 @@
 import type { ClusterView } from '../../backup-ports.ts';
 import { type Cluster, listClusterIdsInRegion } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
+import { entersIsolatedNetwork } from '../../contract/isolation.ts';
+import { emptyOrigin } from '../../contract/lineage.ts';
 import type { CallResult } from '../../ports.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
+import { isUsableStatus } from '../catalog.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { getSiblingCluster } from '../clusters.ts';
 import type { Condition } from './condition.ts';
@@ -41,3 +44,22 @@ const rankTarget = (cluster: DescribedCluster): number =>
 /** Prefers a restore that has already begun, and then a free ID. `targets` must not be empty. */
 export const chooseRestoreTarget = <Target extends DescribedCluster>(targets: readonly Target[]): Target =>
   targets.reduce((best, target) => (rankTarget(target) > rankTarget(best) ? target : best));
+
+/** Whether a cluster was restored from the latest backup or created empty, so another restore would add nothing. */
+export const isLatestRestore = (cluster: ClusterView | undefined, latestBackup: string | undefined): boolean =>
+  cluster?.backup !== undefined &&
+  isUsableStatus(cluster.status) &&
+  [latestBackup, emptyOrigin].includes(cluster.backup);
+
+/**
+ * Finds a restored cluster in an isolated network that only lacks its clients. It takes priority over a free ID.
+ * Otherwise, the advice after a restore would be to restore again.
+ */
+export const findPendingCutover = <Target extends DescribedCluster>(
+  targets: readonly Target[],
+  { cache, from, latestBackup }: { cache: BackedUpCache; from: string; latestBackup: string | undefined },
+): Target | undefined =>
+  targets.find(
+    ({ region: to, view }) =>
+      entersIsolatedNetwork(cache, { from, to }) && isLatestRestore(valueOrUndefined(view), latestBackup),
+  );

@@ -64,13 +64,13 @@ const findWarnings = async (
   settings: Settings,
   { restore, subject: cacheEntry, clients, facts }: DryRunInput,
 ): Promise<readonly Finding[]> => {
-  const { test, existing, backup, empty } = restore;
+  const { test, existing, backup, empty, isIsolated } = restore;
   if (test) return [];
   const input = { ...cacheEntry, parameter: clients?.parameter };
   const usesLatestBackup = !existing && !empty && backup === undefined && clients?.inUse.condition !== 'unseen';
   const newFindings = await Promise.all([
     usesLatestBackup ? findNewerBackup(ports, settings, { ...input, backups: facts.backups }) : [],
-    clients ? checkDnsUpdatable(ports, input) : [],
+    clients && (existing || !isIsolated) ? checkDnsUpdatable(ports, input) : [],
   ]);
   return newFindings.flat();
 };

@@ -16,6 +16,7 @@ import { getClusterCondition } from '../advice/condition.ts';
 import { discardIfSuperseded } from '../advice/next-step.ts';
 import {
   chooseRestoreTarget,
+  findPendingCutover,
   isClusterIdFree,
   listRecoveryClusters,
   listRestoreTargets,
@@ -116,7 +117,7 @@ const pageOutage = async (
   const { localRegion, name, inUse, availability, batch } = facts;
   const readOptions = async (): Promise<RecoveryOptions> => {
     const backup = page?.topic === 'over' ? undefined : readLatestGoodBackup(ports, { ...facts, movedAt });
-    return { ...(await readClusters(ports, facts)), backup: await backup };
+    return { ...(await readClusters(ports, { ...facts, backup })), backup: await backup };
   };
   const options = page && (await readOptions());
   const buildPage = page?.topic === 'over' ? buildCacheRecoveredPage : buildCacheDownPage;
@@ -189,7 +190,14 @@ const readLatestGoodBackup = (
  */
 const readClusters = async (
   ports: WatchPorts,
-  { localRegion, name, cache, inUse, availability }: LocalCache & CheckResult,
+  {
+    localRegion,
+    name,
+    cache,
+    inUse,
+    availability,
+    backup,
+  }: LocalCache & CheckResult & { readonly backup: Promise<RecoveryOptions['backup']> | undefined },
 ): Promise<RecoveryOptions> => {
   const read = async (cluster: Cluster) => ({
     ...cluster,
@@ -204,7 +212,9 @@ const readClusters = async (
     ),
     inUse.region === localRegion ? read(inUse) : undefined,
   ]);
-  const { view, ...restoreTarget } = chooseRestoreTarget(targets);
+  const latestBackup = valueOrUndefined(await backup)?.backup;
+  const { view, ...restoreTarget } =
+    findPendingCutover(targets, { cache, from: inUse.region, latestBackup }) ?? chooseRestoreTarget(targets);
   const unused = valueOrUndefined(view);
   // A cluster with that ID may belong to someone else, in which case it must not get a test write.
   const isManagedCluster =

@@ -6,6 +6,7 @@ import {
   listSpareClusters,
 } from '../../contract/backup-clusters.ts';
 import type { Execution } from '../../contract/execution.ts';
+import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import { getClusterKind } from '../../contract/kinds.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { RestoreRequest } from '../../contract/restore.ts';
@@ -241,6 +242,7 @@ const readClusterRelation = async (
   ]);
   return {
     isPublished,
+    isIsolated: !request.test && entersIsolatedNetwork(cache, { from: from.region, to: localRegion }),
     isSiblingActive: !isPublished && from.region === localRegion,
     promotedAt:
       isLocalParameterStale || !parameter

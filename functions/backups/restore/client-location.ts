@@ -1,3 +1,4 @@
+import { describeIsolation } from '../../contract/isolation.ts';
 import type { Region } from '../../contract/region.ts';
 import type { CachePublishResult, ClusterInUse, StartedRestore } from '../../contract/restore.ts';
 import type { CallResult, MemberView } from '../../ports.ts';
@@ -67,16 +68,23 @@ export const findClusterInUse = ({
       };
 };
 
-type Run = Pick<StartedRestore, 'region' | 'replicationGroupId' | 'inUse' | 'servedBy' | 'keepClients'>;
+type Run = Pick<StartedRestore, 'region' | 'replicationGroupId' | 'inUse' | 'servedBy' | 'keepClients' | 'isIsolated'>;
 
 /** Returns the reason that a restore leaves clients on their current cluster, or undefined if it moves them. */
 export const findReasonToSkipCutover = (
   run: Run,
   current: ClusterInUse,
-): Pick<CachePublishResult, 'held' | 'isDown' | 'refusal'> | undefined => {
+): Pick<CachePublishResult, 'held' | 'isDown' | 'isIsolated' | 'refusal'> | undefined => {
   const { region, condition, detail } = current;
   if (region === run.region && !isSiblingInUse({ region, id: run.replicationGroupId }, current)) return undefined;
   const otherLocation = formatClusterLocation(current);
+  if (run.isIsolated)
+    return {
+      held: describeIsolation(run.region),
+      isIsolated: true,
+      isDown: run.keepClients ? condition === 'dead' : condition !== 'served',
+      refusal: current.refusal,
+    };
   if (run.keepClients)
     return {
       held: `the request keeps them ${current.id ? 'on' : 'in'} ${otherLocation}`,

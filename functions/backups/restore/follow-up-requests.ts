@@ -1,6 +1,7 @@
 import { advice, machineName } from '../../contract/advice.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Config } from '../../contract/config.ts';
+import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
 import type { PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
@@ -10,7 +11,12 @@ import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import { isBlocking } from '../../problems/problem.ts';
 import { getCaughtErrorMessage } from '../../shared/errors.ts';
 import { isClusterDown } from '../advice/condition.ts';
-import { buildCutoverRequest, buildRestoreDryRunRequest, cutoverRiskCaveat } from '../advice/requests.ts';
+import {
+  buildCutoverRequest,
+  buildRestoreDryRunRequest,
+  cutoverRiskCaveat,
+  listIsolatedCutoverRequests,
+} from '../advice/requests.ts';
 import { findDatastoreByCluster } from '../cache-entry.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { isSameCluster, isSiblingInUse, toCluster } from '../clusters.ts';
@@ -74,7 +80,7 @@ export const listFollowUpCommands = (result: RestoreResult, config: Config): rea
   const { cache, region, outcome, obstacles, asked, inUse, isDown, sourceDatastore, replicationGroupId: id } = result;
   if (obstacles.length > 0 || asked?.test || asked?.existing || wouldDuplicateRestore(result)) return [];
   // A report does not say whether its cache is proven, and an unproven cache must not be moved.
-  const canCutOver = outcome === 'planned' && !getKindTraits(result).requiresRestoreTest;
+  const canCutOver = outcome === 'planned' && !result.isIsolated && !getKindTraits(result).requiresRestoreTest;
   if (
     canCutOver &&
     asked?.backup === undefined &&
@@ -140,6 +146,9 @@ const listRecoveryRegionRequests = (result: RestoreResult): readonly PageRequest
   const needsRecoveryRegion = isStopped && isInClientsRegion(result) && inUse?.condition === 'dead' && !asked?.existing;
   if (!needsRecoveryRegion || !cacheConfig || result.isBesideRun || result.isAlone) return [];
   const recoveryRegion = getRecoveryRegion(cacheConfig, region);
+  // An isolated network is the last resort. Deleting a cluster that blocks the restore here is quicker.
+  const canRestoreHere = outcome !== 'failed' && !result.findings?.some(isBlocking);
+  if (canRestoreHere && entersIsolatedNetwork(cacheConfig, { from: region, to: recoveryRegion })) return [];
   const request = buildRestoreDryRunRequest(
     cache,
     recoveryRegion,
@@ -174,19 +183,20 @@ const listLocalRequests = (result: RestoreResult): readonly PageRequest[] => {
     );
     // The operator requested an empty cluster. Without `accept`, the cutover would stop because the cluster has no
     // keys.
-    return asked?.empty ? { ...request, input: { ...request.input, accept: true } } : request;
+    return asked?.empty && !result.isIsolated ? { ...request, input: { ...request.input, accept: true } } : request;
   };
   // The suggested cutover targets the cluster that the report describes.
   const input = { cache, ...asked, ...(asked?.existing && toCutoverRequest('').input) };
   if (isBlockedOnlyByFindings(result))
     return [{ label: 'To try it anyway', purpose: 'TryAnyway', region, stateMachine, input }];
+  const hasDataRisk = obstacles.length > (result.isIsolated ? 1 : 0);
   if (result.needsAccept)
     return [
-      ...(result.inUse && isClusterDown(result.inUse.condition) && canRestore
+      ...(result.inUse && isClusterDown(result.inUse.condition) && canRestore && hasDataRisk
         ? [buildRestoreDryRunRequest(cache, region, 'To see what restoring the latest backup would require')]
         : []),
       {
-        label: `To move the clients anyway${result.servedBy ? ', even though their cluster is working' : ''}`,
+        label: `To move the clients anyway${result.servedBy ? ', even though their cluster is working' : ''}${result.isIsolated ? ', once your application can reach the isolated network' : ''}`,
         region,
         stateMachine,
         input: { ...input, accept: true },
@@ -194,9 +204,16 @@ const listLocalRequests = (result: RestoreResult): readonly PageRequest[] => {
     ];
   if (obstacles.length > 0 || wouldDuplicateRestore(result)) return [];
   if (outcome === 'planned') {
-    const restore = `To restore it${asked?.empty ? ' without data' : ''}${wouldCutOver(result) ? '' : ' alongside the active cluster'}`;
+    const place = result.isIsolated ? ' in the isolated network' : ' alongside the active cluster';
+    const restore = `To restore it${asked?.empty ? ' without data' : ''}${wouldCutOver(result) ? '' : place}`;
     const label = asked?.existing ? 'To move the clients there' : asked?.test ? 'To test it' : restore;
     return [{ label, region, stateMachine, input }];
+  }
+  if (outcome === 'held' && result.isIsolated) {
+    const loss = asked?.empty ? 'all their keys' : 'their writes since the backup';
+    return listIsolatedCutoverRequests(
+      toCutoverRequest(`To move clients to ${result.replicationGroupId} and lose ${loss}`),
+    );
   }
   // The restored cluster is ready, but another one is serving clients. Only an operator can decide which is correct.
   if (outcome === 'held')

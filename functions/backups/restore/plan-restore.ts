@@ -1,4 +1,5 @@
 import { parseExecutionName } from '../../contract/execution-name.ts';
+import { describeIsolation } from '../../contract/isolation.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { CreateClusterRequest } from '../../contract/restore.ts';
 import { toSentence } from '../../shared/sentence.ts';
@@ -204,10 +205,11 @@ const planCutover = (facts: RestoreContext): RestorePlan => {
   const move = { backup, origin, dataFrom, rollbackBackup: findRollbackBackup(unusedCluster) };
   const risk = sides && (isEmpty ? `${id} was created without data` : describeCutoverRisk({ ...sides, ...move }));
   const plan = { blockers: [], notes, ...(isEmpty && ({ isFirstUseOfEmpty: true } as const)) };
-  if (risk === undefined) return plan;
+  const risks = [facts.isIsolated ? describeIsolation(facts.region) : [], risk ?? []].flat();
+  if (risks.length === 0) return plan;
   return request.accept
-    ? { ...plan, notes: [...notes, `The request accepts this risk: ${risk}.`] }
-    : { blockers: [risk], notes, needsAccept: true };
+    ? { ...plan, notes: [...notes, ...risks.map((accepted) => `The request accepts this risk: ${accepted}.`)] }
+    : { blockers: risks, notes, needsAccept: true };
 };
 
 const describeUnreportedSpare = ({ id }: Pick<Candidate, 'id'>): string =>

@@ -24,6 +24,8 @@ export interface RestoreContext {
   readonly isPublished?: boolean;
   /** Clients use the other cluster in this Region. */
   readonly isSiblingActive?: boolean;
+  /** That cluster is in an isolated network, and clients are outside it. Never set for a test. */
+  readonly isIsolated?: boolean;
   /** Both IDs, in a Region with a spare. */
   readonly candidates?: readonly Candidate[];
   /** The request must specify which of the two clusters to move clients to. */

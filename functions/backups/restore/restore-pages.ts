@@ -2,6 +2,7 @@ import { type Advice, advice, gdf, joinAdvice, runbookSection, withStatement } f
 import type { AvailabilityVerdict } from '../../contract/availability.ts';
 import { findBackedUpDatastore } from '../../contract/backup-clusters.ts';
 import type { Config } from '../../contract/config.ts';
+import { listPrivateZoneWarnings } from '../../contract/isolation.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
 import type { PageMove } from '../../contract/page.ts';
 import type { CachePublishResult, RestoreReport, StartedRestore } from '../../contract/restore.ts';
@@ -103,7 +104,9 @@ export const buildRestoreResultPage = (
     region,
     execution,
     runbookSections: asked?.test ? ['Restore tests'] : sourceDatastore ? rollbackSections : runbookSections,
+    ...(report.isIsolated && outcome !== 'failed' && { runbookSections: ['Restore into an isolated network'] }),
     ...(isTest && { headline: `restore test ${outcome}` }),
+    ...(isHeldByIsolation(report) && { headline: 'clients not moved' }),
     ...(isAwaitingRequestedCutover(result) && !isTest && { headline: 'the cluster is ready' }),
     ...(isTest
       ? describeTestResult(result)
@@ -111,7 +114,7 @@ export const buildRestoreResultPage = (
     move: getMove(result, rollback ? rollback.requests : requests),
     refusal: isTest || hasCutOver(result) ? undefined : getWriteErrorCode(result),
     requests,
-    ...(isDown && { opensIncident: true }),
+    ...(isDown && !isInGroupedIncident(report, config) && { opensIncident: true }),
     ...(degraded.length > 0 && { opensKey: 'DIFFERENCE/RecordNotChanged' as const }),
     commands: listFollowUpCommands(result, config),
     ...(rollback && {
@@ -122,6 +125,14 @@ export const buildRestoreResultPage = (
     ...(hasCutOver(result) && getRemainingTasks(result)),
   };
 };
+
+/** Whether the run created its cluster in an isolated network, and left the clients outside it. */
+export const isHeldByIsolation = ({ outcome, obstacles, isIsolated = false }: RestoreReport): boolean =>
+  isIsolated && outcome === 'held' && obstacles.length === 0;
+
+/** Every restore after a Regional outage ends this way, and the outage's incident stays open until clients move. */
+const isInGroupedIncident = (report: RestoreReport, { fewerWakes }: Config): boolean =>
+  isHeldByIsolation(report) && fewerWakes === 'grouped' && report.inUse?.condition === 'unseen';
 
 const hasCutOver = ({ outcome }: RestoreResult): boolean => outcome === 'restored' || outcome === 'published';
 
@@ -227,6 +238,13 @@ const getVerdict = (result: RestoreResult): Pick<Page, 'clients' | 'summary'> =>
   if (hasCutOver(result)) return { clients: getVerdictAfterCutover(result) };
   if (isAwaitingRequestedCutover(result))
     return toUncheckedVerdict(`${id} is ready. Clients stay where they are for now, as requested.`);
+  if (isHeldByIsolation(result))
+    return result.isDown
+      ? {
+          clients: { state: 'unknown', detail: 'no test write to their cluster succeeded' },
+          summary: 'The new cluster is ready, but clients were not moved.',
+        }
+      : toUncheckedVerdict(`${id} is ready, but clients were not moved. Their cluster is accepting writes.`);
   if (outcome === 'held' && obstacles.length === 0)
     return result.isDown
       ? { clients: { state: 'unknown', detail: reason }, summary: 'Clients were not moved.' }
@@ -281,6 +299,8 @@ const getNextAction = (result: RestoreResult): Advice | undefined => {
     return 'Nothing was changed. To recover keys, copy them into the datastore.';
   if (obstacles.length > 0 && servedBy === region && result.asked?.backup === undefined && !isInClientsRegion(result))
     return `Nothing was changed. ${getDnsAction(dns) ?? 'If clients have the right data, no action is needed.'}`;
+  if (result.needsAccept && result.isIsolated)
+    return 'Nothing was changed. Before you move the clients, connect your application and compare the clusters below.';
   if (result.needsAccept) return 'Nothing was changed. Compare the clusters below before you move the clients.';
   if (outcome === 'failed') return getFailureAdvice(result);
   if (outcome === 'planned') return getDryRunAdvice(result);
@@ -289,6 +309,8 @@ const getNextAction = (result: RestoreResult): Advice | undefined => {
   if (outcome !== 'held') return undefined;
   if (obstacles.length > 0) return 'Nothing was changed. Fix the cause below and retry.';
   if (result.errorCode !== undefined) return describeWriteErrorRemedy(result.errorCode, result);
+  if (result.isIsolated)
+    return `${result.isDown ? 'If your application is still failing, connect it' : 'To use this cluster, connect your application'} to the isolated network, and then move the clients.`;
   if (result.isDown) return 'Check whether clients can write. If they cannot, move them to the restored cluster.';
   if (result.sourceDatastore)
     return 'Copy the data that you need from the restored cluster. To load a whole backup into the datastore, see the runbook.';
@@ -340,6 +362,7 @@ const listFacts = (result: RestoreResult, leadingFacts: readonly Advice[] = []):
       (failure) =>
         `Not completed: ${withFullStop(failure)} This is retried every minute, and you will be notified when it succeeds.`,
     ),
+    ...(result.isIsolated && result.configured ? listPrivateZoneWarnings(result.configured) : []),
     ...leadingFacts,
     ...notes.map((note) => tagNote(result, note)),
   ];

@@ -31,6 +31,7 @@ export const buildRestoreReport = (
     ...(restore.kind && { kind: restore.kind }),
     obstacles,
     ...(restore.needsAccept && { needsAccept: true }),
+    ...((published ?? restore).isIsolated && { isIsolated: true }),
     ...(restore.isInPlace && { isInPlace: true }),
     ...(restore.isBesideRun && { isBesideRun: true }),
     ...(restore.isAlone && { isAlone: true }),

@@ -1,5 +1,6 @@
 import { advice, machineName } from '../../contract/advice.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
+import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import type { PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { RestoreReport } from '../../contract/restore.ts';
@@ -55,7 +56,7 @@ export const buildRollbackAdvice = (report: RestoreReport, cache: BackedUpCache)
       `Not checked: permissions, AWS capacity, and whether ElastiCache can load the backup.`,
       ...(cache.restore[region]?.warmUp ? ['Clients may connect before your warmUp function finishes.'] : []),
     ],
-    requests: recoveryRegionRequests,
+    requests: entersIsolatedNetwork(cache, { from: region, to: recoveryRegion }) ? [] : recoveryRegionRequests,
     commands: listInPlaceRollbackSteps(report, localRequest),
   };
 };

@@ -2,6 +2,7 @@ import { advice, withStatement } from '../../contract/advice.ts';
 import type { ClientGroup } from '../../contract/availability.ts';
 import { type Cluster, getSpareId, listCacheClusters } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
+import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import type { PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
 import type { Availability } from '../../health/availability.ts';
@@ -77,11 +78,12 @@ export const buildCacheMovedPage = ({
             condition: 'if',
           },
         ],
-  details: cache.restore[localRegion]
-    ? [
-        advice`To see how to move clients back with the data from ${used.id}, run: ${gdfCommand('restore', name, { region: localRegion, fresh: true, dryRun: true })}`,
-      ]
-    : [],
+  details:
+    cache.restore[localRegion] && !entersIsolatedNetwork(cache, { to: localRegion })
+      ? [
+          advice`To see how to move clients back with the data from ${used.id}, run: ${gdfCommand('restore', name, { region: localRegion, fresh: true, dryRun: true })}`,
+        ]
+      : [],
   // Applications in this Region may now be unable to write, and no check would detect that.
   ...(missedAt &&
     !hasDeclaredPath(cache, { from: localRegion, to: published }) && { opensIncident: true, occasion: missedAt }),

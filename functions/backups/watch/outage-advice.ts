@@ -1,5 +1,6 @@
 import { type Advice, advice } from '../../contract/advice.ts';
 import { getSpareId } from '../../contract/backup-clusters.ts';
+import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
 import type { PageCommand, PageRequest } from '../../contract/message.ts';
 import { names } from '../../contract/names.ts';
@@ -8,6 +9,7 @@ import type { RestoreFinding } from '../../contract/restore-checks.ts';
 import { hasDeclaredPath } from '../../paging/lead/reachability.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
+import { valueOrUndefined } from '../../shared/call-result.ts';
 import { parseStoredAdvice } from '../../shared/stored-advice.ts';
 import {
   describeCacheStep,
@@ -22,14 +24,16 @@ import {
   buildRestoreDryRunRequest,
   buildRestoreRequest,
   cutoverRiskCaveat,
+  listIsolatedCutoverRequests,
   listRestoreRequests,
 } from '../advice/requests.ts';
+import { isLatestRestore } from '../advice/restore-targets.ts';
 import { formatRestoreFinding } from '../checks/findings.ts';
 import { describeSettingsToAdd, getRecoveryRegion } from '../checks/recovery-region.ts';
 import { getIdIfAmbiguous } from '../clusters.ts';
 import { buildDeleteCommand, buildDeleteWithSnapshot } from '../deletion.ts';
-import { formatKeyCount, isEmpty } from '../restore/compare-clusters.ts';
-import { getResumeOptions } from '../restore/empty.ts';
+import { type CountedCluster, formatKeyCount, isEmpty } from '../restore/compare-clusters.ts';
+import { describeOrigin, getResumeOptions } from '../restore/empty.ts';
 import type { ObservedCacheOutage } from './observed-outage.ts';
 
 interface AdviceInput extends Omit<ObservedCacheOutage, 'restoreTarget'> {
@@ -90,6 +94,10 @@ const adviceByStep: Readonly<Record<CacheStep, (input: AdviceInput) => Guidance>
         condition: 'once',
       },
     ],
+  }),
+  RestoreInPlace: ({ name, published }) => ({
+    facts: [noAutomaticRestore],
+    requests: [buildRestoreDryRunRequest(name, published, 'To check the restore and see its steps')],
   }),
   ReadRefuge: ({ name, restoreTarget: targetRegion }) => ({
     facts: [
@@ -169,8 +177,10 @@ const withAlternativeRegion = (
   } = input;
   const recoveryRegion = getRecoveryRegion(cache, published);
   const extraRequests: PageRequest[] = [];
+  // An isolated network is the last resort.
+  const isIsolated = entersIsolatedNetwork(cache, { from: published, to: recoveryRegion });
   if (
-    recoverySteps.includes(step) &&
+    (isIsolated ? step === 'CorrectFindings' : recoverySteps.includes(step)) &&
     targetRegion === published &&
     hasFreeIdInOtherRegion &&
     cache.restore[recoveryRegion]
@@ -268,6 +278,8 @@ const adviseOnExistingCluster = (input: AdviceInput): Guidance => {
           : []),
       ],
     };
+  if (entersIsolatedNetwork(cache, { from: published, to: targetRegion }))
+    return adviseOnIsolatedCluster(input, keyCount);
   const cluster = { region: targetRegion, id, kind: existingCluster?.kind };
   const deletion = isEmpty(keyCount) ? buildDeleteCommand(cluster) : buildDeleteWithSnapshot(cluster, now);
   // Only a run can check whether the cache has passed a restore test.
@@ -314,5 +326,24 @@ const adviseOnExistingCluster = (input: AdviceInput): Guidance => {
       ...(canRestore ? [mayDelete ? buildRestoreAfterDeletion(input) : restoreDryRun] : []),
     ],
     commands: mayDelete ? [{ label: `If you do not need any data in ${id}, delete it`, command: deletion }] : [],
+  };
+};
+
+/** `accept` would also override stale data, so the default advice for an older cluster is to check it first. */
+const adviseOnIsolatedCluster = (input: AdviceInput, keyCount: CountedCluster): Guidance => {
+  const { name, restoreTarget: region, id, unused, backup } = input;
+  const label = `To move clients to ${id} and lose any newer writes`;
+  return {
+    ...(isLatestRestore(unused, valueOrUndefined(backup)?.backup) && {
+      action: `${formatOutageCondition(toStepFacts(input))}, connect your application to the isolated network, and then move the clients to ${id}.`,
+    }),
+    facts: [`${formatKeyCount(keyCount)} It was created ${describeOrigin(unused?.backup)}.`],
+    requests: [
+      ...listIsolatedCutoverRequests(buildCutoverRequest(input, { region, id }, label)),
+      {
+        ...buildRestoreDryRunRequest(name, region, 'To see what a new restore would require, if its data is too old'),
+        condition: 'if',
+      },
+    ],
   };
 };

@@ -1,5 +1,6 @@
 import { type Advice, advice, withStatement } from '../../contract/advice.ts';
 import type { Cluster } from '../../contract/backup-clusters.ts';
+import { entersIsolatedNetwork } from '../../contract/isolation.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { getDnsAction } from '../../publication/dns-advice.ts';
@@ -99,6 +100,7 @@ export const getCacheOutageStep = (outageState: ObservedCacheOutage): CacheStep 
     }),
     used: outageState.used,
     isReplaceable: cache.restore[inUse.region] !== undefined,
+    isTargetIsolated: entersIsolatedNetwork(cache, { from: inUse.region, to: restoreTarget }),
     target: isTargetUnreachable
       ? undefined
       : {

@@ -1,14 +1,17 @@
 import { type Advice, withStatement } from '../../contract/advice.ts';
 import type { ServiceObservation } from '../../contract/availability.ts';
+import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Datastore } from '../../contract/config.ts';
 import { listRegionsWithServices, type WithServices } from '../../contract/ecs-services.ts';
+import { describeConnectionSteps, entersIsolatedNetwork } from '../../contract/isolation.ts';
 import type { PageMove } from '../../contract/page.ts';
 import type { Region } from '../../contract/region.ts';
 
 /** Determines whether applications can reach a cluster's Region. Pure. */
 
 export type ReachabilityConfig = Pick<WithServices, 'ecsServices'> &
-  Pick<Datastore, 'network'> & { readonly home?: Region };
+  Pick<Datastore, 'network'> &
+  Partial<Pick<BackedUpCache, 'home' | 'restore'>>;
 
 /**
  * A cutover, with the service states that gdf has read. By default, every Region is assumed to respond and to have
@@ -86,14 +89,20 @@ export const getPathWarning = (cache: ReachabilityConfig, query: ReachabilityQue
     .concat(isolatedRegions)
     .flatMap((item) => (item === undefined ? [] : [query.to, ...alternatives].map((to) => ({ from: item, to }))))
     .filter((path) => !hasDeclaredPath(cache, path));
-  return (
-    missingPath &&
-    withStatement(
-      'NeedsPath',
-      `Applications in ${missingPath.from} can use a cluster in ${missingPath.to} only if they have a network path to it, and the configuration does not declare one (reachesOthers).`,
-    )
+  if (!missingPath) return undefined;
+  return withStatement(
+    'NeedsPath',
+    entersIsolatedNetwork(cache, missingPath)
+      ? formatIsolationWarning(cache, { ...query, to: missingPath.to })
+      : `Applications in ${missingPath.from} can use a cluster in ${missingPath.to} only if they have a network path to it, and the configuration does not declare one (reachesOthers).`,
   );
 };
+
+/** Says what applications need in order to use a cluster in the isolated network of `to`. */
+export const formatIsolationWarning = (cache: ReachabilityConfig, { stage, from, to }: PageMove): string =>
+  stage === 'offered' && from !== to
+    ? `The network in ${to} is isolated, so a restore does not move clients there. Before you move them, ${describeConnectionSteps(cache, to)}.`
+    : `The network in ${to} is isolated. If you have not done so, ${describeConnectionSteps(cache, to)}.`;
 
 const describeUnavailableServices = (
   region: Region,

@@ -1,10 +1,13 @@
 import { type Advice, advice, getAdviceParts } from '../../contract/advice.ts';
 import { isObserved } from '../../contract/availability.ts';
 import type { Config } from '../../contract/config.ts';
-import type { PageCommand } from '../../contract/message.ts';
+import { acceptCaveat, entersIsolatedNetwork } from '../../contract/isolation.ts';
+import type { PageCommand, PageRequest } from '../../contract/message.ts';
+import { names } from '../../contract/names.ts';
 import type { Page } from '../../contract/page.ts';
 import { listConfiguredCaches } from '../../contract/protected-caches.ts';
 import { formatDenialLines } from '../../shared/denial.ts';
+import type { Cache } from '../lead/groups.ts';
 import { buildHeadline, isStillPaused } from '../lead/headline.ts';
 import { addMinReplicasAdvice, listMinReplicasCommands } from '../lead/too-few-replicas.ts';
 
@@ -43,8 +46,18 @@ export const composePage = (page: Page, config: Caches): ComposedPage => {
       ...headline.notes,
     ],
     commands: [...(lacksReplicas ? listMinReplicasCommands(region) : []), ...commands],
+    ...(cache &&
+      page.requests && { requests: page.requests.map((request) => explainAccept(request, { page, cache })) }),
   };
 };
+
+/** Pages also repeat an operator's request, for example after a failure, so this is not left to each page. */
+const explainAccept = (request: PageRequest, { page, cache }: { page: Page; cache: Cache }): PageRequest =>
+  request.stateMachine === names.restore &&
+  request.input.accept &&
+  entersIsolatedNetwork(cache, { from: page.move?.from, to: request.region })
+    ? { ...request, label: `${request.label} ${acceptCaveat}` }
+    : request;
 
 /**
  * Returns each warning about the page's caches once, prefixed with the cache names unless it applies to all of them.

@@ -38,6 +38,8 @@ const membersOf: Readonly<Record<Shape, readonly Member[]>> = {
   serverless: two,
   'lone-node': two,
   caches: two,
+  isolated: two,
+  'isolated-caches': two,
   seven: two,
 };
 
@@ -45,7 +47,9 @@ const membersOf: Readonly<Record<Shape, readonly Member[]>> = {
 export const isDefault = (shape: Shape): boolean => ['default', 'no-witness', 'seven'].includes(shape);
 
 const hasSpares = (shape: Shape): boolean =>
-  ['spares', 'sharded-spares', 'serverless', 'lone-node', 'caches', 'seven'].includes(shape);
+  ['spares', 'sharded-spares', 'serverless', 'lone-node', 'caches', 'isolated', 'isolated-caches', 'seven'].includes(
+    shape,
+  );
 
 /** The initial Region of each datastore's primary, by datastore. The stage acts on the first datastore. */
 const homesOf = (shape: Shape): Readonly<Record<string, Member>> => {
@@ -192,6 +196,7 @@ const alone = (digit: number) => ({ ...network(digit), reachesOthers: false });
 const atHome = { subnetGroup: 'caches', securityGroups: ['sg-00000000000000000'] };
 
 const apart = { [east.region]: alone(0), [west.region]: alone(1) };
+const isolated = { ...apart, [west.region]: { ...alone(1), isolated: true } };
 const sparesOf = (name: string) => ({
   [east.region]: { ...atHome, spare: `${name}-use1-b` },
   [west.region]: { ...inRefuge, spare: `${name}-usw2-b` },
@@ -242,6 +247,12 @@ const backupsOf: Readonly<Partial<Record<Shape, ConfigInput['backups']>>> = {
   serverless: { catalog: cacheOf('catalog', 'serverless') },
   'lone-node': { catalog: cacheOf('catalog', 'node') },
   caches: oneOfEachKind,
+  isolated: { catalog: { ...oneOfEachKind.catalog, network: isolated } },
+  'isolated-caches': {
+    ...oneOfEachKind,
+    catalog: { ...oneOfEachKind.catalog, network: isolated },
+    legacy: { ...oneOfEachKind.legacy, network: isolated, restore: { [east.region]: atHome, ...catalog.restore } },
+  },
   seven: { ...oneOfEachKind, jobs: cacheOf('jobs'), search: cacheOf('search', 'serverless') },
 };
 
