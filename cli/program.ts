@@ -5,6 +5,8 @@ import { approve } from './commands/approve.ts';
 import { backup } from './commands/backup.ts';
 import { backups } from './commands/backups.ts';
 import { checklist } from './commands/checklist.ts';
+import { deploy } from './commands/deploy.ts';
+import { destroy } from './commands/destroy.ts';
 import { drill } from './commands/drill.ts';
 import { evacuate } from './commands/evacuate.ts';
 import { explain } from './commands/explain.ts';
@@ -37,7 +39,7 @@ export const groups = {
   'After an outage': [resume, acknowledge, switchover, history, report],
   Readiness: [ready, plan, gameDay, backup, backups],
   'Try it': [drill, sandbox, trial],
-  'Set up': [init, validate, checklist, exportStacks, proxy],
+  'Set up': [init, validate, deploy, checklist, exportStacks, proxy, destroy],
 } as const;
 
 export const commands = Object.values(groups).flat();

@@ -4,7 +4,9 @@ import path from 'node:path';
 import { zipSync } from 'fflate';
 import type { Config } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
-import { maxTemplateBytes } from '../../infra/not-synthesised.ts';
+import { maxTemplateBytes, NotSynthesised } from '../../infra/not-synthesised.ts';
+import { synthesise } from '../../infra/synthesise.ts';
+import { UsageError } from '../usage-error.ts';
 import { generateDeployScript } from './deploy-script.ts';
 import {
   attributesFile,
@@ -27,6 +29,14 @@ interface Artifact {
   readonly dependencies?: readonly string[];
   readonly properties: { readonly templateFile: string };
 }
+
+/** Builds a configuration's export in memory. Throws `UsageError`. */
+export const synthesiseExport = async (config: Config): Promise<ReturnType<typeof buildExportFiles>> => {
+  const assembly = await synthesise(config).catch((cause: unknown) => {
+    throw cause instanceof NotSynthesised ? new UsageError(cause.message, { cause }) : cause;
+  });
+  return buildExportFiles(assembly, config);
+};
 
 /** Builds the export from a cloud assembly. The output does not depend on the time, the machine or any local path. */
 export const buildExportFiles = (

@@ -1,14 +1,12 @@
 import path from 'node:path';
 import type { Config } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
-import { NotSynthesised } from '../../infra/not-synthesised.ts';
-import { synthesise } from '../../infra/synthesise.ts';
 import { readSelectedConfig } from '../config.ts';
 import type { ChangeOptions } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { shellQuote } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
-import { buildExportFiles } from './export-files.ts';
+import { synthesiseExport } from './export-files.ts';
 import { readIndex, scriptFile } from './export-index.ts';
 import { assertSameDeployment, diffExport, listDroppedNames, writeExport } from './write-export.ts';
 
@@ -32,10 +30,7 @@ export const exportStacks = async ({ to, dryRun, output, ...selection }: ExportO
   if (to === '') throw new UsageError('--to: expected a folder, such as infra/failover');
   const config = await readSelectedConfig(selection);
   assertSameDeployment(to, config);
-  const assembly = await synthesise(config).catch((cause: unknown) => {
-    throw cause instanceof NotSynthesised ? new UsageError(cause.message, { cause }) : cause;
-  });
-  const { index, files } = buildExportFiles(assembly, config);
+  const { index, files } = await synthesiseExport(config);
   const changes = diffExport(to, files);
   const droppedNames = listDroppedNames(to, config);
   if (droppedNames.length > 0) terminal.printMessage({ text: formatDroppedWarning(droppedNames), style: 'warn' });

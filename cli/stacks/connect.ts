@@ -1,6 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { CloudFormationClient } from '@aws-sdk/client-cloudformation';
 import { S3Client } from '@aws-sdk/client-s3';
+import { STSClient } from '@aws-sdk/client-sts';
 import { buildClientOptions } from '../../functions/aws/clients.ts';
 import type { Clock } from '../../functions/ports.ts';
 import type { Aws } from '../aws/connect-to-aws.ts';
@@ -30,6 +31,9 @@ export const connectToStack = (aws: StackAccess, { target, name }: StackAddress)
 /** The timeout allows for uploading the functions over a slow connection. */
 export const connectToS3 = (aws: StackAccess, { region }: CallTarget): S3Client =>
   new S3Client(buildOptions(aws, { region, requestTimeout: 120_000 }));
+
+export const connectToSts = (aws: StackAccess, { region }: CallTarget): STSClient =>
+  new STSClient(buildOptions(aws, { region, requestTimeout: 10_000 }));
 
 /** gdf's usual timeouts are short, to detect an outage. A deployment should outlast throttling and slow responses. */
 const buildOptions = (

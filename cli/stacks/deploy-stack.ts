@@ -26,6 +26,8 @@ export interface StackRequest extends StackAddress {
   readonly code?: ReadonlyMap<string, Uint8Array>;
   /** For the stack and the code bucket. */
   readonly tags?: Tags | undefined;
+  /** For the code bucket only. */
+  readonly bucketTags?: Tags | undefined;
   readonly parameters?: Readonly<Record<string, string>>;
   /** Enabled after a successful deployment, so that a stack whose creation failed can still be deleted. */
   readonly terminationProtection?: boolean;
@@ -72,7 +74,7 @@ interface Change {
 }
 
 const upload = async (aws: StackAccess, request: StackRequest): Promise<TemplateSource> => {
-  const { target, template, codeBucket: bucket, tags } = request;
+  const { target, template, codeBucket: bucket, bucketTags: tags = request.tags } = request;
   const isInline = Buffer.byteLength(template) <= maxInlineBytes;
   const key = `templates/${createHash('sha256').update(template).digest('hex')}.json`;
   const objects = new Map(request.code);

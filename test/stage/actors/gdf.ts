@@ -17,7 +17,7 @@ import { endingAt, withCtrlC } from './ctrl-c.ts';
 // A command imports its code when it starts, and virtual time would keep running while the file is read.
 const code = join(
   import.meta.dirname,
-  '../../../cli/{caches,operator,ready,report,restore,runs,status,evacuate,trial}/*.ts',
+  '../../../cli/{caches,deploy,operator,ready,report,restore,runs,status,evacuate,trial}/*.ts',
 );
 await Promise.all([...globSync(code), '../../../functions/aws/objects.ts'].map((file) => import(file)));
 

@@ -1,0 +1,16 @@
+import { command, createDryRunOption, createYesOption } from '../options.ts';
+
+export const destroy = command('destroy', {
+  summary: 'delete the stacks, but no cache or backup',
+  description:
+    'Lists the stacks, the clients that must move first, and the resources that will remain. After you confirm, it deletes the stacks with their logs and run history. It does not delete any cache, backup, parameter or bootstrap stack, and does not start while a run is in progress. After a failure or Ctrl-C, run the same command again to continue.',
+  failsIf: 'a stack could not be deleted',
+  task: 'change.md#remove-everything',
+  examples: ['gdf destroy --dry-run', 'gdf destroy', 'gdf destroy --region eu-west-1'],
+})
+  .option('--region <region>', "delete only this Region's stacks, before you remove it from the configuration")
+  .addOption(createDryRunOption())
+  .addOption(createYesOption())
+  .action(async (options) => {
+    process.exitCode = await (await import('../destroy/destroy.ts')).destroy(options);
+  });
