@@ -29,7 +29,7 @@ export class FunctionWorker implements ExecutionEnvironment {
   constructor(spec: FunctionSpec, ports: LambdaPorts, logStream: string) {
     this.spec = spec;
     this.logStream = logStream;
-    const origin = { region: spec.region, inVpc: spec.inVpc };
+    const origin = { region: spec.region, inVpc: spec.inVpc, attachment: spec.attachment };
     const { port, close } = openNetworkPort(ports, origin);
     const { places, cells } = ports.network;
     const network = { origin, places, cells, front: parseEndpoint(ports.endpoint()), port };

@@ -39,7 +39,7 @@ const CACHE_DOMAIN = '.cache.amazonaws.com';
 
 /** Handles one worker's network queries. Pass `port` to the worker, and call `close` when the worker has exited. */
 export const openNetworkPort = (
-  ports: Pick<LambdaPorts, 'network' | 'resolve' | 'addressFor'>,
+  ports: Pick<LambdaPorts, 'network' | 'resolve' | 'addressFor' | 'admits'>,
   origin: Origin,
 ): { readonly port: MessagePort; readonly close: () => void } => {
   const { port1, port2 } = new MessageChannel();
@@ -71,7 +71,7 @@ const resolveRecords = (
 
 /** Resolves the name first, as the operating system would. The address must belong to a simulated Redis endpoint. */
 const resolveAddress = (
-  ports: Pick<LambdaPorts, 'network' | 'resolve' | 'addressFor'>,
+  ports: Pick<LambdaPorts, 'network' | 'resolve' | 'addressFor' | 'admits'>,
   origin: Origin,
   { host, port }: { host: string; port: number },
 ): Reply => {
@@ -85,6 +85,8 @@ const resolveAddress = (
   if (targetRegion === undefined) return { kind: 'error', code: 'ECONNREFUSED', message: `${host} resolves to ${ip}` };
   if (!origin.inVpc || !ports.network.reaches(origin.region, targetRegion)) return { kind: 'silence' };
   const endpoint = addressRecord?.name.endsWith(CACHE_DOMAIN) ? addressRecord.name : ip;
+  if (origin.attachment && ports.admits?.(origin.attachment, { region: targetRegion, host: ip, port }) === false)
+    return { kind: 'silence' };
   const address = ports.addressFor(origin.region, endpoint, port) ?? ports.addressFor(origin.region, ip, port);
   // No server has this address. In a VPC, security groups drop these packets instead of refusing the connection.
   return address ? { kind: 'address', ...address } : { kind: 'silence' };

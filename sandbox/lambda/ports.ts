@@ -1,5 +1,6 @@
 import type { MetricDatum } from '@aws-sdk/client-cloudwatch';
 import type { Place } from '../aws/service.ts';
+import type { Attachment } from '../aws/services/elasticache/security-groups.ts';
 import type { Clock } from '../clock.ts';
 import type { Resolution } from '../dns/answer.ts';
 import type { History } from '../history.ts';
@@ -10,6 +11,7 @@ import type { InvokeMessage, WorkerMessage } from './worker/protocol.ts';
 export interface Origin {
   readonly region: string;
   readonly inVpc: boolean;
+  readonly attachment?: Attachment | undefined;
 }
 
 interface Address {
@@ -38,6 +40,8 @@ export interface LambdaPorts {
   readonly resolve: (name: string, type: string, origin: Origin) => Resolution;
   /** Returns the real address of a Redis endpoint for a client in `from`. Undefined if the endpoint does not exist. */
   readonly addressFor: (from: Place, host: string, port: number) => Address | undefined;
+  /** Whether the security groups allow a connection to a Redis endpoint. Default: they do. */
+  readonly admits?: (from: Attachment, to: Address & { readonly region: string }) => boolean;
   readonly getRoleCredentials: (roleArn: string, functionName: string) => RoleCredentials;
   readonly log: (region: string, group: string, stream: string, line: string) => void;
   /**
@@ -74,6 +78,7 @@ export interface FunctionSpec {
    * NAT.
    */
   readonly inVpc: boolean;
+  readonly attachment?: Attachment | undefined;
   readonly asyncConfig?: AsyncConfig;
 }
 

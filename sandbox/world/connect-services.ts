@@ -57,6 +57,10 @@ export const connectServices = (base: WorldDependencies & { redis: WorldRedis; e
     endpoint,
     resolve: (name, type, origin) => (origin.inVpc ? vpcResolver : publicResolver).resolve(name, type),
     addressFor: redis.addressFor,
+    admits: (from, to) => {
+      const cluster = redis.findClusterAt(to);
+      return !cluster || services.elasticache.admits(from, { ...cluster, port: to.port });
+    },
     getRoleCredentials: credentials.of,
     log: (region, group, stream, message) => {
       logs.write({ region, group, stream, message });

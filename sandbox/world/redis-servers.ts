@@ -39,6 +39,7 @@ export interface WorldRedis extends CacheDataPlane {
   readonly layout?: Pick<ClusterSpec, 'clusterEnabled' | 'shards' | 'nodesPerShard' | 'port'>;
   readonly names: () => Map<string, string>;
   readonly addressFor: (from: Place, host: string, port: number) => Address | undefined;
+  readonly findClusterAt: (endpoint: Address & { readonly region: string }) => ClusterRef | undefined;
   readonly clientOptionsAt: (endpoint: Address) => ClientOptions;
 }
 
@@ -49,6 +50,7 @@ export const noRedis: WorldRedis = {
   serversOf: () => undefined,
   names: () => new Map(),
   addressFor: () => undefined,
+  findClusterAt: () => undefined,
   clientOptionsAt: () => ({}),
 };
 
@@ -112,6 +114,11 @@ export const startWorldRedis = async (request: WorldRedisOptions): Promise<World
       byCluster.delete(toClusterKey(cluster));
       await servers?.shutDown();
     },
+    findClusterAt: ({ region, host, port }) =>
+      [...byCluster]
+        .filter(([, servers]) => servers.addressFor(region, host, port))
+        .map(([key]) => parseClusterKey(key))
+        .find((cluster) => cluster.region === region),
     clientOptionsAt: ({ host, port }) =>
       listAllServers().find((servers) => servers.addressFor('outside', host, port))?.clientOptions ?? {},
     names: () => new Map(listAllServers().flatMap((servers) => [...servers.names()])),
@@ -123,6 +130,11 @@ export const startWorldRedis = async (request: WorldRedisOptions): Promise<World
 };
 
 const toClusterKey = ({ region, id }: ClusterRef): string => `${region}/${id}`;
+
+const parseClusterKey = (key: string): ClusterRef => {
+  const [region = '', id = ''] = key.split('/');
+  return { region, id };
+};
 
 type Options = Parameters<typeof startRedis>[0];
 

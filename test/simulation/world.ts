@@ -127,6 +127,7 @@ export const buildWorld = async (options: WorldOptions): Promise<SimulatedWorld>
         sender.spec.region,
         'cache',
         messagesOf(sender, { plan: faults.plan, crash: fleet.crash, history }),
+        (to) => !sender.spec.attachment || services.elasticache.admits(sender.spec.attachment, to),
       ),
     quiet: options.quiet,
     onPage: (page) => void pages.push(page),

@@ -13,9 +13,8 @@ export const ec2Codec = (): Codec => ({
     return Object.fromEntries(filters.map(([key, name]) => [name, form.get(key.replace(/Name$/, 'Value.1'))]));
   },
   encodeResponse: ({ name }, output, requestId) => {
-    const items = Object.values<Record<string, string>>(Object(output)).map((item) => tag('item', toElements(item)));
     const list = name === 'DescribeSubnets' ? 'subnetSet' : 'securityGroupInfo';
-    return respond(200, tag(`${name}Response`, toElements({ requestId }) + tag(list, items.join(''))));
+    return respond(200, tag(`${name}Response`, toElements({ requestId, [list]: Object.values(Object(output)) })));
   },
   encodeError: ({ status, code: Code, message: Message }, RequestID) =>
     respond(
@@ -28,10 +27,13 @@ const parseForm = ({ body }: WireRequest): URLSearchParams => new URLSearchParam
 
 const tag = (name: string, xml: string): string => `<${name}>${xml}</${name}>`;
 
-const toElements = (texts: Readonly<Record<string, string>>): string =>
-  Object.entries(texts)
-    .map(([name, value]) => tag(name, escapeXml(value)))
+const toElements = (value: unknown): string => {
+  if (Array.isArray(value)) return value.map((item) => tag('item', toElements(item))).join('');
+  if (typeof value !== 'object') return escapeXml(String(value));
+  return Object.entries(Object(value))
+    .map(([name, member]) => tag(name, toElements(member)))
     .join('');
+};
 
 const respond = (status: number, xml: string): WireResponse => ({
   status,

@@ -13,6 +13,7 @@ import {
 } from './elasticache/model.ts';
 import { createElasticacheOperations } from './elasticache/operations.ts';
 import { createSupportingServices } from './elasticache/prerequisites.ts';
+import { type Attachment, allowsConnection, placeCluster } from './elasticache/security-groups.ts';
 import { type Behaviour, type Delays, defaultCacheBehaviour, defaultCacheDelays } from './elasticache/settings.ts';
 
 export {
@@ -71,6 +72,8 @@ export interface ElastiCache {
   readonly addShard: (cluster: ClusterRef) => Promise<void>;
   /** Returns the spec of a cluster of any kind, or undefined if it does not exist. */
   readonly cluster: (cluster: ClusterRef) => ClusterSpec | undefined;
+  /** Whether the security groups in `Behaviour.vpcs` let a function connect to a cluster. */
+  readonly admits: (from: Attachment, to: ClusterRef & { readonly port: number }) => boolean;
   /** Returns a cluster's status, using the status values of a replication group. */
   readonly status: (cluster: ClusterRef) => string | undefined;
   /** The actual state, which can differ from a Region's view. Undefined once the group is deleted. */
@@ -117,6 +120,10 @@ export const createElasticache = (options: ElastiCacheOptions): ElastiCache => {
       void Object.assign(findCluster(state, region, id) ?? {}, changes),
     addShard: (cluster) => addShard(state, cluster),
     cluster: ({ region, id }) => findCluster(state, region, id),
+    admits: (from, { region, id, port }) => {
+      const [{ vpcs }, cluster] = [context.behaviour, findCluster(state, region, id)];
+      return !vpcs || !cluster || allowsConnection(vpcs, { from, to: placeCluster(vpcs, cluster), port });
+    },
     status: ({ region, id }) => {
       const cluster = findCluster(state, region, id);
       return cluster && toReplicationGroup(state, cluster).Status;

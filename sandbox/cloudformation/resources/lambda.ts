@@ -15,7 +15,9 @@ export const lambdaFunction = resourceType(
     Timeout: z.number().default(3),
     MemorySize: z.number().default(128),
     LoggingConfig: z.looseObject({ LogGroup: z.string().optional() }).optional(),
-    VpcConfig: z.looseObject({ SubnetIds: z.array(z.string()).min(1) }).optional(),
+    VpcConfig: z
+      .looseObject({ SubnetIds: z.array(z.string()).min(1), SecurityGroupIds: z.array(z.string()).default([]) })
+      .optional(),
     // These properties have no effect in the sandbox.
     Architectures: IgnoredProperty,
     Description: IgnoredProperty,
@@ -27,7 +29,7 @@ export const lambdaFunction = resourceType(
   }),
   (properties, context) => {
     const { targets, region, account } = context;
-    const { Code, Handler, Role, Timeout, MemorySize } = properties;
+    const { Code, Handler, Role, Timeout, MemorySize, VpcConfig } = properties;
     const codeDirectory = context.asset(Code.S3Key);
     if (!codeDirectory) throw new Error(`Code.S3Key: the assembly has no asset with the key ${Code.S3Key}`);
     const errorMessage = 'The role defined for the function cannot be assumed by Lambda.';
@@ -46,7 +48,8 @@ export const lambdaFunction = resourceType(
       timeoutMs: Timeout * 1_000,
       memoryMb: MemorySize,
       logGroup: properties.LoggingConfig?.LogGroup ?? `/aws/lambda/${name}`,
-      inVpc: properties.VpcConfig !== undefined,
+      inVpc: VpcConfig !== undefined,
+      attachment: VpcConfig && { subnets: VpcConfig.SubnetIds, securityGroups: VpcConfig.SecurityGroupIds },
     });
     return { ref: name, attributes: { Arn: arn } };
   },

@@ -68,7 +68,8 @@ export const createModelRedis = (options: ModelOptions): ModelRedis => {
       respondsToWrites: (ref) => find(ref).leaders.every((node) => node.respondsToWrites()),
       failover: nemesis.failoverWithin,
     },
-    networkFrom: (from, traffic = 'cache', sendOut = unrecorded) => networkFrom({ from, traffic, sendOut }, reachable),
+    networkFrom: (from, traffic = 'cache', sendOut = unrecorded, admits = undefined) =>
+      networkFrom({ from, traffic, sendOut, admits }, reachable),
     clientFrom: (from) => clientFrom(from, reachable, (cluster) => datastoreOf(cluster)?.writer !== cluster),
     store: (ref, content, ttlMs) => store(find(ref), content, ttlMs && around.clock.now() + ttlMs),
     truth: truthOf(lookUp, around),

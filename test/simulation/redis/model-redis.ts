@@ -6,6 +6,7 @@ import type { Clock } from '../../../sandbox/clock.ts';
 import type { History } from '../../../sandbox/history.ts';
 import type { Names, Paths, Traffic } from './paths.ts';
 import type { EngineBehaviour, SendOut } from './surroundings.ts';
+import type { Caller } from './travel.ts';
 
 /** One replication group of the model. The defaults are those of ElastiCache: one shard, two nodes, port 6379. */
 export interface ModelCluster extends ClusterNaming {
@@ -164,7 +165,7 @@ export interface ModelRedis extends CacheDataPlane {
    * The network as `TouchCache` in that Region sees it. `traffic` is the kind of its packets, by default `cache`.
    * Planned faults can affect only messages that are announced to `sendOut`, by default none.
    */
-  readonly networkFrom: (from: Place, traffic?: Traffic, sendOut?: SendOut) => CacheNetwork;
+  readonly networkFrom: (from: Place, traffic?: Traffic, sendOut?: SendOut, admits?: Caller['admits']) => CacheNetwork;
   readonly clientFrom: (from: Place) => CacheClient;
   /** Stores keys immediately, like an application's bulk load. A shard that does not accept writes is skipped. */
   readonly store: (cluster: ClusterRef, content: Readonly<Record<string, string>>, ttlMs?: number) => void;

@@ -98,6 +98,7 @@ export const accepted = async (
   const isReaderPort = node.cluster.spec.kind === 'serverless' && port === 6380;
   // Security groups drop packets silently.
   if (isReaderPort ? !around.behaviour.isReaderPortOpen : port !== node.cluster.port) return silence();
+  if (caller.admits?.({ region: there, id: node.cluster.spec.id, port }) === false) return silence();
   await roundTrip({ ...caller, to: there }, around);
   if (!node.running) throw connectionRefused(node.ip, port);
 };

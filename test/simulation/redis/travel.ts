@@ -11,6 +11,8 @@ export interface Caller {
   readonly traffic: Traffic;
   /** Called for each message before it is sent. */
   readonly sendOut: SendOut;
+  /** Whether the security groups let this caller connect. @default they do */
+  readonly admits?: ((to: { region: string; id: string; port: number }) => boolean) | undefined;
 }
 
 /** Waits for the time that a message takes there and back. If both directions are open, no timer is set. */

@@ -37,6 +37,7 @@ export const parseCreateRequest = (input: CreateReplicationGroupMessage): Omit<N
     ...(password !== undefined && { password }),
     ...(input.KmsKeyId !== undefined && { kmsKey: input.KmsKeyId }),
     ...((input.Durability === 'sync' || input.Durability === 'async') && { durability: input.Durability }),
+    placement: { subnetGroup: input.CacheSubnetGroupName ?? 'default', securityGroups: input.SecurityGroupIds ?? [] },
     ...(input.UserGroupIds && { userGroups: input.UserGroupIds }),
   };
 };

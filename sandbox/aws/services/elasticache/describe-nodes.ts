@@ -9,7 +9,7 @@ import { AwsError, type Call } from '../../service.ts';
 import { type AccountState, listNodeBasedClusters } from './account-state.ts';
 import { getClusterStatus, getNodeZone, getSpecPort, hasEndpoints } from './describe-clusters.ts';
 import { paginateByMarker } from './describe-global.ts';
-import { defaultClusterNetwork } from './describe-networks.ts';
+import { getClusterNetwork } from './describe-networks.ts';
 import { elasticacheErrors } from './errors.ts';
 import type { ClusterSpec } from './model.ts';
 import { buildRegionalArn, getEndpointNames } from './names.ts';
@@ -51,6 +51,7 @@ const getParameterGroupName = ({ id }: ClusterSpec): string => `${id}-parameters
 export const toCacheClusters = (state: AccountState, cluster: ClusterSpec, showEndpoints: boolean): CacheCluster[] => {
   const status = getClusterStatus(state, cluster);
   const { nodesPerShard = 2 } = cluster;
+  const { subnetGroup, securityGroups } = getClusterNetwork(state.core, cluster);
   return getEndpointNames(cluster).nodes.map(({ id, host }, index) => ({
     CacheClusterId: id,
     ...(cluster.kind === undefined && { ReplicationGroupId: cluster.id }),
@@ -60,7 +61,8 @@ export const toCacheClusters = (state: AccountState, cluster: ClusterSpec, showE
     EngineVersion: cluster.engineVersion ?? '8.0.1',
     NumCacheNodes: 1,
     CacheParameterGroup: { CacheParameterGroupName: getParameterGroupName(cluster), ParameterApplyStatus: 'in-sync' },
-    ...defaultClusterNetwork,
+    CacheSubnetGroupName: subnetGroup,
+    SecurityGroups: securityGroups.map((SecurityGroupId) => ({ SecurityGroupId, Status: 'active' })),
     PreferredAvailabilityZone: getNodeZone(cluster, index % nodesPerShard),
     ...(showEndpoints &&
       hasEndpoints(status) && {

@@ -4,6 +4,7 @@ import type { History } from '../../../history.ts';
 import type { Network } from '../../../network.ts';
 import { contentFromBytes, type ObjectContent, type S3 } from '../s3.ts';
 import type { ClusterNaming } from './names.ts';
+import type { ClusterPlacement } from './security-groups.ts';
 import type { Behaviour, Delays } from './settings.ts';
 
 export interface ElastiCacheOptions {
@@ -59,6 +60,8 @@ export interface ClusterSpec extends ClusterNaming {
   readonly logs?: readonly LogDeliveryConfiguration[];
   /** The parameter group values that differ from the defaults. */
   readonly parameters?: Readonly<Record<string, string>>;
+  /** The network that the create request specified. It matters only with `Behaviour.vpcs`. */
+  readonly placement?: ClusterPlacement;
   readonly serverless?: ServerlessSettings;
 }
 

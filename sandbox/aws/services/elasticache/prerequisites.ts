@@ -1,6 +1,6 @@
 import type { CreateReplicationGroupMessage } from '@aws-sdk/client-elasticache';
 import { AwsError, type Operation, type Service } from '../../service.ts';
-import { describeSubnets, vpc } from './describe-networks.ts';
+import { describeSecurityGroups, describeSubnets } from './describe-networks.ts';
 import { elasticacheErrors } from './errors.ts';
 import type { ModelContext } from './model.ts';
 
@@ -46,8 +46,7 @@ export const createSupportingServices = ({ behaviour }: BehaviourSource): readon
     id: 'ec2',
     operations: {
       DescribeSubnets: describeSubnets({ behaviour }),
-      DescribeSecurityGroups: ({ 'group-id': id, 'vpc-id': requestedVpc = vpc }) =>
-        id === undefined || behaviour.resourceFaults[id] || requestedVpc !== vpc ? [] : [{ groupId: id, vpcId: vpc }],
+      DescribeSecurityGroups: describeSecurityGroups({ behaviour }),
     },
   },
   {

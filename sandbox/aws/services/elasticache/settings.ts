@@ -1,4 +1,5 @@
 import { assumedDelays } from '../../../../cli/trial/assumed-delays.ts';
+import type { VpcModel } from './security-groups.ts';
 
 /** Simulated AWS delays, in milliseconds. A change at run time applies to requests that are accepted afterwards. */
 export interface Delays {
@@ -148,6 +149,11 @@ export interface Behaviour {
    * serverless cache. Tag keys and log destinations can also be listed.
    */
   resourceFaults: Readonly<Record<string, 'absent' | 'unfit'>>;
+  /**
+   * The account's subnets and security groups. If set, the rules apply to the functions' new connections. Otherwise,
+   * each Region has one network that allows everything.
+   */
+  vpcs?: VpcModel;
   /** The names of the users in every user group. */
   users: readonly string[];
   /** Overrides the reported status in every Region, to test a status that clients do not recognise. */

@@ -10,7 +10,7 @@ import { type AccountState, findClusterByKind, listClustersByKind } from '../acc
 import { startDeletion } from '../delete-cluster.ts';
 import { getClusterStatus, getSpecPort, hasEndpoints } from '../describe-clusters.ts';
 import { paginateByMarker } from '../describe-global.ts';
-import { defaultClusterNetwork, subnetIds } from '../describe-networks.ts';
+import { getClusterNetwork } from '../describe-networks.ts';
 import { elasticacheErrors, requireParameter, validateIdentifier } from '../errors.ts';
 import type { ClusterSpec, ModelContext } from '../model.ts';
 import { buildRegionalArn, getEndpointNames } from '../names.ts';
@@ -66,6 +66,7 @@ export const toServerlessCache = (state: AccountState, cache: ClusterSpec): Serv
   const status = getClusterStatus(state, cache);
   const [major = '8', minor = '0'] = cache.engineVersion?.split('.') ?? [];
   const Address = getEndpointNames(cache).configuration;
+  const { subnets, securityGroups } = getClusterNetwork(state.core, cache);
   return {
     ServerlessCacheName: cache.id,
     Description: cache.description ?? '',
@@ -81,8 +82,8 @@ export const toServerlessCache = (state: AccountState, cache: ClusterSpec): Serv
       // A real server only has one port.
       ReaderEndpoint: { Address, Port: state.core.dataPlane.serverlessPort ? getSpecPort(cache) : 6380 },
     }),
-    SecurityGroupIds: defaultClusterNetwork.SecurityGroups?.flatMap(({ SecurityGroupId }) => SecurityGroupId ?? []),
-    SubnetIds: [...subnetIds],
+    SecurityGroupIds: [...securityGroups],
+    SubnetIds: [...subnets],
     SnapshotRetentionLimit: 0,
     NetworkType: 'ipv4',
     ...cache.serverless,

@@ -72,6 +72,7 @@ const parseCreateRequest = (
     tags: parseTagsAndLogs(context, input).tags ?? {},
     ...(UserGroupId !== undefined && { userGroups: [UserGroupId] }),
     ...(KmsKeyId !== undefined && { kmsKey: KmsKeyId }),
+    placement: { subnets: input.SubnetIds ?? [], securityGroups: input.SecurityGroupIds ?? [] },
     serverless: parseSettings(input),
   };
 };
