@@ -92,6 +92,19 @@ export const createIgnoredYesOption = () => createYesOption().hideHelp();
 export const createReasonOption = () =>
   new Option('--reason <text>', 'the reason for the change; shown in pages and reports').argParser(parseReason);
 
+/** The parser of an option that can be repeated. */
+export const collect = (value: string, previous: readonly string[] | undefined): readonly string[] => [
+  ...(previous ?? []),
+  value,
+];
+
+/** The value is validated later, because Commander would repeat an invalid one, which may be a password. */
+export const createPasswordOption = () =>
+  new Option(
+    '--password-from <name=source>',
+    "where a cache's password is: the ARN of a secret or a parameter, or - for standard input; can be repeated (default: prompt)",
+  ).argParser(collect);
+
 /** The help heading for the global options. */
 export const globalOptionsHeading = 'Global options:';
 

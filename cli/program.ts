@@ -4,6 +4,7 @@ import { acknowledge } from './commands/acknowledge.ts';
 import { approve } from './commands/approve.ts';
 import { backup } from './commands/backup.ts';
 import { backups } from './commands/backups.ts';
+import { bootstrap } from './commands/bootstrap.ts';
 import { checklist } from './commands/checklist.ts';
 import { deploy } from './commands/deploy.ts';
 import { destroy } from './commands/destroy.ts';
@@ -37,7 +38,7 @@ import { readVersion } from './programs.ts';
 export const groups = {
   'In an outage': [status, explain, approve, failover, evacuate, restore, pause],
   'After an outage': [resume, acknowledge, switchover, history, report],
-  Readiness: [ready, plan, gameDay, backup, backups],
+  Readiness: [ready, plan, gameDay, backup, backups, bootstrap],
   'Try it': [drill, sandbox, trial],
   'Set up': [init, validate, deploy, checklist, exportStacks, proxy, destroy],
 } as const;

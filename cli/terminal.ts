@@ -1,4 +1,5 @@
-import { createInterface } from 'node:readline/promises';
+import { createInterface, type ReadLineOptions } from 'node:readline/promises';
+import { Writable } from 'node:stream';
 import { type Line, renderLine, toEscapedJson } from './text.ts';
 import { UsageError } from './usage-error.ts';
 import { wrapLine } from './wrap-line.ts';
@@ -31,11 +32,26 @@ export const createLineWriter =
  * Prompts for one line of input. Throws `UsageError` if standard input is not a terminal, or if `cancel` aborts the
  * prompt.
  */
-const ask = async (question: string, cancel?: AbortSignal): Promise<string> => {
+const ask = (question: string, cancel?: AbortSignal): Promise<string> =>
+  readLine(question, { output: process.stderr, cancel });
+
+/** Prompts for a password, without echoing it. */
+const askHidden = async (question: string): Promise<string> => {
+  const output = new Writable({ write: (_chunk, _encoding, done) => done() });
+  // The prompt appears only after the terminal's own echo is off.
+  const input = readLine(question, { output, terminal: true });
+  process.stderr.write(renderLine(question, false));
+  return input.finally(() => process.stderr.write('\n'));
+};
+
+const readLine = async (
+  question: string,
+  { cancel, ...echo }: Pick<ReadLineOptions, 'output' | 'terminal'> & { readonly cancel?: AbortSignal | undefined },
+): Promise<string> => {
   if (!process.stdin.isTTY)
     throw new UsageError(`cannot prompt for "${question.trim()}": standard input is not a terminal`);
   lastLine = undefined;
-  const reader = createInterface({ input: process.stdin, output: process.stderr });
+  const reader = createInterface({ input: process.stdin, ...echo });
   const closeController = new AbortController();
   // Otherwise, the prompt would stay open forever after Ctrl-C or Ctrl-D.
   reader.once('close', () => closeController.abort());
@@ -65,6 +81,7 @@ export const terminal = {
     return true;
   },
   ask,
+  askHidden,
   /** Clears the screen before `--watch` prints the next state, and reprints the given lines. */
   clear: (...retainedLines: readonly Line[]): void => {
     if (!process.stdout.isTTY) return;

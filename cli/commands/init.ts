@@ -1,12 +1,12 @@
-import { command, createDryRunOption } from '../options.ts';
+import { collect, command, createDryRunOption, createPasswordOption, createYesOption } from '../options.ts';
 
 export const init = command('init', {
   summary: 'scan the account and generate failover.config.ts',
   description:
-    'Discovers the caches in every Region, with their networks and DNS records, and writes a commented configuration. Global Datastores are configured for failover. Replication groups, standalone nodes and serverless caches are backed up to a second Region. By default, gdf includes all Global Datastores, or all other caches if the account has no Global Datastore. The comments explain its choices, and what to change in each ECS service that uses a cache. Only services that already read the failover parameters are added to `ecsServices`. The command does not change anything in AWS. It prints how each cache is protected (or why it is not), the monthly cost, and what blocks the deployment, such as missing security group rules. If a configuration is already deployed, it keeps the cache names and the top-level settings, and lists the caches that would no longer be protected. With --dry-run, it prints the configuration instead of writing it. The exit status is 1 if the file has values that you must fill in.',
+    'Discovers the caches in every Region, with their networks and DNS records, and writes a commented configuration. Global Datastores are configured for failover. Replication groups, standalone nodes and serverless caches are backed up to a second Region. By default, gdf includes all Global Datastores, or all other caches if the account has no Global Datastore. The comments explain its choices, and what to change in each ECS service that uses a cache. Only services that already read the failover parameters are added to `ecsServices`. Without --bootstrap, the command does not change anything in AWS. It prints how each cache is protected (or why it is not), the monthly cost, and what blocks the deployment, such as missing security group rules. If a configuration is already deployed, it keeps the cache names and the top-level settings, and lists the caches that would no longer be protected. With --dry-run, it prints the configuration instead of writing it, or only the plan for --bootstrap. The exit status is 1 if the file has values that you must fill in.',
   examples: [
     'gdf init',
-    'gdf init --backup-region us-west-2 --page-to sre@example.com',
+    'gdf init --bootstrap --backup-region us-west-2 --page-to sre@example.com',
     'gdf init sessions catalog --backup-region us-west-2',
     'gdf init --profile production --to production.config.ts',
     'gdf init test --deployment trial',
@@ -21,13 +21,30 @@ export const init = command('init', {
   .option(
     '--page-to <addresses>',
     'the email addresses that receive pages, separated by commas; can be repeated',
-    (list: string, previous: readonly string[] | undefined) => [...(previous ?? []), list],
+    collect,
   )
   .option(
     '--to <file>',
     'the file to write; only an incomplete, unedited file from gdf init is replaced (default: failover.config.ts, or failover.<deployment>.config.ts)',
   )
   .option('--region <region>', 'any Region in the partition to search', 'us-east-1')
+  .option(
+    '--bootstrap',
+    "create the recovery network, the functions' security groups, and copies of passwords and parameter groups; shows a plan first",
+  )
+  .addOption(createPasswordOption())
+  .option(
+    '--join-group <ids>',
+    'let the functions join these security groups, which the caches admit (default: prompt)',
+    collect,
+  )
+  .option('--recovery-subnets <ids>', 'restore into two or three of your own subnets instead of a new VPC', collect)
+  .option(
+    '--cidr <blocks>',
+    'the CIDR block of the new VPC, one per recovery Region (default: a free /16 block)',
+    collect,
+  )
+  .addOption(createYesOption())
   .addOption(createDryRunOption())
   .action(async (names, options) => {
     const { writeConfig } = await import('../init/write-config.ts');

@@ -1,4 +1,4 @@
-import type { ContainerDefinition } from '@aws-sdk/client-ecs';
+import type { ContainerDefinition, Secret } from '@aws-sdk/client-ecs';
 import { extractHosts, normalizeHost } from '../../functions/shared/host.ts';
 import { type CacheHost, getClusterPort } from './cache-hosts.ts';
 
@@ -36,6 +36,8 @@ export interface ContainerReferences {
   readonly container: string;
   readonly hardCoded: readonly HardCodedHost[];
   readonly reads: readonly ParameterReference[];
+  /** The `valueFrom` of each secret whose variable or name suggests a cache's password. */
+  readonly passwordSources?: readonly string[];
 }
 
 /** The hosts to search for, and the account and Region in which the task runs. */
@@ -68,12 +70,18 @@ export const findCacheReferences = (definition: ContainerDefinition, search: Hos
       replacement: undefined,
     })),
   );
+  const passwordSources = secrets.filter(mayHoldPassword).flatMap(({ valueFrom }) => valueFrom ?? []);
   return {
     container,
+    ...(passwordSources.length > 0 && { passwordSources }),
     hardCoded: [...variableHosts, ...commandHosts],
     reads: secrets.flatMap(({ name = '', valueFrom = '' }) => parseParameterReference(name, valueFrom, search) ?? []),
   };
 };
+
+const mayHoldPassword = ({ name, valueFrom = '' }: Secret): boolean =>
+  !failoverParameterPattern.test(valueFrom) &&
+  [/redis|valkey|cache/i, /pass|auth|token|ur[il]/i].every((pattern) => pattern.test(`${name} ${valueFrom}`));
 
 const findReplacement = (
   value: string,

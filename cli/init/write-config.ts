@@ -1,4 +1,8 @@
 import { connectToAws, createCallTimeout } from '../aws/connect-to-aws.ts';
+import { bootstrapDraft, showBootstrapPlan } from '../bootstrap/bootstrap-draft.ts';
+import { type BootstrapOptions, parseBootstrapOptions } from '../bootstrap/options.ts';
+import { toStackDocuments } from '../bootstrap/stacks.ts';
+import { terminal } from '../terminal.ts';
 import { assertWritable, outputConfig } from './config-file.ts';
 import { draftConfig } from './draft-config.ts';
 import { type InitOptions, parseInitOptions } from './init-options.ts';
@@ -12,15 +16,26 @@ const minTimeoutSeconds = 15;
  * Writes a configuration for the account's caches, even if some resources could not be read. Returns the exit status,
  * which is 1 if the user must complete the file.
  */
-export const writeConfig = async (options: InitOptions, names: readonly string[]): Promise<number> => {
+export const writeConfig = async (
+  options: InitOptions & BootstrapOptions,
+  names: readonly string[],
+): Promise<number> => {
   const request = parseInitOptions(options, names);
+  const bootstrap = parseBootstrapOptions(options);
   if (!request.dryRun) assertWritable(request.to);
   const aws = {
     ...(await connectToAws(request, [request.region])),
     withTimeout: createCallTimeout(Math.max(minTimeoutSeconds, request.timeout ?? 0)),
   };
   const draft = await draftConfig(aws, request);
-  const review = await reviewConfig(aws, { request, draft, config: draft.config });
+  if (bootstrap?.dryRun) {
+    const { stacks } = await showBootstrapPlan(aws, { draft, request: bootstrap });
+    if (request.output === 'json') terminal.printData({ stacks: toStackDocuments(stacks) });
+    terminal.printMessage('This was a dry run. Nothing was created, and no file was written.');
+    return 0;
+  }
+  const config = bootstrap ? await bootstrapDraft(aws, { draft, request: bootstrap }) : draft.config;
+  const review = await reviewConfig(aws, { request, draft, config });
   outputConfig(review);
   printSummary(review);
   return review.problems.length > 0 ? 1 : 0;

@@ -30,8 +30,8 @@ export const readSubnet = async (client: ElastiCacheClient, id: string, endpoint
     'Filter.1.Value.1': id,
   };
   const { DescribeSubnetsResponse: result } = await callEc2(client, parameters, endpoint);
-  const subnet = result.subnetSet?.item;
-  if (subnet?.subnetId !== id) return undefined;
+  const subnet = [result.subnetSet?.item].flat().find((item) => item?.subnetId === id);
+  if (!subnet) return undefined;
   const range: string | undefined = subnet.cidrBlock;
   const zone: string | undefined = subnet.availabilityZone;
   return { vpc: String(subnet.vpcId), ...(zone && { zone }), ...(range && { range }) };
@@ -59,8 +59,8 @@ export const readSecurityGroup = async (
   const filter = { 'Filter.1.Name': 'group-id', 'Filter.1.Value.1': id };
   const parameters = { Action: 'DescribeSecurityGroups', Version: '2016-11-15', ...filter };
   const { DescribeSecurityGroupsResponse: result } = await callEc2(client, parameters, endpoint);
-  const group = result.securityGroupInfo?.item;
-  if (group?.groupId !== id || group.ipPermissions === undefined) return undefined;
+  const group = toItems(result.securityGroupInfo).find(({ groupId }) => groupId === id);
+  if (group?.ipPermissions === undefined) return undefined;
   return { ingress: parseRules(group.ipPermissions), egress: parseRules(group.ipPermissionsEgress) };
 };
 

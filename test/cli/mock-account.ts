@@ -99,7 +99,7 @@ export const user = (UserId: string, Type: string, AccessString = 'on ~* +@all')
   Users: [{ UserId, UserName: UserId, AccessString, Authentication: { Type }, UserGroupIds: { member: 'shop' } }],
 });
 
-const xml = (value: unknown): string =>
+export const xml = (value: unknown): string =>
   typeof value === 'object'
     ? Object.entries(Object(value))
         .flatMap(([name, inner]) => [inner ?? []].flat().map((each) => `<${name}>${xml(each)}</${name}>`))

@@ -9,7 +9,7 @@ const terminal = ['--import', path.join(import.meta.dirname, 'at-a-terminal.ts')
 
 /**
  * Runs the CLI as a user would, but with only the given AWS settings. It has a terminal only if the environment sets
- * `TYPED`, the line that the user types.
+ * `TYPED`, the line that the user types. `PIPED` is its standard input.
  */
 export const runGdf = async (
   args: readonly string[],
@@ -26,8 +26,9 @@ export const runGdf = async (
       AWS_CONFIG_FILE: '/dev/null',
       ...environment,
     },
-    stdio: ['ignore', 'pipe', 'pipe'],
   });
+  // gdf may exit without reading its input.
+  child.stdin.on('error', () => {}).end(environment.PIPED);
   started(child);
   const [out, err, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
   return { out, err, status: Number(status) };

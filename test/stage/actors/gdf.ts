@@ -52,7 +52,7 @@ const screens = new AsyncLocalStorage<{ readonly session: Session; readonly resu
 program.hook('preAction', (_, command) => void command.setOptionValue('session', screens.getStore()?.session));
 
 /** gdf's own commands and options, in the world of a stage. Without `columns`, lines stay whole, as in a pipe. */
-export const openGdf = (stage: Stage, columns?: number): Gdf => {
+export const openGdf = (stage: Pick<Stage, 'session' | 'advance'>, columns?: number): Gdf => {
   const textOf = (lines: readonly Line[]): string =>
     lines
       .flatMap((line) => (columns ? wrapLine(line, columns) : [line]))

@@ -1,0 +1,21 @@
+import { command, createDryRunOption, createPasswordOption, createYesOption } from '../options.ts';
+
+export const bootstrap = command('bootstrap', {
+  summary: 'refresh the copies of passwords and parameter groups',
+  description:
+    'Compares the copies that gdf init --bootstrap made with their originals, and updates those that differ. It remembers where each password came from, and prompts for those that you typed. It never changes a parameter group that a cluster is using.',
+  failsIf: 'a copy is still out of date, which includes a dry run that finds a difference',
+  task: 'bootstrap.md#refresh-the-copies',
+  examples: ['gdf bootstrap', 'gdf bootstrap --dry-run', 'gdf bootstrap --region us-west-2'],
+})
+  .addOption(createPasswordOption())
+  .option(
+    '--region <region>',
+    'replace only the passwords in this Region, without reading the originals; for an outage',
+  )
+  .addOption(createDryRunOption())
+  .addOption(createYesOption())
+  .action(async (options) => {
+    const { refreshCopies } = await import('../bootstrap/refresh-copies.ts');
+    process.exitCode = await refreshCopies(options);
+  });
