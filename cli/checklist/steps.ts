@@ -1,39 +1,18 @@
 import { getRegionPartition } from '../../functions/contract/aws-regions.ts';
-import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
-import type { Config } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
-import { formatServiceName, hasServices } from '../../functions/contract/ecs-services.ts';
-import { listConfiguredCaches, listServicesInRegion } from '../../functions/contract/protected-caches.ts';
+import { listConfiguredCaches } from '../../functions/contract/protected-caches.ts';
 import { listCacheConnections, listRuleCommands } from '../firewall/security-rules.ts';
 import { gdf } from '../programs.ts';
+import { type Action, type Context, onlyIf } from './action.ts';
+import { listApplicationActions } from './applications.ts';
 import { listLifecycleBlocks } from './lifecycle-blocks.ts';
-import {
-  buildConnectStatement,
-  buildEndpointStatement,
-  formatPolicy,
-  hasBackups,
-  listEngineerStatements,
-  listPipelineStatements,
-} from './policies.ts';
+import { formatPolicy, hasBackups, listEngineerStatements, listPipelineStatements } from './policies.ts';
 import { splitPolicy } from './split-policy.ts';
 
 interface Step {
   /** A heading in docs/deploy.md. */
   readonly title: string;
   readonly actions: readonly Action[];
-}
-
-interface Action {
-  readonly instruction: string;
-  /** The commands, policy or Terraform block to paste. */
-  readonly text?: string;
-}
-
-interface Context {
-  readonly config: Config;
-  /** The options that gdf commands repeat, and those that the AWS CLI and the CDK repeat. */
-  readonly flags: string;
-  readonly awsFlags: string;
 }
 
 /** Lists the deployment steps that follow a valid configuration, and omits those that it does not need. Pure. */
@@ -50,20 +29,27 @@ export const listSteps = (context: Context): readonly Step[] =>
     { title: 'Rehearse in AWS', actions: listRehearsalActions(context) },
   ].filter(({ actions }) => actions.length > 0);
 
-/** `gdf init` checks the groups of existing caches. Users often create the groups in a recovery Region after that. */
+/** Users often create the groups in a recovery Region after `gdf init`. An isolated network already has its rules. */
 const listFirewallActions = ({ config, awsFlags }: Context): readonly Action[] => {
-  const connections = Object.entries(config.backups ?? {}).flatMap(([name, { home }]) =>
-    listCacheConnections(config, [{ name, clusters: [] }]).filter(({ region }) => region !== home),
+  const connections = Object.entries(config.backups ?? {}).flatMap(([name, { home, network }]) =>
+    listCacheConnections(config, [{ name, clusters: [] }]).filter(
+      ({ region }) => region !== home && !network[region]?.isolated,
+    ),
   );
+  const hasConnectedNetwork = connections.length + Object.keys(config.datastores).length > 0;
   const commands = listRuleCommands(connections, awsFlags);
   return [
-    { instruction: 'Add the rules that gdf init reported as missing for your existing caches.' },
+    {
+      instruction: "Let the functions' security groups reach your existing caches. gdf deploy prints any missing rule.",
+    },
     ...onlyIf(commands.length > 0, {
       instruction:
         'Let the functions reach the clusters that a restore creates. Skip any rule that exists, and change 6379 for a cache with another port:',
       text: commands.join('\n'),
     }),
-    { instruction: 'In each standby and recovery Region, allow inbound traffic from your applications to the caches.' },
+    ...onlyIf(hasConnectedNetwork, {
+      instruction: 'In each standby and recovery Region, allow inbound traffic from your applications to the caches.',
+    }),
   ];
 };
 
@@ -105,8 +91,10 @@ const listDeployActions = ({ config, flags, awsFlags }: Context): readonly Actio
     .flat()
     .map((region) => `aws://${config.account}/${region}`);
   return [
+    { instruction: 'Deploy the stacks, and check each cache:', text: `${gdf} deploy${flags}` },
     {
-      instruction: 'With Terraform or the AWS CLI, export the stacks, and follow the instructions that gdf prints:',
+      instruction:
+        'With Terraform or the AWS CLI, export the stacks instead, and follow the instructions that gdf prints:',
       text: `${gdf} export --to infra/${stem}${flags}`,
     },
     {
@@ -147,8 +135,9 @@ const listAccessActions = ({ config, awsFlags }: Context): readonly Action[] => 
     `aws${awsFlags} cloudformation describe-stacks --region ${region} --stack-name ${deploymentNames(config).stem}-${region} --query "Stacks[0].Outputs[?ends_with(OutputKey, 'PolicyArn')].[OutputKey, OutputValue]" --output text`;
   return [
     {
-      instruction:
-        "Attach each Region's operator and approver policies to different roles, and its reader policy to both. To list them:",
+      instruction: config.backupsOnly
+        ? "Attach each Region's operator and reader policies to your on-call role. To list them:"
+        : "Attach each Region's operator and approver policies to different roles, and its reader policy to both. To list them:",
       text: config.regions.map(formatQuery).join('\n'),
     },
     {
@@ -162,44 +151,6 @@ const listAccessActions = ({ config, awsFlags }: Context): readonly Action[] => 
       instruction:
         'Give the on-call engineer a way to sign in while us-east-1 is down, and a copy of gdf and the configuration.',
     },
-  ];
-};
-
-const listApplicationActions = ({ config }: Context): readonly Action[] => {
-  // The backups of a datastore have no clients of their own.
-  const caches = listConfiguredCaches(config).filter(
-    ([, cache]) => !('home' in cache && findBackedUpDatastore(config, cache)),
-  );
-  const restarted = caches.flatMap(([name, cache]) => (hasServices(cache) ? name : []));
-  const others = caches.flatMap(([name, cache]) => (hasServices(cache) ? [] : name));
-  const services = config.regions.flatMap((region) => listServicesInRegion(config, region).map(formatServiceName));
-  return [
-    {
-      instruction:
-        "Create your applications' services in each Region that they may move to, and a way to shift their traffic.",
-    },
-    ...onlyIf(
-      restarted.length > 0,
-      {
-        instruction: `Attach this policy to the execution roles of ${[...new Set(services)].join(', ')}:`,
-        text: formatPolicy([buildEndpointStatement(config, restarted)]),
-      },
-      {
-        instruction:
-          'Make the changes that gdf init printed in their task definitions, and deploy them in each Region.',
-      },
-    ),
-    ...onlyIf(others.length > 0, {
-      instruction: `No ECS services are listed for ${others.join(', ')}. To give their clients a new endpoint, see docs/kubernetes.md or docs/clients.md`,
-    }),
-    ...caches.flatMap(([name, cache]) => {
-      const { auth } = cache.access;
-      if (auth === 'none' || !('iam' in auth)) return [];
-      return {
-        instruction: `Attach this policy to the task or pod roles that use ${name}. Replace ${auth.iam.user} if they have another cache user:`,
-        text: formatPolicy([buildConnectStatement(config, { cache, user: auth.iam.user })]),
-      };
-    }),
   ];
 };
 
@@ -228,5 +179,3 @@ const listRehearsalActions = ({ config, flags }: Context): readonly Action[] => 
     ),
   ];
 };
-
-const onlyIf = (isNeeded: boolean, ...actions: readonly Action[]): readonly Action[] => (isNeeded ? actions : []);

@@ -124,6 +124,22 @@ test('security groups that several caches share get each rule once, only in the 
   ]);
 });
 
+test('an isolated network needs no rules, but applications cannot reach it yet', () => {
+  const config = configOf('spares');
+  const mentions = () =>
+    ['authorize-security-group', 'cannot reach the isolated network in us-west-2'].map((text) =>
+      JSON.stringify(stepsOf(config)).includes(text),
+    );
+  expect(mentions()).toEqual([true, false]);
+  Object(config.backups?.catalog?.network['us-west-2']).isolated = true;
+  expect(mentions()).toEqual([false, true]);
+});
+
+test('a service gets the policy for the parameters before it is listed', () => {
+  const parameter = 'arn:aws:ssm:us-west-2:111122223333:parameter/failover/sessions/url';
+  expect(isAllowed(statementsOf(configOf('plain'), /^Read/), 'ssm:GetParameters', parameter)).toBe(true);
+});
+
 test("every command has the user's profile, and gdf accepts its own", async () => {
   const commands = textsOf(seven).flatMap((text) => text.match(/^(aws|npx|script\/gdf) .*/gm) ?? []);
   expect(commands.filter((line) => !line.includes(' --profile prod'))).toEqual([]);
