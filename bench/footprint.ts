@@ -3,6 +3,7 @@ import { buildExportFiles } from '../cli/export/export-files.ts';
 import type { Config } from '../functions/contract/config.ts';
 import { synthesise } from '../infra/synthesise.ts';
 import { Template } from '../sandbox/cloudformation.ts';
+import { initOneCache } from '../test/cli/first-deployment.ts';
 import sevenCaches from './footprint/seven-caches.config.ts';
 import { printTable, type Row } from './table.ts';
 
@@ -25,6 +26,12 @@ export const footprint = async (): Promise<void> => {
         compact: String(compact),
         ...countResources(await buildExport({ ...config, compact })),
       });
+  const oneCache = await initOneCache();
+  for (const [configuration, config] of Object.entries({
+    'one backed-up cache, from gdf init': oneCache,
+    'the same without backupsOnly': { ...oneCache, backupsOnly: undefined },
+  }))
+    rows.push({ configuration, compact: String(config.compact), ...countResources(await buildExport(config)) });
 
   const [before, after] = [await buildExport(sevenCaches), await buildExport({ ...sevenCaches, logRetention: 30 })];
   const [oldFiles, newFiles] = [before, after].map(({ zips }) =>
@@ -33,7 +40,7 @@ export const footprint = async (): Promise<void> => {
   const changed = Object.keys(newFiles).filter(
     (file) => !oldFiles[file] || Buffer.compare(oldFiles[file], newFiles[file]) !== 0,
   );
-  printTable('Footprint: all stacks in an export, for two member Regions and the witness Region', rows, [
+  printTable('Footprint: all stacks in an export, for two member Regions and any witness Region', rows, [
     `Changing a setting changes ${changed.length} of ${Object.keys(newFiles).length} files in the zip: ${changed.join(', ')}.`,
   ]);
 };

@@ -12,18 +12,16 @@ import { AccessPolicies } from './constructs/access-policies.ts';
 import { addUnreportedAlarms } from './constructs/alarms/backups.ts';
 import { createChecksStoppedAlarm } from './constructs/alarms/checks-stopped.ts';
 import { createPageAction } from './constructs/alarms/common.ts';
-import { OperationalAlarms } from './constructs/alarms/operation.ts';
 import { addApproval, hasApproval } from './constructs/approval.ts';
 import { Backups } from './constructs/backups.ts';
 import { addDashboard } from './constructs/dashboard.ts';
 import { GameDays, hasGameDays } from './constructs/game-days.ts';
 import { createGrants } from './constructs/grants/all-grants.ts';
 import { Journal } from './constructs/journal.ts';
+import { addBackupsOnlyMonitors, addFailoverMonitors } from './constructs/monitors.ts';
 import { exportOwnership } from './constructs/ownership.ts';
 import { applyPlatformSettings } from './constructs/platform.ts';
 import { validatePolicySizes } from './constructs/policy-sizes.ts';
-import { Probe } from './constructs/probe.ts';
-import { Reconcile } from './constructs/reconcile.ts';
 import type { RegionContext } from './constructs/region-context.ts';
 import { listLocalCaches, listLocalDatastores } from './constructs/region-context.ts';
 import { hasRestart, Restart } from './constructs/restart.ts';
@@ -32,7 +30,6 @@ import { resolveStackContext } from './constructs/stack-context.ts';
 import { createFailoverTasks } from './constructs/task-functions.ts';
 import { createPagingTopics, type TopicProps } from './constructs/topic.ts';
 import { TouchCache } from './constructs/touch-cache.ts';
-import { Triggers } from './constructs/triggers.ts';
 import { resolveConstructNetwork, type VpcNetworkProps } from './constructs/vpc-network.ts';
 import { Workflow } from './constructs/workflow.ts';
 
@@ -53,8 +50,7 @@ export type GlobalDatastoreProps = Pick<Required<GlobalDatastoreFailoverProps>, 
  * promotes only its own Region and does not depend on the other Regions.
  */
 export class GlobalDatastoreFailover extends Construct implements IConnectable {
-  /** The `failover` workflow. Operators can also start it manually with `{"datastore": "<name>"}`. */
-  readonly stateMachine: StateMachine;
+  private readonly failover: StateMachine | undefined;
   /**
    * The `failover-approval` workflow, if `approveInConsole` is enabled. Anyone with permission to start it can approve.
    */
@@ -119,12 +115,13 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
       ([name, datastore]) =>
         new TouchCache(this, `TouchCache-${name}`, { context, name, datastore, kind: 'datastores' }),
     );
-    const { stateMachine } = new Workflow(this, 'Workflow', {
-      context,
-      name: names.stateMachine,
-      tasks: (workflow) => createFailoverTasks(workflow, { context, allow }),
-    });
-    this.stateMachine = stateMachine;
+    this.failover = config.backupsOnly
+      ? undefined
+      : new Workflow(this, 'Workflow', {
+          context,
+          name: names.stateMachine,
+          tasks: (workflow) => createFailoverTasks(workflow, { context, allow }),
+        }).stateMachine;
     this.approval = hasApproval(context) ? addApproval(this, { context, allow }) : undefined;
     this.gameDay = hasGameDays(context) ? new GameDays(this, 'GameDays', { context, allow }).stateMachine : undefined;
     const accessPolicies = new AccessPolicies(this, 'People', { context, journal: this.journal });
@@ -132,19 +129,16 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     this.approverPolicy = accessPolicies.approverPolicy;
     this.readerPolicy = accessPolicies.readerPolicy;
 
-    const { receiveAlarm } = new Triggers(this, 'Triggers', { context, allow, page });
-    const probe = new Probe(this, 'Probe', { context, allow });
-    const reconcile = new Reconcile(this, 'Reconcile', { context, allow });
-    // Without `TouchCache`, every check of a new datastore would fail and trigger a false alarm.
-    for (const monitor of [probe, reconcile]) monitor.node.addDependency(...touchCaches);
-    const operationalAlarms = new OperationalAlarms(this, 'Operation', {
-      stateMachine,
-      gameDay: this.gameDay,
-      reconcile: reconcile.function,
-      receiveAlarm,
-      config,
-      page,
-    });
+    const operationalAlarms = this.failover
+      ? addFailoverMonitors(this, {
+          context,
+          allow,
+          page,
+          touchCaches,
+          stateMachine: this.failover,
+          gameDay: this.gameDay,
+        })
+      : addBackupsOnlyMonitors(this, { context, allow, page });
     const backups =
       listLocalCaches(context).length > 0 ? new Backups(this, 'Backups', { context, allow, page }) : undefined;
     if (backups) {
@@ -156,5 +150,16 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     const schedules = [backups?.watchSchedule ?? [], restart?.schedule ?? []].flat();
     checksStoppedAlarm?.addAlarm({ suppressor: operationalAlarms.timedOut, schedules });
     this.dashboard = config.dashboard ? addDashboard(this, { context, publishPages: allow.publishPages }) : undefined;
+  }
+
+  /**
+   * The `failover` workflow. Operators can also start it manually with `{"datastore": "<name>"}`. Throws with
+   * `backupsOnly`.
+   */
+  get stateMachine(): StateMachine {
+    if (this.failover) return this.failover;
+    throw new Error(
+      `${this.node.path}: there is no stateMachine with backupsOnly: use backup or restore, or remove the setting`,
+    );
   }
 }

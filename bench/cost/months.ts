@@ -47,12 +47,12 @@ export const idleCache = async (): Promise<Usage> => {
 /**
  * The monthly usage of a deployment with a pager, no datastores, and this many caches as `gdf init` configures them.
  */
-export const idleOnlyCaches = (count: number): Promise<Usage> => {
+export const idleOnlyCaches = (count: number, { backupsOnly = true } = {}): Promise<Usage> => {
   const { account, regions, backups = {} } = configOf('backups');
   const copies = Object.values(backups).flatMap((cache) =>
     Array.from({ length: count }, (_, index) => cloneCache(cache, `c${index}`)),
   );
-  const config = { account, regions, pager: true, fewerWakes: true, datastores: {} };
+  const config = { account, regions, pager: true, fewerWakes: true, backupsOnly, datastores: {} };
   return withMeteredWorld(defineConfig({ ...config, backups: Object.fromEntries(copies) }), monthWithBackups);
 };
 

@@ -119,6 +119,7 @@ export const composeConfig = (
     ...onCallSettings,
     // Enabling `compact` on an existing deployment would delete its logs and roles.
     ...(!isDeployed && { compact: true }),
+    ...(!isDeployed && !hasDatastores && { backupsOnly: true }),
     datastores: Object.fromEntries(
       selectedDatastores.map((entry) => [
         getUniqueDatastoreName(entry, allDatastores),

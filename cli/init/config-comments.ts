@@ -14,6 +14,7 @@ export const comments: Readonly<Record<string, string>> = {
     'Adds a workflow for approving from the AWS console. Anyone with permission to start it can approve. See SECURITY.md.',
   compact:
     'Functions with the same privileges share a role, and all functions share three log groups. Do not change this after you deploy, because that deletes the function logs. See SECURITY.md.',
+  backupsOnly: 'Omits the failover workflow from the stacks. Remove this setting when you add a datastore.',
   backups:
     'Caches without a standby. Each is backed up to a second Region and restored on demand. See docs/backups.md.',
   home: 'The Region of the existing cluster. The ID in the other Region is for the cluster that a restore creates.',

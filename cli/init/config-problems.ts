@@ -1,5 +1,5 @@
 import type { ConfigInput } from '../../functions/contract/config.ts';
-import { defineConfig, InvalidConfig } from '../../functions/contract/define-config.ts';
+import { defineConfig, InvalidConfig, maxBackups, maxDatastores } from '../../functions/contract/define-config.ts';
 import { initPlaceholder } from '../../functions/contract/placeholders.ts';
 import { stackCapacity } from '../../infra/not-synthesised.ts';
 import { gdf } from '../programs.ts';
@@ -29,17 +29,37 @@ export const listConfigProblems = (config: ConfigInput, request: InitRequest): r
   ];
 };
 
-/** Explains in one line that a Region has more caches than are known to fit in its stack. Accepts placeholders. Pure. */
+/** The fewest of a stack's 500 resources that each part uses, which is with `compact`. */
+const minResources = { shared: 100, datastore: 7, cache: 3 };
+
+/** Explains in one line that a Region has more caches than can fit in its stack. Accepts placeholders. Pure. */
 export const findCapacityProblem = (config: ConfigInput): string | undefined => {
-  for (const region of config.regions.filter((entry) => entry !== regionPlaceholder)) {
-    const [datastores = 0, backups = 0] = [config.datastores, config.backups ?? {}].map(
-      (caches) => Object.values(caches).filter(({ replicationGroups }) => region in replicationGroups).length,
-    );
-    if (datastores / stackCapacity.datastores + backups / stackCapacity.backups > 1)
-      return `${region} would have ${datastores + backups} caches, but only about ${stackCapacity.backups} backed-up caches or ${stackCapacity.datastores} Global Datastores fit in one deployment. Split them into several deployments: ${gdf} init NAME... --deployment NAME`;
-  }
-  return undefined;
+  const { shared, datastore, cache } = minResources;
+  const full = countCachesByRegion(config).find(
+    ({ datastores, backups }) =>
+      datastores > maxDatastores || backups > maxBackups || shared + datastores * datastore + backups * cache > 500,
+  );
+  return (
+    full &&
+    `the ${full.datastores + full.backups} caches in ${full.region} do not fit in one deployment. Split them into groups of about ${stackCapacity.backups} backed-up caches or ${stackCapacity.datastores} Global Datastores: ${gdf} init NAME... --deployment NAME`
+  );
 };
+
+/** Whether the stacks fit only with some names and settings, so that it takes a synthesis to know. Pure. */
+export const isNearCapacity = (config: ConfigInput): boolean =>
+  findCapacityProblem(config) === undefined &&
+  countCachesByRegion(config).some(
+    ({ datastores, backups }) => datastores / stackCapacity.datastores + backups / stackCapacity.backups > 1,
+  );
+
+const countCachesByRegion = ({ regions, datastores, backups = {} }: ConfigInput) =>
+  regions
+    .filter((region) => region !== regionPlaceholder)
+    .map((region) => {
+      const count = (caches: typeof datastores | typeof backups): number =>
+        Object.values(caches).filter(({ replicationGroups }) => region in replicationGroups).length;
+      return { region, datastores: count(datastores), backups: count(backups) };
+    });
 
 const findMissingRegion = ({ backups = {} }: ConfigInput, request: InitRequest): string | undefined => {
   const names = Object.entries(backups).flatMap(([name, cache]) =>

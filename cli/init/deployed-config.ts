@@ -41,13 +41,22 @@ export const readDeployedConfig = async (
 export const keepDeployedSettings = (draft: ConfigInput, deployed: Config | undefined): ConfigInput => {
   if (!deployed) return draft;
   const { datastores, backups, ...draftSettings } = draft;
-  const { regions: _, witness, runbook, datastores: oldDatastores, backups: oldBackups, ...settings } = deployed;
+  const {
+    regions: _,
+    witness,
+    runbook,
+    backupsOnly,
+    datastores: oldDatastores,
+    backups: oldBackups,
+    ...settings
+  } = deployed;
   return {
     ...draftSettings,
     ...settings,
     ...(draft.witness && witness && !draft.regions.includes(witness) && { witness }),
     pageTo: [...new Set([...deployed.pageTo, ...(draft.pageTo ?? [])])],
     ...(runbook !== runbookPath && { runbook }),
+    ...(backupsOnly && Object.keys(datastores).length === 0 && { backupsOnly }),
     datastores: keepClientSettings(datastores, oldDatastores),
     ...(backups && { backups: keepClientSettings(backups, oldBackups) }),
   };

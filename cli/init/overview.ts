@@ -1,3 +1,4 @@
+import type { ConfigInput } from '../../functions/contract/config.ts';
 import { describeDeployment } from '../../functions/contract/deployment.ts';
 import { type Line, table } from '../text.ts';
 import { getClusterId } from './cache-names.ts';
@@ -14,14 +15,17 @@ import { type AccountCaches, describeIdConflict, hasIdConflict } from './select.
 export const monthlyUsd = {
   /** With the `fast` profile. */
   datastore: { first: 10.42, further: 6.6 },
-  /** With a spare in both Regions. `first` applies if there is no datastore. */
-  cache: { first: 4.59, further: 1.42 },
+  /** With a spare in both Regions. `first` applies with `backupsOnly`. */
+  cache: { first: 3.5, further: 1.42 },
+  /** What the failover's checks and alarms add if there is neither a datastore nor `backupsOnly`. */
+  unusedFailover: 1.09,
   gigabyte: 0.69,
 } as const;
 
 interface Selection {
   readonly found: readonly DiscoveredDatastore[];
   readonly planned: readonly CacheToBackUp[];
+  readonly config?: Pick<ConfigInput, 'backupsOnly'>;
 }
 
 /**
@@ -41,7 +45,7 @@ export const formatProtectionTable = (accountCaches: AccountCaches, selection: S
       titles,
       rows.toSorted((a, b) => Number(!a[2]) - Number(!b[2])),
     ),
-    ...formatCostLines(selection.found.length, selection.planned.length),
+    ...formatCostLines(selection),
   ];
 };
 
@@ -98,13 +102,15 @@ const buildCacheRows = (
   });
 };
 
-const formatCostLines = (datastores: number, caches: number): readonly Line[] => {
+const formatCostLines = ({ found, planned, config }: Selection): readonly Line[] => {
+  const [datastores, caches] = [found.length, planned.length];
   if (datastores + caches === 0) return [];
   const { first: firstCost, further: additionalCost } = datastores > 0 ? monthlyUsd.datastore : monthlyUsd.cache;
+  const unused = datastores > 0 || config?.backupsOnly ? 0 : monthlyUsd.unusedFailover;
   const storage = `backups (US$ ${formatUsd(monthlyUsd.gigabyte)} per GB each month), restored clusters`;
   return [
     '',
-    `Total: about US$ ${formatUsd(estimateMonthlyUsd(datastores, caches))} per month at us-east-1 prices, including US$ ${formatUsd(firstCost - additionalCost)} for shared resources.`,
+    `Total: about US$ ${formatUsd(estimateMonthlyUsd(datastores, caches) + unused)} per month at us-east-1 prices, including US$ ${formatUsd(firstCost - additionalCost + unused)} for shared resources.`,
     `Not included: ${caches > 0 ? storage : 'your caches and secrets'}. See docs/measurements.md#cost`,
   ];
 };

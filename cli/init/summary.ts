@@ -6,6 +6,7 @@ import { formatSessionFlags } from '../session.ts';
 import { terminal } from '../terminal.ts';
 import { compact } from '../text.ts';
 import { isListed } from './choose-services.ts';
+import { isNearCapacity } from './config-problems.ts';
 import { formatConfigOption, formatInitCommand, isJsonFile } from './init-options.ts';
 import { printList, warn } from './messages.ts';
 import { formatProtectionTable } from './overview.ts';
@@ -44,6 +45,8 @@ const listCaveats = ({ config, draft, request }: Review): readonly string[] => {
     getKindTraits(cache).requiresRestoreTest ? name : [],
   );
   return [
+    isNearCapacity(config) &&
+      `This many caches may not fit in one deployment. To check the completed file: ${gdf} validate${formatConfigOption(request)}`,
     count > 0 &&
       `${count} ECS ${count === 1 ? 'service' : 'services'} will not be restarted when an endpoint changes. The comments say what to change.`,
     unproven.length > 0 &&

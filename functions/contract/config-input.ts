@@ -86,6 +86,12 @@ export type ConfigInput = {
    */
   compact?: boolean | undefined;
   /**
+   * Whether the stacks omit the failover workflow and its health checks and alarms, which only datastores need. Remove
+   * this setting when you add a datastore.
+   * @default false
+   */
+  backupsOnly?: boolean | undefined;
+  /**
    * Up to 50 tags for the resources in the stacks, such as `{ team: 'payments' }`. Only the first nine are applied to a
    * `dns.takeover` health check. The tags also apply to restore test clusters. Any other restored cluster inherits the
    * original cluster's tags, and only gets these tags if AWS rejects the originals. In GovCloud and China, stacks,

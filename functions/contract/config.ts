@@ -84,6 +84,7 @@ export const Config = z.strictObject({
     .refine((value) => value === runbookPath || /^https?:\/\/[^\s#]+$/.test(value), 'expected a URL without #')
     .default(runbookPath),
   compact: z.boolean().optional(),
+  backupsOnly: z.boolean().optional(),
   tags: Tags.optional(),
   permissionsBoundary: PermissionsBoundary.optional(),
   logRetention: LogRetention.optional(),

@@ -82,11 +82,23 @@ const findInconsistencies = (input: unknown, invalid: readonly z.core.$ZodIssue[
     !mayHideCache(invalid) && !cacheProblems.some(({ path }) => path[2] === 'replicationGroups');
   return [
     ...checkRegions(scope, { whole: validDatastores, backedUp, complete: areAllRegionsKnown }),
+    ...checkBackupsOnly(input),
     ...cacheProblems,
     ...checkTakeovers(validDatastores, backups),
     ...checkUnique(validDatastores),
   ];
 };
+
+const checkBackupsOnly = (input: unknown): readonly ConfigProblem[] =>
+  getProperty(input, 'backupsOnly') === true && Object.keys(Object(getProperty(input, 'datastores'))).length > 0
+    ? [
+        {
+          path: ['backupsOnly'],
+          expected: 'this setting to be removed, because a datastore needs the failover workflow',
+          actual: 'true',
+        },
+      ]
+    : [];
 
 /** An unknown top-level setting may be a misspelling of `backups`. */
 const mayHideCache = (invalid: readonly z.core.$ZodIssue[]): boolean =>
@@ -96,7 +108,7 @@ const mayHideCache = (invalid: readonly z.core.$ZodIssue[]): boolean =>
  * A stack can have at most 500 resources. Each datastore uses nine, and this limit leaves room for the optional
  * resources.
  */
-const maxDatastores = 40;
+export const maxDatastores = 40;
 
 /**
  * Without `compact`, the simplest cache uses four of the 500 resources, and a stack with caches has an overhead of 161.

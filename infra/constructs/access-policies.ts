@@ -15,7 +15,7 @@ import { createArnBuilder, listLocalCaches } from './region-context.ts';
 
 /** The workflows that operators can start in this Region. */
 const listOperatorWorkflows = (context: RegionContext): readonly string[] => [
-  names.stateMachine,
+  ...(context.config.backupsOnly ? [] : [names.stateMachine]),
   ...(hasGameDays(context) ? [names.gameDay] : []),
   ...(listLocalCaches(context).length > 0 ? [names.backup, names.restore] : []),
 ];

@@ -16,6 +16,7 @@ import type { GrantProps } from './grants/all-grants.ts';
 import { backupGrants } from './grants/backups.ts';
 import { cacheJournalGrants } from './grants/journal.ts';
 import { listLocalCaches } from './region-context.ts';
+import { Shared } from './shared.ts';
 import { TouchCache } from './touch-cache.ts';
 import { Workflow } from './workflow.ts';
 
@@ -65,7 +66,11 @@ export class Backups extends Construct {
       ...paging,
     });
 
-    const role = new Role(new Construct(this, 'Schedules'), 'Role', { assumedBy: createSchedulerPrincipal(context) });
+    const createRole = () =>
+      new Role(new Construct(this, 'Schedules'), 'Role', { assumedBy: createSchedulerPrincipal(context) });
+    // All scheduler roles trust the same principal. Stacks without `backupsOnly` keep the role that was released.
+    const sharedResources = context.config.backupsOnly ? Shared.of(this) : undefined;
+    const role = sharedResources?.role('Schedules', createRole) ?? createRole();
     for (const { name, cache, touchCache } of caches) {
       // The first backup starts as soon as its schedule exists, and `TouchCache` counts its keys. Without the role's
       // policy, the start would be denied, and the scheduler does not retry a denied call.

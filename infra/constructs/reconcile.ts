@@ -2,10 +2,13 @@ import { Duration } from 'aws-cdk-lib';
 import { Rule, RuleTargetInput } from 'aws-cdk-lib/aws-events';
 import { LambdaFunction } from 'aws-cdk-lib/aws-events-targets';
 import { Construct } from 'constructs';
+import type { Config } from '../../functions/contract/config.ts';
 import { buildDeployedSettings, settingsVariable } from '../../functions/contract/deployed-settings.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { variables } from '../../functions/contract/settings.ts';
 import { EveryMinute, untraced, withoutRetries } from './every-minute.ts';
 import { type GrantProps, getPublicationGrants } from './grants/all-grants.ts';
+import { getDeploymentFingerprint } from './grants/observation.ts';
 import { createArnBuilder, listLocalDatastores } from './region-context.ts';
 import { TaskFunction } from './task-function.ts';
 
@@ -20,12 +23,8 @@ export class Reconcile extends Construct {
   constructor(scope: Construct, id: string, { context, allow }: GrantProps) {
     super(scope, id);
     this.function = new TaskFunction(this, 'Reconcile', {
-      config: context.config,
-      functionName: deploymentNames(context.config).reconcile,
+      ...getCommonProps(context.config),
       description: 'Keeps the published endpoints in sync with the primary, and starts the workflow when needed.',
-      timeout: Duration.seconds(60),
-      ...withoutRetries,
-      ...untraced,
       environment: { [settingsVariable]: JSON.stringify(buildDeployedSettings(listLocalDatastores(context))) },
       grants: [
         ...getPublicationGrants(allow),
@@ -68,3 +67,27 @@ export class Reconcile extends Construct {
     });
   }
 }
+
+/**
+ * With `backupsOnly`, there is nothing to reconcile, so the function has no schedule. It sends test pages, and gdf
+ * reads the journal's name and the configuration's hash from its environment.
+ */
+export class OnDemandReconcile extends Construct {
+  constructor(scope: Construct, id: string, { context: { config }, allow }: GrantProps) {
+    super(scope, id);
+    new TaskFunction(this, 'Reconcile', {
+      ...getCommonProps(config),
+      description: 'Sends test pages, and describes the deployment to gdf.',
+      environment: { [settingsVariable]: '{}', [variables.deployment]: getDeploymentFingerprint(config) },
+      grants: [allow.readJournal, allow.publishPages, allow.readSubscriptions],
+    });
+  }
+}
+
+const getCommonProps = (config: Config) => ({
+  config,
+  functionName: deploymentNames(config).reconcile,
+  timeout: Duration.seconds(60),
+  ...withoutRetries,
+  ...untraced,
+});

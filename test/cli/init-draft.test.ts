@@ -3,7 +3,7 @@ import { chooseAuthSetting } from '../../cli/init/auth-setting.ts';
 import { explainChoices } from '../../cli/init/choices.ts';
 import { composeBackups } from '../../cli/init/compose-backups.ts';
 import { composeConfig } from '../../cli/init/compose-config.ts';
-import { findCapacityProblem } from '../../cli/init/config-problems.ts';
+import { findCapacityProblem, isNearCapacity } from '../../cli/init/config-problems.ts';
 import { generateConfigFile } from '../../cli/init/config-text.ts';
 import { formatInitCommand, parseInitOptions } from '../../cli/init/init-options.ts';
 import type { Cluster } from '../../cli/init/inventory.ts';
@@ -33,7 +33,7 @@ const draftOf = (caches: ReturnType<typeof cachesOf>, datastores = 0) =>
   );
 
 test.each([
-  ['55 caches', undefined, draftOf(cachesOf(55))],
+  ['84 caches', undefined, draftOf(cachesOf(84))],
   ['39 datastores', undefined, draftOf([], 39)],
   [
     '100 caches in two pairs of Regions',
@@ -42,10 +42,14 @@ test.each([
   ],
   ['120 caches', home, draftOf(cachesOf(120))],
   ['70 datastores', home, draftOf([], 70)],
-  ['50 caches and 35 datastores', home, draftOf(cachesOf(50), 35)],
+  ['60 caches and 35 datastores', home, draftOf(cachesOf(60), 35)],
   ['100 caches with one recovery Region', away, draftOf([...cachesOf(50), ...cachesOf(50, {}, ['eu-west-1', away])])],
 ])('with %s, the Region that has too many is %s', (_, region, draft) => {
-  expect(findCapacityProblem(draft)?.split(' ')[0]).toBe(region);
+  expect(findCapacityProblem(draft)?.match(/us-\w+-\d/)?.[0]).toBe(region);
+});
+
+test('between the documented capacity and the hard limit, the caches may or may not fit', () => {
+  expect([55, 56, 84, 85].filter((count) => isNearCapacity(draftOf(cachesOf(count))))).toEqual([56, 84]);
 });
 
 test.each([

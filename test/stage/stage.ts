@@ -54,7 +54,7 @@ export type {
  * - `serverless`: as `spares`, for a serverless cache with limits and a user group.
  * - `lone-node`: as `spares`, for a node without a replication group, TLS or a password.
  * - `caches`: one cache of each kind, as above: the replication group `catalog`, the node `legacy` and the serverless
- *   `carts`.
+ *   `carts`. It has `backupsOnly`.
  * - `isolated`: as `spares`, with an isolated recovery network.
  * - `isolated-caches`: as `caches`, but the recovery networks of `catalog` and `legacy` are isolated, and `legacy` has
  *   no spares.

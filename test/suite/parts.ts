@@ -20,6 +20,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/deploy-checks.test.ts',
     'test/simulation/edited-parameters.test.ts',
     'test/simulation/empty-restore.test.ts',
+    'test/simulation/first-deployment.test.ts',
     'test/simulation/garbled.test.ts',
     'test/simulation/grouped-paging.test.ts',
     'test/simulation/isolated-network.test.ts',
@@ -70,6 +71,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
   'Mistakes and odd accounts. Each case starts gdf or the sandbox in a new process.': [
     'test/cli/approve.test.ts',
     'test/cli/init-account.test.ts',
+    'test/cli/init-again.test.ts',
     'test/cli/init-backups.test.ts',
     'test/cli/init-connections.test.ts',
     'test/cli/mistakes.test.ts',

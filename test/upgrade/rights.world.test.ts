@@ -1,10 +1,11 @@
-import { expect } from '@jest/globals';
+import { expect, test } from '@jest/globals';
 import demo from '../../failover.config.ts';
 import { withService } from '../../sandbox/application/plan.ts';
 import { deployAssembly, readAssembly } from '../../sandbox/cloudformation.ts';
 import type { PolicyDocument } from '../../sandbox/iam/policy.ts';
 import type { Iam } from '../../sandbox/iam.ts';
 import { getCloudAssembly } from '../../sandbox/world.ts';
+import { configOf } from '../simulation/assembly/shapes.ts';
 import { targetsForTest } from '../support/deploy-targets.ts';
 import { manyDatastores } from '../support/many-datastores.ts';
 import { skipped, withRelease } from './played.ts';
@@ -57,6 +58,15 @@ withRelease(
     );
   },
 );
+
+test('removing backupsOnly to add a datastore deletes no function or alarm, and interrupts no permission', async () => {
+  const full = { ...configOf('seven', { compact: true, fewerWakes: 'grouped', channels: true }), witness: undefined };
+  const [from, to] = [
+    await getCloudAssembly({ ...full, datastores: {}, backupsOnly: true }),
+    await getCloudAssembly(full),
+  ];
+  for (const reversed of [false, true]) expect(await findPermissionGaps(from, { to, reversed })).toEqual([]);
+});
 
 const deployed = async (directory: string) => {
   const services = targetsForTest();

@@ -36,8 +36,8 @@ const updatable: Readonly<Record<string, readonly string[]>> = {
   'AWS::StepFunctions::StateMachine': ['DefinitionString'],
   'AWS::Events::Rule': ['Description', 'EventPattern'],
   'AWS::Scheduler::Schedule': ['Target'],
-  'AWS::CloudWatch::Alarm': ['AlarmDescription'],
-  'AWS::CloudWatch::CompositeAlarm': ['AlarmDescription'],
+  'AWS::CloudWatch::Alarm': ['AlarmDescription', 'Dimensions'],
+  'AWS::CloudWatch::CompositeAlarm': ['AlarmDescription', 'AlarmRule'],
   'AWS::CloudWatch::Dashboard': ['DashboardBody'],
 };
 

@@ -1,18 +1,22 @@
 import { Alarm, type AlarmProps, type IMetric, TreatMissingData } from 'aws-cdk-lib/aws-cloudwatch';
 import type { IFunction } from 'aws-cdk-lib/aws-lambda';
-import type { StateMachine } from 'aws-cdk-lib/aws-stepfunctions';
+import type { IStateMachine } from 'aws-cdk-lib/aws-stepfunctions';
 import { Construct } from 'constructs';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import type { OperationalAlarm } from '../../../functions/contract/names.ts';
 import { buildAlarmDescription, type Paging, perMinute, threeOfFive } from './common.ts';
-import { operationalAlarmAdvice } from './descriptions.ts';
+import { operationalAlarmAdvice, restoreTimeoutAdvice } from './descriptions.ts';
 
 export interface OperationalAlarmsProps extends Paging {
-  readonly stateMachine: StateMachine;
-  /** Undefined if this Region has no game days. */
-  readonly gameDay: StateMachine | undefined;
-  readonly reconcile: IFunction;
-  readonly receiveAlarm: IFunction;
+  /** The failover workflow, or the restore workflow with `backupsOnly`. */
+  readonly stateMachine: IStateMachine;
+  /** Absent with `backupsOnly`, which keeps only the alarm for timeouts. */
+  readonly failover?: {
+    /** Undefined if this Region has no game days. */
+    readonly gameDay: IStateMachine | undefined;
+    readonly reconcile: IFunction;
+    readonly receiveAlarm: IFunction;
+  };
 }
 
 /** Alarms on the orchestrator itself, for failures that the functions cannot report. All of them page. */
@@ -22,13 +26,13 @@ export class OperationalAlarms extends Construct {
 
   constructor(scope: Construct, id: string, props: OperationalAlarmsProps) {
     super(scope, id);
-    const { stateMachine, gameDay, reconcile, receiveAlarm, config, page } = props;
+    const { stateMachine, failover, config, page } = props;
     const addPagingAlarm = (id: string, alarmKey: OperationalAlarm, condition: Condition): Alarm => {
       const alarm = new Alarm(this, id, {
         alarmName: deploymentNames(config).operationAlarm(alarmKey),
         alarmDescription: buildAlarmDescription(config, {
           section: alarmKey,
-          advice: operationalAlarmAdvice[alarmKey],
+          advice: failover ? operationalAlarmAdvice[alarmKey] : restoreTimeoutAdvice,
         }),
         threshold: 1,
         treatMissingData: TreatMissingData.NOT_BREACHING,
@@ -38,12 +42,15 @@ export class OperationalAlarms extends Construct {
       return alarm;
     };
 
-    addPagingAlarm('ExecutionsFailed', 'executions-failed', onFirstBreach(stateMachine.metricFailed(perMinute)));
+    if (failover)
+      addPagingAlarm('ExecutionsFailed', 'executions-failed', onFirstBreach(stateMachine.metricFailed(perMinute)));
     this.timedOut = addPagingAlarm(
       'ExecutionsTimedOut',
       'executions-timed-out',
       onFirstBreach(stateMachine.metricTimedOut(perMinute)),
     );
+    if (!failover) return;
+    const { gameDay, reconcile, receiveAlarm } = failover;
     addPagingAlarm('ExecutionsAborted', 'executions-aborted', onFirstBreach(stateMachine.metricAborted(perMinute)));
     if (gameDay) {
       addPagingAlarm('GameDaysFailed', 'game-days-failed', onFirstBreach(gameDay.metricFailed(perMinute)));

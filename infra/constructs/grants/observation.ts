@@ -84,4 +84,4 @@ export const observationGrants = (context: RegionContext) => {
  * Identifies the deployed configuration and code by their hashes, as `<configuration>/<code>`. Regions with the same
  * deployment have the same value.
  */
-const getDeploymentFingerprint = (config: Config): string => `${hashConfiguration(config)}/${codeVersion()}`;
+export const getDeploymentFingerprint = (config: Config): string => `${hashConfiguration(config)}/${codeVersion()}`;

@@ -156,6 +156,7 @@ export const configOf = (shape: Shape, setting: Setting = {}): Config => {
     ...(setting.wakeOnCompositeAlarms === false && { wakeOnCompositeAlarms: false }),
     ...(setting.fewerWakes && { fewerWakes: setting.fewerWakes }),
     ...(setting.compact && { compact: true }),
+    ...(shape === 'caches' && { backupsOnly: true }),
     ...((shape === 'default' || shape === 'seven') && { approveInConsole: true }),
     datastores: Object.fromEntries(datastores),
     ...(caches.length > 0 && { backups: Object.fromEntries(caches) }),

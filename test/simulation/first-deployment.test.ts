@@ -1,0 +1,52 @@
+import { expect, test } from '@jest/globals';
+import { hourMs, minuteMs } from '../../functions/shared/time.ts';
+import {
+  countLines,
+  initOneCache,
+  initSevenCaches,
+  listFirstIncidents,
+  withUnchangedService,
+} from '../cli/first-deployment.ts';
+import { backUpAll, collectIncidents } from '../stage/nights.ts';
+import { away, told } from './with-gdf.ts';
+
+test('gdf init prints at most 40 lines for seven caches, even if values and rules are missing', async () => {
+  const output = await initSevenCaches({ hasBlockers: true });
+  expect(output.status).toBe(1);
+  expect(countLines(output)).toBeLessThanOrEqual(40);
+});
+
+test('what gdf init writes opens no incident in two hours, unless an unchanged service is listed', async () => {
+  const config = await initOneCache();
+  expect(await listFirstIncidents(config)).toEqual([]);
+  expect(await listFirstIncidents(withUnchangedService(config))).toHaveLength(2);
+});
+
+const backupsOnly = { shape: 'caches', compact: true, fewerWakes: 'grouped' } as const;
+
+test('with backupsOnly, gdf reads the journal and sends test pages', () =>
+  told(backupsOnly, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    for (const command of ['restore --all --test', 'status', 'status catalog', 'ready', 'report catalog --json'])
+      expect(await gdf(`gdf ${command}`)).toMatchObject({
+        status: 0,
+        text: expect.not.stringMatching(/differs|not deployed/),
+      });
+    expect((await gdf('gdf ready --page')).text.match(/page +sent to 1 subscription|alarm +triggered/g)).toHaveLength(
+      4,
+    );
+  }));
+
+test.each([
+  ['WatchCaches', 'checks-stopped', 20 * minuteMs],
+  ['MeasureBackups', 'backup-age', 6 * hourMs],
+])('with backupsOnly, a stopped schedule of %s opens the incident %s', (name, alarm, waitMs) =>
+  told(backupsOnly, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await stage.advance(waitMs / 2);
+    stage.functions.setSchedule(away, name, false);
+    const incidents = await collectIncidents(stage, () => stage.advance(waitMs));
+    expect(incidents.map(({ key }) => key)).toEqual([expect.stringContaining(alarm)]);
+    stage.functions.setSchedule(away, name, true);
+  }),
+);
