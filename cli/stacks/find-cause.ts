@@ -1,5 +1,6 @@
 import {
   DescribeEventsCommand,
+  type DescribeEventsInput,
   paginateDescribeStackEvents,
   type Stack,
   type StackEvent,
@@ -21,6 +22,9 @@ export const findFailureCause = async (connection: StackConnection, stack: Stack
         !/^Resource \w+ cancelled/.test(ResourceStatusReason),
     );
     const reason = failure?.ResourceStatusReason ?? stack.StackStatusReason ?? 'CloudFormation gave no reason';
+    const query = { StackName: name, OperationId: failure?.OperationId };
+    const validationError = await findValidationError(connection, { reason, query });
+    if (validationError !== undefined) return validationError;
     const resource = failure?.LogicalResourceId ?? name;
     return `${explainReason(reason, target)}${resource === name ? '' : ` (resource ${resource})`}`;
   } catch (error) {
@@ -40,24 +44,29 @@ const readLatestOperation = async ({ client, name }: StackConnection): Promise<r
   return events;
 };
 
-/**
- * Explains why a change set failed. Never rejects. After a failed pre-deployment validation, the reason only names the
- * check, such as `AWS::EarlyValidation::ResourceExistenceCheck`. `DescribeEvents` has the details, given the ARN.
- */
+/** Explains why a change set failed. `DescribeEvents` requires its ARN. Never rejects. */
 export const findRejectionCause = async (
-  { client, target }: StackConnection,
+  connection: StackConnection,
   { arn, reason }: { readonly arn: string; readonly reason: string },
-): Promise<string> => {
-  const summary = explainReason(reason, target);
-  if (!reason.includes('AWS::EarlyValidation')) return summary;
+): Promise<string> =>
+  (await findValidationError(connection, { reason, query: { ChangeSetName: arn, Filters: { FailedEvents: true } } })) ??
+  explainReason(reason, connection.target);
+
+/**
+ * Pre-deployment validation can fail a change set or an operation. The reason then names at most the check, such as
+ * `AWS::EarlyValidation::ResourceExistenceCheck`. Undefined for any other reason.
+ */
+const findValidationError = async (
+  { client, target }: StackConnection,
+  { reason, query }: { readonly reason: string; readonly query: DescribeEventsInput },
+): Promise<string | undefined> => {
+  if (!/AWS::EarlyValidation|DescribeEvents|^Validation failure detected/.test(reason)) return undefined;
   try {
-    const { OperationEvents = [] } = await client.send(
-      new DescribeEventsCommand({ ChangeSetName: arn, Filters: { FailedEvents: true } }),
-    );
+    const { OperationEvents = [] } = await client.send(new DescribeEventsCommand(query));
     const failure = OperationEvents.find(
       (event) => event.ValidationStatusReason && event.ValidationFailureMode !== 'WARN',
     );
-    if (!failure?.ValidationStatusReason) return summary;
+    if (!failure?.ValidationStatusReason) return undefined;
     return `${explainReason(failure.ValidationStatusReason, target)} (resource ${failure.LogicalResourceId})`;
   } catch (error) {
     return `it failed validation. The details cannot be read, because ${explainDeployFailure(formatErrorSummary(error), target)}`;

@@ -139,6 +139,15 @@ test.each([
   await expect(deploy()).rejects.toMatchObject({ status: 2, message: expect.stringContaining(words) });
 });
 
+test('so is a validation that fails during the operation', async () => {
+  const { deploy } = scriptAws({
+    DescribeStacks: [old, old, stack('UPDATE_ROLLBACK_COMPLETE', 2)],
+    DescribeStackEvents: [{ StackEvents: [event('demo', 'UPDATE_FAILED', 'Validation failed. Call DescribeEvents')] }],
+    DescribeEvents: [{ OperationEvents: [{}, { LogicalResourceId: 'Copies', ValidationStatusReason: 'It exists.' }] }],
+  });
+  await expect(deploy()).rejects.toThrow('demo was rolled back: It exists (resource Copies)');
+});
+
 test('polling survives a server error', async () => {
   // The SDK does not retry this status itself.
   const { deploy } = scriptAws({ DescribeStacks: [old, old, error('Broken', 'sorry', 599), updated] });
