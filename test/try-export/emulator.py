@@ -32,7 +32,7 @@ def stay_here(event, arguments):
 sys.addaudithook(stay_here)
 
 from ministack import app
-from ministack.services import cloudformation, eventbridge, lambda_svc, scheduler
+from ministack.services import cloudformation, eventbridge, lambda_svc, scheduler, stepfunctions
 from ministack.services.cloudformation import helpers, provisioners
 
 # Nothing triggers a function, and no container on this machine is touched.
@@ -47,6 +47,21 @@ for kind in ("AWS::CloudWatch::CompositeAlarm", "AWS::Route53::HealthCheck", "AW
     }
 
 
+state_machine = provisioners._RESOURCE_HANDLERS["AWS::StepFunctions::StateMachine"]
+overwrite_state_machine = state_machine["create"]
+
+
+def create_state_machine(logical_id, properties, *rest):
+    """MiniStack overwrites a state machine of the same name, whereas AWS fails."""
+    name = properties.get("StateMachineName")
+    if f"arn:aws:states:{provisioners.get_region()}:{account}:stateMachine:{name}" in stepfunctions._state_machines:
+        raise ValueError(f"{name} already exists")
+    return overwrite_state_machine(logical_id, properties, *rest)
+
+
+state_machine["create"] = create_state_machine
+
+
 def like_aws(handler):
     def handle(request):
         # MiniStack looks for the bucket of a template only in the path.
@@ -56,6 +71,9 @@ def like_aws(handler):
         name = helpers._p(request, "StackName")
         if (cloudformation._stacks.get(name) or {}).get("StackStatus") == "ROLLBACK_COMPLETE":
             return helpers._error("ValidationError", f"{name} is in ROLLBACK_COMPLETE state and can not be updated.")
+        # MiniStack's validation reports a name conflict even for a bucket that the change set imports.
+        if helpers._p(request, "ImportExistingResources") == "true":
+            request["DisableValidation"] = ["true"]
         return handler(request)
 
     return handle

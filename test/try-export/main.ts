@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { startOwner } from './caches/owner.ts';
 import { ownedCaches } from './caches/story.ts';
+import { startDeployer } from './deploy/deployer.ts';
+import { withGdfDeploy } from './deploy/story.ts';
 import { emulateAws } from './emulated-aws.ts';
 import { type Story, stories } from './stories.ts';
 import { type User, userOf } from './user.ts';
@@ -42,5 +44,6 @@ const runScenario = async <Who>(
 console.log('AWS is emulated on loopback, and no function runs.');
 await Promise.all([
   ...Object.entries(stories).map(([name, story]) => runScenario(name, { story, start: startUser })),
+  runScenario('deploy', { story: withGdfDeploy, start: startDeployer }),
   runScenario('caches', { story: ownedCaches, start: startOwner }),
 ]);
