@@ -16,6 +16,7 @@ test.each([
   ['a takeover', 'takeover-until-the-control-plane-is-back'],
   ['a restart of services', 'restart-after-a-failover-and-a-failback'],
   ['a restore', 'restore-in-the-other-region'],
+  ['an isolated network', 'restore-into-an-isolated-network'],
   ['a rollback', 'rollback-after-a-flush'],
   ['a restore test', 'restore-test-passes'],
   ['the trial', 'trial-as-assumed'],

@@ -55,7 +55,8 @@ export const listIsolatedCutoverRequests = (cutover: PageRequest): readonly Page
   {
     ...cutover,
     label: `${cutover.label}, once your application can reach it`,
-    condition: 'once',
+    purpose: 'LeaveWrites',
+    condition: 'if',
     input: { ...cutover.input, accept: true },
   },
 ];
