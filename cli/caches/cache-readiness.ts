@@ -34,7 +34,7 @@ import { parseStoredAdvice } from '../../functions/shared/stored-advice.ts';
 import { formatDuration, hourMs } from '../../functions/shared/time.ts';
 import { formatAsInPage, formatForTerminal, type PrintOptions } from '../format-advice.ts';
 import { gdf } from '../programs.ts';
-import type { Conclusion, Finding, LastCheck, Row } from '../ready/readiness.ts';
+import { type Conclusion, type Finding, type LastCheck, type Row, withPasswordCopyHints } from '../ready/readiness.ts';
 import { formatRetryHint } from '../retry-hint.ts';
 import type { Session } from '../session.ts';
 import { formatLocations, type Line, warning } from '../text.ts';
@@ -360,13 +360,16 @@ export const buildCacheReadinessRow = (
       ...(dataFrom === undefined ? [] : [`The latest backup is ${formatAge(dataFrom)} old.`]),
       ...(lastPass ? [`A restore test ${describePassedTest(lastPass, now)}.`] : []),
     ],
-    findings: findings.map(({ reason, subject, detail, todo: action, isBlocking }) => ({
-      text: `${reason}: ${formatAsInPage(session, parseStoredAdvice(withFullStop(detail)))}`,
-      isBlocking,
-      hints: [formatForTerminal(session, parseStoredAdvice(action))],
-      section: reason,
-      deletion: subject === 'cluster' || subject === 'test' ? findDeletionCommand(session, action) : undefined,
-    })),
+    findings: withPasswordCopyHints(session, {
+      name: datastore,
+      findings: findings.map(({ reason, subject, detail, todo: action, isBlocking }) => ({
+        text: `${reason}: ${formatAsInPage(session, parseStoredAdvice(withFullStop(detail)))}`,
+        isBlocking,
+        hints: [formatForTerminal(session, parseStoredAdvice(action))],
+        section: reason,
+        deletion: subject === 'cluster' || subject === 'test' ? findDeletionCommand(session, action) : undefined,
+      })),
+    }),
   };
 };
 

@@ -25,6 +25,7 @@ import {
   type LastCheck,
   type Row,
   toDisplayedFinding,
+  withPasswordCopyHints,
 } from './readiness.ts';
 
 /** The result of the last readiness check by a Region's `Reconcile`. */
@@ -153,11 +154,13 @@ const buildReadiness = (
 };
 
 /** Formats a Region's readiness for the next failover. Pure. */
-export const formatReadinessLines = (session: Pick<Session, 'config'>, readiness: Readiness): readonly Line[] =>
-  formatRowLines(session.config, buildReadinessRow(session, readiness));
+export const formatReadinessLines = (
+  session: Pick<Session, 'config' | 'flags' | 'awsFlags'>,
+  readiness: Readiness,
+): readonly Line[] => formatRowLines(session.config, buildReadinessRow(session, readiness));
 
 export const buildReadinessRow = (
-  { config }: Pick<Session, 'config'>,
+  session: Pick<Session, 'config' | 'flags' | 'awsFlags'>,
   { datastore, region, checkedAt, findings, failure, unwatched: monitoringAlarm, unreadAlarms }: Readiness,
 ): Row => {
   const location = `${datastore} in ${region}`;
@@ -165,7 +168,10 @@ export const buildReadinessRow = (
   const uncheckedMessage = 'not checked yet. Reconcile runs a check within a minute after clients can write';
   if (!checkedAt) return { where: location, state: 'unconfirmed', text: uncheckedMessage };
   const notes = unreadAlarms ? [`Could not determine whether its health checks are running: ${unreadAlarms}`] : [];
-  const displayedFindings = findings.map((item) => toDisplayedFinding(item, print(config, describeFinding(item))));
+  const displayedFindings = withPasswordCopyHints(session, {
+    name: datastore,
+    findings: findings.map((item) => toDisplayedFinding(item, print(session.config, describeFinding(item)))),
+  });
   const results = monitoringAlarm ? [toAlarmFinding(monitoringAlarm, region), ...displayedFindings] : displayedFindings;
   const heading: Conclusion = isCheckOverdue(checkedAt, Date.now())
     ? {

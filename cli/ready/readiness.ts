@@ -3,7 +3,9 @@ import type { FailoverBlocker } from '../../functions/contract/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { getRunbookHeading } from '../../functions/problems/problem.ts';
 import { formatDenialLines } from '../../functions/shared/denial.ts';
-import { formatRunbookReference } from '../format-advice.ts';
+import { formatPasswordCopyHints } from '../../functions/shared/password-copy.ts';
+import { formatForTerminal, formatRunbookReference } from '../format-advice.ts';
+import type { Session } from '../session.ts';
 import { formatCompactTime, type Line } from '../text.ts';
 
 /** The fields shared by every entry in `gdf ready --output json`, so that scripts can handle all kinds the same way. */
@@ -75,3 +77,13 @@ export const toDisplayedFinding = (
   hints: formatDenialLines([detail]),
   section: getRunbookHeading(reason),
 });
+
+/** Adds the command that refreshes a copied password to the findings about it. Pure. */
+export const withPasswordCopyHints = (
+  session: Pick<Session, 'config' | 'flags' | 'awsFlags'>,
+  { name, findings }: { readonly name: string; readonly findings: readonly Finding[] },
+): readonly Finding[] =>
+  findings.map((finding) => {
+    const hints = formatPasswordCopyHints(session.config, { name, facts: [finding.text] });
+    return { ...finding, hints: [...finding.hints, ...hints.map((hint) => formatForTerminal(session, hint))] };
+  });

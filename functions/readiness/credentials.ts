@@ -33,11 +33,14 @@ export const listCredentialFindings = (
 ): readonly FailoverBlocker[] => {
   const { localRegion, touchResult } = observation;
   const primary = getLocalParameter(observation)?.primaryRegion;
-  if (doCredentialsDiffer(observation))
+  const write = valueOrUndefined(touchResult)?.remote;
+  if (write && doCredentialsDiffer(observation))
     return [
-      { reason: 'LoginsDiffer', detail: `the cache in ${primary} ${rejectsCredentials} that work in ${localRegion}` },
+      {
+        reason: 'LoginsDiffer',
+        detail: `the cache in ${primary} ${rejectsCredentials} that work in ${localRegion} (${write.refusal})`,
+      },
     ];
-  const isResolved =
-    primary === localRegion ? areAllResponding(observation) : valueOrUndefined(touchResult)?.remote?.wrote;
+  const isResolved = primary === localRegion ? areAllResponding(observation) : write?.wrote;
   return isResolved ? [] : previousFindings.filter(({ reason }) => reason === 'LoginsDiffer');
 };

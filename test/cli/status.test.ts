@@ -284,8 +284,8 @@ test.each<[what: string, standby: Partial<RegionStatus>, says: RegExp]>([
 
 test('gdf ready does not claim that all checks passed while none are running', () => {
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings: [] };
-  const lines = formatReadinessLines({ config }, { ...readiness, unwatched: 'probe-ran' }).map((line) =>
-    renderLine(line, false),
+  const lines = formatReadinessLines({ flags: '', awsFlags: '', config }, { ...readiness, unwatched: 'probe-ran' }).map(
+    (line) => renderLine(line, false),
   );
   expect(lines.join('\n')).toMatch(
     /: checked at .*Would block a failover: health checks are not completing.*wait ten minutes/s,
@@ -308,7 +308,7 @@ test('gdf ready shows when its findings were observed', () => {
   const checkedAt = '2026-11-20T12:00:00.000Z';
   const finding = { reason: 'NotPersistent', detail: 'it loses its data', isBlocking: true } as const;
   const [first] = formatReadinessLines(
-    { config },
+    { flags: '', awsFlags: '', config },
     { datastore: 'sessions', region: west, checkedAt, findings: [finding] },
   );
   expect(first).toMatchObject({ text: expect.stringContaining('not checked since 2026-11-20 12:00:00 UTC') });
@@ -322,7 +322,9 @@ test('gdf ready reports the setting for a cache that is too large, and a policy 
     { reason: 'ClientAlarmMissing', detail: denial, isBlocking: false },
   ];
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings };
-  const lines = formatReadinessLines({ config }, readiness).map((line) => renderLine(line, false));
+  const lines = formatReadinessLines({ flags: '', awsFlags: '', config }, readiness).map((line) =>
+    renderLine(line, false),
+  );
   expect(lines.join('\n')).toMatch(
     /block a failover: CacheTooLarge.*functionMemory.*Access is denied: an explicit deny/s,
   );
@@ -399,7 +401,10 @@ test('gdf status does not point clients back to an old primary while the new one
 
 test('gdf ready reports that it could not read the alarms', () => {
   const readiness = { datastore: 'sessions', region: west, checkedAt: new Date().toISOString(), findings: [] };
-  const lines = formatReadinessLines({ config }, { ...readiness, unreadAlarms: 'access is denied' });
+  const lines = formatReadinessLines(
+    { flags: '', awsFlags: '', config },
+    { ...readiness, unreadAlarms: 'access is denied' },
+  );
   expect(lines.map((line) => renderLine(line, false)).join('\n')).toMatch(
     /checked at .*Could not determine.*access is denied/s,
   );

@@ -12,7 +12,7 @@ import {
 import { listPlannedServices } from '../../sandbox/world/ecs-services.ts';
 import { getClusterLayout } from '../../sandbox/world/layouts.ts';
 import type { Services } from '../../sandbox/world/services.ts';
-import { type Layout, secretName } from './assembly/shapes.ts';
+import { type Layout, secretIn } from './assembly/shapes.ts';
 
 /**
  * Creates the resources that users have before they deploy: caches and their passwords, the hosted zone, and the
@@ -26,7 +26,7 @@ export const populate = async (
     const password = passwords.get(name);
     if (password === undefined) return;
     const kept = hasUsers ? JSON.stringify({ username: 'failover', password }) : password;
-    services.secretsmanager.putSecret(region, secretName(name), kept);
+    services.secretsmanager.putSecret(region, secretIn(config, { name, region }), kept);
   };
   for (const { name, globalReplicationGroupId: id, primary, secondaries, tls, authToken } of listPlannedDatastores(
     config,

@@ -4,7 +4,7 @@ import { minute, untilPaged } from '../scenarios/moves.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
 import { play } from './run.ts';
 import { loseHome } from './several-caches.ts';
-import { home, told } from './with-gdf.ts';
+import { away, home, told } from './with-gdf.ts';
 
 /**
  * Returns the history from two minutes after a five-minute boundary, by which time every periodic check has read the
@@ -63,3 +63,17 @@ test('the result of a restore warns if the secret in its Region has missed a rot
     await loseHome(stage);
     expect((await gdf('gdf restore catalog')).result).toMatch(/WRONGPASS.*was restored in us-west-2/s);
   }));
+
+test.each([
+  ['isolated', 'stale'],
+  ['isolated', 'empty'],
+  ['secret', 'stale'],
+] as const)('in the shape %s, pages and gdf ready say how to refresh a copy that is %s', (shape, fault) =>
+  told(shape, async (stage, gdf) => {
+    if (fault === 'empty') stage.people.putSecret(away, '');
+    else stage.caches.rotate('the-password-after-the-rotation');
+    await untilPaged(stage, 'To refresh it, run: gdf bootstrap', 70 * minute);
+    await stage.advance(10 * minute);
+    expect((await gdf('gdf ready')).text).toContain('gdf bootstrap');
+  }),
+);

@@ -55,7 +55,7 @@ export type {
  * - `lone-node`: as `spares`, for a node without a replication group, TLS or a password.
  * - `caches`: one cache of each kind, as above: the replication group `catalog`, the node `legacy` and the serverless
  *   `carts`. It has `backupsOnly`.
- * - `isolated`: as `spares`, with an isolated recovery network.
+ * - `isolated`: as `spares`, with an isolated recovery network and gdf's copies of the password.
  * - `isolated-caches`: as `caches`, but the recovery networks of `catalog` and `legacy` are isolated, and `legacy` has
  *   no spares.
  * - `seven`: adds the group `jobs`, the serverless `search`, and the datastores `sessions` and `accounts` as in

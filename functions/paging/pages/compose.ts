@@ -7,11 +7,15 @@ import { names } from '../../contract/names.ts';
 import type { Page } from '../../contract/page.ts';
 import { listConfiguredCaches } from '../../contract/protected-caches.ts';
 import { formatDenialLines } from '../../shared/denial.ts';
+import { formatPasswordCopyHints } from '../../shared/password-copy.ts';
 import type { Cache } from '../lead/groups.ts';
 import { buildHeadline, isStillPaused } from '../lead/headline.ts';
 import { addMinReplicasAdvice, listMinReplicasCommands } from '../lead/too-few-replicas.ts';
 
-export type Caches = Pick<Config, 'datastores' | 'backups'>;
+export type Caches = Pick<Config, 'name' | 'account' | 'datastores' | 'backups'>;
+
+/** A restored cluster has the password that was in the copy, so a refresh would lock the functions out of it. */
+const restoreResults: readonly Page['kind'][] = ['restoring', 'restored', 'ledTo'];
 
 /** A page with its final wording, ready to be rendered. */
 export interface ComposedPage extends Page {
@@ -40,6 +44,9 @@ export const composePage = (page: Page, config: Caches): ComposedPage => {
     action: lacksReplicas ? addMinReplicasAdvice(action, runbookSections) : action,
     facts: [
       ...headline.moreActions,
+      ...(restoreResults.includes(kind)
+        ? []
+        : formatPasswordCopyHints(config, { name: datastore, facts: [line, action, ...page.facts, ...details] })),
       ...headline.warnings,
       ...listCacheWarnings(page, config),
       ...page.facts,

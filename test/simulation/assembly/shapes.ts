@@ -80,14 +80,17 @@ export const layoutOf = (shape: Shape): Layout => {
     : {};
 };
 
-/** The name of the secret that holds a datastore's password. It is the same in every Region. */
-export const secretName = (datastore: string): string => `caches/${datastore}`;
+const secretName = (datastore: string): string => `caches/${datastore}`;
+
+/** The secret that holds a cache's password in a Region. */
+export const secretIn = (config: Config, { name, region }: Record<'name' | 'region', string>): string => {
+  const auth = (config.datastores[name] ?? config.backups?.[name])?.access.auth;
+  return (typeof auth === 'object' && 'secret' in auth && auth.secret[region]) || secretName(name);
+};
 
 /** The credentials for a cache with a password. */
-export const secretsOf = (datastore: string, regions: readonly string[]) => ({
-  secret: Object.fromEntries(
-    regions.map((region) => [region, buildSandboxSecretArn({ region, account, name: secretName(datastore) })]),
-  ),
+export const secretsOf = (datastore: string, regions: readonly string[], name = secretName(datastore)) => ({
+  secret: Object.fromEntries(regions.map((region) => [region, buildSandboxSecretArn({ region, account, name })])),
 });
 
 const network = (digit: number) => ({
@@ -248,7 +251,13 @@ const backupsOf: Readonly<Partial<Record<Shape, ConfigInput['backups']>>> = {
   serverless: { catalog: cacheOf('catalog', 'serverless') },
   'lone-node': { catalog: cacheOf('catalog', 'node') },
   caches: oneOfEachKind,
-  isolated: { catalog: { ...oneOfEachKind.catalog, network: isolated } },
+  isolated: {
+    catalog: {
+      ...oneOfEachKind.catalog,
+      network: isolated,
+      access: { tls: true, auth: secretsOf('catalog', [east.region, west.region], 'failover-bootstrap/catalog') },
+    },
+  },
   'isolated-caches': {
     ...oneOfEachKind,
     catalog: { ...oneOfEachKind.catalog, network: isolated },
@@ -274,7 +283,10 @@ const datastoreOf = (
   return {
     globalReplicationGroupId: `${getGlobalIdPrefix(home.region)}-${name}`,
     replicationGroups: Object.fromEntries(members.map(({ region, suffix }) => [region, `${name}-${suffix}`])),
-    access: { tls: false, auth: shape === 'secret' ? secretsOf(name, regions) : ('none' as const) },
+    access: {
+      tls: false,
+      auth: shape === 'secret' ? secretsOf(name, regions, 'failover-bootstrap/sessions') : ('none' as const),
+    },
     network: Object.fromEntries(
       members.map(({ region }, index) => [region, { ...network(index), reachesOthers: !isDefault(shape) }]),
     ),

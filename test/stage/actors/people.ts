@@ -4,7 +4,7 @@ import type { Service } from '../../../sandbox/aws/service.ts';
 import { normaliseName } from '../../../sandbox/aws/services/route53/record-set.ts';
 import { route53Place } from '../../../sandbox/network.ts';
 import { callAsAdministrator } from '../../../sandbox/world/administrator.ts';
-import { secretName } from '../../simulation/assembly/shapes.ts';
+import { secretIn } from '../../simulation/assembly/shapes.ts';
 import type { SimulatedWorld } from '../../simulation/world.ts';
 import { clustersIn } from '../clusters.ts';
 import type { People } from '../stage.ts';
@@ -101,7 +101,7 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
       putParameter(region, deploymentNames(config).switchParameter(datastore), value),
     putParameter,
     putSecret: (region, text) => {
-      services.secretsmanager.putSecret(region, secretName(datastore), text);
+      services.secretsmanager.putSecret(region, secretIn(config, { name: datastore, region }), text);
     },
     editRecord: (host) => changeRecord(world, { datastore, action: 'UPSERT', host, ask }),
     deleteRecord: () => changeRecord(world, { datastore, action: 'DELETE', host: undefined, ask }),

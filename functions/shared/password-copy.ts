@@ -1,0 +1,27 @@
+import { type Advice, advice, gdf, print } from '../contract/advice.ts';
+import type { Config } from '../contract/config.ts';
+import { type Deployment, deploymentNames } from '../contract/deployment.ts';
+import { listConfiguredCaches } from '../contract/protected-caches.ts';
+
+/**
+ * Names the command that refreshes gdf's copies of a cache's password, if it has any and the facts quote a rejected
+ * password or an empty secret. The result is only for display, and never drives a decision.
+ */
+export const formatPasswordCopyHints = (
+  config: Deployment & Pick<Config, 'datastores' | 'backups'>,
+  { name = '', facts }: { readonly name: string | undefined; readonly facts: readonly Advice[] },
+): readonly Advice[] => {
+  const [, cache] = listConfiguredCaches(config).find(([cacheName]) => cacheName === name) ?? [];
+  const auth = cache?.access.auth ?? 'none';
+  if (auth === 'none' || !('secret' in auth)) return [];
+  const suffix = `:secret:${deploymentNames(config).passwordCopy(name)}`;
+  const copies = Object.entries(auth.secret).filter(([, arn]) => arn.replace(/-\w{6}$/, '').endsWith(suffix));
+  const text = facts.map((fact) => print(config, fact)).join('\n');
+  // The error for an unusable value starts with the secret's ARN and a colon.
+  if (!copies.some(([, arn]) => passwordErrors.test(text) || text.includes(`${arn}: `))) return [];
+  const regions = copies.map(([region]) => region).join(' and ');
+  return [advice`The functions in ${regions} use a copy of the password. To refresh it, run: ${gdf('bootstrap')}`];
+};
+
+/** Stored findings and Step Functions errors keep these replies from Redis and Secrets Manager only as text. */
+const passwordErrors = /\b(WRONGPASS|NOAUTH)\b|can't find the specified secret value/;
