@@ -50,7 +50,11 @@ export type GlobalDatastoreProps = Pick<Required<GlobalDatastoreFailoverProps>, 
  * promotes only its own Region and does not depend on the other Regions.
  */
 export class GlobalDatastoreFailover extends Construct implements IConnectable {
-  private readonly failover: StateMachine | undefined;
+  /**
+   * The `failover` workflow. Operators can also start it manually with `{"datastore": "<name>"}`. With `backupsOnly`,
+   * reading it throws an error.
+   */
+  readonly stateMachine!: StateMachine;
   /**
    * The `failover-approval` workflow, if `approveInConsole` is enabled. Anyone with permission to start it can approve.
    */
@@ -115,13 +119,15 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
       ([name, datastore]) =>
         new TouchCache(this, `TouchCache-${name}`, { context, name, datastore, kind: 'datastores' }),
     );
-    this.failover = config.backupsOnly
+    const stateMachine = config.backupsOnly
       ? undefined
       : new Workflow(this, 'Workflow', {
           context,
           name: names.stateMachine,
           tasks: (workflow) => createFailoverTasks(workflow, { context, allow }),
         }).stateMachine;
+    if (stateMachine) this.stateMachine = stateMachine;
+    else makeStateMachineThrow(this);
     this.approval = hasApproval(context) ? addApproval(this, { context, allow }) : undefined;
     this.gameDay = hasGameDays(context) ? new GameDays(this, 'GameDays', { context, allow }).stateMachine : undefined;
     const accessPolicies = new AccessPolicies(this, 'People', { context, journal: this.journal });
@@ -129,13 +135,13 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     this.approverPolicy = accessPolicies.approverPolicy;
     this.readerPolicy = accessPolicies.readerPolicy;
 
-    const operationalAlarms = this.failover
+    const operationalAlarms = stateMachine
       ? addFailoverMonitors(this, {
           context,
           allow,
           page,
           touchCaches,
-          stateMachine: this.failover,
+          stateMachine,
           gameDay: this.gameDay,
         })
       : addBackupsOnlyMonitors(this, { context, allow, page });
@@ -151,15 +157,14 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     checksStoppedAlarm?.addAlarm({ suppressor: operationalAlarms.timedOut, schedules });
     this.dashboard = config.dashboard ? addDashboard(this, { context, publishPages: allow.publishPages }) : undefined;
   }
-
-  /**
-   * The `failover` workflow. Operators can also start it manually with `{"datastore": "<name>"}`. Throws with
-   * `backupsOnly`.
-   */
-  get stateMachine(): StateMachine {
-    if (this.failover) return this.failover;
-    throw new Error(
-      `${this.node.path}: there is no stateMachine with backupsOnly: use backup or restore, or remove the setting`,
-    );
-  }
 }
+
+/** The property keeps its released type. It is not enumerable, so that copying or printing the construct is safe. */
+const makeStateMachineThrow = (construct: Construct): void => {
+  const get = (): never => {
+    throw new Error(
+      `${construct.node.path}: there is no stateMachine with backupsOnly: use backup or restore, or remove the setting`,
+    );
+  };
+  Object.defineProperty(construct, 'stateMachine', { get, enumerable: false });
+};
