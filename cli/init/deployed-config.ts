@@ -58,8 +58,27 @@ export const keepDeployedSettings = (draft: ConfigInput, deployed: Config | unde
     ...(runbook !== runbookPath && { runbook }),
     ...(backupsOnly && Object.keys(datastores).length === 0 && { backupsOnly }),
     datastores: keepClientSettings(datastores, oldDatastores),
-    ...(backups && { backups: keepClientSettings(backups, oldBackups) }),
+    ...(backups && { backups: keepClientSettings(keepIsolation(backups, deployed), oldBackups) }),
   };
+};
+
+type Backups = NonNullable<ConfigInput['backups']>;
+
+/** The draft may have chosen an isolated VPC. Without the setting, a restore would move clients into it. */
+const keepIsolation = (backups: Backups, deployed: Config): Backups => {
+  const isIsolated = (region: string, vpc: string | undefined): boolean =>
+    Object.values(deployed.backups ?? {}).some(
+      ({ network }) => network[region]?.isolated && network[region].vpc === vpc,
+    );
+  return Object.fromEntries(
+    Object.entries(backups).map(([name, cache]) => {
+      const networks = Object.entries(cache.network).map(([region, network]) => [
+        region,
+        region !== cache.home && isIsolated(region, network.vpc) ? { ...network, isolated: true } : network,
+      ]);
+      return [name, { ...cache, network: Object.fromEntries(networks) }];
+    }),
+  );
 };
 
 type ClientSettings = Pick<ConfigInput['datastores'][string], 'announcePrimary' | 'plainParameters' | 'ecsServices'>;

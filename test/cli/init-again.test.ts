@@ -42,6 +42,14 @@ test('a deployed cache keeps its name and settings when a similar cache and a da
   });
 });
 
+test('a new cache that would be restored into a deployed isolated network is marked as isolated', async () => {
+  const deployedConfig = defineConfig(first);
+  Object(deployedConfig.backups?.['catalog-live']?.network[away]).isolated = true;
+  const grown = { ...regions, [home]: [...member, cache('carts')] };
+  const { config } = await init({ regions: grown, ...deployment, deployedConfig }, ['carts', ...toAway]);
+  expect([home, away].map((region) => config.backups.carts.network[region].isolated)).toEqual([undefined, true]);
+});
+
 test('a datastore keeps the name that its owner gave it', async () => {
   const { config: original } = await init({ regions });
   const renamed = { ...original, datastores: { logins: original.datastores.sessions } };
