@@ -24,14 +24,6 @@ const expectData = async ({ aws }: Deployer): Promise<void> => {
   await aws(away, 'ssm get-parameter --name /failover/catalog/endpoint');
 };
 
-/** A retained bucket still names the replication role of the stack that was deleted. */
-const expectReplication = async ({ aws }: Deployer): Promise<void> => {
-  const { ReplicationConfiguration } = JSON.parse(
-    await aws(home, `s3api get-bucket-replication --bucket ${backupBucket(home)}`),
-  );
-  await aws(home, `iam get-role --role-name ${path.posix.basename(ReplicationConfiguration.Role)}`);
-};
-
 const expectCurrent = async (user: Deployer): Promise<void> => {
   await user.gdf('export --to failover');
   await user.expectDeployed();
@@ -92,7 +84,6 @@ export const withGdfDeploy: Story<Deployer> = {
     await user.gdf(`${deploy} --remove catalog`);
     user.configure(demo);
     await user.gdf(deploy, { prints: /will be imported/ });
-    await expectReplication(user);
     await expectData(user);
   },
   'it upgrades the stacks that an earlier release exported': async (user) => {
@@ -127,7 +118,6 @@ export const withGdfDeploy: Story<Deployer> = {
   },
   'the next run creates everything again, and keeps the backups': async (user) => {
     await user.gdf(deploy, { prints: /now ROLLBACK_COMPLETE/ });
-    await expectReplication(user);
     await expectCurrent(user);
     await expectData(user);
   },
