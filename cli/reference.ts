@@ -38,7 +38,7 @@ const conventions = `**[The configuration](configuration.md)** is \`failover.con
 **Ctrl-C** stops gdf, but does not stop a run that has already started.
 
 **Permissions:** for read access, you need [the reader policy](../SECURITY.md#permissions) from every Region. To make changes, add the operator or approver policy. \`gdf init\` runs before those policies exist, so it needs the AWS managed policies
-\`AmazonElastiCacheReadOnlyAccess\` and \`AmazonRoute53ReadOnlyAccess\`. It uses \`lambda:ListFunctions\` to detect existing deployments, \`kms:DescribeKey\` to find the replica of a multi-Region key, and \`ec2:DescribeSubnets\` to find the VPC of a serverless cache. It uses \`ec2:DescribeSubnets\` and \`ec2:DescribeSecurityGroups\` to check the security groups. To find your services, it needs \`ecs:ListClusters\`,
+\`AmazonElastiCacheReadOnlyAccess\` and \`AmazonRoute53ReadOnlyAccess\`. It uses \`lambda:ListFunctions\` and \`lambda:GetFunction\` to read existing deployments, \`kms:DescribeKey\` to find the replica of a multi-Region key, and \`ec2:DescribeSubnets\` to find the VPC of a serverless cache. It uses \`ec2:DescribeSubnets\` and \`ec2:DescribeSecurityGroups\` to check the security groups. To find your services, it needs \`ecs:ListClusters\`,
 \`ecs:ListServices\`, \`ecs:DescribeServices\` and \`ecs:DescribeTaskDefinition\`. If any of these permissions is missing, it prints a warning and still writes the file.
 
 **Completion:** \`source <(gdf complete zsh)\` or \`source <(gdf complete bash)\`.

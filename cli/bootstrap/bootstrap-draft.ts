@@ -6,6 +6,7 @@ import { findCapacityProblem } from '../init/config-problems.ts';
 import type { Draft } from '../init/draft-config.ts';
 import { findNameConflicts } from '../init/read-protected.ts';
 import { terminal } from '../terminal.ts';
+import { mergeRepeatedLines, warning } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
 import { applyPlan, confirmPlan } from './apply-plan.ts';
 import { completeConfig } from './complete-config.ts';
@@ -31,6 +32,7 @@ export const showBootstrapPlan = async (aws: Aws, input: Input): Promise<Bootstr
   assertDeployable(input.draft);
   const plan = await planBootstrap(createContext(aws, input.draft), input);
   terminal.printMessage('', 'Bootstrap plan. None of your own resources will change.', ...formatPlan(plan));
+  terminal.printMessage(...listMissingUserGroups(input.draft).map(warning));
   return plan;
 };
 
@@ -46,6 +48,18 @@ const createContext = (aws: Aws, { config, target }: Draft): BootstrapContext =>
   deployment: config,
   target: (region) => ({ ...target, region, account: config.account }),
 });
+
+const listMissingUserGroups = ({ config, caches }: Draft): readonly string[] =>
+  mergeRepeatedLines(
+    caches.flatMap(({ name, cluster, recoveryRegion = '' }) =>
+      config.backups?.[name]?.restore[recoveryRegion]?.userGroups?.includes(initPlaceholder)
+        ? {
+            name,
+            text: `gdf does not copy the user group ${cluster.group.UserGroupIds}. Create it in ${recoveryRegion} before you deploy.`,
+          }
+        : [],
+    ),
+  );
 
 /** Nothing is created for a configuration that could not be deployed. */
 const assertDeployable = ({ config, caches, nearbyCaches }: Draft): void => {
@@ -63,8 +77,7 @@ const assertDeployable = ({ config, caches, nearbyCaches }: Draft): void => {
 const planBootstrap = async (context: BootstrapContext, { draft, request }: Input): Promise<BootstrapPlan> => {
   const regions = await readRegions(context, draft);
   // A deployed cache keeps its networks, unless the user asks for other subnets.
-  const isNew = ({ name }: { readonly name: string }): boolean =>
-    !draft.deployedCaches.some((cache) => cache.name === name && cache.config);
+  const isNew = ({ name }: { readonly name: string }): boolean => !draft.keptCaches.includes(name);
   const choices = draft.namedCaches.filter(isNew).flatMap((cache) => planAccess(cache, regions));
   const targets = planTargets(
     draft.caches.filter((cache) => isNew(cache) || request.subnets.length > 0),

@@ -1,5 +1,6 @@
 import type { Config } from '../../functions/contract/config.ts';
-import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { classifyCallFailure } from '../../functions/shared/call-result.ts';
+import { isPasswordCopy } from '../../functions/shared/password-copy.ts';
 import { gdf } from '../programs.ts';
 import { requireOneOf } from '../require-one-of.ts';
 import { type ChangeOptions, openSession, type Session } from '../session.ts';
@@ -30,7 +31,9 @@ export const refreshCopies = async (options: RefreshOptions): Promise<number> =>
   assertNotSandbox(options);
   const session = await openSession(options);
   const context = { aws: session, deployment: session.config, target: session.target };
-  const plan = await planRefresh(context, { config: session.config, options });
+  const plan = await planRefresh(context, { config: session.config, options }).catch((error: unknown) => {
+    throw options.region === undefined ? withOutageHint(error) : error;
+  });
   terminal.printMessage(...formatPlan(plan));
   const applied = options.dryRun
     ? { ...plan, secrets: new Map() }
@@ -44,6 +47,14 @@ export const refreshCopies = async (options: RefreshOptions): Promise<number> =>
   else terminal.print(hasChanges(plan) ? 'The changes are applied.' : 'Nothing changed.');
   return isOutdated ? 1 : 0;
 };
+
+/** Pages recommend this command during an outage too. */
+const withOutageHint = (error: unknown): unknown =>
+  error instanceof UsageError && error.cause && classifyCallFailure(error.cause) === 'dark'
+    ? new UsageError(`${error.message}. To type the passwords for a working Region, name it with --region`, {
+        cause: error,
+      })
+    : error;
 
 const planRefresh = async (
   context: BootstrapContext,
@@ -109,8 +120,7 @@ const listPasswordNeeds = ({ config, stacks }: Deployed): readonly PasswordNeed[
       },
     ]) => {
       if (auth === 'none' || !('secret' in auth)) return [];
-      const isCopy = (arn = ''): boolean =>
-        arn.slice(0, -7).endsWith(`:secret:${deploymentNames(config).passwordCopy(cache)}`);
+      const isCopy = (arn = ''): boolean => isPasswordCopy(config, { name: cache, arn });
       const owners = stacks.filter(({ region }) => isCopy(auth.secret[region]));
       const original = Object.values(auth.secret).find((arn) => !isCopy(arn));
       return owners.length > 0 ? [{ cache, stacks: owners, original, suggestions: [], hasUserGroup: false }] : [];

@@ -42,14 +42,17 @@ export const isListed = (client: CacheClient): boolean => client.exclusionReason
  * will read. Pure.
  */
 export const withServices = (config: ConfigInput, clients: readonly CacheClient[]): ConfigInput => {
-  const addServices = <Cache extends object>(caches: Readonly<Record<string, Cache>>): Record<string, Cache> =>
+  const addServices = <Cache extends { readonly ecsServices?: unknown }>(
+    caches: Readonly<Record<string, Cache>>,
+  ): Record<string, Cache> =>
     Object.fromEntries(
       Object.entries(caches).map(([name, cache]) => {
         const ownClients = clients.filter((client) => client.cache === name);
         const listedClients = ownClients.filter(isListed);
         const settings = {
           ...(listedClients.length < ownClients.length && { plainParameters: true }),
-          ...(listedClients.length > 0 && { ecsServices: groupServicesByRegion(listedClients) }),
+          // A deployed list may have services that the search cannot find.
+          ...(listedClients.length > 0 && !cache.ecsServices && { ecsServices: groupServicesByRegion(listedClients) }),
         };
         return [name, { ...cache, ...settings }];
       }),

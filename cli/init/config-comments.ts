@@ -31,7 +31,7 @@ export const comments: Readonly<Record<string, string>> = {
   isolated:
     'Your applications cannot reach this network yet, so a restore here does not move them. See docs/backups.md#restore-into-an-isolated-network.',
   nodeType:
-    "AWS no longer creates clusters with this cache's node type. A T3 node has slightly less memory than a T2 node, so choose a larger one if the cache is nearly full.",
+    "gdf sets this if AWS no longer creates the cache's own node type. A T3 node has less memory than a T2 node, so choose a larger one if the cache is nearly full.",
   plainParameters: 'Publishes the host, port and URL as separate parameters, which a task definition can read.',
   functionMemory: 'In MB. The functions need more than the default to read this many shards in time.',
   dns: "The CNAME that clients use. gdf looks for a single simple record that points to the primary. With 'none', clients must read the parameter.",

@@ -1,4 +1,5 @@
 import { buffer } from 'node:stream/consumers';
+import { isDeepStrictEqual } from 'node:util';
 import { GetFunctionCommand, LambdaClient } from '@aws-sdk/client-lambda';
 import { HttpRequest } from '@smithy/core/protocols';
 import { strFromU8, unzipSync } from 'fflate';
@@ -35,8 +36,8 @@ export const readDeployedConfig = async (
 };
 
 /**
- * Keeps the settings that apply to the whole deployment, and those that its clients depend on. Without this, deploying
- * the new file would delete logs, subscriptions and parameters. Pure.
+ * Keeps the settings that apply to the whole deployment, and those of its caches. Without this, deploying the new file
+ * would delete logs, subscriptions, parameters and backups. Pure.
  */
 export const keepDeployedSettings = (draft: ConfigInput, deployed: Config | undefined): ConfigInput => {
   if (!deployed) return draft;
@@ -57,8 +58,8 @@ export const keepDeployedSettings = (draft: ConfigInput, deployed: Config | unde
     pageTo: [...new Set([...deployed.pageTo, ...(draft.pageTo ?? [])])],
     ...(runbook !== runbookPath && { runbook }),
     ...(backupsOnly && Object.keys(datastores).length === 0 && { backupsOnly }),
-    datastores: keepClientSettings(datastores, oldDatastores),
-    ...(backups && { backups: keepClientSettings(keepIsolation(backups, deployed), oldBackups) }),
+    datastores: keepCaches(datastores, oldDatastores),
+    ...(backups && { backups: keepCaches(keepIsolation(backups, deployed), oldBackups) }),
   };
 };
 
@@ -81,23 +82,34 @@ const keepIsolation = (backups: Backups, deployed: Config): Backups => {
   );
 };
 
-type ClientSettings = Pick<ConfigInput['datastores'][string], 'announcePrimary' | 'plainParameters' | 'ecsServices'>;
+type Entry = ConfigInput['datastores'][string] | Backups[string];
 
-const keepClientSettings = <Cache extends object>(
+/** Lists the caches whose entry `keepDeployedSettings` takes from the deployment. Pure. */
+export const listKeptCaches = (draft: ConfigInput, deployed: Config | undefined): readonly string[] =>
+  Object.entries({ ...draft.datastores, ...draft.backups }).flatMap(([name, entry]) =>
+    isSameCache(entry, { ...deployed?.datastores, ...deployed?.backups }[name]) ? name : [],
+  );
+
+const isSameCache = (entry: Entry, deployed: Entry | undefined): boolean => {
+  const identify = (cache: Entry): unknown =>
+    'home' in cache
+      ? [cache.home, cache.replicationGroups[cache.home], Object.keys(cache.replicationGroups).toSorted()]
+      : [cache.globalReplicationGroupId, cache.replicationGroups];
+  return deployed !== undefined && isDeepStrictEqual(identify(entry), identify(deployed));
+};
+
+/** A cache whose Regions or clusters have changed keeps only the settings that its clients depend on. */
+const keepCaches = <Cache extends Entry>(
   caches: Readonly<Record<string, Cache>>,
-  deployed: Readonly<Record<string, ClientSettings>> = {},
+  deployed: Readonly<Record<string, NoInfer<Cache>>> = {},
 ): Record<string, Cache> =>
   Object.fromEntries(
     Object.entries(caches).map(([name, cache]) => {
-      const { announcePrimary, plainParameters, ecsServices } = deployed[name] ?? {};
-      return [
-        name,
-        {
-          ...cache,
-          ...(announcePrimary && { announcePrimary }),
-          ...(plainParameters && { plainParameters }),
-          ...(ecsServices && { ecsServices }),
-        },
-      ];
+      const old = deployed[name];
+      if (old && isSameCache(cache, old)) return [name, old];
+      const clientSettings = Object.entries(old ?? {}).filter(
+        ([key, value]) => value && ['announcePrimary', 'plainParameters', 'ecsServices'].includes(key),
+      );
+      return [name, { ...cache, ...Object.fromEntries(clientSettings) }];
     }),
   );

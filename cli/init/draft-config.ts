@@ -4,7 +4,7 @@ import { buildCacheHostMap, type NamedCache } from './cache-hosts.ts';
 import { type CacheClient, chooseServices, withServices } from './choose-services.ts';
 import { composeBackups, regionPlaceholder } from './compose-backups.ts';
 import { composeConfig, getUniqueDatastoreName, listMemberRegions } from './compose-config.ts';
-import { keepDeployedSettings } from './deployed-config.ts';
+import { keepDeployedSettings, listKeptCaches } from './deployed-config.ts';
 import { type Discovery, discoverCaches } from './discover-caches.ts';
 import { type DiscoveredRecord, findRecords } from './find-record.ts';
 import type { InitRequest } from './init-options.ts';
@@ -31,6 +31,8 @@ export interface Draft extends Discovery {
   readonly nearbyCaches: readonly ProtectedCache[];
   /** The caches that this deployment already protects. */
   readonly deployedCaches: readonly ProtectedCache[];
+  /** The names of those that keep their deployed settings. */
+  readonly keptCaches: readonly string[];
 }
 
 /** Builds a configuration from the account, and warns about anything that it cannot read. Read-only. */
@@ -61,7 +63,8 @@ export const draftConfig = async (aws: Aws, request: InitRequest): Promise<Draft
   const clients = chooseServices(services, composed);
   const deployedConfig = deployedCaches.find(({ config }) => config)?.config;
   const config = withServices(keepDeployedSettings(composed, deployedConfig), clients);
-  return { ...discovery, ...related, config, namedCaches, services, clients, deployedCaches };
+  const keptCaches = listKeptCaches(composed, deployedConfig);
+  return { ...discovery, ...related, config, namedCaches, services, clients, deployedCaches, keptCaches };
 };
 
 const readRelatedResources = async (aws: Aws, discovery: Discovery) => {

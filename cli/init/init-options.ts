@@ -2,6 +2,7 @@ import { awsRegions, getRegionPartition } from '../../functions/contract/aws-reg
 import { Config } from '../../functions/contract/config.ts';
 import { DeploymentName } from '../../functions/contract/region.ts';
 import type { AwsAccessOptions } from '../aws/connect-to-aws.ts';
+import type { BootstrapOptions } from '../bootstrap/options.ts';
 import { getConfigFileName } from '../config.ts';
 import { gdf } from '../programs.ts';
 import { formatSessionFlags } from '../session.ts';
@@ -10,7 +11,7 @@ import { UsageError } from '../usage-error.ts';
 import { parseRegionList } from './recovery-region.ts';
 
 /** The options of `gdf init`, as typed. */
-export interface InitOptions extends AwsAccessOptions {
+export interface InitOptions extends AwsAccessOptions, BootstrapOptions {
   readonly to?: string | undefined;
   readonly deployment?: string | undefined;
   readonly region: string;

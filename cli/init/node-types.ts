@@ -1,6 +1,6 @@
 /**
- * ElastiCache no longer creates clusters with these node types, so a restore needs another one. Each T3 type has
- * slightly less memory than the T2 type of the same size. The other replacements have at least as much as the original.
+ * ElastiCache no longer creates clusters with these node types, so a restore needs another one. A replacement can have
+ * less memory, as each T3 type has compared with T2. A restore test shows whether the data fits.
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/CacheNodes.SupportedTypes.html
  */
 const replacements: ReadonlyMap<string, string> = new Map(

@@ -101,7 +101,7 @@ export const describeReplacement = (
     .filter((name) => !retainedNames.includes(name))
     .sort();
   const replaced = protectedCaches.some(({ config }) => config)
-    ? "each cache's settings. It keeps the cache names and the top-level settings"
+    ? 'the deployed one. It keeps the deployed settings, except for a cache whose Regions or clusters differ'
     : 'the deployed one and all of its settings, including compact and pageTo';
   return [
     `A configuration is already deployed in ${regions}. The new configuration uses the same stacks, so it would replace ${replaced}.`,

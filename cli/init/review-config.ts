@@ -1,7 +1,12 @@
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import type { Aws } from '../aws/connect-to-aws.ts';
 import { readFirewall } from '../firewall/read-firewall.ts';
-import { findMissingRules, listCacheConnections } from '../firewall/security-rules.ts';
+import {
+  findMissingRules,
+  listCacheConnections,
+  listMissingRules,
+  type MissingRule,
+} from '../firewall/security-rules.ts';
 import { listOpenChoices } from './choices.ts';
 import { listConfigProblems } from './config-problems.ts';
 import type { Draft } from './draft-config.ts';
@@ -22,6 +27,7 @@ export interface Review extends FinalConfig {
   readonly problems: readonly string[];
   /** The missing security group rules, and whether every group could be checked. */
   readonly rules: { readonly lines: readonly string[]; readonly isComplete: boolean };
+  readonly missingRules: readonly MissingRule[];
 }
 
 /** Finds what stands between a configuration and a working deployment. Read-only, and never rejects. */
@@ -34,5 +40,12 @@ export const reviewConfig = async (aws: Aws, { request, draft, config }: FinalCo
     ...findNameConflicts(draft.nearbyCaches, config),
     ...listOpenChoices(config, { ...draft, datastores: draft.found }),
   ];
-  return { request, draft, config, problems, rules: findMissingRules(connections, firewall) };
+  return {
+    request,
+    draft,
+    config,
+    problems,
+    rules: findMissingRules(connections, firewall),
+    missingRules: listMissingRules(connections, firewall),
+  };
 };

@@ -1,6 +1,7 @@
 import { formatServiceName } from '../../functions/contract/ecs-services.ts';
 import { getKindTraits } from '../../functions/contract/kinds.ts';
 import { getConfigFileName } from '../config.ts';
+import { formatMissingRules } from '../firewall/rule-text.ts';
 import { gdf } from '../programs.ts';
 import { formatSessionFlags } from '../session.ts';
 import { terminal } from '../terminal.ts';
@@ -18,12 +19,18 @@ export const printSummary = (review: Review): void => {
   const { config, draft, problems, request } = review;
   terminal.printMessage(...formatProtectionTable(draft.choices, draft), '');
   warn(listCaveats(review));
-  if (isJsonFile(request.to)) {
+  if (isJsonFile(request.to) && !request.bootstrap) {
     const command = formatInitCommand({ ...request, to: getConfigFileName(request.deployment) });
     terminal.printMessage(compact(`JSON has no comments. To read them: ${command} --dry-run`));
   }
   const blockers = [...problems, ...summariseRules(review)];
-  printList('Fix these problems before you deploy:', blockers);
+  printList('Fix these problems before you deploy:', request.bootstrap ? problems : blockers);
+  // After --bootstrap, a rule is the only change that users make to their own infrastructure.
+  if (request.bootstrap && review.missingRules.length > 0)
+    terminal.printMessage(
+      '',
+      ...formatMissingRules(review.missingRules, formatSessionFlags({ profile: request.profile })),
+    );
   const replacement = describeReplacement(
     draft.deployedCaches,
     Object.keys({ ...config.datastores, ...config.backups }),

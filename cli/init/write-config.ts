@@ -1,6 +1,6 @@
 import { connectToAws, createCallTimeout } from '../aws/connect-to-aws.ts';
 import { bootstrapDraft, showBootstrapPlan } from '../bootstrap/bootstrap-draft.ts';
-import { type BootstrapOptions, parseBootstrapOptions } from '../bootstrap/options.ts';
+import { parseBootstrapOptions } from '../bootstrap/options.ts';
 import { toStackDocuments } from '../bootstrap/stacks.ts';
 import { terminal } from '../terminal.ts';
 import { assertWritable, outputConfig } from './config-file.ts';
@@ -16,10 +16,7 @@ const minTimeoutSeconds = 15;
  * Writes a configuration for the account's caches, even if some resources could not be read. Returns the exit status,
  * which is 1 if the user must complete the file.
  */
-export const writeConfig = async (
-  options: InitOptions & BootstrapOptions,
-  names: readonly string[],
-): Promise<number> => {
+export const writeConfig = async (options: InitOptions, names: readonly string[]): Promise<number> => {
   const request = parseInitOptions(options, names);
   const bootstrap = parseBootstrapOptions(options);
   if (!request.dryRun) assertWritable(request.to);

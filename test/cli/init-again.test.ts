@@ -42,6 +42,18 @@ test('a deployed cache keeps its name and settings when a similar cache and a da
   });
 });
 
+test('a deployed cache keeps what its owner has changed, unless it gets another recovery Region', async () => {
+  const deployedConfig = defineConfig(first);
+  Object.assign(Object(deployedConfig.backups?.['catalog-live']), { keep: 14, plainParameters: true });
+  const initIn = async (region: string) =>
+    (await init({ regions, ...deployment, deployedConfig }, ['catalog-live', '--backup-region', region])).config
+      .backups;
+  expect(await initIn(away)).toEqual(deployedConfig.backups);
+  expect(await initIn('eu-west-1')).toMatchObject({
+    'catalog-live': { plainParameters: true, restore: { 'eu-west-1': {} } },
+  });
+});
+
 test('a new cache that would be restored into a deployed isolated network is marked as isolated', async () => {
   const deployedConfig = defineConfig(first);
   Object(deployedConfig.backups?.['catalog-live']?.network[away]).isolated = true;
@@ -54,5 +66,5 @@ test('a datastore keeps the name that its owner gave it', async () => {
   const { config: original } = await init({ regions });
   const renamed = { ...original, datastores: { logins: original.datastores.sessions } };
   const { config } = await init({ regions, deployed: { [home]: ['logins'] }, deployedConfig: defineConfig(renamed) });
-  expect(config).toEqual(renamed);
+  expect(defineConfig(config)).toEqual(defineConfig(renamed));
 });
