@@ -43,7 +43,8 @@ export const deploy = async (options: DeployOptions): Promise<number> => {
       ? await withInterruptWarning(interruptWarning, () => checkDeployment(session, missingRules))
       : [];
   const warnings = isComplete ? await readSubscriptionWarnings(session) : [];
-  const hasFailed = checks.some(({ passed }) => !passed);
+  // A test write does not use the rules of a standby, or of a cluster that a restore would create.
+  const hasFailed = checks.some(({ passed }) => !passed) || (checks.length > 0 && missingRules.length > 0);
   const success = checks.length > 0 ? 'verified' : 'deployed';
   const outcome = hasFailed ? 'unverified' : success;
   if (session.output === 'json')

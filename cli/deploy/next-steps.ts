@@ -64,11 +64,11 @@ export const formatNextSteps = (session: Session, { checks, missingRules, warnin
       `Nothing was tested. To deploy any remaining changes and run the checks: ${gdf} deploy${flags}`,
     ];
   const failure = checks.find(({ passed }) => !passed);
-  if (failure)
+  if (failure || missingRules.length > 0)
     return [
       ...missing,
       `The stacks stay deployed${hasBackups ? ', and backups run on schedule' : ''}.`,
-      ...(missingRules.length > 0 ? [] : [`For details: ${gdf} status ${failure.name}${flags}`]),
+      ...(failure && missingRules.length === 0 ? [`For details: ${gdf} status ${failure.name}${flags}`] : []),
       `To check again: ${gdf} deploy${flags}`,
     ];
   const hasUnlisted = Object.values({ ...config.datastores, ...config.backups }).some(

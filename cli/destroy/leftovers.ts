@@ -14,6 +14,9 @@ export interface Leftover {
   readonly removal: readonly string[];
 }
 
+/** https://aws.amazon.com/s3/pricing/ */
+const s3Cost = 'about US$ 0.02 per GB each month';
+
 const manual = ['see docs/change.md#retained-resources'];
 
 /** Lists what remains in these Regions after the stacks are deleted, apart from clusters. Throws `UsageError`. */
@@ -37,13 +40,13 @@ export const readLeftovers = async (
 const readBuckets = async (session: Session, region: Region): Promise<readonly Leftover[]> => {
   const { backupBucket, copyBucket, flagBucket, codeBucket } = deploymentNames(session.config);
   const target = session.target(region);
-  const backups = { contents: 'the backups', cost: 'S3 storage', removal: manual };
+  const backups = { contents: 'the backups', cost: s3Cost, removal: manual };
   const removeCode = `aws${session.awsFlags} s3 rb --force --region ${region} s3://${codeBucket(region)}`;
   const buckets = Object.entries({
     [backupBucket(region)]: backups,
     [copyBucket(region)]: backups,
     [flagBucket(region)]: { contents: 'the health checks, and their flags', cost: 'billed monthly', removal: manual },
-    [codeBucket(region)]: { contents: 'the code', cost: 'S3 storage', removal: [removeCode] },
+    [codeBucket(region)]: { contents: 'the code', cost: s3Cost, removal: [removeCode] },
   });
   const found = await Promise.all(
     buckets.map(async ([bucket, { contents, ...rest }]) =>
@@ -78,7 +81,7 @@ const readBootstrapStack = async (session: Session, region: Region): Promise<rea
   return [
     {
       resource: `the stack ${name}`,
-      cost: 'any secrets and KMS key are billed monthly',
+      cost: 'US$ 0.40 per secret and from US$ 1 per KMS key each month',
       removal: ['see docs/bootstrap.md#remove'],
     },
   ];
