@@ -25,6 +25,7 @@ const measurements: Readonly<Record<string, () => Promise<Measure>>> = {
   expiry: async () => (await import('./expiry.ts')).expiry,
   restart: async () => (await import('./restart.ts')).restart,
   init: async () => (await import('./init.ts')).init,
+  'first-deployment': async () => (await import('./first-deployment.ts')).firstDeployment,
   fencing: async () => (await import('./fencing.ts')).fencing,
   wakes: async () => (await import('./wakes.ts')).wakes,
   cost: async () => (await import('./cost.ts')).cost,

@@ -31,6 +31,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/overview.test.ts',
     'test/simulation/restored-cluster.test.ts',
     'test/simulation/run.test.ts',
+    'test/simulation/security-groups.test.ts',
     'test/simulation/services-in-gdf.test.ts',
     'test/simulation/spares.test.ts',
     'test/simulation/terminal.test.ts',
@@ -70,6 +71,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
   ],
   'Mistakes and odd accounts. Each case starts gdf or the sandbox in a new process.': [
     'test/cli/approve.test.ts',
+    'test/cli/bootstrap.test.ts',
     'test/cli/init-account.test.ts',
     'test/cli/init-again.test.ts',
     'test/cli/init-backups.test.ts',

@@ -1,9 +1,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { fromNothing, startNewUser } from '../first-deployment/story.ts';
 import { startOwner } from './caches/owner.ts';
 import { ownedCaches } from './caches/story.ts';
-import { startDeployer } from './deploy/deployer.ts';
+import { removeTarball, startDeployer } from './deploy/deployer.ts';
 import { withGdfDeploy } from './deploy/story.ts';
 import { emulateAws } from './emulated-aws.ts';
 import { type Story, stories } from './stories.ts';
@@ -41,9 +42,11 @@ const runScenario = async <Who>(
   rmSync(folder, { recursive: true });
 };
 
-console.log('AWS is emulated on loopback, and no function runs.');
+console.log('AWS is emulated on loopback, and no function runs there.');
 await Promise.all([
   ...Object.entries(stories).map(([name, story]) => runScenario(name, { story, start: startUser })),
   runScenario('deploy', { story: withGdfDeploy, start: startDeployer }),
+  runScenario('bootstrap', { story: fromNothing, start: startNewUser }),
   runScenario('caches', { story: ownedCaches, start: startOwner }),
 ]);
+await removeTarball();

@@ -16,11 +16,22 @@ interface Expectation {
   readonly program?: string;
 }
 
+const installTarball = async () => {
+  // Importing this module creates a folder.
+  const userApp = await import('../../package/user-app.ts');
+  await userApp.install((tarball) => `npm install ${tarball}`);
+  return userApp;
+};
+
+/** All users share one installation, because two builds would write to the same folder. */
+let installation: ReturnType<typeof installTarball> | undefined;
+
+export const removeTarball = async (): Promise<void> => (await installation)?.removeApp();
+
 /** Starts a user who has installed the packed tarball. Their gdf cannot find the AWS CLI or any other program. */
 export const startDeployer = async (place: { tools: string; folder: string }) => {
-  // Importing this module creates a folder.
-  const { app, install, removeApp } = await import('../../package/user-app.ts');
-  await install((tarball) => `npm install ${tarball}`);
+  installation ??= installTarball();
+  const { app } = await installation;
   const account = await emulateAws(place.tools, place.folder);
   const env = { ...account.env, HOME: place.folder, PATH: '', GDF_TIMEOUT: '20' };
 
@@ -42,7 +53,10 @@ export const startDeployer = async (place: { tools: string; folder: string }) =>
   };
   const configure = (config: Config): void =>
     writeFileSync(path.join(place.folder, 'failover.config.json'), JSON.stringify(config));
-  return { user: { ...userOf(account, place), gdf, configure }, stop: () => account.stop().then(removeApp) };
+  return {
+    user: { ...userOf(account, place), gdf, configure, endpoint: `${account.env.AWS_ENDPOINT_URL}` },
+    stop: account.stop,
+  };
 };
 
 export type Deployer = Awaited<ReturnType<typeof startDeployer>>['user'];
