@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { readSelectedConfig } from '../../cli/config.ts';
 import { cachePassword } from '../../sandbox/world/credentials.ts';
 import { getCloudAssembly, noWorldDelays, startWorld } from '../../sandbox/world.ts';
@@ -44,9 +45,12 @@ const proveInSandbox = async ({ gdf, aws, endpoint, file }: NewUser): Promise<vo
   try {
     for (const { region, arn, value } of secrets) world.services.secretsmanager.putSecret(region, arn, value);
     await fireBackupSchedules(world.services.schedules);
-    const flags = `--yes --config ${file} --sandbox --port ${new URL(world.endpoint).port}`;
+    const flags = `--config ${file} --sandbox --port ${new URL(world.endpoint).port}`;
     const output = await gdf(`deploy ${flags}`, { status: 1, prints: /backups run on schedule/ });
-    await gdf(`backups ${flags.replace('--yes ', '')}`, { prints: /catalog-\d+.*us-west-2/ });
+    for (let attempts = 30; !/catalog-\d+.*us-west-2/.test(await gdf(`backups ${flags}`)); attempts--) {
+      assert.ok(attempts > 0, 'no backup reached the recovery Region');
+      await setTimeout(10_000);
+    }
     const [, rule] = /(ec2 authorize-security-group-ingress .*)/.exec(output) ?? [];
     assert.ok(rule, output);
     await aws(home, rule);
