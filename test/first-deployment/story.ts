@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { setTimeout } from 'node:timers/promises';
 import { readSelectedConfig } from '../../cli/config.ts';
 import { cachePassword } from '../../sandbox/world/credentials.ts';
 import { getCloudAssembly, noWorldDelays, startWorld } from '../../sandbox/world.ts';
+import { eventually } from '../support/eventually.ts';
 import { startDeployer } from '../try-export/deploy/deployer.ts';
 import type { Story } from '../try-export/stories.ts';
 import { connectToEmulator, home, recovery } from './clients.ts';
@@ -47,10 +47,7 @@ const proveInSandbox = async ({ gdf, aws, endpoint, file }: NewUser): Promise<vo
     await fireBackupSchedules(world.services.schedules);
     const flags = `--config ${file} --sandbox --port ${new URL(world.endpoint).port}`;
     const output = await gdf(`deploy ${flags}`, { status: 1, prints: /backups run on schedule/ });
-    for (let attempts = 30; !/catalog-\d+.*us-west-2/.test(await gdf(`backups ${flags}`)); attempts--) {
-      assert.ok(attempts > 0, 'no backup reached the recovery Region');
-      await setTimeout(10_000);
-    }
+    await eventually(() => gdf(`backups ${flags}`, { prints: /catalog-\d+.*us-west-2/ }), { everyMs: 5000 });
     const [, rule] = /(ec2 authorize-security-group-ingress .*)/.exec(output) ?? [];
     assert.ok(rule, output);
     await aws(home, rule);

@@ -19,7 +19,7 @@ const [init, validate, status, explain] = [
 ];
 const [example = '', up = '', proxy = '', ...rest] = commandsUnder('docs/rehearse.md', 'A failover through the proxy');
 const [haproxy = '', _application, blackout = '', approve = '', heal = '', failBack = ''] = rest;
-const [bootstrap = '', _diff, deploy = ''] = commandsUnder('docs/deploy.md', 'Deploy the stacks');
+const [bootstrap = '', _diff, deploy = ''] = commandsUnder('docs/deploy.md', 'Deploy the stacks').slice(-3);
 const [initTrial = '', deployTrial = ''] = commandsUnder('docs/trial.md', 'Create a test datastore').slice(-2);
 
 /** The commands in the README and in the pages that it links to. */
@@ -50,7 +50,7 @@ export const lostRegionPath = { example: inReadme('cp '), up: inReadme('example-
 /** The URL that the application gets. */
 export const [url = ''] = /redis:\/\/[^`]+/.exec(section('docs/rehearse.md', 'A failover through the proxy')) ?? [];
 
-const [stacks] = codeUnder(pageOf('docs/deploy.md'), 'Deploy the stacks');
+const [stacks] = codeUnder(pageOf('docs/deploy.md'), 'With the CDK');
 const [_alarm, ...settings] = codeUnder(pageOf('docs/deploy.md'), 'Turn on automatic failover');
 
 /** The code for the CDK app, and the settings for automatic failover. */
