@@ -1,7 +1,7 @@
 import type { Region } from '../../functions/contract/region.ts';
 import { readMissingRules } from '../firewall/read-missing-rules.ts';
 import { formatMissingRules } from '../firewall/rule-text.ts';
-import type { MissingRule } from '../firewall/security-rules.ts';
+import { formatRuleCommand, type MissingRule } from '../firewall/security-rules.ts';
 import { createPrompter } from '../runs/prompts.ts';
 import { type ChangeOptions, openSession, type Session } from '../session.ts';
 import { selectRegions } from '../stacks/ownership.ts';
@@ -76,6 +76,7 @@ const applyPlan = async (session: Session, { options, regions, missingRules }: P
   // A dry run prints the rules themselves.
   print(...(outdated.length > 0 ? formatPlan(plan, dryRun ? [] : missingRules) : ['The stacks are up to date.']));
   if (dryRun || outdated.length === 0) return plan;
+  print(...new Set(missingRules.map((rule) => `  ${formatRuleCommand(rule, session.awsFlags)}`)));
   const change = `This deploys ${countStacks(outdated)} to account ${config.account}.`;
   await createPrompter({ ...(yes && { yes }) }).confirm(change, 'deploy');
   await deployStacks(session, outdated);

@@ -28,6 +28,6 @@ const describeLockout = (rules: readonly MissingRule[]): readonly string[] => {
   const caches = [...new Set(rules.map(({ cache, region }) => `${cache} in ${region}`))];
   if (caches.length === 0) return [];
   return [
-    `A security group rule is missing for ${abbreviateNames(caches)}. If the functions cannot reach a cache that is in use, you are paged after about three minutes. --dry-run prints the rule.`,
+    `A security group rule is missing for ${abbreviateNames(caches)}. If the functions cannot reach a cache that is in use, you are paged after about three minutes.`,
   ];
 };

@@ -34,7 +34,16 @@ export const readLeftovers = async (
     cost: 'free',
     removal: manual,
   };
-  return [...leftovers.flat(), ...(stacks.some(({ isMember }) => isMember) ? [published] : [])];
+  const members = regions.filter((region) => session.config.regions.includes(region));
+  // Only a stack knows its journal's name, and an interrupted command may have deleted the stack.
+  const earlierJournals = members
+    .filter((region) => !stacks.some(({ isMember, target }) => isMember && target.region === region))
+    .map((region) => ({
+      resource: `any journal of a deleted stack in ${region}`,
+      cost: 'DynamoDB storage',
+      removal: manual,
+    }));
+  return [...leftovers.flat(), ...earlierJournals, ...(members.length > 0 ? [published] : [])];
 };
 
 const readBuckets = async (session: Session, region: Region): Promise<readonly Leftover[]> => {

@@ -104,7 +104,7 @@ export const withGdfDeploy: Story<Deployer> = {
     await expectNoStacks(user);
     for (const [, start, region = '', end] of output.matchAll(/^ +aws (.*) --region (\S+)(.*)$/gm))
       await user.aws(region, `${start}${end}`);
-    await user.gdf('destroy', { prints: /no stacks to delete/ });
+    await user.gdf('destroy', { prints: /any journal.*published parameters.*no stacks to delete/s });
     await expectData(user);
   },
   'the retained resources of dns.takeover block a new deployment before it starts': async (user) => {
