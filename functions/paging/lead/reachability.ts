@@ -101,7 +101,7 @@ export const getPathWarning = (cache: ReachabilityConfig, query: ReachabilityQue
 /** Says what applications need in order to use a cluster in the isolated network of `to`. */
 export const formatIsolationWarning = (cache: ReachabilityConfig, { stage, from, to }: PageMove): string =>
   stage === 'offered' && from !== to
-    ? `The network in ${to} is isolated, so a restore does not move clients there. Before you move them, ${describeConnectionSteps(cache, to)}.`
+    ? `The network in ${to} is isolated, so clients are not moved there automatically. Before you move them, ${describeConnectionSteps(cache, to)}.`
     : `The network in ${to} is isolated. If you have not done so, ${describeConnectionSteps(cache, to)}.`;
 
 const describeUnavailableServices = (
