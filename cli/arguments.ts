@@ -44,6 +44,9 @@ export const suggestCommandForSynonym = (word: string): string | undefined => {
   return intendedCommand && `unknown command '${word}'. Did you mean ${gdf} ${intendedCommand}?`;
 };
 
+/** Commander repeats an unknown option with its value, which may be a password. Pure. */
+export const hideUnknownValue = (message: string): string => message.replace(/(unknown option '[^=']+)=.*'/, "$1'");
+
 const maxEchoLength = 200;
 
 /** Truncates any long argument that a message echoes. Pure. */

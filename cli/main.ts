@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { CommanderError } from '@commander-js/extra-typings';
-import { suggestCommandForSynonym, truncateEchoedArguments, withCommandFirst } from './arguments.ts';
+import { hideUnknownValue, suggestCommandForSynonym, truncateEchoedArguments, withCommandFirst } from './arguments.ts';
 import { commands, program } from './program.ts';
 import { terminal } from './terminal.ts';
 import { splitLines } from './text.ts';
@@ -20,7 +20,9 @@ for (const stream of [process.stdout, process.stderr])
     process.exit(141);
   });
 for (const command of [program, ...program.commands])
-  command.exitOverride().configureOutput({ outputError: (text) => printError(text.replace(/^error: |\n$/g, '')) });
+  command
+    .exitOverride()
+    .configureOutput({ outputError: (text) => printError(hideUnknownValue(text).replace(/^error: |\n$/g, '')) });
 
 try {
   const [name = ''] = args;

@@ -1,6 +1,6 @@
-import { assertInteractive } from '../runs/prompts.ts';
+import { askYesOrNo, assertInteractive } from '../runs/prompts.ts';
 import { afterChange } from '../stacks/explain.ts';
-import { terminal, withInterruptWarning } from '../terminal.ts';
+import { withInterruptWarning } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 import type { BootstrapContext } from './context.ts';
 import { writeCopies } from './passwords/copies.ts';
@@ -20,8 +20,7 @@ export const hasChanges = ({ stacks, passwords }: BootstrapPlan): boolean =>
 export const confirmPlan = async (plan: BootstrapPlan, yes: true | undefined): Promise<void> => {
   if (yes || !hasChanges(plan)) return;
   assertInteractive(yes);
-  if (!/^y(es)?$/i.test(await terminal.ask('Continue? [y/N] ')))
-    throw new UsageError('you did not confirm. Nothing changed.');
+  if (!(await askYesOrNo('Continue?'))) throw new UsageError('you did not confirm. Nothing changed.');
 };
 
 /** Deploys the stacks and fills their secrets. Safe to repeat. Throws `UsageError`. */

@@ -21,6 +21,7 @@ import { formatPlan } from './plan-lines.ts';
 import { planAccess, planTargets, type RegionState, withNetworks } from './plan-networks.ts';
 import { readRegionNetworks } from './read-ec2.ts';
 import { readBootstrapStack } from './stacks.ts';
+import { listPasswordSources } from './template.ts';
 
 interface Input {
   readonly draft: Draft;
@@ -139,7 +140,10 @@ const describePasswordNeed = (
   return {
     cache: name,
     stacks,
-    suggestions: suggestSources({ name, clusters }, draft),
+    suggestions: suggestSources(
+      { name, clusters },
+      { ...draft, taken: regions.flatMap(({ deployed }) => listPasswordSources(deployed)) },
+    ),
     hasUserGroup: clusters.some(({ group }) => group.UserGroupIds?.length),
   };
 };

@@ -1,3 +1,4 @@
+import { askYesOrNo } from '../runs/prompts.ts';
 import { terminal } from '../terminal.ts';
 import { abbreviateNames } from '../text.ts';
 import { UsageError } from '../usage-error.ts';
@@ -46,7 +47,7 @@ const ask = async (group: AdmittedGroup, caches: readonly CacheAccess[]): Promis
     `To reach ${abbreviateNames(caches.map(({ cache }) => cache))}, the functions can join ${describeAdmittedGroup(group)}.`,
     `You could not delete or replace that group while they are in it. ${group.reach.length > 0 ? 'It is safer to' : 'You can also'} decline, and add one ingress rule that gdf will print.`,
   );
-  return /^y(es)?$/i.test(await terminal.ask(`Join ${group.id}? [y/N] `));
+  return askYesOrNo(`Join ${group.id}?`);
 };
 
 export const describeAdmittedGroup = ({ id, name, reach }: AdmittedGroup): string =>

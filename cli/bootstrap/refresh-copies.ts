@@ -44,7 +44,12 @@ export const refreshCopies = async (options: RefreshOptions): Promise<number> =>
   terminal.printMessage(...edits);
   if (options.output === 'json') terminal.printData({ isOutdated, stacks: toStackDocuments(plan.stacks) });
   else if (isPending) terminal.print('This was a dry run. Nothing changed.');
-  else terminal.print(hasChanges(plan) ? 'The changes are applied.' : 'Nothing changed.');
+  else
+    terminal.print(
+      hasChanges(plan)
+        ? `The changes are applied. In ten minutes, check them with: ${gdf} ready${session.flags}`
+        : 'Nothing changed.',
+    );
   return isOutdated ? 1 : 0;
 };
 

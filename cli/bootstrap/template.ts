@@ -127,6 +127,9 @@ export const withPasswordCopy = (
 export const findPasswordSource = (resources: Resources, cache: string): string | undefined =>
   Object(resources[logicalIds.password(cache)]?.Metadata).Source;
 
+export const listPasswordSources = (resources: Resources): readonly string[] =>
+  Object.values(resources).flatMap(({ Metadata }) => Object(Metadata).Source ?? []);
+
 export const getParameterValues = (resource: Resource | undefined): Parameters['values'] =>
   Object(resource?.Properties?.Properties);
 

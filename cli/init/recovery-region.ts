@@ -1,5 +1,6 @@
 import { awsRegions, getRegionPartition } from '../../functions/contract/aws-regions.ts';
 import { requireOneOf } from '../require-one-of.ts';
+import { askUntilValid } from '../runs/prompts.ts';
 import { terminal } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
 import type { Candidate } from './cache-names.ts';
@@ -49,8 +50,10 @@ const promptForRegions = async (caches: readonly Candidate[], home: string): Pro
     '',
     `Backups of ${formatCaches(caches)} need a second Region in which your application could run.`,
   );
-  const input = await terminal.ask('Type the Region, or press Enter to fill it in later: ');
-  return input === '' ? [] : parseRegionList(input, home);
+  return askUntilValid(
+    () => terminal.ask('Type the Region, or press Enter to skip: '),
+    (input) => (input === '' ? [] : parseRegionList(input, home)),
+  );
 };
 
 const formatCaches = (caches: readonly Candidate[]): string =>

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import type { ConfigInput } from '../../functions/contract/config.ts';
 import type { Aws } from '../aws/connect-to-aws.ts';
 import { readFirewall } from '../firewall/read-firewall.ts';
@@ -35,8 +36,10 @@ export const reviewConfig = async (aws: Aws, { request, draft, config }: FinalCo
   const connections = listCacheConnections(config, draft.namedCaches);
   const firewall = await readFirewall(aws, connections);
   warn(describeReadFailures(firewall.readFailures, draft.target));
+  // A dry run leaves an existing file in place, so a suggested command must write another.
+  const to = request.dryRun && existsSync(request.to) ? 'new.config.ts' : request.to;
   const problems = [
-    ...listConfigProblems(config, request),
+    ...listConfigProblems(config, { ...request, to }),
     ...findNameConflicts(draft.nearbyCaches, config),
     ...listOpenChoices(config, { ...draft, datastores: draft.found }),
   ];

@@ -31,3 +31,29 @@ export const confirm = async (change: string, name: string, signal?: AbortSignal
   const input = await terminal.ask(`Type ${name} to continue: `, signal);
   if (input !== name) throw new UsageError(`you typed '${input}', not ${name}. Nothing changed.`);
 };
+
+/** Prompts again while `parse` throws `UsageError`, so that a typo does not discard earlier answers. */
+export const askUntilValid = async <T>(
+  ask: () => Promise<string>,
+  parse: (input: string) => T | Promise<T>,
+): Promise<T> => {
+  for (;;) {
+    const input = await ask();
+    try {
+      return await parse(input);
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      terminal.printMessage({ text: error.message, style: 'warn' });
+    }
+  }
+};
+
+/** The default is no. */
+export const askYesOrNo = (question: string): Promise<boolean> =>
+  askUntilValid(
+    () => terminal.ask(`${question} [y/N] `),
+    (input) => {
+      if (!/^(y|yes|n|no|)$/i.test(input)) throw new UsageError('Type y or n.');
+      return /^y/i.test(input);
+    },
+  );

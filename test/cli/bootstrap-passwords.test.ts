@@ -12,11 +12,17 @@ test("a task definition's likely secrets are suggested, and one with the cache's
     REDIS_URL: `${secret}:REDIS_URL::`,
     DATABASE_PASSWORD: `${secret}:DB::`,
     OTHER_REDIS_URL: '/failover/sessions/url',
+    JOBS_REDIS_URL: `${secret}:JOBS::`,
     CACHE_TOKEN: '/prod/catalog',
   }).map(([name, valueFrom]) => ({ name, valueFrom }));
   const containers = [findCacheReferences({ secrets }, { hosts: new Map(), region, account })];
   const services = Object([region, 'eu-west-1'].map((each) => ({ region: each, containers })));
-  expect(suggestSources({ name: 'catalog', clusters: [Object({ region })] }, { services, account })).toMatchObject([
+  expect(
+    suggestSources(
+      { name: 'catalog', clusters: [Object({ region })] },
+      { services, account, taken: [`${secret}:JOBS::`] },
+    ),
+  ).toMatchObject([
     { arn: `arn:aws:ssm:${region}:${account}:parameter/prod/catalog` },
     { arn: secret, key: 'REDIS_URL' },
   ]);
@@ -32,7 +38,7 @@ test.each([
   expect(() => assignSources(values, ['catalog', 'carts'])).toThrow(new RegExp(`^(?!.*hunter2).*${message}`));
 });
 
-test.each(['hunter2', 'hunter2 hunter2 hunter2', '{"password":"hunter2hunter2hunter2"'])(
+test.each(['hunter2', 'prod/hunter2-hunter2', 'hunter2 hunter2 hunter2', '{"password":"hunter2hunter2hunter2"'])(
   'the input %j is rejected without being repeated',
-  (text) => expect(() => parsePassword(text, 'input')).toThrow(/^input: expected (?!.*hunter2)/),
+  (text) => expect(() => parsePassword(text, 'input')).toThrow(/^input: (?!.*hunter2)/),
 );

@@ -70,7 +70,7 @@ describe('gdf init --bootstrap', () => {
 
   test('shows the resources, the access and the cost, and creates nothing without a confirmation', async () => {
     await start();
-    const ran = await account.init([...fromSource, '--join-group', 'sg-0e'], { TYPED: '' });
+    const ran = await account.init(fromSource, { TYPED: 'yse\ny\n' });
     expect(ran.err).toMatch(
       /isolated VPC \(10\.213\.0\.0\/16\).*join sg-0e \(web\), which also reaches postgres:5432.*US\$ 0\.40/s,
     );
@@ -110,6 +110,7 @@ describe('gdf init --bootstrap', () => {
   test.each<[string, string[], object, RegExp]>([
     ['no password', [], {}, /add --password-from catalog=ARN/],
     ['a password as an argument', ['--password-from', `catalog=${password}`], {}, /Do not pass the password itself$/],
+    ['a password in an unknown option', [`--password=${password}`], {}, /unknown option '--password'|Did you mean/],
     ['a missing secret', ['--password-from', secretArn(home, 'other')], {}, /other-AbCdEf does not exist/],
     [
       'a missing permission',
@@ -147,14 +148,14 @@ describe('gdf bootstrap', () => {
     expect(await account.refresh([])).toMatchObject({ status: 0, out: 'Nothing changed.\n' });
   });
 
-  test('takes a hidden password for one Region without the original, and keeps the user name', async () => {
+  test('takes a hidden password for one Region without the original, asks again after a typo, and keeps the user name', async () => {
     await start();
     account.secrets[source] = { SecretString: JSON.stringify({ username: 'web', password }) };
     await bootstrap(fromSource);
     delete account.secrets[source];
     expect(await account.refresh(['--region', away])).toMatchObject({ status: 0 });
     const ran = await account.refresh(['--region', away, '--password-from', '-', '--yes'], {
-      TYPED: rotated,
+      TYPED: ['7', 'prod/redis-url-AbCdEf', `${rotated}x`, rotated, rotated, rotated].join('\n'),
       COLUMNS: '100',
     });
     expect(account.secrets[copy]?.SecretString).toBe(JSON.stringify({ username: 'web', password: rotated }));

@@ -23,6 +23,7 @@ test('gdf init replaces its own incomplete file until somebody edits it', async 
   expect((await init(account, toAway, file)).written).not.toContain('FILL IN REGION');
   appendFileSync(file, '// edited\n');
   expect(await init(account, toAway, file)).toMatchObject({ status: 2, written: expect.stringContaining('// edited') });
+  expect((await init(account, [...toAway, '--dry-run'], file)).err).toContain('--to new.config.ts --bootstrap');
 });
 
 test('in an unchanged account, gdf init writes the deployed configuration again', async () => {

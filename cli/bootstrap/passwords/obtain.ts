@@ -1,5 +1,7 @@
 import { text } from 'node:stream/consumers';
+import { askUntilValid } from '../../runs/prompts.ts';
 import { terminal } from '../../terminal.ts';
+import { warning } from '../../text.ts';
 import { UsageError } from '../../usage-error.ts';
 import type { BootstrapContext } from '../context.ts';
 import { type Password, parsePassword, readSource } from './read-source.ts';
@@ -39,7 +41,11 @@ export const obtainPasswords = async (
   for (const request of requests.filter(({ cache }) => !passwords.has(cache))) {
     const source = sources.get(request.cache) ?? request.remembered;
     if (source === undefined && !canPrompt) continue;
-    const password = await (typeof source === 'object' ? readSource(context, source) : prompt(context, request));
+    const taken = [...passwords.values()].map((other) => other.source?.reference);
+    const suggestions = request.suggestions.filter(({ reference }) => !taken.includes(reference));
+    const password = await (typeof source === 'object'
+      ? readSource(context, source)
+      : prompt(context, { ...request, suggestions }));
     if (password) passwords.set(request.cache, password);
   }
   return passwords;
@@ -65,13 +71,28 @@ const prompt = async (context: BootstrapContext, request: PasswordRequest): Prom
     `Enter the password of ${cache}, or the ARN of the secret or parameter that holds it.${hasCopies ? ' Press Enter to keep the current copy.' : ''}`,
     ...suggestions.map((source, index) => `  Enter ${index + 1} for ${describeSource(source)}`),
   );
-  const input = await terminal.askHidden('Input (hidden): ');
-  if (input === '') return undefined;
-  const source = (/^\d$/.test(input) && suggestions[Number(input) - 1]) || parseSource(input);
-  if (source) return readSource(context, source);
-  if (input.startsWith('arn:'))
-    throw new UsageError(`the input for ${cache}: expected the ARN of a secret or a parameter`);
-  const credentials = parsePassword(input, `the input for ${cache}`);
+  const password = await askUntilValid(
+    () => terminal.askHidden('Input (hidden): '),
+    (input) => (input === '' ? undefined : resolveInput(context, { input, suggestions })),
+  );
+  if (!password || password.source) return password;
+  const { credentials, typed } = password;
+  // Nothing can verify a password until the functions use it.
+  if ((await terminal.askHidden('Repeat the password: ')) !== typed) {
+    terminal.printMessage(warning('The two inputs differ.'));
+    return prompt(context, request);
+  }
   const username = hasUserGroup && !credentials.username && (await terminal.ask('User name [default]: '));
   return { credentials: { ...credentials, ...(username && { username }) } };
+};
+
+const resolveInput = async (
+  context: BootstrapContext,
+  { input, suggestions }: Pick<PasswordRequest, 'suggestions'> & { readonly input: string },
+): Promise<Password & { readonly typed?: string }> => {
+  const source = suggestions.find(({ name }, index) => [name, `${index + 1}`].includes(input)) ?? parseSource(input);
+  if (source) return readSource(context, source);
+  if (input.startsWith('arn:')) throw new UsageError('your input: expected the ARN of a secret or a parameter');
+  if (/^\d$/.test(input)) throw new UsageError('your input: that number is not listed');
+  return { credentials: parsePassword(input, 'your input'), typed: input };
 };

@@ -38,12 +38,16 @@ export const readSource = async (context: BootstrapContext, source: PasswordSour
   return { credentials, source, isRotated, ...(isDeepStrictEqual(whole, credentials) && { readable }) };
 };
 
-/** Throws `UsageError` unless the text has a password of a length that ElastiCache accepts. Pure. */
+/** Throws `UsageError` unless the text has a password that ElastiCache could have accepted. Pure. */
 export const parsePassword = (text: string, place: string): Credentials => {
   const credentials = parseCredentials(text);
   if (!credentials) throw new UsageError(`${place}: expected ${credentialFormats}`);
   if (credentials.password.length < 16 || credentials.password.length > 128)
     throw new UsageError(`${place}: expected the cache's password, which has 16 to 128 characters`);
+  if (/[/"@]/.test(credentials.password))
+    throw new UsageError(
+      `${place}: a cache's password cannot contain /, " or @. To refer to a secret or a parameter, use its ARN`,
+    );
   return credentials;
 };
 

@@ -8,11 +8,11 @@ const maxSuggestions = 3;
 
 /**
  * Lists the secrets in ECS task definitions that may hold a cache's password. Those that bear the cache's name, or whose
- * container uses the cache, come first. Pure.
+ * container uses the cache, come first. `taken` lists the sources of other caches. Pure.
  */
 export const suggestSources = (
   { name, clusters }: NamedCache,
-  { services, account }: Pick<Draft, 'services' | 'account'>,
+  { services, account, taken }: Pick<Draft, 'services' | 'account'> & { readonly taken: readonly string[] },
 ): readonly PasswordSource[] => {
   const references = services
     .filter(({ region }) => clusters.some((cluster) => cluster.region === region))
@@ -25,7 +25,7 @@ export const suggestSources = (
       ),
     )
     .toSorted((a, b) => b.score - a.score)
-    .map(({ reference }) => reference);
+    .flatMap(({ reference }) => (taken.includes(reference) ? [] : reference));
   return [...new Set(references)].flatMap((reference) => parseSource(reference) ?? []).slice(0, maxSuggestions);
 };
 
