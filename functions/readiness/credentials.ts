@@ -34,7 +34,7 @@ export const listCredentialFindings = (
   const { localRegion, touchResult } = observation;
   const primary = getLocalParameter(observation)?.primaryRegion;
   const write = valueOrUndefined(touchResult)?.remote;
-  if (write && doCredentialsDiffer(observation))
+  if (doCredentialsDiffer(observation) && write)
     return [
       {
         reason: 'LoginsDiffer',
