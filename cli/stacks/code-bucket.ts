@@ -23,7 +23,7 @@ interface Upload extends BucketAddress {
   readonly objects: ReadonlyMap<string, Uint8Array>;
 }
 
-export const toTagList = (tags: Tags): { Key: string; Value: string }[] =>
+const toTagList = (tags: Tags): { Key: string; Value: string }[] =>
   Object.entries(tags).map(([Key, Value]) => ({ Key, Value }));
 
 /**

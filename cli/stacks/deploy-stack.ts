@@ -9,7 +9,7 @@ import {
 } from '@aws-sdk/client-cloudformation';
 import { withInterruptWarning } from '../terminal.ts';
 import { UsageError } from '../usage-error.ts';
-import { type Tags, toTagList, uploadObjects } from './code-bucket.ts';
+import { type Tags, uploadObjects } from './code-bucket.ts';
 import { connectToStack, type StackAccess, type StackAddress, type StackConnection } from './connect.ts';
 import { deleteAndWait } from './delete-stack.ts';
 import { afterChange, changeOrExplain, deployOrExplain, formatContinueHint, StackFailed } from './explain.ts';
@@ -24,9 +24,6 @@ export interface StackRequest extends StackAddress {
   readonly codeBucket: string;
   /** The zip files that the template refers to, by key. */
   readonly code?: ReadonlyMap<string, Uint8Array>;
-  /** For the stack and the code bucket. */
-  readonly tags?: Tags | undefined;
-  /** For the code bucket only. */
   readonly bucketTags?: Tags | undefined;
   readonly parameters?: Readonly<Record<string, string>>;
   /** Enabled after a successful deployment, so that a stack whose creation failed can still be deleted. */
@@ -74,7 +71,7 @@ interface Change {
 }
 
 const upload = async (aws: StackAccess, request: StackRequest): Promise<TemplateSource> => {
-  const { target, template, codeBucket: bucket, bucketTags: tags = request.tags } = request;
+  const { target, template, codeBucket: bucket, bucketTags: tags } = request;
   const isInline = Buffer.byteLength(template) <= maxInlineBytes;
   const key = `templates/${createHash('sha256').update(template).digest('hex')}.json`;
   const objects = new Map(request.code);
@@ -108,7 +105,7 @@ const applyTemplate = async (connection: StackConnection, change: Change): Promi
 /** Returns the ARN of a change set that is ready to execute. Undefined if there is nothing to change. */
 const createChangeSet = async (connection: StackConnection, change: Change): Promise<string | undefined> => {
   const { client, name } = connection;
-  const { parameters = {}, tags, importsExisting } = change.request;
+  const { parameters = {}, importsExisting } = change.request;
   const token = `gdf-${randomUUID()}`;
   const { Id: arn = token } = await client.send(
     new CreateChangeSetCommand({
@@ -122,7 +119,6 @@ const createChangeSet = async (connection: StackConnection, change: Change): Pro
         ParameterKey,
         ParameterValue,
       })),
-      ...(tags && { Tags: toTagList(tags) }),
       ...(importsExisting && { ImportExistingResources: true }),
     }),
   );
