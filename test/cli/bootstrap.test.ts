@@ -107,6 +107,15 @@ describe('gdf init --bootstrap', () => {
     expect([away, home].filter((region) => account.templates[region]?.Resources.Passwordcatalog)).toEqual(regions);
   });
 
+  test.each([
+    ['AccessDeniedException', 0, /copy the password/],
+    ['InternalServiceError', 2, /try again/],
+  ])('falls back to a copy only if inspecting the secret is denied: %s', async (code, status, text) => {
+    await start();
+    account.secretErrors.DescribeSecret = code;
+    expect(await account.init([...fromSource, ...plan])).toMatchObject({ status, err: expect.stringMatching(text) });
+  });
+
   test.each<[string, string[], object, RegExp]>([
     ['no password', [], {}, /add --password-from catalog=ARN/],
     ['a password as an argument', ['--password-from', `catalog=${password}`], {}, /Do not pass the password itself$/],

@@ -20,13 +20,15 @@ interface State {
   readonly secrets: Record<string, { SecretString?: string; [member: string]: unknown }>;
   /** The reason for each denied action. */
   readonly denials: Record<string, string>;
+  /** The error code of each action on secrets that fails. */
+  readonly secretErrors: Record<string, string>;
   /** Each action that the mock answered, with its secret if it has one. */
   readonly calls: string[];
 }
 
 /** Adds stacks, secrets and networks to a mock account. In each Region, the caches admit only `sg-0e` (web). */
 export const startBootstrapAccount = async (account: Parameters<typeof createMockServer>[0]) => {
-  const state: State = { templates: {}, secrets: {}, denials: {}, calls: [] };
+  const state: State = { templates: {}, secrets: {}, denials: {}, secretErrors: {}, calls: [] };
   const others = createMockServer(account);
   const server = createServer(async (request, response) => {
     const [, , region = '', service = ''] = request.headers.authorization?.split('/') ?? [];
@@ -69,11 +71,13 @@ export const startBootstrapAccount = async (account: Parameters<typeof createMoc
 type Answer = readonly [status: number, body: object];
 
 const answerSecret = (
-  { secrets, calls }: State,
+  { secrets, calls, secretErrors }: State,
   { region = '', action, Name = '', SecretId = Name, SecretString = '' }: Record<string, string>,
 ): Answer => {
   const ARN = SecretId.startsWith('arn:') ? SecretId : secretArn(region, SecretId);
   calls.push(`${action} ${ARN}`);
+  const error = secretErrors[`${action}`];
+  if (error) return [error.startsWith('Internal') ? 500 : 400, { __type: error }];
   if (action === 'PutSecretValue') secrets[ARN] = { SecretString };
   const secret = secrets[ARN];
   return secret

@@ -8,6 +8,7 @@ import {
 import { GetParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
 import { parseJson } from '../../../functions/contract/parse-json.ts';
 import type { Credentials } from '../../../functions/contract/touch.ts';
+import { isDenial } from '../../../functions/shared/call-result.ts';
 import { credentialFormats, parseCredentials } from '../../../functions/shared/credentials.ts';
 import { UsageError } from '../../usage-error.ts';
 import { type BootstrapContext, callRegion } from '../context.ts';
@@ -71,16 +72,24 @@ export const readValue = (
   });
 
 /** A customer managed key or a Deny in the secret's policy may lock the functions out. In doubt, they get a copy. */
-const inspectSecret = async ({ aws }: BootstrapContext, { region, arn: SecretId }: PasswordSource) => {
-  const client = aws.connect(SecretsManagerClient, region);
-  const [secret, policy] = await Promise.all([
-    client.send(new DescribeSecretCommand({ SecretId })).catch(() => undefined),
-    client.send(new GetResourcePolicyCommand({ SecretId })).catch(() => undefined),
-  ]);
+const inspectSecret = async (context: BootstrapContext, { region, arn: SecretId }: PasswordSource) => {
+  const client = context.aws.connect(SecretsManagerClient, region);
+  const [secret, policy] = await callRegion(context, region, () =>
+    Promise.all([
+      client.send(new DescribeSecretCommand({ SecretId })).catch(ignoreDenial),
+      client.send(new GetResourcePolicyCommand({ SecretId })).catch(ignoreDenial),
+    ]),
+  );
   const { ARN, KmsKeyId, ReplicationStatus = [], RotationEnabled: isRotated = false } = { ...secret };
   if (!ARN || !policy || policy.ResourcePolicy?.includes('"Deny"')) return { readable: {}, isRotated };
   const entries = [{ Region: region, KmsKeyId }, ...ReplicationStatus.filter(({ Status }) => Status === 'InSync')]
     .filter(({ KmsKeyId: key }) => !key || key.endsWith('alias/aws/secretsmanager'))
     .map(({ Region = '' }) => [Region, ARN.split(':').with(3, Region).join(':')] as const);
   return { readable: Object.fromEntries(entries), isRotated };
+};
+
+/** These permissions are optional. A transient failure must not decide which secret the configuration names. */
+const ignoreDenial = (error: unknown): undefined => {
+  if (isDenial(Object(error).name)) return undefined;
+  throw error;
 };
