@@ -21,7 +21,6 @@ const deployedAs = (template: Template, parts: Partial<DeployedStack> = {}): Dep
   status: 'UPDATE_COMPLETE',
   template,
   parameters: { Revision: getRevision(template) },
-  outputs: {},
   hasTerminationProtection: false,
   ...parts,
 });
