@@ -26,7 +26,7 @@ npm run explore -- --sequence JSON [--shape SHAPE] [--profile P]
   --profile P      fast or economy                                  (economy)
   --takeover       with dns.takeover, its flag, and outages of Route 53's control plane
   --services       every story has ECS services                     (a quarter of them)
-  --with PATTERN   only seeds whose sequence has an act that matches
+  --with PATTERN   only seeds with an act whose ID matches
   --channels       changes nothing: every story has a pager and a chat
   --minutes M      no sequence begins after so long
   --shrinks N      runs for showing a finding in fewer steps        (20)
@@ -84,8 +84,7 @@ await runProgram('explore', async () => {
         say(`${played.length} of ${runs} sequences`);
       for (const { kind, course, text: why, sequence, world: where } of news) {
         say(`\n✗ ${kind} (seed ${explored.seed})\n${course.join('\n')}\n  => ${why}`);
-        // An act's name may contain an apostrophe, which would end the shell's quoting.
-        const json = JSON.stringify(sequence).replaceAll("'", '\\u0027');
+        const json = JSON.stringify(sequence);
         say(`  npm run explore -- --sequence '${json}'${flagsOf(where)}`);
       }
     },

@@ -4,7 +4,7 @@ import type { Statement } from '../../functions/contract/statement.ts';
 import type { ProblemName } from '../../functions/problems/problem.ts';
 import { messageOf } from '../support/printed.ts';
 import type { Event } from './events.ts';
-import { actNamed } from './plots.ts';
+import { getAct } from './plots.ts';
 import { wrapOutput } from './readings/reading.ts';
 import {
   type Command,
@@ -25,9 +25,9 @@ export const event = (at: number, act: string, region = east): Event => ({
   what: act,
   act,
   region,
-  by: actNamed(act).by,
+  by: getAct(act).by,
 });
-export const fault: Event = { ...event(0, '@ is dark'), until: 20 * minute };
+export const fault: Event = { ...event(0, 'region-down'), until: 20 * minute };
 
 export type StoryOverrides = Partial<Story> & { readonly down?: Group };
 

@@ -18,9 +18,12 @@ export interface ActTools {
   readonly route53: 'up' | 'shares-fate';
 }
 
-/** An action or fault that a sequence can include. In its name, `@` stands for a Region. */
+/** An action or fault that a sequence can include. */
 export interface Act {
-  readonly name: string;
+  /** Saved stories refer to the act by this ID, so it never changes. */
+  readonly id: string;
+  /** Printed in timelines. `@` stands for a Region. */
+  readonly description: string;
   /** The relative probability of being drawn. */
   readonly weight: number;
   /**
@@ -38,7 +41,13 @@ export interface Act {
 
 const actBy =
   (by: Act['by']) =>
-  (weight: number, name: string, begin: Act['begin']): Act => ({ weight, name, by, begin });
+  (weight: number, id: string, description: string, begin: Act['begin']): Act => ({
+    weight,
+    id,
+    description,
+    by,
+    begin,
+  });
 
 export const fault = actBy('fault');
 export const person = actBy('person');
@@ -57,8 +66,10 @@ export const storeCredentials = ({ config, datastore, people, caches }: Stage, r
 };
 
 /** An AWS service fails in one Region. */
-export const outageOf = (service: CallSite['service'], name: string): Act => ({
-  ...fault(1, `${name} of @ fails`, ({ faults }, region) => faults.add({ service, region }, { kind: '500-before' })),
+export const outageOf = (service: NonNullable<CallSite['service']>, name: string): Act => ({
+  ...fault(1, `${service}-fails`, `${name} of @ fails`, ({ faults }, region) =>
+    faults.add({ service, region }, { kind: '500-before' }),
+  ),
   hinders: true,
 });
 

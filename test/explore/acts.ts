@@ -42,25 +42,30 @@ const promotionCall = { service: 'elasticache', operation: 'FailoverGlobalReplic
 
 /** Variations in how ElastiCache handles promotions, which are undocumented or happen only occasionally. */
 const promotionVariants: readonly Act[] = [
-  fault(1, 'promotions are refused while the primary is dark', ({ elasticache: { behaviour } }) => {
-    behaviour.failoverWhilePrimaryDark = 'refused';
-    return () => {
-      behaviour.failoverWhilePrimaryDark = 'succeeds';
-    };
-  }),
-  fault(1, 'promotions hang while the primary is dark', ({ elasticache: { behaviour } }) => {
+  fault(
+    1,
+    'promotions-rejected',
+    'promotions are refused while the primary is dark',
+    ({ elasticache: { behaviour } }) => {
+      behaviour.failoverWhilePrimaryDark = 'refused';
+      return () => {
+        behaviour.failoverWhilePrimaryDark = 'succeeds';
+      };
+    },
+  ),
+  fault(1, 'promotions-hang', 'promotions hang while the primary is dark', ({ elasticache: { behaviour } }) => {
     behaviour.failoverWhilePrimaryDark = 'sticks';
     return () => {
       behaviour.failoverWhilePrimaryDark = 'succeeds';
     };
   }),
-  fault(1, 'promotions are taken back', ({ elasticache: { behaviour } }) => {
+  fault(1, 'promotions-reverted', 'promotions are taken back', ({ elasticache: { behaviour } }) => {
     behaviour.promotion = 'taken-back';
     return () => {
       behaviour.promotion = 'completes';
     };
   }),
-  fault(1, 'promotions take seven minutes', ({ elasticache: { delays } }) => {
+  fault(1, 'promotions-slow', 'promotions take seven minutes', ({ elasticache: { delays } }) => {
     const before = { ...delays };
     delays.promotionWritable = 6 * 60_000;
     delays.promotionVisible = 7 * 60_000;
@@ -69,11 +74,13 @@ const promotionVariants: readonly Act[] = [
       delays.promotionVisible = before.promotionVisible;
     };
   }),
-  fault(1, 'promotions are throttled', ({ faults }) => faults.add(promotionCall, { kind: 'throttle' })),
-  fault(1, 'two promotions are throttled', ({ faults }) =>
+  fault(1, 'promotions-throttled', 'promotions are throttled', ({ faults }) =>
+    faults.add(promotionCall, { kind: 'throttle' }),
+  ),
+  fault(1, 'promotions-throttled-twice', 'two promotions are throttled', ({ faults }) =>
     faults.add({ ...promotionCall, times: 2 }, { kind: 'throttle' }),
   ),
-  fault(1, 'the answer to the next promotion call is lost', ({ faults }) =>
+  fault(1, 'promotion-response-lost', 'the answer to the next promotion call is lost', ({ faults }) =>
     faults.add({ ...promotionCall, times: 1 }, { kind: 'reset' }),
   ),
 ].map((act) => ({ ...act, hinders: true }));
@@ -85,89 +92,101 @@ const rehearsal = {
   requestedBy: 'ada',
 };
 
+const setKey =
+  (value: string | undefined): Act['begin'] =>
+  ({ caches, see }, region) => {
+    if (see.acceptsWrites(region)) caches.overwriteKey(region, value);
+  };
+
 /** Stored values can be deleted, overwritten with nonsense, or restored from a backup. */
 const storedValues: readonly Act[] = [
   ...endpointActs,
-  person(1, 'the host in the parameter in @ gets a typo', ({ people, datastore, see }, region) => {
+  person(1, 'endpoint-typo', 'the host in the parameter in @ gets a typo', ({ people, datastore, see }, region) => {
     const record = see.published(region);
     const edited = JSON.stringify({ ...record, primary: `x${record?.primary}` });
     return people.putParameter(region, names.endpointParameter(datastore), edited);
   }),
-  person(1, 'the parameter in @ is overwritten with nonsense', ({ people, datastore }, region) =>
+  person(1, 'endpoint-invalid', 'the parameter in @ is overwritten with nonsense', ({ people, datastore }, region) =>
     people.putParameter(region, names.endpointParameter(datastore), 'sessions-usw2'),
   ),
-  person(1, 'the first value of the parameter in @ comes back', ({ people, datastore, history }, region) => {
-    const parameter = names.endpointParameter(datastore);
-    const first = history.entries.find(
-      ({ name, region: where, detail }) =>
-        name === 'ssm:PutParameter' &&
-        where === region &&
-        detail?.parameter === parameter &&
-        detail.value !== undefined,
-    );
-    return first && people.putParameter(region, parameter, String(first.detail?.value));
-  }),
-  person(1, 'the automation switch for @ says nothing that is known', ({ people }, region) =>
+  person(
+    1,
+    'endpoint-first-value',
+    'the first value of the parameter in @ comes back',
+    ({ people, datastore, history }, region) => {
+      const parameter = names.endpointParameter(datastore);
+      const first = history.entries.find(
+        ({ name, region: where, detail }) =>
+          name === 'ssm:PutParameter' &&
+          where === region &&
+          detail?.parameter === parameter &&
+          detail.value !== undefined,
+      );
+      return first && people.putParameter(region, parameter, String(first.detail?.value));
+    },
+  ),
+  person(1, 'switch-invalid', 'the automation switch for @ says nothing that is known', ({ people }, region) =>
     people.setAutomationSwitch(region, 'maintenance'),
   ),
-  person(1, 'the acknowledgement for @ is no JSON', ({ people, datastore, config }, region) =>
-    people.putParameter(region, deploymentNames(config).acknowledgedParameter(datastore), 'yes'),
+  person(
+    1,
+    'acknowledgement-invalid',
+    'the acknowledgement for @ is no JSON',
+    ({ people, datastore, config }, region) =>
+      people.putParameter(region, deploymentNames(config).acknowledgedParameter(datastore), 'yes'),
   ),
-  ...Object.entries({
-    'is evicted': undefined,
-    'gets nonsense': 'us-west-2',
-    'comes back from a backup': '1 us-east-1',
-  }).map(([what, value]) =>
-    person(1, `the key in @ ${what}`, ({ caches, see }, region) => {
-      if (see.acceptsWrites(region)) caches.overwriteKey(region, value);
+  person(1, 'key-evicted', 'the key in @ is evicted', setKey(undefined)),
+  person(1, 'key-invalid', 'the key in @ gets nonsense', setKey('us-west-2')),
+  person(1, 'key-first-value', 'the key in @ comes back from a backup', setKey('1 us-east-1')),
+  ...Object.entries({ high: 40, future: 4e9, max: maxEpochCounter }).map(([what, counter]) =>
+    person(1, `key-${what}-epoch`, `the key gets the epoch "${counter} @"`, ({ caches, see, regions }, region) => {
+      for (const each of regions.filter(see.acceptsWrites)) caches.overwriteKey(each, `${counter} ${region}`);
     }),
   ),
-  ...Object.entries({ 'a high epoch': 40, 'a far epoch': 4e9, 'the last epoch': maxEpochCounter }).map(
-    ([what, counter]) =>
-      person(1, `the key gets ${what} of @`, ({ caches, see, regions }, region) => {
-        for (const each of regions.filter(see.acceptsWrites)) caches.overwriteKey(each, `${counter} ${region}`);
-      }),
-  ),
   ...Object.entries({
-    nonsense: () => 'x',
-    'the highest count': (now: number) => JSON.stringify({ writtenAt: now, count: Number.MAX_SAFE_INTEGER }),
-    'a time in the far future': (now: number) => JSON.stringify({ writtenAt: now * 2, count: 1000 }),
+    invalid: () => 'x',
+    'max-count': (now: number) => JSON.stringify({ writtenAt: now, count: Number.MAX_SAFE_INTEGER }),
+    future: (now: number) => JSON.stringify({ writtenAt: now * 2, count: 1000 }),
   }).map(([what, valueAt]) =>
-    person(1, `the heartbeat in @ gets ${what}`, ({ caches, see, now }, region) => {
+    person(1, `heartbeat-${what}`, `the heartbeat in @ is overwritten (${what})`, ({ caches, see, now }, region) => {
       const key = redisKeys.heartbeat(singleShardTag);
       if (see.acceptsWrites(region)) caches.nemesis.overwrite(caches.clusterIn(region), key, valueAt(now()));
     }),
   ),
-  person(1, 'the DNS record is deleted', ({ people }) => people.deleteRecord()),
-  person(1, 'the epoch beside the DNS record is deleted', ({ people }) => people.deleteEpochRecord()),
-  ...(['incident', 'probe', 'reconcile'] as const).map((item) =>
-    fault(1, `the item ${item} of the journal in @ is lost`, ({ journals }, region) => journals.forget(region, item)),
+  person(1, 'record-deleted', 'the DNS record is deleted', ({ people }) => people.deleteRecord()),
+  person(1, 'epoch-record-deleted', 'the epoch beside the DNS record is deleted', ({ people }) =>
+    people.deleteEpochRecord(),
   ),
-  fault(1, 'the journal in @ is restored later to how it is now', ({ journals, after }, region) => {
+  ...(['incident', 'probe', 'reconcile'] as const).map((item) =>
+    fault(1, `journal-loses-${item}`, `the item ${item} of the journal in @ is lost`, ({ journals }, region) =>
+      journals.forget(region, item),
+    ),
+  ),
+  fault(1, 'journal-restored', 'the journal in @ is restored later to how it is now', ({ journals, after }, region) => {
     after(4 * 60_000, journals.save(region));
   }),
 ];
 
 /** The faults that apply both to a datastore and to a cache under `backups`. */
 export const outages: readonly Act[] = [
-  fault(6, '@ is dark', ({ network }, region) => {
+  fault(6, 'region-down', '@ is dark', ({ network }, region) => {
     network.blackout(region);
     return () => network.heal(region);
   }),
-  fault(1, 'no link leads from @ to other Regions', cutOff()),
-  fault(1, 'replication between @ and others is cut', cutOff('replication')),
-  fault(1, 'clients in @ and in others cannot reach each other', cutOff('clients')),
-  fault(3, 'the cache of @ restarts empty', ({ caches, after }, region) => {
+  fault(1, 'partition', 'no link leads from @ to other Regions', cutOff()),
+  fault(1, 'replication-partition', 'replication between @ and others is cut', cutOff('replication')),
+  fault(1, 'client-partition', 'clients in @ and in others cannot reach each other', cutOff('clients')),
+  fault(3, 'cache-restarts-empty', 'the cache of @ restarts empty', ({ caches, after }, region) => {
     const cluster = caches.clusterIn(region);
     caches.kill(cluster);
     after(5_000, () => unlessDeleted(() => caches.restart(cluster)));
   }),
-  fault(2, 'the cache of @ is down', ({ caches }, region) => {
+  fault(2, 'cache-down', 'the cache of @ is down', ({ caches }, region) => {
     const cluster = caches.clusterIn(region);
     caches.kill(cluster);
     return () => caches.restart(cluster);
   }),
-  fault(1, 'the cache of @ hangs', ({ caches }, region) => {
+  fault(1, 'cache-hangs', 'the cache of @ hangs', ({ caches }, region) => {
     const cluster = caches.clusterIn(region);
     caches.pause(cluster);
     return () => caches.resume(cluster);
@@ -182,82 +201,99 @@ export const outages: readonly Act[] = [
 export const acts: readonly Act[] = [
   ...promotionVariants,
   ...outages,
-  fault(2, 'the datastore is shown as modifying', ({ elasticache: { behaviour } }) => {
+  fault(2, 'datastore-modifying', 'the datastore is shown as modifying', ({ elasticache: { behaviour } }) => {
     behaviour.shownStatus = 'modifying';
     return () => {
       behaviour.shownStatus = undefined;
     };
   }),
-  fault(1, 'an old primary is demoted after eight minutes', ({ elasticache: { delays } }) => {
+  fault(1, 'demotion-slow', 'an old primary is demoted after eight minutes', ({ elasticache: { delays } }) => {
     delays.resync = 8 * 60_000;
     return () => {
       delays.resync = defaultCacheDelays.resync;
     };
   }),
-  person(1, 'people fail over to @, whatever it loses', (stage, region) =>
+  person(1, 'force-failover', 'people fail over to @, whatever it loses', (stage, region) =>
     startAndApprove(stage, region, {
       ...rehearsal,
       override: ['TooFewConfirmations', 'LossAboveLimit'],
       reason: 'lost',
     }),
   ),
-  person(4, '@ is promoted in the console', ({ people }, region) => people.promote(region)),
-  person(4, 'a run is started in @', ({ people }, region) => people.start(region)),
-  person(2, 'a run is started in @ with the request of its last page', startOffered),
-  person(5, 'a switchover to @ is started', ({ people }, region) => people.start(region, { mode: 'switchover' })),
-  person(1, 'a dry run is started in @', ({ people }, region) => people.start(region, { mode: 'dry-run' })),
-  person(4, 'two people move the primary to @', (stage, region) => startAndApprove(stage, region, rehearsal)),
-  person(2, 'somebody approves in @', ({ people }, region) => people.approve(region, 'bob')),
-  person(2, 'somebody declines in @', ({ people }, region) => people.decline(region, 'bob')),
-  person(3, 'the automation switch for @ is turned off', ({ people }, region) =>
+  person(4, 'promote-in-console', '@ is promoted in the console', ({ people }, region) => people.promote(region)),
+  person(4, 'start-run', 'a run is started in @', ({ people }, region) => people.start(region)),
+  person(2, 'start-offered-run', 'a run is started in @ with the request of its last page', startOffered),
+  person(5, 'start-switchover', 'a switchover to @ is started', ({ people }, region) =>
+    people.start(region, { mode: 'switchover' }),
+  ),
+  person(1, 'start-dry-run', 'a dry run is started in @', ({ people }, region) =>
+    people.start(region, { mode: 'dry-run' }),
+  ),
+  person(4, 'rehearse-failover', 'two people move the primary to @', (stage, region) =>
+    startAndApprove(stage, region, rehearsal),
+  ),
+  person(2, 'approve', 'somebody approves in @', ({ people }, region) => people.approve(region, 'bob')),
+  person(2, 'decline', 'somebody declines in @', ({ people }, region) => people.decline(region, 'bob')),
+  person(3, 'switch-off', 'the automation switch for @ is turned off', ({ people }, region) =>
     people.setAutomationSwitch(region, 'off'),
   ),
-  person(2, 'every switch is turned off', async ({ people, regions }) => {
+  person(2, 'switch-off-everywhere', 'every switch is turned off', async ({ people, regions }) => {
     for (const region of regions) await people.setAutomationSwitch(region, 'off');
   }),
-  person(1, 'the automation switch for @ is turned to observe', ({ people }, region) =>
+  person(1, 'switch-observe', 'the automation switch for @ is turned to observe', ({ people }, region) =>
     people.setAutomationSwitch(region, 'observe'),
   ),
-  person(2, 'the automation switch for @ is removed', ({ people }, region) =>
+  person(2, 'switch-removed', 'the automation switch for @ is removed', ({ people }, region) =>
     people.setAutomationSwitch(region, undefined),
   ),
-  person(1, 'the parameter in @ is deleted', ({ people, datastore }, region) =>
+  person(1, 'endpoint-deleted', 'the parameter in @ is deleted', ({ people, datastore }, region) =>
     people.putParameter(region, names.endpointParameter(datastore), undefined),
   ),
-  person(1, 'the parameter in @ is restored from another Region', ({ people, datastore, see, regions }, region) => {
-    const other = regions.find((each) => each !== region) ?? region;
-    return people.putParameter(region, names.endpointParameter(datastore), JSON.stringify(see.published(other)));
-  }),
-  person(1, 'the newest run of @ is stopped', async ({ people, see }, region) => {
+  person(
+    1,
+    'endpoint-copied',
+    'the parameter in @ is restored from another Region',
+    ({ people, datastore, see, regions }, region) => {
+      const other = regions.find((each) => each !== region) ?? region;
+      return people.putParameter(region, names.endpointParameter(datastore), JSON.stringify(see.published(other)));
+    },
+  ),
+  person(1, 'stop-run', 'the newest run of @ is stopped', async ({ people, see }, region) => {
     const running = see.executions(region).findLast(({ status }) => status === 'RUNNING');
     if (running) await people.stop(running.arn);
   }),
   ...storedValues,
   {
     weight: 1,
-    name: 'the DNS record is led to @',
+    id: 'record-changed',
+    description: 'the DNS record is led to @',
     by: 'record',
     begin: ({ people, see }, region) => people.editRecord(see.host(region)),
   },
 ];
 
-export const route53Down = fault(2, "Route 53's control plane is down", ({ network }, _, { route53 }) => {
-  network.route53('down');
-  return () => network.route53(route53);
-});
+export const route53Down = fault(
+  2,
+  'route53-down',
+  "Route 53's control plane is down",
+  ({ network }, _, { route53 }) => {
+    network.route53('down');
+    return () => network.route53(route53);
+  },
+);
 
 /**
  * The additional acts for `dns.takeover`. With that setting, the Route 53 control plane also goes down with us-east-1.
  */
 export const takeoverActs: readonly Act[] = [
   { ...route53Down, weight: 8 },
-  fault(6, 'us-east-1 is dark', ({ network, primary }) => {
+  fault(6, 'us-east-1-down', 'us-east-1 is dark', ({ network, primary }) => {
     network.blackout(primary);
     return () => network.heal(primary);
   }),
-  fault(2, 'S3 fails the health checkers', ({ flag }) => flag.hide()),
-  fault(2, 'S3 fails', ({ faults }) => faults.add({ service: 's3' }, { kind: '500-before' })),
-  fault(2, 'S3 hangs', ({ faults }) => faults.add({ service: 's3' }, { kind: 'timeout-before' })),
-  person(4, 'the takeover flag is raised', ({ flag }) => flag.raise()),
-  person(4, 'the takeover flag is deleted', ({ flag }) => flag.remove()),
+  fault(2, 's3-fails-health-checks', 'S3 fails the health checkers', ({ flag }) => flag.hide()),
+  fault(2, 's3-fails', 'S3 fails', ({ faults }) => faults.add({ service: 's3' }, { kind: '500-before' })),
+  fault(2, 's3-hangs', 'S3 hangs', ({ faults }) => faults.add({ service: 's3' }, { kind: 'timeout-before' })),
+  person(4, 'flag-raised', 'the takeover flag is raised', ({ flag }) => flag.raise()),
+  person(4, 'flag-deleted', 'the takeover flag is deleted', ({ flag }) => flag.remove()),
 ];

@@ -20,8 +20,8 @@ const isStart =
 
 /** The first history entry that matches interrupts gdf. */
 export const ctrlCMoments: Readonly<Record<string, CtrlC['isDue']>> = {
-  'during the dry runs': isStart(true),
-  'between two starts': isStart(false),
-  'while clusters are created': ({ kind, name }) => kind === 'state' && name === 'CheckCluster',
-  'after the first cache has moved': moments['it was published'],
+  'dry-runs': isStart(true),
+  starting: isStart(false),
+  creating: ({ kind, name }) => kind === 'state' && name === 'CheckCluster',
+  published: moments['it was published'],
 };

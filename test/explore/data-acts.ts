@@ -16,27 +16,33 @@ const backUp: Act['begin'] = ({ people, datastore: cache }, region) =>
 
 /** These acts also apply to the copy of a datastore. */
 export const dataActs: readonly Act[] = [
-  routine(2, 'a backup is due in @', backUp),
+  routine(2, 'scheduled-backup', 'a backup is due in @', backUp),
   routine(
     1,
+    'store-expiring-keys',
     'the application stores many keys in @ that expire in ten minutes',
     ifServing(({ caches }, region) => caches.store(region, 3000, { prefix: 'session', ttlMs: 10 * MINUTE_MS })),
   ),
   routine(
     1,
+    'store-keys',
     'the application stores other keys in @',
     ifServing(({ caches }, region) => caches.store(region, 400, { prefix: 'other' })),
   ),
-  routine(1, 'a deployment corrupts values in @', ifServing(corrupt)),
-  person(1, 'people accept the data as it is', typed('backup', '--accept')),
-  person(2, 'people move to @ with a fresh backup', ({ datastore }, region, { carryOut }) =>
+  routine(1, 'corrupt-values', 'a deployment corrupts values in @', ifServing(corrupt)),
+  person(1, 'backup-accept', 'people accept the data as it is', typed('backup', '--accept')),
+  person(2, 'restore-fresh', 'people move to @ with a fresh backup', ({ datastore }, region, { carryOut }) =>
     carryOut(`gdf restore ${datastore} --fresh --region ${region}`),
   ),
-  person(1, 'a restore is started in the console of @', ({ people, datastore: cache, now }, region) =>
-    people.start(region, { datastore: undefined, cache }, { workflow: names.restore, name: `${cache}-${now()}` }),
+  person(
+    1,
+    'restore-in-console',
+    'a restore is started in the console of @',
+    ({ people, datastore: cache, now }, region) =>
+      people.start(region, { datastore: undefined, cache }, { workflow: names.restore, name: `${cache}-${now()}` }),
   ),
-  person(1, 'people only create a cluster in @', typed('restore', '--keep-clients --region @')),
-  person(2, 'people roll back in @', (stage, region, { carryOut }) =>
+  person(1, 'restore-keep-clients', 'people only create a cluster in @', typed('restore', '--keep-clients --region @')),
+  person(2, 'roll-back', 'people roll back in @', (stage, region, { carryOut }) =>
     carryOut(`gdf restore ${stage.datastore} --backup ${goodBackup(stage)} --region ${region}`),
   ),
 ];
@@ -45,17 +51,18 @@ export const dataActs: readonly Act[] = [
 export const contentActs: readonly Act[] = [
   routine(
     1,
+    'upgrade-engine',
     'the engine of @ is upgraded',
     ifServing(({ caches, elasticache }, region) =>
       elasticache.changeReplicationGroup(caches.clusterIn(region), { engineVersion: '9.0.0' }),
     ),
   ),
-  person(1, 'people restore the cache without data', ({ datastore }, _, { carryOut }) =>
+  person(1, 'restore-empty', 'people restore the cache without data', ({ datastore }, _, { carryOut }) =>
     carryOut(`gdf restore ${datastore} --empty`),
   ),
 ];
 
-export const fullCache: Act = fault(2, 'the cache of @ is full', ({ caches }, region) => {
+export const fullCache: Act = fault(2, 'cache-full', 'the cache of @ is full', ({ caches }, region) => {
   const nodes = { ...caches.clusterIn(region), nodes: 'all' } as const;
   caches.nemesis.ail(nodes, 'oom');
   return () => caches.nemesis.cure(nodes, 'oom');

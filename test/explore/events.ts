@@ -6,7 +6,7 @@ export interface Event {
   readonly at: number;
   /** Used only in the printed timeline of a story. Rules use `isA`. */
   readonly what: { readonly toString: () => string };
-  /** The name of the act, and the Region that `@` stands for. */
+  /** The ID of the act, and the Region that `@` stands for. */
   readonly act?: string;
   readonly region?: string;
   readonly by: Act['by'] | 'reader' | 'nobody';
@@ -20,101 +20,89 @@ export interface Event {
 
 /** Whether an event has a code. With a Region, it must have happened there. */
 export const isA = (event: Event, code: EventCode, ...where: readonly [region?: string | undefined]): boolean =>
-  actsByCode[code].some((name) => name === event.act) && where.every((region) => region === event.region);
+  actsByCode[code].some((id) => id === event.act) && where.every((region) => region === event.region);
 
 export type EventCode = keyof typeof actsByCode;
 
-const dark = ['@ is dark', '@ is dark, and returns with new nodes', 'us-east-1 is dark'];
-const nodesLost = ['the cache of @ restarts empty', 'the cache of @ is down', 'the first shard of @ is down'];
-const flush = 'the application flushes the cache of @';
-const inConsole = ['@ is promoted in the console', '@ is separated in the console'];
-const staleSecret = 'the password is rotated, but not the secret in @';
-const journalRestored = 'the journal in @ is restored later to how it is now';
-const paused = ['the automation switch for @ is turned off', 'every switch is turned off', 'people pause automation'];
-const lastEpoch = 'the key gets the last epoch of @';
-const keyRaised = ['the key gets a high epoch of @', 'the key gets a far epoch of @', lastEpoch];
-const keyReplaced = ['the key in @ is evicted', 'the key in @ gets nonsense', 'the key in @ comes back from a backup'];
-const promotionsHang = 'promotions hang while the primary is dark';
+const dark = ['region-down', 'region-down-nodes-replaced', 'us-east-1-down'];
+const nodesLost = ['cache-restarts-empty', 'cache-down', 'shard-down'];
+const flush = 'flush';
+const inConsole = ['promote-in-console', 'separate-in-console'];
+const staleSecret = 'secret-stale';
+const journalRestored = 'journal-restored';
+const paused = ['switch-off', 'switch-off-everywhere', 'pause'];
+const lastEpoch = 'key-max-epoch';
+const keyRaised = ['key-high-epoch', 'key-future-epoch', lastEpoch];
+const keyReplaced = ['key-evicted', 'key-invalid', 'key-first-value'];
+const promotionsHang = 'promotions-hang';
 
-/** The acts that the rules distinguish, by the names used in sequences. A test checks that each exists. */
+/** The acts that the rules distinguish, by their IDs. A test checks that each exists. */
 export const actsByCode = {
   dark,
-  cacheLost: [...dark, 'the cache of @ is down', 'the cache of @ hangs'],
+  cacheLost: [...dark, 'cache-down', 'cache-hangs'],
   keysLost: [...nodesLost, flush],
   flush: [flush],
-  full: ['the cache of @ is full'],
-  nodesLost: [...nodesLost, '@ is dark, and returns with new nodes'],
-  keysExpire: ['the application stores many keys in @ that expire in ten minutes'],
-  upgraded: ['the engine of @ is upgraded'],
-  infoForbidden: ['INFO and ROLE are forbidden in @'],
-  linkCut: ['no link leads from @ to other Regions'],
-  elasticacheFails: ['ElastiCache of @ fails'],
-  parameterStoreFails: ['Parameter Store of @ fails'],
-  snsFails: ['SNS of @ fails'],
-  journalFails: ['DynamoDB of @ fails'],
+  full: ['cache-full'],
+  nodesLost: [...nodesLost, 'region-down-nodes-replaced'],
+  keysExpire: ['store-expiring-keys'],
+  upgraded: ['upgrade-engine'],
+  infoForbidden: ['info-denied'],
+  linkCut: ['partition'],
+  elasticacheFails: ['elasticache-fails'],
+  parameterStoreFails: ['ssm-fails'],
+  snsFails: ['sns-fails'],
+  journalFails: ['dynamodb-fails'],
   journalLost: [
     ...['incident', 'probe', 'reconcile'].map((item) => `the item ${item} of the journal in @ is lost`),
-    'the note of Restart in @ is lost',
+    'journal-loses-restart',
     journalRestored,
   ],
   journalRestored: [journalRestored],
-  unwatched: ['WatchCaches stops in @'],
-  restartBlind: [
-    'ECS of @ fails',
-    'the schedule of Restart stops in @',
-    'DynamoDB of @ fails',
-    'Parameter Store of @ fails',
-  ],
-  restartNoteLost: ['the note of Restart in @ is lost', journalRestored],
-  scaledToZero: ['the service in @ is scaled to zero'],
-  reverted: [
-    'the task definition in @ is reverted to the old host',
-    'the task definition in @ gets the published host',
-  ],
-  unpeered: ['no task reaches another Region'],
-  modifying: ['the datastore is shown as modifying'],
-  slowApi: ['the API shows a promotion after 25 minutes'],
+  unwatched: ['watch-caches-stops'],
+  restartBlind: ['ecs-fails', 'restart-stops', 'dynamodb-fails', 'ssm-fails'],
+  restartNoteLost: ['journal-loses-restart', journalRestored],
+  scaledToZero: ['scale-to-zero'],
+  reverted: ['task-definition-old-host', 'task-definition-fixed-host'],
+  unpeered: ['tasks-unpeered'],
+  modifying: ['datastore-modifying'],
+  slowApi: ['roles-reported-late'],
   promotionsHang: [promotionsHang],
   promotionsDiffer: [
     promotionsHang,
-    'promotions are refused while the primary is dark',
-    'promotions are taken back',
-    'promotions take seven minutes',
-    'promotions are throttled',
-    'two promotions are throttled',
-    'the answer to the next promotion call is lost',
+    'promotions-rejected',
+    'promotions-reverted',
+    'promotions-slow',
+    'promotions-throttled',
+    'promotions-throttled-twice',
+    'promotion-response-lost',
   ],
-  rotation: ['the password is rotated', staleSecret],
+  rotation: ['rotate-password', staleSecret],
   staleSecret: [staleSecret],
   inConsole,
-  promotedByHand: ['@ is promoted in the console'],
-  separatedByHand: ['@ is separated in the console'],
+  promotedByHand: ['promote-in-console'],
+  separatedByHand: ['separate-in-console'],
   /** An operator acts in place of an automatic run. */
   takenOver: [
     ...inConsole,
-    'a run is started in @',
-    'a run is started in @ with the request of its last page',
-    'a dry run is started in @',
-    'a switchover to @ is started',
-    'two people move the primary to @',
-    'the newest run of @ is stopped',
+    'start-run',
+    'start-offered-run',
+    'start-dry-run',
+    'start-switchover',
+    'rehearse-failover',
+    'stop-run',
   ],
-  answer: ['somebody approves in @', 'somebody declines in @'],
+  answer: ['approve', 'decline'],
   paused,
-  switchedOff: [
-    ...paused,
-    'the automation switch for @ is turned to observe',
-    'the automation switch for @ says nothing that is known',
-  ],
+  switchedOff: [...paused, 'switch-observe', 'switch-invalid'],
   keyRaised,
   lastEpoch: [lastEpoch],
   keyLost: [...keyReplaced, ...nodesLost, flush],
   keyEdited: [...keyRaised, ...keyReplaced],
   parameterEdited: [
-    'the parameter in @ is overwritten with nonsense',
-    'the parameter in @ is deleted',
-    'the parameter in @ is restored from another Region',
-    'the parameter in @ is forged',
-    ...endpointActs.map(({ name }) => name),
+    'endpoint-invalid',
+    'endpoint-deleted',
+    'endpoint-copied',
+    'endpoint-forged',
+    ...endpointActs.map(({ id }) => id),
   ],
 } as const;

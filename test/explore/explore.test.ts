@@ -24,7 +24,7 @@ const stuckRestart: Sequence = {
   ecsServices: true,
   lastsMinutes: 8,
   onCall: 'follows',
-  steps: [step('new tasks in @ fail'), step('people switch over to @')],
+  steps: [step('tasks-fail'), step('switchover')],
 };
 
 /**
@@ -34,17 +34,13 @@ const stuckRestart: Sequence = {
 const unpeered: Sequence = {
   ...stuckRestart,
   lastsMinutes: 10,
-  steps: [
-    step('no task reaches another Region'),
-    step('the service in @ is scaled to zero'),
-    step('people switch over to @', 90),
-  ],
+  steps: [step('tasks-unpeered'), step('scale-to-zero'), step('switchover', 90)],
 };
 
 /** The old host returns after the rollout has ended. */
 const reverted: Sequence = {
   ...stuckRestart,
-  steps: [step('people switch over to @'), step('the task definition in @ is reverted to the old host', 480)],
+  steps: [step('switchover'), step('task-definition-old-host', 480)],
 };
 
 /** An operator wants to move a serverless cache, which is allowed only after a test. Most of its keys then expire. */
@@ -62,12 +58,12 @@ const lostRegion: Sequence = {
   fewerWakes: 'grouped',
   before: [
     {
-      steps: [{ ...step('@ is dark'), region: 0 }, step('gdf gets Ctrl-C between two starts, and is run again later')],
+      steps: [{ ...step('region-down'), region: 0 }, step('ctrl-c/starting/retry-later')],
       lastsMinutes: 20,
       onCall: 'follows',
     },
   ],
-  steps: [step('people move all caches home')],
+  steps: [step('fail-back-all')],
   lastsMinutes: 10,
   onCall: 'follows',
 };

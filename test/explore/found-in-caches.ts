@@ -13,9 +13,9 @@ const story = (...chapters: Chapter[]): Sequence => ({
 
 const [inUse, other] = [0, 1];
 const lasting = { minutes: 'lasting' } as const;
-const lost = chapter(14, step('@ is dark', inUse));
-const staleSecret = step('the password is rotated, but not the secret in @', other, lasting);
-const deletion = chapter(3, step('people delete the cluster in @ if no parameter names it', other));
+const lost = chapter(14, step('region-down', inUse));
+const staleSecret = step('secret-stale', other, lasting);
+const deletion = chapter(3, step('delete-unpublished-cluster', other));
 
 /** Fixed bugs in backups and restores, each with a short story that reproduced it. None may produce a finding. */
 export const foundInCaches: readonly (Pick<World, 'shape'> & {
@@ -25,22 +25,20 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
   {
     fault: 'A restore does not move clients off a dead cache in a healthy Region.',
     shape: 'cache',
-    sequence: story(chapter(14, step('the cache of @ is down', inUse))),
+    sequence: story(chapter(14, step('cache-down', inUse))),
   },
   {
     fault:
       'A restore does not move clients off a resharded cluster with one dead shard, when the Regions have a network path.',
     shape: 'cache-both-ways',
-    sequence: story(
-      chapter(14, step('a shard is added in @', inUse), step('the first shard of @ is down', inUse, { seconds: 120 })),
-    ),
+    sequence: story(chapter(14, step('add-shard', inUse), step('shard-down', inUse, { seconds: 120 }))),
   },
   {
     fault: 'DNS clients are left behind without a page, and all clients are then failed back to an empty cache.',
     shape: 'cache',
     sequence: story(
-      chapter(20, step('@ is dark, and returns with new nodes', inUse)),
-      chapter(3, step('people move the clients to the cluster in @', other)),
+      chapter(20, step('region-down-nodes-replaced', inUse)),
+      chapter(3, step('restore-existing', other)),
     ),
   },
   {
@@ -49,9 +47,9 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     sequence: story(
       chapter(
         10,
-        step('the cache of @ is down', inUse),
-        step('in the next restore, PublishCache dies after its effect, and is stopped', inUse),
-        step('the cache of @ is down', inUse, { seconds: 720 }),
+        step('cache-down', inUse),
+        step('restore-crashes/PublishCache/after/stopped', inUse),
+        step('cache-down', inUse, { seconds: 720 }),
       ),
     ),
   },
@@ -66,10 +64,10 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     sequence: story(
       chapter(
         4,
-        step("Route 53's control plane is down", inUse),
-        step('no link leads from @ to other Regions', inUse),
-        step('a restore is started in the console of @', other, { seconds: 300 }),
-        step('a backup is started in @', inUse, { seconds: 900 }),
+        step('route53-down', inUse),
+        step('partition', inUse),
+        step('restore-in-console', other, { seconds: 300 }),
+        step('backup-in-region', inUse, { seconds: 900 }),
       ),
       deletion,
       lost,
@@ -83,7 +81,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
   {
     fault: 'A Region with an old password never resolves an outage, and its incident masks the next outage.',
     shape: 'cache',
-    sequence: story(chapter(6, staleSecret, step('no link leads from @ to other Regions', inUse)), {
+    sequence: story(chapter(6, staleSecret, step('partition', inUse)), {
       ...lost,
       onCall: 'declines',
     }),
@@ -91,19 +89,19 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
   {
     fault: 'A Region without a parameter does not page when the other Region goes down.',
     shape: 'cache',
-    sequence: story(chapter(14, step('@ is dark', inUse), step('the parameter in @ is deleted', other))),
+    sequence: story(chapter(14, step('region-down', inUse), step('endpoint-deleted', other))),
   },
   {
     fault: 'WatchCaches stops, and nobody is paged.',
     shape: 'cache',
-    sequence: story(chapter(16, step('WatchCaches stops in @', inUse))),
+    sequence: story(chapter(16, step('watch-caches-stops', inUse))),
   },
   {
     fault: 'A forged parameter is treated as repaired because its Region stops responding.',
     shape: 'cache',
     sequence: story(
-      { steps: [step('the parameter in @ is forged', other)], lastsMinutes: 6 },
-      { steps: [step('no link leads from @ to other Regions', other)], lastsMinutes: 5 },
+      { steps: [step('endpoint-forged', other)], lastsMinutes: 6 },
+      { steps: [step('partition', other)], lastsMinutes: 5 },
     ),
   },
   {
@@ -113,9 +111,9 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     sequence: story(
       chapter(
         5,
-        step('people restore the cache if the dry run passes', inUse),
-        step('the parameter in @ is forged', other, { seconds: 360 }),
-        step('no link leads from @ to other Regions', other, { seconds: 480 }),
+        step('restore-after-dry-run', inUse),
+        step('endpoint-forged', other, { seconds: 360 }),
+        step('partition', other, { seconds: 480 }),
       ),
     ),
   },
@@ -123,7 +121,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     fault: 'An outage is reported as resolved although clients are using a forged parameter.',
     shape: 'cache',
     sequence: story(
-      chapter(3, step('the cache of @ is full', inUse), step('the parameter in @ is forged', other, { seconds: 300 })),
+      chapter(3, step('cache-full', inUse), step('endpoint-forged', other, { seconds: 300 })),
       chapter(1),
     ),
   },
@@ -133,9 +131,9 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     sequence: story(
       chapter(
         8,
-        step('people restore a good backup beside the active cluster', inUse),
-        step('in the next restore, CloseRestore dies before its effect, and is stopped', inUse, { seconds: 360 }),
-        step('people move the clients to the other cluster of @', inUse, { seconds: 390 }),
+        step('restore-to-spare', inUse),
+        step('restore-crashes/CloseRestore/before/stopped', inUse, { seconds: 360 }),
+        step('move-to-spare', inUse, { seconds: 390 }),
       ),
     ),
   },
@@ -146,9 +144,9 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     sequence: story(
       chapter(
         12,
-        step('no link leads from @ to other Regions', inUse),
-        step('a restore is started in the console of @', other, { seconds: 300 }),
-        step('@ is dark', other, { after: 'it was published', seconds: 1, minutes: 2 }),
+        step('partition', inUse),
+        step('restore-in-console', other, { seconds: 300 }),
+        step('region-down', other, { after: 'it was published', seconds: 1, minutes: 2 }),
       ),
     ),
   },
@@ -159,9 +157,9 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     sequence: {
       automation: 'auto',
       steps: [
-        { act: 'the cache of @ is full', region: 0, minutes: 0, after: 'the beginning', seconds: 0, of: 'catalog' },
+        { act: 'cache-full', region: 0, minutes: 0, after: 'the beginning', seconds: 0, of: 'catalog' },
         {
-          act: 'people restore the cache if the dry run passes',
+          act: 'restore-after-dry-run',
           region: 0,
           minutes: 0,
           after: 'the beginning',
@@ -169,7 +167,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
           of: 'catalog',
         },
         {
-          act: 'no link leads from @ to other Regions',
+          act: 'partition',
           of: 'catalog',
           region: 1,
           after: 'a promotion was called',
@@ -188,9 +186,9 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     sequence: {
       automation: 'approve',
       steps: [
-        { act: '@ is dark', region: 0, after: 'the beginning', seconds: 0, minutes: 0, of: 'catalog' },
+        { act: 'region-down', region: 0, after: 'the beginning', seconds: 0, minutes: 0, of: 'catalog' },
         {
-          act: 'the note of Restart in @ is lost',
+          act: 'journal-loses-restart',
           region: 0,
           after: 'a service was restarted',
           seconds: 0,
@@ -207,11 +205,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     fault: 'During a network partition, an edited parameter is not paged.',
     shape: 'cache',
     sequence: story(
-      chapter(
-        12,
-        step('no link leads from @ to other Regions', inUse),
-        step("the parameter in @ gets a stranger's host under a higher epoch", other, { seconds: 60 }),
-      ),
+      chapter(12, step('partition', inUse), step('endpoint-foreign-host-higher-epoch', other, { seconds: 60 })),
     ),
   },
   {
@@ -219,11 +213,11 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     shape: 'cache',
     sequence: {
       ...story(
-        chapter(25, step('people roll back in @', inUse, { seconds: 360 })),
+        chapter(25, step('roll-back', inUse, { seconds: 360 })),
         chapter(
           8,
-          step('people move to @ with a fresh backup', other, { seconds: 420 }),
-          step('the parameter in @ is forged', other, { after: 'it was published', seconds: 1 }),
+          step('restore-fresh', other, { seconds: 420 }),
+          step('endpoint-forged', other, { after: 'it was published', seconds: 1 }),
         ),
       ),
       dns: 'none',
@@ -239,9 +233,9 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       before: [
         {
           steps: [
-            { act: 'a backup is due in @', region: 0, minutes: 0, after: 'the beginning', seconds: 0, of: 'catalog' },
+            { act: 'scheduled-backup', region: 0, minutes: 0, after: 'the beginning', seconds: 0, of: 'catalog' },
             {
-              act: 'people roll back in @',
+              act: 'roll-back',
               region: 0,
               minutes: 0,
               after: 'the beginning',
@@ -249,7 +243,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
               of: 'catalog',
             },
             {
-              act: 'the cache of @ restarts empty',
+              act: 'cache-restarts-empty',
               of: 'catalog',
               region: 0,
               after: 'it was published',
@@ -263,7 +257,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
         {
           steps: [
             {
-              act: 'the first shard of @ is down',
+              act: 'shard-down',
               of: 'catalog',
               region: 0,
               after: 'the beginning',
@@ -277,7 +271,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       ],
       steps: [
         {
-          act: 'people move the clients to the cluster in @',
+          act: 'restore-existing',
           of: 'catalog',
           region: 1,
           after: 'it was published',
@@ -294,11 +288,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     fault: 'After an empty restore whose run crashed, no restore can end the next outage.',
     shape: 'spares',
     sequence: story(
-      chapter(
-        12,
-        step('in the next restore, PublishCache dies after its effect, and keeps dying', inUse),
-        step('people restore the cache without data', inUse),
-      ),
+      chapter(12, step('restore-crashes/PublishCache/after/always', inUse), step('restore-empty', inUse)),
       lost,
     ),
   },
@@ -306,10 +296,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
     fault: 'Two edits that specify the same host at different times restart a service.',
     shape: 'serverless',
     sequence: {
-      ...story(
-        chapter(4, step('the plain parameter configuration of @ is overwritten', inUse)),
-        chapter(6, step("the parameter in @ gets a stranger's host", inUse)),
-      ),
+      ...story(chapter(4, step('plain-configuration-edited', inUse)), chapter(6, step('endpoint-foreign-host', inUse))),
       ecsServices: true,
     },
   },

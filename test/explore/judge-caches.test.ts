@@ -67,12 +67,12 @@ const promised: StoryOverrides = { ...allWell, commands: [], pages: [page(12.05,
 const twoIncidents: StoryOverrides = { down: 'the parameters', alerts: [...incident(6, 10), ...incident(13, 21)] };
 const pagedAt = (at: number): StoryOverrides => ({ pages: [page(at, 'restored', stated('DataFrom', minute))] });
 const darkAt = (at: number): StoryOverrides => ({
-  events: [{ ...event(at, '@ is dark'), region: west, until: 10 * minute }],
+  events: [{ ...event(at, 'region-down'), region: west, until: 10 * minute }],
 });
 const seenLate: StoryOverrides = {
   lost: [{ at: 2 * minute, from: east, by: east, cluster: 'one', tag: 'one', movedAt: 10 * minute }],
 };
-const failsAt = (at: number): StoryOverrides => ({ events: [event(at, 'the cache of @ hangs')] });
+const failsAt = (at: number): StoryOverrides => ({ events: [event(at, 'cache-hangs')] });
 const serverless = (more: Partial<Story['serverless']> = {}): StoryOverrides => ({
   serverless: { ...deriveAbilities(), ...more },
 });
@@ -83,14 +83,14 @@ const deleting = (id: string) => saying(`aws elasticache delete-serverless-cache
 const ready = (result = ''): StoryOverrides => ({ commands: [ran(9, 'gdf ready catalog', { result })] });
 const isEmpty = until(30, { contents: emptied });
 const after = (act: string): StoryOverrides => ({ events: [event(7, act)] });
-const flushed = after('the application flushes the cache of @');
-const restarted = after('the cache of @ restarts empty');
+const flushed = after('flush');
+const restarted = after('cache-restarts-empty');
 const loss = (more: Partial<Page>): StoryOverrides => ({ pages: [page(9, 'emptied', more)] });
 const causeOpen = loss(stated('CauseOpen'));
 const restoredAt = (at: number): StoryOverrides => ({
   restored: [{ at: at * minute, region: west, id: 'two', ...whole }],
 });
-const hangs: StoryOverrides = { events: [event(7, 'the cache of @ hangs', west)] };
+const hangs: StoryOverrides = { events: [event(7, 'cache-hangs', west)] };
 const badRestore: StoryOverrides = { pages: [page(9, 'failed', { facts: ['RestoreFailed: two has 0 keys'] })] };
 
 const wasEmptied: StoryOverrides = {

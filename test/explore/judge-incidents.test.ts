@@ -10,9 +10,9 @@ const deadMansSwitch = (from: number, to: number) => incident(from, to, { key: '
 const ofReturn = incident(9, undefined, { says: { kind: 'ledTo', caches: ['carts', 'sessions'] } });
 
 const failing = (service: string, to: number): StoryOverrides => ({
-  events: [fault, { ...event(0, `${service} of @ fails`, west), hinders: true, until: to * minute }],
+  events: [fault, { ...event(0, `${service}-fails`, west), hinders: true, until: to * minute }],
 });
-const withoutJournal = failing('DynamoDB', 30);
+const withoutJournal = failing('dynamodb', 30);
 
 const [none, tooEarly] = ['none opens', 'it is resolved while the cache is down'];
 
@@ -21,17 +21,17 @@ test.each<[kind: string, when: string, alerts: SeenAlert[], more: StoryOverrides
   ['nothing', 'a grouped incident lists it', grouped(9, 26), {}],
   ['nothing', 'a second grouped incident takes over', [...grouped(9, 15), ...grouped(15, 26)], {}],
   ['nothing', "a dead man's switch stands in for checks that fail", deadMansSwitch(18, 26), withoutJournal],
-  ['nothing', 'the page comes once SNS works', own(19, 26), failing('SNS', 18)],
+  ['nothing', 'the page comes once SNS works', own(19, 26), failing('sns', 18)],
   [none, 'nobody is paged', [], {}],
   [none, 'the page is late', grouped(14, 26), {}],
   [none, 'the grouped incident lists only others', grouped(9, 26, ['carts', 'jobs']), {}],
   [none, 'only the return of a Region is paged', ofReturn, {}],
   [none, 'only an older problem is open', incident(0, 26), {}],
   [none, 'the journal fails, and no alarm says so', [], withoutJournal],
-  [none, 'SNS works again, and no page follows', [], failing('SNS', 7)],
+  [none, 'SNS works again, and no page follows', [], failing('sns', 7)],
   [tooEarly, 'the grouped incident ends with another cache', grouped(9, 15), {}],
   [tooEarly, 'there is a gap between two incidents', [...grouped(7, 8), ...own(11, 26)], {}],
-  [tooEarly, "no page follows the end of a dead man's switch", deadMansSwitch(9, 12), failing('DynamoDB', 11)],
+  [tooEarly, "no page follows the end of a dead man's switch", deadMansSwitch(9, 12), failing('dynamodb', 11)],
 ])('for a cache that is down from minute 5 to 25, the judge reports %s if %s', (kind, _, alerts, more) => {
   const findings = incidentIsOpen(
     story({ isCache: true, ...until(25, { down: ['the parameters'] }), alerts, ...more }),

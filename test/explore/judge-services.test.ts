@@ -42,7 +42,7 @@ test.each<[string, StoryOverrides, string[]]>([
   ['that incident ends too early', { ...rolledBack, ...woken(7, 9) }, ['nobody is woken after the rollout has failed']],
   [
     'it is rolled back while ECS cannot be read',
-    { ...rolledBack, events: [{ ...event(0, 'ECS of @ fails', west), until: 12 * minute }] },
+    { ...rolledBack, events: [{ ...event(0, 'ecs-fails', west), until: 12 * minute }] },
     [],
   ],
   ['a page is too early', { ...until(15, rolling), pages: follows(10, 'new') }, ['"follow", and an old task runs']],
@@ -76,7 +76,7 @@ const moved = ({ looks = [] }: StoryOverrides): StoryOverrides => ({
 });
 const reverted = moved(until(15, { hosts: ['old'], fixed: 'old' }));
 const blindUntil = (to: number): StoryOverrides => ({
-  events: [{ ...event(0, 'ECS of @ fails', west), until: to * minute }],
+  events: [{ ...event(0, 'ecs-fails', west), until: to * minute }],
 });
 const [asleep, untrue] = ['nobody is woken after a revert', 'gdf says "follows", and an old task runs'];
 
@@ -113,7 +113,7 @@ test.each<[string, StoryOverrides, string[]]>([
     'gdf says so while the last one drains',
     {
       ...until(0, {}),
-      events: [{ ...event(10, 'the service in @ is scaled to zero', west), until: Infinity }],
+      events: [{ ...event(10, 'scale-to-zero', west), until: Infinity }],
       commands: statusAt(10, noTasksDetail),
     },
     [],

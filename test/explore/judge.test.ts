@@ -56,7 +56,7 @@ const acknowledgedBeside = (region: string): StoryOverrides => {
 };
 
 const astray = [{ of: 'key', region: west, restarts: false, epoch: { counter: 9, region: west } }] as const;
-const paused = event(0, 'people pause automation');
+const paused = event(0, 'pause');
 
 /** The primary moves in minute 10. us-east-1 accepted writes in these minutes, and they are lost. */
 const lost = (...minutes: number[]): StoryOverrides => ({
@@ -126,7 +126,7 @@ test.each<[kind: string, what: string, told: StoryOverrides]>([
   [
     'nothing',
     'it joins that of a link that is still cut',
-    { down: all, alerts: incident(1, 21), events: [{ ...fault, act: 'no link leads from @ to other Regions' }] },
+    { down: all, alerts: incident(1, 21), events: [{ ...fault, act: 'partition' }] },
   ],
   [`woken: resolved too early, for clients of ${all}`, 'it goes on', { down: all, alerts: incident(7, 12) }],
   ['nothing', 'the journal fails meanwhile', { down: all, events: [{ ...fault, hinders: true }] }],
@@ -157,7 +157,7 @@ test.each<[kind: string, what: string, told: StoryOverrides]>([
   [
     'nothing',
     'a promotion in the console loses the last writes',
-    { ...lost(9), events: [event(9.5, '@ is promoted in the console', west)] },
+    { ...lost(9), events: [event(9.5, 'promote-in-console', west)] },
   ],
   [ofMove, 'no page speaks of a loss', lost(9)],
   [ofMove, 'only the page of an earlier move does', { ...lost(9), ...admits([withStatement('LossOpen', '')], 2) }],
@@ -264,7 +264,7 @@ test.each<[kind: string, what: string, told: StoryOverrides]>([
     {
       moves: moved(0),
       commands: [ran(10, 'gdf restore')],
-      events: [event(10.3, 'the cache of @ restarts empty')],
+      events: [event(10.3, 'cache-restarts-empty')],
     },
   ],
   ['nothing', 'gdf names it', { moves: moved(0), commands: [ran(10, 'gdf restore', { result: 'holds 1 key' })] }],
@@ -295,7 +295,7 @@ test.each<[kind: string, what: string, told: StoryOverrides]>([
   ['true: "OK", and it failed over', 'a promotion lasts', { ...untold, ...until(30, { writer: west }) }],
   ['true: HELD after FAILED OVER elsewhere', 'the new primary serves', heldLate],
   ['nothing', 'it has just lost a shard', { ...heldLate, ...until(9, { down: [all] }) }],
-  ['nothing', 'its API fails', { ...heldLate, events: [{ ...fault, act: 'ElastiCache of @ fails' }] }],
+  ['nothing', 'its API fails', { ...heldLate, events: [{ ...fault, act: 'elasticache-fails' }] }],
   ['true: "served", and those of DNS are not', 'DNS leads to the old primary', servedBeside('NoStandby')],
   ['nothing', 'the page warns of those writes', servedBeside('PromotionPending')],
   ['served: not after silence', 'clients are never served again', { problems: ['no Region takes writes'] }],

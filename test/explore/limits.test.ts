@@ -36,15 +36,15 @@ const during = (act: string, region?: string): StoryOverrides => ({
 const moved = (more: Partial<Snapshot> = {}): StoryOverrides =>
   until(30, { writer: west, informed: [], isPartitioned: true, ...more });
 const unknownMove = {
-  told: { ...moved(), ...during('@ is dark', west) },
+  told: { ...moved(), ...during('region-down', west) },
   nearMisses: [{ events: [] }, moved({ informed: [east] }), moved({ taking: [] })],
 };
 
 const journalLostAt = (at: number): StoryOverrides => ({
-  events: [event(at, 'the item incident of the journal in @ is lost', west)],
+  events: [event(at, 'journal-loses-incident', west)],
 });
 const journalSavedAt = (at: number, region = west): StoryOverrides => ({
-  events: [event(at, 'the journal in @ is restored later to how it is now', region)],
+  events: [event(at, 'journal-restored', region)],
 });
 const earlierOutage = (to: number): StoryOverrides => ({ alerts: incident(5, to, { says: { kind: 'began' } }) });
 const wholeAtFirst = until(15, { contents: { isWhole: true, corruption: undefined } });
@@ -55,22 +55,22 @@ const unpublished = difference(17, 'AutomationOff', {
   requests: [{ label: '', purpose: 'PointClients', region: west, input: {} }],
   commands: [{ label: '', command: gdf('resume') }],
 });
-const upgradeAt = (at: number) => event(at, 'the engine of @ is upgraded', east);
-const lossAt10 = { ...event(10, '@ is dark', east), until: 25 * minute };
-const cutAt = (at: number) => ({ ...event(at, 'no link leads from @ to other Regions', west), until: 25 * minute });
-const forbidden = during('INFO and ROLE are forbidden in @');
-const expiring = during('the application stores many keys in @ that expire in ten minutes');
-const [edited, dark] = [during('the key gets a high epoch of @', west), during('@ is dark', west)];
+const upgradeAt = (at: number) => event(at, 'upgrade-engine', east);
+const lossAt10 = { ...event(10, 'region-down', east), until: 25 * minute };
+const cutAt = (at: number) => ({ ...event(at, 'partition', west), until: 25 * minute });
+const forbidden = during('info-denied');
+const expiring = during('store-expiring-keys');
+const [edited, dark] = [during('key-high-epoch', west), during('region-down', west)];
 const oldTasks = { region: west, hosts: ['old'], published: 'new', newest: 'new', rollout: 'failed' } as const;
 const [renewed, reverted] = [{ hosts: ['new'] }, { fixed: 'old' }];
 /** How the service differs from `oldTasks` in each minute. */
 const serviceBy = (change: (minutes: number) => Partial<ServiceSnapshot>): StoryOverrides => ({
   looks: story({}).looks.map((look) => ({ ...look, services: [{ ...oldTasks, ...change(look.at / minute) }] })),
 });
-const noteLost = event(10, 'the note of Restart in @ is lost', west);
-const revert = { ...event(14, 'the task definition in @ is reverted to the old host', west), until: 18 * minute };
+const noteLost = event(10, 'journal-loses-restart', west);
+const revert = { ...event(14, 'task-definition-old-host', west), until: 18 * minute };
 
-const farEpoch = event(1, 'the key gets a far epoch of @');
+const farEpoch = event(1, 'key-future-epoch');
 /** These stories take place in 1970, so only a negative counter is behind their clock. */
 const remembering = (counter: number): StoryOverrides =>
   until(30, { astray: [{ of: 'key', region: east, restarts: false, epoch: { counter, region: east } }] });
@@ -79,7 +79,7 @@ const failedAfter = (minutes: number): StoryOverrides => ({
   looks: story({}).looks.map((look) => (look.at > minutes * minute ? { ...look, down: ['the parameters'] } : look)),
 });
 const lostAt = (minutes: number): StoryOverrides => ({
-  events: [{ ...event(minutes, '@ is dark', east), until: 25 * minute }],
+  events: [{ ...event(minutes, 'region-down', east), until: 25 * minute }],
 });
 
 const thereAndBack: StoryOverrides = {
@@ -116,10 +116,10 @@ const examples: Readonly<Record<string, Example>> = {
   },
   'a full cache that refuses our login': {
     kind: 'cache, woken: only an older incident, for clients of the parameters',
-    told: { ...during('the cache of @ is full'), pages: [refused] },
+    told: { ...during('cache-full'), pages: [refused] },
     nearMisses: [
       { pages: [] },
-      during('the cache of @ is down'),
+      during('cache-down'),
       { pages: [refused, page(2, 'over', { resolvesKeys: ['DIFFERENCE/PrimaryOutOfReach'] })] },
     ],
   },
@@ -146,8 +146,8 @@ const examples: Readonly<Record<string, Example>> = {
   },
   'a loss of keys while no check runs': {
     kind: 'cache, data is kept: a restore brings a loss that nobody accepted',
-    told: { ...wholeAtFirst, ...during('WatchCaches stops in @', east) },
-    nearMisses: [during('WatchCaches stops in @', west), { pages: [page(19, 'emptied')] }],
+    told: { ...wholeAtFirst, ...during('watch-caches-stops', east) },
+    nearMisses: [during('watch-caches-stops', west), { pages: [page(19, 'emptied')] }],
   },
   'expiry while INFO is forbidden': {
     kind: 'cache, true: a loss or a doubt, and nothing is lost',
@@ -168,8 +168,8 @@ const examples: Readonly<Record<string, Example>> = {
   },
   'a publication that the switch forbids': {
     kind: 'clients follow: not those of the key',
-    told: { ...moved(), ...during('people pause automation'), pages: [unpublished] },
-    nearMisses: [{ pages: [] }, moved({ writer: east }), during('the automation switch for @ is turned to observe')],
+    told: { ...moved(), ...during('pause'), pages: [unpublished] },
+    nearMisses: [{ pages: [] }, moved({ writer: east }), during('switch-observe')],
   },
   'a replaced primary that cannot know': {
     kind: 'true: "served", and those of DNS are not',
@@ -187,7 +187,7 @@ const examples: Readonly<Record<string, Example>> = {
   'a promotion that is taken back during a change': {
     kind: 'clients follow: not those of the key',
     told: {
-      ...during('the datastore is shown as modifying'),
+      ...during('datastore-modifying'),
       ...until(30, { astray: [{ of: 'key', region: east, restarts: false, epoch: { counter: 9, region: west } }] }),
       promotions: [{ at: 0, to: west, until: minute }],
     },
@@ -224,7 +224,7 @@ const examples: Readonly<Record<string, Example>> = {
   'the last counter in the key': {
     kind: 'status is true: it exits with 0, and clients of the key cannot write',
     told: {
-      events: [event(1, 'the key gets the last epoch of @')],
+      events: [event(1, 'key-max-epoch')],
       promotions: [{ at: 4 * minute, to: west, until: 5 * minute }],
       pages: [difference(6, 'PrimaryNotAnnounced')],
     },
@@ -234,7 +234,7 @@ const examples: Readonly<Record<string, Example>> = {
     kind: 'true: "cannot write", and they can',
     told: {
       ...moved(),
-      ...during('the API shows a promotion after 25 minutes'),
+      ...during('roles-reported-late'),
       pages: [{ ...difference(15, 'ParameterEdited'), region: west }, heldInEast],
     },
     nearMisses: [{ events: [] }, { pages: [heldInEast] }, moved({ writer: east })],
@@ -272,17 +272,17 @@ const examples: Readonly<Record<string, Example>> = {
     kind: 'true: HELD after FAILED OVER',
     told: {
       ...moved(),
-      ...during('the parameter in @ is restored from another Region', west),
+      ...during('endpoint-copied', west),
       pages: [difference(19, 'RolesUnclear'), page(20, 'held')],
     },
     nearMisses: [{ events: [] }, moved({ isPartitioned: false }), { pages: [page(20, 'held')] }],
   },
   'a Parameter Store that gdf cannot reach': {
     kind: 'status is true: it exits with 0, and clients of one parameter cannot write',
-    told: { ...until(30, { down: [`the parameter in ${west}`] }), ...during('Parameter Store of @ fails', west) },
+    told: { ...until(30, { down: [`the parameter in ${west}`] }), ...during('ssm-fails', west) },
     nearMisses: [
       until(30, { down: [] }),
-      during('Parameter Store of @ fails', east),
+      during('ssm-fails', east),
       until(30, { down: [`the parameter in ${west}`, 'DNS'] }),
     ],
   },
@@ -318,13 +318,13 @@ const examples: Readonly<Record<string, Example>> = {
     kind: 'clients follow: not those of the key',
     told: {
       ...remembering(4e9),
-      events: [farEpoch, event(2, 'the key in @ is evicted')],
+      events: [farEpoch, event(2, 'key-evicted')],
       promotions: [{ at: 4 * minute, to: west, until: 5 * minute }],
     },
     nearMisses: [
       { events: [farEpoch] },
-      { events: [event(0, 'the key in @ is evicted'), farEpoch] },
-      { events: [farEpoch, event(6, 'the key in @ is evicted')] },
+      { events: [event(0, 'key-evicted'), farEpoch] },
+      { events: [farEpoch, event(6, 'key-evicted')] },
       { promotions: [] },
       remembering(-(2 ** 31)),
     ],
@@ -347,14 +347,14 @@ const examples: Readonly<Record<string, Example>> = {
   },
   'a task that drains in a service at zero': {
     kind: 'services follow: "follow", and an old task runs',
-    told: { events: [{ ...event(19, 'the service in @ is scaled to zero'), until: 25 * minute }] },
-    nearMisses: [during('the service in @ is scaled to zero'), { events: [] }],
+    told: { events: [{ ...event(19, 'scale-to-zero'), until: 25 * minute }] },
+    nearMisses: [during('scale-to-zero'), { events: [] }],
   },
   'a restart whose note is lost': {
     kind: 'services follow: nobody is woken after the rollout has failed',
     told: { ...until(30, { services: [oldTasks] }), events: [noteLost] },
     nearMisses: [
-      { events: [event(10, 'the note of Restart in @ is lost', east)] },
+      { events: [event(10, 'journal-loses-restart', east)] },
       until(30, { services: [{ ...oldTasks, hosts: ['new'] }] }),
     ],
   },
@@ -371,14 +371,14 @@ const examples: Readonly<Record<string, Example>> = {
     kind: 'services follow: gdf says "follows", and an old task runs',
     told: {
       ...serviceBy((at) => (at < 18 ? reverted : {})),
-      events: [revert, { ...event(13, 'ECS of @ fails', west), until: 19 * minute }],
+      events: [revert, { ...event(13, 'ecs-fails', west), until: 19 * minute }],
     },
     nearMisses: [{ events: [revert] }, serviceBy((at) => (at < 18 ? reverted : at < 19 ? renewed : {}))],
   },
   'a promotion that ElastiCache does not finish': {
     kind: 'advice works: gdf approve does not end the outage',
     told: {
-      ...during('promotions hang while the primary is dark'),
+      ...during('promotions-hang'),
       promotions: [{ at: minute, to: west, until: Infinity }],
     },
     nearMisses: [{ events: [] }, { promotions: [{ at: minute, to: west, until: 2 * minute }] }],
@@ -406,7 +406,7 @@ test.each([
 ])('a lost Restart record explains a change in minute 5: %s, if it was lost in minute %d', (isLimit, lostAt) => {
   const changed = until(30, { services: [oldTasks] }).looks ?? [];
   const looks = changed.map((look) => ({ services: [{ ...oldTasks, published: 'old', newest: 'old' }], ...look }));
-  const events = [event(lostAt, 'the note of Restart in @ is lost', west)];
+  const events = [event(lostAt, 'journal-loses-restart', west)];
   const finding = { kind: 'services follow: gdf says "follows", and an old task runs', at: 20 * minute, text: '' };
   expect(findLimit(story({ looks, events }), finding) !== undefined).toBe(isLimit);
 });

@@ -20,16 +20,16 @@ const ownRegion: Edit = ({ epoch }, region) => ({
   epoch: { counter: epoch.counter + 1, region },
 });
 
-const endpointEdits: Readonly<Record<string, readonly Edit[]>> = {
-  "a stranger's host": [host],
-  "a stranger's host under a higher epoch": [host, higher],
-  "a stranger's reader under a higher epoch": [reader, higher],
-  "a stranger's host that is called separated": [host, separated],
-  "a stranger's host as the separated cluster of that Region": [host, separated, ownRegion],
+const endpointEdits: Readonly<Record<string, readonly [description: string, ...Edit[]]>> = {
+  host: ["a stranger's host", host],
+  'host-higher-epoch': ["a stranger's host under a higher epoch", host, higher],
+  'reader-higher-epoch': ["a stranger's reader under a higher epoch", reader, higher],
+  'host-separated': ["a stranger's host that is called separated", host, separated],
+  'host-separated-here': ["a stranger's host as the separated cluster of that Region", host, separated, ownRegion],
 };
 
-export const endpointActs: readonly Act[] = Object.entries(endpointEdits).map(([what, edits]) =>
-  person(1, `the parameter in @ gets ${what}`, ({ people, datastore, see }, region) => {
+export const endpointActs: readonly Act[] = Object.entries(endpointEdits).map(([id, [what, ...edits]]) =>
+  person(1, `endpoint-foreign-${id}`, `the parameter in @ gets ${what}`, ({ people, datastore, see }, region) => {
     const real = see.published(region);
     const value = real && Object.assign({}, real, ...edits.map((edit) => edit(real, region)));
     return value && people.putParameter(region, names.endpointParameter(datastore), JSON.stringify(value));
@@ -56,7 +56,7 @@ const exists = (stage: Stage, region: string, member: string): boolean => {
 };
 
 export const plainActs: readonly Act[] = Object.entries(plainEdits).map(([member, value]) =>
-  person(1, `the plain parameter ${member} of @ is overwritten`, (stage, region) =>
+  person(1, `plain-${member}-edited`, `the plain parameter ${member} of @ is overwritten`, (stage, region) =>
     exists(stage, region, member)
       ? stage.people.putParameter(region, names.plainParameter(stage.datastore, member as PlainMember), value)
       : undefined,

@@ -15,7 +15,7 @@ import { fill } from './contents.ts';
 import { type Event, isA } from './events.ts';
 import { findUnresolvedPage } from './judge.ts';
 import { awaited, outlastsStory } from './pager.ts';
-import { actNamed, hasSeveralCaches } from './plots.ts';
+import { getAct, hasSeveralCaches } from './plots.ts';
 import { createReader, type Reader } from './reader.ts';
 import { offersToGdf } from './readings/offers.ts';
 import { isEdit, isQuietAlarm, isRecordConflict, topicOf } from './readings/pages.ts';
@@ -225,12 +225,12 @@ const take = async (run: Run, step: Step, homes: ReadonlyMap<StorySubject, strin
   const isMoment = allMoments[after];
   if (isMoment) await stage.next(after, isMoment, { within: 15 * MINUTE_MS }).catch(ignoreTimeout);
   await stage.advance(seconds * 1000);
-  const { name, by, hinders, begin } = actNamed(act);
+  const { description, by, hinders, begin } = getAct(act);
   const { regions } = stage;
   const region = regions[(regions.indexOf(homes.get(subject) ?? '') + step.region) % regions.length] ?? '';
   const length = typeof minutes === 'number' && minutes > 0 ? ` for ${minutes} min` : '';
-  const what = `${name.replace('@', region)}${length}${subjects.length > 1 ? ` (${of})` : ''}`;
-  const begun = { at: stage.now(), act: name, region: name.includes('@') ? region : stage.primary, by };
+  const what = `${description.replace('@', region)}${length}${subjects.length > 1 ? ` (${of})` : ''}`;
+  const begun = { at: stage.now(), act, region: description.includes('@') ? region : stage.primary, by };
   try {
     const over = await begin(withRunTracking(subject), region, createActTools(run, subject));
     const event: Event = { ...begun, what, hinders };
@@ -286,7 +286,14 @@ const tryReadiness = async (run: Run, subject: StorySubject): Promise<void> => {
   }
   const at = stage.now();
   run.onCall = 'follows';
-  const loss = { act: '@ is dark', of: story.name, region: 0, after: 'the beginning', seconds: 0, minutes: 0 } as const;
+  const loss = {
+    act: 'region-down',
+    of: story.name,
+    region: 0,
+    after: 'the beginning',
+    seconds: 0,
+    minutes: 0,
+  } as const;
   await take(run, loss, new Map([[subject, subject.inUse()]]));
   await stage.advance(20 * MINUTE_MS);
   story.trial = { at, until: stage.now() };

@@ -33,22 +33,22 @@ export const isServerless: Fits = ({ config, datastore }) => config.backups?.[da
 const hasNodes: Fits = (stage) => isCache(stage) && !isServerless(stage);
 export const hasGameDays: Fits = ({ config, datastore }) => config.datastores[datastore]?.gameDays !== undefined;
 
-const named = (weight: number, name: string): Act[] =>
-  outages.flatMap((act) => (act.name === name ? { ...act, weight } : []));
+const outage = (weight: number, id: string): Act[] =>
+  outages.flatMap((act) => (act.id === id ? { ...act, weight } : []));
 
 /** Clients lose their cluster, if `@` is its Region. */
 export const losses: readonly Act[] = [
-  ...named(6, '@ is dark'),
-  ...named(3, 'the cache of @ is down'),
-  ...named(1, 'the cache of @ hangs'),
-  ...named(1, 'no link leads from @ to other Regions'),
+  ...outage(6, 'region-down'),
+  ...outage(3, 'cache-down'),
+  ...outage(1, 'cache-hangs'),
+  ...outage(1, 'partition'),
   ...only(isCache, fullCache),
-  fault(1, 'the first shard of @ is down', ({ caches }, region) => {
+  fault(1, 'shard-down', 'the first shard of @ is down', ({ caches }, region) => {
     const nodes = { ...caches.clusterIn(region), shard: 0, nodes: 'all' } as const;
     caches.nemesis.kill(nodes);
     return () => caches.nemesis.restart(nodes);
   }),
-  fault(3, '@ is dark, and returns with new nodes', ({ network, caches }, region) => {
+  fault(3, 'region-down-nodes-replaced', '@ is dark, and returns with new nodes', ({ network, caches }, region) => {
     network.blackout(region);
     const clusters = caches.clusters.filter((each) => each.region === region);
     for (const cluster of clusters) unlessDeleted(() => caches.kill(cluster));
@@ -74,28 +74,30 @@ const rotation =
 
 /** Degraded states that can last for days while clients can write, mostly when `@` is a standby. */
 export const degradations: readonly Act[] = [
-  ...named(2, '@ is dark'),
+  ...outage(2, 'region-down'),
   route53Down,
-  fault(1, 'INFO and ROLE are forbidden in @', ({ caches }, region) => {
+  fault(1, 'info-denied', 'INFO and ROLE are forbidden in @', ({ caches }, region) => {
     const nodes = { ...caches.clusterIn(region), nodes: 'all' } as const;
     caches.nemesis.ail(nodes, 'no-info');
     return () => caches.nemesis.cure(nodes, 'no-info');
   }),
-  ...only(hasPassword, fault(4, 'the password is rotated, but not the secret in @', rotation(true))),
+  ...only(hasPassword, fault(4, 'secret-stale', 'the password is rotated, but not the secret in @', rotation(true))),
   ...only(
     isDatastore,
-    ...named(3, 'the cache of @ is down'),
-    ...named(2, 'replication between @ and others is cut'),
-    person(2, 'people pause automation', typed('pause')),
-    person(1, '@ is separated in the console', ({ people }, region) => people.disassociate(region)),
-    fault(2, 'the API shows a promotion after 25 minutes', ({ elasticache: { delays } }) => {
+    ...outage(3, 'cache-down'),
+    ...outage(2, 'replication-partition'),
+    person(2, 'pause', 'people pause automation', typed('pause')),
+    person(1, 'separate-in-console', '@ is separated in the console', ({ people }, region) =>
+      people.disassociate(region),
+    ),
+    fault(2, 'roles-reported-late', 'the API shows a promotion after 25 minutes', ({ elasticache: { delays } }) => {
       const before = delays.promotionVisible;
       delays.promotionVisible = 25 * 60_000;
       return () => void Object.assign(delays, { promotionVisible: before });
     }),
   ),
-  ...only(isCache, ...named(1, 'no link leads from @ to other Regions'), {
-    ...fault(1, 'WatchCaches stops in @', ({ functions }, region) => {
+  ...only(isCache, ...outage(1, 'partition'), {
+    ...fault(1, 'watch-caches-stops', 'WatchCaches stops in @', ({ functions }, region) => {
       functions.setSchedule(region, 'WatchCaches', false);
       return () => functions.setSchedule(region, 'WatchCaches', true);
     }),
@@ -105,17 +107,17 @@ export const degradations: readonly Act[] = [
 
 /** Routine operations. A cutover targets `@`. */
 export const routineActs: readonly Act[] = [
-  routine(1, 'the application flushes the cache of @', ({ caches, see }, region) => {
+  routine(1, 'flush', 'the application flushes the cache of @', ({ caches, see }, region) => {
     if (see.acceptsWrites(region)) caches.nemesis.flush(caches.clusterIn(region));
   }),
-  ...only(hasPassword, routine(1, 'the password is rotated', rotation(false))),
-  ...only(hasGameDays, routine(4, 'people hold a game day', typed('game-day', '--soak 2'))),
+  ...only(hasPassword, routine(1, 'rotate-password', 'the password is rotated', rotation(false))),
+  ...only(hasGameDays, routine(4, 'game-day', 'people hold a game day', typed('game-day', '--soak 2'))),
   ...only(
     isDatastore,
-    routine(4, 'people switch over to @', typed('switchover', '--region @')),
-    routine(2, 'people acknowledge the last failover', typed('acknowledge')),
-    routine(1, 'people resume automation', typed('resume')),
-    routine(1, 'people evacuate to @', ({ see }, region, { gdf }) => {
+    routine(4, 'switchover', 'people switch over to @', typed('switchover', '--region @')),
+    routine(2, 'acknowledge', 'people acknowledge the last failover', typed('acknowledge')),
+    routine(1, 'resume', 'people resume automation', typed('resume')),
+    routine(1, 'evacuate', 'people evacuate to @', ({ see }, region, { gdf }) => {
       void gdf(`gdf evacuate ${see.writer()} --region ${region}`);
     }),
   ),
@@ -123,53 +125,73 @@ export const routineActs: readonly Act[] = [
   ...only((stage) => isCache(stage) && originalOf(stage) === undefined, ...contentActs),
   ...only(
     hasNodes,
-    routine(1, 'a shard is added in @', ({ elasticache, caches, see }, region) =>
+    routine(1, 'add-shard', 'a shard is added in @', ({ elasticache, caches, see }, region) =>
       see.serves(region) ? elasticache.addShard(caches.clusterIn(region)) : undefined,
     ),
   ),
   ...only(
     isCache,
-    routine(2, 'people back the cache up', typed('backup')),
-    routine(1, 'a backup is started in @', typed('backup', '--region @')),
-    routine(1, 'people test a restore', typed('restore', '--test')),
-    person(2, 'people restore the cache if the dry run passes', ({ datastore }, _, { gdf }) => {
-      void gdf(`gdf restore ${datastore} --dry-run`).then(({ status }) =>
-        status === 0 ? gdf(`gdf restore ${datastore}`) : undefined,
-      );
-    }),
-    person(4, 'people move the clients to the cluster in @', typed('restore', '--existing --region @')),
-    person(1, 'people move the clients to the cluster in @, whatever it holds', (stage, region, means) => {
-      if (stage.see.serves(region)) typed('restore', '--existing --accept --region @')(stage, region, means);
-    }),
-    person(3, 'people delete the cluster in @ if no parameter names it', deleteUnnamed),
+    routine(2, 'backup', 'people back the cache up', typed('backup')),
+    routine(1, 'backup-in-region', 'a backup is started in @', typed('backup', '--region @')),
+    routine(1, 'restore-test', 'people test a restore', typed('restore', '--test')),
+    person(
+      2,
+      'restore-after-dry-run',
+      'people restore the cache if the dry run passes',
+      ({ datastore }, _, { gdf }) => {
+        void gdf(`gdf restore ${datastore} --dry-run`).then(({ status }) =>
+          status === 0 ? gdf(`gdf restore ${datastore}`) : undefined,
+        );
+      },
+    ),
+    person(
+      4,
+      'restore-existing',
+      'people move the clients to the cluster in @',
+      typed('restore', '--existing --region @'),
+    ),
+    person(
+      1,
+      'restore-existing-accept',
+      'people move the clients to the cluster in @, whatever it holds',
+      (stage, region, means) => {
+        if (stage.see.serves(region)) typed('restore', '--existing --accept --region @')(stage, region, means);
+      },
+    ),
+    person(3, 'delete-unpublished-cluster', 'people delete the cluster in @ if no parameter names it', deleteUnnamed),
   ),
   ...only(hasSpares, ...spareActs),
 ];
 
 /** As `gdf trial` does it: a plain game day, and one with an outage once the Global Datastore has settled. */
-export const outageDay: Act = person(1, 'people hold a game day with an outage', ({ datastore, after }, _, { gdf }) => {
-  void gdf(`gdf game-day ${datastore} --soak 0`).then(() =>
-    after(4 * 60_000, () => void gdf(`gdf game-day ${datastore} --outage --soak 2`)),
-  );
-});
+export const outageDay: Act = person(
+  1,
+  'game-day-outage',
+  'people hold a game day with an outage',
+  ({ datastore, after }, _, { gdf }) => {
+    void gdf(`gdf game-day ${datastore} --soak 0`).then(() =>
+      after(4 * 60_000, () => void gdf(`gdf game-day ${datastore} --outage --soak 2`)),
+    );
+  },
+);
 
 /** The short-term acts for a cache under `backups`. */
 export const cacheActs: readonly Act[] = [
   ...outages,
   ...routineActs,
   route53Down,
-  person(1, 'the parameter in @ is forged', ({ people, datastore, see }, region) => {
+  person(1, 'endpoint-forged', 'the parameter in @ is forged', ({ people, datastore, see }, region) => {
     const host = see.published(region)?.configuration ? 'configuration' : 'primary';
     const forged = { [host]: 'cache.example.org', primaryRegion: region, epoch: { counter: 50, region } };
     const value = JSON.stringify({ ...see.published(region), ...forged });
     return people.putParameter(region, names.endpointParameter(datastore), value);
   }),
   ...endpointActs,
-  ...acts.filter(({ name }) => /parameter in @ is deleted|^the DNS record is deleted|newest run of @/.test(name)),
+  ...acts.filter(({ id }) => ['endpoint-deleted', 'record-deleted', 'stop-run'].includes(id)),
 ];
 
-/** Throws a RangeError for an unknown name, for example in a sequence from another version. */
-export const actNamed = (name: string): Act => {
+/** Throws a RangeError for an unknown ID. */
+export const getAct = (id: string): Act => {
   const act = [
     ...acts,
     ...takeoverActs,
@@ -181,7 +203,7 @@ export const actNamed = (name: string): Act => {
     ...plainActs,
     ...regionActs,
     outageDay,
-  ].find((each) => each.name === name);
-  if (!act) throw new RangeError(`nothing that may happen is called "${name}"`);
+  ].find((each) => each.id === id);
+  if (!act) throw new RangeError(`no act has the ID "${id}"`);
   return act;
 };

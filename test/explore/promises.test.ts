@@ -6,7 +6,7 @@ import type { Sequence } from './sequence.ts';
 const switchover: Sequence = {
   automation: 'auto',
   lastsMinutes: 2,
-  steps: [{ act: 'a switchover to @ is started', region: 1, after: 'the beginning', seconds: 0, minutes: 0 }],
+  steps: [{ act: 'start-switchover', region: 1, after: 'the beginning', seconds: 0, minutes: 0 }],
 };
 
 test('a violated guarantee is a finding, with its number and time', async () => {

@@ -1,7 +1,7 @@
 import type { Config } from '../../functions/contract/config.ts';
 import { oneOf } from '../simulation/dice.ts';
 import type { Act } from './act.ts';
-import { actNamed, cacheActs, cachesWithClients, losses } from './plots.ts';
+import { cacheActs, cachesWithClients, getAct, losses } from './plots.ts';
 import { ctrlCActs, emptyAll, failBackAll, pagingFaults, restoreAll, restoreByName } from './region-acts.ts';
 import { interruptionActs } from './restore-acts.ts';
 import type { Chapter, Step } from './sequence.ts';
@@ -16,8 +16,8 @@ export interface Draw {
 }
 
 const [lost, surviving] = [0, 1];
-const dark = [actNamed('@ is dark')];
-const dead = [actNamed('the cache of @ is down')];
+const dark = [getAct('region-down')];
+const dead = [getAct('cache-down')];
 
 /** A Region with several caches goes down. The operator may then fail back, or a Region may go down again. */
 export const lostRegionChapters = (draw: Draw): readonly Chapter[] => {
@@ -32,7 +32,7 @@ const loss = (draw: Draw): Chapter => {
   const minutes = returnsEarly ? oneOf([4, 5, 8], dice) : 0;
   const after = (...choices: number[]): number => lostAt + oneOf(choices, dice);
   const sometimes = (share: number, step: Step): readonly Step[] => (dice() < share ? [step] : []);
-  const watchFaults = [...pagingFaults, actNamed('WatchCaches stops in @')];
+  const watchFaults = [...pagingFaults, getAct('watch-caches-stops')];
   return {
     steps: [
       ...(isDeadBefore ? [stepAt(draw, dead)] : []),

@@ -1,6 +1,6 @@
 import { getTargetHost } from '../../functions/state/published-parameter.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
-import { interruptions, interruptRestore, wordsOf } from '../stage/actors/interruptions.ts';
+import { type Interruption, interruptions, interruptRestore, wordsOf } from '../stage/actors/interruptions.ts';
 import type { Stage } from '../stage/stage.ts';
 import { type Act, fault, person, typed } from './act.ts';
 import { goodBackup } from './contents.ts';
@@ -33,12 +33,17 @@ const deleteAsAdvised: Act['begin'] = async ({ datastore, people, now }, _, { gd
 };
 
 export const spareActs: readonly Act[] = [
-  person(3, 'people restore a good backup beside the active cluster', (stage, region, means) =>
+  person(3, 'restore-to-spare', 'people restore a good backup beside the active cluster', (stage, region, means) =>
     typed('restore', `--backup ${goodBackup(stage)}`)(stage, region, means),
   ),
-  person(4, 'people move the clients to the other cluster of @', moveBeside('--existing')),
-  person(2, 'people move the clients to the other cluster of @, whatever it holds', moveBeside('--existing --accept')),
-  person(4, 'people delete the cluster that gdf or a page calls left over', deleteAsAdvised),
+  person(4, 'move-to-spare', 'people move the clients to the other cluster of @', moveBeside('--existing')),
+  person(
+    2,
+    'move-to-spare-accept',
+    'people move the clients to the other cluster of @, whatever it holds',
+    moveBeside('--existing --accept'),
+  ),
+  person(4, 'delete-as-advised', 'people delete the cluster that gdf or a page calls left over', deleteAsAdvised),
 ];
 
 /** A forged parameter specifies a Region but none of its clusters, so the operator keeps both. */
@@ -53,9 +58,14 @@ export const deleteUnnamed: Act['begin'] = async ({ people, see, regions, caches
       await people.deleteCluster(cluster);
 };
 
+const sequelIds = { 'is retried': 'once', 'keeps dying': 'always', 'is stopped': 'stopped' };
+
+const getInterruptionId = ({ step, moment, sequel }: Interruption): string =>
+  `restore-crashes/${step}/${moment === 'before its effect' ? 'before' : 'after'}/${sequelIds[sequel]}`;
+
 /** Each waits for the next restore in any Region. */
 export const interruptionActs: readonly Act[] = interruptions.map((how) =>
-  fault(1, `in the next restore, ${wordsOf(how)}`, (stage, _, { hinder }) =>
+  fault(1, getInterruptionId(how), `in the next restore, ${wordsOf(how)}`, (stage, _, { hinder }) =>
     interruptRestore(stage, how, (arn) => {
       // A single crash does not excuse a failure.
       if (how.sequel === 'is retried') return;

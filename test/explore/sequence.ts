@@ -33,7 +33,7 @@ import { ownersActs, serviceActs } from './service-acts.ts';
 
 /** One action in a chapter. Each step has its own timing, independent of the other steps. */
 export interface Step {
-  /** The name of an act. */
+  /** The ID of an act. */
   readonly act: string;
   /** The datastore or cache that it affects. Default: the first. */
   readonly of?: string;
@@ -167,7 +167,7 @@ const ownersStep = (of: string, { config, dice }: Pick<Setting, 'config' | 'dice
   const datastore = originalOf({ config, datastore: of }) ?? of;
   const step = stepOf(ownersActs, { config, datastore, dice, lacksDns: false });
   const minutes = oneOf([0, 0, 10, 'lasting'] as const, dice);
-  return step.act.includes('old host') || dice() < 0.2
+  return step.act === 'task-definition-old-host' || dice() < 0.2
     ? { ...step, minutes, after: 'a service was restarted', seconds: oneOf([60, 200, 300, 420], dice) }
     : { ...step, minutes, after: 'the beginning', seconds: 0 };
 };
@@ -299,15 +299,17 @@ const generateChapter = (setting: Setting): Chapter => {
   }
 };
 
+const recordActs = ['record-deleted', 'record-changed', 'epoch-record-deleted'];
+
 const stepOf = (table: readonly Act[], setting: Setting): Step => {
   const { config, datastore, dice, lacksDns } = setting;
   const weighted = table
-    .filter(({ name }) => !lacksDns || !name.includes('DNS record'))
+    .filter(({ id }) => !lacksDns || !recordActs.includes(id))
     .filter(({ fits }) => fits?.(setting) ?? true)
     .flatMap((act) => Array(act.weight).fill(act));
-  const { name, by }: Act = oneOf(weighted, dice);
+  const { id, by }: Act = oneOf(weighted, dice);
   return {
-    act: name,
+    act: id,
     of: datastore,
     region: Math.floor(dice() * config.regions.length),
     after: oneOf(Object.keys(moments) as Moment[], dice),

@@ -82,29 +82,48 @@ const atNextCall =
 
 /** Acts that keep tasks from using the cache after a cutover, although ECS and `Restart` are working. */
 export const ownersActs: readonly Act[] = [
-  fault(2, 'the task definition in @ is reverted to the old host', revertedTo(oldHost)),
-  fault(1, 'the task definition in @ gets the published host', revertedTo(publishedHost)),
-  fault(1, 'the service in @ is scaled to zero', having({ desiredCount: 0 })),
-  { ...fault(3, 'no task reaches another Region', unpeered), fits: namesNoPath },
+  fault(2, 'task-definition-old-host', 'the task definition in @ is reverted to the old host', revertedTo(oldHost)),
+  fault(1, 'task-definition-fixed-host', 'the task definition in @ gets the published host', revertedTo(publishedHost)),
+  fault(1, 'scale-to-zero', 'the service in @ is scaled to zero', having({ desiredCount: 0 })),
+  { ...fault(3, 'tasks-unpeered', 'no task reaches another Region', unpeered), fits: namesNoPath },
 ];
 
 export const serviceActs: readonly Act[] = [
   ...ownersActs.map((act) => ({ ...act, weight: 1 })),
-  fault(3, 'new tasks in @ fail', having({ runTask: failingTask })),
-  fault(1, 'new tasks in @ fail without a breaker', having({ runTask: failingTask, deploymentConfiguration: {} })),
-  fault(1, 'the service in @ has no room for a task', having({ deploymentConfiguration: { maximumPercent: 100 } })),
-  fault(2, 'an alarm rolls back the service in @', ({ ecs }, region) => ecs.rollBack(ecs.web(region))),
-  fault(2, 'the tasks in @ die', ({ ecs }, region) => ecs.killTasks(ecs.web(region))),
-  fault(2, 'ECS of @ fails', ({ faults }, region) => faults.add({ service: 'ecs', region }, { kind: '500-before' })),
-  fault(1, 'ECS of @ denies restarts', ({ faults }, region) =>
+  fault(3, 'tasks-fail', 'new tasks in @ fail', having({ runTask: failingTask })),
+  fault(
+    1,
+    'tasks-fail-without-breaker',
+    'new tasks in @ fail without a breaker',
+    having({ runTask: failingTask, deploymentConfiguration: {} }),
+  ),
+  fault(
+    1,
+    'service-at-capacity',
+    'the service in @ has no room for a task',
+    having({ deploymentConfiguration: { maximumPercent: 100 } }),
+  ),
+  fault(2, 'service-rolled-back', 'an alarm rolls back the service in @', ({ ecs }, region) =>
+    ecs.rollBack(ecs.web(region)),
+  ),
+  fault(2, 'tasks-die', 'the tasks in @ die', ({ ecs }, region) => ecs.killTasks(ecs.web(region))),
+  fault(2, 'ecs-fails', 'ECS of @ fails', ({ faults }, region) =>
+    faults.add({ service: 'ecs', region }, { kind: '500-before' }),
+  ),
+  fault(1, 'ecs-denies-restarts', 'ECS of @ denies restarts', ({ faults }, region) =>
     faults.add({ service: 'ecs', operation: 'UpdateService', region }, { kind: 'deny' }),
   ),
-  fault(1, 'the answer to the next restart in @ is lost', atNextCall('reset')),
-  fault(1, 'Restart dies before its next call in @', atNextCall('crash-before')),
-  fault(1, 'the schedule of Restart stops in @', ({ functions }, region) => {
+  fault(1, 'restart-response-lost', 'the answer to the next restart in @ is lost', atNextCall('reset')),
+  fault(1, 'restart-crashes', 'Restart dies before its next call in @', atNextCall('crash-before')),
+  fault(1, 'restart-stops', 'the schedule of Restart stops in @', ({ functions }, region) => {
     functions.setSchedule(region, 'Restart', false);
     return () => functions.setSchedule(region, 'Restart', true);
   }),
-  fault(1, 'the note of Restart in @ is lost', ({ ecs }, region) => ecs.forgetNote(region)),
-  routine(3, 'people ship a release in @', ({ ecs, see }, region) => see.isUnreachable(region) || ecs.redeploy(region)),
+  fault(1, 'journal-loses-restart', 'the note of Restart in @ is lost', ({ ecs }, region) => ecs.forgetNote(region)),
+  routine(
+    3,
+    'deploy-service',
+    'people ship a release in @',
+    ({ ecs, see }, region) => see.isUnreachable(region) || ecs.redeploy(region),
+  ),
 ];
