@@ -31,6 +31,7 @@ import type { Clock } from './clock.ts';
  * - `redis:down`, `redis:frozen`, `redis:up` {region, datastore? or cluster?}: a member's nodes stop responding or
  *   recover. `redis:partial`, with the same detail: only some shards respond.
  * - `redis:restarted`, with the same detail and `shards`?: stopped nodes have restarted without data.
+ *   `redis:replica-restarted`: the same, but the primary nodes have kept running, so no data is lost.
  * - `replication:stopped`, `replication:flowing` {region, datastore?}: replication to a member stops or resumes while
  *   nodes and links are healthy.
  * - `clients:failing`, `clients:fine` {datastore?}: client errors that no other fault explains.

@@ -50,7 +50,7 @@ export const readEngine = ({ elasticache }: Stage, cluster: ClusterRef | undefin
  */
 export const isWiped = (entries: readonly Entry[], cluster: string): boolean => {
   const wipes = ['redis:killed', 'elasticache:cluster-deleted'];
-  const changes = [...wipes, 'redis:restarted', 'elasticache:created'];
+  const changes = [...wipes, 'redis:restarted', 'redis:replica-restarted', 'elasticache:created'];
   const last = entries.findLast(({ name, detail }) => detail?.cluster === cluster && changes.includes(name));
   return last !== undefined && wipes.includes(last.name);
 };

@@ -28,7 +28,13 @@ export const createNemesis = (find: Find, around: Surroundings): Nemesis => {
   };
   return {
     kill: (victims) => strike('killed', victims, (node) => node.kill()),
-    restart: (victims) => strike('restarted', victims, (node) => node.start()),
+    restart: (victims) => {
+      const cluster = find(victims);
+      // A replica gets its data back from a primary node that has kept running.
+      const emptied = chosen(cluster, victims).filter(({ shard }) => !cluster.leaders[shard]?.running);
+      const shards = [...new Set(emptied.map(({ shard }) => shard))];
+      strike(shards.length > 0 ? 'restarted' : 'replica-restarted', victims, (node) => node.start(), { shards });
+    },
     freeze: (victims) => strike('stopped', victims, (node) => node.freeze()),
     thaw: (victims) => strike('continued', victims, (node) => node.thaw()),
     ail: (victims, ailment) => strike('ails', victims, (node) => node.ailments.add(ailment), { ailment }),
