@@ -220,6 +220,10 @@ const functionsOf = ({ lambda, stacks, services }: SimulatedWorld): StageFunctio
     findDeployedResource(stacks, { type: 'AWS::Lambda::Function', region, name }).ref;
   return {
     kill: (region, name) => lambda.kill(physical(region, name), region),
+    redeploy: (region) => {
+      for (const { resources } of stacks.filter((stack) => stack.region === region))
+        for (const { type, ref } of resources) if (type === 'AWS::Lambda::Function') lambda.kill(ref, region);
+    },
     invoke: async (region, name, payload) => {
       const text = JSON.stringify(payload);
       const request = { functionName: physical(region, name), region, payload: text, from: 'outside' };

@@ -129,8 +129,8 @@ export interface People {
   readonly refuse: (region: string, by?: string) => Promise<void>;
   /** Writes the switch parameter of a Region; undefined removes it. */
   readonly setAutomationSwitch: (region: string, value: string | undefined) => Promise<void>;
-  /** Replaces the record by a CNAME to any host. */
-  readonly editRecord: (host: string) => Promise<void>;
+  /** Replaces the record by a CNAME to any host. An epoch is written beside it in the same batch. */
+  readonly editRecord: (host: string, epoch?: string) => Promise<void>;
   readonly deleteRecord: () => Promise<void>;
   /** Deletes the epoch beside the record. */
   readonly deleteEpochRecord: () => Promise<void>;
@@ -144,6 +144,8 @@ export interface People {
 export interface StageFunctions {
   /** Kills every running environment of a function, at any point of its code. Returns how many there were. */
   readonly kill: (region: string, name: string) => number;
+  /** Replaces the environments of all functions in a Region, as a deployment of the same code would. */
+  readonly redeploy: (region: string) => void;
   readonly invoke: (region: string, name: string, payload: unknown) => Promise<unknown>;
   /** When Lambda deactivates an idle function in a VPC, and how long reactivation takes. */
   readonly idleness: InactivitySettings;

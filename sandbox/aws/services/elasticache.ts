@@ -66,8 +66,8 @@ export interface ElastiCache {
     >,
   ) => void;
   /**
-   * Scales out an `available` cluster that has cluster mode enabled and is not in a Global Datastore. Its keys move to
-   * new nodes.
+   * Scales out an `available` cluster that has cluster mode enabled. The primary of a Global Datastore is scaled online,
+   * with its secondaries. The keys of any other cluster move to new nodes.
    */
   readonly addShard: (cluster: ClusterRef) => Promise<void>;
   /** Returns the spec of a cluster of any kind, or undefined if it does not exist. */
@@ -142,11 +142,28 @@ const addShard = async (state: AccountState, { region, id }: ClusterRef): Promis
   const { dataPlane } = state.core;
   const cluster = findCluster(state, region, id);
   if (!cluster?.clusterEnabled || state.conditions.has(cluster)) throw new Error(`${id} cannot be scaled out now`);
+  const datastore = [...state.datastores.values()].find(({ group }) => group.members.some((each) => each.id === id));
+  if (datastore) return addShardToMembers(state, datastore, cluster);
   const contents = await dataPlane.dump(cluster);
   await dataPlane.remove?.(cluster);
+  await dataPlane.create(countShard(state, cluster), contents);
+};
+
+const addShardToMembers = (state: AccountState, { group, writer }: GlobalDatastore, cluster: ClusterSpec): void => {
+  const { dataPlane, network } = state.core;
+  const isReady = group.status === 'available' && !group.members.some(({ region }) => network.isUnreachable(region));
+  if (!dataPlane.addShard || !isReady || writer.id !== cluster.id)
+    throw new Error(`${cluster.id} cannot be scaled out now`);
+  const secondaries = group.members.flatMap(
+    ({ region, id }) => (id !== cluster.id && findCluster(state, region, id)) || [],
+  );
+  for (const member of [cluster, ...secondaries]) dataPlane.addShard(countShard(state, member));
+};
+
+const countShard = ({ clusters }: AccountState, cluster: ClusterSpec): ClusterSpec => {
   const scaledCluster = { ...cluster, shards: (cluster.shards ?? 1) + 1 };
-  state.clusters.splice(state.clusters.indexOf(cluster), 1, scaledCluster);
-  await dataPlane.create(scaledCluster, contents);
+  clusters.splice(clusters.indexOf(cluster), 1, scaledCluster);
+  return scaledCluster;
 };
 
 const addReplicationGroup = (state: AccountState, spec: ClusterSpec): void => {

@@ -8,7 +8,7 @@ const slots = 16_384;
 /** A part of the keyspace and the nodes that hold it. */
 export interface Shard {
   readonly first: number;
-  readonly last: number;
+  last: number;
   readonly nodes: readonly Node[];
   /**
    * The shard's primary node in this Region. In a secondary Region, this node itself replicates from the primary
@@ -19,19 +19,21 @@ export interface Shard {
 
 /** One replication group: its nodes, and the names that lead to them. */
 export class Cluster {
-  readonly spec: ModelCluster;
+  spec: ModelCluster;
   readonly id: string;
   readonly region: string;
   readonly port: number;
   password: string | undefined;
-  readonly shards: readonly Shard[];
+  readonly shards: Shard[];
   /** Every name and address of the cluster, and the node that each leads to now. */
-  readonly doors: ReadonlyMap<string, () => Node>;
+  doors: ReadonlyMap<string, () => Node>;
   /**
    * The cluster that ElastiCache wants this one to replicate. Nodes that are down or frozen may not have obeyed yet.
    */
   #follows: Cluster | undefined;
   readonly #waiting = new Set<() => void>();
+  readonly #number: number;
+  readonly #around: Surroundings;
 
   constructor(spec: ModelCluster, number: number, around: Surroundings) {
     this.spec = spec;
@@ -39,17 +41,13 @@ export class Cluster {
     this.region = spec.region;
     this.port = spec.port ?? 6379;
     this.password = spec.password;
-    const names = Map.groupBy(getEndpointNames(spec).nodes, ({ shard }) => shard);
-    this.shards = [...names.values()].map((members, index) => {
-      const nodes = members.map(
-        ({ id, host }, n) =>
-          new Node({ id, host, ip: `10.${number}.${index}.${11 + n}` }, { cluster: this, shard: index }, around),
-      );
-      const share = slots / names.size;
-      const [leader] = nodes;
-      if (!leader) throw new RangeError(`${spec.id} in ${spec.region} has a shard without nodes`);
-      return { first: Math.round(index * share), last: Math.round((index + 1) * share) - 1, nodes, leader };
-    });
+    this.#number = number;
+    this.#around = around;
+    const count = new Set(getEndpointNames(spec).nodes.map(({ shard }) => shard)).size;
+    const share = slots / count;
+    this.shards = Array.from({ length: count }, (_, index) =>
+      this.#createShard(index, { first: Math.round(index * share), last: Math.round((index + 1) * share) - 1 }),
+    );
     this.doors = doorsOf(this);
   }
 
@@ -80,15 +78,27 @@ export class Cluster {
   /** The initial state: every node has its role and is in sync. */
   begin(source: Cluster | undefined): void {
     this.#follows = source;
-    for (const { leader, nodes } of this.shards) {
-      leader.follows = source;
-      leader.link.begin();
-      for (const node of nodes) {
-        if (node === leader) continue;
-        node.follows = 'own-primary';
-        node.link.begin();
-      }
+    for (const shard of this.shards) this.#beginShard(shard);
+  }
+
+  /**
+   * Scales out at once: a new shard takes half of the last shard's slots. The other nodes keep their processes and
+   * their replication streams. A secondary must be scaled after its primary.
+   */
+  addShard(): void {
+    const donor = this.shardOf(slots - 1);
+    const first = Math.ceil((donor.first + donor.last) / 2);
+    this.spec = { ...this.spec, shards: this.shards.length + 1 };
+    const shard = this.#createShard(this.shards.length, { first, last: donor.last });
+    donor.last = first - 1;
+    this.shards.push(shard);
+    this.doors = doorsOf(this);
+    if (this.#follows === undefined) {
+      const moved = donor.leader.data.entries.filter(([key]) => slotOfKey(key) >= first);
+      for (const [key, value, expiresAt] of moved) shard.leader.data.set(key, value, expiresAt ?? undefined);
+      donor.leader.write({ kind: 'delete', keys: moved.map(([key]) => key) });
     }
+    this.#beginShard(shard);
   }
 
   /** Resolves once the primary node of every shard replicates `source`, or accepts writes if there is no `source`. */
@@ -108,6 +118,27 @@ export class Cluster {
     shard.leader = next;
     this.#place(next);
     for (const node of shard.nodes) if (node !== next) node.obey(() => this.#place(node));
+  }
+
+  #createShard(index: number, range: Pick<Shard, 'first' | 'last'>): Shard {
+    const members = [...Map.groupBy(getEndpointNames(this.spec).nodes, ({ shard }) => shard).values()][index] ?? [];
+    const nodes = members.map(({ id, host }, n) => {
+      const name = { id, host, ip: `10.${this.#number}.${index}.${11 + n}` };
+      return new Node(name, { cluster: this, shard: index }, this.#around);
+    });
+    const [leader] = nodes;
+    if (!leader) throw new RangeError(`${this.id} in ${this.region} has a shard without nodes`);
+    return { ...range, nodes, leader };
+  }
+
+  #beginShard({ leader, nodes }: Shard): void {
+    leader.follows = this.#follows;
+    leader.link.begin();
+    for (const node of nodes) {
+      if (node === leader) continue;
+      node.follows = 'own-primary';
+      node.link.begin();
+    }
   }
 
   get #isPlaced(): boolean {

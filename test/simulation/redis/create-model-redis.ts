@@ -64,6 +64,11 @@ export const createModelRedis = (options: ModelOptions): ModelRedis => {
       clusters.splice(clusters.indexOf(cluster), 1);
       reachable.directory.remove(cluster);
     },
+    addShard: (ref) => {
+      const cluster = find(ref);
+      cluster.addShard();
+      reachable.directory.add(cluster);
+    },
     inRegion: {
       respondsToWrites: (ref) => find(ref).leaders.every((node) => node.respondsToWrites()),
       failover: nemesis.failoverWithin,
@@ -100,7 +105,7 @@ const truthOf = (lookUp: (ref: ClusterRef) => Cluster | undefined, { clock }: Su
     serves: (ref, password) =>
       acceptsWrites(ref) &&
       lookUp(ref)?.password === password &&
-      lookUp(ref)?.leaders.some(({ ailments }) => ailments.has('oom')) === false,
+      lookUp(ref)?.leaders.some(({ ailments }) => ailments.has('oom') || ailments.has('max-clients')) === false,
   };
 };
 

@@ -85,7 +85,7 @@ interface GroundTruth {
   readonly acceptsWrites: (cluster: ClusterRef) => boolean;
   /** Whether one of these nodes has paused writes. `takesWrites` and `serves` ignore this. */
   readonly isPaused: (cluster: ClusterRef) => boolean;
-  /** Like `takesWrites`, but for an application with this password. A full cache also rejects its writes. */
+  /** Like `takesWrites`, but for an application with this password. A cache that is out of memory or connections also rejects its writes. */
   readonly serves: (cluster: ClusterRef, password: string | undefined) => boolean;
 }
 

@@ -103,7 +103,7 @@ export const createPeople = (world: SimulatedWorld, datastore: string): People =
     putSecret: (region, text) => {
       services.secretsmanager.putSecret(region, secretIn(config, { name: datastore, region }), text);
     },
-    editRecord: (host) => changeRecord(world, { datastore, action: 'UPSERT', host, ask }),
+    editRecord: (host, epoch) => changeRecord(world, { datastore, action: 'UPSERT', host, epoch, ask }),
     deleteRecord: () => changeRecord(world, { datastore, action: 'DELETE', host: undefined, ask }),
     deleteEpochRecord: async () => {
       const dns = subjectIn(world, datastore)?.dns;
@@ -125,15 +125,25 @@ interface RecordChange {
   readonly action: 'UPSERT' | 'DELETE';
   /** Undefined means the host that the DNS record currently points to. */
   readonly host: string | undefined;
+  readonly epoch?: string | undefined;
   readonly ask: (service: Service, operation: string, where: { region: string; input: unknown }) => Promise<unknown>;
 }
 
-const changeRecord = async (world: SimulatedWorld, { datastore, action, host, ask }: RecordChange): Promise<void> => {
+const changeRecord = async (
+  world: SimulatedWorld,
+  { datastore, action, host, epoch, ask }: RecordChange,
+): Promise<void> => {
   const dns = subjectIn(world, datastore)?.dns;
   if (dns === undefined || dns === 'none') throw new Error(`${datastore} has no record`);
   const Value = host ?? viewsOf(world, datastore).record();
-  const ResourceRecordSet = { Name: dns.record, Type: 'CNAME', TTL: dns.ttl, ResourceRecords: [{ Value }] };
-  const input = { HostedZoneId: dns.zone, ChangeBatch: { Changes: [{ Action: action, ResourceRecordSet }] } };
+  const sets = [
+    { Name: dns.record, Type: 'CNAME', ResourceRecords: [{ Value }] },
+    ...(epoch
+      ? [{ Name: names.epochRecord(dns.record), Type: 'TXT', ResourceRecords: [{ Value: `"${epoch}"` }] }]
+      : []),
+  ];
+  const Changes = sets.map((set) => ({ Action: action, ResourceRecordSet: { ...set, TTL: dns.ttl } }));
+  const input = { HostedZoneId: dns.zone, ChangeBatch: { Changes } };
   await ask(world.services.route53, 'ChangeResourceRecordSets', { region: 'us-east-1', input });
 };
 

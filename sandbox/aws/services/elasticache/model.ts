@@ -125,6 +125,8 @@ export interface CacheDataPlane {
   readonly serverlessPort?: (cache: ClusterRef) => number | undefined;
   /** Deletes a cluster that `create` started, including its data. */
   readonly remove?: (cluster: ClusterRef) => Promise<void>;
+  /** Adds a shard to a running cluster. Not supported with real servers. */
+  readonly addShard?: (cluster: ClusterRef) => void;
   /** ElastiCache's automatic failover within a Region. Not supported with real servers. */
   readonly inRegion?: {
     /** Whether the primary node of every shard responds to writes. */
