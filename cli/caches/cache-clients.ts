@@ -12,6 +12,7 @@ import { buildHeadline, type HeadlineInput } from '../../functions/paging/lead/h
 import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { describeWriteRejection } from '../../functions/shared/redis-errors.ts';
 import { formatDateTime } from '../../functions/shared/time.ts';
+import { isRegionUnreachable } from '../status/read-region.ts';
 import { findCurrentCluster } from './cache-clusters.ts';
 import {
   type CacheRegion,
@@ -96,12 +97,14 @@ const evaluateWithoutOutage = (
       : [{ kind: 'dns', name: cache.dns.record, state: 'served', ...staleRecordState } as const];
   if (differences.includes('Unconfirmed'))
     return { state: 'unknown', detail: 'a parameter is not confirmed', groups: [...editedGroups, ...record] };
-  const parameters = regions.map(
-    (regionState): ClientGroup =>
-      isSameCluster(findCurrentCluster({ cache, regions: [regionState] }) ?? activeCluster, activeCluster)
-        ? { kind: 'parameter', name: regionState.region, state: 'served' }
-        : buildUnavailableGroup(regionState.region, 'the parameter points elsewhere'),
-  );
+  const parameters = regions.map((regionState): ClientGroup => {
+    const name = regionState.region;
+    if (isParameterUnreadable(regionState))
+      return { kind: 'parameter', name, state: 'unknown', reason: 'the parameter could not be read' };
+    return isSameCluster(findCurrentCluster({ cache, regions: [regionState] }) ?? activeCluster, activeCluster)
+      ? { kind: 'parameter', name, state: 'served' }
+      : buildUnavailableGroup(name, 'the parameter points elsewhere');
+  });
   const groups = [...editedGroups, ...parameters, ...record];
   const location = formatClusterLocation({ region: activeRegion.region, id: getIdIfAmbiguous(cache, activeCluster) });
   return appearsHealthy(activeRegion)
@@ -114,6 +117,10 @@ const evaluateWithoutOutage = (
     : { state: 'unknown', detail: `${location} is in use, but gdf could not confirm that it works`, groups };
 };
 
+/** No client can read the parameter of a Region that is down. Elsewhere, clients may have any value. */
+const isParameterUnreadable = (region: CacheRegion): boolean =>
+  region.published.outcome !== 'answered' && !isParameterEdited(region) && !isRegionUnreachable(region);
+
 const buildUnavailableGroup = (name: Region, errorSuffix: string): ClientGroup => ({
   kind: 'parameter',
   name,
@@ -121,19 +128,27 @@ const buildUnavailableGroup = (name: Region, errorSuffix: string): ClientGroup =
   reason: errorSuffix,
 });
 
-const appearsHealthy = ({ notes, cluster }: CacheRegion): boolean => {
+const appearsHealthy = (region: CacheRegion): boolean => region.notes.outcome === 'answered' && isAvailable(region);
+
+const isAvailable = ({ cluster }: CacheRegion): boolean => {
   const status = valueOrUndefined(cluster)?.status;
-  return notes.outcome === 'answered' && (isUsableStatus(status) || status === 'modifying');
+  return isUsableStatus(status) || status === 'modifying';
 };
 
+/** The active cluster as gdf sees it. */
+export interface ObservedCluster extends ClusterInUse {
+  /** No check shows whether it accepts writes, but its Region responds and ElastiCache reports it as available. */
+  readonly isAvailable?: boolean;
+}
+
 /** Evaluates the active cluster from the records in its Region. Undefined if no parameter points to a cluster. Pure. */
-export const evaluateActiveCluster = (cacheState: CacheState): ClusterInUse | undefined => {
+export const evaluateActiveCluster = (cacheState: CacheState): ObservedCluster | undefined => {
   const [verdict, activeCluster] = [evaluateActiveRegion(cacheState), findCurrentCluster(cacheState)];
   const id = activeCluster && getIdIfAmbiguous(cacheState.cache, activeCluster);
   return verdict && { ...verdict, ...(id && { id }) };
 };
 
-const evaluateActiveRegion = (cacheState: CacheState): ClusterInUse | undefined => {
+const evaluateActiveRegion = (cacheState: CacheState): ObservedCluster | undefined => {
   const activeRegion = cacheState.regions.find(({ region }) => region === findActiveRegionName(cacheState.regions));
   if (!activeRegion) return undefined;
   const { region } = activeRegion;
@@ -154,7 +169,12 @@ const evaluateActiveRegion = (cacheState: CacheState): ClusterInUse | undefined 
     !isCacheUnmonitored(activeRegion, cacheState.now) &&
     !listCacheDifferences([activeRegion]).includes('Unconfirmed')
     ? { region, condition: 'served', detail: `${region} has not recorded any failed writes` }
-    : { region, condition: 'unknown', detail: `unknown whether ${region} accepts writes` };
+    : {
+        region,
+        condition: 'unknown',
+        detail: `unknown whether ${region} accepts writes`,
+        isAvailable: isAvailable(activeRegion),
+      };
 };
 
 /**

@@ -20,6 +20,7 @@ import {
   findCacheOutage,
   findOpenKeyLoss,
   isCacheWritable,
+  type ObservedCluster,
 } from './cache-clients.ts';
 import { listObservedClusters } from './cache-clusters.ts';
 import { recommendCacheAction } from './cache-recommendation.ts';
@@ -136,13 +137,15 @@ const formatClusterPairCell = (clusterPair: readonly DescribedCluster[]): Piece 
 const formatCell = <T>(source: CallResult<T>, format: (value: T) => Piece): Piece =>
   source.outcome === 'answered' ? format(source.value) : { text: 'not read', style: 'warn' };
 
+const toInUseJson = (cluster: ObservedCluster | undefined) => cluster && { ...cluster, isAvailable: undefined };
+
 /** A cache's status as JSON. It shares its main fields with a datastore's status, so that scripts can handle both. */
 export const toCacheStatusJson = (cacheState: CacheState) => ({
   datastore: cacheState.name,
   kind: 'backups',
   readAt: cacheState.now.toISOString(),
   clients: describeCacheClients(cacheState),
-  inUse: evaluateActiveCluster(cacheState),
+  inUse: toInUseJson(evaluateActiveCluster(cacheState)),
   openLoss: findOpenKeyLoss(cacheState),
   runningRestore: cacheState.run,
   canAllWrite: isCacheHealthy(cacheState),

@@ -44,6 +44,8 @@ export const planRestore = async (session: Session, batch: Batch, candidate: Can
   const observedCluster = findClusterMissedByRun(report, observation);
   const page = observedCluster ? applyCrossCheck(dryRun.page, { report, seen: observedCluster }) : dryRun.page;
   const row = { ...getTarget(report), page, runs };
+  if (observedCluster?.isAvailable && getBatchMode(batch) === 'restore' && !report.isIsolated)
+    return buildSkippedRow(name, 'it may still have its data', row);
   const skipReason = findSkipReason(
     batch,
     cacheState,

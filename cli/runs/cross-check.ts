@@ -3,10 +3,11 @@ import { describeWriteErrorRemedy } from '../../functions/backups/advice/message
 import { advice, machineName, withStatement } from '../../functions/contract/advice.ts';
 import { parseLenient } from '../../functions/contract/lenient-parse.ts';
 import { names } from '../../functions/contract/names.ts';
-import { type ClusterInUse, RestoreReport } from '../../functions/contract/restore.ts';
+import { RestoreReport } from '../../functions/contract/restore.ts';
 import { composePage } from '../../functions/paging/pages/compose.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
 import { parseStoredAdvice } from '../../functions/shared/stored-advice.ts';
+import type { ObservedCluster } from '../caches/cache-clients.ts';
 import { formatAsInPage } from '../format-advice.ts';
 import { terminal } from '../terminal.ts';
 import type { RunPlan } from './dry-run-then-run.ts';
@@ -17,26 +18,28 @@ import type { CompletedRun } from './follow-run.ts';
  * and cross-check that conclusion.
  */
 
-/** Returns the active cluster if gdf can see that it still has its data but the dry run cannot. Pure. */
+/** Returns the active cluster if gdf can see that it may still have its data but the dry run cannot. Pure. */
 export const findClusterMissedByRun = (
   report: RestoreReport,
-  observedCluster: ClusterInUse | undefined,
-): ClusterInUse | undefined => {
+  observedCluster: ObservedCluster | undefined,
+): ObservedCluster | undefined => {
   // Regions on 0.3.0 or earlier do not report why writes fail. Any other result from the run is more recent than the
   // records that gdf reads.
   const isUnobserved = report.inUse ? report.inUse.condition === 'unseen' : report.servedBy === undefined;
-  return isUnobserved && observedCluster?.region !== report.region && stillHasData(observedCluster?.condition)
-    ? observedCluster
-    : undefined;
+  const mayHaveData = stillHasData(observedCluster?.condition) || observedCluster?.isAvailable;
+  return isUnobserved && observedCluster?.region !== report.region && mayHaveData ? observedCluster : undefined;
 };
 
 /** Adjusts the page of such a dry run. Pure. */
 export const applyCrossCheck = (
   page: Page,
-  { report, seen: observedCluster }: { readonly report: RestoreReport; readonly seen: ClusterInUse },
+  { report, seen: observedCluster }: { readonly report: RestoreReport; readonly seen: ObservedCluster },
 ): Page => {
   const { cache, region, asked: request, inUse: activeCluster, notes, obstacles: blockers } = report;
-  const summary = `gdf detects that the cache in ${observedCluster.region} still has its data: ${observedCluster.detail}. The run in ${region} cannot detect this.`;
+  const finding = observedCluster.isAvailable
+    ? `gdf can reach ${observedCluster.region}, and ElastiCache reports the cache there as available`
+    : `gdf detects that the cache in ${observedCluster.region} still has its data: ${observedCluster.detail}`;
+  const summary = `${finding}. The run in ${region} cannot detect this.`;
   const observation = { clients: { state: 'unchecked' }, summary } as const;
   if (request?.existing)
     return {
@@ -55,7 +58,10 @@ export const applyCrossCheck = (
         ? describeWriteErrorRemedy(observedCluster.refusal, report)
         : 'Do not restore it while your application can write. There may be a network partition between the Regions.',
     facts: [
-      withStatement('SeenByGdf', 'A restore would move the clients to older data.'),
+      withStatement(
+        'SeenByGdf',
+        `A restore ${observedCluster.isAvailable ? 'may' : 'would'} move the clients to older data.`,
+      ),
       ...notes.map(parseStoredAdvice),
       activeCluster
         ? 'With --keep-clients, the run only creates the cluster. --existing then moves the clients.'
@@ -73,7 +79,7 @@ export const applyCrossCheck = (
  */
 export const withCrossCheck = (
   workflow: RunPlan['workflow'],
-  observation: ClusterInUse | undefined,
+  observation: ObservedCluster | undefined,
 ): RunPlan['workflow'] => {
   const crossCheck = ({ end }: CompletedRun) => {
     const report = parseLenient(RestoreReport, end.output);
@@ -90,10 +96,12 @@ export const withCrossCheck = (
   return {
     ...workflow,
     getResult: (run) => (crossCheck(run)?.holds ? 'held' : workflow.getResult(run)),
-    getSummary: (run, config) =>
-      crossCheck(run)?.holds
-        ? 'gdf did not start a restore, because the cache still has its data. Nothing changed.'
-        : workflow.getSummary(run, config),
+    getSummary: (run, config) => {
+      const discrepancy = crossCheck(run);
+      if (!discrepancy?.holds) return workflow.getSummary(run, config);
+      const reason = discrepancy.seen.isAvailable ? 'may still have' : 'still has';
+      return `gdf did not start a restore, because the cache ${reason} its data. Nothing changed.`;
+    },
     buildPage: async (session, run) => {
       const [page, discrepancy] = [await workflow.buildPage(session, run), crossCheck(run)];
       // The JSON is the run's raw output, which cannot explain why gdf stops.

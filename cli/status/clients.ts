@@ -6,6 +6,7 @@ import type { Availability } from '../../functions/health/availability.ts';
 import { withCorrectedViews } from '../../functions/health/probe-signals.ts';
 import { buildHeadline, type Headline } from '../../functions/paging/lead/headline.ts';
 import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { describeLostEpoch, findLostEpoch } from '../../functions/state/journal-behind.ts';
 import {
   findHighestEpochValue,
   isHostOf,
@@ -14,7 +15,7 @@ import {
 } from '../../functions/state/published-parameter.ts';
 import { type ClientReachability, evaluateTakeoverClients } from '../takeover/flag-status.ts';
 import { listOpenProblems, listPagedProblems } from './open-problems.ts';
-import { getReportedRole, type RegionStatus } from './read-region.ts';
+import { getReportedRole, isRegionUnreachable, type RegionStatus } from './read-region.ts';
 import { findRegionByHost, type Status } from './read-status.ts';
 
 /** Evaluates the primary and each group of clients, excluding ECS services. Pure. */
@@ -123,13 +124,15 @@ export const listSelfReportedPrimaries = ({ regions, readAt }: Status): readonly
  * because no client can read it.
  */
 const evaluateParameter = (
-  { published }: RegionStatus,
+  regionState: RegionStatus,
   {
     lead: primary,
     original: primaryEndpoint,
   }: { readonly lead: Region; readonly original: PublishedEndpoint | undefined },
 ): ClientReachability => {
-  if (published.outcome === 'dark') return reachable;
+  const { published } = regionState;
+  const incident = valueOrUndefined(regionState.incident);
+  if (isRegionUnreachable(regionState)) return reachable;
   if (isInvalidParameter(published)) return { state: 'unserved', reason: 'the parameter is invalid' };
   if (published.outcome !== 'answered') return { state: 'unknown', reason: 'the parameter could not be read' };
   const { primaryRegion } = published.value ?? {};
@@ -137,7 +140,10 @@ const evaluateParameter = (
   const isEdited =
     primaryRegion === primary && primaryEndpoint?.primaryRegion === primary && !isHostOf(primaryEndpoint, host);
   const target = isEdited ? host : primaryRegion;
-  if (target === primary) return reachable;
+  if (target === primary) {
+    const lostEpoch = incident && findLostEpoch({ localRegion: regionState.region, incident }, primaryEndpoint);
+    return lostEpoch ? { state: 'unknown', reason: describeLostEpoch(lostEpoch) } : reachable;
+  }
   return {
     state: 'unserved',
     reason: `the parameter ${target === undefined ? 'does not exist yet' : `points to ${target}`}`,

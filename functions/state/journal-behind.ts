@@ -1,4 +1,5 @@
 import type { Epoch } from '../contract/epoch.ts';
+import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs, findHighestEpoch, formatEpoch } from '../shared/epoch.ts';
 import type { Observation } from './observation.ts';
@@ -56,13 +57,28 @@ export const findEpochMissingFromJournal = (
 export const describeJournalBehind = (missingEpoch: Epoch): string =>
   `epoch ${formatEpoch(missingEpoch)} is published, but is missing from the journal. Either the journal was lost or restored, or someone else wrote that epoch`;
 
+type LocalJournal = Pick<Observation, 'localRegion' | 'incident'>;
+
 /**
  * Returns the highest published epoch in the journal. This Region may have accepted an epoch that it never published.
  */
-export const getJournalEpoch = ({ localRegion, incident: { epoch, intent } }: Observation): Epoch | undefined => {
+export const getJournalEpoch = ({ localRegion, incident: { epoch, intent } }: LocalJournal): Epoch | undefined => {
   if (epoch?.region !== localRegion) return epoch;
   return intent?.publishedAt === undefined ? undefined : intent.epoch;
 };
+
+/**
+ * Returns an epoch of another primary that this Region has published, if it is higher than the parameter that is now
+ * the highest. The parameter that held it was set to an earlier value, but clients remember the epoch.
+ */
+export const findLostEpoch = (journal: LocalJournal, highest: PublishedEndpoint | undefined): Epoch | undefined => {
+  const epoch = getJournalEpoch(journal);
+  const isLost = epoch && highest && epoch.region !== highest.primaryRegion && compareEpochs(epoch, highest.epoch) > 0;
+  return isLost ? epoch : undefined;
+};
+
+export const describeLostEpoch = (epoch: Epoch): string =>
+  `clients may still have the higher epoch ${formatEpoch(epoch)}, which was not found in any parameter`;
 
 /** Returns the highest epoch that can be read from the journal, any Region's parameter or DNS. */
 export const getHighestReadEpoch = (observation: Pick<Observation, 'incident' | 'recordEpoch' | 'published'>) =>

@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { canAllWrite } from '../../cli/status/clients.ts';
 import { collectStatusFacts } from '../../cli/status/facts.ts';
 import { listActiveAlarms } from '../../cli/status/open-problems.ts';
 import type { RegionStatus } from '../../cli/status/read-region.ts';
@@ -9,7 +10,7 @@ import { calm, observeWorld, type World } from '../functions/advice/a-world.ts';
 import { answered, recordOf } from '../support/readings.ts';
 import { claimBy } from '../support/run.ts';
 import { ago, east, west } from '../support/sessions.ts';
-import { memory } from '../support/standing.ts';
+import { intent, memory } from '../support/standing.ts';
 import { third, threeSessions, threeView } from '../support/three-regions.ts';
 
 const lost: World = { ...calm, primary: 'Region lost', checks: 20 };
@@ -70,6 +71,24 @@ const factsWith = (standby: Partial<RegionStatus>, isStandbyDown = false) => {
   const regions = status.regions.map((each) => (each.region === west ? { ...each, ...standby } : each));
   return collectStatusFacts({ ...status, regions });
 };
+
+const dark = { outcome: 'dark', detail: 'no response' } as const;
+const published = { ...intent(2), publishedAt: new Date(ago(60)).toISOString() };
+
+test.each<[boolean, string, Partial<RegionStatus>]>([
+  [true, 'all is well', {}],
+  [true, 'it is unreachable', { published: dark, group: dark }],
+  [false, 'only its Parameter Store is unreachable', { published: dark }],
+  [
+    false,
+    'its journal has a published epoch that no parameter has',
+    { incident: answered({ datastore: 'sessions', epoch: published.epoch, intent: published }) },
+  ],
+])('gdf confirms that all clients can write: %s, if in the standby Region %s', (expected, _, standby) => {
+  const { status } = observeWorld({ ...lost, primary: 'well' });
+  const regions = status.regions.map((each) => (each.region === west ? { ...each, ...standby } : each));
+  expect(canAllWrite({ ...status, regions })).toBe(expected);
+});
 
 test('a Reconcile pass is not offered as a run to follow', () => {
   const kinds = ['run-1', getReconcileOwner('1')].map((owner) => {

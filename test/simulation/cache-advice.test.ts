@@ -77,6 +77,32 @@ test('during a network partition, gdf moves clients only with --existing, and re
     expect(pagesOf(stage)).toMatch(/^(?!.*RecordNotChanged).*Keep writers away from catalog-use1/s);
   }));
 
+test.each([
+  ['WatchCaches has stopped', (stage: Stage) => stage.functions.setSchedule(home, 'WatchCaches', false)],
+  [
+    'the journal fails',
+    (stage: Stage) => stage.faults.add({ service: 'dynamodb', region: home }, { kind: '500-before' }),
+  ],
+])('during a network partition, gdf does not abandon an available cluster even though %s there', (_, harm) =>
+  told('cache', async (stage, gdf) => {
+    await backUp(stage, gdf);
+    stage.network.route53('up');
+    harm(stage);
+    await stage.advance(12 * minuteMs);
+    stage.network.cut(home, away);
+    await stage.advance(5 * minuteMs);
+    const restore = `gdf restore catalog --region ${away}`;
+    expect(await gdf(restore)).toMatchObject(saying(1, /--keep-clients.*may still have its data/s));
+    expect(await gdf(`gdf restore --all --region ${away}`)).toMatchObject({ status: 1 });
+    expect(inUse(stage)).toBe(home);
+    expect(await gdf(`${restore} --keep-clients`)).toMatchObject({ status: 0 });
+    expect(await gdf(`${restore} --existing`)).toMatchObject(
+      saying(0, /will lose any data that exists only in us-east-1/),
+    );
+    expect(inUse(stage)).toBe(away);
+  }),
+);
+
 test('while a rollback runs, nothing advises or starts a second restore', () =>
   told('cache-both-ways', async (stage, gdf) => {
     const backup = await backUp(stage, gdf);
