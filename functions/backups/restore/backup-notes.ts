@@ -6,10 +6,14 @@ import { checkKeyCountDrop, checkSizeDrop, type StoredBackup } from '../choose-b
 import { getRemainingKeysBound, isMostlyExpired } from '../contents.ts';
 import type { RestoreContext } from './restore-context.ts';
 
+/** Clients may have been moved to an existing cluster, whose data the backup never had. */
+export const otherClusterNote =
+  'Clients moved to their current cluster after this backup was created. Any data that exists only in that cluster is also missing.';
+
 /** Returns the notes to read before restoring a backup. */
 export const getBackupNotes = (
   manifest: Manifest,
-  { now, test, request, backups }: RestoreContext,
+  { now, test, request, backups, promotedAt = '' }: RestoreContext,
 ): readonly string[] => {
   const { backup, dataFrom, doubt } = manifest;
   const ageMs = now.getTime() - Date.parse(dataFrom);
@@ -18,6 +22,7 @@ export const getBackupNotes = (
     ...(test
       ? []
       : ['All later writes are missing. Keys that were deleted later come back, so completed jobs run again.']),
+    ...(!test && promotedAt > dataFrom ? [otherClusterNote] : []),
     describeBackupKeys(manifest, ageMs),
     ...(!test && backups.some((backup) => hasShrunkSince(manifest, backup))
       ? formatDrainedQueueHints(request.cache)

@@ -19,6 +19,7 @@ import { describeWriteErrorRemedy, formatImportAdvice, formatPartitionWarning } 
 import { isWarning } from '../checks/findings.ts';
 import { shortTtlHint } from '../checks/restore-test-status.ts';
 import { formatClusterLocation } from '../clusters.ts';
+import { otherClusterNote } from './backup-notes.ts';
 import { emptyClusterNote } from './empty.ts';
 import type { RestoreResult } from './follow-up-requests.ts';
 import {
@@ -373,7 +374,8 @@ const listFacts = (result: RestoreResult, leadingFacts: readonly Advice[] = []):
  * data clients will get.
  */
 const tagNote = ({ asked, dataFrom }: RestoreResult, note: string): Advice => {
-  if (asked?.existing || note === emptyClusterNote) return withStatement('AllLost', parseStoredAdvice(note));
+  if (asked?.existing || [emptyClusterNote, otherClusterNote].includes(note))
+    return withStatement('AllLost', parseStoredAdvice(note));
   const describesData = dataFrom !== undefined && note.includes(formatDateTime(dataFrom));
   return describesData
     ? withStatement('DataFrom', parseStoredAdvice(note), Date.parse(dataFrom))

@@ -111,6 +111,8 @@ test.each<[string, Partial<RestoreContext>]>([
     'was not confirmed',
     { ...asking({ existing: true }), ...cluster('available'), servingRegion: away, staleParameter: aDoubt },
   ],
+  ['Any data that exists only in that cluster is also missing', { promotedAt: ago(0) }],
+  ['^(?!.*only in that cluster)', { promotedAt: '2026-12-21T00:00:00.000Z' }],
   ['The run will use it', cluster('creating', manifest.backup)],
   ['The run will use it', { ...cluster('available', manifest.backup), isPublished: true }],
   [
