@@ -1,8 +1,17 @@
 import type { Epoch } from '../contract/epoch.ts';
-import { describeJournalBehind, findEpochMissingFromJournal } from '../state/journal-behind.ts';
+import {
+  describeJournalBehind,
+  describeLostEpoch,
+  findEpochMissingFromJournal,
+  findLostEpoch,
+} from '../state/journal-behind.ts';
 import { acceptsWrites } from '../state/local-region.ts';
 import type { Observation } from '../state/observation.ts';
-import { getHighestEpochParameter, isInvalidParameter } from '../state/published-parameter.ts';
+import {
+  getHighestEpochParameter,
+  isInvalidParameter,
+  listUnreadableParameterRegions,
+} from '../state/published-parameter.ts';
 import { areAllResponding, findLocalMember, getSinglePrimary, isLocalStandalone } from '../state/roles.ts';
 import { hold, holdForWriteFailure, type PlanInput, type ReconcileAction } from './action.ts';
 import { planCopy } from './plan-copy.ts';
@@ -80,7 +89,13 @@ const planByRole = (input: PlanInput): ReconcileAction => {
   if (primary === undefined) return hold('RolesUnclear', `${localRegion} does not report exactly one PRIMARY`);
   if (primary === localRegion) return planPrimary(input);
   const parameter = getHighestEpochParameter(observation);
-  if (!parameter || parameter.primaryRegion === primary) return { kind: 'settled', parameter };
+  if (!parameter || parameter.primaryRegion === primary) {
+    // The primary has never seen that epoch. Only the override makes it take a new one from the clock.
+    const lostEpoch = findLostEpoch(observation, parameter);
+    return lostEpoch && listUnreadableParameterRegions(observation).length === 0
+      ? hold('RolesUnclear', describeLostEpoch(lostEpoch), { region: primary, override: ['RolesUnclear'] })
+      : { kind: 'settled', parameter };
+  }
   const detail = `${localRegion} reports ${primary} as PRIMARY, but ${parameter.primaryRegion} is published`;
   return hold('PrimaryUnpublished', detail, { region: primary, override: [] });
 };

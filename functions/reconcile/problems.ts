@@ -23,6 +23,7 @@ import { isReplicationProblem } from '../readiness/replication.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { formatDateTime, formatTime, getTimestampAgeMs } from '../shared/time.ts';
 import { validateAcknowledgement } from '../state/acknowledgement.ts';
+import { findLostEpoch } from '../state/journal-behind.ts';
 import { isOverdue } from '../state/lock.ts';
 import { getHighestEpochParameter, getLocalParameter } from '../state/published-parameter.ts';
 import { detectOutOfSyncRegions } from './out-of-sync.ts';
@@ -102,8 +103,10 @@ const detectRevertedPromotion = ({ observation }: PlannedPass): Problem | undefi
   if (!intent?.publishedAt || !isPromotionReverted(valueOrUndefined(groups.get(localRegion)), intent)) return undefined;
   // The role change may not have been recorded in this journal. Only a failback republishes the old Region's endpoint
   // without a new `promotedAt`.
-  const { primaryRegion, promotedAt = '' } = getHighestEpochParameter(observation) ?? {};
-  if (primaryRegion === intent.from && promotedAt < intent.publishedAt) return undefined;
+  const parameter = getHighestEpochParameter(observation);
+  const { primaryRegion, promotedAt = '' } = parameter ?? {};
+  const isFailback = primaryRegion === intent.from && promotedAt < intent.publishedAt;
+  if (isFailback && !findLostEpoch(observation, parameter)) return undefined;
   const detail = `${describeRevertedPromotion(intent)}. The first write was at about ${formatTime(intent.publishedAt)}`;
   // This is indistinguishable from a stale API response until the local nodes are demoted or the old primary's endpoint
   // is republished.

@@ -105,7 +105,12 @@ interface ActionResult {
 /** Applies the planned action. */
 const runAction = async (ports: ReconcilePorts, pass: Pass, plannedPass: PlannedPass): Promise<ActionResult> => {
   const { action, observation, state } = plannedPass;
-  if (action.kind === 'hold') return { remainingProblem: toHoldProblem(observation, action) };
+  if (action.kind === 'hold') {
+    // A Region that has left the Global Datastore stays in this hold, and its applications still read its parameters.
+    if (action.reason === 'NotAMember')
+      await runAction(ports, pass, { ...plannedPass, action: { kind: 'settled', parameter: undefined } });
+    return { remainingProblem: toHoldProblem(observation, action) };
+  }
   try {
     const skippedAction = await applyAction(ports, { ...plannedPass, action, pass });
     if (skippedAction !== undefined)

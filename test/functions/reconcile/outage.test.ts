@@ -177,6 +177,7 @@ test.each([
   ['PromotionUndone', 'no endpoint is published', undefined],
   ['PromotionUndone', 'this Region is still published', recordOf(west, 2)],
   ['PromotionUndone', 'the old primary has published itself again', recordOf(east, 3, { promotedAt: at(5) })],
+  ['PromotionUndone', 'the value from before the promotion was restored', recordOf(east, 1)],
   ['X', 'an operator has switched back', recordOf(east, 3)],
 ])('if the change ends with the old primary after an early publication, %s is paged when %s', (reason, _, record) => {
   const pass = lost({ ...wasAhead, published: new Map([[west, answered(record)]]) });

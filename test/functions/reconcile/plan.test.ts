@@ -70,6 +70,17 @@ const settled: readonly Row[] = [
     { ...agreed, mine: west2 },
   ],
   ['settled', 'no endpoint is published, and another Region is the primary', { mine: 'none', theirs: 'none' }],
+  [
+    'RolesUnclear',
+    'no parameter has the epoch with which this secondary was published',
+    { rest: noted(intent(2, { publishedAt: instant(now) })) },
+  ],
+  [
+    'settled',
+    'an unreadable parameter may have that epoch',
+    { theirs: 'dark', rest: noted(intent(2, { publishedAt: instant(now) })) },
+  ],
+  ['settled', 'the journal has a higher epoch of the same primary', { rest: incident({ epoch: epoch(5, east) }) }],
   ['first', 'nothing was ever published, and every Region agrees', nothing],
   [
     'RolesUnclear',
@@ -292,7 +303,7 @@ const copied: readonly Row[] = [
   ['Unconfirmed', 'it is the local record, and another Region is the primary', { ...kept, own: seen(east) }],
   ['finish 2 us-west-2', 'the local one replaced it, and was deleted', { ...replaced, rest: noted(done) }],
   [
-    'settled',
+    'RolesUnclear',
     'a third Region replaced it',
     { ...replaced, own: seen(east), rest: incident({ epoch: epoch(2, outside) }) },
   ],
