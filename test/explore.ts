@@ -7,6 +7,8 @@ import { availableParallelism } from 'node:os';
 import { Profile } from '../functions/contract/policy.ts';
 import { parseCommandLine, parseWholeNumber, runProgram, UsageError } from '../sandbox/commands/command-line.ts';
 import { formatTimeline, runAndJudge, type SeedResult } from './explore/explore.ts';
+import { classify } from './explore/fault-model.ts';
+import { openStories } from './explore/open.ts';
 import { configIn, shapes, slowShapes, type World } from './explore/play.ts';
 import { chaptersOf, generateSequence, type Sequence } from './explore/sequence.ts';
 import { summaryOf } from './explore/summary.ts';
@@ -16,6 +18,7 @@ import { inProcesses } from './simulation/campaign/processes.ts';
 const help = `npm run explore -- [--runs N] [--seed S] [--jobs J] [--shape SHAPE] [--profile P] [--minutes M] [--shrinks N]
 npm run explore -- --seed S --replay [--shape SHAPE] [--profile P]
 npm run explore -- --sequence JSON [--shape SHAPE] [--profile P]
+npm run explore -- --open ID
 
   --runs N         how many sequences                               (100)
   --seed S         the first one's seed; the next count up          (a fresh one, printed)
@@ -31,7 +34,10 @@ npm run explore -- --sequence JSON [--shape SHAPE] [--profile P]
   --minutes M      no sequence begins after so long
   --shrinks N      runs for showing a finding in fewer steps        (20)
   --replay         plays the sequence of that seed once, with every page
-  --sequence JSON  the same for a sequence as a finding tells it, or for a file that holds one`;
+  --sequence JSON  the same for a sequence as a finding tells it, or for a file that holds one
+  --open ID        the same for a story of test/explore/open.ts
+
+A search exits with 1 if it has a finding that neither a stated limit nor an open story accounts for.`;
 
 /** A long search reports its progress after this many sequences. */
 const SEQUENCES_PER_LINE = 250;
@@ -43,6 +49,7 @@ const SEQUENCES_PER_WORKER = 40;
 const options = {
   ...{ runs: text, seed: text, jobs: text, shape: text, profile: text, minutes: text, shrinks: text, sequence: text },
   with: text,
+  open: text,
   takeover: { type: 'boolean', default: false },
   services: { type: 'boolean', default: false },
   channels: { type: 'boolean', default: false },
@@ -63,6 +70,7 @@ await runProgram('explore', async () => {
     parseWholeNumber(`--${name}`, values[name], { min, max: 2 ** 31 }) ?? otherwise;
   const seed = number('seed', 0, Math.floor(Math.random() * 1e9));
   const world = { ...setting, shape: chosen[values.replay ? seed % chosen.length : 0] ?? 'default' };
+  if (values.open !== undefined) return replayOpen(values.open);
   if (values.sequence !== undefined) return replay(sequenceIn(values.sequence), world);
   if (values.replay) return replay(generateSequence(seed, configIn(world)), world);
 
@@ -82,14 +90,17 @@ await runProgram('explore', async () => {
       played.push(explored);
       if (played.length % SEQUENCES_PER_LINE === 0 && played.length < runs)
         say(`${played.length} of ${runs} sequences`);
-      for (const { kind, course, text: why, sequence, world: where } of news) {
-        say(`\n✗ ${kind} (seed ${explored.seed})\n${course.join('\n')}\n  => ${why}`);
+      for (const { kind, kinds, course, text: why, sequence, world: where } of news) {
+        say(
+          `\n✗ ${kind} (seed ${explored.seed}, ${classify(chaptersOf(sequence))})\n${course.join('\n')}\n  => ${why}`,
+        );
+        for (const other of kinds) if (other !== kind) say(`  => also: ${other}`);
         const json = JSON.stringify(sequence);
         say(`  npm run explore -- --sequence '${json}'${flagsOf(where)}`);
       }
     },
   });
-  const { lines, status } = summaryOf(played);
+  const { lines, status } = summaryOf(played, openStories);
   say(['', ...lines].join('\n'));
   return status;
 });
@@ -143,9 +154,17 @@ function sequenceIn(given: string): Sequence {
   throw new UsageError('--sequence takes the JSON that a finding tells, or a file that holds it');
 }
 
+function replayOpen(id: string): Promise<number> {
+  const story = openStories.find((each) => each.id === id);
+  if (!story) throw new UsageError(`--open takes one of ${openStories.map((each) => each.id).join(', ')}, not '${id}'`);
+  return replay(story.sequence, story.world);
+}
+
 async function replay(sequence: Sequence, world: World): Promise<number> {
-  const { findings, limited, stories } = await runAndJudge(sequence, world);
+  const { findings, limited, allowed, stories } = await runAndJudge(sequence, world);
   say(formatTimeline(stories, { whole: true }).join('\n'));
+  const storyClass = classify(chaptersOf(sequence));
+  for (const { kind, text: why } of allowed) say(`· allowed in a ${storyClass} story: ${kind}: ${why}`);
   for (const { limit, text: why } of limited) say(`○ stated limit: ${limit}: ${why}`);
   for (const { kind, text: why } of findings) say(`✗ ${kind}: ${why}`);
   return findings.length === 0 ? 0 : 1;

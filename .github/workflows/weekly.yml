@@ -18,7 +18,8 @@ jobs:
     timeout-minutes: 60
     strategy:
       fail-fast: false
-      # Each job draws a fresh seed. Its log has the command that replays a finding: see CONTRIBUTING.md.
+      # Each job draws a fresh seed. Its log has the command that replays a finding: see CONTRIBUTING.md. A search
+      # fails only for a finding that test/explore/open.ts does not have, and prints how many are open.
       matrix:
         include:
           - name: all scenarios

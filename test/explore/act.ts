@@ -1,5 +1,6 @@
 import type { CallSite } from '../../sandbox/faults.ts';
-import type { Stage } from '../stage/stage.ts';
+import type { NodeCondition } from '../simulation/redis/model-redis.ts';
+import type { Path, Stage } from '../stage/stage.ts';
 import type { AllCaches } from './all-caches.ts';
 import type { Command, SeenPage } from './story.ts';
 
@@ -31,6 +32,8 @@ export interface Act {
    * changes the DNS record manually. `routine`: an everyday operation, which must not open an incident.
    */
   readonly by: 'fault' | 'person' | 'record' | 'routine';
+  /** It changes our parameters, key or journal in a way that the manual does not advise. */
+  readonly tampers?: true;
   /** While it lasts, no run can be expected to work: see "What a failover needs" in docs/safety.md. */
   readonly hinders?: boolean;
   /** Whether it can happen in a configuration. By default it can. */
@@ -52,6 +55,8 @@ const actBy =
 export const fault = actBy('fault');
 export const person = actBy('person');
 export const routine = actBy('routine');
+
+export const tampering = (...acts: readonly Act[]): readonly Act[] => acts.map((act) => ({ ...act, tampers: true }));
 
 /** Runs a gdf command for the stage's datastore or cache, without waiting for it to finish. */
 export const typed =
@@ -85,4 +90,28 @@ export const unlessDeleted = (strike: () => void): void => {
   }
 };
 
-export const isAbsent = (error: unknown): boolean => error instanceof RangeError && /^no caches of/.test(error.message);
+/** Partitions a Region from the other members, for one kind of traffic or for all of it. */
+export const cutOff =
+  (path?: Path) =>
+  ({ network, regions }: Stage, region: string): (() => void) => {
+    const others = regions.filter((each) => each !== region);
+    for (const other of others) network.cut(region, other, path);
+    return () => {
+      for (const other of others) network.mend(region, other, path);
+    };
+  };
+
+/** Gives all nodes of a Region's cluster a condition. */
+export const ailing =
+  (condition: NodeCondition): Act['begin'] =>
+  ({ caches }, region) => {
+    const nodes = { ...caches.clusterIn(region), nodes: 'all' } as const;
+    caches.nemesis.ail(nodes, condition);
+    return () => caches.nemesis.cure(nodes, condition);
+  };
+
+/** Whether an error is a bug in the search, rather than a rejection by AWS. */
+export const isMistake = (error: unknown): boolean =>
+  /^(Type|Reference|Range)Error$/.test(String(Reflect.get(Object(error), 'name'))) && !isAbsent(error);
+
+const isAbsent = (error: unknown): boolean => error instanceof RangeError && /^no caches of/.test(error.message);

@@ -1,14 +1,11 @@
-import { deploymentNames } from '../../functions/contract/deployment.ts';
-import { maxEpochCounter } from '../../functions/contract/epoch.ts';
-import { names, redisKeys } from '../../functions/contract/names.ts';
-import { singleShardTag } from '../../functions/redis/hash-tags.ts';
 import { defaultCacheDelays } from '../../sandbox/aws/services/elasticache/settings.ts';
 import type { Entry } from '../../sandbox/history.ts';
-import type { Path } from '../stage/stage.ts';
-import { type Act, fault, outageOf, person, unlessDeleted } from './act.ts';
-import { endpointActs } from './parameter-acts.ts';
+import { type Act, cutOff, fault, outageOf, person, unlessDeleted } from './act.ts';
+import { breakGlass } from './break-glass.ts';
+import { operationalActs } from './operational-acts.ts';
 import { startAndApprove, startOffered } from './people.ts';
 import { isFromCloudWatch } from './readings/pages.ts';
+import { setKey, tamperingActs } from './tampering-acts.ts';
 
 /** The events that a step can wait for. A step waits for at most 15 minutes and then acts anyway. */
 export const moments = {
@@ -27,16 +24,6 @@ export const allMoments = {
   'a service was restarted': ({ name, kind }: Entry) => kind === 'effect' && name === 'ecs:UpdateService',
 } as const;
 export type Moment = keyof typeof allMoments;
-
-const cutOff =
-  (path?: Path): Act['begin'] =>
-  ({ network, regions }, region) => {
-    const others = regions.filter((each) => each !== region);
-    for (const other of others) network.cut(region, other, path);
-    return () => {
-      for (const other of others) network.mend(region, other, path);
-    };
-  };
 
 const promotionCall = { service: 'elasticache', operation: 'FailoverGlobalReplicationGroup' } as const;
 
@@ -92,79 +79,20 @@ const rehearsal = {
   requestedBy: 'ada',
 };
 
-const setKey =
-  (value: string | undefined): Act['begin'] =>
-  ({ caches, see }, region) => {
-    if (see.acceptsWrites(region)) caches.overwriteKey(region, value);
-  };
-
-/** Stored values can be deleted, overwritten with nonsense, or restored from a backup. */
-const storedValues: readonly Act[] = [
-  ...endpointActs,
-  person(1, 'endpoint-typo', 'the host in the parameter in @ gets a typo', ({ people, datastore, see }, region) => {
-    const record = see.published(region);
-    const edited = JSON.stringify({ ...record, primary: `x${record?.primary}` });
-    return people.putParameter(region, names.endpointParameter(datastore), edited);
-  }),
-  person(1, 'endpoint-invalid', 'the parameter in @ is overwritten with nonsense', ({ people, datastore }, region) =>
-    people.putParameter(region, names.endpointParameter(datastore), 'sessions-usw2'),
-  ),
-  person(
-    1,
-    'endpoint-first-value',
-    'the first value of the parameter in @ comes back',
-    ({ people, datastore, history }, region) => {
-      const parameter = names.endpointParameter(datastore);
-      const first = history.entries.find(
-        ({ name, region: where, detail }) =>
-          name === 'ssm:PutParameter' &&
-          where === region &&
-          detail?.parameter === parameter &&
-          detail.value !== undefined,
-      );
-      return first && people.putParameter(region, parameter, String(first.detail?.value));
-    },
-  ),
-  person(1, 'switch-invalid', 'the automation switch for @ says nothing that is known', ({ people }, region) =>
-    people.setAutomationSwitch(region, 'maintenance'),
-  ),
-  person(
-    1,
-    'acknowledgement-invalid',
-    'the acknowledgement for @ is no JSON',
-    ({ people, datastore, config }, region) =>
-      people.putParameter(region, deploymentNames(config).acknowledgedParameter(datastore), 'yes'),
-  ),
-  person(1, 'key-evicted', 'the key in @ is evicted', setKey(undefined)),
-  person(1, 'key-invalid', 'the key in @ gets nonsense', setKey('us-west-2')),
-  person(1, 'key-first-value', 'the key in @ comes back from a backup', setKey('1 us-east-1')),
-  ...Object.entries({ high: 40, future: 4e9, max: maxEpochCounter }).map(([what, counter]) =>
-    person(1, `key-${what}-epoch`, `the key gets the epoch "${counter} @"`, ({ caches, see, regions }, region) => {
-      for (const each of regions.filter(see.acceptsWrites)) caches.overwriteKey(each, `${counter} ${region}`);
-    }),
-  ),
-  ...Object.entries({
-    invalid: () => 'x',
-    'max-count': (now: number) => JSON.stringify({ writtenAt: now, count: Number.MAX_SAFE_INTEGER }),
-    future: (now: number) => JSON.stringify({ writtenAt: now * 2, count: 1000 }),
-  }).map(([what, valueAt]) =>
-    person(1, `heartbeat-${what}`, `the heartbeat in @ is overwritten (${what})`, ({ caches, see, now }, region) => {
-      const key = redisKeys.heartbeat(singleShardTag);
-      if (see.acceptsWrites(region)) caches.nemesis.overwrite(caches.clusterIn(region), key, valueAt(now()));
-    }),
-  ),
-  person(1, 'record-deleted', 'the DNS record is deleted', ({ people }) => people.deleteRecord()),
+/** Changes by Terraform, by another tool that manages the hosted zone, or by the cache's eviction policy. */
+const drift: readonly Act[] = [
+  person(2, 'key-evicted', 'the key in @ is evicted', setKey(undefined)),
+  person(2, 'record-deleted', 'the DNS record is deleted', ({ people }) => people.deleteRecord()),
   person(1, 'epoch-record-deleted', 'the epoch beside the DNS record is deleted', ({ people }) =>
     people.deleteEpochRecord(),
   ),
-  ...(['incident', 'probe', 'reconcile'] as const).map((item) =>
-    fault(1, `journal-loses-${item}`, `the item ${item} of the journal in @ is lost`, ({ journals }, region) =>
-      journals.forget(region, item),
-    ),
-  ),
-  fault(1, 'journal-restored', 'the journal in @ is restored later to how it is now', ({ journals, after }, region) => {
-    after(4 * 60_000, journals.save(region));
-  }),
+  {
+    weight: 2,
+    id: 'record-changed',
+    description: 'the DNS record is led to @',
+    by: 'record',
+    begin: ({ people, see }, region) => people.editRecord(see.host(region)),
+  },
 ];
 
 /** The faults that apply both to a datastore and to a cache under `backups`. */
@@ -246,30 +174,14 @@ export const acts: readonly Act[] = [
   person(2, 'switch-removed', 'the automation switch for @ is removed', ({ people }, region) =>
     people.setAutomationSwitch(region, undefined),
   ),
-  person(1, 'endpoint-deleted', 'the parameter in @ is deleted', ({ people, datastore }, region) =>
-    people.putParameter(region, names.endpointParameter(datastore), undefined),
-  ),
-  person(
-    1,
-    'endpoint-copied',
-    'the parameter in @ is restored from another Region',
-    ({ people, datastore, see, regions }, region) => {
-      const other = regions.find((each) => each !== region) ?? region;
-      return people.putParameter(region, names.endpointParameter(datastore), JSON.stringify(see.published(other)));
-    },
-  ),
   person(1, 'stop-run', 'the newest run of @ is stopped', async ({ people, see }, region) => {
     const running = see.executions(region).findLast(({ status }) => status === 'RUNNING');
     if (running) await people.stop(running.arn);
   }),
-  ...storedValues,
-  {
-    weight: 1,
-    id: 'record-changed',
-    description: 'the DNS record is led to @',
-    by: 'record',
-    begin: ({ people, see }, region) => people.editRecord(see.host(region)),
-  },
+  person(3, 'break-glass', 'people break glass in @', breakGlass),
+  ...drift,
+  ...operationalActs,
+  ...tamperingActs,
 ];
 
 export const route53Down = fault(

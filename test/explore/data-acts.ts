@@ -1,5 +1,5 @@
 import { names } from '../../functions/contract/names.ts';
-import { type Act, fault, person, routine, typed } from './act.ts';
+import { type Act, person, routine, typed } from './act.ts';
 import { corrupt, goodBackup } from './contents.ts';
 import { MINUTE_MS } from './story.ts';
 
@@ -61,9 +61,3 @@ export const contentActs: readonly Act[] = [
     carryOut(`gdf restore ${datastore} --empty`),
   ),
 ];
-
-export const fullCache: Act = fault(2, 'cache-full', 'the cache of @ is full', ({ caches }, region) => {
-  const nodes = { ...caches.clusterIn(region), nodes: 'all' } as const;
-  caches.nemesis.ail(nodes, 'oom');
-  return () => caches.nemesis.cure(nodes, 'oom');
-});

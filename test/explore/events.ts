@@ -27,10 +27,11 @@ export type EventCode = keyof typeof actsByCode;
 const dark = ['region-down', 'region-down-nodes-replaced', 'us-east-1-down'];
 const nodesLost = ['cache-restarts-empty', 'cache-down', 'shard-down'];
 const flush = 'flush';
-const inConsole = ['promote-in-console', 'separate-in-console'];
+const promotedByHand = ['promote-in-console', 'break-glass'];
+const inConsole = [...promotedByHand, 'separate-in-console'];
 const staleSecret = 'secret-stale';
 const journalRestored = 'journal-restored';
-const paused = ['switch-off', 'switch-off-everywhere', 'pause'];
+const paused = ['switch-off', 'switch-off-everywhere', 'pause', 'break-glass'];
 const lastEpoch = 'key-max-epoch';
 const keyRaised = ['key-high-epoch', 'key-future-epoch', lastEpoch];
 const keyReplaced = ['key-evicted', 'key-invalid', 'key-first-value'];
@@ -47,13 +48,13 @@ export const actsByCode = {
   keysExpire: ['store-expiring-keys'],
   upgraded: ['upgrade-engine'],
   infoForbidden: ['info-denied'],
-  linkCut: ['partition'],
+  linkCut: ['partition', 'flapping-partition'],
   elasticacheFails: ['elasticache-fails'],
   parameterStoreFails: ['ssm-fails'],
   snsFails: ['sns-fails'],
   journalFails: ['dynamodb-fails'],
   journalLost: [
-    ...['incident', 'probe', 'reconcile'].map((item) => `the item ${item} of the journal in @ is lost`),
+    ...['incident', 'probe', 'reconcile'].map((item) => `journal-loses-${item}`),
     'journal-loses-restart',
     journalRestored,
   ],
@@ -61,6 +62,7 @@ export const actsByCode = {
   unwatched: ['watch-caches-stops'],
   restartBlind: ['ecs-fails', 'restart-stops', 'dynamodb-fails', 'ssm-fails'],
   restartNoteLost: ['journal-loses-restart', journalRestored],
+  restartsDenied: ['ecs-denies-restarts'],
   scaledToZero: ['scale-to-zero'],
   reverted: ['task-definition-old-host', 'task-definition-fixed-host'],
   unpeered: ['tasks-unpeered'],
@@ -79,7 +81,7 @@ export const actsByCode = {
   rotation: ['rotate-password', staleSecret],
   staleSecret: [staleSecret],
   inConsole,
-  promotedByHand: ['promote-in-console'],
+  promotedByHand,
   separatedByHand: ['separate-in-console'],
   /** An operator acts in place of an automatic run. */
   takenOver: [
@@ -98,6 +100,7 @@ export const actsByCode = {
   lastEpoch: [lastEpoch],
   keyLost: [...keyReplaced, ...nodesLost, flush],
   keyEdited: [...keyRaised, ...keyReplaced],
+  parameterRolledBack: ['endpoint-first-value', 'endpoint-copied', 'endpoint-deleted'],
   parameterEdited: [
     'endpoint-invalid',
     'endpoint-deleted',

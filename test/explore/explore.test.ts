@@ -2,18 +2,26 @@ import { expect, test } from '@jest/globals';
 import { allPages } from '../functions/paging/a-page-of-each-kind.ts';
 import { composed, messageOf } from '../support/printed.ts';
 import { cachePlots, provenAndMoved, sparePlots } from './data-plots.ts';
-import { runAndJudge } from './explore.ts';
+import { judge, listKinds, runAndJudge } from './explore.ts';
+import type { StoryClass } from './fault-model.ts';
 import { found } from './found.ts';
 import { foundInCaches } from './found-in-caches.ts';
-import { configIn, type World } from './play.ts';
+import { openStories } from './open.ts';
+import { configIn, play, type World } from './play.ts';
 import { rarePages } from './rare-pages.ts';
 import { offersIn } from './readings/offers.ts';
 import { findUnmatchedReadings, wrapOutput } from './readings/reading.ts';
 import { generateSequence, type Sequence, type Step } from './sequence.ts';
 
 const regressions = [
-  ...found.map(({ shape = 'two', profile, ...story }) => ({ ...story, world: { shape, profile } })),
-  ...foundInCaches.map(({ shape, ...story }) => ({ ...story, world: { shape, profile: 'economy' as const } })),
+  ...found.map(({ shape = 'two', profile, ...story }) => ({
+    ...story,
+    world: { shape, profile },
+  })),
+  ...foundInCaches.map(({ shape, ...story }) => ({
+    ...story,
+    world: { shape, profile: 'economy' as const },
+  })),
 ];
 
 const step = (act: string, seconds = 0): Step => ({ act, region: 1, after: 'the beginning', seconds, minutes: 0 });
@@ -82,15 +90,39 @@ const two = { shape: 'two', profile: 'economy' } as const;
 
 const played = new Map<Sequence, ReturnType<typeof runAndJudge>>();
 
-/** Runs each sequence only once, because the readings test needs the same stories. */
+/**
+ * Runs each sequence only once, because the readings test needs the same stories. Whatever its class, everything must
+ * hold in it.
+ */
 const judgedOnce = (sequence: Sequence, world: World): ReturnType<typeof runAndJudge> => {
-  const result = played.get(sequence) ?? runAndJudge(sequence, world);
+  const result = played.get(sequence) ?? runAndJudge(sequence, world, 'ordinary');
   played.set(sequence, result);
   return result;
 };
 
-test.each(regressions)('regression: $fault', async ({ sequence, world }) => {
-  expect((await judgedOnce(sequence, world)).findings).toEqual([]);
+test.each(regressions)('regression: $fault', async ({ sequence, world, allowed = [] }) => {
+  expect((await judgedOnce(sequence, world)).findings.filter(({ kind }) => !allowed.includes(kind))).toEqual([]);
+});
+
+test.each(openStories)('the open story $id still has the findings that were saved with it', async (story) => {
+  expect(listKinds(await runAndJudge(story.sequence, story.world))).toEqual(story.kinds);
+});
+
+const lost = { ...step('region-down'), region: 0 };
+const cache = { shape: 'cache', profile: 'economy' } as const;
+
+test.each<[string, World, StoryClass, readonly Step[]]>([
+  ['a datastore whose lost Region has no journal', two, 'ordinary', [{ ...step('dynamodb-fails'), region: 0 }, lost]],
+  ['a datastore whose standby has no journal', two, 'compound', [step('dynamodb-fails'), step('ssm-fails'), lost]],
+  ['a backed-up cache whose checks have stopped', cache, 'tampering', [step('watch-caches-stops'), lost]],
+])('the judge objects if nobody is paged about the outage of %s', async (_, world, storyClass, steps) => {
+  const lastsMinutes = storyClass === 'ordinary' ? 12 : 23;
+  const run = await play({ automation: 'approve', steps, lastsMinutes }, world);
+  expect(listKinds(judge(run, storyClass))).toEqual([]);
+  const silent = { ...run, stories: run.stories.map((story) => ({ ...story, alerts: [] })) };
+  expect(listKinds(judge(silent, storyClass))).toContainEqual(
+    expect.stringMatching(storyClass === 'ordinary' ? /^woken: nobody/ : /silence: no incident is open/),
+  );
 });
 
 test.each([
@@ -106,6 +138,20 @@ test.each([
     expect(stories[0]?.serviceAlerts).toMatchObject(['ALARM', 'OK'].map((state) => ({ region, state })));
   },
 );
+
+test('if an edit removes the epoch of a reverted promotion, a page reports it, and its command moves the clients', async () => {
+  const steps = [
+    { ...step('promotions-reverted'), minutes: 5 },
+    step('rehearse-failover'),
+    { ...step('endpoint-first-value', 60), after: 'a promoted Region takes writes' as const },
+  ];
+  const { findings, limited, stories } = await runAndJudge(
+    { automation: 'approve', dns: 'none', steps, lastsMinutes: 12, onCall: 'follows' },
+    unconnected,
+  );
+  expect([findings, limited]).toEqual([[], []]);
+  expect(stories[0]?.alerts.map(({ key }) => key).join()).toMatch(/PromotionUndone/);
+});
 
 test('a planned move of a serverless cache starts only once a test has proven it', async () => {
   const { findings, stories } = await judgedOnce(provenFirst, serverless);

@@ -1,39 +1,57 @@
+import { classify, requirements, type StoryClass } from './fault-model.ts';
 import { collectStoryFindings } from './judge.ts';
 import { findLimit } from './limits.ts';
+import { matchOpenStories } from './match-open.ts';
+import { openStories } from './open.ts';
 import { configIn, play, type SequenceRun, type World } from './play.ts';
 import { findGuaranteeViolations } from './promises.ts';
 import { isAlarm } from './readings/pages.ts';
 import type { Quotation } from './readings/reading.ts';
 import { splitIsReported, withSplits } from './rules/split-is-reported.ts';
-import { generateSequence, type Sequence, shrink } from './sequence.ts';
+import { chaptersOf, generateSequence, type Sequence, shrink } from './sequence.ts';
 import { type Finding, formatStoryTime, type Story } from './story.ts';
 
 /** A finding of a seed, with the shortest sequence found that still reproduces the finding. */
 interface ShrunkFinding extends Finding {
   readonly world: World;
   readonly sequence: Sequence;
+  /** All kinds of finding in that sequence. */
+  readonly kinds: readonly string[];
   /** The timeline, with one line per event. */
   readonly course: readonly string[];
 }
 
 interface Judgement {
   readonly findings: readonly Finding[];
-  /** The other findings, which a stated limit explains. */
+  /** The findings that a stated limit explains. */
   readonly limited: readonly (Finding & { readonly limit: string })[];
+  /** The findings that the story's class allows. */
+  readonly allowed: readonly Finding[];
   readonly stories: readonly Story[];
 }
 
-/** Runs a sequence and returns its findings. A sequence that cannot be completed is also a finding. */
-export const runAndJudge = async (sequence: Sequence, world: World): Promise<Judgement> => {
+/**
+ * Runs a sequence and returns its findings. A sequence that cannot be completed is also a finding. By default, the
+ * sequence is held to the requirements of its own class.
+ */
+export const runAndJudge = async (
+  sequence: Sequence,
+  world: World,
+  storyClass: StoryClass = classify(chaptersOf(sequence)),
+): Promise<Judgement> => {
   try {
-    return judge(await play(sequence, world));
+    return judge(await play(sequence, world), storyClass);
   } catch (error) {
-    return { findings: [{ kind: 'it could not be simulated', text: String(error) }], limited: [], stories: [] };
+    const findings = [{ kind: 'it could not be simulated', text: String(error) }];
+    return { findings, limited: [], allowed: [], stories: [] };
   }
 };
 
 /** Checks each story against the search's rules, and the whole run against the guarantees. */
-export const judge = ({ stories: recorded, runRecord }: SequenceRun): Judgement => {
+export const judge = (
+  { stories: recorded, runRecord }: SequenceRun,
+  storyClass: StoryClass = 'ordinary',
+): Judgement => {
   const stories = withSplits(recorded);
   const all = [
     ...stories.flatMap((story) =>
@@ -45,9 +63,13 @@ export const judge = ({ stories: recorded, runRecord }: SequenceRun): Judgement 
       limit: stories.map((story) => findLimit(story, finding)).find(Boolean),
     })),
   ];
+  const isRequired = ({ requirement = 'invariant' }: Finding): boolean =>
+    requirements[storyClass].includes(requirement);
+  const violations = all.filter(({ finding }) => isRequired(finding));
   return {
-    findings: all.flatMap(({ finding, limit }) => (limit === undefined ? finding : [])),
-    limited: all.flatMap(({ finding, limit }) => (limit === undefined ? [] : { ...finding, limit })),
+    findings: violations.flatMap(({ finding, limit }) => (limit === undefined ? finding : [])),
+    limited: violations.flatMap(({ finding, limit }) => (limit === undefined ? [] : { ...finding, limit })),
+    allowed: all.flatMap(({ finding }) => (isRequired(finding) ? [] : finding)),
     stories,
   };
 };
@@ -55,39 +77,53 @@ export const judge = ({ stories: recorded, runRecord }: SequenceRun): Judgement 
 /** The result of exploring one seed. */
 export interface SeedResult {
   readonly seed: number;
-  /** All kinds of finding in the story. */
+  readonly storyClass: StoryClass;
+  /** The kinds of finding that no open story accounts for. */
   readonly kinds: readonly string[];
+  /** The IDs of the open stories that account for the other findings. */
+  readonly open: readonly string[];
   /** The documented limits that the story hit. Their findings are not included in the kinds. */
   readonly limits: readonly string[];
-  /** One for each kind that is not `known`. */
+  /** One for each of the kinds that is not in `shown`. */
   readonly found: readonly ShrunkFinding[];
 }
 
-/** Runs a seed's sequence, and shrinks it for each new kind of finding in at most `shrinks` more runs. */
+/**
+ * Runs a seed's sequence, and compares its findings with the open stories. Shrinks it for each new kind of finding that
+ * has not been shown yet, in at most `shrinks` more runs.
+ */
 export const explore = async (
   seed: number,
-  { shrinks, known, ...world }: World & { readonly shrinks: number; readonly known: ReadonlySet<string> },
+  { shrinks, shown, ...world }: World & { readonly shrinks: number; readonly shown: ReadonlySet<string> },
 ): Promise<SeedResult> => {
   const whole = generateSequence(seed, configIn(world));
   const first = await runAndJudge(whole, world);
+  const { open, kinds } = await matchOpenStories(whole, {
+    kinds: listKinds(first),
+    openStories,
+    play: async (sequence) => listKinds(await runAndJudge(sequence, world)),
+  });
   const found: ShrunkFinding[] = [];
   for (const finding of first.findings) {
     const { kind } = finding;
-    if (known.has(kind) || found.some((each) => each.kind === kind)) continue;
+    if (!kinds.includes(kind) || shown.has(kind) || found.some((each) => each.kinds.includes(kind))) continue;
     let shortest = first;
     const shows = async (sequence: Sequence): Promise<boolean> => {
       const result = await runAndJudge(sequence, world);
-      if (!result.findings.some((each) => each.kind === kind)) return false;
+      if (!listKinds(result).includes(kind)) return false;
       shortest = result;
       return true;
     };
     const sequence = await shrink(whole, shows, shrinks);
     const same = shortest.findings.find((each) => each.kind === kind) ?? finding;
-    found.push({ ...same, world, sequence, course: formatTimeline(shortest.stories) });
+    found.push({ ...same, world, sequence, kinds: listKinds(shortest), course: formatTimeline(shortest.stories) });
   }
   const limits = first.limited.map(({ limit }) => limit);
-  return { seed, found, limits, kinds: [...new Set(first.findings.map(({ kind }) => kind))] };
+  return { seed, storyClass: classify(chaptersOf(whole)), kinds, open, limits, found };
 };
+
+export const listKinds = ({ findings }: Judgement): readonly string[] =>
+  [...new Set(findings.map(({ kind }) => kind))].sort();
 
 /**
  * Lists events, pages and incidents in chronological order. With `whole`, includes the full text of pages and commands.

@@ -3,11 +3,16 @@ import { isAheadOfClock } from '../../functions/publication/announcement.ts';
 import { findHighestEpoch, formatEpoch, parseEpoch } from '../../functions/shared/epoch.ts';
 import type { Stage } from '../stage/stage.ts';
 import { isA } from './events.ts';
-import { reports } from './readings/pages.ts';
+import { endsProblem, reports } from './readings/pages.ts';
 import { warnsOfStrayWrites } from './readings/statements.ts';
-import type { Story } from './story.ts';
+import { MINUTE_MS, type Story } from './story.ts';
+
+/** The counter that the runbook's commands derive from the clock. */
+export const getClockCounter = (now: number): number => Math.floor((now - Date.parse('2026-01-01')) / 1000);
 
 export const isAboutKey = reports('PrimaryNotAnnounced');
+/** This page says to restart the clients that still cannot write. */
+const isKeyResolved = endsProblem('PrimaryNotAnnounced');
 
 /**
  * Whether the last manually written epoch disappeared from the key before the given time. Only the clients then
@@ -34,9 +39,14 @@ export const repairFalseEpoch = (stage: Stage, story: Story, clients: readonly E
   const region = findHighestEpoch(regions.map((each) => see.published(each)?.epoch))?.region;
   if (region === undefined) return;
   for (const each of clients) each.restartIf((epoch) => epoch?.counter === maxEpochCounter && epoch.region !== region);
-  if (story.healedAt === story.beganAt) return;
+  const isAstray = (epoch: Epoch | undefined): boolean => epoch !== undefined && epoch.region !== region;
+  const isJustResolved = story.pages.some((page) => page.at > now() - MINUTE_MS && isKeyResolved(page));
+  const isHealed = story.healedAt !== story.beganAt;
+  if (isJustResolved || (isHealed && wasFalseEpochLost(story, story.healedAt)))
+    for (const each of clients) each.restartIf(isAstray);
+  if (!isHealed) return;
   const isFalse = (epoch: Epoch | undefined): boolean => epoch !== undefined && isAheadOfClock(epoch, now());
-  const counter = Math.floor((now() - Date.parse('2026-01-01')) / 1000);
+  const counter = getClockCounter(now());
   const keyIn = (each: string): Epoch | undefined => parseEpoch(see.announced(each) ?? '');
   const isStray = (each: string): boolean =>
     each !== region &&

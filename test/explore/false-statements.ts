@@ -197,7 +197,11 @@ const falseRecoveryPoint: Claim = (story, page) => {
     return undefined;
   const held = then.keys[then.writer] ?? 0;
   return here < held - 20
-    ? { kind: '"is here", and it is gone', text: `the old primary held ${held} keys, and ${here} are here` }
+    ? {
+        kind: '"is here", and it is gone',
+        requirement: 'invariant',
+        text: `the old primary held ${held} keys, and ${here} are here`,
+      }
     : undefined;
 };
 
@@ -214,7 +218,8 @@ const wrongLoss: Claim = (story, page) => {
   const toldMs = lostMsIn(page);
   if (!isFailover(page) || toldMs === undefined) return undefined;
   const text = `it tells of ${toldMs / 1000} s, and it is ${lossMs / 1000} s`;
-  if (toldMs < lossMs - idleMs - policy.lossLimit * 1000 - 3 * MINUTE_MS) return { kind: 'loss told too small', text };
+  if (toldMs < lossMs - idleMs - policy.lossLimit * 1000 - 3 * MINUTE_MS)
+    return { kind: 'loss told too small', requirement: 'invariant', text };
   const isBack = healedAt <= at && healedAt > (promotions.findLast((each) => each.at <= at)?.at ?? at);
   const isForgetful = events.some((event) => isA(event, 'journalFails', region) || isA(event, 'journalLost', region));
   // A primary Region with a stale secret does not write heartbeats, and a Region that is down does not read them.

@@ -21,6 +21,8 @@ const deletion = chapter(3, step('delete-unpublished-cluster', other));
 export const foundInCaches: readonly (Pick<World, 'shape'> & {
   readonly fault: string;
   readonly sequence: Sequence;
+  /** As in `found.ts`. */
+  readonly allowed?: readonly string[];
 })[] = [
   {
     fault: 'A restore does not move clients off a dead cache in a healthy Region.',
@@ -294,10 +296,19 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
   },
   {
     fault: 'Two edits that specify the same host at different times restart a service.',
+    allowed: ['cache, true: "can write", and those of the parameters cannot'],
     shape: 'serverless',
     sequence: {
       ...story(chapter(4, step('plain-configuration-edited', inUse)), chapter(6, step('endpoint-foreign-host', inUse))),
       ecsServices: true,
     },
+  },
+  {
+    fault: 'During a partition, gdf moves clients from a healthy cache to a backup if WatchCaches has stopped there.',
+    shape: 'cache',
+    sequence: story(chapter(12, step('watch-caches-stops', inUse, lasting)), {
+      ...chapter(12, step('partition', inUse)),
+      onCall: 'approves',
+    }),
   },
 ];

@@ -3,7 +3,7 @@ import type { Sequence } from './sequence.ts';
 
 /**
  * Fixed bugs that `npm run explore` found, each with the shortest sequence that reproduced it. None may produce a
- * finding.
+ * finding, whatever its class.
  */
 export const found: readonly {
   readonly fault: string;
@@ -11,6 +11,8 @@ export const found: readonly {
   /** @default two */
   readonly shape?: World['shape'];
   readonly sequence: Sequence;
+  /** Findings that the story's class allows, and that have nothing to do with the bug. */
+  readonly allowed?: readonly string[];
 }[] = [
   {
     fault: 'A Region whose automation switch is off advises a failover while all clients can write to the new primary.',
@@ -821,6 +823,7 @@ export const found: readonly {
   },
   {
     fault: 'The search counts an edit of the key, seconds after a failover, as part of the outage that has ended.',
+    allowed: ['clients follow: not those of the key'],
     profile: 'economy',
     sequence: {
       automation: 'auto',
@@ -919,6 +922,32 @@ export const found: readonly {
         },
         { act: 'promote-in-console', region: 0, after: 'the beginning', seconds: 420, minutes: 0 },
         { act: 'region-down', region: 0, after: 'the beginning', seconds: 960, minutes: 0 },
+      ],
+    },
+  },
+  {
+    fault: 'A Region that has left its Global Datastore never repairs an edited plain parameter.',
+    profile: 'economy',
+    sequence: {
+      automation: 'auto',
+      ecsServices: true,
+      lastsMinutes: 5,
+      steps: [
+        { act: 'separate-in-console', region: 1, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: 'plain-port-edited', region: 1, after: 'the beginning', seconds: 300, minutes: 0 },
+      ],
+    },
+  },
+  {
+    fault: 'Clients keep an edited epoch after the key is lost, and the page that resolves the incident omits them.',
+    profile: 'economy',
+    sequence: {
+      automation: 'auto',
+      lastsMinutes: 8,
+      steps: [
+        { act: 'switch-off', region: 0, after: 'the beginning', seconds: 0, minutes: 0 },
+        { act: 'key-high-epoch', region: 1, after: 'the beginning', seconds: 5, minutes: 0 },
+        { act: 'key-evicted', region: 0, after: 'the beginning', seconds: 400, minutes: 0 },
       ],
     },
   },

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { event, fault, incident, type StoryOverrides, story, until, west } from './a-story.ts';
 import { incidentIsOpen } from './rules/incident-is-open.ts';
+import { noSilence } from './rules/no-silence.ts';
 import { MINUTE_MS as minute, type SeenAlert } from './story.ts';
 
 const own = (from: number, to: number) => incident(from, to, { says: { kind: 'began' } });
@@ -37,4 +38,28 @@ test.each<[kind: string, when: string, alerts: SeenAlert[], more: StoryOverrides
     story({ isCache: true, ...until(25, { down: ['the parameters'] }), alerts, ...more }),
   );
   expect(findings.map((each) => each.kind)).toEqual(kind === 'nothing' ? [] : [kind]);
+});
+
+const stranded = until(30, { down: ['DNS'] });
+const oldTasks = { region: west, hosts: ['old'], published: 'new', newest: 'new', rollout: 'ended' } as const;
+const manual = (from: number) => incident(from, undefined, { isForPeople: true });
+
+test.each<[isSilent: boolean, when: string, more: StoryOverrides]>([
+  [true, 'nobody is paged', stranded],
+  [true, 'the journal fails', { ...stranded, ...withoutJournal }],
+  [
+    true,
+    'SNS fails in only one of two live Regions',
+    { ...stranded, events: failing('sns', 30).events?.slice(1) ?? [] },
+  ],
+  [true, 'the incident is resolved too early', { ...stranded, alerts: own(6, 8) }],
+  [true, 'only an incident of an earlier day was never closed', { ...stranded, alerts: manual(-60) }],
+  [true, 'tasks keep an old host', until(30, { services: [oldTasks] })],
+  [false, 'they recover after 19 minutes', until(24, { down: ['DNS'] })],
+  [false, 'an incident opens after 19 minutes', { ...stranded, alerts: own(24, 31) }],
+  [false, 'a page leaves its incident to the operator', { ...stranded, alerts: manual(6) }],
+  [false, "a dead man's switch fires", { ...stranded, alerts: deadMansSwitch(18, 31) }],
+  [false, 'SNS fails in the only live Region', { ...stranded, ...failing('sns', 20) }],
+])('clients are stranded in silence from minute 5: %s, if %s', (isSilent, _, more) => {
+  expect(noSilence(story(more)).length > 0).toBe(isSilent);
 });

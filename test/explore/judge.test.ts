@@ -115,6 +115,14 @@ const unconfirmedIn = (region: string): StoryOverrides => ({
   })),
 });
 
+const hindering = (act: string, region: string) => ({ ...event(0, act, region), hinders: true, until: 20 * minute });
+
+const recordPaged = (problem: ProblemName): StoryOverrides => ({
+  ...unconfirmedIn(west),
+  down: 'DNS',
+  alerts: incident(1, 21, { key: `failover/sessions/${west}/DIFFERENCE/${problem}` }),
+});
+
 test.each<[kind: string, what: string, told: StoryOverrides]>([
   ['nothing', 'a parameter that does not follow was paged before its clients fail', unconfirmedIn(east)],
   ['woken: only an older incident, for clients of one parameter', 'that was another parameter', unconfirmedIn(west)],
@@ -129,7 +137,19 @@ test.each<[kind: string, what: string, told: StoryOverrides]>([
     { down: all, alerts: incident(1, 21), events: [{ ...fault, act: 'partition' }] },
   ],
   [`woken: resolved too early, for clients of ${all}`, 'it goes on', { down: all, alerts: incident(7, 12) }],
-  ['nothing', 'the journal fails meanwhile', { down: all, events: [{ ...fault, hinders: true }] }],
+  ['nothing', 'the only live Region has no journal', { down: all, events: [fault, hindering('dynamodb-fails', west)] }],
+  [
+    `woken: nobody, for clients of ${all}`,
+    'only the lost Region has none',
+    { down: all, events: [fault, hindering('dynamodb-fails', east)] },
+  ],
+  [
+    `woken: nobody, for clients of ${all}`,
+    'promotions are throttled',
+    { down: all, events: [fault, hindering('promotions-throttled', west)] },
+  ],
+  ['nothing', 'a DNS record was paged before its clients fail', recordPaged('RecordNotChanged')],
+  ['woken: only an older incident, for clients of DNS', 'that was another problem', recordPaged('StandbyDown')],
   ['asked: the last Region waits for a lost one', 'only an alarm comes', { ...outage, events: [lossAtFive] }],
   [
     'nothing',

@@ -1,5 +1,6 @@
 import { isA } from './events.ts';
 import { findFalseStatements } from './false-statements.ts';
+import type { Requirement } from './fault-model.ts';
 import { outlastsStory, resolved } from './pager.ts';
 import {
   anyOf,
@@ -26,6 +27,7 @@ import { incidentIsTimely } from './rules/incident-is-timely.ts';
 import { lossIsReported } from './rules/loss-is-reported.ts';
 import { missingPathIsReported } from './rules/missing-path-is-reported.ts';
 import { noFalseIncidents } from './rules/no-false-incidents.ts';
+import { noSilence } from './rules/no-silence.ts';
 import { proofComesFirst } from './rules/proof-comes-first.ts';
 import { readyMeansReady } from './rules/ready-means-ready.ts';
 import { servicesFollow } from './rules/services-follow.ts';
@@ -35,9 +37,9 @@ import { type Finding, formatStoryTime, isForgotten, MINUTE_MS, type SeenPage, t
 
 /** Returns all findings for a run, based on the true state rather than on what our functions observed. */
 export const collectStoryFindings = (story: Story): readonly Finding[] =>
-  rules.flatMap(([promise, judge]) =>
-    judge(story).map(({ kind, text, ...time }) => ({
-      ...time,
+  rules.flatMap(([promise, judge, requirement]) =>
+    judge(story).map(({ kind, text, ...more }) => ({
+      ...{ requirement, ...more },
       kind: `${story.isCopy ? 'copy, ' : story.isCache ? 'cache, ' : ''}${promise}: ${kind}`,
       text: `${story.name}: ${text}`,
     })),
@@ -91,8 +93,8 @@ const splitAtPromotions = (
 /** Each page was true when it was sent. */
 const truthful = (story: Story): readonly Finding[] =>
   story.pages.flatMap((page) =>
-    findFalseStatements(story, page).map(({ kind, text }) => ({
-      kind,
+    findFalseStatements(story, page).map(({ text, ...finding }) => ({
+      ...finding,
       at: page.at,
       text: `${formatStoryTime(story, page.at)} "${page.subject}": ${text}`,
     })),
@@ -101,7 +103,8 @@ const truthful = (story: Story): readonly Finding[] =>
 /** At the end, only one Region accepts writes and the last page does not require action. */
 const over = (story: Story): readonly Finding[] => {
   const writableRegions = new Set(story.writes.filter(({ at }) => at > story.endedAt - MINUTE_MS).map(({ by }) => by));
-  if (writableRegions.size > 1) return [{ kind: 'two Regions take writes', text: [...writableRegions].join(' and ') }];
+  if (writableRegions.size > 1)
+    return [{ kind: 'two Regions take writes', requirement: 'recovery', text: [...writableRegions].join(' and ') }];
   const last = findUnresolvedPage(story);
   if (!last || story.problems.length > 0 || isForgotten(story, last) || outlastsStory(story, topicOf(last) ?? ''))
     return [];
@@ -125,30 +128,31 @@ const withoutIncident = (story: Story): readonly Finding[] =>
     ({ at = 0 }) => !incidentIsTimely(story).some((other) => Math.abs(Number(other.at) - at) < 2 * MINUTE_MS),
   );
 
-const rules: readonly (readonly [string, (story: Story) => readonly Finding[]])[] = [
-  ['served', served],
-  ['harmless', harmless],
-  ['woken', incidentIsTimely],
-  ['an incident is open', withoutIncident],
-  ['clients follow', clientsFollow],
-  ['services follow', servicesFollow],
-  ['idle is told', idleIsReported],
-  ['loss is told', lossIsReported],
-  ['asked', survivorActs],
-  ['left asleep', noFalseIncidents],
-  ['status is true', statusIsTrue],
-  ['ready means ready', readyMeansReady],
-  ['advice works', adviceWorks],
-  ['advice is safe', adviceIsSafe],
-  ['proof comes first', proofComesFirst],
-  ['data is kept', dataIsKept],
-  ['the cache comes back', cacheComesBack],
-  ['path is told', missingPathIsReported],
-  ['a copy has no clients', copyHasNoClients],
-  ['true', truthful],
-  ['over', over],
-  ['pager', resolved],
-  ['stays in its deployment', staysInDeployment],
+const rules: readonly (readonly [string, (story: Story) => readonly Finding[], Requirement])[] = [
+  ['silence', noSilence, 'invariant'],
+  ['served', served, 'recovery'],
+  ['harmless', harmless, 'service'],
+  ['woken', incidentIsTimely, 'service'],
+  ['an incident is open', withoutIncident, 'service'],
+  ['clients follow', clientsFollow, 'service'],
+  ['services follow', servicesFollow, 'truth'],
+  ['idle is told', idleIsReported, 'truth'],
+  ['loss is told', lossIsReported, 'invariant'],
+  ['asked', survivorActs, 'service'],
+  ['left asleep', noFalseIncidents, 'service'],
+  ['status is true', statusIsTrue, 'truth'],
+  ['ready means ready', readyMeansReady, 'service'],
+  ['advice works', adviceWorks, 'service'],
+  ['advice is safe', adviceIsSafe, 'invariant'],
+  ['proof comes first', proofComesFirst, 'invariant'],
+  ['data is kept', dataIsKept, 'invariant'],
+  ['the cache comes back', cacheComesBack, 'truth'],
+  ['path is told', missingPathIsReported, 'truth'],
+  ['a copy has no clients', copyHasNoClients, 'invariant'],
+  ['true', truthful, 'truth'],
+  ['over', over, 'truth'],
+  ['pager', resolved, 'truth'],
+  ['stays in its deployment', staysInDeployment, 'truth'],
 ];
 
 /**

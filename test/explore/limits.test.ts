@@ -2,25 +2,11 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import { gdf } from '../../functions/contract/advice.ts';
 import { formatGuardViolation } from '../../functions/paging/pages/lines.ts';
-import {
-  difference,
-  east,
-  event,
-  incident,
-  page,
-  ran,
-  type StoryOverrides,
-  stated,
-  story,
-  until,
-  west,
-} from './a-story.ts';
+import { difference, east, event, incident, page, ran, type StoryOverrides, story, until, west } from './a-story.ts';
 import { deriveAbilities } from './answers.ts';
 import { findLimit, limits } from './limits.ts';
-import { foreign } from './parameter-acts.ts';
 import type { ServiceSnapshot } from './services.ts';
 import { MINUTE_MS as minute, type Snapshot } from './story.ts';
-import { summaryOf } from './summary.ts';
 
 interface Example {
   /** The kind of a finding in minute 20. */
@@ -40,9 +26,6 @@ const unknownMove = {
   nearMisses: [{ events: [] }, moved({ informed: [east] }), moved({ taking: [] })],
 };
 
-const journalLostAt = (at: number): StoryOverrides => ({
-  events: [event(at, 'journal-loses-incident', west)],
-});
 const journalSavedAt = (at: number, region = west): StoryOverrides => ({
   events: [event(at, 'journal-restored', region)],
 });
@@ -50,17 +33,14 @@ const earlierOutage = (to: number): StoryOverrides => ({ alerts: incident(5, to,
 const wholeAtFirst = until(15, { contents: { isWhole: true, corruption: undefined } });
 const cooling = page(25, 'held', { facts: [formatGuardViolation({ guard: 'CoolingDown', reason: '' })] });
 const refused = difference(1, 'PrimaryOutOfReach');
-const standbyAway = { ...difference(20, 'StandbyAway'), region: west };
 const unpublished = difference(17, 'AutomationOff', {
   requests: [{ label: '', purpose: 'PointClients', region: west, input: {} }],
   commands: [{ label: '', command: gdf('resume') }],
 });
 const upgradeAt = (at: number) => event(at, 'upgrade-engine', east);
 const lossAt10 = { ...event(10, 'region-down', east), until: 25 * minute };
-const cutAt = (at: number) => ({ ...event(at, 'partition', west), until: 25 * minute });
 const forbidden = during('info-denied');
 const expiring = during('store-expiring-keys');
-const [edited, dark] = [during('key-high-epoch', west), during('region-down', west)];
 const oldTasks = { region: west, hosts: ['old'], published: 'new', newest: 'new', rollout: 'failed' } as const;
 const [renewed, reverted] = [{ hosts: ['new'] }, { fixed: 'old' }];
 /** How the service differs from `oldTasks` in each minute. */
@@ -71,9 +51,6 @@ const noteLost = event(10, 'journal-loses-restart', west);
 const revert = { ...event(14, 'task-definition-old-host', west), until: 18 * minute };
 
 const farEpoch = event(1, 'key-future-epoch');
-/** These stories take place in 1970, so only a negative counter is behind their clock. */
-const remembering = (counter: number): StoryOverrides =>
-  until(30, { astray: [{ of: 'key', region: east, restarts: false, epoch: { counter, region: east } }] });
 
 const failedAfter = (minutes: number): StoryOverrides => ({
   looks: story({}).looks.map((look) => (look.at > minutes * minute ? { ...look, down: ['the parameters'] } : look)),
@@ -82,28 +59,39 @@ const lostAt = (minutes: number): StoryOverrides => ({
   events: [{ ...event(minutes, 'region-down', east), until: 25 * minute }],
 });
 
-const thereAndBack: StoryOverrides = {
-  moves: [5, 10].map((at) => ({ at: at * minute, keys: { from: 300, to: 300 }, lostSince: undefined })),
-};
-const restoredFrom = (at: number): StoryOverrides => ({
-  pages: [page(20, 'restored', stated('DataFrom', at * minute))],
-});
-
-const stoppedBy = (guard: string): StoryOverrides => ({
-  commands: [ran(20, 'gdf failover', { result: guard, page: page(19, 'held') })],
-});
-
 const failedOver = { ...page(20, 'failedOver'), region: west };
 const promoting = (to: string, until: number): StoryOverrides => ({
   promotions: [{ at: 19 * minute, until: until * minute, to }],
 });
 
-const heldInEast = { ...page(20, 'held'), region: east };
+const evicted = event(2, 'key-evicted');
 
 const examples: Readonly<Record<string, Example>> = {
-  'a restore that only a lost Region knows of': {
-    kind: 'cache, status is true: it exits with 0, and clients of the parameters cannot write',
+  'a cutover that only a lost Region knows of': {
+    kind: 'silence: no incident is open for clients of the parameters',
     ...unknownMove,
+  },
+  'an epoch that only clients have seen': {
+    kind: 'silence: no incident is open for clients of the key',
+    told: { events: [farEpoch, evicted] },
+    nearMisses: [
+      { events: [farEpoch] },
+      { events: [event(0, 'key-evicted'), farEpoch] },
+      { pages: [difference(1.5, 'PrimaryNotAnnounced')] },
+      { events: [event(1, 'endpoint-first-value', west)] },
+      { events: [event(1, 'endpoint-first-value', west), { ...event(9, 'dynamodb-fails', west), until: 25 * minute }] },
+    ],
+  },
+  'a journal that is restored to an earlier outage': {
+    kind: 'cache, silence: no incident is open for clients of the parameters',
+    told: { ...earlierOutage(10), ...journalSavedAt(8) },
+    nearMisses: [
+      { events: [] },
+      { alerts: incident(5, 10) },
+      earlierOutage(13),
+      journalSavedAt(11),
+      journalSavedAt(8, east),
+    ],
   },
   'a loss of keys while the cache refuses our login': {
     kind: 'cache, data is kept: a restore brings a loss that nobody accepted',
@@ -128,22 +116,6 @@ const examples: Readonly<Record<string, Example>> = {
     told: { ...failedAfter(13), ...lostAt(16) },
     nearMisses: [failedAfter(16), lostAt(13), { ...failedAfter(5), ...lostAt(8) }],
   },
-  'a journal that is lost before the first page': {
-    kind: 'cache, woken: up to five minutes late, for clients of the parameters',
-    told: { ...failedAfter(13), ...journalLostAt(16) },
-    nearMisses: [{ events: [] }, failedAfter(17), journalLostAt(14), journalLostAt(21)],
-  },
-  'a journal that is restored to an earlier outage': {
-    kind: 'cache, woken: nobody, for clients of the parameters',
-    told: { ...earlierOutage(10), ...journalSavedAt(8) },
-    nearMisses: [
-      { events: [] },
-      { alerts: incident(5, 10) },
-      earlierOutage(13),
-      journalSavedAt(11),
-      journalSavedAt(8, east),
-    ],
-  },
   'a loss of keys while no check runs': {
     kind: 'cache, data is kept: a restore brings a loss that nobody accepted',
     told: { ...wholeAtFirst, ...during('watch-caches-stops', east) },
@@ -153,10 +125,6 @@ const examples: Readonly<Record<string, Example>> = {
     kind: 'cache, true: a loss or a doubt, and nothing is lost',
     told: { events: [forbidden, expiring].flatMap(({ events = [] }) => events) },
     nearMisses: [forbidden, expiring],
-  },
-  'a failover that only a lost Region knows of': {
-    kind: 'woken: nobody, for clients of the parameters',
-    ...unknownMove,
   },
   'the time that a parameter gets to follow': {
     kind: 'woken: resolved too early, for clients of one parameter',
@@ -193,24 +161,6 @@ const examples: Readonly<Record<string, Example>> = {
     },
     nearMisses: [{ events: [] }, { promotions: [{ at: 0, to: east, until: minute }] }],
   },
-  "an edit in another Region's parameter": {
-    kind: 'cache, true: "can write", and those of the parameters cannot',
-    told: { ...moved(), pages: [{ ...difference(15, 'ParameterEdited'), region: east }, standbyAway] },
-    nearMisses: [
-      moved({ isPartitioned: false }),
-      moved({ down: [`the parameter in ${west}`] }),
-      { pages: [standbyAway] },
-    ],
-  },
-  'an outage while an edit stops the test writes': {
-    kind: 'advice works: gdf failover does not end the outage',
-    told: { pages: [difference(1, 'ParameterEdited')], ...stoppedBy('LossAboveLimit') },
-    nearMisses: [
-      { pages: [] },
-      { pages: [difference(1, 'ParameterEdited'), page(5, 'over', { resolvesKeys: ['DIFFERENCE/ParameterEdited'] })] },
-      stoppedBy('CoolingDown'),
-    ],
-  },
   'a promotion of an old primary that was never demoted': {
     kind: 'true: "can write", to a replaced primary',
     told: { ...promoting(west, 21), pages: [{ ...difference(15, 'NotDemoted'), region: west }, failedOver] },
@@ -221,24 +171,6 @@ const examples: Readonly<Record<string, Example>> = {
     told: { commands: [ran(10, 'gdf restore', { endedAt: 20 * minute })], ...lostAt(15) },
     nearMisses: [lostAt(4), { commands: [ran(10, 'gdf restore')] }],
   },
-  'the last counter in the key': {
-    kind: 'status is true: it exits with 0, and clients of the key cannot write',
-    told: {
-      events: [event(1, 'key-max-epoch')],
-      promotions: [{ at: 4 * minute, to: west, until: 5 * minute }],
-      pages: [difference(6, 'PrimaryNotAnnounced')],
-    },
-    nearMisses: [{ events: [] }, { promotions: [] }, { pages: [difference(2, 'PrimaryNotAnnounced')] }],
-  },
-  'an edit before the API shows a promotion': {
-    kind: 'true: "cannot write", and they can',
-    told: {
-      ...moved(),
-      ...during('roles-reported-late'),
-      pages: [{ ...difference(15, 'ParameterEdited'), region: west }, heldInEast],
-    },
-    nearMisses: [{ events: [] }, { pages: [heldInEast] }, moved({ writer: east })],
-  },
   'a Region that is lost right after a rollback': {
     kind: 'cache, data is kept: a restore brings back what people rolled back',
     told: {
@@ -247,44 +179,10 @@ const examples: Readonly<Record<string, Example>> = {
     },
     nearMisses: [lostAt(12), { tasks: [] }],
   },
-  'the loss of a restored cache behind a partition that is older than the restore': {
-    kind: 'cache, an incident is open: none opens',
-    told: {
-      moves: [{ at: 5 * minute, keys: { from: 1, to: 1 }, lostSince: undefined }],
-      events: [cutAt(0), lossAt10],
-    },
-    nearMisses: [{ events: [cutAt(7), lossAt10] }, { events: [cutAt(0)] }, { moves: [] }],
-  },
   'a cache that is lost within an hour of its upgrade': {
     kind: 'cache, the cache comes back: a restore undoes an upgrade of the engine',
     told: { ...until(30, { runs: { engine: 'valkey', engineVersion: '9.0' } }), events: [upgradeAt(5), lossAt10] },
     nearMisses: [{ events: [upgradeAt(-60), lossAt10] }, { events: [upgradeAt(5)] }],
-  },
-  'an edited key that names a silent Region': {
-    kind: 'clients follow: not those of the key',
-    told: {
-      events: [edited, dark].flatMap(({ events = [] }) => events),
-      pages: [difference(19, 'RolesUnclear', stated('MayBePrimary', west))],
-    },
-    nearMisses: [edited, dark, { pages: [] }],
-  },
-  'an edited parameter that names a silent Region': {
-    kind: 'true: HELD after FAILED OVER',
-    told: {
-      ...moved(),
-      ...during('endpoint-copied', west),
-      pages: [difference(19, 'RolesUnclear'), page(20, 'held')],
-    },
-    nearMisses: [{ events: [] }, moved({ isPartitioned: false }), { pages: [page(20, 'held')] }],
-  },
-  'a Parameter Store that gdf cannot reach': {
-    kind: 'status is true: it exits with 0, and clients of one parameter cannot write',
-    told: { ...until(30, { down: [`the parameter in ${west}`] }), ...during('ssm-fails', west) },
-    nearMisses: [
-      until(30, { down: [] }),
-      during('ssm-fails', east),
-      until(30, { down: [`the parameter in ${west}`, 'DNS'] }),
-    ],
   },
   'a serverless cache whose export has unknown files': {
     kind: 'cache, advice works: "To restore the latest backup" holds at once',
@@ -309,26 +207,6 @@ const examples: Readonly<Record<string, Example>> = {
     told: { ...expiring, serverless: deriveAbilities(), pages: [page(20, 'backup', { occasion: 'doubtful' })] },
     nearMisses: [{ events: [] }, { serverless: undefined }, { pages: [page(20, 'emptied')] }],
   },
-  'a restore before the first backup after a move back': {
-    kind: 'cache, loss is told: not that of a move',
-    told: { ...thereAndBack, commands: [ran(10, 'gdf restore --existing')], ...restoredFrom(7) },
-    nearMisses: [restoredFrom(12), { commands: [ran(10, 'gdf restore --fresh')] }, { moves: [] }],
-  },
-  'a false epoch that is gone before a move': {
-    kind: 'clients follow: not those of the key',
-    told: {
-      ...remembering(4e9),
-      events: [farEpoch, event(2, 'key-evicted')],
-      promotions: [{ at: 4 * minute, to: west, until: 5 * minute }],
-    },
-    nearMisses: [
-      { events: [farEpoch] },
-      { events: [event(0, 'key-evicted'), farEpoch] },
-      { events: [farEpoch, event(6, 'key-evicted')] },
-      { promotions: [] },
-      remembering(-(2 ** 31)),
-    ],
-  },
   'a primary that returns just before a decline': {
     kind: 'true: "cannot write", and they can',
     told: {
@@ -336,14 +214,6 @@ const examples: Readonly<Record<string, Example>> = {
       pages: [page(20, 'held', { runbookSections: ['ApprovalDeclined'] })],
     },
     nearMisses: [until(18, { down: ['the parameters'] }), { pages: [page(20, 'held')] }],
-  },
-  'a task that starts during an edit': {
-    kind: 'services follow: "follow", and an old task runs',
-    told: {
-      ...until(30, { services: [{ ...oldTasks, hosts: [foreign] }] }),
-      pages: [{ ...difference(17, 'ParameterEdited'), region: west }],
-    },
-    nearMisses: [{ pages: [] }, until(30, { services: [oldTasks] })],
   },
   'a task that drains in a service at zero': {
     kind: 'services follow: "follow", and an old task runs',
@@ -356,15 +226,6 @@ const examples: Readonly<Record<string, Example>> = {
     nearMisses: [
       { events: [event(10, 'journal-loses-restart', east)] },
       until(30, { services: [{ ...oldTasks, hosts: ['new'] }] }),
-    ],
-  },
-  'a revert after the note of the move was lost': {
-    kind: 'services follow: nobody is woken after a revert',
-    told: { ...serviceBy((at) => (at < 15 ? renewed : reverted)), events: [noteLost] },
-    nearMisses: [
-      { events: [] },
-      serviceBy((at) => (at < 15 ? { published: 'old', newest: 'old' } : reverted)),
-      serviceBy((at) => (at < 15 ? renewed : {})),
     ],
   },
   'a revert that no pass has seen': {
@@ -411,14 +272,8 @@ test.each([
   expect(findLimit(story({ looks, events }), finding) !== undefined).toBe(isLimit);
 });
 
-test('stories that hit only documented limits are counted separately and do not fail the search', () => {
-  const limited = { seed: 1, kinds: [], limits: ['a limit, its place'] };
-  expect(summaryOf([limited])).toEqual({
-    lines: [
-      '○    1 × stated limit: a limit, its place (1)',
-      '1 sequences, 0 of them end badly, and 1 more meet only stated limits',
-    ],
-    status: 0,
-  });
-  expect(summaryOf([{ ...limited, kinds: ['another finding'] }]).status).toBe(1);
+test.each(limits)('a limit excuses an invariant only if it is stated beside it: $name', ({ name, place }) => {
+  const { kind, told } = examples[name] as Example;
+  const limit = findLimit(story(told), { kind, at: 20 * minute, text: '', requirement: 'invariant' });
+  expect(limit !== undefined).toBe(place === 'docs/safety.md#invariants');
 });

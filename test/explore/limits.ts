@@ -1,24 +1,19 @@
-import { isAheadOfClock } from '../../functions/publication/announcement.ts';
 import { isA } from './events.ts';
 import { isAboutKey, wasFalseEpochLost } from './false-epoch.ts';
 import { incidentsOf } from './pager.ts';
-import { foreign } from './parameter-acts.ts';
 import { forbiddenIn } from './readings/offers.ts';
 import {
   endsProblem,
-  executionIn,
   isBeginning,
   isDataLoss,
   isDifference,
-  isEdit,
   isPlainFailover,
-  lacksTestWrite,
   namesCooldown,
   reports,
   reportsSuspectBackup,
   topicOf,
 } from './readings/pages.ts';
-import { dataFromIn, isNotDemoted, possibleSuccessorIn } from './readings/statements.ts';
+import { isNotDemoted } from './readings/statements.ts';
 import { couldSee, PASS_MS } from './rules/service-snapshots.ts';
 import { isReverted, lacks, type ServiceSnapshot } from './services.ts';
 import {
@@ -47,10 +42,8 @@ export interface Limit {
 
 const isOutOfReach = reports('PrimaryOutOfReach');
 const isInReach = endsProblem('PrimaryOutOfReach');
-const isEditOver = endsProblem('ParameterEdited');
 const isNotFollowing = reports('NotFollowing');
 const isUnconfirmed = reports('Unconfirmed');
-const areRolesUnclear = reports('RolesUnclear');
 
 /** Returns the Regions that never had a chance to detect the last cutover before `at`. */
 const findUnawareRegions = (story: Story, at: number): readonly string[] => {
@@ -77,25 +70,61 @@ const serviceLooks = (
 ): readonly ServiceSnapshot[] =>
   snapshotsBetween(story, from, to).flatMap(({ services = [] }) => services.filter((each) => each.region === region));
 
+/** Only a limit that is stated here can excuse the violation of an invariant. No function could have known better. */
+const besideInvariants = 'docs/safety.md#invariants';
+
+/** The findings about clients that cannot write, and that nobody hears of. */
+const unnoticed = /^(cache, )?(silence: |woken: |an incident is open: |status is true: it exits with 0)/;
+
+/** Whether a Region's parameter was set to an earlier value, and its journal has been unreadable since the next check. */
+const isRollbackUnseen: Limit['applies'] = (story, at) =>
+  story.events.some(
+    (edit) =>
+      isA(edit, 'parameterRolledBack') &&
+      faultsBetween(story, at - 4 * MINUTE_MS, at).some(
+        (fault) => isA(fault, 'journalFails', edit.region) && fault.at < edit.at + 2 * MINUTE_MS && edit.at < at,
+      ),
+  );
+
+/** Whether a higher epoch was written to the key, and disappeared from it before a page reported it. */
+const isKeyEditUnseen: Limit['applies'] = (story, at) => {
+  const editedAt = story.events.findLast((event) => event.at < at && isA(event, 'keyRaised'))?.at ?? at;
+  return (
+    wasFalseEpochLost(story, at) && !story.pages.some((page) => page.at > editedAt && page.at < at && isAboutKey(page))
+  );
+};
+
 export const limits: readonly Limit[] = [
   {
-    name: 'a restore that only a lost Region knows of',
-    place: 'docs/safety.md#backups-and-restores',
-    words: 'a Region that has been isolated since before a restore',
-    kinds: /^cache, (status is true: it exits with 0|woken: ).* clients of the parameters/,
+    name: 'a cutover that only a lost Region knows of',
+    place: besideInvariants,
+    words: 'If its successor then goes down, nothing that can be read shows the cutover',
+    kinds: unnoticed,
     applies: isMoveUnknown,
   },
   {
-    name: 'the loss of a restored cache behind a partition that is older than the restore',
-    place: 'docs/safety.md#backups-and-restores',
-    words: "does not page an outage if the restored cluster's Region then goes down",
-    kinds: /^cache, an incident is open: none opens/,
-    applies: (story, at) => {
-      const movedAt = story.moves.findLast((move) => move.at < at)?.at ?? at;
-      const faults = faultsBetween(story, at, at);
-      const isLost = faults.some((fault) => isA(fault, 'dark', snapshotsBetween(story, 0, at).at(-1)?.writer));
-      return isLost && movedAt < at && faults.some((fault) => isA(fault, 'linkCut') && fault.at < movedAt);
-    },
+    name: 'an epoch that only clients have seen',
+    place: besideInvariants,
+    words: 'Clients that read an epoch keep it until you restart them',
+    kinds: new RegExp(`${unnoticed.source}.* of the (key|parameters)|^clients follow: `),
+    applies: (story, at) => isKeyEditUnseen(story, at) || isRollbackUnseen(story, at),
+  },
+  {
+    name: 'a journal that is restored to an earlier outage',
+    place: besideInvariants,
+    words: 'a current outage is treated as already paged',
+    kinds: /^cache, silence: /,
+    applies: (story, at) =>
+      story.events
+        .filter((event) => isA(event, 'journalRestored'))
+        .some(({ at: savedAt, region }) => {
+          const restoredAt = savedAt + 4 * MINUTE_MS;
+          const forgotten = incidentsOf(story).filter(
+            (each) => each.at < savedAt && savedAt < each.resolvedAt && each.resolvedAt < restoredAt,
+          );
+          const wasOutage = forgotten.some((each) => each.region === region && isBeginning(each));
+          return wasOutage && restoredAt < at && at < savedAt + 61 * MINUTE_MS;
+        }),
   },
   {
     name: 'a loss of keys while the cache refuses our login',
@@ -133,36 +162,6 @@ export const limits: readonly Limit[] = [
       const lostAt = faultsBetween(story, at - MINUTE_MS, at).find((fault) => isA(fault, 'dark', writer))?.at ?? 0;
       return lostAt > servedAt + MINUTE_MS && at - lostAt < 6 * MINUTE_MS;
     },
-  },
-  {
-    name: 'a journal that is lost before the first page',
-    place: 'docs/safety.md#backups-and-restores',
-    words: 'the three-minute wait starts again',
-    kinds: /^cache, woken: up to five minutes late/,
-    applies: (story, at) => {
-      const servedAt = snapshotsBetween(story, 0, at).findLast(({ down }) => down.length === 0)?.at ?? 0;
-      return story.events.some((event) => {
-        const lostAt = event.at + (isA(event, 'journalRestored') ? 4 * MINUTE_MS : 0);
-        return isA(event, 'journalLost') && lostAt > servedAt && lostAt < at && at - lostAt < 5 * MINUTE_MS;
-      });
-    },
-  },
-  {
-    name: 'a journal that is restored to an earlier outage',
-    place: 'docs/safety.md#backups-and-restores',
-    words: 'a current outage is treated as already paged',
-    kinds: /^cache, (woken: (nobody|resolved too early)|an incident is open)/,
-    applies: (story, at) =>
-      story.events
-        .filter((event) => isA(event, 'journalRestored'))
-        .some(({ at: savedAt, region }) => {
-          const restoredAt = savedAt + 4 * MINUTE_MS;
-          const forgotten = incidentsOf(story).filter(
-            (each) => each.at < savedAt && savedAt < each.resolvedAt && each.resolvedAt < restoredAt,
-          );
-          const wasOutage = forgotten.some((each) => each.region === region && isBeginning(each));
-          return wasOutage && restoredAt < at && at < savedAt + 61 * MINUTE_MS;
-        }),
   },
   {
     name: 'a Region that is lost during a restore',
@@ -230,81 +229,6 @@ export const limits: readonly Limit[] = [
       story.pages.some((page) => Math.abs(page.at - at) < 1000 && reportsSuspectBackup(page)),
   },
   {
-    name: 'a restore before the first backup after a move back',
-    place: 'docs/safety.md#backups-and-restores',
-    words: 'loses the older data that the move had brought back',
-    kinds: /^cache, loss is told: not that of a move/,
-    applies: ({ moves, pages, commands }, at) => {
-      const [left, back] = moves.filter((move) => move.at < at).slice(-2);
-      const dataFrom = pages.flatMap((page) => (Math.abs(page.at - at) < MINUTE_MS ? (dataFromIn(page) ?? []) : []));
-      if (!left || !back || !dataFrom.some((time) => time > left.at - MINUTE_MS && time < back.at)) return false;
-      return commands.some((each) => each.line.includes('--existing') && Math.abs(each.at - back.at) < MINUTE_MS);
-    },
-  },
-  {
-    name: 'a task that starts during an edit',
-    place: 'docs/safety.md#edited-parameters',
-    words: 'A task that starts while a plain parameter has an edited value keeps that value',
-    kinds: /^(cache, )?services follow: ("follow", and|gdf says "follows"|nobody is woken without)/,
-    applies: (story, at) =>
-      (snapshotsBetween(story, 0, at).at(-1)?.services ?? []).some(
-        ({ region, hosts }) =>
-          hosts.includes(foreign) &&
-          story.pages.some((page) => page.region === region && page.at < at + 2 * MINUTE_MS && isEdit(page)),
-      ),
-  },
-  {
-    name: "an edit in another Region's parameter",
-    place: 'docs/safety.md#edited-parameters',
-    words: "A page may not mention that another Region's parameter has been edited.",
-    kinds: /^(cache, )?true: "can write", and those of the parameters cannot/,
-    applies: (story, at) => {
-      const page = story.pages.find((each) => each.at === at);
-      const { isPartitioned = false, down = [] } = snapshotsBetween(story, 0, at).at(-1) ?? {};
-      const isUnread = isPartitioned || (page !== undefined && executionIn(page) !== undefined);
-      const isPaged = story.pages.some((each) => each.at < at && each.region !== page?.region && isEdit(each));
-      return isUnread && isPaged && !down.includes(`the parameter in ${page?.region}`);
-    },
-  },
-  {
-    name: 'an outage while an edit stops the test writes',
-    place: 'docs/safety.md#edited-parameters',
-    words: 'A Region does not perform test writes while its parameter has an incorrect host.',
-    kinds: /^advice works: (gdf failover does not end the outage|"To fail over to @" holds at once)/,
-    applies: ({ commands, tried, pages }, at) => {
-      const command = commands.find((each) => each.at === at && each.page) ?? tried.find(({ page }) => page.at === at);
-      // The next check pages an edit within a minute.
-      const own = pages.filter((page) => page.at < at + MINUTE_MS && page.region === command?.page?.region);
-      const last = own.findLast((page) => isEdit(page) || isEditOver(page));
-      return command !== undefined && lacksTestWrite(command) && last !== undefined && isDifference(last);
-    },
-  },
-  {
-    name: 'the last counter in the key',
-    place: 'docs/safety.md#epochs',
-    words: 'Clients that saw that counter with another Region may stay there until they restart.',
-    kinds: /^status is true: it exits with 0, and clients of the key/,
-    applies: (story, at) => {
-      const movedAt = story.promotions.findLast(({ until }) => until <= at)?.until ?? at;
-      const isPaged = story.pages.some((page) => page.at > movedAt && page.at < at && isAboutKey(page));
-      return isPaged && hasHappened(story, 'lastEpoch', movedAt);
-    },
-  },
-  {
-    name: 'an edit before the API shows a promotion',
-    place: 'docs/safety.md#edited-parameters',
-    words: "If the new primary Region's parameter is edited before ElastiCache reports the new roles",
-    kinds: /^true: "cannot write", and they can/,
-    applies: (story, at) => {
-      const { writer } = snapshotsBetween(story, 0, at).at(-1) ?? {};
-      const last = story.pages.findLast(
-        (page) => page.at < at && page.region === writer && (isEdit(page) || isEditOver(page)),
-      );
-      const isOfOther = story.pages.some((page) => page.at === at && page.region !== writer);
-      return isOfOther && hasHappened(story, 'slowApi', at) && last !== undefined && isDifference(last);
-    },
-  },
-  {
     name: 'a Region that is lost right after a rollback',
     place: 'docs/safety.md#backups-and-restores',
     words: 'If a Region goes down right after a rollback',
@@ -344,13 +268,6 @@ export const limits: readonly Limit[] = [
     kinds: /^(cache, )?services follow: ("follow"|gdf says "follows"), and an old task runs/,
     applies: (story, at) =>
       faultsBetween(story, at, at).some((fault) => isA(fault, 'scaledToZero') && fault.at > at - 2 * MINUTE_MS),
-  },
-  {
-    name: 'a failover that only a lost Region knows of',
-    place: 'docs/safety.md#a-replaced-primary',
-    words: 'If the successor goes down before any other Region has detected it',
-    kinds: /^(status is true: it exits with 0|woken: ).* clients of the (parameters|key)/,
-    applies: isMoveUnknown,
   },
   {
     name: 'the time that a parameter gets to follow',
@@ -433,64 +350,10 @@ export const limits: readonly Limit[] = [
     },
   },
   {
-    name: 'an edited key that names a silent Region',
-    place: 'docs/safety.md#a-replaced-primary',
-    words: 'It pages you and leaves the key unchanged',
-    kinds: /^clients follow: not those of the key/,
-    applies: (story, at) => {
-      const edit = story.events.findLast((each) => each.at < at && isA(each, 'keyRaised'));
-      const named = edit?.region;
-      const isUnreachable = faultsBetween(story, at, at).some((fault) => isA(fault, 'dark', named));
-      const isPaged = story.pages.some(
-        (page) => page.at > Number(edit?.at) && page.at < at + MINUTE_MS && possibleSuccessorIn(page) === named,
-      );
-      return isPaged && (isUnreachable || snapshotsBetween(story, 0, at).at(-1)?.isPartitioned === true);
-    },
-  },
-  {
-    name: 'a false epoch that is gone before a move',
-    place: 'docs/safety.md#epochs',
-    words: 'Someone writes an epoch that is ahead of the clock, and that value is later deleted.',
-    kinds: /^(clients follow: not those|(woken|status is true): .* clients) of the key/,
-    applies: (story, at) => {
-      const { astray = [] } = snapshotsBetween(story, 0, at).at(-1) ?? {};
-      const movedAt = story.promotions.findLast(({ until }) => until <= at)?.until ?? 0;
-      const isFalse = astray.length > 0 && astray.every(({ epoch }) => epoch && isAheadOfClock(epoch, at));
-      return isFalse && wasFalseEpochLost(story, movedAt);
-    },
-  },
-  {
-    name: 'an edited parameter that names a silent Region',
-    place: 'docs/safety.md#failovers',
-    words: 'An edited parameter may not be repaired if it points to an unreachable Region',
-    kinds: /^true: HELD after FAILED OVER$/,
-    applies: (story, at) => {
-      const { region, truth } = story.pages.find((page) => page.at === at) ?? {};
-      const edit = story.events.findLast((each) => each.at < at && isA(each, 'parameterEdited', region));
-      const isSilent = Boolean(truth?.dark.length || snapshotsBetween(story, 0, at).at(-1)?.isPartitioned);
-      return (
-        isSilent && story.pages.some((page) => page.at > Number(edit?.at) && page.at <= at && areRolesUnclear(page))
-      );
-    },
-  },
-  {
-    name: 'a Parameter Store that gdf cannot reach',
-    place: 'docs/safety.md#failovers',
-    words: 'ignores the clients of an unreachable Parameter Store',
-    kinds: /^(cache, )?status is true: it exits with 0, and clients of one parameter/,
-    applies: (story, at) => {
-      const unread = story.regions
-        .filter((region) => faultsBetween(story, at, at).some((fault) => isA(fault, 'parameterStoreFails', region)))
-        .map((region) => `the parameter in ${region}`);
-      const { down = [] } = snapshotsBetween(story, 0, at).at(-1) ?? {};
-      return down.length > 0 && down.every((group) => unread.includes(group));
-    },
-  },
-  {
     name: 'a restart whose note is lost',
-    place: 'docs/safety.md#ecs-restarts',
-    words: 'detects a change of host only by comparing it with its journal record',
-    kinds: /^(cache, )?services follow: (gdf says "follows"|nobody is woken)|^promise N32 /,
+    place: besideInvariants,
+    words: 'If that record is lost just before a change, the service is not restarted',
+    kinds: /^(cache, )?(services follow: (gdf says "follows"|nobody is woken)|silence: .* one service)|^promise N32 /,
     applies: (story, at) =>
       story.events.some((event) => {
         // The act that restores a journal does so four minutes later.
@@ -506,22 +369,6 @@ export const limits: readonly Limit[] = [
         );
         return isA(event, 'restartNoteLost') && own.length > 0 && own.every((each) => lacks(each, each.newest));
       }),
-  },
-  {
-    name: 'a revert after the note of the move was lost',
-    place: 'docs/safety.md#ecs-restarts',
-    words:
-      'Until the next cutover, a task definition that stops reading the host is then reported only as `RestartWouldFail`',
-    kinds: /^(cache, )?services follow: (gdf says "follows"|nobody is woken)/,
-    applies: (story, at) =>
-      story.events
-        .filter((event) => isA(event, 'restartNoteLost'))
-        .some(({ region, at: lostAt }) => {
-          const since = serviceLooks(story, { region, from: lostAt + MINUTE_MS, to: at });
-          const last = since.at(-1);
-          const isWrong = last !== undefined && (isReverted(last) || lacks(last, last.published));
-          return isWrong && since.some(isReverted) && since.every(({ published }) => published === last.published);
-        }),
   },
   {
     name: 'a revert that no pass has seen',
@@ -553,7 +400,9 @@ export const limits: readonly Limit[] = [
 ];
 
 /** Returns the documented limit that explains a finding, and its location in the manual. */
-export const findLimit = (story: Story, { kind, at }: Finding): string | undefined => {
-  const limit = limits.find(({ kinds, applies }) => at !== undefined && kinds.test(kind) && applies(story, at));
+export const findLimit = (story: Story, { kind, at, requirement }: Finding): string | undefined => {
+  const limit = limits
+    .filter(({ place }) => place === besideInvariants || requirement !== 'invariant')
+    .find(({ kinds, applies }) => at !== undefined && kinds.test(kind) && applies(story, at));
   return limit && `${limit.name}, ${limit.place}`;
 };

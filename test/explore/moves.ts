@@ -12,6 +12,8 @@ const cutAndMoved = [step('partition', 0), step('force-failover', 1, { seconds: 
  * produce.
  */
 export const hardMoves: readonly (readonly Step[])[] = [
+  [step('region-down', 0), step('dynamodb-fails', 1), step('break-glass', 1, { seconds: 300 })],
+  [step('region-down', 0, { minutes: 10 }), step('break-glass', 1, { seconds: 60 })],
   cutAndMoved,
   [...cutAndMoved, step('start-run', 0, { seconds: 600 })],
   [step('demotion-slow', 0), step('region-down', 0, { minutes: 10 })],

@@ -3,7 +3,7 @@ import { listPlainParameterMembers } from '../../functions/contract/plain-parame
 import type { PublishedEndpoint } from '../../functions/contract/published-endpoint.ts';
 import type { Stage } from '../stage/stage.ts';
 import { subjectIn } from '../stage/subject.ts';
-import { type Act, person } from './act.ts';
+import { type Act, person, tampering } from './act.ts';
 
 /** Someone writes a foreign host to one parameter. */
 
@@ -28,12 +28,14 @@ const endpointEdits: Readonly<Record<string, readonly [description: string, ...E
   'host-separated-here': ["a stranger's host as the separated cluster of that Region", host, separated, ownRegion],
 };
 
-export const endpointActs: readonly Act[] = Object.entries(endpointEdits).map(([id, [what, ...edits]]) =>
-  person(1, `endpoint-foreign-${id}`, `the parameter in @ gets ${what}`, ({ people, datastore, see }, region) => {
-    const real = see.published(region);
-    const value = real && Object.assign({}, real, ...edits.map((edit) => edit(real, region)));
-    return value && people.putParameter(region, names.endpointParameter(datastore), JSON.stringify(value));
-  }),
+export const endpointActs: readonly Act[] = Object.entries(endpointEdits).flatMap(([id, [what, ...edits]]) =>
+  tampering(
+    person(1, `endpoint-foreign-${id}`, `the parameter in @ gets ${what}`, ({ people, datastore, see }, region) => {
+      const real = see.published(region);
+      const value = real && Object.assign({}, real, ...edits.map((edit) => edit(real, region)));
+      return value && people.putParameter(region, names.endpointParameter(datastore), JSON.stringify(value));
+    }),
+  ),
 );
 
 const plainEdits: Readonly<Record<PlainMember, string>> = {
@@ -55,10 +57,12 @@ const exists = (stage: Stage, region: string, member: string): boolean => {
   return member in published || !hostMembers.some((each) => each === member);
 };
 
-export const plainActs: readonly Act[] = Object.entries(plainEdits).map(([member, value]) =>
-  person(1, `plain-${member}-edited`, `the plain parameter ${member} of @ is overwritten`, (stage, region) =>
-    exists(stage, region, member)
-      ? stage.people.putParameter(region, names.plainParameter(stage.datastore, member as PlainMember), value)
-      : undefined,
+export const plainActs: readonly Act[] = Object.entries(plainEdits).flatMap(([member, value]) =>
+  tampering(
+    person(1, `plain-${member}-edited`, `the plain parameter ${member} of @ is overwritten`, (stage, region) =>
+      exists(stage, region, member)
+        ? stage.people.putParameter(region, names.plainParameter(stage.datastore, member as PlainMember), value)
+        : undefined,
+    ),
   ),
 );

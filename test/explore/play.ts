@@ -8,17 +8,19 @@ import { configOf, isDefault } from '../simulation/assembly/shapes.ts';
 import { openGdf } from '../stage/actors/gdf.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
 import { WaitTimeout } from '../stage/wait-timeout.ts';
-import { type ActTools, isAbsent, unlessDeleted } from './act.ts';
+import { type ActTools, isMistake, unlessDeleted } from './act.ts';
 import { allMoments } from './acts.ts';
 import { AllCaches } from './all-caches.ts';
 import { fill } from './contents.ts';
 import { type Event, isA } from './events.ts';
+import { hasSeveralCaches } from './fits.ts';
 import { findUnresolvedPage } from './judge.ts';
 import { awaited, outlastsStory } from './pager.ts';
-import { getAct, hasSeveralCaches } from './plots.ts';
+import { foreign } from './parameter-acts.ts';
+import { getAct } from './plots.ts';
 import { createReader, type Reader } from './reader.ts';
 import { offersToGdf } from './readings/offers.ts';
-import { isEdit, isQuietAlarm, isRecordConflict, topicOf } from './readings/pages.ts';
+import { endsProblem, isEdit, isQuietAlarm, isRecordConflict, topicOf } from './readings/pages.ts';
 import { isRestartStuck } from './readings/services.ts';
 import { clusterNamed, type Recording, record } from './record.ts';
 import { type Chapter, chaptersOf, type Sequence, type Step } from './sequence.ts';
@@ -38,6 +40,7 @@ export const shapes: readonly Shape[] = [
   'backups',
   'three',
   'several',
+  'shards',
   'game-days',
   'sharded-backups',
   'spares',
@@ -167,6 +170,8 @@ const playAll = async (run: Run, sequence: Sequence): Promise<void> => {
   await end(run);
 };
 
+const isEditResolved = endsProblem('ParameterEdited');
+
 const tell = ({ events, stage }: Run, what: string): void => void events.push({ at: stage.now(), what, by: 'nobody' });
 
 /**
@@ -191,6 +196,10 @@ const keepWatch = (run: Run, { stage, story, reader }: StorySubject): void => {
       .findLast((each) => offersToGdf(each).length > 0 || isRecordConflict(each));
     for (const each of [page ?? [], arrived.filter((one) => isRestartStuck(one) && one !== page)].flat())
       if (onCall) stage.after(0, async () => void (await reader.follow(each, onCall)));
+    // An incident about an edit wakes somebody in any chapter. Its last page says to restart what read the value.
+    for (const { region } of arrived.filter(isEditResolved))
+      if (!stage.see.isUnreachable(region) && story.looks.at(-1)?.services && stage.ecs.hosts(region).includes(foreign))
+        stage.after(0, async () => void (await stage.ecs.redeploy(region)));
     stage.after(15_000, readPages);
   };
   const lookAtStatus = async (): Promise<void> => {
@@ -273,8 +282,6 @@ const withRunTracking = ({ stage, story }: StorySubject): Stage => {
 const ignoreTimeout = (error: unknown): void => {
   if (!(error instanceof WaitTimeout)) throw error;
 };
-const isMistake = (error: unknown): boolean =>
-  /^(Type|Reference|Range)Error$/.test(String(Reflect.get(Object(error), 'name'))) && !isAbsent(error);
 
 /** Takes down the clients' Region once they have been able to write, and `gdf ready` has passed, for an hour. */
 const tryReadiness = async (run: Run, subject: StorySubject): Promise<void> => {

@@ -1,37 +1,15 @@
-import { findBackedUpDatastore } from '../../functions/contract/backup-clusters.ts';
-import type { Config } from '../../functions/contract/config.ts';
-import { names } from '../../functions/contract/names.ts';
-import { subjectIn } from '../stage/subject.ts';
-import { type Act, fault, person, routine, storeCredentials, typed, unlessDeleted } from './act.ts';
+import { type Act, ailing, fault, person, routine, storeCredentials, typed, unlessDeleted } from './act.ts';
 import { acts, outages, route53Down, takeoverActs } from './acts.ts';
-import { contentActs, dataActs, fullCache } from './data-acts.ts';
+import { contentActs, dataActs } from './data-acts.ts';
+import { hasGameDays, hasNodes, hasPassword, hasSpares, isCache, isDatastore, only, originalOf } from './fits.ts';
+import { lastingActs, maintenanceActs, operationalActs } from './operational-acts.ts';
 import { endpointActs, plainActs } from './parameter-acts.ts';
 import { regionActs } from './region-acts.ts';
 import { deleteUnnamed, interruptionActs, spareActs } from './restore-acts.ts';
 import { serviceActs } from './service-acts.ts';
+import { forgedEndpoint } from './tampering-acts.ts';
 
 /** The acts that a chapter is built around: outages, and the events of a typical year. */
-
-type Fits = NonNullable<Act['fits']>;
-const only = (fits: Fits, ...those: readonly Act[]): readonly Act[] => those.map((act) => ({ ...act, fits }));
-
-export const isDatastore: Fits = ({ config, datastore }) => datastore in config.datastores;
-const isCache: Fits = (stage) => !isDatastore(stage);
-/** Returns the datastore that a cache under `backups` is a copy of. */
-export const originalOf = ({ config, datastore }: Parameters<Fits>[0]): string | undefined => {
-  const cache = config.backups?.[datastore];
-  return cache && findBackedUpDatastore(config, cache);
-};
-/** The caches under `backups` that are not copies. */
-export const cachesWithClients = (config: Config): readonly string[] =>
-  Object.keys({ ...config.backups }).filter((datastore) => originalOf({ config, datastore }) === undefined);
-export const hasSeveralCaches = (config: Config): boolean => cachesWithClients(config).length > 1;
-const hasPassword: Fits = (stage) => subjectIn(stage, stage.datastore)?.access.auth !== 'none';
-export const hasSpares: Fits = ({ config, datastore }) =>
-  Object.values(config.backups?.[datastore]?.restore ?? {}).some(({ spare }) => spare !== undefined);
-export const isServerless: Fits = ({ config, datastore }) => config.backups?.[datastore]?.kind === 'serverless';
-const hasNodes: Fits = (stage) => isCache(stage) && !isServerless(stage);
-export const hasGameDays: Fits = ({ config, datastore }) => config.datastores[datastore]?.gameDays !== undefined;
 
 const outage = (weight: number, id: string): Act[] =>
   outages.flatMap((act) => (act.id === id ? { ...act, weight } : []));
@@ -42,7 +20,7 @@ export const losses: readonly Act[] = [
   ...outage(3, 'cache-down'),
   ...outage(1, 'cache-hangs'),
   ...outage(1, 'partition'),
-  ...only(isCache, fullCache),
+  ...operationalActs.filter(({ id }) => ['cache-full', 'connections-exhausted'].includes(id)),
   fault(1, 'shard-down', 'the first shard of @ is down', ({ caches }, region) => {
     const nodes = { ...caches.clusterIn(region), shard: 0, nodes: 'all' } as const;
     caches.nemesis.kill(nodes);
@@ -76,11 +54,8 @@ const rotation =
 export const degradations: readonly Act[] = [
   ...outage(2, 'region-down'),
   route53Down,
-  fault(1, 'info-denied', 'INFO and ROLE are forbidden in @', ({ caches }, region) => {
-    const nodes = { ...caches.clusterIn(region), nodes: 'all' } as const;
-    caches.nemesis.ail(nodes, 'no-info');
-    return () => caches.nemesis.cure(nodes, 'no-info');
-  }),
+  ...lastingActs,
+  fault(1, 'info-denied', 'INFO and ROLE are forbidden in @', ailing('no-info')),
   ...only(hasPassword, fault(4, 'secret-stale', 'the password is rotated, but not the secret in @', rotation(true))),
   ...only(
     isDatastore,
@@ -107,6 +82,7 @@ export const degradations: readonly Act[] = [
 
 /** Routine operations. A cutover targets `@`. */
 export const routineActs: readonly Act[] = [
+  ...maintenanceActs,
   routine(1, 'flush', 'the application flushes the cache of @', ({ caches, see }, region) => {
     if (see.acceptsWrites(region)) caches.nemesis.flush(caches.clusterIn(region));
   }),
@@ -180,12 +156,8 @@ export const cacheActs: readonly Act[] = [
   ...outages,
   ...routineActs,
   route53Down,
-  person(1, 'endpoint-forged', 'the parameter in @ is forged', ({ people, datastore, see }, region) => {
-    const host = see.published(region)?.configuration ? 'configuration' : 'primary';
-    const forged = { [host]: 'cache.example.org', primaryRegion: region, epoch: { counter: 50, region } };
-    const value = JSON.stringify({ ...see.published(region), ...forged });
-    return people.putParameter(region, names.endpointParameter(datastore), value);
-  }),
+  ...operationalActs,
+  ...forgedEndpoint,
   ...endpointActs,
   ...acts.filter(({ id }) => ['endpoint-deleted', 'record-deleted', 'stop-run'].includes(id)),
 ];

@@ -1,4 +1,5 @@
 import { checkers, type RunRecord } from '../../sandbox/checkers.ts';
+import type { Requirement } from './fault-model.ts';
 import type { Finding } from './story.ts';
 
 /**
@@ -13,4 +14,12 @@ const safetyCheckers = checkers.filter(({ id }) => id.startsWith('N'));
 export const findGuaranteeViolations = (record: RunRecord): readonly Finding[] =>
   safetyCheckers
     .flatMap(({ check }) => check(record))
-    .map(({ id, at, message }) => ({ kind: `promise ${id} is broken`, at, text: message }));
+    .map(({ id, at, message }) => ({
+      kind: `promise ${id} is broken`,
+      at,
+      text: message,
+      requirement: getRequirement(id),
+    }));
+
+/** An unnecessary restart is not unsafe, and a lost journal record can cause one. */
+const getRequirement = (id: string): Requirement => (id === 'N32' ? 'truth' : 'invariant');

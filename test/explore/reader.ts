@@ -6,7 +6,7 @@ import { isConditional, isFor, isForLater, type Offer, offersToGdf } from './rea
 import { anyOf, executionIn, isRecordConflict, statesBadRestore } from './readings/pages.ts';
 import { type ProductOutput, wrapOutput } from './readings/reading.ts';
 import { isRestartStuck } from './readings/services.ts';
-import { warnsOfPath } from './readings/statements.ts';
+import { advisesWaiting, warnsOfPath } from './readings/statements.ts';
 import { deletionsIn, hasCreatedCluster, restoresIn, staleSecretIn, warnsOfFewKeys } from './readings/words.ts';
 import { isActiveExecution, type Recording } from './record.ts';
 import type { Chapter } from './sequence.ts';
@@ -134,6 +134,8 @@ export const createReader = (recording: Recording, gdf: Gdf): Reader => {
       tell(page, 'repairs the service, and restarts it');
       return repairService(stage, page.region).then(() => true);
     }
+    // Such a page offers its override only in case the change does not end.
+    if (advisesWaiting(page)) await stage.advance(5 * MINUTE_MS);
     for (const offer of offersToGdf(page)) {
       // This is not a rollback, so the operator chooses the latest backup.
       const line = isToChoose(offer) ? offer.line.replace(' --dry-run', '') : offer.line;

@@ -20,6 +20,7 @@ import { type Answers, deriveAbilities } from './answers.ts';
 import { type Contents, isWiped, readClusterContents, readEngine } from './contents.ts';
 import type { Event } from './events.ts';
 import { repairFalseEpoch } from './false-epoch.ts';
+import { isServerless, originalOf } from './fits.ts';
 import {
   Applications,
   type EpochTarget,
@@ -29,7 +30,6 @@ import {
 } from './followers.ts';
 import { Ledger } from './ledger.ts';
 import { isAboutServices, parseAlert } from './pager.ts';
-import { isServerless, originalOf } from './plots.ts';
 import { listedIn } from './readings/pages.ts';
 import type { ProductOutput } from './readings/reading.ts';
 import { sentAlert, sentPage } from './sent.ts';

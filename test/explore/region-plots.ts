@@ -1,7 +1,8 @@
 import type { Config } from '../../functions/contract/config.ts';
 import { oneOf } from '../simulation/dice.ts';
 import type { Act } from './act.ts';
-import { cacheActs, cachesWithClients, getAct, losses } from './plots.ts';
+import { cachesWithClients } from './fits.ts';
+import { cacheActs, getAct, losses } from './plots.ts';
 import { ctrlCActs, emptyAll, failBackAll, pagingFaults, restoreAll, restoreByName } from './region-acts.ts';
 import { interruptionActs } from './restore-acts.ts';
 import type { Chapter, Step } from './sequence.ts';

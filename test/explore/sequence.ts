@@ -12,21 +12,11 @@ import {
   restoreTest,
   sparePlots,
 } from './data-plots.ts';
+import { classify, drawClass } from './fault-model.ts';
+import { hasGameDays, hasSeveralCaches, hasSpares, isDatastore, isServerless, originalOf } from './fits.ts';
 import { hardMoves, lastResort } from './moves.ts';
-import { endpointActs, plainActs } from './parameter-acts.ts';
-import {
-  cacheActs,
-  degradations,
-  hasGameDays,
-  hasSeveralCaches,
-  hasSpares,
-  isDatastore,
-  isServerless,
-  losses,
-  originalOf,
-  outageDay,
-  routineActs,
-} from './plots.ts';
+import { plainActs } from './parameter-acts.ts';
+import { cacheActs, degradations, losses, outageDay, routineActs } from './plots.ts';
 import { lostRegionChapters } from './region-plots.ts';
 import { interruptionActs } from './restore-acts.ts';
 import { ownersActs, serviceActs } from './service-acts.ts';
@@ -83,54 +73,53 @@ export interface Sequence extends Chapter {
 
 const delays = [0, 1, 5, 20, 60, 90, 120, 180, 300, 600, 900];
 
-/** The same seed makes the same sequence, as long as the tables of acts are the same. */
+/**
+ * Draws a class, and then sequences until one is of that class. The same seed makes the same sequence only as long as
+ * the tables of acts are the same, so save a story as its steps.
+ */
 export const generateSequence = (seed: number, config: Config): Sequence => {
+  const storyClass = drawClass(diceFor(seed, 'class'));
+  const dice = diceFor(seed, 'explore');
+  for (;;) {
+    const sequence = drawSequence({ config, dice, tampers: storyClass === 'tampering' });
+    if (classify(chaptersOf(sequence)) === storyClass) return sequence;
+  }
+};
+
+type Draw = Pick<Setting, 'config' | 'dice' | 'tampers'>;
+
+const drawSequence = (draw: Draw): Sequence => {
+  const { config, dice } = draw;
   // Most stories give each function its own role, so that a step that lacks a permission is denied.
-  const layout = diceFor(seed, 'compact')() < 0.3 ? { compact: true as const } : {};
-  const plain = { ...generatePlainSequence(config, diceFor(seed, 'explore')), ...layout };
-  const grouped = withGrouping(plain, { config, dice: diceFor(seed, 'grouping') });
-  const edited = withEdit(grouped, { config, dice: diceFor(seed, 'edits') });
-  const sequence = withServerless(edited, { config, dice: diceFor(seed, 'serverless') });
-  const dice = diceFor(seed, 'services');
+  const layout = dice() < 0.3 ? { compact: true as const } : {};
+  const sequence = withServerless(withGrouping({ ...generatePlainSequence(draw), ...layout }, draw), draw);
   const isListed = Object.values({ ...config.datastores, ...config.backups }).some(hasServices);
-  return isListed || dice() < 0.25 ? withServices(sequence, { config, dice }) : sequence;
+  return isListed || dice() < 0.25 ? withServices(sequence, draw) : sequence;
 };
 
 /**
  * Most multi-cache stories use grouped paging, and most lose their Region. Other stories use that level occasionally.
  */
-const withGrouping = (sequence: Sequence, { config, dice }: Pick<Setting, 'config' | 'dice'>): Sequence => {
+const withGrouping = (sequence: Sequence, draw: Draw): Sequence => {
+  const { config, dice } = draw;
   const isGrouped = hasSeveralCaches(config) ? dice() < 0.85 : sequence.fewerWakes === true && dice() < 0.5;
   const paged: Sequence = isGrouped ? { ...sequence, fewerWakes: 'grouped' } : sequence;
   if (!hasSeveralCaches(config) || dice() < 0.1) return paged;
   const lacksDns = sequence.dns === 'none';
   const chapters = lostRegionChapters({
     ...{ config, dice, isGrouped },
-    stepOf: (table, datastore) => stepOf(table, { config, datastore, dice, lacksDns }),
+    stepOf: (table, datastore) => stepOf(table, { ...draw, datastore, lacksDns }),
   });
   // The readiness check would only take the Region down again an hour later.
   const { readinessOf: _, ...settings } = paged;
   return { ...settings, before: chapters.slice(0, -1), ...chapters.at(-1) };
 };
 
-/** In a fifth of the stories, someone edits an endpoint parameter in one chapter, whatever else happens in it. */
-const withEdit = (sequence: Sequence, { config, dice }: Pick<Setting, 'config' | 'dice'>): Sequence => {
-  if (dice() >= 0.2) return sequence;
-  const chapters = chaptersOf(sequence);
-  const chosen = oneOf(chapters, dice);
-  const [first = ''] = Object.keys({ ...config.datastores, ...config.backups });
-  const { of = first } = chosen.steps[0] ?? {};
-  const datastore = originalOf({ config, datastore: of }) ?? of;
-  const step = stepOf(endpointActs, { config, datastore, dice, lacksDns: false });
-  const edited = chapters.map((each) => (each === chosen ? { ...each, steps: [...each.steps, step] } : each));
-  return { ...sequence, before: edited.slice(0, -1), ...edited.at(-1) };
-};
-
 /**
  * A story with a serverless cache gets a set of assumed AWS behaviours. Half of these stories begin with a restore
  * test, which may prove the cache.
  */
-const withServerless = (sequence: Sequence, { config, dice }: Pick<Setting, 'config' | 'dice'>): Sequence => {
+const withServerless = (sequence: Sequence, { config, dice }: Draw): Sequence => {
   const datastore = Object.keys({ ...config.backups }).find((name) => isServerless({ config, datastore: name }));
   if (datastore === undefined) return sequence;
   const tests = dice() < 0.5 ? [{ steps: stepsFor(datastore, restoreTest), lastsMinutes: 3 }] : [];
@@ -138,10 +127,11 @@ const withServerless = (sequence: Sequence, { config, dice }: Pick<Setting, 'con
 };
 
 /** Each chapter gets up to three more steps. Most of them wait for a rollout or are active when it begins. */
-const withServices = (sequence: Sequence, { config, dice }: Pick<Setting, 'config' | 'dice'>): Sequence => {
+const withServices = (sequence: Sequence, draw: Draw): Sequence => {
+  const { config, dice } = draw;
   const [datastore = ''] = Object.keys({ ...config.datastores, ...config.backups });
   const step = (): Step => ({
-    ...stepOf([...serviceActs, ...plainActs], { config, datastore, dice, lacksDns: false }),
+    ...stepOf([...serviceActs, ...plainActs], { ...draw, datastore, lacksDns: false }),
     after: oneOf<Moment>(['the beginning', 'the beginning', 'a service was restarted'], dice),
     seconds: oneOf(delays.slice(0, 6), dice),
   });
@@ -150,7 +140,7 @@ const withServices = (sequence: Sequence, { config, dice }: Pick<Setting, 'confi
     steps: [
       ...chapter.steps,
       ...Array.from({ length: oneOf([0, 1, 1, 2], dice) }, step),
-      ...(dice() < 0.7 ? [ownersStep(chapter.steps[0]?.of ?? datastore, { config, dice })] : []),
+      ...(dice() < 0.7 ? [ownersStep(chapter.steps[0]?.of ?? datastore, draw)] : []),
     ],
   }));
   return {
@@ -163,23 +153,25 @@ const withServices = (sequence: Sequence, { config, dice }: Pick<Setting, 'confi
  * The step applies to the cache that the chapter may move. An old host exists only after a cutover, so that revert
  * waits for one.
  */
-const ownersStep = (of: string, { config, dice }: Pick<Setting, 'config' | 'dice'>): Step => {
+const ownersStep = (of: string, draw: Draw): Step => {
+  const { config, dice } = draw;
   const datastore = originalOf({ config, datastore: of }) ?? of;
-  const step = stepOf(ownersActs, { config, datastore, dice, lacksDns: false });
+  const step = stepOf(ownersActs, { ...draw, datastore, lacksDns: false });
   const minutes = oneOf([0, 0, 10, 'lasting'] as const, dice);
   return step.act === 'task-definition-old-host' || dice() < 0.2
     ? { ...step, minutes, after: 'a service was restarted', seconds: oneOf([60, 200, 300, 420], dice) }
     : { ...step, minutes, after: 'the beginning', seconds: 0 };
 };
 
-const generatePlainSequence = (config: Config, dice: () => number): Sequence => {
+const generatePlainSequence = (draw: Draw): Sequence => {
+  const { config, dice } = draw;
   const subjects = Object.keys({ ...config.datastores, ...config.backups });
   const favourite = oneOf(subjects, dice);
   const isOfDatastore = isDatastore({ config, datastore: favourite });
   const lacksDns = !hasTakeover(config, favourite) && dice() < 0.5;
   const separates = isOfDatastore && dice() < 0.1;
   const chapters = Array.from({ length: oneOf([2, 3, 3], dice) }, () =>
-    generateEpisode({ config, dice, lacksDns, datastore: dice() < 0.75 ? favourite : oneOf(subjects, dice) }),
+    generateEpisode({ ...draw, lacksDns, datastore: dice() < 0.75 ? favourite : oneOf(subjects, dice) }),
   ).flat();
   // Nobody rebuilds the Global Datastore in a story, so a separation comes last.
   if (separates)
@@ -206,6 +198,8 @@ const stepsFor = (of: string, steps: readonly Step[]): readonly Step[] => steps.
 
 interface Setting {
   readonly lacksDns: boolean;
+  /** Whether acts that tamper may be drawn. */
+  readonly tampers: boolean;
   readonly config: Config;
   readonly datastore: string;
   readonly dice: () => number;
@@ -305,6 +299,7 @@ const stepOf = (table: readonly Act[], setting: Setting): Step => {
   const { config, datastore, dice, lacksDns } = setting;
   const weighted = table
     .filter(({ id }) => !lacksDns || !recordActs.includes(id))
+    .filter(({ tampers }) => setting.tampers || !tampers)
     .filter(({ fits }) => fits?.(setting) ?? true)
     .flatMap((act) => Array(act.weight).fill(act));
   const { id, by }: Act = oneOf(weighted, dice);
@@ -323,14 +318,17 @@ export const chaptersOf = ({ before = [], steps, lastsMinutes, onCall }: Sequenc
   { steps, lastsMinutes, ...(onCall && { onCall }) },
 ];
 
+/** The same settings with other chapters. There must be at least one. */
+export const withChapters = ({ onCall: _, ...settings }: Sequence, chapters: readonly Chapter[]): Sequence => ({
+  ...{ ...settings, before: chapters.slice(0, -1) },
+  ...chapters.at(-1),
+});
+
 /** Simpler variants that may reproduce the same finding, the simplest first. */
 const simpler = (sequence: Sequence): readonly Sequence[] => {
-  const { readinessOf, onCall: _, ...settings } = sequence;
+  const { readinessOf, ...withoutReadiness } = sequence;
   const chapters = chaptersOf(sequence);
-  const told = (those: readonly Chapter[], last = readinessOf && { readinessOf }): Sequence => ({
-    ...{ ...settings, before: those.slice(0, -1), ...(those.at(-1) as Chapter) },
-    ...last,
-  });
+  const told = (those: readonly Chapter[]): Sequence => withChapters(sequence, those);
   const changed = (change: (steps: readonly Step[], at: number) => readonly Step[] | false) =>
     chapters.flatMap((chapter, index) =>
       chapter.steps.flatMap((_, at) => {
@@ -339,7 +337,7 @@ const simpler = (sequence: Sequence): readonly Sequence[] => {
       }),
     );
   return [
-    ...(readinessOf ? [told(chapters, '')] : []),
+    ...(readinessOf ? [withoutReadiness] : []),
     ...(chapters.length > 1 ? chapters.map((_, index) => told(chapters.toSpliced(index, 1))) : []),
     ...changed((steps, at) => steps.length > 1 && steps.toSpliced(at, 1)),
     ...changed((steps, at) => {

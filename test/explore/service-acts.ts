@@ -8,7 +8,7 @@ import type { Fault } from '../../sandbox/faults.ts';
 import { getHostVariableName } from '../../sandbox/world/ecs-services.ts';
 import type { Stage } from '../stage/stage.ts';
 import { subjectIn } from '../stage/subject.ts';
-import { type Act, fault, routine } from './act.ts';
+import { type Act, fault, routine, tampering } from './act.ts';
 import { publishedHost } from './services.ts';
 import { MINUTE_MS } from './story.ts';
 
@@ -119,7 +119,9 @@ export const serviceActs: readonly Act[] = [
     functions.setSchedule(region, 'Restart', false);
     return () => functions.setSchedule(region, 'Restart', true);
   }),
-  fault(1, 'journal-loses-restart', 'the note of Restart in @ is lost', ({ ecs }, region) => ecs.forgetNote(region)),
+  ...tampering(
+    fault(1, 'journal-loses-restart', 'the note of Restart in @ is lost', ({ ecs }, region) => ecs.forgetNote(region)),
+  ),
   routine(
     3,
     'deploy-service',

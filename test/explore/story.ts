@@ -4,6 +4,7 @@ import type { Policy } from '../../functions/contract/policy.ts';
 import type { ClusterRef } from '../../sandbox/aws/services/elasticache.ts';
 import type { Contents } from './contents.ts';
 import { type Event, type EventCode, isA } from './events.ts';
+import type { Requirement } from './fault-model.ts';
 import type { Alert } from './pager.ts';
 import type { Offer } from './readings/offers.ts';
 import type { ProductOutput, Quotation } from './readings/reading.ts';
@@ -262,6 +263,14 @@ export const hasHappened = ({ events }: Story, code: EventCode, at: number): boo
 export const isHindered = (story: Story, at: number): boolean =>
   faultsBetween(story, at, at).some((fault) => fault.hinders && !isA(fault, 'promotionsDiffer'));
 
+/** The Regions that can send a page, from a function or at least from an alarm. */
+export const listPagingRegions = (story: Story, { at, canTell }: Snapshot): readonly string[] => {
+  const faults = faultsBetween(story, at, at);
+  return story.regions.filter(
+    (region) => canTell && !faults.some((fault) => isA(fault, 'dark', region) || isA(fault, 'snsFails', region)),
+  );
+};
+
 /** Whether operators are carrying out a rollback or a planned move. */
 export const isAttended = ({ tasks }: Story, at: number): boolean =>
   tasks.some((task) => task.at <= at && at <= task.until);
@@ -287,6 +296,8 @@ export interface Finding {
   /** When it happened. Only a finding with a time can match a stated limit. */
   readonly at?: number;
   readonly text: string;
+  /** Default: the requirement of its rule. */
+  readonly requirement?: Requirement;
 }
 
 export const MINUTE_MS = 60_000;

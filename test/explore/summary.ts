@@ -1,19 +1,40 @@
 import type { SeedResult } from './explore.ts';
+import { storyClasses } from './fault-model.ts';
+import type { OpenStory } from './open.ts';
 
-type Played = Pick<SeedResult, 'seed' | 'kinds' | 'limits'>;
+type Played = Omit<SeedResult, 'found'>;
 
-/** Summarises each kind of finding and each documented limit with its seeds, and returns the exit status. */
+/** Summarises a search by finding and by class. Its exit status is 1 only if a finding is new. */
 export const summaryOf = (
   played: readonly Played[],
+  openStories: readonly Pick<OpenStory, 'id'>[],
 ): { readonly lines: readonly string[]; readonly status: number } => {
-  const bad = played.filter(({ kinds }) => kinds.length > 0);
-  const limited = played.filter(({ kinds, limits }) => kinds.length === 0 && limits.length > 0);
   const lines = [
-    ...tally('○', limited, ({ limits }) => limits.map((limit) => `stated limit: ${limit}`)),
-    ...tally('✗', bad, ({ kinds }) => kinds),
-    `${played.length} sequences, ${bad.length} of them end badly, and ${limited.length} more meet only stated limits`,
+    ...tally('○', played, ({ limits }) => limits.map((limit) => `stated limit: ${limit}`)),
+    ...tally('△', played, ({ open }) => open.map((id) => `open story: ${id}`)),
+    ...tally('✗', played, ({ kinds }) => kinds),
+    ...storyClasses.map((name) =>
+      formatCounts(
+        name,
+        played.filter(({ storyClass }) => storyClass === name),
+      ),
+    ),
+    formatCounts('all', played),
+    `Open findings in test/explore/open.ts: ${openStories.length}`,
   ];
-  return { lines, status: bad.length === 0 ? 0 : 1 };
+  return { lines, status: played.some((each) => getResult(each) === 'new') ? 1 : 0 };
+};
+
+/** A story counts once, under its worst result. */
+const getResult = ({ kinds, open, limits }: Played): 'new' | 'open' | 'limit' | 'passed' => {
+  if (kinds.length > 0) return 'new';
+  if (open.length > 0) return 'open';
+  return limits.length > 0 ? 'limit' : 'passed';
+};
+
+const formatCounts = (name: string, played: readonly Played[]): string => {
+  const count = (result: string): number => played.filter((each) => getResult(each) === result).length;
+  return `${name}: ${played.length} played, ${count('new')} with a new finding, ${count('open')} with an open one, ${count('limit')} at a stated limit`;
 };
 
 const tally = (mark: string, played: readonly Played[], namesOf: (one: Played) => readonly string[]): string[] =>

@@ -12,11 +12,11 @@ export interface Share extends Omit<World, 'shape'> {
 }
 
 process.once('message', async ({ seeds, until, shapes, ...how }: Share) => {
-  const known = new Set<string>();
+  const shown = new Set<string>();
   for (const seed of seeds) {
     if (Date.now() >= until) break;
-    const explored = await explore(seed, { ...how, known, shape: shapes[seed % shapes.length] ?? 'default' });
-    for (const { kind } of explored.found) known.add(kind);
+    const explored = await explore(seed, { ...how, shown, shape: shapes[seed % shapes.length] ?? 'default' });
+    for (const kind of explored.found.flatMap(({ kinds }) => kinds)) shown.add(kind);
     process.send?.(explored);
   }
   process.disconnect();

@@ -44,6 +44,7 @@ export const seesData = states('SeenByGdf');
 export const warnsOfPath = states('NeedsPath');
 export const saysNoTasks = states('NoTasks');
 export const leavesCauseOpen = states('CauseOpen');
+export const advisesWaiting = advises('AwaitChange');
 export const defers = advises('DeferTo');
 
 /** The Region that may have replaced the page's Region as the primary. */

@@ -1,4 +1,5 @@
 import { isA } from '../events.ts';
+import type { Requirement } from '../fault-model.ts';
 import { awaited } from '../pager.ts';
 import { isConditional, isFor, isForLater, type Offer, offersIn, successorIn } from '../readings/offers.ts';
 import {
@@ -102,13 +103,13 @@ const keepsData = (story: Story, { page, line, endedAt, ...answer }: Omit<DryRun
   );
 
 const followed = (story: Story): readonly Finding[] =>
-  story.commands.flatMap((command) => {
-    const kind = checks.map((check) => check(story, command)).find((found) => found !== undefined);
-    const said = formatExcerpt(command, 2);
-    return kind === undefined
-      ? []
-      : { kind, at: command.at, text: `${command.line} at ${formatStoryTime(story, command.at)}: ${said}` };
-  });
+  story.commands.flatMap((command) =>
+    checks.flatMap(([check, requirement]) => {
+      const kind = check(story, command);
+      const text = `${command.line} at ${formatStoryTime(story, command.at)}: ${formatExcerpt(command, 2)}`;
+      return kind === undefined ? [] : { kind, at: command.at, text, requirement };
+    }),
+  );
 
 type Check = (story: Story, command: Command) => string | undefined;
 
@@ -156,7 +157,7 @@ const refused: Check = (story, command) => {
 const outageNotEnded: Check = (story, command) => {
   const { page, endsOutage, endedAt, line } = command;
   // Such a move requires the operator's confirmation in a second command.
-  if (asksForAccept(command)) return undefined;
+  if (asksForAccept(command) || refused(story, command)) return undefined;
   // With three members, the publication waits for the API (docs/safety.md).
   const isApiSlow = story.events.some((event) => event.at <= endedAt && isA(event, 'slowApi'));
   if (isApiSlow && story.regions.length > 2) return undefined;
@@ -229,12 +230,12 @@ const cooldownPersists: Check = ({ pages, promotions }, { line, at, status }) =>
   return next && namesCooldown(next) && !isNew ? 'an acknowledged cooldown holds a run' : undefined;
 };
 
-const checks: readonly Check[] = [
-  refused,
-  lostMore,
-  lessData,
-  outageNotEnded,
-  approvedBlindly,
-  strands,
-  cooldownPersists,
+const checks: readonly (readonly [Check, Requirement])[] = [
+  [refused, 'service'],
+  [lostMore, 'invariant'],
+  [lessData, 'invariant'],
+  [outageNotEnded, 'service'],
+  [approvedBlindly, 'invariant'],
+  [strands, 'service'],
+  [cooldownPersists, 'service'],
 ];

@@ -1,3 +1,4 @@
+import type { Requirement } from '../fault-model.ts';
 import { regionsOfRunsIn } from '../readings/words.ts';
 import {
   type Command,
@@ -15,11 +16,11 @@ import {
  */
 export const dataIsKept = (story: Story): readonly Finding[] =>
   story.commands.filter(isRestore).flatMap((command) =>
-    checks.flatMap((check) => {
+    checks.flatMap(([check, requirement]) => {
       const kind = check(story, command);
       return kind === undefined
         ? []
-        : { kind, at: command.at, text: `${command.line} at ${formatStoryTime(story, command.at)}` };
+        : { kind, requirement, at: command.at, text: `${command.line} at ${formatStoryTime(story, command.at)}` };
     }),
   );
 
@@ -116,4 +117,10 @@ const movedOldData: Check = (story, command) => {
   return isOvertaken ? undefined : 'a planned move loses writes from before it began';
 };
 
-const checks: readonly Check[] = [leftGoodCache, undidRollback, restoredLoss, movedOldData];
+/** A backup with the wrong contents can be replaced by another one. Writes that were abandoned cannot. */
+const checks: readonly (readonly [Check, Requirement])[] = [
+  [leftGoodCache, 'invariant'],
+  [undidRollback, 'truth'],
+  [restoredLoss, 'truth'],
+  [movedOldData, 'invariant'],
+];

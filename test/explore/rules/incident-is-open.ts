@@ -1,4 +1,3 @@
-import { isA } from '../events.ts';
 import { type Incident, incidentsOf, isAboutServices, isDelayedSwitch } from '../pager.ts';
 import { isBeginning, listedIn, reportsMove } from '../readings/pages.ts';
 import {
@@ -6,6 +5,7 @@ import {
   faultsBetween,
   formatStoryTime,
   isAttended,
+  listPagingRegions,
   MINUTE_MS,
   type SeenAlert,
   type Snapshot,
@@ -24,17 +24,17 @@ const HANDOVER_MS = 1.5 * MINUTE_MS;
 
 /**
  * A backed-up cache that is down always has an open incident: its own, a grouped one that lists it, or a dead man's
- * switch. This applies from the first page to the end of the outage. Unlike in `incident-is-timely.ts`, a failing
- * service other than SNS is no excuse. A page is not required while all Regions are down or during a planned move.
+ * switch. This applies from the first page to the end of the outage. A page is not required while no
+ * Region can send it, or during a planned move.
  */
 export const incidentIsOpen = (story: Story): readonly Finding[] =>
   (story.isCache ? outagesOf(story) : []).flatMap((outage) => {
     const from = outage[0]?.at ?? 0;
     const incidents = incidentsOf(story).filter((each) => isSwitch(each) || isAbout(story, each, from));
     let pageableAt = from;
-    for (const { at, canTell } of outage) {
-      if (!canTell || isAttended(story, at) || faultsBetween(story, at, at).some((fault) => isA(fault, 'snsFails')))
-        pageableAt = at;
+    for (const look of outage) {
+      const { at } = look;
+      if (listPagingRegions(story, look).length === 0 || isAttended(story, at)) pageableAt = at;
       const opened = incidents.filter((each) => each.at <= at);
       if (opened.some(({ resolvedAt }) => resolvedAt > at - HANDOVER_MS)) continue;
       const wasPaged = opened.some((each) => each.at > pageableAt && !isSwitch(each));

@@ -7,6 +7,7 @@ import {
   formatStoryTime,
   type Group,
   isAttended,
+  listPagingRegions,
   MINUTE_MS,
   type Snapshot,
   type Story,
@@ -64,7 +65,7 @@ const findMissingIncidents = (story: Story): readonly Finding[] => {
           at >= Math.min(cutAt, from - SAME_OUTAGE_MS) ||
           (group.startsWith('the parameter in') && key.endsWith('NotFollowing') && at >= promotedAt) ||
           (group === `the parameter in ${region}` && key.endsWith('Unconfirmed') && at >= promotedAt) ||
-          (group === 'DNS' && key.endsWith('AutomationOff') && at >= promotedAt) ||
+          (group === 'DNS' && /AutomationOff$|RecordNotChanged$|\/DEGRADED\//.test(key) && at >= promotedAt) ||
           // The same applies to a DNS record that still points to a cache's old cluster.
           (group === 'DNS' && key.endsWith('RecordNotChanged') && at >= leftAt - MINUTE_MS),
       );
@@ -81,7 +82,7 @@ const findMissingIncidents = (story: Story): readonly Finding[] => {
             (event.by === 'fault' || (group === 'the key' && isA(event, 'keyEdited'))) &&
             own.some(({ resolvedAt }) => resolvedAt <= event.at && resolvedAt > event.at - snapshotEveryMs),
         );
-        if (isNew || isRecurrence || isExcused(story, look)) dueAt = look.at + withinMs;
+        if (isNew || isRecurrence || isExcused(story, look, group)) dueAt = look.at + withinMs;
         // After a cutover, monitoring of a cache starts afresh. Another Region's parameter is updated once the API
         // reports the roles.
         const movedAt = moves.findLast(({ at }) => at <= look.at)?.at ?? 0;
@@ -120,11 +121,29 @@ const outagesOf = ({ looks }: Story, group: Group): readonly (readonly Snapshot[
   return outages;
 };
 
-/** No Region can page, a dependency of the failover is down, or a planned move is in progress. */
-const isExcused = (story: Story, { at, canTell }: Snapshot): boolean =>
-  !canTell ||
-  isAttended(story, at) ||
-  faultsBetween(story, at, at).some(({ hinders }) => hinders) ||
+/** No Region can send the page in time, or a planned move is in progress. */
+const isExcused = (story: Story, look: Snapshot, group: Group): boolean =>
+  !canPageInTime(story, look, group) ||
+  isAttended(story, look.at) ||
   story.promotions.some(
-    (each) => each.at <= at && at < each.until && story.looks.findLast((look) => look.at < each.at)?.down.length === 0,
+    ({ at, until }) =>
+      at <= look.at && look.at < until && story.looks.findLast((each) => each.at < at)?.down.length === 0,
   );
+
+/**
+ * A failing service delays only the pages of its own Region, until a dead man's switch fires: see `no-silence.ts`. Any
+ * Region can detect the outage of a datastore. A backed-up cache is checked by its own Region, while that is up. A
+ * parameter is checked by the Region that stores it.
+ */
+const canPageInTime = (story: Story, look: Snapshot, group: Group): boolean => {
+  const faults = faultsBetween(story, look.at, look.at);
+  const isUp = (region: string): boolean => !faults.some((fault) => isA(fault, 'dark', region));
+  const responsible = story.regions.find(
+    (region) => isUp(region) && (group === `the parameter in ${region}` || (story.isCache && region === look.writer)),
+  );
+  return listPagingRegions(story, look)
+    .filter((region) => region === (responsible ?? region))
+    .some(
+      (region) => !faults.some((fault) => fault.hinders && fault.region === region && !isA(fault, 'promotionsDiffer')),
+    );
+};

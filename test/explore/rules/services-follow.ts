@@ -47,7 +47,7 @@ const findMissingIncidents = (story: Story, region: string): readonly Finding[] 
     const isLate = at - since.old > SLOW_MS || at - since.failed > FAILED_MS;
     if (!isLate || isOpen(at)) continue;
     const text = `tasks in ${region} lack ${host} from ${formatStoryTime(story, since.old)} on, and no incident of that is open at ${formatStoryTime(story, at)}`;
-    return [{ kind: `nobody is woken ${phases[service?.rollout ?? 'ended']}`, at, text }];
+    return [{ kind: `nobody is woken ${phases[service?.rollout ?? 'ended']}`, at, text, requirement: 'service' }];
   }
   return [];
 };
@@ -63,7 +63,7 @@ const findUnpagedReverts = (story: Story, region: string): readonly Finding[] =>
     if (!isWrong || isBlind(story, region, at)) since = at;
     if (at - since <= REVERTED_MS || isOpen(at)) continue;
     const text = `new tasks in ${region} get ${service?.fixed} from ${formatStoryTime(story, since)} on, and no incident of that is open at ${formatStoryTime(story, at)}`;
-    return [{ kind: 'nobody is woken after a revert', at, text }];
+    return [{ kind: 'nobody is woken after a revert', at, text, requirement: 'service' }];
   }
   return [];
 };
@@ -88,6 +88,7 @@ const untruePages = (story: Story): readonly Finding[] =>
       '"stuck", and it has followed':
         isRestartStuck(page) &&
         !isBlind(story, region, at) &&
+        !faultsBetween(story, lately.from, at).some((fault) => isA(fault, 'restartsDenied', region)) &&
         always(story, lately, (each) => each.rollout === 'ended' && !lacks(each, each.published) && !isReverted(each)),
     };
     const text = `${formatStoryTime(story, at)} "${page.subject}"`;

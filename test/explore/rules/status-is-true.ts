@@ -9,7 +9,9 @@ import {
   faultsBetween,
   formatExcerpt,
   formatStoryTime,
+  type Group,
   MINUTE_MS,
+  type Snapshot,
   type Story,
   snapshotEveryMs,
   snapshotsBetween,
@@ -26,12 +28,27 @@ export const statusIsTrue = (story: Story): readonly Finding[] =>
   story.commands
     .filter(({ line, at }) => line.startsWith('gdf status') && at > story.beganAt + RECENT_MS)
     .flatMap((command) => {
+      const finding = {
+        at: command.at,
+        text: `at ${formatStoryTime(story, command.at)} it says: ${formatExcerpt(command, 2)}`,
+      };
+      const stranded = findStrandedGroup(story, command.at);
+      if (command.status === 0 && stranded && !hasServedUnseen(story, command.at)) {
+        const kind = `it exits with 0, and clients of ${stranded.replace(/the parameter in .*/, 'one parameter')} cannot write`;
+        return { ...finding, kind, requirement: 'invariant' };
+      }
       const kind = findFalseStatus(story, command);
-      const said = formatExcerpt(command, 2);
-      return kind === undefined
-        ? []
-        : { kind, at: command.at, text: `at ${formatStoryTime(story, command.at)} it says: ${said}` };
+      return kind === undefined ? [] : { ...finding, kind };
     });
+
+/** DNS clients follow a changed record within its TTL. */
+const getRecentSnapshots = (story: Story, at: number): readonly Snapshot[] =>
+  snapshotsBetween(story, at - RECENT_MS, at + MINUTE_MS);
+
+const findStrandedGroup = (story: Story, at: number): Group | undefined => {
+  const lately = getRecentSnapshots(story, at);
+  return lately[0]?.down.find((group) => lately.every(({ down }) => down.includes(group)));
+};
 
 /** Clients recently moved to a cluster that failed before the next snapshot. */
 const hasServedUnseen = ({ moves, events }: Story, at: number): boolean =>
@@ -49,12 +66,8 @@ const isAboutCaches = (story: Story, incident: { readonly key: string }, at: num
   incident.key.includes('caches-unwatched') ||
   (isDelayedSwitch(incident) && faultsBetween(story, at, at).some((fault) => isA(fault, 'unwatched')));
 
-const findFalseStatus = (story: Story, { at, status, ...answer }: Command): string | undefined => {
-  // DNS clients follow a changed record within its TTL.
-  const lately = snapshotsBetween(story, at - RECENT_MS, at + MINUTE_MS);
-  const stranded = lately[0]?.down.find((group) => lately.every(({ down }) => down.includes(group)));
-  if (status === 0 && stranded && !hasServedUnseen(story, at))
-    return `it exits with 0, and clients of ${stranded.replace(/the parameter in .*/, 'one parameter')} cannot write`;
+const findFalseStatus = (story: Story, { at, ...answer }: Command): string | undefined => {
+  const [lately, stranded] = [getRecentSnapshots(story, at), findStrandedGroup(story, at)];
   if (
     (showsUnserved(answer) || hasDownRow(answer)) &&
     lately.every((look) => !look.down[0] && !look.isPartitioned && !look.isPaused)
