@@ -3,7 +3,9 @@ import { expect, test } from '@jest/globals';
 import { type App, Stack } from 'aws-cdk-lib';
 import { ManagedPolicy, PolicyStatement, Role, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import demo from '../../failover.config.ts';
+import type { Config } from '../../functions/contract/config.ts';
 import { defineConfig, maxBackups } from '../../functions/contract/define-config.ts';
+import { roomLimits } from '../../infra/constructs/grants/resource-scope.ts';
 import { validatePolicySizes } from '../../infra/constructs/policy-sizes.ts';
 import { stackCapacity } from '../../infra/not-synthesised.ts';
 import { cheapCaches } from '../support/cheap-caches.ts';
@@ -95,6 +97,77 @@ test.each([
     const managed = policies.filter(({ inlineName }) => !inlineName);
     expect([role, tooLong, managed.length <= 10]).toEqual([role, [], true]);
   }
+});
+
+/** The longest Region names make the longest ARNs, and a datastore can have three members. */
+const longRegions = ['ap-southeast-1', 'ap-southeast-2', 'ap-northeast-1'] as const;
+
+/** An unnamed compact deployment in which everything that lengthens a policy or the template is as long as possible. */
+const longestConfig = (counts: { datastores: number; caches: number }, auth: 'iam' | 'secret'): Config => {
+  const [home, target, third] = longRegions;
+  const inEach = <T>(regions: readonly string[], of: (region: string) => T) =>
+    Object.fromEntries(regions.map((each) => [each, of(each)]));
+  const common = (name: string, regions: readonly string[]) => {
+    const short = name.replace(/x+$/, '');
+    const secretIn = (each: string) =>
+      `arn:aws:secretsmanager:${each}:${demo.account}:secret:${name.padEnd(512, 'x')}-AbCdEf`;
+    const record = [name, ...Array(3).fill('x'.repeat(60)), 'internal'].join('.');
+    return {
+      replicationGroups: inEach(regions, (each) => `${short}-${each}`.padEnd(40, 'x')),
+      access: { tls: true, auth: auth === 'iam' ? { iam: { user: name } } : { secret: inEach(regions, secretIn) } },
+      network: inEach(regions, () => ({ vpc: 'vpc-0a', subnets: ['subnet-0a'], securityGroups: ['sg-0a'] })),
+      dns: { zone: `Z${short.toUpperCase()}`.padEnd(32, 'X'), record },
+      ecsServices: inEach(regions, () => [{ cluster: 'production', service: name }]),
+    };
+  };
+  const datastores = Array.from({ length: counts.datastores }, (_, index) => {
+    const name = `s${index}`.padEnd(40, 'x');
+    const own = { globalReplicationGroupId: `ldgnf-${name}`, preference: [target, home, third], profile: 'fast' };
+    return [name, { ...common(name, longRegions), ...own, gameDays: { home } }];
+  });
+  const caches = Array.from({ length: counts.caches }, (_, index) => {
+    const name = `c${index}`.padEnd(24, 'x');
+    const kind = ([undefined, 'serverless', 'node'] as const)[index % 3];
+    const settings = cacheOf(kind, name).restore['us-east-1'];
+    const restore = inEach([home, target], (each) => ({ ...settings, spare: `b${index}-${each}`.padEnd(40, 'x') }));
+    return [name, { ...common(name, [home, target]), kind, home, restore }];
+  });
+  // A tag takes 22 bytes besides its key and value.
+  const tags = Array.from({ length: 10 }, (_, index) => [`${index}`, 'x'.repeat(roomLimits.tagBytes / 10 - 23)]);
+  return defineConfig({
+    ...{ account: demo.account, regions: [...longRegions], witness: 'eu-west-1', compact: true },
+    ...{ pager: true, fewerWakes: 'grouped', chat: true, dashboard: true, approveInConsole: true },
+    tags: Object.fromEntries(tags),
+    datastores: Object.fromEntries(datastores),
+    backups: Object.fromEntries(caches),
+  });
+};
+
+test.each([
+  [roomLimits.datastores, roomLimits.datastoresAndCaches - roomLimits.datastores, 'secret'],
+  [roomLimits.datastores, roomLimits.datastoresAndCaches - roomLimits.datastores, 'iam'],
+  [1, roomLimits.datastoresAndCaches - 1, 'secret'],
+  [1, roomLimits.datastoresAndCaches - 1, 'iam'],
+] as const)(
+  'without a name, the lists for %i datastores and %i caches fit with the longest names and %s authentication',
+  (datastores, caches, auth) => {
+    // Synthesis itself rejects too many resources and oversized policies.
+    const { text } = memberStack(longestConfig({ datastores, caches }, auth), longRegions[1]);
+    // `addFailoverStacks` writes its templates without indentation.
+    expect(lengthOf(JSON.parse(text))).toBeLessThanOrEqual(1_000_000);
+    expect(text).not.toMatch(/function:failover-(Touch|Fence)Cache-\*/);
+  },
+);
+
+test('with compact and without a name, the documented number of datastores fits with plain parameters', () => {
+  const config = manyDatastores(documented, { nameLength: 40, access: iam, plainParameters: true });
+  expect(() => memberStack({ ...config, compact: true }, 'us-west-2')).not.toThrow();
+});
+
+test('in a stack that may be full, the pattern for a snapshot is no longer than a prefix, so the stack still fits', () => {
+  const { text } = memberStack(defineConfig(cheapCaches(5)), 'us-east-1');
+  const lengths = new Set(text.match(/arn:[^"]*:snapshot:c0-[^"]*/g)?.map(({ length }) => length));
+  expect([...lengths]).toEqual([`arn:aws:elasticache:us-east-1:${demo.account}:snapshot:c0-*`.length]);
 });
 
 test('eight caches with long names do not need a managed policy for restore tests, so a stack that was full still fits', () => {

@@ -1,4 +1,4 @@
-import { listLocalCaches, listLocalDatastores, type RegionContext } from '../region-context.ts';
+import { listLocalCaches, listLocalDatastores, listProtectedEntries, type RegionContext } from '../region-context.ts';
 
 /**
  * With more caches, the ARN lists that include their test clusters could overflow the inline policy of `CreateCluster`.
@@ -13,12 +13,34 @@ export const isLarge = (context: RegionContext): boolean =>
   listLocalDatastores(context).length > maxListedDatastores || hasManyCaches(context);
 
 /**
+ * Up to these sizes, a compact stack fits the CloudFormation and IAM limits even with the longest names. Datastores
+ * fill the managed policies of the role that publishes their parameters. Tags fill the template, because each resource
+ * repeats them. test/infra/limits.world.test.ts checks the sizes, and docs/deployments.md lists them.
+ */
+export const roomLimits = { datastores: 15, datastoresAndCaches: 25, tagBytes: 1000 } as const;
+
+/** Whether the stack is certain to have room for longer policies. Any other stack may be full, and must not grow. */
+export const hasRoom = (context: RegionContext): boolean => {
+  const { compact, tags = {} } = context.config;
+  if (countTagBytes(tags) > roomLimits.tagBytes) return false;
+  if (!compact) return !isLarge(context);
+  return (
+    listLocalDatastores(context).length <= roomLimits.datastores &&
+    listProtectedEntries(context).length <= roomLimits.datastoresAndCaches
+  );
+};
+
+/**
  * Whether each mutating grant lists its datastores and caches explicitly. A pattern would also match the resources of
- * other deployments. Only a large unnamed deployment uses patterns, because its stack may not have room for lists.
+ * other deployments. Only a large unnamed deployment uses patterns, and only if its stack may not have room for lists.
  */
 export const usesExplicitNames = (context: RegionContext): boolean =>
-  context.config.name !== undefined || !isLarge(context);
+  context.config.name !== undefined || !isLarge(context) || hasRoom(context);
 
 /** The name or pattern that identifies a datastore or cache in a mutating grant. */
 export const getNameOrPattern = (context: RegionContext, name: string): string =>
   usesExplicitNames(context) ? name : '*';
+
+/** The bytes that the tags add to each resource in a template. */
+const countTagBytes = (tags: Readonly<Record<string, string>>): number =>
+  Object.entries(tags).reduce((sum, [Key, Value]) => sum + Buffer.byteLength(`${JSON.stringify({ Key, Value })},`), 0);

@@ -1,5 +1,6 @@
 import { Effect } from 'aws-cdk-lib/aws-iam';
 import { listBackupSources, listClusterIdsInRegion } from '../../../functions/contract/backup-clusters.ts';
+import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { createArnBuilder, listLocalCaches, type RegionContext } from '../region-context.ts';
 import { combineGrants, type Grant, grant } from './grant.ts';
@@ -27,11 +28,21 @@ export const snapshotGrants = (context: RegionContext) => {
 };
 
 /**
- * A backup name ends in twelve digits. `catalog-*` would also match the backups of another deployment's
- * `catalog-staging`.
+ * Matches the twelve digits that end a backup name as closely as IAM can. `catalog-*` would also match a user's
+ * `catalog-before-upgrade`, and the backups of another deployment's `catalog-staging`.
  */
-const getBackupNamePattern = (context: RegionContext, name: string): string =>
-  `${name}-${usesExplicitNames(context) ? '?'.repeat(12) : '*'}`;
+const timestampPattern = '20'.padEnd(12, '?');
+
+/**
+ * The ARN pattern for the snapshots of a cache's backups. A stack that may be full has `*` in place of the account ID,
+ * which saves the eleven characters that the timestamp takes over `*`. This allows nothing more, because an ElastiCache
+ * call can only name a snapshot in the caller's account.
+ */
+const getSnapshotArn = (context: RegionContext, [name, cache]: readonly [string, BackedUpCache]): string => {
+  const account = usesExplicitNames(context) ? context.config.account : '*';
+  const arn = createArnBuilder({ ...context, config: { ...context.config, account } });
+  return (isServerless(cache) ? arn.serverlessSnapshot : arn.snapshot)(`${name}-${timestampPattern}`);
+};
 
 type SnapshotGrants = Readonly<Record<'read' | 'take' | 'remove' | 'export', Grant>>;
 
@@ -44,7 +55,7 @@ const nodeSnapshotGrants = (context: RegionContext): SnapshotGrants => {
     ...caches.flatMap(([, cache]) => listBackupSources(config, cache, region)),
   ];
   const groups = [...new Set(ids)].map((id) => arn.replicationGroup(id, region));
-  const resources = caches.map(([name]) => arn.snapshot(getBackupNamePattern(context, name)));
+  const resources = caches.map((entry) => getSnapshotArn(context, entry));
   const scope = { resources, because: backupNameReason };
   return {
     read: grant({ sid: 'ReadSnapshots', actions: ['elasticache:DescribeSnapshots'], ...scope }),
@@ -90,7 +101,7 @@ const serverlessSnapshotGrants = (context: RegionContext): SnapshotGrants => {
   const sources = caches
     .flatMap(([, cache]) => listClusterIdsInRegion(cache, region))
     .map((id) => arn.serverlessCache(id, region));
-  const resources = caches.map(([name]) => arn.serverlessSnapshot(getBackupNamePattern(context, name)));
+  const resources = caches.map((entry) => getSnapshotArn(context, entry));
   const scope = { resources, because: backupNameReason };
   return {
     read: grant({
