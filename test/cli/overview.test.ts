@@ -5,12 +5,13 @@ import type { OverviewData } from '../../cli/overview/frame.ts';
 import { type Entry, formatNoteLines } from '../../cli/overview/notes.ts';
 import { formatStatusOverview } from '../../cli/overview/status-overview.ts';
 import { extractWarnings } from '../../cli/overview/warnings.ts';
+import type { RegionStatus } from '../../cli/status/read-region.ts';
 import type { Status } from '../../cli/status/read-status.ts';
 import { columns, danger, type Line, renderLine, table, warning } from '../../cli/text.ts';
 import { wrapLine } from '../../cli/wrap-line.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
-import { hourMs } from '../../functions/shared/time.ts';
+import { formatTime, hourMs, minuteMs } from '../../functions/shared/time.ts';
 import * as backups from '../functions/backups/a-backup.ts';
 import { answered, dark, datastore, east, now, reportOf, west } from '../support/region-reports.ts';
 
@@ -89,6 +90,23 @@ test('gdf restore --all is only suggested if every cache that is down needs a re
   );
   const full = downCache('c', { cause: { refusal: 'OOM' } });
   expect(textOf(overviewOf({ caches: [...caches, full] }))).toMatch(/ restore a b --sandbox\nc: Free memory/);
+});
+
+test('with several approval requests, the deadline is that of the request that expires first', () => {
+  const at = (minutes: number) => new Date(now + minutes * minuteMs).toISOString();
+  const expiringIn = (minutes: number): Status => {
+    const incident = answered({
+      claim: { owner: 'run', since: at(-1), yielding: true },
+      approval: { owner: 'run', askedAt: at(-1), expiresAt: at(minutes), asked: { action: 'promote' } },
+    });
+    return statusOf(`in-${minutes}`, {
+      regions: [reportOf(east), { ...reportOf(west), incident } as RegionStatus],
+      availability: { state: 'unserved', detail: 'why' },
+    });
+  };
+  expect(textOf(overviewOf({ datastores: [20, 5, 30].map(expiringIn) }))).toContain(
+    `To respond to 3 requests by ${formatTime(Date.parse(at(5)))}:`,
+  );
 });
 
 test.each([80, 100, 120])('long names are not truncated and fit in %i columns', (width) => {

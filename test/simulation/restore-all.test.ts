@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { minuteMs } from '../../functions/shared/time.ts';
 import { backUpAll } from '../stage/nights.ts';
 import { afterNextStart, caches, loseHome, offered, outcomesOf, regionsInUse, restoresIn } from './several-caches.ts';
 import { away, home, saying, told } from './with-gdf.ts';
@@ -31,6 +32,34 @@ test('gdf restore --all restores each cache of a failed Region once, even after 
     const again = await gdf('gdf restore catalog carts --json');
     expect([again.status, outcomesOf(again)]).toEqual([0, { catalog: 'unchanged', carts: 'unchanged' }]);
     expect(restoresIn(stage)).toHaveLength(3);
+  }));
+
+test('without --yes, gdf restore --all starts no restore until the operator confirms, even with --json', () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    const { isTTY } = process.stdin;
+    process.stdin.isTTY = true;
+    try {
+      for (const line of ['gdf restore --all', 'gdf restore --all --json'])
+        expect(await gdf(line, { typed: 'no' })).toMatchObject(saying(2, /you typed 'no', not all/));
+    } finally {
+      process.stdin.isTTY = isTTY;
+    }
+    expect(restoresIn(stage)).toEqual([]);
+  }));
+
+test('a restored cache shows the notes of the run that moved its clients, not of a later run that moved none', () =>
+  told('caches', async (stage, gdf) => {
+    Object.assign(stage.elasticache.behaviour, { serverlessExport: 'several', serverlessFromS3: 'first-file' });
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    await gdf('gdf restore carts');
+    // Unlike gdf, the console does not mark a dry run in the execution's name.
+    const request = { datastore: undefined, cache: 'carts', clusterId: 'carts-usw2', dryRun: true };
+    await stage.people.start(away, request, { workflow: 'restore' });
+    await stage.advance(minuteMs);
+    expect((await gdf('gdf restore --all --dry-run')).text).toMatch(/carts .*; see below\n.*has \d+ of the backup's/s);
   }));
 
 test('a mistake in a multi-cache command prints one line and does not start anything', () =>

@@ -32,12 +32,18 @@ export interface GdfOutput {
   readonly shown: readonly (Page | AvailabilityVerdict)[];
 }
 
+interface RunOptions {
+  readonly signal?: AbortSignal | undefined;
+  /** What the user types at each prompt. Without it, the command gets `--yes`. */
+  readonly typed?: string;
+}
+
 export interface Gdf {
   /**
    * Runs a gdf command line and confirms its prompts. Ada runs it, but Bob approves. Several commands may run
    * concurrently. `signal` is Ctrl-C: the command prints its warning, makes no further calls, and exits with status 130.
    */
-  readonly run: (line: string, options?: { readonly signal?: AbortSignal | undefined }) => Promise<GdfOutput>;
+  readonly run: (line: string, options?: RunOptions) => Promise<GdfOutput>;
   /** Ends any commands that are still running, and restores the terminal. */
   readonly close: () => Promise<void>;
 }
@@ -48,7 +54,12 @@ export interface Gdf {
 const POLL_MS = 5_000;
 
 /** Each running command has a terminal of its own. */
-const screens = new AsyncLocalStorage<{ readonly session: Session; readonly result: Line[]; readonly all: Line[] }>();
+const screens = new AsyncLocalStorage<{
+  readonly session: Session;
+  readonly typed: string | undefined;
+  readonly result: Line[];
+  readonly all: Line[];
+}>();
 program.hook('preAction', (_, command) => void command.setOptionValue('session', screens.getStore()?.session));
 
 /** gdf's own commands and options, in the world of a stage. Without `columns`, lines stay whole, as in a pipe. */
@@ -67,6 +78,7 @@ export const openGdf = (stage: Pick<Stage, 'session' | 'advance'>, columns?: num
   Object.assign(terminal, {
     printMessage,
     print,
+    ask: async (question: string, cancel?: AbortSignal) => screens.getStore()?.typed ?? original.ask(question, cancel),
     printData: (value: unknown) => print(...splitLines(toEscapedJson(value))),
   });
   const closed = Promise.withResolvers<never>();
@@ -79,10 +91,11 @@ export const openGdf = (stage: Pick<Stage, 'session' | 'advance'>, columns?: num
   };
   const running = new Set<Promise<unknown>>();
   return {
-    run: (line, { signal } = {}) => {
+    run: (line, { signal, typed } = {}) => {
       const session = { ...stage.session, world };
-      const screen = { session: signal ? endingAt(signal, session) : session, result: [], all: [] };
-      const ended = screens.run(screen, () => (signal ? withCtrlC(signal, () => statusOf(line)) : statusOf(line)));
+      const screen = { session: signal ? endingAt(signal, session) : session, typed, result: [], all: [] };
+      const start = () => statusOf(line, typed === undefined);
+      const ended = screens.run(screen, () => (signal ? withCtrlC(signal, start) : start()));
       running.add(ended);
       return ended.then((status) => ({
         status,
@@ -102,7 +115,7 @@ export const openGdf = (stage: Pick<Stage, 'session' | 'advance'>, columns?: num
 const shownIn = (lines: readonly Line[]): GdfOutput['shown'] =>
   lines.flat().flatMap((piece) => (typeof piece === 'object' && 'source' in piece && piece.source ? piece.source : []));
 
-const statusOf = async (line: string): Promise<number> => {
+const statusOf = async (line: string, confirms: boolean): Promise<number> => {
   const [, ...typed] = [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
   const [name, ...words] = withCommandFirst(typed, program.commands);
   const command = program.commands.find((each) => each.name() === name);
@@ -111,7 +124,9 @@ const statusOf = async (line: string): Promise<number> => {
   const ifKnown = (...given: string[]) => (command.options.some(({ long }) => long === given[0]) ? given : []);
   const person = name === 'approve' ? 'bob' : 'ada';
   try {
-    await command.parseAsync([...ifKnown('--by', person), ...ifKnown('--yes'), ...words], { from: 'user' });
+    await command.parseAsync([...ifKnown('--by', person), ...(confirms ? ifKnown('--yes') : []), ...words], {
+      from: 'user',
+    });
     return Number(process.exitCode);
   } catch (error) {
     if (error instanceof CommanderError) return 2;
