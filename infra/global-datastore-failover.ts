@@ -104,7 +104,7 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     applyPlatformSettings(this, context);
     validatePolicySizes(this);
     exportOwnership(this, context);
-    if (config.compact) new Shared(this, config);
+    if (config.compact) new Shared(this, context);
 
     this.connections = connections;
     this.journal = new Journal(this, 'Journal');

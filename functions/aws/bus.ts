@@ -1,10 +1,8 @@
 import { EventBridgeClient, PutEventsCommand } from '@aws-sdk/client-eventbridge';
+import { names } from '../contract/names.ts';
 import type { Adapter } from '../middleware/runtime.ts';
 import type { Bus } from '../ports.ts';
 import { createClientCache } from './clients.ts';
-
-/** The `source` of our events, which rules can match. */
-const eventSource = 'global-datastore-failover';
 
 /** EventBridge's default bus. https://docs.aws.amazon.com/eventbridge/latest/APIReference/API_PutEvents.html */
 export const bus: Adapter<Bus> = (runtime) => {
@@ -12,7 +10,7 @@ export const bus: Adapter<Bus> = (runtime) => {
 
   return {
     emit: async ({ type, detail }) => {
-      const entry = { Source: eventSource, DetailType: type, Detail: JSON.stringify(detail) };
+      const entry = { Source: names.eventSource, DetailType: type, Detail: JSON.stringify(detail) };
       const { FailedEntryCount, Entries } = await client(runtime.settings.region).send(
         new PutEventsCommand({ Entries: [entry] }),
       );

@@ -9,6 +9,8 @@ export const names = {
   /** Functions that this Region or another one invokes by name. */
   touchCache: (datastore: DatastoreName): string => `failover-TouchCache-${datastore}`,
   fenceCache: (datastore: DatastoreName): string => `failover-FenceCache-${datastore}`,
+  /** The `source` of our events, which rules can match. */
+  eventSource: 'global-datastore-failover',
   /** The workflows. `deploymentNames(config).machine` converts each to its state machine name. */
   stateMachine: 'failover',
   approval: 'failover-approval',

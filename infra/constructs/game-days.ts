@@ -6,7 +6,7 @@ import { Construct } from 'constructs';
 import { getGameDayTarget } from '../../functions/contract/game-day-setup.ts';
 import { names } from '../../functions/contract/names.ts';
 import { type GrantProps, getPublicationGrants } from './grants/all-grants.ts';
-import { cacheGrants } from './grants/caches.ts';
+import { cacheGrants, type LocalDatastores } from './grants/caches.ts';
 import type { Grant } from './grants/grant.ts';
 import type { RegionContext } from './region-context.ts';
 import { listLocalDatastores } from './region-context.ts';
@@ -50,8 +50,8 @@ export class GameDays extends Construct {
 /** Creates one function per Task state, keyed by state name, with its permissions. */
 const createTasks = (scope: Construct, { context, allow }: GrantProps): Readonly<Record<string, TaskFunction>> => {
   const task = createTaskFactory(scope, context);
-  const outageContext = getOutageContext(context);
-  const forOutages = (grant: Grant): readonly Grant[] => (outageContext ? [grant] : []);
+  const hasOutages = listOutageDatastores(context).length > 0;
+  const forOutages = (grant: Grant): readonly Grant[] => (hasOutages ? [grant] : []);
   const openGameDay = task('OpenGameDay', [
     ...getPublicationGrants(allow).filter((grant) => grant !== allow.useCredentials),
     allow.readSwitches,
@@ -65,7 +65,7 @@ const createTasks = (scope: Construct, { context, allow }: GrantProps): Readonly
     OpenGameDay: openGameDay,
     // Without `outageLimit`, `OpenGameDay` blocks every outage. This state is then never entered, but it must still
     // reference a function.
-    HoldOutage: outageContext ? task('HoldOutage', holdOutageGrants({ context: outageContext, allow })) : openGameDay,
+    HoldOutage: hasOutages ? task('HoldOutage', holdOutageGrants({ context, allow })) : openGameDay,
     TryAlarmPath: task('TryAlarmPath', [allow.forceAlarms, allow.readReplicationLag]),
     MoveAway: task('MoveAway', [allow.startSwitchovers(context.region), allow.readSwitch]),
     // Likewise, this state is never entered without `ecsServices`.
@@ -96,18 +96,15 @@ const createTasks = (scope: Construct, { context, allow }: GrantProps): Readonly
   };
 };
 
-/** Narrows the context to the datastores for which this Region may inject an outage. Undefined if there are none. */
-const getOutageContext = (context: RegionContext): RegionContext | undefined => {
-  const outageDatastores = listLocalDatastores(context).filter(
+/** Lists the datastores for which this Region may inject an outage. */
+const listOutageDatastores = (context: RegionContext): LocalDatastores =>
+  listLocalDatastores(context).filter(
     ([, datastore]) => getGameDayTarget(datastore) === context.region && datastore.gameDays?.outageLimit !== undefined,
   );
-  const config = { ...context.config, datastores: Object.fromEntries(outageDatastores) };
-  return outageDatastores.length > 0 ? { ...context, config } : undefined;
-};
 
-/** `HoldOutage` can pause only the datastores in `context`. It cannot start a run or promote a cluster. */
+/** `HoldOutage` can pause only those datastores. It cannot start a run or promote a cluster. */
 const holdOutageGrants = ({ context, allow }: GrantProps): readonly Grant[] => {
-  const { fenceCaches, touchCaches, useCredentials } = cacheGrants(context);
+  const { fenceCaches, touchCaches, useCredentials } = cacheGrants(context, listOutageDatastores(context));
   return [
     fenceCaches,
     touchCaches,

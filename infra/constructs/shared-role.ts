@@ -1,11 +1,12 @@
-import { type AddToPrincipalPolicyResult, type PolicyStatement, Role } from 'aws-cdk-lib/aws-iam';
+import type { AddToPrincipalPolicyResult, PolicyStatement } from 'aws-cdk-lib/aws-iam';
 import { getPartSid } from './grants/grant.ts';
+import { OrderedRole } from './ordered-role.ts';
 
 /**
  * A role that several functions share. Duplicate statements are added only once. A Deny applies to all of the
  * functions, so add one only if all of them declare it.
  */
-export class SharedRole extends Role {
+export class SharedRole extends OrderedRole {
   private readonly contents = new Set<string>();
   private readonly sids = new Set<string>();
 

@@ -2,8 +2,10 @@ import { type Role, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import { LogGroup } from 'aws-cdk-lib/aws-logs';
 import { Construct } from 'constructs';
 import type { Config } from '../../functions/contract/config.ts';
+import { hasRoom } from './grants/resource-scope.ts';
 import { getLogGroupProps } from './platform.ts';
 import { privilegeClasses } from './privilege-classes.ts';
+import type { RegionContext } from './region-context.ts';
 import { SharedRole } from './shared-role.ts';
 
 const vpcFunctions = ['TouchCache', 'FenceCache'];
@@ -22,29 +24,32 @@ export class Shared extends Construct {
     return scope.node.scopes.map(({ node }) => node.tryFindChild(id)).find((child) => child instanceof Shared);
   }
 
+  /** Whether the stack has room for the additional managed policies that an `OrderedRole` may need. */
+  readonly keepsOrder: boolean;
   private readonly config: Config;
   private readonly roles = new Map<string, Role>();
   private readonly logs = new Map<string, LogGroup>();
 
-  constructor(scope: Construct, config: Config) {
+  constructor(scope: Construct, context: RegionContext) {
     super(scope, id);
-    this.config = config;
+    this.config = context.config;
+    this.keepsOrder = hasRoom(context);
   }
 
   /** Returns the role for a function's privilege class. Undefined if the function keeps its own role. */
   getRole(scope: Construct, name: string): Role | undefined {
-    const assumedBy = new ServicePrincipal('lambda.amazonaws.com');
+    const props = { assumedBy: new ServicePrincipal('lambda.amazonaws.com'), keepsOrder: this.keepsOrder };
     // The ID is not tied to one cache, because removing that cache would replace the role for all of them.
     if (vpcFunctions.includes(name)) {
       const description = 'The functions that run in the cache VPCs.';
-      return this.role('Vpc', () => new SharedRole(this, 'VpcRole', { assumedBy, description }));
+      return this.role('Vpc', () => new SharedRole(this, 'VpcRole', { ...props, description }));
     }
     const privilegeClass = privilegeClasses.find(({ functions }) => functions.includes(name));
     if (!privilegeClass) return undefined;
     const roleId = `${privilegeClass.functions[0]}Role`;
     return this.role(
       roleId,
-      () => new SharedRole(scope, roleId, { assumedBy, description: privilegeClass.description }),
+      () => new SharedRole(scope, roleId, { ...props, description: privilegeClass.description }),
     );
   }
 

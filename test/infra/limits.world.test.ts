@@ -3,7 +3,6 @@ import { expect, test } from '@jest/globals';
 import { type App, Stack } from 'aws-cdk-lib';
 import { ManagedPolicy, PolicyStatement, Role, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import demo from '../../failover.config.ts';
-import type { Config } from '../../functions/contract/config.ts';
 import { defineConfig, maxBackups } from '../../functions/contract/define-config.ts';
 import { roomLimits } from '../../infra/constructs/grants/resource-scope.ts';
 import { validatePolicySizes } from '../../infra/constructs/policy-sizes.ts';
@@ -12,6 +11,7 @@ import { cheapCaches } from '../support/cheap-caches.ts';
 import { manyDatastores } from '../support/many-datastores.ts';
 import { cacheOf } from './configurations.ts';
 import { holdersIn } from './holder.ts';
+import { longestConfig, longRegions } from './longest-config.ts';
 import { memberStack, synthesise, templatesOf } from './synthesised.ts';
 import { policiesIn, stackOf } from './templates.ts';
 
@@ -99,50 +99,6 @@ test.each([
   }
 });
 
-/** The longest Region names make the longest ARNs, and a datastore can have three members. */
-const longRegions = ['ap-southeast-1', 'ap-southeast-2', 'ap-northeast-1'] as const;
-
-/** An unnamed compact deployment in which everything that lengthens a policy or the template is as long as possible. */
-const longestConfig = (counts: { datastores: number; caches: number }, auth: 'iam' | 'secret'): Config => {
-  const [home, target, third] = longRegions;
-  const inEach = <T>(regions: readonly string[], of: (region: string) => T) =>
-    Object.fromEntries(regions.map((each) => [each, of(each)]));
-  const common = (name: string, regions: readonly string[]) => {
-    const short = name.replace(/x+$/, '');
-    const secretIn = (each: string) =>
-      `arn:aws:secretsmanager:${each}:${demo.account}:secret:${name.padEnd(512, 'x')}-AbCdEf`;
-    const record = [name, ...Array(3).fill('x'.repeat(60)), 'internal'].join('.');
-    return {
-      replicationGroups: inEach(regions, (each) => `${short}-${each}`.padEnd(40, 'x')),
-      access: { tls: true, auth: auth === 'iam' ? { iam: { user: name } } : { secret: inEach(regions, secretIn) } },
-      network: inEach(regions, () => ({ vpc: 'vpc-0a', subnets: ['subnet-0a'], securityGroups: ['sg-0a'] })),
-      dns: { zone: `Z${short.toUpperCase()}`.padEnd(32, 'X'), record },
-      ecsServices: inEach(regions, () => [{ cluster: 'production', service: name }]),
-    };
-  };
-  const datastores = Array.from({ length: counts.datastores }, (_, index) => {
-    const name = `s${index}`.padEnd(40, 'x');
-    const own = { globalReplicationGroupId: `ldgnf-${name}`, preference: [target, home, third], profile: 'fast' };
-    return [name, { ...common(name, longRegions), ...own, gameDays: { home } }];
-  });
-  const caches = Array.from({ length: counts.caches }, (_, index) => {
-    const name = `c${index}`.padEnd(24, 'x');
-    const kind = ([undefined, 'serverless', 'node'] as const)[index % 3];
-    const settings = cacheOf(kind, name).restore['us-east-1'];
-    const restore = inEach([home, target], (each) => ({ ...settings, spare: `b${index}-${each}`.padEnd(40, 'x') }));
-    return [name, { ...common(name, [home, target]), kind, home, restore }];
-  });
-  // A tag takes 22 bytes besides its key and value.
-  const tags = Array.from({ length: 10 }, (_, index) => [`${index}`, 'x'.repeat(roomLimits.tagBytes / 10 - 23)]);
-  return defineConfig({
-    ...{ account: demo.account, regions: [...longRegions], witness: 'eu-west-1', compact: true },
-    ...{ pager: true, fewerWakes: 'grouped', chat: true, dashboard: true, approveInConsole: true },
-    tags: Object.fromEntries(tags),
-    datastores: Object.fromEntries(datastores),
-    backups: Object.fromEntries(caches),
-  });
-};
-
 test.each([
   [roomLimits.datastores, roomLimits.datastoresAndCaches - roomLimits.datastores, 'secret'],
   [roomLimits.datastores, roomLimits.datastoresAndCaches - roomLimits.datastores, 'iam'],
@@ -162,6 +118,18 @@ test.each([
 test('with compact and without a name, the documented number of datastores fits with plain parameters', () => {
   const config = manyDatastores(documented, { nameLength: 40, access: iam, plainParameters: true });
   expect(() => memberStack({ ...config, compact: true }, 'us-west-2')).not.toThrow();
+});
+
+test('the policy of HoldOutage does not grow in a stack that may be full, even if few datastores allow an outage', () => {
+  const unpeered = { vpc: 'vpc-0a', subnets: ['subnet-0a'], securityGroups: ['sg-0a'], reachesOthers: false };
+  const network = Object.fromEntries(demo.regions.map((each) => [each, unpeered]));
+  const datastores = {
+    ...manyDatastores(roomLimits.datastores + 1, { network, gameDays: undefined }).datastores,
+    ...manyDatastores(11, { network }).datastores,
+  };
+  const stack = memberStack({ ...demo, backups: undefined, compact: true, datastores }, 'us-west-2');
+  const policies = policiesIn(stack).filter(({ id }) => id.includes('HoldOutageRole'));
+  expect(JSON.stringify(policies)).toContain(':function:failover-TouchCache-*');
 });
 
 test('in a stack that may be full, the pattern for a snapshot is no longer than a prefix, so the stack still fits', () => {

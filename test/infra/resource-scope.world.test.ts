@@ -3,6 +3,7 @@ import seven from '../../bench/footprint/seven-caches.config.ts';
 import { buildBackupName } from '../../functions/backups/catalog.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
+import { names } from '../../functions/contract/names.ts';
 import { usesExplicitNames } from '../../infra/constructs/grants/resource-scope.ts';
 import { cheapCaches } from '../support/cheap-caches.ts';
 import { manyDatastores } from '../support/many-datastores.ts';
@@ -27,8 +28,8 @@ test.each([
   ['elasticache:CreateReplicationGroup', 'replicationgroup:restore-test-NAME', 'sessions'],
   ['elasticache:CreateServerlessCache', 'serverlesscache:restore-test-NAME', 'carts'],
 ])("with compact and seven caches, %s on %s is not allowed for another deployment's cache", (action, resource, own) => {
-  const names = [own, 'payments'].filter((name) => anyRoleMay(compact, [action, resource.replace('NAME', name)]));
-  expect(names).toEqual([own]);
+  const allowed = [own, 'payments'].filter((name) => anyRoleMay(compact, [action, resource.replace('NAME', name)]));
+  expect(allowed).toEqual([own]);
 });
 
 test.each([
@@ -64,16 +65,24 @@ test.each(['CreateClusterRole', 'OpenRestoreRole', 'WatchCachesRole', 'MeasureBa
   },
 );
 
+test('in a stack with room, the functions may put only their own events on the default bus', () => {
+  const sources = [names.eventSource, 'shop.orders'];
+  const listAllowed = (holders: typeof compact) =>
+    sources.filter((Source) => holders('Role').call('events:PutEvents', { Entries: [{ Source }] }).verdict.allowed);
+  expect(listAllowed(compact)).toEqual([names.eventSource]);
+  expect(listAllowed(separate)).toEqual(sources);
+});
+
 const tagsOf = (bytes: number) => Object.fromEntries([...'abcd'].map((key) => [key, 'x'.repeat(bytes / 4 - 23)]));
 
 test.each<[number, number, Partial<Config>, boolean]>([
   [10, 4, {}, true],
   [11, 4, {}, false],
   [10, 5, {}, false],
-  [15, 10, { compact: true }, true],
-  [16, 1, { compact: true }, false],
-  [15, 11, { compact: true }, false],
-  [1, 24, { compact: true, tags: tagsOf(1000) }, true],
+  [12, 8, { compact: true }, true],
+  [13, 1, { compact: true }, false],
+  [12, 9, { compact: true }, false],
+  [1, 19, { compact: true, tags: tagsOf(1000) }, true],
   [1, 5, { compact: true, tags: tagsOf(1004) }, false],
   [10, 4, { compact: true, tags: tagsOf(1004) }, true],
   [16, 11, { name: 'staging' }, true],

@@ -9,7 +9,7 @@ import { configOf } from '../simulation/assembly/shapes.ts';
 import { targetsForTest } from '../support/deploy-targets.ts';
 import { manyDatastores } from '../support/many-datastores.ts';
 import { skipped, withRelease } from './played.ts';
-import { releasedAssembly, sixthRelease } from './released.ts';
+import { releasedAssembly, seventhRelease, sixthRelease } from './released.ts';
 import { LiveStack } from './stack-update.ts';
 
 /* Checks what the roles allow after each operation in a simulated stack update. No functions run. */
@@ -45,6 +45,15 @@ withRelease.each([
     expect(JSON.stringify(readAssembly(all[to]).stacks)).toContain('OverflowPolicy');
     for (const reversed of [false, true])
       expect(await findPermissionGaps(all[from], { to: all[to], reversed })).toEqual([]);
+  },
+);
+
+withRelease(
+  `no function lacks a permission while an upgrade replaces wildcards with longer lists${skipped}`,
+  async () => {
+    const listed = { ...manyDatastores(11, { nameLength: 14, plainParameters: true }), compact: true };
+    const [from, to] = [releasedAssembly(seventhRelease, listed), await getCloudAssembly(listed)];
+    for (const reversed of [false, true]) expect(await findPermissionGaps(from, { to, reversed })).toEqual([]);
   },
 );
 

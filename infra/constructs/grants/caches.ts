@@ -8,10 +8,14 @@ import { combineGrants, type Grant, grant } from './grant.ts';
 import { getClusterArn } from './kinds.ts';
 import { getNameOrPattern, usesExplicitNames } from './resource-scope.ts';
 
-/** Permissions for the ElastiCache API and for the caches themselves. */
-export const cacheGrants = (context: RegionContext) => {
+export type LocalDatastores = ReturnType<typeof listLocalDatastores>;
+
+/** Permissions for the ElastiCache API and for the caches of these datastores. */
+export const cacheGrants = (
+  context: RegionContext,
+  localDatastores: LocalDatastores = listLocalDatastores(context),
+) => {
   const arn = createArnBuilder(context);
-  const localDatastores = listLocalDatastores(context);
   const describeGroups = (sid: string, regions: readonly string[]) => ({
     sid,
     actions: ['elasticache:DescribeGlobalReplicationGroups'],

@@ -14,10 +14,10 @@ export const isLarge = (context: RegionContext): boolean =>
 
 /**
  * Up to these sizes, a compact stack fits the CloudFormation and IAM limits even with the longest names. Datastores
- * fill the managed policies of the role that publishes their parameters. Tags fill the template, because each resource
- * repeats them. test/infra/limits.world.test.ts checks the sizes, and docs/deployments.md lists them.
+ * and caches fill the ten managed policies that a role can have. Tags fill the template, because each resource repeats
+ * them. test/infra/limits.world.test.ts checks the sizes, and docs/deployments.md lists them.
  */
-export const roomLimits = { datastores: 15, datastoresAndCaches: 25, tagBytes: 1000 } as const;
+export const roomLimits = { datastores: 12, datastoresAndCaches: 20, tagBytes: 1000 } as const;
 
 /** Whether the stack is certain to have room for longer policies. Any other stack may be full, and must not grow. */
 export const hasRoom = (context: RegionContext): boolean => {
