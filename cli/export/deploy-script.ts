@@ -82,7 +82,8 @@ const generateDeployFunction = (config: Config): string => `deploy() {
   echo "Deploying $stack"
   aws s3api head-bucket --region "$region" --bucket "$bucket" --expected-bucket-owner ${config.account} >/dev/null 2>&1 ||
     aws s3 mb "s3://$bucket" --region "$region"${generateTaggingCommand(config.tags)}
-  aws s3 sync functions "s3://$bucket/functions" --region "$region" --size-only --only-show-errors
+  # Always uploads, because an object with the same key may have been replaced.
+  aws s3 cp functions "s3://$bucket/functions" --recursive --region "$region" --only-show-errors
   # A stack whose creation failed cannot be updated.
   case $(aws cloudformation describe-stacks --region "$region" --stack-name "$stack" --query 'Stacks[0].StackStatus' --output text 2>/dev/null) in
     ROLLBACK_COMPLETE* | ROLLBACK_FAILED*)

@@ -19,7 +19,7 @@ interface BucketAddress {
 
 interface Upload extends BucketAddress {
   readonly tags?: Tags | undefined;
-  /** By key. Each key contains a hash of the content, so an existing object is up to date. */
+  /** By key. An existing object is overwritten, because its key does not prove that nobody replaced it. */
   readonly objects: ReadonlyMap<string, Uint8Array>;
 }
 
@@ -27,7 +27,7 @@ const toTagList = (tags: Tags): { Key: string; Value: string }[] =>
   Object.entries(tags).map(([Key, Value]) => ({ Key, Value }));
 
 /**
- * Uploads the missing objects, and creates the bucket if necessary. Its name is predictable, so S3 must confirm the
+ * Uploads the objects, and creates the bucket if necessary. Its name is predictable, so S3 must confirm the
  * owner: another account could otherwise replace the code.
  */
 export const uploadObjects = async (aws: StackAccess, { tags = {}, objects, ...address }: Upload): Promise<void> => {
@@ -37,10 +37,7 @@ export const uploadObjects = async (aws: StackAccess, { tags = {}, objects, ...a
   if (!(await hasBucket(aws, address))) await createBucket(client, address);
   const TagSet = toTagList(tags);
   if (TagSet.length > 0) await client.send(new PutBucketTaggingCommand({ ...owned, Tagging: { TagSet } }));
-  for (const [Key, Body] of objects) {
-    const { Contents = [] } = await client.send(new ListObjectsV2Command({ ...owned, Prefix: Key, MaxKeys: 1 }));
-    if (Contents[0]?.Key !== Key) await client.send(new PutObjectCommand({ ...owned, Key, Body }));
-  }
+  for (const [Key, Body] of objects) await client.send(new PutObjectCommand({ ...owned, Key, Body }));
 };
 
 /** Whether the account has a bucket. Lists it, because a denied `HeadBucket` has no message. */

@@ -49,9 +49,12 @@ const scriptAws = (script: Record<string, object[]>) => {
     const { Action = request.method } = input;
     calls.push({ ...input, Action });
     const queue = responses[Action] ?? [{}];
-    const { status = 200, ...result } = Object(queue.length > 1 ? queue.shift() : queue[0]);
+    const { status = 200, listing, ...result } = Object(queue.length > 1 ? queue.shift() : queue[0]);
     const failure = isS3 ? result : { ErrorResponse: result };
-    const body = toXml(status === 200 ? { [`${Action}Response`]: { [`${Action}Result`]: result } } : failure);
+    const success = listing
+      ? { ListBucketResult: listing }
+      : { [`${Action}Response`]: { [`${Action}Result`]: result } };
+    const body = toXml(status === 200 ? success : failure);
     return { response: { statusCode: status, headers: {}, body: Readable.from([Buffer.from(body)]) } };
   };
   let now = 0;
@@ -174,6 +177,15 @@ test("a template over 51,200 bytes goes to the account's own bucket, which is cr
     { 'x-amz-expected-bucket-owner': target.account },
     { TemplateURL: expect.stringContaining('/code/templates/') },
   ]);
+});
+
+test('the code is uploaded even if the bucket has an object with its key, which may have been replaced', async () => {
+  const { deploy, calls } = scriptAws({
+    DescribeStacks: [old, old, updated],
+    GET: [{ listing: { Contents: { Key: 'a.zip' } } }],
+  });
+  await deploy({ code: new Map([['a.zip', Buffer.from('a')]]) });
+  expect(calls.filter(({ Action }) => Action === 'PUT')).toHaveLength(1);
 });
 
 test("nothing is uploaded to another account's bucket", async () => {

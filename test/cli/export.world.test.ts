@@ -194,6 +194,12 @@ test.each([
   expect(deploy(['failover-us-west-2'], { STATUS }).stdout.match(/(?<=aws cloudformation )\S+/g)).toEqual(calls);
 });
 
+test('the script uploads the code without comparing it with the bucket, where it may have been replaced', () => {
+  expect(deploy(['failover-us-west-2']).stdout.match(/^aws s3 .*/gm)).toEqual([
+    expect.stringMatching(/^aws s3 cp functions s3:\/\/failover-code-\d+-us-west-2\/functions --recursive /),
+  ]);
+});
+
 test('the script reports a datastore that was removed from the configuration, and deploys', () => {
   const FUNCTIONS = ['sessions', 'carts'].map(names.touchCache).join('\t');
   expect(deploy([], { FUNCTIONS })).toMatchObject({
