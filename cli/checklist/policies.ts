@@ -14,6 +14,7 @@ export interface Statement {
   readonly Effect: 'Allow' | 'Deny';
   readonly Action: readonly string[];
   readonly Resource: readonly string[];
+  readonly Condition?: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>>;
 }
 
 export const formatPolicy = (statements: readonly Statement[]): string =>
@@ -57,11 +58,26 @@ export const listEngineerStatements = (config: Config): readonly Statement[] => 
   const functions = [...new Set(['failover', stem])].map((prefix) => arn.function(`${prefix}-*-*`, '*'));
   const backups = [backupBucket, copyBucket].map((bucket) => arn.bucket(`${bucket('*')}/*.rdb`));
   return [
-    { Sid: 'NoFunctionsByHand', Effect: 'Deny', Action: ['lambda:InvokeFunction'], Resource: functions },
+    { Sid: 'NoFunctionsByHand', Effect: 'Deny', Action: ['lambda:Invoke*'], Resource: functions },
     ...(hasBackups(config)
       ? [{ Sid: 'NoBackups', Effect: 'Deny', Action: ['s3:GetObject*'], Resource: backups } as const]
       : []),
   ];
+};
+
+/** The placeholder for the name of the approvers' role, which the configuration does not have. */
+export const approverRole = 'APPROVER_ROLE';
+
+/** Keeps a role with broad Step Functions permissions from approving in the console. See SECURITY.md. */
+export const buildApproverStatement = (config: Config): Statement => {
+  const { workflow, partition } = createArnBuilder(toContext(config));
+  return {
+    Sid: 'OnlyApprovers',
+    Effect: 'Deny',
+    Action: ['states:StartExecution'],
+    Resource: [workflow(names.approval, '*')],
+    Condition: { ArnNotLike: { 'aws:PrincipalArn': [`arn:${partition}:iam::${config.account}:role/${approverRole}`] } },
+  };
 };
 
 /**

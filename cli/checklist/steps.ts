@@ -1,12 +1,20 @@
 import { getRegionPartition } from '../../functions/contract/aws-regions.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { names } from '../../functions/contract/names.ts';
 import { listConfiguredCaches } from '../../functions/contract/protected-caches.ts';
 import { listCacheConnections, listRuleCommands } from '../firewall/security-rules.ts';
 import { gdf } from '../programs.ts';
 import { type Action, type Context, onlyIf } from './action.ts';
 import { listApplicationActions } from './applications.ts';
 import { listLifecycleBlocks } from './lifecycle-blocks.ts';
-import { formatPolicy, hasBackups, listEngineerStatements, listPipelineStatements } from './policies.ts';
+import {
+  approverRole,
+  buildApproverStatement,
+  formatPolicy,
+  hasBackups,
+  listEngineerStatements,
+  listPipelineStatements,
+} from './policies.ts';
 import { splitPolicy } from './split-policy.ts';
 
 interface Step {
@@ -144,8 +152,13 @@ const listAccessActions = ({ config, awsFlags }: Context): readonly Action[] => 
       instruction: `Attach this policy to your engineers' roles${hasBackups(config) ? '. Omit NoBackups for those who may restore without gdf. To forbid restores, add NoRestores from SECURITY.md' : ''}:`,
       text: formatPolicy(listEngineerStatements(config)),
     },
+    {
+      instruction:
+        "If you deploy the construct in your own stack, add the functions whose names begin with that stack's name to NoFunctionsByHand.",
+    },
     ...onlyIf(config.approveInConsole === true, {
-      instruction: 'Restrict who can approve in the console: see SECURITY.md#restrict-who-can-approve',
+      instruction: `Anyone who can start ${deploymentNames(config).machine(names.approval)} can approve. Replace ${approverRole} in this policy, and attach it to each role that can start any state machine. See SECURITY.md#restrict-who-can-approve:`,
+      text: formatPolicy([buildApproverStatement(config)]),
     }),
     {
       instruction:

@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { listSteps } from '../../cli/checklist/steps.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { names } from '../../functions/contract/names.ts';
 import { createIam } from '../../sandbox/iam.ts';
 import { codeUnder, pageOf } from '../docs/markdown.ts';
 import { iamFaultsIn } from '../infra/iam-reference.ts';
@@ -41,7 +42,7 @@ test('the steps are sections of docs/deploy.md, in the same order', () => {
 test.each([
   ['seven caches', seven],
   ['IAM authentication', withIam],
-  ['one datastore', configOf('default')],
+  ['one datastore', { ...configOf('default'), approveInConsole: true }],
   ['one serverless cache', configOf('serverless')],
 ])("the policies for %s agree with AWS's reference, and have no empty statement", async (_, config) => {
   const policies = policiesOf(config).map((PolicyDocument, index) => [
@@ -99,11 +100,30 @@ test.each([undefined, 'staging'])('in the deployment %s, engineers keep only the
   const statements = [allowAll, ...statementsOf(config, /^No/)];
   const functions = [reconcile, `${stem}-us-west-2-PromoteRegion1`, 'failover-sessions-FenceCache'];
   const mayInvoke = (each: string) =>
-    isAllowed(statements, 'lambda:InvokeFunction', `arn:aws:lambda:us-west-2:111122223333:function:${each}`);
+    ['lambda:InvokeFunction', 'lambda:InvokeAsync'].some((action) =>
+      isAllowed(statements, action, `arn:aws:lambda:us-west-2:111122223333:function:${each}`),
+    );
   const mayRead = (key: string) =>
     isAllowed(statements, 's3:GetObject', `arn:aws:s3:::${copyBucket('us-west-2')}/${key}`);
   expect(functions.filter(mayInvoke)).toEqual([reconcile]);
   expect(['catalog-1.json', 'catalog-1-0001.rdb'].filter(mayRead)).toEqual(['catalog-1.json']);
+});
+
+test.each([undefined, 'staging'])('in the deployment %s, only approvers may start an approval', (name) => {
+  const config = { ...seven, name, approveInConsole: true };
+  const Statement = [allowAll, ...statementsOf(config, /^OnlyApprovers/)];
+  const mayStart = (role: string, machine: string) => {
+    const [iam, roleArn] = [createIam(), `arn:aws:iam::111122223333:role/${role}`];
+    iam.allow(roleArn, { Version: '2012-10-17', Statement });
+    const resources = [
+      `arn:aws:states:us-west-2:111122223333:stateMachine:${deploymentNames(config).machine(machine)}`,
+    ];
+    const access = { action: 'states:StartExecution', resources, conditions: { 'aws:PrincipalArn': roleArn } };
+    return iam.authorize({ kind: 'role', roleArn, session: 'any' }, access).allowed;
+  };
+  expect(['pipeline', 'APPROVER_ROLE'].filter((role) => mayStart(role, names.approval))).toEqual(['APPROVER_ROLE']);
+  expect(mayStart('pipeline', names.stateMachine)).toBe(true);
+  expect(statementsOf({ ...config, approveInConsole: false }, /^OnlyApprovers/)).toEqual([]);
 });
 
 test('an application can read its endpoint, and authenticate to a restored cluster in the other Region', () => {
