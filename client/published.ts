@@ -9,9 +9,10 @@ export interface EndpointOptions {
    */
   readonly regions: readonly string[];
   /**
-   * The hosts that the parameter is allowed to point to: full names, or suffixes that begin with a dot, such as
-   * `.cache.amazonaws.com`. A value with any other host is ignored. Set this if the client authenticates. Otherwise,
-   * anyone who can write the parameter in one Region could redirect the password to their own host.
+   * The hosts that the parameter is allowed to point to: full names, or suffixes that begin with a dot. A value with
+   * any other host, including its reader endpoint, is ignored. Set this if the client authenticates. Otherwise, anyone
+   * who can write the parameter in one Region could redirect the password to their own host. Prefer full names, because
+   * `.cache.amazonaws.com`, or `.cache.amazonaws.com.cn` in China, matches every account's caches.
    * @default - any host
    */
   readonly hosts?: readonly string[];
