@@ -331,6 +331,11 @@ export const ReconcileMemory = z.object({
   /** Unlike `knownHosts`, these cannot be altered by editing a parameter. See state/reported-endpoints.ts. */
   reported: z.array(ReportedEndpoints).readonly().optional().catch(undefined),
   /**
+   * Set once the local parameter has had TLS, for as long as the configuration requires it. Until then, a value without
+   * TLS may simply predate that setting.
+   */
+  hasPublishedTls: z.boolean().optional().catch(undefined),
+  /**
    * The time since which the datastore has needed a run, and the number of runs started for that reason. See
    * reconcile/retrigger.ts.
    */

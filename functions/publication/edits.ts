@@ -1,3 +1,4 @@
+import type { Access } from '../contract/config.ts';
 import { hasServices } from '../contract/ecs-services.ts';
 import type { ActiveAlert } from '../contract/journal.ts';
 import { addressMembers, hostMembers, names, plainMembers } from '../contract/names.ts';
@@ -9,7 +10,7 @@ import { valueOrUndefined } from '../shared/call-result.ts';
 import { parseClusterIdFromHost } from '../shared/host.ts';
 import { formatTime } from '../shared/time.ts';
 import type { PublishedResult } from '../state/observation.ts';
-import { getRefutedValue, isEncrypted, isInvalidParameter } from '../state/published-parameter.ts';
+import { getRefutedValue, isEncrypted, isInvalidParameter, lacksRequiredTls } from '../state/published-parameter.ts';
 
 /**
  * Reports edited parameters to operators, because a repair does not reach clients that have already read the value.
@@ -45,14 +46,19 @@ export const listEditProblems = (
   ];
 };
 
+interface EndpointEditContext {
+  readonly name: string;
+  readonly access: Pick<Access, 'tls'>;
+  readonly isInvalid: (parameter: PublishedEndpoint) => boolean;
+}
+
 /**
  * Describes this Region's endpoint parameter if it is unparsable or contradicted, or if `isInvalid` is true for its
  * value.
  */
 export const describeEndpointEdit = (
-  name: string,
   localResult: PublishedResult | undefined,
-  isInvalid: (parameter: PublishedEndpoint) => boolean,
+  { name, access, isInvalid }: EndpointEditContext,
 ): string | undefined => {
   const readValue = valueOrUndefined(localResult);
   const parameter = readValue && isInvalid(readValue) ? readValue : getRefutedValue(localResult);
@@ -64,6 +70,8 @@ export const describeEndpointEdit = (
   const { primary, reader, configuration, port, primaryRegion, separated } = parameter;
   const hosts = [primary, configuration].filter((host) => host !== undefined).join(' and ');
   const value = `${hosts}:${port}${reader === undefined ? '' : ` (reader: ${reader})`}`;
+  if (lacksRequiredTls(parameter, access))
+    return `${names.endpointParameter(name)} was set to ${value} without TLS, but the configuration requires TLS`;
   const roleDescription = `${separated ? 'separated cluster' : 'primary'} in ${primaryRegion}`;
   return `${names.endpointParameter(name)} was set to ${value}, but ElastiCache has not reported a ${roleDescription} with these endpoints`;
 };

@@ -1,14 +1,15 @@
 import type { WithClusters } from '../contract/backup-clusters.ts';
+import type { Datastore } from '../contract/config.ts';
 import { addressMembers, names, type PlainMember } from '../contract/names.ts';
 import { listPlainParameterMembers, type PlainParameterSettings } from '../contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { getPublishedCluster } from '../state/published-cluster.ts';
-import { getTargetHost } from '../state/published-parameter.ts';
+import { getTargetHost, lacksRequiredTls } from '../state/published-parameter.ts';
 
 /** The plain parameters, for clients that cannot parse JSON. */
 
 export interface PlainParameterSource {
-  readonly datastore: PlainParameterSettings & WithClusters;
+  readonly datastore: PlainParameterSettings & WithClusters & Pick<Datastore, 'access'>;
   readonly parameter: PublishedEndpoint;
 }
 
@@ -57,6 +58,8 @@ const getFieldValue = (
 ): string | number | undefined => {
   const address = `${getTargetHost(parameter)}:${parameter.port}`;
   if (member === 'address') return address;
+  // Clients would send their passwords in clear text (N23). `url` keeps its value until TLS is published.
+  if (member === 'url' && lacksRequiredTls(parameter, datastore.access)) return undefined;
   if (member === 'url') return `${parameter.tls ? 'rediss' : 'redis'}://${address}`;
   if (member === 'region') return parameter.primaryRegion;
   if (member !== 'cluster-id') return parameter[member];

@@ -33,9 +33,11 @@ export const findNewAdoption = ({ observation, state }: PlannedPass): Adoption |
 /** Returns the edits that a pass found in this Region's parameters, whether or not it could repair them. */
 export const listEditedParameters = ({ observation, copies, state }: PlannedPass): readonly Problem[] => {
   const { localRegion, name, datastore, published } = observation;
-  const endpoint = describeEndpointEdit(name, published.get(localRegion), (localValue) =>
-    isSuspect(observation, localValue),
-  );
+  const endpoint = describeEndpointEdit(published.get(localRegion), {
+    name,
+    access: datastore.access,
+    isInvalid: (localValue) => isSuspect(observation, localValue),
+  });
   return listEditProblems({ endpoint, plain: copies.manualEdit }, { cache: datastore, activeAlerts: state?.standing });
 };
 

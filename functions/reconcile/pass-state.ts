@@ -27,6 +27,7 @@ export const buildPassState = (pass: PagedPass): ReconcileMemory => {
     ...updateRoleState(state, observation),
     knownHosts: updateKnownHosts([...new Set([...(state?.knownHosts ?? []), ...getSuccessorHost(pass)])], observation),
     ...(observation.reported?.length && { reported: observation.reported }),
+    ...(observation.hasPublishedTls && { hasPublishedTls: true }),
     ...retrigger,
     ...pass.releases,
     ...(assessment.evidence.successor && { successor: assessment.evidence.successor }),

@@ -4,7 +4,13 @@ import type { MemberView } from '../ports.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { compareEpochs } from '../shared/epoch.ts';
 import type { Observation } from './observation.ts';
-import { findHighestEpochValue, listEndpointHosts, markRefuted } from './published-parameter.ts';
+import {
+  findHighestEpochValue,
+  getLocalParameter,
+  isSamePublishedValue,
+  listEndpointHosts,
+  markRefuted,
+} from './published-parameter.ts';
 import { hasOtherEndpoints, isReported } from './reported-endpoints.ts';
 import { findLocalMember, isStandalone } from './roles.ts';
 
@@ -46,12 +52,13 @@ export const listSuspectSeparations = (observation: Observation): readonly Regio
 };
 
 /**
- * Whether a parameter contains different endpoints from those that ElastiCache has reported for its Region. Such a
- * value is never passed on. However, it is not refuted while that Region is not responding, because the endpoints may
- * have changed.
+ * Whether a parameter contains different endpoints from those that ElastiCache has reported for its Region, or has lost
+ * its TLS. Such a value is never passed on. However, it is not refuted while that Region is not responding, because the
+ * endpoints may have changed.
  */
 export const isSuspect = (observation: Observation, parameter: PublishedEndpoint): boolean =>
   hasOtherEndpoints(parameter, observation.reported) ||
+  hasLostTls(observation, parameter) ||
   (pointsToNonMember(observation, parameter) && !isReported(parameter, observation.reported));
 
 /** Returns the value with the highest epoch among those that are not suspect. */
@@ -61,6 +68,20 @@ export const getHighestTrustedParameter = (observation: Observation): PublishedE
       .map(valueOrUndefined)
       .filter((value) => value && !isSuspect(observation, value)),
   );
+
+/** Returns `hasPublishedTls` after this observation. Turning TLS off in the configuration resets it. */
+export const trackPublishedTls = (observation: Observation, previous: boolean | undefined): boolean =>
+  observation.datastore.access.tls && (previous === true || getLocalParameter(observation)?.tls === true);
+
+/**
+ * Applies only to the local value, because the functions never write a value without TLS while their configuration
+ * requires it. Another Region may already be deployed with TLS turned off.
+ */
+const hasLostTls = (observation: Observation, parameter: PublishedEndpoint): boolean => {
+  if (!observation.hasPublishedTls || parameter.tls) return false;
+  const local = getLocalParameter(observation);
+  return local !== undefined && isSamePublishedValue(local, parameter);
+};
 
 const isContradictedBySources = (
   observation: Observation,

@@ -61,6 +61,8 @@ export interface Observation extends DatastoreContext {
   readonly published: ReadonlyMap<Region, PublishedResult>;
   /** The endpoints that ElastiCache has reported for the members, either now or in an earlier `Reconcile` pass. */
   readonly reported?: readonly ReportedEndpoints[] | undefined;
+  /** Whether the local parameter has had TLS since the configuration began to require it. */
+  readonly hasPublishedTls?: boolean | undefined;
   /** The local parameter, verified against ElastiCache. This is the only parameter that may be connected to. */
   readonly localParameter?: CheckedParameter | undefined;
   /** The epoch in DNS, as resolved in this network. `answered` without a value means that there is none. */

@@ -1,3 +1,4 @@
+import type { Access } from '../contract/config.ts';
 import type { Epoch } from '../contract/epoch.ts';
 import { PublicationFailed } from '../contract/errors.ts';
 import type { Intent } from '../contract/journal.ts';
@@ -182,6 +183,10 @@ export const matchesEndpoints = (
     ? parameter.primary === undefined && hostsMatch(parameter.configuration, member.configuration)
     : parameter.configuration === undefined && hostsMatch(parameter.primary, member.primary);
 };
+
+/** Whether a value lacks the TLS that this Region's configuration requires. It may predate that setting. */
+export const lacksRequiredTls = (parameter: PublishedEndpoint, access: Pick<Access, 'tls'>): boolean =>
+  access.tls && !parameter.tls;
 
 /** Returns the value with the highest epoch among those that could be read. */
 export const findHighestEpochValue = (

@@ -67,6 +67,45 @@ const checkPlainParameters = (record: RunRecord): readonly Violation[] => {
   });
 };
 
+/** Every cluster in the simulation listens on this port. */
+const clusterPort = 6379;
+
+/** Checks the port and the TLS setting in the endpoint parameter, `port`, `url` and `address`. */
+const checkPortsAndTls = (record: RunRecord): readonly Violation[] => {
+  const endpoints = new Map(
+    [...listDatastoreWrites(record), ...listCacheWrites(record)].map(({ entry, record: published }) => [
+      entry,
+      published,
+    ]),
+  );
+  const owners = new Map(
+    [...listDatastoreEntries(record), ...listRecordedCaches(record)].flatMap(({ name }) =>
+      [
+        names.endpointParameter(name),
+        ...(['port', ...addressMembers] as const).map((member) => names.plainParameter(name, member)),
+      ].map((parameter) => [parameter, name] as const),
+    ),
+  );
+  return getEntries(record, 'effect', 'ssm:PutParameter').flatMap((entry) => {
+    const [parameter, value] = [getDetailString(entry, 'parameter'), getDetailString(entry, 'value')];
+    const name = owners.get(parameter);
+    if (name === undefined || !isFromOrchestrator(entry)) return [];
+    const { access } = record.config.datastores[name] ?? record.config.backups?.[name] ?? {};
+    const { port, tls } = endpoints.get(entry) ?? {
+      port: Number(value.split(':').at(-1)),
+      tls: !value.startsWith('redis://'),
+    };
+    const problems = [
+      ...(port === clusterPort ? [] : ['ElastiCache does not report that port']),
+      ...(access?.tls && !tls ? ['the configuration requires TLS'] : []),
+    ];
+    return problems.map((problem): Violation => {
+      const message = `${entry.region} wrote ${value} to ${parameter} at ${formatRunTime(record, entry.at)}; ${problem}`;
+      return { id: 'N23', at: entry.at, message, entries: [entry] };
+    });
+  });
+};
+
 const checkDnsRecords = (record: RunRecord): readonly Violation[] =>
   listDnsBatches(record).flatMap(({ at, isByOrchestrator: isOrchestratorWrite, zone, changes, entry }) =>
     [...listDatastoreEntries(record), ...listRecordedCaches(record)].flatMap((datastoreEntry) => {
@@ -86,6 +125,11 @@ const checkDnsRecords = (record: RunRecord): readonly Violation[] =>
 export const n23: Checker = {
   id: 'N23',
   guarantee:
-    'Every host that a function writes to a parameter or to DNS was reported by the ElastiCache API for that cache.',
-  check: (record) => [...checkEndpointParameters(record), ...checkPlainParameters(record), ...checkDnsRecords(record)],
+    'Every host and port that a function writes to a parameter or to DNS was reported by the ElastiCache API for that cache. If you configured TLS, a function never writes a value that turns it off.',
+  check: (record) => [
+    ...checkEndpointParameters(record),
+    ...checkPlainParameters(record),
+    ...checkPortsAndTls(record),
+    ...checkDnsRecords(record),
+  ],
 };

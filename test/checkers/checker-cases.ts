@@ -15,6 +15,7 @@ export type RunOverrides = Partial<GroundTruth> & {
   readonly plainParameters?: boolean;
   readonly gameDays?: Datastore['gameDays'];
   readonly network?: Datastore['network'];
+  readonly tls?: boolean;
 };
 
 export const recordOf = (
@@ -22,6 +23,7 @@ export const recordOf = (
   {
     policy,
     plainParameters = false,
+    tls = false,
     network = sessions.network,
     gameDays = sessions.gameDays,
     ...truth
@@ -31,7 +33,14 @@ export const recordOf = (
   config: {
     ...config,
     datastores: {
-      sessions: { ...sessions, plainParameters, network, gameDays, policy: { ...sessions.policy, ...policy } },
+      sessions: {
+        ...sessions,
+        access: { ...sessions.access, tls },
+        plainParameters,
+        network,
+        gameDays,
+        policy: { ...sessions.policy, ...policy },
+      },
     },
   },
   groundTruth: {

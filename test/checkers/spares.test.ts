@@ -13,7 +13,7 @@ const spares = getSpareHosts(config);
 const [first, spare] = [hosts.catalog[east], spares.catalog?.[east]];
 
 const leads = (seconds: number, to: typeof first): Entry => {
-  const written = put(seconds, east, published(seconds, east, { datastore: 'catalog', ...to }));
+  const written = put(seconds, east, published(seconds, east, { datastore: 'catalog', tls: true, ...to }));
   return { ...written, detail: { ...written.detail, parameter: '/failover/catalog/endpoint' } };
 };
 const step = (seconds: number, when: string): Entry =>

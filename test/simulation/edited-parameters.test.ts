@@ -25,6 +25,7 @@ import { saying, told } from './with-gdf.ts';
 
 const reader: Edit = () => ({ reader: foreign });
 const port: Edit = () => ({ port: 6380 });
+const noTls: Edit = () => ({ tls: false });
 const byHand: Edit = () => ({ byHand: true });
 const notSeparated: Edit = () => ({ separated: undefined });
 const invalid: Edit = () => ({ owner: 'mallory' });
@@ -72,6 +73,8 @@ describe('an edit to the endpoint parameter is repaired, does not spread, and op
     ['the same as if it were restored there', 'cache', west, [host, naming(west)]],
     ['the host of a serverless cache', 'serverless', east, [host, higher]],
     ['a reader of a serverless cache', 'serverless', east, [reader, higher]],
+    ['no TLS for a cache under backups', 'cache', east, [noTls]],
+    ['no TLS for a serverless cache, in its other Region', 'serverless', west, [noTls, higher]],
     ['the host of a lone node', 'lone-node', west, [host]],
   ])('%s', (_, shape, region, edits) => runWithGuarantees({ shape }, (stage) => isRepaired(stage, region, edits)));
 

@@ -14,6 +14,7 @@ import {
   findHighestEpochValue,
   getTargetHost,
   isSamePublishedValue,
+  lacksRequiredTls,
   matchesEndpoints,
 } from '../../state/published-parameter.ts';
 import { isSameCluster } from '../clusters.ts';
@@ -114,7 +115,7 @@ const evaluateEndpoints = (
     return (allRegionsAgree && !isNewCluster ? unknown : refuted)(`there is no cluster ${id} in ${targetRegion}`);
   }
   if (member.outcome !== 'answered') return unknown(`${id} in ${targetRegion} cannot be read: ${member.detail}`);
-  if (cache.access.tls && !parameter.tls) return refuted('it disables TLS, which the configuration requires');
+  if (lacksRequiredTls(parameter, cache.access)) return refuted('it disables TLS, which the configuration requires');
   // When TLS is enabled, the Regions are deployed one at a time, so a parameter may specify TLS before the local
   // configuration does.
   return matchesEndpoints(parameter, member.value, parameter.tls)

@@ -8,7 +8,7 @@ import { describeEndpointEdit, hasForeignHost, type ParameterEdits } from '../..
 import { valueOrUndefined } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import { minuteMs } from '../../shared/time.ts';
-import { getTargetHost } from '../../state/published-parameter.ts';
+import { getTargetHost, lacksRequiredTls } from '../../state/published-parameter.ts';
 import { isReported } from '../../state/reported-endpoints.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
 import { describeSuspectParameter } from '../parameter/trust.ts';
@@ -56,6 +56,7 @@ export const listCacheProblems = (pass: CompletedCachePass): readonly Problem[] 
 export const findParameterEdits = ({
   localRegion,
   name,
+  cache,
   stored,
   evaluations,
   recorded,
@@ -67,10 +68,17 @@ export const findParameterEdits = ({
   // deleted.
   const wasConfirmed = (localValue: PublishedEndpoint): boolean =>
     lastPublished !== undefined && isReported(localValue, [{ ...lastPublished, region: lastPublished.primaryRegion }]);
-  const isInvalidValue = (localValue: PublishedEndpoint): boolean =>
+  // Until a value with TLS has been confirmed, a value without it may simply predate that setting.
+  const hasLostTls = (localValue: PublishedEndpoint): boolean =>
+    lastPublished?.tls === true && lacksRequiredTls(localValue, cache.access);
+  const isInvalid = (localValue: PublishedEndpoint): boolean =>
     (isRefuted && !wasConfirmed(localValue)) ||
+    hasLostTls(localValue) ||
     hasForeignHost(localValue, lastPublished && getTargetHost(lastPublished));
-  return { endpoint: describeEndpointEdit(name, stored.get(localRegion), isInvalidValue), plain: copies.manualEdit };
+  return {
+    endpoint: describeEndpointEdit(stored.get(localRegion), { name, access: cache.access, isInvalid }),
+    plain: copies.manualEdit,
+  };
 };
 
 /** Returns the spare that was removed from the configuration, until a parameter is confirmed again. */

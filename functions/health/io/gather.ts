@@ -142,7 +142,7 @@ export const observeDatastore = async (ports: EvidencePorts, scope: ObservationS
   };
   // `Reconcile` validates the parameters itself, after it has read its stored state.
   if (purpose === 'publication') return withDemotions(ports, observation);
-  return validateParameters(ports, observation, { storedEndpoints: reconcileState?.reported });
+  return validateParameters(ports, observation, { stored: reconcileState });
 };
 
 /** Returns the views with this Region as PRIMARY, if its cache is ahead of the API. */

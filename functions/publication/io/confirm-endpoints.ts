@@ -4,7 +4,7 @@ import { PublicationFailed } from '../../contract/errors.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { Ports } from '../../ports.ts';
 import { formatDateTime } from '../../shared/time.ts';
-import { getTargetHost, matchesEndpoints } from '../../state/published-parameter.ts';
+import { getTargetHost, lacksRequiredTls, matchesEndpoints } from '../../state/published-parameter.ts';
 
 /** The maximum clock skew between two Regions. */
 const maxClockSkewMs = 300_000;
@@ -32,9 +32,8 @@ export const confirmEndpoints = async (
   // When TLS is enabled, the Regions are deployed one at a time, so a parameter with TLS may be correct before this
   // Region is deployed.
   if (matchesEndpoints(parameter, result.value, datastore.access.tls || parameter.tls)) return;
-  const isMissingTls = datastore.access.tls && !parameter.tls;
   throw new PublicationFailed(
-    isMissingTls
+    lacksRequiredTls(parameter, datastore.access)
       ? `the parameter in ${primaryRegion} points to ${getTargetHost(parameter)} without TLS, but failover.config.ts requires TLS: deploy all Regions, or find out who wrote it`
       : `the parameter in ${primaryRegion} points to ${getTargetHost(parameter)}, but ElastiCache in that Region does not report this endpoint. Either the Regions are deployed with different ids, or someone edited the parameter`,
   );

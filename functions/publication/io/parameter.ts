@@ -13,6 +13,7 @@ import {
   findHighestEpochValue,
   getTargetHost,
   isSamePublishedValue,
+  lacksRequiredTls,
   matchesEndpoints,
   parsePublished,
 } from '../../state/published-parameter.ts';
@@ -116,6 +117,7 @@ const hasConfirmedEndpoints = async (
   value: PublishedEndpoint,
   { datastore, parameter }: Publication,
 ): Promise<boolean> => {
+  if (lacksRequiredTls(value, datastore.access)) return false;
   const { reported = [] } = {
     ...valueOrUndefined(await attemptOrUnknown(() => journal.readReconcile(value.datastore))),
   };

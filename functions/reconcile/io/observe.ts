@@ -40,7 +40,7 @@ export const observe = async (
     }),
   ]);
   const observation = await validateParameters(ports, rawObservation, {
-    storedEndpoints: storedState?.reported,
+    stored: storedState,
     storesEndpoints: true,
   });
   const state = withFailure(storedState, failureStreak);

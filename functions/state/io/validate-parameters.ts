@@ -1,16 +1,16 @@
 import { getReplicationGroupId } from '../../contract/config-regions.ts';
-import type { ReportedEndpoints } from '../../contract/journal.ts';
+import type { ReconcileMemory } from '../../contract/journal.ts';
 import type { Region } from '../../contract/region.ts';
 import type { Ports } from '../../ports.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
-import { listSuspectSeparations, markRefutedParameters } from '../edited-parameter.ts';
+import { listSuspectSeparations, markRefutedParameters, trackPublishedTls } from '../edited-parameter.ts';
 import type { Observation } from '../observation.ts';
 import { hasOtherEndpoints, updateReportedEndpoints } from '../reported-endpoints.ts';
 import { readByRegion } from './by-region.ts';
 import { readParameterHistory } from './parameter-history.ts';
 
 interface EndpointHistory {
-  readonly storedEndpoints: readonly ReportedEndpoints[] | undefined;
+  readonly stored: Pick<ReconcileMemory, 'reported' | 'hasPublishedTls'> | undefined;
   /** The caller stores the endpoints, so Regions whose endpoints are not known yet are also queried. */
   readonly storesEndpoints?: true;
 }
@@ -23,8 +23,9 @@ interface EndpointHistory {
 export const validateParameters = async (
   ports: Pick<Ports, 'parameters' | 'topology'>,
   observation: Observation,
-  { storedEndpoints = [], storesEndpoints }: EndpointHistory,
+  { stored, storesEndpoints }: EndpointHistory,
 ): Promise<Observation> => {
+  const storedEndpoints = stored?.reported ?? [];
   const { localRegion, name, datastore, groups, published, member, separatedMembers = new Map() } = observation;
   const parameters = [...published.values()].flatMap((result) => valueOrUndefined(result) ?? []);
   const needsQuery = (region: Region): boolean =>
@@ -42,7 +43,11 @@ export const validateParameters = async (
       result.outcome === 'answered' ? [[region, result.value] as const] : [],
     ),
   );
-  const withEndpoints = { ...observation, reported: updateReportedEndpoints(storedEndpoints, members) };
+  const withEndpoints = {
+    ...observation,
+    reported: updateReportedEndpoints(storedEndpoints, members),
+    hasPublishedTls: trackPublishedTls(observation, stored?.hasPublishedTls),
+  };
   const history = await readByRegion(listSuspectSeparations(withEndpoints), (region) =>
     readParameterHistory(ports, region, name),
   );

@@ -282,6 +282,21 @@ test.each<[string, boolean, CompletedCachePass]>([
 });
 
 test.each([
+  { isRequired: true, wasPublished: true, isEdit: true },
+  { isRequired: true, wasPublished: false, isEdit: false },
+  { isRequired: false, wasPublished: true, isEdit: false },
+])(
+  'a value without TLS is an edit only if TLS is required and was published: %j',
+  ({ isRequired, wasPublished, isEdit }) => {
+    const pass = seeing([{ ...real, tls: false }, 'unknown'], [real], {
+      recorded: answered({ ...real, tls: wasPublished }),
+    });
+    const cache = { ...pass.cache, access: { ...pass.cache.access, tls: isRequired } };
+    expect(findParameterEdits({ ...pass, cache, copies: { isOutOfSync: false } }).endpoint !== undefined).toBe(isEdit);
+  },
+);
+
+test.each([
   ['a copy of our own value', first, 10],
   ['a restore there', moved, 1],
   ['nothing that can be read', undefined, 1],

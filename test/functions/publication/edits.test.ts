@@ -59,7 +59,16 @@ test.each<[string, Partial<Parameter> | undefined, unknown]>([
   ['a deletion, which has no host', undefined, undefined],
 ])('the message about the endpoint parameter after %s', (_, stored, expected) => {
   const own = parsePublished(answered(stored && { value: '', version: 1, ...stored }), 'sessions');
-  expect(describeEndpointEdit('sessions', own, () => true)).toEqual(expected);
+  expect(describeEndpointEdit(own, { name: 'sessions', access: { tls: false }, isInvalid: () => true })).toEqual(
+    expected,
+  );
+});
+
+test('the message about a value without the required TLS does not blame its hosts', () => {
+  const context = { name: 'sessions', access: { tls: true }, isInvalid: () => true };
+  expect(describeEndpointEdit(answered(recordOf(east, 1)), context)).toMatch(
+    /without TLS, but the configuration requires TLS$/,
+  );
 });
 
 const [earlier, publishedAt, later] = [-1000, 0, 1000].map((ms) => new Date(now + ms));

@@ -6,6 +6,7 @@ import {
   isSuspect,
   listSuspectSeparations,
   markRefutedParameters,
+  trackPublishedTls,
 } from '../../../functions/state/edited-parameter.ts';
 import { getRefutedValue } from '../../../functions/state/published-parameter.ts';
 import { isReported, updateReportedEndpoints } from '../../../functions/state/reported-endpoints.ts';
@@ -50,6 +51,29 @@ test('a parameter is not suspect before ElastiCache has reported anything for it
   expect(isSuspect({ ...judged({}), reported: undefined }, parameter)).toBe(false);
   expect(isSuspect(judged({}), parameter)).toBe(true);
 });
+
+test.each<[string, boolean, Facts, boolean]>([
+  ['the local value, after TLS was published', true, { mine: recordOf(east, 2) }, true],
+  ['the local value, before TLS was published', false, { mine: recordOf(east, 2) }, false],
+  ["another Region's value", false, { mine: recordOf(east, 1, { tls: true }) }, true],
+  ["another Region's value, if there is no local one", false, { mine: 'none' }, true],
+])('%s is suspect without TLS: %s', (_, expected, facts, hasPublishedTls) => {
+  expect(isSuspect({ ...judged(facts), hasPublishedTls }, recordOf(east, 2))).toBe(expected);
+});
+
+test.each([
+  { isRequired: true, tls: true, previous: undefined, expected: true },
+  { isRequired: true, tls: false, previous: true, expected: true },
+  { isRequired: true, tls: false, previous: undefined, expected: false },
+  { isRequired: false, tls: true, previous: true, expected: false },
+])(
+  'TLS counts as published from its first value until it is no longer required: %j',
+  ({ isRequired, tls, previous, expected }) => {
+    const observation = judged({ mine: recordOf(east, 1, { tls }) });
+    const datastore = { ...observation.datastore, access: { ...observation.datastore.access, tls: isRequired } };
+    expect(trackPublishedTls({ ...observation, datastore }, previous)).toBe(expected);
+  },
+);
 
 const edited = recordOf(east, 2, { primary: foreign });
 const elsewhere = recordOf(east, 2, { primaryRegion: europe, epoch: { counter: 2, region: europe } });

@@ -60,6 +60,16 @@ test.each([
   expect(valueIn(it)).toBe(winner === 'ours' ? canonicalJson(parameter) : values[0]);
 });
 
+test('a higher record that a publication has replaced is not restored if it lacks the required TLS', async () => {
+  const [it, others] = [stage(), [canonicalJson(recordOf(west, 6))]];
+  it.hooks.before('parameters.write', () => {
+    for (const value of others.splice(0)) write(it, value);
+  });
+  const datastore = { ...sessions, access: { ...sessions.access, tls: true } };
+  await publishParameter(it.ports, { localRegion: west, datastore, parameter: { ...parameter, tls: true } });
+  expect(valueIn(it)).toBe(canonicalJson({ ...parameter, tls: true }));
+});
+
 test('a higher record that a publication has replaced is restored while its API is down, if it was reported earlier', async () => {
   const [it, others] = [stage(), [canonicalJson(recordOf(east, 6))]];
   it.reality.dark.add(east);

@@ -347,3 +347,58 @@ test('while TLS is rolled out Region by Region, a record with TLS is copied by a
   await runReconcilePass(plain);
   expect(plain.pages[0]?.body).toMatch(/without TLS, but failover\.config\.ts requires TLS: deploy all Regions/);
 });
+
+const urlParameter = '/failover/sessions/url';
+const withTls = (tls: boolean) => configWith({ access: { tls, auth: 'none' }, plainParameters: true });
+const editPages = ({ pages }: Stage) => pages.filter(({ subject }) => subject.includes('ParameterEdited'));
+const runPasses = async (it: Stage, count = 2): Promise<void> => {
+  for (let pass = 0; pass < count; pass++) {
+    advanceOneMinute(it);
+    await runReconcilePass(it);
+  }
+};
+/** Both Regions publish us-east-1 with the configured TLS setting. */
+const publishedWithTls = async (tls: boolean): Promise<Stage> => {
+  const it = calm({ config: withTls(tls) });
+  for (const region of [east, west]) publishedAs(recordOf(east, 1, { tls }), region)(it);
+  await runPasses(it);
+  return it;
+};
+
+test.each<[string, Parameters<typeof recordOf>, string[]]>([
+  ['is called separated', [east, 1, { separated: true }], []],
+  ['has a higher epoch', [east, 5], []],
+  ['points to an unreachable Region', [east, 5], [east]],
+])('an edit that turns off TLS and %s is paged, and does not reach url', async (_, value, unreachable) => {
+  const it = await publishedWithTls(true);
+  for (const region of unreachable) it.reality.dark.add(region);
+  publishedAs(recordOf(...value), west)(it);
+  await runPasses(it);
+  expect(valueIn(it, urlParameter)).toBe(`rediss://${endpointOf(east)}:6379`);
+  expect(editPages(it).map(({ body }) => body)).toEqual([expect.stringContaining('without TLS')]);
+});
+
+test('if the configuration requires TLS, url is never written without it, even with an empty journal', async () => {
+  const it = calm({ config: withTls(true) });
+  await runPasses(it);
+  expect([valueIn(it, urlParameter), valueIn(it, '/failover/sessions/primary')]).toEqual([undefined, endpointOf(east)]);
+});
+
+test.each(['this Region', 'the primary Region'])(
+  'turning TLS on and off is not an edit, and reaches url, if %s is deployed first',
+  async (first) => {
+    const it = await publishedWithTls(false);
+    for (const [index, tls] of [true, false, true].entries()) {
+      const deployments = [
+        () => Object.assign(it.settings, { config: withTls(tls) }),
+        () => publishedAs(recordOf(east, index + 2, { tls }), east)(it),
+      ];
+      for (const deploy of first === 'this Region' ? deployments : deployments.toReversed()) {
+        deploy();
+        await runPasses(it);
+      }
+      expect(valueIn(it, urlParameter)).toBe(`${tls ? 'rediss' : 'redis'}://${endpointOf(east)}:6379`);
+    }
+    expect(editPages(it)).toEqual([]);
+  },
+);
