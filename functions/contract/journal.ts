@@ -336,6 +336,11 @@ export const ReconcileMemory = z.object({
    */
   hasPublishedTls: z.boolean().optional().catch(undefined),
   /**
+   * The time of the latest write to a plain parameter, as of the last pass in which they all matched the endpoint
+   * parameter. Anyone who can edit a parameter also controls its versions and dates, but not this field.
+   */
+  plainSyncedAt: Instant.optional().catch(undefined),
+  /**
    * The time since which the datastore has needed a run, and the number of runs started for that reason. See
    * reconcile/retrigger.ts.
    */

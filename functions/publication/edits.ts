@@ -1,16 +1,16 @@
 import type { Access } from '../contract/config.ts';
 import { hasServices } from '../contract/ecs-services.ts';
-import type { ActiveAlert } from '../contract/journal.ts';
+import type { ActiveAlert, ReconcileMemory } from '../contract/journal.ts';
 import { addressMembers, hostMembers, names, plainMembers } from '../contract/names.ts';
 import type { PlainParameterSettings } from '../contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
-import type { Parameter } from '../ports.ts';
 import { getAlertName, type Problem } from '../problems/problem.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { parseClusterIdFromHost } from '../shared/host.ts';
 import { formatTime } from '../shared/time.ts';
 import type { PublishedResult } from '../state/observation.ts';
 import { getRefutedValue, isEncrypted, isInvalidParameter, lacksRequiredTls } from '../state/published-parameter.ts';
+import type { PlainParameterComparison } from './plain-copies.ts';
 
 /**
  * Reports edited parameters to operators, because a repair does not reach clients that have already read the value.
@@ -85,28 +85,43 @@ export const hasForeignHost = (parameter: PublishedEndpoint, trustedHost: string
   parseClusterIdFromHost(trustedHost) !== undefined &&
   hostMembers.flatMap((member) => parameter[member] ?? []).some((host) => parseClusterIdFromHost(host) === undefined);
 
-/** A plain parameter that differs from the endpoint parameter. `actual` is absent if it does not exist. */
-export interface DifferingCopy {
+interface PlainEditContext extends Pick<ReconcileMemory, 'plainSyncedAt'> {
   readonly name: string;
-  readonly actual: Parameter | undefined;
+  readonly access: Pick<Access, 'tls'>;
+  /** The endpoints that ElastiCache has reported, and that an earlier publication may therefore have written. */
+  readonly reported: readonly Endpoints[];
 }
+
+type Endpoints = Pick<PublishedEndpoint, 'primary' | 'reader' | 'configuration' | 'port'>;
 
 /**
  * Describes the hosts, ports and URLs that were edited. A publication writes the plain parameters after the endpoint
- * parameter. A differing parameter that is older has therefore simply not been updated yet, whereas a newer one was
- * written by someone else.
+ * parameter, so a differing parameter that is newer was written by someone else. An older one has simply not been
+ * updated yet, unless it has changed since they last matched, to a value that no publication would write. Until they
+ * have matched once, `url` and `address` may be the user's own parameters from before an upgrade.
  */
 export const describePlainEdits = (
-  copies: readonly DifferingCopy[],
-  { datastore, publishedAt }: { readonly datastore: string; readonly publishedAt: Date | undefined },
+  { differing = [], publishedAt }: PlainParameterComparison,
+  { name: datastore, access, reported, plainSyncedAt }: PlainEditContext,
 ): string | undefined => {
   const addresses = [...plainMembers, ...addressMembers].map((member) => names.plainParameter(datastore, member));
-  const edits = copies.flatMap(({ name, actual: { value = '', changedAt, isEncrypted: isSecure } = {} }) =>
-    addresses.includes(name) && !isSecure && changedAt && publishedAt && changedAt > publishedAt
+  const validValues = reported.flatMap((endpoints) => listValidValues(endpoints, access));
+  const edits = differing.flatMap(({ name, isNew, actual: { value = '', changedAt, isEncrypted: isSecure } = {} }) => {
+    if (!addresses.includes(name) || isSecure || !changedAt || (isNew && plainSyncedAt === undefined)) return [];
+    const isNewer = publishedAt !== undefined && changedAt > publishedAt;
+    const hasChanged = plainSyncedAt !== undefined && changedAt > new Date(plainSyncedAt);
+    return isNewer || (hasChanged && !validValues.includes(value))
       ? `${name} was set to ${isPrintable(value) ? value : 'another value'} at ${formatTime(changedAt.getTime())}`
-      : [],
-  );
+      : [];
+  });
   return edits.join('; ') || undefined;
+};
+
+/** Lists the hosts, ports and URLs that a publication of these endpoints may write. */
+const listValidValues = (endpoints: Endpoints, { tls }: Pick<Access, 'tls'>): readonly (string | undefined)[] => {
+  const address = `${endpoints.configuration ?? endpoints.primary}:${endpoints.port}`;
+  const urls = [`rediss://${address}`, ...(tls ? [] : [`redis://${address}`])];
+  return [...hostMembers.map((member) => endpoints[member]), String(endpoints.port), address, ...urls];
 };
 
 /**

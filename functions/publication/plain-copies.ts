@@ -3,6 +3,7 @@ import type { Datastore } from '../contract/config.ts';
 import { addressMembers, names, type PlainMember } from '../contract/names.ts';
 import { listPlainParameterMembers, type PlainParameterSettings } from '../contract/plain-parameters.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
+import type { Parameter } from '../ports.ts';
 import { getPublishedCluster } from '../state/published-cluster.ts';
 import { getTargetHost, lacksRequiredTls } from '../state/published-parameter.ts';
 
@@ -27,8 +28,35 @@ export interface PlainParameterComparison {
   readonly isOutOfSync: boolean;
   /** Set if only `url` or `address` differ, because they have never been written. This is the case after an upgrade. */
   readonly lacksOnlyAddresses?: true | undefined;
-  readonly manualEdit?: string | undefined;
+  readonly differing?: readonly DifferingCopy[];
+  /** If they differ: the time at which the endpoint parameter was written. */
+  readonly publishedAt?: Date | undefined;
+  /** If all of them were read and match: the time at which the last of them was written. */
+  readonly syncedAt?: string | undefined;
 }
+
+/** A plain parameter that differs from the endpoint parameter. `actual` is absent if it does not exist. */
+export interface DifferingCopy {
+  readonly name: string;
+  readonly actual: Parameter | undefined;
+  /** None of its recent versions has the expected value. */
+  readonly isNew?: boolean;
+}
+
+/**
+ * Returns `plainSyncedAt` after a comparison. A stale read cannot move it back. While the plain parameters are turned
+ * off, their names belong to the user.
+ */
+export const trackPlainSyncTime = (
+  { syncedAt }: PlainParameterComparison,
+  { cache, previous }: { readonly cache: PlainParameterSettings; readonly previous: string | undefined },
+): string | undefined =>
+  listPlainParameterMembers(cache).length === 0
+    ? undefined
+    : [syncedAt, previous]
+        .filter((time) => time !== undefined)
+        .sort()
+        .at(-1);
 
 /** Lists a publication's plain parameters, except `url` and `address`. */
 export const listPlainParameters = (source: PlainParameterSource): PlainParameter[] =>

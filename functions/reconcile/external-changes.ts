@@ -3,7 +3,7 @@ import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import { getLastPagedAt } from '../problems/active-alerts.ts';
 import type { Problem } from '../problems/problem.ts';
 import { isDnsOutOfSync } from '../publication/dns-change.ts';
-import { describeEndpointEdit, listEditProblems } from '../publication/edits.ts';
+import { describeEndpointEdit, describePlainEdits, listEditProblems } from '../publication/edits.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { isSameEpoch } from '../shared/epoch.ts';
 import { hourMs } from '../shared/time.ts';
@@ -32,13 +32,19 @@ export const findNewAdoption = ({ observation, state }: PlannedPass): Adoption |
 
 /** Returns the edits that a pass found in this Region's parameters, whether or not it could repair them. */
 export const listEditedParameters = ({ observation, copies, state }: PlannedPass): readonly Problem[] => {
-  const { localRegion, name, datastore, published } = observation;
+  const { localRegion, name, datastore, published, reported = [] } = observation;
   const endpoint = describeEndpointEdit(published.get(localRegion), {
     name,
     access: datastore.access,
     isInvalid: (localValue) => isSuspect(observation, localValue),
   });
-  return listEditProblems({ endpoint, plain: copies.manualEdit }, { cache: datastore, activeAlerts: state?.standing });
+  const plain = describePlainEdits(copies, {
+    name,
+    access: datastore.access,
+    reported,
+    plainSyncedAt: state?.plainSyncedAt,
+  });
+  return listEditProblems({ endpoint, plain }, { cache: datastore, activeAlerts: state?.standing });
 };
 
 /**

@@ -2,6 +2,7 @@ import type { IntentProgress, ReconcileMemory, RoleState } from '../contract/jou
 import { trackPrimaryApiResponse } from '../decision/data-loss.ts';
 import { getLatestIntent, isAwaitingRoleUpdate, isPromotionCallPending } from '../decision/promoted.ts';
 import { hadNoEffect } from '../failover/promotion-status.ts';
+import { trackPlainSyncTime } from '../publication/plain-copies.ts';
 import { valueOrUndefined } from '../shared/call-result.ts';
 import { isEndpointOf } from '../shared/host.ts';
 import { minuteMs } from '../shared/time.ts';
@@ -22,12 +23,17 @@ export const buildPassState = (pass: PagedPass): ReconcileMemory => {
   const changingSince = assessment.evidence.change?.since ?? (isStatusKnown ? undefined : state?.changingSince);
   const primaryApiSeenAt = trackPrimaryApiResponse(assessment.evidence, state?.primaryApiSeenAt);
   const acknowledgements = listAcknowledgementsToStore({ ...observation, state });
+  const plainSyncedAt = trackPlainSyncTime(pass.copies, {
+    cache: observation.datastore,
+    previous: state?.plainSyncedAt,
+  });
   return {
     datastore: observation.name,
     ...updateRoleState(state, observation),
     knownHosts: updateKnownHosts([...new Set([...(state?.knownHosts ?? []), ...getSuccessorHost(pass)])], observation),
     ...(observation.reported?.length && { reported: observation.reported }),
     ...(observation.hasPublishedTls && { hasPublishedTls: true }),
+    ...(plainSyncedAt !== undefined && { plainSyncedAt }),
     ...retrigger,
     ...pass.releases,
     ...(assessment.evidence.successor && { successor: assessment.evidence.successor }),

@@ -4,7 +4,7 @@ import { minuteMs } from '../../functions/shared/time.ts';
 import { untilPublished } from '../scenarios/moves.ts';
 import { openGdf } from '../stage/actors/gdf.ts';
 import type { Shape, Stage } from '../stage/stage.ts';
-import { east, foreign, regionsWithIncident, runWithGuarantees, west } from './edits.ts';
+import { east, edit, foreign, regionsWithIncident, runWithGuarantees, west } from './edits.ts';
 
 const nameOf = ({ datastore }: Stage, member: PlainMember) => names.plainParameter(datastore, member);
 
@@ -32,6 +32,8 @@ const asBeforeUpgrade = async (stage: Stage, own: readonly string[] = [], type =
     await stage.people.putParameter(west, nameOf(stage, member), undefined);
     for (const value of own) await stage.people.putParameter(west, nameOf(stage, member), value, type);
   }
+  // That release does not record that the plain parameters have matched.
+  await stage.journals.forge(west, 'reconcile', { plainSyncedAt: null });
   return stage.history.entries.length;
 };
 
@@ -91,6 +93,30 @@ describe.each(withAndWithoutServices)('%s, with services: %s', (shape, ecsServic
       await stage.advance(2 * minuteMs);
       expect(writes(stage, west, from)).toHaveLength(2);
     }));
+
+  test.each<[string, (stage: Stage, write: () => Promise<unknown>) => Promise<unknown>]>([
+    [
+      'is written more often than its versions are read',
+      async (_, write) => {
+        for (let count = 0; count < 11; count++) await write();
+      },
+    ],
+    [
+      'is deleted first',
+      (stage, write) => stage.people.putParameter(west, nameOf(stage, 'url'), undefined).then(write),
+    ],
+    ['is followed by an unchanged endpoint parameter', (stage, write) => write().then(() => edit(stage, west, []))],
+  ])('an edit of url is repaired and paged even if it %s', (_, disguise) =>
+    runWithGuarantees({ shape, ecsServices }, async (stage) => {
+      await stage.advance(minuteMs);
+      await disguise(stage, () => stage.people.putParameter(west, nameOf(stage, 'url'), `redis://${foreign}:6379`));
+      await stage.advance(2 * minuteMs);
+      expect(addressesIn(stage, west)).toEqual(publishedAddresses(stage, west));
+      expect(stage.see.pages(west).map(({ detail }) => detail?.message)).toContainEqual(
+        expect.stringContaining(`url was set to redis://${foreign}:6379 at `),
+      );
+    }),
+  );
 
   test('repeated edits are repaired and paged, without the password, and restart nothing', () =>
     runWithGuarantees({ shape, ecsServices }, async (stage) => {

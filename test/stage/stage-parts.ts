@@ -179,7 +179,7 @@ export interface StageJournals {
   /** Sets members of one of the datastore's items, as an operator with write access to the table could. */
   readonly forge: (
     region: string,
-    item: 'incident' | 'probe',
+    item: 'incident' | 'probe' | 'reconcile',
     members: Readonly<Record<string, unknown>>,
   ) => Promise<void>;
 }

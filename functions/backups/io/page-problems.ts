@@ -7,6 +7,7 @@ import { buildProblemsResolvedPage } from '../../paging/pages/problems-resolved.
 import type { Ports } from '../../ports.ts';
 import { markPaged } from '../../problems/active-alerts.ts';
 import { listEditProblems } from '../../publication/edits.ts';
+import { trackPlainSyncTime } from '../../publication/plain-copies.ts';
 import {
   buildCacheReplacedPage,
   buildCacheUnconfirmedPage,
@@ -51,15 +52,22 @@ export const pageCacheProblems = async (
   );
   const problems = [
     ...listCacheProblems(pass),
-    ...listEditProblems(findParameterEdits(pass), { cache: pass.cache, activeAlerts: storedState.standing }),
+    ...listEditProblems(findParameterEdits(pass, storedState), {
+      cache: pass.cache,
+      activeAlerts: storedState.standing,
+    }),
   ];
   const pagingContext = { config: pass.config, name: datastore, problems, activeAlerts: storedState.standing };
   const mayHaveMoved = region !== pass.cache.home || pass.config.fewerWakes === 'grouped';
   const movedAt = mayHaveMoved ? pass.parameter?.promotedAt : undefined;
+  const plainSyncedAt = trackPlainSyncTime(pass.copies, { cache: pass.cache, previous: storedState.plainSyncedAt });
   await notifyProblems(ports, {
     problems: await escalateStandbyLoss(ports, { ...pagingContext, movedAt }),
     activeAlerts: storedState.standing?.filter(({ reason }) => !(dnsSync.hasFollowed && reason === 'RecordNotChanged')),
-    saveAlerts: createAlertStore(ports.journal, { stored: storedState, state: defaultState }),
+    saveAlerts: createAlertStore(ports.journal, {
+      stored: storedState,
+      state: { ...defaultState, ...(plainSyncedAt && { plainSyncedAt }) },
+    }),
     buildPage: (problem) => {
       if (problem.reason !== 'Unconfirmed') return { ...buildProblemPage(context, problem), commands: [] };
       const spare = getRemovedSpare(pass);
@@ -82,10 +90,11 @@ export const recordDnsPage = async (
   { clock, journal }: Omit<PagingPorts, 'pager'>,
   datastore: string,
 ): Promise<void> => {
-  const { standing = [] } = { ...(await journal.readReconcile(datastore)) };
+  const { standing = [], ...rest } = { ...(await journal.readReconcile(datastore)) };
   await journal.writeReconcile({
     datastore,
     ...unusedFields,
+    ...rest,
     standing: markPaged(standing, 'RecordNotChanged', clock.now()),
   });
 };

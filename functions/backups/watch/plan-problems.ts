@@ -4,7 +4,12 @@ import type { Availability } from '../../health/availability.ts';
 import { getLastPagedAt } from '../../problems/active-alerts.ts';
 import { transientMs } from '../../problems/catalogue.ts';
 import type { Problem } from '../../problems/problem.ts';
-import { describeEndpointEdit, hasForeignHost, type ParameterEdits } from '../../publication/edits.ts';
+import {
+  describeEndpointEdit,
+  describePlainEdits,
+  hasForeignHost,
+  type ParameterEdits,
+} from '../../publication/edits.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
 import { describeError } from '../../shared/errors.ts';
 import { minuteMs } from '../../shared/time.ts';
@@ -53,15 +58,8 @@ export const listCacheProblems = (pass: CompletedCachePass): readonly Problem[] 
 };
 
 /** Returns the edits that a pass found in this Region's parameters, whether or not it could repair them. */
-export const findParameterEdits = ({
-  localRegion,
-  name,
-  cache,
-  stored,
-  evaluations,
-  recorded,
-  copies,
-}: CompletedCachePass): ParameterEdits => {
+export const findParameterEdits = (pass: CompletedCachePass, state?: ReconcileMemory): ParameterEdits => {
+  const { localRegion, name, cache, stored, evaluations, recorded, clusters, copies } = pass;
   const isRefuted = evaluations.some(({ region, verdict }) => region === localRegion && verdict === 'refuted');
   const lastPublished = valueOrUndefined(recorded);
   // The last confirmed value's endpoints were real, although they may have changed since or their cluster may have been
@@ -75,9 +73,12 @@ export const findParameterEdits = ({
     (isRefuted && !wasConfirmed(localValue)) ||
     hasLostTls(localValue) ||
     hasForeignHost(localValue, lastPublished && getTargetHost(lastPublished));
+  const reported = [lastPublished, ...clusters.map(({ member }) => valueOrUndefined(member))].filter(
+    (endpoints) => endpoints !== undefined,
+  );
   return {
     endpoint: describeEndpointEdit(stored.get(localRegion), { name, access: cache.access, isInvalid }),
-    plain: copies.manualEdit,
+    plain: describePlainEdits(copies, { name, access: cache.access, reported, plainSyncedAt: state?.plainSyncedAt }),
   };
 };
 

@@ -18,8 +18,8 @@ import {
   parsePublished,
 } from '../../state/published-parameter.ts';
 import { isReported } from '../../state/reported-endpoints.ts';
-import { type DifferingCopy, describePlainEdits } from '../edits.ts';
 import {
+  type DifferingCopy,
   listAddressParameters,
   listPlainParameters,
   type PlainParameter,
@@ -210,45 +210,63 @@ export const compareCopies = async (
 ): Promise<PlainParameterComparison> => {
   if (!parameter) return { isOutOfSync: false };
   const read: ReadParameter = (name) => parameters.read(localRegion, name);
-  const comparisons = await Promise.all([
-    ...listAddressParameters({ datastore, parameter }).map((copy) => compareAddress(read, copy)),
-    ...listPlainParameters({ datastore, parameter }).map((copy) => compareCopy(read, copy)),
+  const readCopy = async (copy: PlainParameter): Promise<CopyReading> => ({ ...copy, result: await read(copy.name) });
+  const [allAddresses, others] = await Promise.all([
+    Promise.all(listAddressParameters({ datastore, parameter }).map(readCopy)),
+    Promise.all(listPlainParameters({ datastore, parameter }).map(readCopy)),
   ]);
-  const drift = comparisons.filter((item) => item !== undefined);
-  if (drift.length === 0) return { isOutOfSync: false };
+  // A SecureString named `url` or `address` belongs to the user.
+  const addresses = allAddresses.filter(({ result }) => !valueOrUndefined(result)?.isEncrypted);
+  const differing = [
+    ...(await Promise.all(addresses.map((copy) => compareAddress(read, copy)))),
+    ...others.map(compareCopy),
+  ].filter((item) => item !== undefined);
+  if (differing.length === 0) {
+    // `url` was not compared if the value lacks TLS.
+    const isComplete = !lacksRequiredTls(parameter, datastore.access);
+    return { isOutOfSync: false, syncedAt: isComplete ? getSyncTime([...addresses, ...others]) : undefined };
+  }
   // The plain parameters may belong to a publication that has replaced `parameter` since it was read.
   const endpoint = await read(names.endpointParameter(parameter.datastore));
   const current = valueOrUndefined(parsePublished(endpoint, parameter.datastore));
   if (!current || !isSamePublishedValue(current, parameter)) return { isOutOfSync: false };
-  const changedCopies = drift.filter(({ isNew }) => !isNew);
-  if (changedCopies.length === 0) return { isOutOfSync: true, lacksOnlyAddresses: true };
-  const publishedAt = valueOrUndefined(endpoint)?.changedAt;
   return {
     isOutOfSync: true,
-    manualEdit: describePlainEdits(changedCopies, { datastore: parameter.datastore, publishedAt }),
+    ...(differing.every(({ isNew }) => isNew) && { lacksOnlyAddresses: true }),
+    differing,
+    publishedAt: valueOrUndefined(endpoint)?.changedAt,
   };
 };
 
 type ReadParameter = (name: string) => Promise<CallResult<Parameter | undefined>>;
 
-/** `isNew`: the parameter has never had the expected value. */
-type CopyComparison = (DifferingCopy & { readonly isNew?: boolean }) | undefined;
+/** A plain parameter's expected value, and the result of reading it. */
+interface CopyReading extends PlainParameter {
+  readonly result: CallResult<Parameter | undefined>;
+}
 
-const compareCopy = async (read: ReadParameter, { name, value }: PlainParameter): Promise<CopyComparison> => {
-  const result = await read(name);
-  return result.outcome === 'answered' && result.value?.value !== value ? { name, actual: result.value } : undefined;
+const compareCopy = ({ name, value, result }: CopyReading): DifferingCopy | undefined =>
+  result.outcome === 'answered' && result.value?.value !== value ? { name, actual: result.value } : undefined;
+
+/** Returns the time of the latest write. Undefined unless every parameter was read and has the expected value. */
+const getSyncTime = (copies: readonly CopyReading[]): string | undefined => {
+  const times = copies.flatMap(({ value, result }) => {
+    const actual = valueOrUndefined(result);
+    return actual?.value === value && actual.changedAt ? actual.changedAt.toISOString() : [];
+  });
+  return times.length === copies.length ? times.sort().at(-1) : undefined;
 };
 
 /** One call can read ten names. */
 const maxEarlierVersions = 10;
 
 /**
- * The user may have had a parameter with this name before the upgrade, so a different value only counts as an edit if
- * an earlier version had our value. A SecureString is left alone.
+ * The user may have had a parameter with this name before the upgrade, so a different value is marked as new unless an
+ * earlier version had our value.
  */
-const compareAddress = async (read: ReadParameter, copy: PlainParameter): Promise<CopyComparison> => {
-  const drift = await compareCopy(read, copy);
-  if (!drift || drift.actual?.isEncrypted) return undefined;
+const compareAddress = async (read: ReadParameter, copy: CopyReading): Promise<DifferingCopy | undefined> => {
+  const drift = compareCopy(copy);
+  if (!drift) return undefined;
   const lastVersion = (drift.actual?.version ?? 1) - 1;
   const versions = Array.from({ length: Math.min(maxEarlierVersions, lastVersion) }, (_, index) => lastVersion - index);
   const earlierVersions = await Promise.all(versions.map((version) => read(`${copy.name}:${version}`)));

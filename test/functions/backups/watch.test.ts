@@ -46,6 +46,7 @@ const seeing = (own: Held, other: Held, more: object = {}): CompletedCachePass =
     name: 'catalog',
     cache: catalog,
     ...read,
+    clusters: [{ ...atHome, member: cluster }],
     localCluster: { ...atHome, member: cluster, isUndetermined },
     availability: served,
     dnsSync: {},
@@ -295,6 +296,22 @@ test.each([
     expect(findParameterEdits({ ...pass, cache, copies: { isOutOfSync: false } }).endpoint !== undefined).toBe(isEdit);
   },
 );
+
+test.each([
+  ['the last confirmed host', real.primary, false],
+  ['the host of a local cluster', member.primary, false],
+  ['any other host', foreign.primary, true],
+])('a plain parameter that is older than the endpoint parameter and has %s (%s) is an edit: %s', (_, value, isEdit) => {
+  const actual = { value, version: 2, changedAt: new Date(now.getTime() - 1000) };
+  const copies = { isOutOfSync: true, differing: [{ name: '/failover/catalog/primary', actual }], publishedAt: now };
+  const state = {
+    datastore: 'catalog',
+    sawItselfSecondary: false,
+    attempts: 0,
+    plainSyncedAt: new Date(0).toISOString(),
+  };
+  expect(findParameterEdits({ ...unchecked({}), copies }, state).plain !== undefined).toBe(isEdit);
+});
 
 test.each([
   ['a copy of our own value', first, 10],

@@ -3,10 +3,11 @@ import type { Parameter } from '../../../functions/ports.ts';
 import { reviewAlerts } from '../../../functions/problems/active-alerts.ts';
 import { opensIncident } from '../../../functions/problems/problem.ts';
 import { describeEndpointEdit, describePlainEdits, listEditProblems } from '../../../functions/publication/edits.ts';
+import { trackPlainSyncTime } from '../../../functions/publication/plain-copies.ts';
 import { parsePublished } from '../../../functions/state/published-parameter.ts';
-import { foreign } from '../../support/edits.ts';
+import { foreign, reported } from '../../support/edits.ts';
 import { answered, recordOf } from '../../support/readings.ts';
-import { east, instant, now, sessions } from '../../support/sessions.ts';
+import { east, endpointOf, instant, now, sessions } from '../../support/sessions.ts';
 
 const withServices = { ...sessions, ecsServices: { [east]: [{ cluster: 'production', service: 'web' }] } };
 
@@ -65,12 +66,13 @@ test.each<[string, Partial<Parameter> | undefined, unknown]>([
 });
 
 test('the message about a value without the required TLS does not blame its hosts', () => {
-  const context = { name: 'sessions', access: { tls: true }, isInvalid: () => true };
-  expect(describeEndpointEdit(answered(recordOf(east, 1)), context)).toMatch(
+  const withTls = { name: 'sessions', access: { tls: true }, isInvalid: () => true };
+  expect(describeEndpointEdit(answered(recordOf(east, 1)), withTls)).toMatch(
     /without TLS, but the configuration requires TLS$/,
   );
 });
 
+const context = { name: 'sessions', access: { tls: false }, reported };
 const [earlier, publishedAt, later] = [-1000, 0, 1000].map((ms) => new Date(now + ms));
 
 test.each<[string, string, Partial<Parameter> | undefined, unknown]>([
@@ -98,5 +100,49 @@ test.each<[string, string, Partial<Parameter> | undefined, unknown]>([
   ['the id, which changes with the configuration', 'cluster-id', { changedAt: later }, undefined],
 ])('the message about a plain parameter that differs: %s', (_, member, stored, expected) => {
   const copy = { name: `/failover/sessions/${member}`, actual: stored && { value: foreign, version: 2, ...stored } };
-  expect(describePlainEdits([copy], { datastore: 'sessions', publishedAt })).toEqual(expected);
+  expect(describePlainEdits({ isOutOfSync: true, differing: [copy], publishedAt }, context)).toEqual(expected);
+});
+
+const [real, syncedAt] = [endpointOf(east), instant(now - 2000)];
+
+test.each<[string, boolean, Partial<Parameter> & { isNew?: true; tls?: true }, string | undefined]>([
+  ['an unreported host, before the endpoint parameter was written', true, { changedAt: earlier }, syncedAt],
+  ['the same, in a parameter that is new', true, { changedAt: earlier, isNew: true }, syncedAt],
+  ['an unreported host, before they last matched', false, { changedAt: new Date(syncedAt) }, syncedAt],
+  [
+    'a reported host, before the endpoint parameter was written',
+    false,
+    { changedAt: earlier, value: `redis://${real}:6379` },
+    syncedAt,
+  ],
+  [
+    'the same without the required TLS',
+    true,
+    { changedAt: earlier, value: `redis://${real}:6379`, tls: true },
+    syncedAt,
+  ],
+  ['the same with another port', true, { changedAt: earlier, value: `redis://${real}:6380` }, syncedAt],
+  [
+    'any newer value, in a parameter that is new',
+    true,
+    { changedAt: later, value: `redis://${real}:6379`, isNew: true },
+    syncedAt,
+  ],
+  ['the same, if they have never matched', false, { changedAt: later, isNew: true }, undefined],
+])('url was set to %s. That is an edit: %s', (_, isEdit, { isNew = false, tls = false, ...stored }, plainSyncedAt) => {
+  const differing = [{ name: '/failover/sessions/url', actual: { value: foreign, version: 2, ...stored }, isNew }];
+  const description = describePlainEdits(
+    { isOutOfSync: true, differing, publishedAt },
+    { ...context, access: { tls }, plainSyncedAt },
+  );
+  expect(description !== undefined).toBe(isEdit);
+});
+
+test.each([
+  ['advances when they match', withServices, instant(now), instant(now)],
+  ['stays while they differ', withServices, undefined, syncedAt],
+  ['stays after a stale read', withServices, instant(now - 9000), syncedAt],
+  ['is dropped when they are turned off', { plainParameters: false }, undefined, undefined],
+])('the time at which the plain parameters last matched %s', (_, cache, time, expected) => {
+  expect(trackPlainSyncTime({ isOutOfSync: false, syncedAt: time }, { cache, previous: syncedAt })).toBe(expected);
 });

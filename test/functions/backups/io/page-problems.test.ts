@@ -19,7 +19,13 @@ test.each([
       config: { datastores: {}, backups: { catalog: withSpare }, fewerWakes },
       parameter: { primaryRegion: localRegion, promotedAt: ago(660) },
       published: new Map([[lost, { outcome: 'dark' }]]),
-      ...{ stored: new Map(), evaluations: [], recorded: { outcome: 'answered' }, copies: { isOutOfSync: false } },
+      ...{
+        stored: new Map(),
+        evaluations: [],
+        clusters: [],
+        recorded: { outcome: 'answered' },
+        copies: { isOutOfSync: false },
+      },
       availability: { state: 'served', detail: 'd' },
     } as never);
     expect(it.pages.map(({ pager }) => pager.toOpen !== undefined)).toEqual([wakes]);
