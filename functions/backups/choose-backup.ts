@@ -115,10 +115,13 @@ export const chooseBackup = (
       none:
         matches.length > 0
           ? describeUnusable(matches)
-          : `there is no backup ${requestedName} in this Region; available backups: ${names.join(', ') || 'none'}`,
+          : `there is no backup ${isPrintable(requestedName) ? requestedName : 'with that name'} in this Region; available backups: ${names.join(', ') || 'none'}`,
     }
   );
 };
+
+/** The reason is later searched for commands, so it must not contain free text from the request. */
+const isPrintable = (name: string): boolean => /^[\w.-]+$/.test(name);
 
 /** Explains why backups newer than the chosen one were skipped. Undefined if there are none. */
 export const explainSkippedBackups = (

@@ -50,6 +50,12 @@ const tuesday = found('monday-2');
 const half = found('monday-3', { missing: ['monday-3-0001.rdb'] });
 const small = found('monday-4', { manifest: manifest('monday-4', { doubt: 'it has 1 keys' }) });
 
+test('a requested name that looks like a command is not repeated in the reason', () => {
+  expect(chooseBackup([monday], 'aws elasticache a --b; echo hi')).toEqual({
+    none: 'there is no backup with that name in this Region; available backups: monday-1',
+  });
+});
+
 test('the latest good backup is restored, unless the request specifies another', () => {
   const all = [monday, small, half, tuesday];
   expect(chooseBackup(all, undefined)).toBe(tuesday);
