@@ -4,6 +4,7 @@ import { getSignalsFromObservation } from '../../../functions/health/signals.ts'
 import { formatClientsLine } from '../../../functions/paging/lead/headline.ts';
 import { observeDnsClients } from '../../../functions/publication/dns-clients.ts';
 import { listEditedParameters } from '../../../functions/reconcile/external-changes.ts';
+import { buildPassState } from '../../../functions/reconcile/pass-state.ts';
 import { toNoticeProblem } from '../../../functions/reconcile/unresolved.ts';
 import { chooseRunEpoch } from '../../../functions/state/next-epoch.ts';
 import { foreign, judged } from '../../support/edits.ts';
@@ -116,6 +117,22 @@ test.each<[string, number, Facts, Parameters<typeof judged>[1]?]>([
   ],
 ])('%s is %i problems of this Region', (_, count, facts, described = {}) => {
   expect(listEditedParameters(passOver(judged(facts, described)))).toHaveLength(count);
+});
+
+test('a pass stores that TLS was published and when the plain parameters matched, and later edits are judged by that', () => {
+  const { reported: _, ...seenNow } = judged({});
+  const observation = { ...seenNow, datastore: { ...seenNow.datastore, plainParameters: true }, hasPublishedTls: true };
+  const state = buildPassState(
+    passOver(observation, { copies: { isOutOfSync: false, syncedAt: instant(now - 2000) } }),
+  );
+  expect(state).toMatchObject({ hasPublishedTls: true, plainSyncedAt: instant(now - 2000) });
+
+  const differing = [
+    { name: '/failover/sessions/url', actual: { value: foreign, version: 1, changedAt: new Date(now - 1000) } },
+  ];
+  const copies = { isOutOfSync: true, differing, publishedAt: new Date(now) };
+  const pass = passOver({ ...observation, hasPublishedTls: false }, { state, copies });
+  expect(listEditedParameters(pass)).toMatchObject([{ reason: 'ParameterEdited', of: 'plain' }]);
 });
 
 test('no page presents an unknown host as the DNS target', () => {
