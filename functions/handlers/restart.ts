@@ -2,6 +2,7 @@ import * as z from 'zod';
 import { ecs } from '../aws/ecs.ts';
 import { parameters } from '../aws/parameters.ts';
 import { restartJournal } from '../aws/restart-journal.ts';
+import { singleAttemptTopology } from '../aws/topology.ts';
 import { names } from '../contract/names.ts';
 import { listServicesInRegion } from '../contract/protected-caches.ts';
 import { type RestartRecord, restartRecordRequest } from '../contract/restarts.ts';
@@ -55,5 +56,9 @@ export const restart =
     return {};
   };
 
-export const restartStep = step(Input, { clock, ecs, log, pager, parameters, restartJournal }, restart);
+export const restartStep = step(
+  Input,
+  { clock, ecs, log, pager, parameters, restartJournal, topology: singleAttemptTopology },
+  restart,
+);
 export const handler = toLambdaHandler(restartStep);

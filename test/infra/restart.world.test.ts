@@ -53,6 +53,20 @@ test('Restart may only read and write its own journal item, because the other it
   expect(allowed({ datastore: 'sessions', item: 'incident' })).toEqual([]);
 });
 
+test('Restart may describe the clusters in every Region of its caches, and has no other ElastiCache permission', () => {
+  const grants = grantsIn(memberStack(listing, 'us-west-2')).filter(
+    ({ holder, actions }) => holder.endsWith('Restart') && actions.some((action) => action.startsWith('elasticache:')),
+  );
+  expect(grants).toMatchObject([
+    {
+      actions: ['elasticache:DescribeReplicationGroups'],
+      resources: ['us-east-1', 'us-west-2'].map(
+        (region) => `arn:aws:elasticache:${region}:${demo.account}:replicationgroup:*`,
+      ),
+    },
+  ]);
+});
+
 test('services whose names are too long for the Restart role produce a one-line error that identifies the role', () => {
   const long = Array.from({ length: 100 }, (_, index) => ({
     cluster: 'c'.repeat(255),

@@ -1,5 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
 import { names } from '../../functions/contract/names.ts';
+import { listAddressParameters, listPlainParameters } from '../../functions/publication/plain-copies.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
 import type { Entry } from '../../sandbox/history.ts';
 import { untilPublished } from '../scenarios/moves.ts';
@@ -264,6 +265,43 @@ describe('an edit to a plain parameter is repaired without a restart', () => {
     }));
 });
 
+/** Writes the endpoint parameter and then its plain parameters, as the break-glass commands do. */
+const publishByHand = async (stage: Stage, region: string, edits: readonly Edit[]): Promise<void> => {
+  await edit(stage, region, edits);
+  const [parameter, { datastores, backups }] = [stage.see.published(region), stage.config];
+  const datastore = datastores[stage.datastore] ?? backups?.[stage.datastore];
+  if (!parameter || !datastore) throw new Error(`${region} publishes nothing`);
+  const source = { datastore, parameter };
+  for (const { name, value } of [...listAddressParameters(source), ...listPlainParameters(source)])
+    await stage.people.putParameter(region, name, value);
+};
+
+describe('an edit to all parameters that ElastiCache refutes opens an incident, and forces no deployment', () => {
+  const theirs = 'theirs-x1y2z3.public.serverless.use1.cache.amazonaws.com';
+  const otherAccount: Edit = ({ configuration }) => (configuration ? { configuration: theirs } : { primary: theirs });
+
+  test.each<[string, Shape, string, Edit[]]>([
+    ['another port', 'two', east, [port]],
+    ["another account's cache, at the standby", 'two', west, [otherAccount]],
+    ['the same for a cache under backups', 'cache', west, [otherAccount, higher]],
+    ['the same in a Region whose cluster does not exist', 'cache', east, [otherAccount, naming(west)]],
+    ['the same for a serverless cache', 'serverless', west, [otherAccount, higher]],
+    ['another port of a lone node', 'lone-node', east, [port]],
+  ])('%s', (_, shape, region, edits) =>
+    runWithGuarantees({ shape }, async (stage) => {
+      // Until it is repaired, the edit stays in all parameters.
+      const call = { service: 'ssm', operation: 'PutParameter', callers: 'functions', region } as const;
+      const heal = stage.faults.add(call, { kind: 'throttle' });
+      await publishByHand(stage, region, edits);
+      await stage.advance(2 * minuteMs);
+      expect(stage.ecs.restarts(region)).toEqual([]);
+      heal();
+      await stage.advance(2 * minuteMs);
+      expect(regionsWithIncident(stage)).toContain(region);
+    }),
+  );
+});
+
 describe("while ElastiCache's API is down", () => {
   const failApi = (stage: Stage, region: string, operation?: string) =>
     stage.faults.add(
@@ -335,6 +373,25 @@ describe("while ElastiCache's API is down", () => {
       await stage.advance(2.2 * minuteMs);
       expect(stage.see.record()).toBe(stage.see.host(west));
     }));
+
+  test.each(['500-before', 'throttle', 'deny', 'timeout-before'] as const)(
+    'a break-glass value restarts the services within seconds: %s',
+    (kind) =>
+      runWithGuarantees({}, async (stage) => {
+        for (const region of stage.regions) await stage.people.setAutomationSwitch(region, 'off');
+        await stage.people.promote(west);
+        await stage.advance(5 * minuteMs);
+        stage.faults.add({ service: 'elasticache', callers: 'functions' }, { kind });
+        const primary = stage.see.host(west);
+        await publishByHand(stage, west, [
+          naming(west),
+          byHand,
+          () => ({ primary, reader: primary.replace('.', '-ro.') }),
+        ]);
+        await stage.advance(5000);
+        expect(stage.ecs.restarts(west)).toHaveLength(1);
+      }),
+  );
 
   test('a break-glass value stays, and the next pass writes its plain parameters', () =>
     runWithGuarantees({ shape: 'three' }, async (stage) => {

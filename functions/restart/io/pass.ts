@@ -7,6 +7,8 @@ import type { UpdateRestartRecord } from './record.ts';
 
 export interface RestartPorts extends Pick<Ports, 'clock' | 'log' | 'pager' | 'parameters'> {
   readonly ecs: Ecs;
+  /** Makes one short attempt, so that a restart does not wait for an API that is down. */
+  readonly topology: Pick<Ports['topology'], 'readMember'>;
   readonly restartJournal: RestartJournal;
 }
 

@@ -2,13 +2,20 @@ import { addressMembers, hostMembers, names } from '../../contract/names.ts';
 import { listConfiguredCaches } from '../../contract/protected-caches.ts';
 import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { PublishedHost, RestartRecord } from '../../contract/restarts.ts';
-import type { Parameter } from '../../ports.ts';
+import type { CallResult, MemberView, Parameter } from '../../ports.ts';
 import { hasForeignHost } from '../../publication/edits.ts';
-import { listPlainParameters, type PlainParameterSource } from '../../publication/plain-copies.ts';
+import {
+  listAddressParameters,
+  listPlainParameters,
+  type PlainParameter,
+  type PlainParameterSource,
+} from '../../publication/plain-copies.ts';
 import { valueOrUndefined } from '../../shared/call-result.ts';
 import { getErrorMessage } from '../../shared/errors.ts';
+import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { getTargetHost, parsePublished } from '../../state/published-parameter.ts';
 import { getRecordedHost, getTaskAddress, isRecordedHost, type ObservedHost } from '../changes.ts';
+import { isAddressEdited, isRefuted } from '../trust.ts';
 import type { RestartPass, RestartPorts } from './pass.ts';
 
 interface Hosts {
@@ -25,7 +32,7 @@ type Read = (name: string) => Promise<DatedParameter | undefined>;
 
 /** Reads the hosts that this Region publishes. A cache whose parameters cannot be read does not block the others. */
 export const readHosts = async (
-  { parameters, clock }: Pick<RestartPorts, 'clock' | 'parameters'>,
+  { parameters, clock, topology }: Pick<RestartPorts, 'clock' | 'parameters' | 'topology'>,
   { pass, caches, note: record }: { pass: RestartPass; caches: readonly string[]; note: RestartRecord },
 ): Promise<Hosts> => {
   const read: Read = async (name) => {
@@ -36,7 +43,7 @@ export const readHosts = async (
   const reads = listConfiguredCaches(pass.config)
     .filter(([name]) => caches.includes(name))
     .map(async ([name, datastore]) => {
-      const host = await readHost(read, { name, datastore, known: getRecordedHost(record, name) });
+      const host = await readHost({ read, topology }, { name, datastore, known: getRecordedHost(record, name) });
       return host ? [[name, host] as const] : [];
     });
   const results = await Promise.allSettled(reads);
@@ -51,7 +58,7 @@ export const readHosts = async (
  * restart never gives a task values from two publications.
  */
 const readHost = async (
-  read: Read,
+  { read, topology }: Pick<RestartPorts, 'topology'> & { read: Read },
   {
     name,
     datastore,
@@ -77,17 +84,45 @@ const readHost = async (
   // The plain parameters may have been edited too, and a restart would give that host to every task.
   if (hasForeignHost(parameter, recordedHost.address.replace(/:\d+$/, ''))) return undefined;
 
-  const copies = listPlainParameters({ datastore, parameter });
-  const values = await Promise.all(copies.map((copy) => read(copy.name)));
-  if (!copies.every(({ value }, index) => values[index]?.value === value)) return undefined;
+  const values = await readMatchingCopies(read, { datastore, parameter, recordedHost });
+  if (!values || isRefuted({ datastore, parameter }, await readCluster(topology, { datastore, parameter })))
+    return undefined;
   const changedAt = values.reduce(
-    (latestTime, item) => (item && item.at > latestTime ? item.at : latestTime),
+    (latestTime, { at }) => (Date.parse(at) > Date.parse(latestTime) ? at : latestTime),
     endpoint.at,
   );
   const wasReverted =
     host.address === recordedHost.address && (await hadOtherHost(read, { parameter, since: recordedHost.publishedAt }));
-  const awayUntil = wasReverted ? values.findLast((item) => item?.value === getTargetHost(parameter))?.at : undefined;
+  const awayUntil = wasReverted ? values.findLast((item) => item.value === getTargetHost(parameter))?.at : undefined;
   return { ...host, members: await listPublishedMembers(read, parameter), changedAt, awayUntil };
+};
+
+/** Returns the plain parameters that match a publication. Undefined while a restart has to wait for any of them. */
+const readMatchingCopies = async (
+  read: Read,
+  { recordedHost, ...source }: PlainParameterSource & { recordedHost: PublishedHost },
+): Promise<readonly DatedParameter[] | undefined> => {
+  const readAll = (copies: readonly PlainParameter[]) =>
+    Promise.all(copies.map(async ({ name, value }) => ({ expected: value, actual: await read(name) })));
+  const [addresses, others] = await Promise.all([
+    readAll(listAddressParameters(source)),
+    readAll(listPlainParameters(source)),
+  ]);
+  const address = getTaskAddress(source.parameter);
+  if (others.some(({ expected, actual }) => actual?.value !== expected)) return undefined;
+  if (addresses.some(({ expected, actual }) => isAddressEdited(actual, { expected, address, recordedHost })))
+    return undefined;
+  return [...addresses, ...others].flatMap(({ expected, actual }) => (actual?.value === expected ? actual : []));
+};
+
+/** A Region name from a parameter becomes part of the API's host name, so only configured Regions are queried. */
+const readCluster = async (
+  topology: RestartPorts['topology'],
+  { datastore, parameter }: PlainParameterSource,
+): Promise<CallResult<MemberView> | undefined> => {
+  if (!(parameter.primaryRegion in datastore.replicationGroups)) return undefined;
+  const { region, id } = getPublishedCluster(datastore, parameter);
+  return topology.readMember(region, id);
 };
 
 /**

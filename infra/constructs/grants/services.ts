@@ -1,3 +1,4 @@
+import { listClusterIdsInRegion } from '../../../functions/contract/backup-clusters.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { listEcsServices, listRegionsWithServices } from '../../../functions/contract/ecs-services.ts';
 import { getGameDayTarget } from '../../../functions/contract/game-day-setup.ts';
@@ -5,6 +6,7 @@ import { names } from '../../../functions/contract/names.ts';
 import { listConfiguredCaches, listServicesInRegion } from '../../../functions/contract/protected-caches.ts';
 import { createArnBuilder, type RegionContext } from '../region-context.ts';
 import { combineGrants, grant } from './grant.ts';
+import { describePermissions } from './kinds.ts';
 
 /** Permissions for this Region's ECS services, for the parameters that `Restart` reads, and for querying `Restart`. */
 export const serviceGrants = (context: RegionContext) => {
@@ -13,6 +15,11 @@ export const serviceGrants = (context: RegionContext) => {
   const caches = listConfiguredCaches(config).filter(([, cache]) => listEcsServices(cache, region).length > 0);
   const otherRegions = new Set(caches.flatMap(([, { replicationGroups }]) => Object.keys(replicationGroups)));
   otherRegions.delete(region);
+  const clusters = caches.flatMap(([, cache]) =>
+    Object.keys(cache.replicationGroups).flatMap((member) =>
+      listClusterIdsInRegion(cache, member).map((id) => ({ region: member, id })),
+    ),
+  );
   const gameDayDatastores = Object.values(config.datastores).filter(
     (datastore) => getGameDayTarget(datastore) === region,
   );
@@ -26,6 +33,12 @@ export const serviceGrants = (context: RegionContext) => {
         ...[...otherRegions].map((otherRegion) => arn.parameter(names.endpointParameter('*'), otherRegion)),
       ],
       because: 'Listing the plain parameters could exceed the policy size limit. None of them contains a secret.',
+    }),
+    /** Check a new host against ElastiCache before a restart. */
+    confirmHosts: grant({
+      sid: 'ConfirmHosts',
+      ...describePermissions(context, clusters, { isPattern: true }),
+      because: 'One ARN per cluster and Region could exceed the policy size limit.',
     }),
     /**
      * IAM has no condition key for a forced deployment, so `UpdateService` also allows other changes to these services.

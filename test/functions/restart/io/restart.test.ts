@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import type { PublishedEndpoint } from '../../../../functions/contract/published-endpoint.ts';
 import {
   type PublishedHost,
   type RestartRecord,
@@ -70,12 +71,12 @@ const watching = async (...names: string[]) => {
       await pass();
     }
   };
-  const publish = (region: string, counter: number) => {
+  const publish = (region: string, counter: number, parts: Partial<PublishedEndpoint> = {}) => {
     reality.now += 1000;
     const datastore = { ...sessions, ecsServices: listed('web').datastores.sessions?.ecsServices };
     return publishParameter(
       { ...ports, parameters },
-      { localRegion: west, datastore, parameter: recordOf(region, counter) },
+      { localRegion: west, datastore, parameter: recordOf(region, counter, parts) },
     );
   };
   const finish = (name: string) =>
@@ -151,6 +152,41 @@ test('a host outside ElastiCache restarts nothing, although all parameters have 
   await pass(event);
   expect(world.calls).toEqual(['web']);
 });
+
+const otherAccount = 'theirs-x1y2z3.public.serverless.use1.cache.amazonaws.com';
+const nonMember = { primaryRegion: outside, epoch: { counter: 3, region: outside } };
+
+test.each<[string, Partial<PublishedEndpoint>]>([
+  ['another port', { port: 6380 }],
+  ["another account's host", { primary: otherAccount }],
+  ["another account's reader", { reader: otherAccount }],
+  ['a Region without a cluster', { ...nonMember, primary: otherAccount }],
+])('%s restarts nothing, although all parameters have it', async (_, parts) => {
+  const { world, pass, publish } = await watching('web');
+  await publish(west, 3, parts);
+  await pass(event);
+  expect(world.calls).toEqual([]);
+});
+
+test.each([
+  [[], 'url', `redis://${foreign}:6379`],
+  [[], 'url', `redis://${endpointOf(west)}:6380`],
+  [[], 'address', `${foreign}:6379`],
+  [['web'], 'url', `redis://${endpointOf(east)}:6379`],
+  [['web'], 'address', `${endpointOf(east)}:6379`],
+])(
+  'a cutover restarts %j while %s is %s, and restarts once by the time that it is repaired',
+  async (calls, member, value) => {
+    const { world, parameters, pass, publish } = await watching('web');
+    await publish(west, 2);
+    await parameters.write(`/failover/sessions/${member}`, value);
+    await pass(event);
+    expect(world.calls).toEqual(calls);
+    await publish(west, 2);
+    await pass();
+    expect(world.calls).toEqual(['web']);
+  },
+);
 
 test('an edit that already exists when a new record is started is not recorded, so its repair restarts nothing', async () => {
   const { world, parameters, pass, publish } = await watching('web');
