@@ -1,6 +1,7 @@
 import { type ErrorCode, withCode } from '../contract/error-code.ts';
 import {
   AnotherRegionPromoted,
+  PlanChanged,
   PrimaryTakesNoWrites,
   PromotionRefused,
   PromotionThrottled,
@@ -122,6 +123,26 @@ const findWriteProblem = (localMember: MemberView, touch: CallResult<TouchRespon
     `shard ${failedShard.shard} does not accept writes: ${describeCommandFailure({ ...failedShard, detail })}`
   );
 };
+
+/** Another Region can detect an outage and take over in little more than this time. */
+const maxRepublicationWaitMs = 90_000;
+
+/**
+ * A run that only publishes the current primary again has not asked the other Regions since it began to wait for
+ * writes. If this Region was down in between, its own API may not know that it has been replaced.
+ */
+export const findOutdatedPlan = ({
+  intent,
+  readAt,
+}: Pick<PromotionObservation, 'intent' | 'readAt'>): Error | undefined =>
+  !isPromotion(intent) && readAt - Date.parse(intent.calledAt) > maxRepublicationWaitMs
+    ? new PlanChanged(
+        withCode(
+          'EvidenceTooOld',
+          `another Region may have taken over since this run checked the roles at ${formatTime(intent.calledAt)}`,
+        ),
+      )
+    : undefined;
 
 /** If a recorded call has had no visible effect after this time, it was never sent or was rejected. */
 const maxEffectDelayMs = 90_000;

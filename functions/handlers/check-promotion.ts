@@ -18,7 +18,12 @@ import { wasSeparationDeclined } from '../decision/approval.ts';
 import { detectKeyLoss } from '../decision/candidate.ts';
 import { describeRevertedPromotion, isPromotionReverted } from '../decision/promoted.ts';
 import { watchPromotion } from '../failover/io/watch-promotion.ts';
-import { findWaitFailure, getPromotionProgress, type PromotionObservation } from '../failover/promotion-status.ts';
+import {
+  findOutdatedPlan,
+  findWaitFailure,
+  getPromotionProgress,
+  type PromotionObservation,
+} from '../failover/promotion-status.ts';
 import { findSecondSeparationBlocker, mayRequestSeparation } from '../failover/separation.ts';
 import { toLambdaHandler } from '../middleware/lambda-handler.ts';
 import { clock } from '../middleware/runtime.ts';
@@ -61,7 +66,9 @@ export const checkPromotion =
     const now = new Date(observation.readAt);
     const limitMs = datastore.policy.promotion * 1000;
     const failure =
-      progress.state === 'done' ? undefined : findWaitFailure({ state, intent, progress, group, now, limitMs });
+      progress.state === 'done'
+        ? findOutdatedPlan(observation)
+        : findWaitFailure({ state, intent, progress, group, now, limitMs });
     const fence = await maintainFence(ports, {
       state,
       observed: observation,
@@ -70,6 +77,7 @@ export const checkPromotion =
     });
 
     if (progress.state === 'done') {
+      if (failure) throw failure;
       const keyLoss = findKeyLoss(observation, state, now);
       if (keyLoss !== undefined) throw new PrimaryCameBackEmpty(keyLoss);
       if (state.separationError) await reacquireLock(ports, state);

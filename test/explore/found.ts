@@ -951,4 +951,20 @@ export const found: readonly {
       ],
     },
   },
+  {
+    fault: 'A run that waited for its primary through a Regional outage publishes it, although it has been replaced.',
+    profile: 'economy',
+    shape: 'default',
+    sequence: {
+      automation: 'approve',
+      dns: 'none',
+      lastsMinutes: 12,
+      onCall: 'follows',
+      steps: [
+        { act: 'cache-full', region: 0, after: 'the beginning', seconds: 0, minutes: 6 },
+        { act: 'start-run', region: 0, after: 'the beginning', seconds: 200, minutes: 0 },
+        { act: 'region-down', region: 0, after: 'the beginning', seconds: 330, minutes: 10 },
+      ],
+    },
+  },
 ];

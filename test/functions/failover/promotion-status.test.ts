@@ -1,6 +1,10 @@
 import { expect, test } from '@jest/globals';
 import type { PromotionObservation } from '../../../functions/failover/promotion-status.ts';
-import { findWaitFailure, getPromotionProgress } from '../../../functions/failover/promotion-status.ts';
+import {
+  findOutdatedPlan,
+  findWaitFailure,
+  getPromotionProgress,
+} from '../../../functions/failover/promotion-status.ts';
 import type { GroupView } from '../../../functions/ports.ts';
 import { answered, failed, shardLook, touchAnswer } from '../../support/readings.ts';
 import { ago, aloneView, east, groupView, instant, memberView, now, outside, west } from '../../support/sessions.ts';
@@ -151,3 +155,12 @@ test.each([undefined, { Error: 'ThrottlingException' }])(
     );
   },
 );
+
+test.each([
+  ['adopt', 90, undefined],
+  ['adopt', 91, 'PlanChanged'],
+  ['promote', 91, undefined],
+] as const)('a run with the intent to %s that finds writes after %i s stops with %s', (kind, seconds, name) => {
+  const called = intent(2, { kind, calledAt: instant(now - seconds * 1000) });
+  expect(findOutdatedPlan({ intent: called, readAt: now })?.name).toBe(name);
+});
