@@ -57,11 +57,12 @@ const hasOpenIncident = (outage: Outage | undefined): boolean =>
   outage.told.some(({ at, isQuiet }) => !isQuiet && at >= outage.since);
 
 /**
- * Each of these problems opens an incident, and reports that this Region's cache or role cannot be read or that a shard
- * is down.
+ * Each of these problems opens an incident, and reports that this Region's cache or role cannot be read, that a shard
+ * is down, or that its nodes do not replicate.
  */
 const probeFailureProblems: readonly string[] = [
   'NotAMember',
+  'NotDemoted',
   'ShardNotReplicated',
   'StandbyDown',
   'TakesNoWrites',

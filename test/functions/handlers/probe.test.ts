@@ -84,6 +84,7 @@ const paged =
 test.each<[counts: boolean, what: string, fewerWakes: boolean, happen: Change]>([
   [true, 'its outage has an incident', true, inOutage({})],
   [true, 'the standby is paged as down', true, paged('StandbyDown')],
+  [true, 'an old primary is paged as not demoted', true, paged('NotDemoted')],
   [false, 'fewerWakes is off', false, inOutage({})],
   [false, 'nothing was paged', true, () => {}],
   [false, 'the outage has ended', true, inOutage({ downSince: undefined })],
