@@ -49,6 +49,7 @@ export const actsByCode = {
   upgraded: ['upgrade-engine'],
   infoForbidden: ['info-denied'],
   linkCut: ['partition', 'flapping-partition'],
+  cacheUnreadable: ['lockout', 'lambda-throttled', 'secretsmanager-fails'],
   elasticacheFails: ['elasticache-fails'],
   parameterStoreFails: ['ssm-fails'],
   snsFails: ['sns-fails'],

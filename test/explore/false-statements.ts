@@ -270,11 +270,13 @@ const misleadingHold: Claim = (story, page) => {
   const isServing = writes.some(
     (write) => write.by === elsewhere?.region && write.from === region && write.at <= at && write.at > at - 15_000,
   );
-  // A Region correctly reports the state as unknown if our credentials are rejected, or if no API confirms the new
-  // primary's address.
-  const isUnconfirmed = faultsBetween(story, at, at).some((fault) => isA(fault, 'elasticacheFails', elsewhere?.region));
+  // A Region correctly reports the state as unknown if our credentials are rejected, if it cannot read its own cache, or
+  // if no API confirms the new primary's address.
+  const isUnconfirmed = faultsBetween(story, at, at).some(
+    (fault) => isA(fault, 'elasticacheFails', elsewhere?.region) || isA(fault, 'cacheUnreadable', region),
+  );
   const isBlind = isUnknownDueToCredentials(page) || (isUnconfirmed && saysUnknown(page));
-  // A primary that has lost a shard still takes some writes.
+  // A primary that has lost a shard still takes some writes, and a full one keeps its role.
   const isWhole = !lately.at(-1)?.down.includes('the parameters');
   if (
     elsewhere &&
@@ -288,7 +290,7 @@ const misleadingHold: Claim = (story, page) => {
       kind: 'HELD after FAILED OVER elsewhere',
       text: `${seconds(at - elsewhere.at)} after "${elsewhere.subject}"`,
     };
-  if (success && at - success.at < 15 * MINUTE_MS && lately.every(({ taking }) => taking.includes(region)))
+  if (success && isWhole && at - success.at < 15 * MINUTE_MS && lately.every(({ taking }) => taking.includes(region)))
     return { kind: 'HELD after FAILED OVER', text: `${seconds(at - success.at)} after "${success.subject}"` };
   const question = before(isApprovalPage);
   const asks = question && executionIn(question);
@@ -345,7 +347,10 @@ const falseRestoreFailure: Claim = (story, page) => {
       (event.region === region && event.by !== 'reader' && event.at >= madeAt && event.at <= at) ||
       (isA(event, 'rotation') && event.at <= at && (event.until ?? event.at) > at - 20 * MINUTE_MS),
   );
-  return isHarmed ? undefined : { kind: 'a sound restore fails', text: 'the cluster has all data of its backup' };
+  const isUnreadable = faultsBetween(story, madeAt, at).some((fault) => isA(fault, 'cacheUnreadable', region));
+  return isHarmed || isUnreadable
+    ? undefined
+    : { kind: 'a sound restore fails', text: 'the cluster has all data of its backup' };
 };
 
 /** The page reports that clients cannot write, although they could for a minute. */

@@ -311,4 +311,9 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
       onCall: 'approves',
     }),
   },
+  {
+    fault: "The search does not recognise gdf's warning about an isolated recovery network.",
+    shape: 'isolated',
+    sequence: story(chapter(2, step('restore-fresh', other))),
+  },
 ];

@@ -277,6 +277,13 @@ test.each<[kind: string, what: string, ...told: StoryOverrides[]]>([
   ['nothing', 'AWS has not', serverless({ canLoad: false }), badRestore],
   ['nothing', 'the restored cluster hangs', badRestore, restoredAt(6), hangs],
   ['a sound restore fails', 'the old cluster of that Region does', badRestore, restoredAt(8), hangs],
+  [
+    'nothing',
+    'a security group blocks the functions',
+    badRestore,
+    restoredAt(8),
+    { events: [{ ...event(0, 'lockout', west), until: 30 * minute }] },
+  ],
   ['nothing', 'its secret is stale', badRestore, after(actsByCode.staleSecret[0])],
   ['advice to delete the original cache', 'it is unproven', unproven, original, deleting('one')],
   ['nothing', 'it is proven', proven, original, deleting('one')],

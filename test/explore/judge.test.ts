@@ -95,6 +95,7 @@ const keysGone = (emptiedAt: Record<string, number>): StoryOverrides => ({
 const heldLate = {
   pages: [{ ...page(5, 'failedOver'), region: east }, page(9, 'held')],
 };
+const heldHere = { pages: [page(5, 'failedOver'), page(9, 'held')].map((each) => ({ ...each, region: east })) };
 const servedBeside = (problem: ProblemName): StoryOverrides => ({
   ...until(30, { writer: west }),
   pages: [difference(9, problem, { clients: served }), page(10, 'over')],
@@ -192,6 +193,12 @@ test.each<[kind: string, what: string, told: StoryOverrides]>([
     { ...lost(11, 19), alerts: [...incident(11), ...incident(12, 21, keepAway)] },
   ],
   [ofReplaced, 'its page comes late', { ...lost(11, 19), alerts: incident(18, 21, keepAway) }],
+  [
+    'nothing',
+    'its Region has paged that since an earlier move',
+    { ...lost(11, 19), alerts: incident(2, 21, { ...keepAway, region: east }) },
+  ],
+  [ofReplaced, 'another Region has', { ...lost(11, 19), alerts: incident(2, 21, keepAway) }],
   ['nothing', 'its page wakes people', { ...lost(11, 19), alerts: incident(12, 21, keepAway) }],
   [
     'nothing',
@@ -315,6 +322,13 @@ test.each<[kind: string, what: string, told: StoryOverrides]>([
   ['true: "OK", and it failed over', 'a promotion lasts', { ...untold, ...until(30, { writer: west }) }],
   ['true: HELD after FAILED OVER elsewhere', 'the new primary serves', heldLate],
   ['nothing', 'it has just lost a shard', { ...heldLate, ...until(9, { down: [all] }) }],
+  [
+    'nothing',
+    'the Region of the page cannot read its own cache',
+    { ...heldLate, events: [hindering('lambda-throttled', west)] },
+  ],
+  ['true: HELD after FAILED OVER', 'the Region has just taken over', heldHere],
+  ['nothing', 'its cache is full by then', { ...heldHere, ...until(9, { down: [all] }) }],
   ['nothing', 'its API fails', { ...heldLate, events: [{ ...fault, act: 'elasticache-fails' }] }],
   ['true: "served", and those of DNS are not', 'DNS leads to the old primary', servedBeside('NoStandby')],
   ['nothing', 'the page warns of those writes', servedBeside('PromotionPending')],

@@ -5,7 +5,7 @@ import { emptyClusterNote } from '../../../functions/backups/restore/empty.ts';
 import { print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { nothingToDo } from '../../../functions/paging/lead/headline.ts';
-import { getPathWarning } from '../../../functions/paging/lead/reachability.ts';
+import { formatIsolationWarning, getPathWarning } from '../../../functions/paging/lead/reachability.ts';
 import { rejectsCredentials } from '../../../functions/shared/redis-errors.ts';
 import { misdirectedIn } from '../../support/misdirected.ts';
 import { anyOf } from './pages.ts';
@@ -82,7 +82,11 @@ export const printsPathWarning = reading('gdf warns of a missing path', ({ resul
   const warnings = regions.flatMap((from) =>
     regions.flatMap((to) => getPathWarning({ network: {} }, { stage: 'past', from, to }) ?? []),
   );
-  return warnings.some((warning) => text.includes(print(unnamedDeployment, warning)));
+  // The rest of this warning depends on the configuration.
+  const isolations = regions.map(
+    (to) => formatIsolationWarning({ network: {} }, { stage: 'offered', from: '', to }).split('. ', 1)[0] ?? '',
+  );
+  return [...warnings, ...isolations].some((warning) => text.includes(print(unnamedDeployment, warning)));
 });
 
 // These readings parse English, so update them when the messages are reworded.

@@ -125,7 +125,11 @@ const findUnpagedStrayWrites = (story: Story, writes: readonly LostWrite[]): rea
   )
     return [];
   const span = { from: first.movedAt - MINUTE_MS, to: overdueAt + 2 * MINUTE_MS };
-  return openedIncident(story, span) ? [] : writes.filter(({ at }) => at >= overdueAt);
+  // The Region may have been replaced by an earlier cutover already, and have paged that.
+  const isStillOpen = incidentsOf(story).some(
+    (each) => each.region === first.by && each.at < span.from && each.resolvedAt > last.at && warnsOfStrayWrites(each),
+  );
+  return isStillOpen || openedIncident(story, span) ? [] : writes.filter(({ at }) => at >= overdueAt);
 };
 
 /** Whether a page about such writes opened an incident. A page that joins an open incident does not notify anyone. */
