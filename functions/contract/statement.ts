@@ -46,8 +46,6 @@ type StatementCode =
   | 'RunEnded'
   /** The cache may be serving clients on the other side of a network partition. */
   | 'MayBeCutLink'
-  /** The value is a Region that may have replaced this Region. */
-  | 'MayBePrimary'
   /** Applications can only follow a cutover if they can reach the other Region. */
   | 'NeedsPath'
   /** A check has found that a restore would fail. */

@@ -180,8 +180,10 @@ export const differences = {
     summary: 'the key failover:primary does not contain the published epoch',
     action: 'Follow the runbook steps for the cause.',
     changed: 'Until then, clients that follow the key may be unable to start or to write.',
-    followUp:
+    followUp: withStatement(
+      'RestartClients',
       'If a client that follows the key still cannot write, restart it. Restart a proxy without its epoch file.',
+    ),
     blocksFailover: true,
     afterMs: transientMs,
     causes: 'nothing',

@@ -134,11 +134,7 @@ const adviseOnIndirectEvidence = (
   { localRegion }: Observation,
   { epoch: { region: successorRegion }, hearsay: indirectSource }: Successor,
 ): Guidance => ({
-  action: withStatement(
-    'MayBePrimary',
-    `Find out whether ${successorRegion} is PRIMARY. If it is, keep writers away from ${localRegion}, because only ${successorRegion} will keep its data.`,
-    successorRegion,
-  ),
+  action: `Find out whether ${successorRegion} is PRIMARY. If it is, keep writers away from ${localRegion}, because only ${successorRegion} will keep its data.`,
   facts: [
     indirectSource === 'key'
       ? `Clients that follow the key do not write to ${localRegion}.`

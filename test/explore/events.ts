@@ -32,8 +32,7 @@ const inConsole = [...promotedByHand, 'separate-in-console'];
 const staleSecret = 'secret-stale';
 const journalRestored = 'journal-restored';
 const paused = ['switch-off', 'switch-off-everywhere', 'pause', 'break-glass'];
-const lastEpoch = 'key-max-epoch';
-const keyRaised = ['key-high-epoch', 'key-future-epoch', lastEpoch];
+const keyRaised = ['key-high-epoch', 'key-future-epoch', 'key-max-epoch'];
 const keyReplaced = ['key-evicted', 'key-invalid', 'key-first-value'];
 const promotionsHang = 'promotions-hang';
 
@@ -98,7 +97,6 @@ export const actsByCode = {
   paused,
   switchedOff: [...paused, 'switch-observe', 'switch-invalid'],
   keyRaised,
-  lastEpoch: [lastEpoch],
   keyLost: [...keyReplaced, ...nodesLost, flush],
   keyEdited: [...keyRaised, ...keyReplaced],
   parameterRolledBack: ['endpoint-first-value', 'endpoint-copied', 'endpoint-deleted'],

@@ -153,6 +153,22 @@ test('if an edit removes the epoch of a reverted promotion, a page reports it, a
   expect(stories[0]?.alerts.map(({ key }) => key).join()).toMatch(/PromotionUndone/);
 });
 
+test('a node failover, resharding and a deployment lose nothing and wake nobody, and a switchover still works', async () => {
+  const acts = ['node-failover', 'add-shard', 'redeploy'].map((act, index) => ({
+    ...step(act, index * 120),
+    region: 0,
+  }));
+  const { findings, stories } = await runAndJudge(
+    { automation: 'auto', steps: [...acts, step('switchover', 480)], lastsMinutes: 4 },
+    { shape: 'shards', profile: 'economy' },
+  );
+  expect(findings).toEqual([]);
+  expect(stories[0]?.emptiedAt).toEqual({});
+  expect(stories[0]?.events.filter(({ isInVain }) => isInVain)).toEqual([]);
+  expect(stories[0]?.alerts.filter(({ state }) => state !== 'OK')).toEqual([]);
+  expect(stories[0]?.looks.at(-1)?.writer).toBe('us-west-2');
+});
+
 test('a planned move of a serverless cache starts only once a test has proven it', async () => {
   const { findings, stories } = await judgedOnce(provenFirst, serverless);
   expect(findings).toEqual([]);

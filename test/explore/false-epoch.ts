@@ -4,14 +4,13 @@ import { findHighestEpoch, formatEpoch, parseEpoch } from '../../functions/share
 import type { Stage } from '../stage/stage.ts';
 import { isA } from './events.ts';
 import { endsProblem, reports } from './readings/pages.ts';
-import { warnsOfStrayWrites } from './readings/statements.ts';
+import { advisesRestart, warnsOfStrayWrites } from './readings/statements.ts';
 import { MINUTE_MS, type Story } from './story.ts';
 
 /** The counter that the runbook's commands derive from the clock. */
 export const getClockCounter = (now: number): number => Math.floor((now - Date.parse('2026-01-01')) / 1000);
 
 export const isAboutKey = reports('PrimaryNotAnnounced');
-/** This page says to restart the clients that still cannot write. */
 const isKeyResolved = endsProblem('PrimaryNotAnnounced');
 
 /**
@@ -40,7 +39,9 @@ export const repairFalseEpoch = (stage: Stage, story: Story, clients: readonly E
   if (region === undefined) return;
   for (const each of clients) each.restartIf((epoch) => epoch?.counter === maxEpochCounter && epoch.region !== region);
   const isAstray = (epoch: Epoch | undefined): boolean => epoch !== undefined && epoch.region !== region;
-  const isJustResolved = story.pages.some((page) => page.at > now() - MINUTE_MS && isKeyResolved(page));
+  const isJustResolved = story.pages.some(
+    (page) => page.at > now() - MINUTE_MS && isKeyResolved(page) && advisesRestart(page),
+  );
   const isHealed = story.healedAt !== story.beganAt;
   if (isJustResolved || (isHealed && wasFalseEpochLost(story, story.healedAt)))
     for (const each of clients) each.restartIf(isAstray);

@@ -58,6 +58,15 @@ test.each<[string, StoryOverrides, string[]]>([
     ['"stuck", and it has followed'],
   ],
   [
+    'ECS denies a restart that is no longer needed',
+    {
+      ...until(0, {}),
+      pages: [difference(10, 'RestartStuck')],
+      events: [{ ...event(5, 'ecs-denies-restarts', west), until: 12 * minute }],
+    },
+    [],
+  ],
+  [
     'it is stuck while its first tasks start with a fixed host',
     { ...until(11, { hosts: [], fixed: 'old' }), pages: [difference(10, 'RestartStuck')] },
     [],

@@ -105,14 +105,14 @@ const servedBeside = (problem: ProblemName): StoryOverrides => ({
  * After a promotion, a Region pages that it cannot copy the parameter. Clients that read the us-east-1 parameter fail
  * later.
  */
-const unconfirmedIn = (region: string): StoryOverrides => ({
+const unconfirmedIn = (region: string, problem: ProblemName = 'Unconfirmed'): StoryOverrides => ({
   down: `the parameter in ${east}`,
   promotions: [{ at: 0, to: west, until: 0 }],
   pages: [page(0, 'failedOver')],
   alerts: incident(1, 21).map((alert) => ({
     ...alert,
     region,
-    key: `failover/sessions/${region}/DIFFERENCE/Unconfirmed`,
+    key: `failover/sessions/${region}/DIFFERENCE/${problem}`,
   })),
 });
 
@@ -127,6 +127,7 @@ const recordPaged = (problem: ProblemName): StoryOverrides => ({
 test.each<[kind: string, what: string, told: StoryOverrides]>([
   ['nothing', 'a parameter that does not follow was paged before its clients fail', unconfirmedIn(east)],
   ['woken: only an older incident, for clients of one parameter', 'that was another parameter', unconfirmedIn(west)],
+  ['nothing', 'its Region has paged that automation is off', unconfirmedIn(east, 'AutomationOff')],
   ['nothing', 'clients are served all the time', {}],
   ['nothing', 'an outage wakes people in time', outage],
   ['woken: nobody, for clients of DNS', 'only the clients of DNS are down', { down: 'DNS' }],

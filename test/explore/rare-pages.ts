@@ -8,14 +8,12 @@ import { buildProblemsResolvedPage } from '../../functions/paging/pages/problems
 import { buildUnavailablePage } from '../../functions/paging/pages/unavailable.ts';
 import { differences, findings } from '../../functions/problems/catalogue.ts';
 import { toProblemName } from '../../functions/problems/problem.ts';
-import { withSuccessor } from '../../functions/reconcile/replaced.ts';
 import { buildOutcomePage, cache, restore } from '../functions/paging/a-page-of-each-kind.ts';
 import { assessmentOf, nothingBeside } from '../support/evidence.ts';
-import { passOver } from '../support/pass.ts';
 import { answered } from '../support/readings.ts';
 import { aRun } from '../support/run.ts';
 import { ago, east, instant, now, outside, sessions, west } from '../support/sessions.ts';
-import { intent, observation, promoted } from '../support/standing.ts';
+import { intent } from '../support/standing.ts';
 
 const availability = { state: 'unknown', detail: 'no test write succeeded' } as const;
 const place = { datastore: 'sessions', region: west, outage: instant(ago(120)), availability };
@@ -43,11 +41,6 @@ const finding = { reason: 'RestoreWouldFail', subject: 'subnetGroup', detail: 'I
 
 const asPrimary: Partial<Evidence> = { roles: { here: 'PRIMARY', primary: west, disagree: [] } };
 const replaced = assessmentOf({ ...asPrimary, successor: { epoch: { counter: 3, region: east }, hearsay: 'key' } });
-const pass = passOver(observation(promoted));
-const rumours = withSuccessor(
-  { ...pass, assessment: { ...pass.assessment, evidence: replaced.evidence } },
-  { problems: [{ reason: 'RolesUnclear', detail: 'the key names another Region' }], announced: undefined },
-);
 
 /** Pages that no story in `explore.test.ts` produces, created with the product's own builders. */
 export const rarePages: readonly Page[] = [
@@ -55,7 +48,6 @@ export const rarePages: readonly Page[] = [
     buildProblemPage(place, { reason: toProblemName(name), detail: 'it lasts' }),
     buildProblemsResolvedPage({ ...place, clients: availability, runbookSections: ['Differences'] })([name], []),
   ]),
-  ...rumours.map((problem) => buildProblemPage(place, problem)),
   held({ lastPromotedAt: ago(60) }),
   held({ preferred: outside }),
   held(asPrimary),

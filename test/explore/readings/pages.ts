@@ -105,10 +105,6 @@ const namesGuard = (guard: Guard): Reading<boolean> =>
 
 export const namesCooldown = namesGuard('CoolingDown');
 
-export const lacksTestWrite = reading('a guard that needs test writes, in an answer of gdf', ({ result = '' }) =>
-  (['LossAboveLimit', 'TooFewConfirmations'] satisfies Guard[]).some((guard) => result.includes(guard)),
-);
-
 /** The name of an error is never reworded either. */
 export const statesBadRestore = reading(
   'the error RestoreFailed or BackupNotLoaded',

@@ -47,12 +47,6 @@ export const leavesCauseOpen = states('CauseOpen');
 export const advisesWaiting = advises('AwaitChange');
 export const defers = advises('DeferTo');
 
-/** The Region that may have replaced the page's Region as the primary. */
-export const possibleSuccessorIn = reading(
-  'the statement MayBePrimary',
-  (content) => statementsOf(content).find(({ code }) => code === 'MayBePrimary')?.value,
-);
-
 /** The page's commands apply only if clients cannot write. */
 export const isOutageUncertain = anyOf([advises('FailOverIfLost'), advises('AskClients'), states('MayBeCutLink')]);
 

@@ -64,7 +64,7 @@ const findMissingIncidents = (story: Story): readonly Finding[] => {
         ({ at, key, region }) =>
           at >= Math.min(cutAt, from - SAME_OUTAGE_MS) ||
           (group.startsWith('the parameter in') && key.endsWith('NotFollowing') && at >= promotedAt) ||
-          (group === `the parameter in ${region}` && key.endsWith('Unconfirmed') && at >= promotedAt) ||
+          (group === `the parameter in ${region}` && /Unconfirmed$|AutomationOff$/.test(key) && at >= promotedAt) ||
           (group === 'DNS' && /AutomationOff$|RecordNotChanged$|\/DEGRADED\//.test(key) && at >= promotedAt) ||
           // The same applies to a DNS record that still points to a cache's old cluster.
           (group === 'DNS' && key.endsWith('RecordNotChanged') && at >= leftAt - MINUTE_MS),
