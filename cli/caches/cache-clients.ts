@@ -99,6 +99,8 @@ const evaluateWithoutOutage = (
     return { state: 'unknown', detail: 'a parameter is not confirmed', groups: [...editedGroups, ...record] };
   const parameters = regions.map((regionState): ClientGroup => {
     const name = regionState.region;
+    if (listCacheDifferences([regionState]).includes('ParameterEdited (plain)'))
+      return { kind: 'parameter', name, state: 'unknown', reason: 'a parameter was edited' };
     if (isParameterUnreadable(regionState))
       return { kind: 'parameter', name, state: 'unknown', reason: 'the parameter could not be read' };
     return isSameCluster(findCurrentCluster({ cache, regions: [regionState] }) ?? activeCluster, activeCluster)

@@ -5,6 +5,7 @@ import type { Region } from '../../functions/contract/region.ts';
 import type { Availability } from '../../functions/health/availability.ts';
 import { withCorrectedViews } from '../../functions/health/probe-signals.ts';
 import { buildHeadline, type Headline } from '../../functions/paging/lead/headline.ts';
+import { toProblemName } from '../../functions/problems/problem.ts';
 import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { describeLostEpoch, findLostEpoch } from '../../functions/state/journal-behind.ts';
 import {
@@ -141,6 +142,8 @@ const evaluateParameter = (
     primaryRegion === primary && primaryEndpoint?.primaryRegion === primary && !isHostOf(primaryEndpoint, host);
   const target = isEdited ? host : primaryRegion;
   if (target === primary) {
+    if (listPagedProblems([regionState]).some(({ reason }) => toProblemName(reason) === 'ParameterEdited'))
+      return { state: 'unknown', reason: 'a parameter was edited' };
     const lostEpoch = incident && findLostEpoch({ localRegion: regionState.region, incident }, primaryEndpoint);
     return lostEpoch ? { state: 'unknown', reason: describeLostEpoch(lostEpoch) } : reachable;
   }

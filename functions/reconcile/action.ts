@@ -45,6 +45,8 @@ export interface Hold {
   readonly kind: 'hold';
   readonly reason: HoldReason;
   readonly detail: string;
+  /** Replaces the problem's usual task. */
+  readonly action?: string;
   /** The run that an operator can start to resolve the hold: its Region, and the guards that it must override. */
   readonly resolvingRun?: { readonly region: Region; readonly override: readonly Guard[] };
 }

@@ -1,4 +1,5 @@
 import type { Epoch } from '../contract/epoch.ts';
+import type { Region } from '../contract/region.ts';
 import {
   describeJournalBehind,
   describeLostEpoch,
@@ -90,15 +91,20 @@ const planByRole = (input: PlanInput): ReconcileAction => {
   if (primary === localRegion) return planPrimary(input);
   const parameter = getHighestEpochParameter(observation);
   if (!parameter || parameter.primaryRegion === primary) {
-    // The primary has never seen that epoch. Only the override makes it take a new one from the clock.
     const lostEpoch = findLostEpoch(observation, parameter);
     return lostEpoch && listUnreadableParameterRegions(observation).length === 0
-      ? hold('RolesUnclear', describeLostEpoch(lostEpoch), { region: primary, override: ['RolesUnclear'] })
+      ? holdForLostEpoch(lostEpoch, primary)
       : { kind: 'settled', parameter };
   }
   const detail = `${localRegion} reports ${primary} as PRIMARY, but ${parameter.primaryRegion} is published`;
   return hold('PrimaryUnpublished', detail, { region: primary, override: [] });
 };
+
+/** The primary has never seen that epoch. Only the override makes it take a new one from the clock. */
+const holdForLostEpoch = (epoch: Epoch, primary: Region): ReconcileAction => ({
+  ...hold('RolesUnclear', describeLostEpoch(epoch), { region: primary, override: ['RolesUnclear'] }),
+  action: `Publish ${primary} again, so that the clients that remember ${epoch.region} return to it.`,
+});
 
 const holdForNonMember = ({ localRegion, datastore }: Observation): ReconcileAction =>
   hold(

@@ -13,10 +13,18 @@ import type { Observation } from '../state/observation.ts';
 import type { Hold, Notice, ReconcileAction } from './action.ts';
 
 /** Returns the problem for a hold. A run in progress is not a problem. */
-export const toHoldProblem = (observation: Observation, { reason, detail, resolvingRun }: Hold): Problem | undefined =>
+export const toHoldProblem = (
+  observation: Observation,
+  { reason, detail, action, resolvingRun }: Hold,
+): Problem | undefined =>
   reason === 'RunAtWork'
     ? undefined
-    : { reason, detail, requests: resolvingRun ? [buildManualRunRequest(observation, resolvingRun)] : [] };
+    : {
+        reason,
+        detail,
+        ...(action && { action }),
+        requests: resolvingRun ? [buildManualRunRequest(observation, resolvingRun)] : [],
+      };
 
 /** Returns the separation reminder. It must not tell the operator to rebuild a Global Datastore that is intact. */
 export const toNoticeProblem = (observation: Observation, { regionToRepublish: region, ...notice }: Notice): Problem =>

@@ -118,6 +118,11 @@ test.each([
     reading({}, notes({ outage, differences: ['Unconfirmed'] })),
   ],
   [/parameter in us-west-2 may be unable to reach the active cluster/, false, reading({ published: dark })],
+  [
+    /us-west-2 may be unable.*a parameter was edited/,
+    false,
+    reading(notes({ differences: ['ParameterEdited (plain)'] })),
+  ],
   [/us-east-1 is in use.*--timeout 15 --sandbox.*us-west-2 +not responding/s, true, reading({ ...lost, backup: dark })],
   [
     /Clients that read only the parameter in us-east-1 cannot reach the active cluster/,

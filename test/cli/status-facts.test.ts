@@ -73,11 +73,14 @@ const factsWith = (standby: Partial<RegionStatus>, isStandbyDown = false) => {
 };
 
 const dark = { outcome: 'dark', detail: 'no response' } as const;
+const editedAt = '2026-01-01T00:00:00Z';
+const edit = { reason: 'ParameterEdited (plain)', firstSeenAt: editedAt, lastSeenAt: editedAt, pagedAt: editedAt };
 const published = { ...intent(2), publishedAt: new Date(ago(60)).toISOString() };
 
 test.each<[boolean, string, Partial<RegionStatus>]>([
   [true, 'all is well', {}],
   [true, 'it is unreachable', { published: dark, group: dark }],
+  [false, 'an edit to a plain parameter is open', { state: answered({ ...memory(1), standing: [edit] }) }],
   [false, 'only its Parameter Store is unreachable', { published: dark }],
   [
     false,
