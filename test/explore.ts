@@ -2,14 +2,15 @@
  * `npm run explore`: simulates random stories of faults and operator actions, and evaluates each from the user's point
  * of view.
  */
-import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { Profile } from '../functions/contract/policy.ts';
 import { parseCommandLine, parseWholeNumber, runProgram, UsageError } from '../sandbox/commands/command-line.ts';
 import { formatTimeline, runAndJudge, type SeedResult } from './explore/explore.ts';
 import { classify } from './explore/fault-model.ts';
 import { openStories } from './explore/open.ts';
+import { parseSequence } from './explore/parse-sequence.ts';
 import { configIn, shapes, slowShapes, type World } from './explore/play.ts';
+import { allActs } from './explore/plots.ts';
 import { chaptersOf, generateSequence, type Sequence } from './explore/sequence.ts';
 import { summaryOf } from './explore/summary.ts';
 import type { Share } from './explore/worker.ts';
@@ -34,10 +35,12 @@ npm run explore -- --open ID
   --minutes M      no sequence begins after so long
   --shrinks N      runs for showing a finding in fewer steps        (20)
   --replay         plays the sequence of that seed once, with every page
-  --sequence JSON  the same for a sequence as a finding tells it, or for a file that holds one
+  --sequence JSON  the same for the JSON that a finding prints, or for a file with that JSON
   --open ID        the same for a story of test/explore/open.ts
+  --acts           lists the IDs of the acts
 
-A search exits with 1 if it has a finding that neither a stated limit nor an open story accounts for.`;
+A sequence is the script of a story. A replay exits with 1 if it has any finding that no stated limit explains.
+A search exits with 1 only if no open story accounts for such a finding.`;
 
 /** A long search reports its progress after this many sequences. */
 const SEQUENCES_PER_LINE = 250;
@@ -53,6 +56,7 @@ const options = {
   takeover: { type: 'boolean', default: false },
   services: { type: 'boolean', default: false },
   channels: { type: 'boolean', default: false },
+  acts: { type: 'boolean', default: false },
   replay: { type: 'boolean', default: false },
   help: { type: 'boolean', default: false },
 } as const;
@@ -60,6 +64,8 @@ const options = {
 await runProgram('explore', async () => {
   const { values } = parseCommandLine({ options }, 'npm run explore -- --help');
   if (values.help) return say(help);
+  if (values.acts)
+    return say([...new Set(allActs.map(({ id, description }) => `${id}: ${description}`))].sort().join('\n'));
   const { chosen, profile } = choiceOf(values);
   const setting: Omit<World, 'shape'> = {
     profile,
@@ -71,7 +77,7 @@ await runProgram('explore', async () => {
   const seed = number('seed', 0, Math.floor(Math.random() * 1e9));
   const world = { ...setting, shape: chosen[values.replay ? seed % chosen.length : 0] ?? 'default' };
   if (values.open !== undefined) return replayOpen(values.open);
-  if (values.sequence !== undefined) return replay(sequenceIn(values.sequence), world);
+  if (values.sequence !== undefined) return replay(parseSequence(values.sequence), world);
   if (values.replay) return replay(generateSequence(seed, configIn(world)), world);
 
   const runs = number('runs', 1, 100);
@@ -144,14 +150,6 @@ function choiceOf({ shape: named, profile = 'economy' }: { shape?: string; profi
 
 function flagsOf({ shape, profile, takeover }: World): string {
   return ` --shape ${shape}${profile === 'economy' ? '' : ` --profile ${profile}`}${takeover ? ' --takeover' : ''}`;
-}
-
-function sequenceIn(given: string): Sequence {
-  try {
-    const sequence = JSON.parse(existsSync(given) ? readFileSync(given, 'utf8') : given);
-    if (Array.isArray(sequence.steps)) return sequence;
-  } catch {}
-  throw new UsageError('--sequence takes the JSON that a finding tells, or a file that holds it');
 }
 
 function replayOpen(id: string): Promise<number> {

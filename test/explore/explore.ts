@@ -98,28 +98,44 @@ export const explore = async (
 ): Promise<SeedResult> => {
   const whole = generateSequence(seed, configIn(world));
   const first = await runAndJudge(whole, world);
+  const shrunk = new Map<string, ShrunkFinding>();
+  const shrinkOnce = async (kind: string): Promise<ShrunkFinding> => {
+    const result = shrunk.get(kind) ?? (await shrinkFinding(kind, { whole, first, world, shrinks }));
+    shrunk.set(kind, result);
+    return result;
+  };
   const { open, kinds } = await matchOpenStories(whole, {
     kinds: listKinds(first),
     openStories,
     play: async (sequence) => listKinds(await runAndJudge(sequence, world)),
+    shrink: async (kind) => (await shrinkOnce(kind)).sequence,
   });
   const found: ShrunkFinding[] = [];
-  for (const finding of first.findings) {
-    const { kind } = finding;
-    if (!kinds.includes(kind) || shown.has(kind) || found.some((each) => each.kinds.includes(kind))) continue;
-    let shortest = first;
-    const shows = async (sequence: Sequence): Promise<boolean> => {
-      const result = await runAndJudge(sequence, world);
-      if (!listKinds(result).includes(kind)) return false;
-      shortest = result;
-      return true;
-    };
-    const sequence = await shrink(whole, shows, shrinks);
-    const same = shortest.findings.find((each) => each.kind === kind) ?? finding;
-    found.push({ ...same, world, sequence, kinds: listKinds(shortest), course: formatTimeline(shortest.stories) });
-  }
+  for (const kind of kinds)
+    if (!shown.has(kind) && !found.some((each) => each.kinds.includes(kind))) found.push(await shrinkOnce(kind));
   const limits = first.limited.map(({ limit }) => limit);
   return { seed, storyClass: classify(chaptersOf(whole)), kinds, open, limits, found };
+};
+
+interface Shrinking {
+  readonly whole: Sequence;
+  /** The judgement of the whole sequence. */
+  readonly first: Judgement;
+  readonly world: World;
+  readonly shrinks: number;
+}
+
+const shrinkFinding = async (kind: string, { whole, first, world, shrinks }: Shrinking): Promise<ShrunkFinding> => {
+  let shortest = first;
+  const shows = async (sequence: Sequence): Promise<boolean> => {
+    const result = await runAndJudge(sequence, world);
+    if (!listKinds(result).includes(kind)) return false;
+    shortest = result;
+    return true;
+  };
+  const sequence = await shrink(whole, shows, shrinks);
+  const finding = shortest.findings.find((each) => each.kind === kind) as Finding;
+  return { ...finding, world, sequence, kinds: listKinds(shortest), course: formatTimeline(shortest.stories) };
 };
 
 export const listKinds = ({ findings }: Judgement): readonly string[] =>

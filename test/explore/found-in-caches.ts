@@ -205,6 +205,7 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
   },
   {
     fault: 'During a network partition, an edited parameter is not paged.',
+    allowed: ['cache, true: "can write", and those of the parameters cannot'],
     shape: 'cache',
     sequence: story(
       chapter(12, step('partition', inUse), step('endpoint-foreign-host-higher-epoch', other, { seconds: 60 })),
@@ -296,7 +297,6 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
   },
   {
     fault: 'Two edits that specify the same host at different times restart a service.',
-    allowed: ['cache, true: "can write", and those of the parameters cannot'],
     shape: 'serverless',
     sequence: {
       ...story(chapter(4, step('plain-configuration-edited', inUse)), chapter(6, step('endpoint-foreign-host', inUse))),

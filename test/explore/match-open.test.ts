@@ -21,6 +21,7 @@ const match = (causes: Record<string, readonly string[]>) =>
     kinds: [...new Set(Object.values(causes).flat())],
     openStories: [lockout],
     play: async ({ steps }) => steps.flatMap(({ act }) => causes[act] ?? []),
+    shrink: async (kind) => sequenceOf(...Object.keys(causes).filter((act) => causes[act]?.includes(kind))),
   });
 
 test.each<[string, Record<string, readonly string[]>, { open: string[]; kinds: string[] }]>([
@@ -38,6 +39,13 @@ test.each<[string, Record<string, readonly string[]>, { open: string[]; kinds: s
   ],
 ])('a finding is %s', async (_, causes, expected) => {
   expect(await match(causes)).toEqual(expected);
+});
+
+test('a finding that depends on timing is known if shrinking it leaves the acts of an open story', async () => {
+  const comparison = { kinds: lockout.kinds, openStories: [lockout], play: async () => [] };
+  expect(
+    await matchOpenStories(sequenceOf('flush', 'lockout'), { ...comparison, shrink: async () => lockout.sequence }),
+  ).toEqual({ open: ['lockout'], kinds: [] });
 });
 
 test('a search fails only for a new finding, and counts each class and the open findings', () => {

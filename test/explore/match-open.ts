@@ -7,6 +7,8 @@ interface Comparison {
   readonly openStories: readonly OpenStory[];
   /** Plays a sequence in the same world, and returns its kinds of finding. */
   readonly play: (sequence: Sequence) => Promise<readonly string[]>;
+  /** Returns the shortest sequence that still has a kind of finding. */
+  readonly shrink: (kind: string) => Promise<Sequence>;
 }
 
 /**
@@ -15,14 +17,18 @@ interface Comparison {
  */
 export const matchOpenStories = async (
   sequence: Sequence,
-  { kinds, openStories, play }: Comparison,
+  { kinds, openStories, play, shrink }: Comparison,
 ): Promise<{ readonly open: readonly string[]; readonly kinds: readonly string[] }> => {
   const open: string[] = [];
   let unexplained = kinds;
   for (const story of openStories) {
     const shared = unexplained.filter((kind) => story.kinds.includes(kind));
-    const shrunk = shared.length > 0 ? keepActsOf(story.sequence, sequence) : undefined;
-    const reproduced = shrunk ? (await play(shrunk)).filter((kind) => shared.includes(kind)) : [];
+    const candidate = shared.length > 0 ? keepActsOf(story.sequence, sequence) : undefined;
+    if (!candidate) continue;
+    const reproduced = (await play(candidate)).filter((kind) => shared.includes(kind));
+    // Removing acts shifts the times of the others, so one attempt may miss a brief finding.
+    for (const kind of shared.filter((each) => !reproduced.includes(each)))
+      if (hasSameActs(await shrink(kind), story.sequence)) reproduced.push(kind);
     if (reproduced.length > 0) open.push(story.id);
     unexplained = unexplained.filter((kind) => !reproduced.includes(kind));
   }
@@ -31,6 +37,9 @@ export const matchOpenStories = async (
 
 const listActs = (sequence: Sequence): readonly string[] =>
   chaptersOf(sequence).flatMap(({ steps }) => steps.map(({ act }) => act));
+
+const hasSameActs = (a: Sequence, b: Sequence): boolean =>
+  listActs(a).every((act) => listActs(b).includes(act)) && listActs(b).every((act) => listActs(a).includes(act));
 
 /** Undefined if the sequence lacks one of these acts. Chapters keep their length, because faults last into them. */
 const keepActsOf = (saved: Sequence, sequence: Sequence): Sequence | undefined => {

@@ -162,20 +162,23 @@ export const cacheActs: readonly Act[] = [
   ...acts.filter(({ id }) => ['endpoint-deleted', 'record-deleted', 'stop-run'].includes(id)),
 ];
 
+/** An act may appear more than once, with different weights. */
+export const allActs: readonly Act[] = [
+  ...acts,
+  ...takeoverActs,
+  ...losses,
+  ...degradations,
+  ...cacheActs,
+  ...interruptionActs,
+  ...serviceActs,
+  ...plainActs,
+  ...regionActs,
+  outageDay,
+];
+
 /** Throws a RangeError for an unknown ID. */
 export const getAct = (id: string): Act => {
-  const act = [
-    ...acts,
-    ...takeoverActs,
-    ...losses,
-    ...degradations,
-    ...cacheActs,
-    ...interruptionActs,
-    ...serviceActs,
-    ...plainActs,
-    ...regionActs,
-    outageDay,
-  ].find((each) => each.id === id);
+  const act = allActs.find((each) => each.id === id);
   if (!act) throw new RangeError(`no act has the ID "${id}"`);
   return act;
 };
