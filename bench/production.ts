@@ -78,7 +78,11 @@ const runAllMoves = async (stage: Stage): Promise<void> => {
   for (const { signal } of nodes) signal('SIGCONT');
   const refused = await listDenials(nodes);
   const broken = checkAll(
-    buildRunRecord(world, { secrets: [functionCredentials.password], hosts: { [datastore]: cluster.hosts } }),
+    buildRunRecord(world, {
+      secrets: [functionCredentials.password],
+      hosts: { [datastore]: cluster.hosts },
+      ports: { [datastore]: cluster.port },
+    }),
   ).map(({ id, message }) => `${id}: ${message}`);
   const server = (await nodes[0]?.control.info('server'))?.match(/(redis|valkey)_version:\S+/g)?.at(-1);
   printTable(

@@ -14,6 +14,7 @@ export interface Cluster {
   readonly ca: string;
   /** The configuration endpoint of each Region. */
   readonly hosts: Readonly<Record<string, { readonly configuration: string }>>;
+  readonly port: number;
   /** Returns a Region's nodes, one per shard. */
   readonly getNodes: (region: string) => readonly Server[];
   readonly stop: () => Promise<void>;
@@ -68,7 +69,7 @@ export const startCluster = async (members: readonly ClusterRef[], shards: numbe
     const hosts = Object.fromEntries(
       members.map(({ region }, index) => [region, { configuration: names[index]?.configuration ?? '' }]),
     );
-    return { redis, hosts, ca: servers.certificate.ca, getNodes, stop };
+    return { redis, hosts, port, ca: servers.certificate.ca, getNodes, stop };
   } catch (error) {
     await stop();
     throw error;

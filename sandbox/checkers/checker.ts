@@ -49,6 +49,8 @@ export interface GroundTruth {
   readonly hosts: Readonly<Record<string, Readonly<Record<string, MemberHosts>>>>;
   /** The endpoints of the spare clusters of backed-up caches. */
   readonly spares?: GroundTruth['hosts'];
+  /** The port of each cache's clusters. A restored cluster keeps the port of its source. @default 6379 */
+  readonly ports?: Readonly<Record<string, number>>;
   /** The number of shards of each datastore. @default 1 */
   readonly shards?: Readonly<Record<string, number>>;
   /** The applications' writes, oldest first. Absent if they were not recorded. */

@@ -67,9 +67,6 @@ const checkPlainParameters = (record: RunRecord): readonly Violation[] => {
   });
 };
 
-/** Every cluster in the simulation listens on this port. */
-const clusterPort = 6379;
-
 /** Checks the port and the TLS setting in the endpoint parameter, `port`, `url` and `address`. */
 const checkPortsAndTls = (record: RunRecord): readonly Violation[] => {
   const endpoints = new Map(
@@ -95,6 +92,7 @@ const checkPortsAndTls = (record: RunRecord): readonly Violation[] => {
       port: Number(value.split(':').at(-1)),
       tls: !value.startsWith('redis://'),
     };
+    const clusterPort = record.groundTruth.ports?.[name] ?? 6379;
     const problems = [
       ...(port === clusterPort ? [] : ['ElastiCache does not report that port']),
       ...(access?.tls && !tls ? ['the configuration requires TLS'] : []),

@@ -8,7 +8,7 @@ import { getSpareHosts } from './reading/hosts.ts';
 import { findIntervals } from './reading/true-state.ts';
 
 /** The parts of a world with real servers that its record is built from. */
-type RecordSource = Pick<World, 'history' | 'datastores' | 'clock' | 'config' | 'regions'>;
+type RecordSource = Pick<World, 'history' | 'datastores' | 'clock' | 'config' | 'regions' | 'redis'>;
 
 /**
  * Builds the record so far for a world with real servers. `truth` adds what only the scenario can know: secrets,
@@ -32,6 +32,7 @@ export const buildRunRecord = (world: RecordSource, truth: Partial<GroundTruth> 
       ]),
     ]),
     spares: getSpareHosts(config),
+    ports: Object.fromEntries([...world.redis].map(([name, { port }]) => [name, port])),
     secrets: [cachePassword],
     ...truth,
   };

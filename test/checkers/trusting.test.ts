@@ -132,6 +132,12 @@ testNonViolations([
     [put(1, west, `${hostOf(east)}:6379`, { parameter: 'address' })],
     { tls: true },
   ],
+  [
+    'N23',
+    'the port of a cache that does not use 6379',
+    [put(1, west, '6380', { parameter: 'port' })],
+    { ports: { sessions: 6380 } },
+  ],
   ['N23', 'a plain parameter with a real host', [put(1, west, hostOf(east), { parameter: 'primary' })]],
   ['N24', 'the task token in the page that asks', [asks]],
   ['N27', 'a restore of a whole backup', [completes, restores]],

@@ -18,6 +18,7 @@ test('a violated guarantee is a finding, with its number and time', async () => 
   expect(judge({ stories, runRecord: { ...runRecord, entries: calledTwice } }).findings).toEqual([
     {
       kind: 'promise N12 is broken',
+      requirement: 'invariant',
       at: call?.detail?.sentAt,
       text: expect.stringContaining('had already been called'),
     },
