@@ -3,7 +3,7 @@ import { aws, switchName } from '../../../functions/contract/advice.ts';
 import { ClaimLost, SwitchedOff } from '../../../functions/contract/errors.ts';
 import { transientMs } from '../../../functions/problems/catalogue.ts';
 import { getPagingDelay } from '../../../functions/problems/problem.ts';
-import { toAutomationOffProblem, toFailureProblem } from '../../../functions/reconcile/unresolved.ts';
+import { toAutomationOffProblem, toFailureProblem, toHoldProblem } from '../../../functions/reconcile/unresolved.ts';
 import { sessions, west } from '../../support/sessions.ts';
 import { observation } from '../../support/standing.ts';
 
@@ -18,6 +18,14 @@ test.each([
 ])('%s', (_, error, delayMs) => {
   const problem = toFailureProblem(observation(), error);
   expect(problem && getPagingDelay(problem)).toBe(delayMs);
+});
+
+test('a hold that has its own advice passes it to the page', () => {
+  const hold = { kind: 'hold', reason: 'RolesUnclear', detail: 'why', action: 'Republish the primary.' };
+  expect(toHoldProblem(observation(), hold)).toMatchObject({
+    reason: 'RolesUnclear',
+    action: 'Republish the primary.',
+  });
 });
 
 test('while deployments differ, the page includes the request that publishes this Region', () => {
