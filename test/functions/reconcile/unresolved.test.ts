@@ -21,7 +21,7 @@ test.each([
 });
 
 test('a hold that has its own advice passes it to the page', () => {
-  const hold = { kind: 'hold', reason: 'RolesUnclear', detail: 'why', action: 'Republish the primary.' };
+  const hold = { kind: 'hold', reason: 'RolesUnclear', detail: 'why', action: 'Republish the primary.' } as const;
   expect(toHoldProblem(observation(), hold)).toMatchObject({
     reason: 'RolesUnclear',
     action: 'Republish the primary.',
