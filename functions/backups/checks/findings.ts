@@ -107,10 +107,10 @@ export const trackFindings = (
   const trackedFindings = findings
     .filter(({ subject }) => !retainedFindings.some((item) => item.subject === subject))
     .map((finding) => {
-      const storedFindings = previousFindings.find(
+      const storedFinding = previousFindings.find(
         ({ subject, reason }) => subject === finding.subject && reason === finding.reason,
       );
-      return { since: now.toISOString(), ...storedFindings, ...finding };
+      return { since: now.toISOString(), ...storedFinding, ...finding };
     });
   return [...trackedFindings, ...retainedFindings];
 };

@@ -224,13 +224,13 @@ const pageFindings = (
   { previous, current, due }: CheckUpdate,
 ): Promise<void> => {
   const now = ports.clock.now();
-  const currentFindings = groupPersistentFindings(due, now);
+  const persistent = groupPersistentFindings(due, now);
   const previousFindings = previous?.findings ?? [];
   let storedJson = JSON.stringify(previous);
   return notifyProblems(ports, {
-    problems: currentFindings,
+    problems: persistent,
     activeAlerts: toActiveAlerts(previousFindings, {
-      persistent: currentFindings,
+      persistent,
       lastPassAt: new Date(now.getTime() - passIntervalMs).toISOString(),
     }),
     saveAlerts: async (alerts) => {

@@ -265,26 +265,26 @@ export const recordCutover = async (
 
 export const pageCutover = async (
   ports: WatchPorts,
-  watchedCache: LocalCache,
+  localCache: LocalCache,
   cutover: CutoverContext,
 ): Promise<void> => {
-  await ports.pager.page(buildCacheMovedPage(await readCutover(ports, watchedCache, cutover)));
+  await ports.pager.page(buildCacheMovedPage(await readCutover(ports, localCache, cutover)));
 };
 
 const readCutover = async (
   ports: WatchPorts,
-  watchedCache: LocalCache,
+  localCache: LocalCache,
   { localCluster, inUse, movedAt, from }: CutoverContext & { readonly from?: Outage },
 ): Promise<CompletedCacheMove> => {
   const [{ to: previousCluster, from: used }, view] = await Promise.all([
-    countSourceAndTargetKeys(ports, watchedCache, { from: inUse, to: localCluster }),
+    countSourceAndTargetKeys(ports, localCache, { from: inUse, to: localCluster }),
     attempt(() => ports.clusters.read(inUse.id, inUse.region)).then(valueOrUndefined),
   ]);
   const isEmptied = view?.backup === emptyOrigin;
   const wasCutoverMissed =
     movedAt !== undefined && ports.clock.now().getTime() - Date.parse(movedAt) > maxCutoverDelayMs;
   return {
-    ...watchedCache,
+    ...localCache,
     previousCluster,
     used,
     isEmptied,

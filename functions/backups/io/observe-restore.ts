@@ -194,21 +194,21 @@ const readCandidates = (
 };
 
 const toCandidate = (
-  storedValues: StoredCandidate,
+  stored: StoredCandidate,
   {
     subject: { localRegion, cache },
     clients,
     reported = [],
   }: Partial<ClientLocation> & { readonly subject: BackedUpEntry },
 ): Candidate => {
-  const cluster = { region: localRegion, id: storedValues.id };
+  const cluster = { region: localRegion, id: stored.id };
   const isPublishedCluster = isSameCluster(
     clients?.parameter && getPublishedCluster(cache, clients.parameter),
     cluster,
   );
   const isReported = reported.some((entry) => isSameCluster(entry, cluster));
   return {
-    ...storedValues,
+    ...stored,
     isPublishedCluster,
     isUnknown: getIdIfSpare(cache, cluster) !== undefined && !isPublishedCluster && !isReported,
   };

@@ -38,9 +38,9 @@ export const readParameters = async (
   { localRegion, name, cache }: LocalCache,
 ): Promise<CacheToPublish['published']> => {
   const published = await readPublished(ports, { localRegion, name, datastore: cache });
-  const localValues = published.get(localRegion);
-  if (!localValues || localValues.outcome === 'answered' || isInvalidParameter(localValues)) return published;
-  throw new PublicationFailed(`${name}: cannot determine where clients write: ${localValues.detail}`);
+  const localResult = published.get(localRegion);
+  if (!localResult || localResult.outcome === 'answered' || isInvalidParameter(localResult)) return published;
+  throw new PublicationFailed(`${name}: cannot determine where clients write: ${localResult.detail}`);
 };
 
 /**
@@ -98,7 +98,7 @@ export const evaluateCacheParameters = (
         regionParameters.filter((_, index) => isSameCluster(publishedClusters[index], cluster)),
       ),
     );
-  return Promise.all(evaluations).then((entry) => entry.flat());
+  return Promise.all(evaluations).then((groups) => groups.flat());
 };
 
 /**

@@ -145,16 +145,16 @@ export const isContradicted = (evaluation: EvaluatedParameter): evaluation is Co
  * Returns the parameter that determines which cluster clients should use: the uncontradicted parameter with the highest
  * epoch.
  */
-export const findTrustedParameter = (evaluation: readonly EvaluatedParameter[]): EvaluatedParameter | undefined =>
-  evaluation.toSorted(highestFirst).find((entry) => !isContradicted(entry));
+export const findTrustedParameter = (evaluations: readonly EvaluatedParameter[]): EvaluatedParameter | undefined =>
+  evaluations.toSorted(highestFirst).find((entry) => !isContradicted(entry));
 
 /**
  * Returns a contradicted parameter that a higher epoch has not superseded. Clients that read it are still using its
  * endpoint.
  */
-export const findStaleParameter = (evaluation: readonly EvaluatedParameter[]): SuspectParameter | undefined => {
-  const trustedParameter = findTrustedParameter(evaluation);
-  return evaluation
+export const findStaleParameter = (evaluations: readonly EvaluatedParameter[]): SuspectParameter | undefined => {
+  const trustedParameter = findTrustedParameter(evaluations);
+  return evaluations
     .filter(isContradicted)
     .find(
       ({ parameter }) => !trustedParameter || compareEpochs(parameter.epoch, trustedParameter.parameter.epoch) >= 0,

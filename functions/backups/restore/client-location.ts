@@ -29,7 +29,7 @@ export interface ClientObservation {
  * Region's cluster.
  */
 export const findClusterInUse = ({
-  remoteRegion: otherLocation,
+  remoteRegion,
   isUnreachable,
   testWrite: writeResult,
   staleParameter,
@@ -38,9 +38,9 @@ export const findClusterInUse = ({
 }: ClientObservation): ClusterInUse => {
   if (isReplaced)
     return {
-      region: otherLocation,
+      region: remoteRegion,
       condition: 'unseen',
-      detail: `DNS shows that ${otherLocation} has taken over, but it is not responding`,
+      detail: `DNS shows that ${remoteRegion} has taken over, but it is not responding`,
     };
   // Caches keep serving while the ElastiCache API is failing or slow. A Region counts as down only if nothing in it
   // responds.
@@ -52,19 +52,18 @@ export const findClusterInUse = ({
     };
   if (writeResult) return writeResult;
   if (staleParameter)
-    return { region: otherLocation, condition: 'unknown', detail: describeSuspectParameter(staleParameter) };
-  if (isUnreachable)
-    return { region: otherLocation, condition: 'unseen', detail: `${otherLocation} is not responding` };
+    return { region: remoteRegion, condition: 'unknown', detail: describeSuspectParameter(staleParameter) };
+  if (isUnreachable) return { region: remoteRegion, condition: 'unseen', detail: `${remoteRegion} is not responding` };
   return member && isClusterAbsent(member)
     ? {
-        region: otherLocation,
+        region: remoteRegion,
         condition: 'dead',
-        detail: `ElastiCache in ${otherLocation} reports that the cluster does not exist`,
+        detail: `ElastiCache in ${remoteRegion} reports that the cluster does not exist`,
       }
     : {
-        region: otherLocation,
+        region: remoteRegion,
         condition: 'unknown',
-        detail: `no parameter was found, so they may be using the cluster in ${otherLocation}`,
+        detail: `no parameter was found, so they may be using the cluster in ${remoteRegion}`,
       };
 };
 

@@ -10,7 +10,7 @@ export const findEmptiedShards = (
   after: readonly ShardContents[],
 ): readonly string[] => {
   const endedStreams = before.filter(({ stream }) => !after.some((current) => current.stream === stream));
-  const newStreams = after.filter(({ stream }) => !before.some((current) => current.stream === stream));
+  const newStreams = after.filter(({ stream }) => !before.some((previous) => previous.stream === stream));
   if (joinShardNames(before) === joinShardNames(after))
     return newStreams
       .filter(({ shard, keys }) =>
