@@ -94,10 +94,10 @@ export const formatBackupListLines = ({
   const title: Line = { text: cache, style: 'strong' };
   if (backups.length === 0)
     return [title, unreadRegions.length > 0 ? '  No backups could be read.' : '  There are no backups yet.'];
-  const defaultBackups = Map.groupBy(Object.keys(restoreTakes), (region) => restoreTakes[region]);
-  const rows = backups.map((item) => toRow(item, defaultBackups.has(item.backup)));
+  const regionsByBackup = Map.groupBy(Object.keys(restoreTakes), (region) => restoreTakes[region]);
+  const rows = backups.map((item) => toRow(item, regionsByBackup.has(item.backup)));
   const notes = [
-    ...[...defaultBackups].map(([backup, regions]) =>
+    ...[...regionsByBackup].map(([backup, regions]) =>
       backup
         ? `* A restore in ${regions.join(' or ')} would use ${backup}.`
         : `A restore in ${regions.join(' or ')} would not find a complete, good backup.`,

@@ -169,8 +169,8 @@ const findReadFailure = ({ notes, published, cluster, backup }: CacheRegion): st
     parameter: published,
     ...(!valueOrUndefined(notes)?.check && { cluster, backups: backup }),
   };
-  return Object.entries(requiredReads).flatMap(([label, source]) =>
-    source && source.outcome !== 'answered' ? `the ${label} cannot be read: ${source.detail}` : [],
+  return Object.entries(requiredReads).flatMap(([label, result]) =>
+    result && result.outcome !== 'answered' ? `the ${label} cannot be read: ${result.detail}` : [],
   )[0];
 };
 
@@ -227,10 +227,10 @@ const listChangeFindings = (
   if (!manifest || !createRequest) return [];
   const currentState = { ...getStateSinceBackup(manifest.dataFrom, valueOrUndefined(notes)?.check) };
   const action = print(deployment, advice`Create a new backup: ${gdfCommand('backup', name)}`);
-  const recordedFindings = listChangeWarnings(createRequest, { present: currentState, manifest }).filter(
+  const changeFindings = listChangeWarnings(createRequest, { present: currentState, manifest }).filter(
     ({ subject }) => subject !== 'nodeType',
   );
-  return [...listNodeTypeFindings(manifest, { region, state: cacheState }), ...recordedFindings].map((finding) => ({
+  return [...listNodeTypeFindings(manifest, { region, state: cacheState }), ...changeFindings].map((finding) => ({
     ...finding,
     todo: action,
   }));
@@ -242,15 +242,15 @@ const listNodeTypeFindings = (
   { region, state: cacheState }: { readonly region: Region; readonly state: CacheState },
 ): readonly Omit<RestoreFinding, 'todo'>[] => {
   const activeCluster = findCurrentCluster(cacheState);
-  const currentState = activeCluster && findClusterView(cacheState, activeCluster)?.nodeType;
+  const currentNodeType = activeCluster && findClusterView(cacheState, activeCluster)?.nodeType;
   if (
-    !currentState ||
+    !currentNodeType ||
     !backupNodeType ||
-    currentState === backupNodeType ||
+    currentNodeType === backupNodeType ||
     cacheState.cache.restore[region]?.nodeType !== undefined
   )
     return [];
-  const detail = `The cache runs on ${currentState}, but its latest backup may be restored on ${backupNodeType}`;
+  const detail = `The cache runs on ${currentNodeType}, but its latest backup may be restored on ${backupNodeType}`;
   return [{ reason: 'RestoreDiffers', subject: 'nodeType', detail }];
 };
 
@@ -318,15 +318,15 @@ export const summariseCacheReadiness = (results: readonly CacheReadiness[]): rea
   const notReadyResults = results.filter(({ isReady, isUnread }) => !isReady && !isUnread);
   if (notReadyResults.length > 0)
     return [{ state: 'unready', text: `Not ready for a restore: ${formatLocations(notReadyResults)}.` }];
-  const readFailure = results.filter(({ isUnread }) => isUnread);
-  if (readFailure.length > 0)
-    return [{ state: 'unready', text: `Restore readiness is unknown: ${formatLocations(readFailure)}.` }];
-  const uncheckedResult = results.filter(({ checkedAt }) => checkedAt === undefined);
-  if (uncheckedResult.length > 0)
+  const unreadResults = results.filter(({ isUnread }) => isUnread);
+  if (unreadResults.length > 0)
+    return [{ state: 'unready', text: `Restore readiness is unknown: ${formatLocations(unreadResults)}.` }];
+  const uncheckedResults = results.filter(({ checkedAt }) => checkedAt === undefined);
+  if (uncheckedResults.length > 0)
     return [
       {
         state: 'unconfirmed',
-        text: `Restore readiness has not been checked yet: ${formatLocations(uncheckedResult)}.`,
+        text: `Restore readiness has not been checked yet: ${formatLocations(uncheckedResults)}.`,
       },
     ];
   const names = [...new Set(results.flatMap(({ isUnproven, datastore }) => (isUnproven ? datastore : [])))];
@@ -349,8 +349,8 @@ export const buildCacheReadinessRow = (
   const readyText = isInUse ? 'clients use this Region' : 'no blockers for a restore';
   const blockedText = lacksOnlyBackup(readiness) ? 'there is no good backup to restore' : 'a restore would not work';
   const verdict = isReady ? readyText : blockedText;
-  const uncheckedResult = isReady ? 'MeasureBackups has not run a check yet' : verdict;
-  const heading = checkedAt ? `${verdict} (last full check ${formatAge(checkedAt)} ago)` : uncheckedResult;
+  const uncheckedHeading = isReady ? 'MeasureBackups has not run a check yet' : verdict;
+  const heading = checkedAt ? `${verdict} (last full check ${formatAge(checkedAt)} ago)` : uncheckedHeading;
   return {
     where: `${datastore} in ${region}`,
     state: isReady ? (checkedAt ? 'ready' : 'unconfirmed') : 'unready',

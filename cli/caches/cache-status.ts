@@ -134,8 +134,8 @@ const formatClusterPairCell = (clusterPair: readonly DescribedCluster[]): Piece 
   return existingClusters.map(({ id, view }) => `${id} ${valueOrUndefined(view)?.status}`).join(', ') || 'none';
 };
 
-const formatCell = <T>(source: CallResult<T>, format: (value: T) => Piece): Piece =>
-  source.outcome === 'answered' ? format(source.value) : { text: 'not read', style: 'warn' };
+const formatCell = <T>(result: CallResult<T>, format: (value: T) => Piece): Piece =>
+  result.outcome === 'answered' ? format(result.value) : { text: 'not read', style: 'warn' };
 
 const toInUseJson = (cluster: ObservedCluster | undefined) => cluster && { ...cluster, isAvailable: undefined };
 

@@ -23,7 +23,7 @@ export const readDatastoreState = async (
   [name, datastore]: NamedDatastore,
   regions: readonly Region[] = Object.keys(datastore.replicationGroups),
 ): Promise<DatastoreState> => {
-  const readResult = await Promise.all(
+  const regionStates = await Promise.all(
     regions.map(async (region) => {
       const [group, incident] = await Promise.all([
         session.withTimeout(
@@ -35,8 +35,8 @@ export const readDatastoreState = async (
       return { region, group, incident, run: await findActiveRun(session, { region, incident }) };
     }),
   );
-  const groups = new Map(withCorrectedViews(readResult, Date.now()).map(({ region, group }) => [region, group]));
-  return { name, datastore, groups, runs: readResult.flatMap(({ run }) => run ?? []) };
+  const groups = new Map(withCorrectedViews(regionStates, Date.now()).map(({ region, group }) => [region, group]));
+  return { name, datastore, groups, runs: regionStates.flatMap(({ run }) => run ?? []) };
 };
 
 /**

@@ -121,7 +121,7 @@ const listNextSteps = (
 ): (readonly [string, string])[] => {
   const { from } = request;
   const unmovedResults = finalStates.filter(({ hasLeft }) => !hasLeft).map(({ name }) => runResults.get(name));
-  const unavailableDatastores = finalStates.find(({ clients }) => clients.state !== 'served');
+  const unavailableDatastore = finalStates.find(({ clients }) => clients.state !== 'served');
   const movedStates = finalStates.filter(({ name, hasLeft }) => hasLeft && runResults.has(name));
   const byCurrentRegion = Map.groupBy(movedStates, ({ primaries }) => primaries.join());
   const lines: (readonly [string, string] | false | undefined)[] = [
@@ -129,9 +129,9 @@ const listNextSteps = (
       'To respond to the approval requests',
       `${gdf} approve --all${flags}`,
     ],
-    unavailableDatastores && [
-      `For next steps for the clients of ${unavailableDatastores.name}`,
-      `${gdf} status ${unavailableDatastores.name}${flags}`,
+    unavailableDatastore && [
+      `For next steps for the clients of ${unavailableDatastore.name}`,
+      `${gdf} status ${unavailableDatastore.name}${flags}`,
     ],
     unmovedResults.length > 0 && [
       request.failover

@@ -67,10 +67,10 @@ export const readRuns = async (session: Session, selection: RunQuery) => {
 const readLatestRuns = async (
   session: Session,
   region: Region,
-  { limit, stateMachines: selection = machines, onlyRelevant }: RunQuery,
+  { limit, stateMachines = machines, onlyRelevant }: RunQuery,
 ): Promise<readonly Run[]> => {
-  const listing = await Promise.all(
-    selection.map(async (stateMachine) => {
+  const listings = await Promise.all(
+    stateMachines.map(async (stateMachine) => {
       const items = await listExecutions(session, { region, stateMachine }, onlyRelevant ? briefListingSize : limit);
       return (onlyRelevant ? filterRelevantRuns(items, region) : items).map((item) => ({
         item,
@@ -78,7 +78,7 @@ const readLatestRuns = async (
       }));
     }),
   );
-  const sortedExecutions = listing.flat().toSorted((a, b) => getStartTime(b.item) - getStartTime(a.item));
+  const sortedExecutions = listings.flat().toSorted((a, b) => getStartTime(b.item) - getStartTime(a.item));
   return Promise.all(
     sortedExecutions.slice(0, limit).map(async ({ item, machine: stateMachine }) => {
       const { input, output, error } = await createStepFunctionsClient(session, region).send(

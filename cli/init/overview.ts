@@ -82,7 +82,7 @@ const buildCacheRows = (
   { candidates, deployed: protectedCaches }: AccountCaches,
   { found: selectedDatastores, planned: plannedCaches }: Selection,
 ): readonly string[][] => {
-  const selection = [
+  const selectedClusters = [
     ...selectedDatastores.flatMap(({ clusters }) => clusters),
     ...plannedCaches.map(({ cluster }) => cluster),
   ];
@@ -91,7 +91,7 @@ const buildCacheRows = (
     const idCells = [getClusterId(cluster), cluster.region];
     const plan = plannedCaches.find((entry) => entry.name === name);
     const owner = protectedCaches.find((entry) => entry.name === name && entry.region === cluster.region);
-    const hint = hasIdConflict(cache, selection) ? describeIdConflict(cache) : `specify ${name}, or add --all`;
+    const hint = hasIdConflict(cache, selectedClusters) ? describeIdConflict(cache) : `specify ${name}, or add --all`;
     return plan
       ? [
           ...idCells,

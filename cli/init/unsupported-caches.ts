@@ -22,9 +22,9 @@ export const listUnsupportedCaches = (
   const globals = inventories.flatMap(({ globals = [] }) => globals);
   return inventories.flatMap(({ region, clusters, memcached }) => [
     ...clusters.flatMap((cluster) => {
-      const globalDatastore = getGlobalDatastoreId(cluster.group);
-      const reason = globalDatastore
-        ? findFailoverBlocker(globalDatastore, globals)
+      const globalDatastoreId = getGlobalDatastoreId(cluster.group);
+      const reason = globalDatastoreId
+        ? findFailoverBlocker(globalDatastoreId, globals)
         : findBackupBlocker(cluster, { neighbours: clusters, protectedCaches });
       return reason === undefined ? [] : { id: getClusterId(cluster), region, reason };
     }),

@@ -220,16 +220,16 @@ const mayHaveClients = (cluster: Cluster, { state: { cache, regions }, dryRun }:
  */
 export const findConflictingChange = (
   move: Move,
-  [plannedState, now]: readonly [CacheState, CacheState],
+  [plannedState, currentState]: readonly [CacheState, CacheState],
 ): string | undefined => {
-  const unreadableRegion = findUnreadableRegion(now);
+  const unreadableRegion = findUnreadableRegion(currentState);
   if (unreadableRegion) return `${unreadableRegion} can no longer be read`;
-  const [previous, current] = [plannedState, now].map(({ regions }) =>
+  const [previous, current] = [plannedState, currentState].map(({ regions }) =>
     findHighestEpochValue(regions.map((entry) => valueOrUndefined(entry.published))),
   );
   if (!previous || !isSameEpoch(previous.epoch, current?.epoch))
     return `the parameter for ${move.name} has changed in the meantime`;
-  const source = findClusterView(now, move.from);
+  const source = findClusterView(currentState, move.from);
   const isSameSource = source?.backup === findClusterView(plannedState, move.from)?.backup;
   return isSameSource && (isUsableStatus(source?.status) || source?.status === 'modifying')
     ? undefined

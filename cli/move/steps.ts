@@ -40,10 +40,12 @@ export interface MoveContext extends Move {
 export const dryRunMove = async (move: MoveContext, backup?: string): Promise<MoveResult> => {
   const { run, report } = await runRestore(move, 'dryRun', { backup, dryRun: true });
   if (report?.outcome !== 'planned') return toMoveResult(run);
-  const check = { state: move.state, dryRun: report };
+  const context = { state: move.state, dryRun: report };
   const { restore = {} } = parseLenient(RestoreState.pick({ restore: true }), run.state) ?? {};
   return (
-    findSourceBlocker(move, check) ?? findRestoreBlocker(move, check) ?? describePlannedMove(move, restore, move.state)
+    findSourceBlocker(move, context) ??
+    findRestoreBlocker(move, context) ??
+    describePlannedMove(move, restore, move.state)
   );
 };
 
@@ -114,8 +116,8 @@ const awaitBackupCopy = async (move: MoveContext, freshBackup: FreshBackup): Pro
   ];
   if (cause !== undefined) return { ...toBlockedMove(cause, ...suggestions), outcome: 'failed' };
   // Some checks need a manifest, and the first dry run had an older one or none at all.
-  const check = (await recheck(move, freshBackup)) ?? (await dryRunMove(move, freshBackup.backup));
-  return check.outcome === 'planned' ? undefined : check;
+  const result = (await recheck(move, freshBackup)) ?? (await dryRunMove(move, freshBackup.backup));
+  return result.outcome === 'planned' ? undefined : result;
 };
 
 const restore = async (move: MoveContext, freshBackup: FreshBackup): Promise<MoveResult | undefined> => {
@@ -178,10 +180,10 @@ const runRestore = async (
   // being moved.
   const workflow: Workflow = {
     ...restoreWorkflow,
-    describeStep: (runStep, flags) =>
-      stage === 'dryRun' || (stage === 'restore' && runStep.state === 'PublishCache')
+    describeStep: (step, flags) =>
+      stage === 'dryRun' || (stage === 'restore' && step.state === 'PublishCache')
         ? undefined
-        : restoreWorkflow.describeStep(runStep, flags),
+        : restoreWorkflow.describeStep(step, flags),
   };
   const input = {
     cache: name,

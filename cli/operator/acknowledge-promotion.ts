@@ -32,9 +32,7 @@ export const acknowledgePromotion = async (
   const reports = await Promise.all(
     regions.map((region) => readReport(session, { region, name, datastore: datastoreConfig })),
   );
-  const parameterResults = reports.map(
-    ({ region, published: parameterResults }) => [region, parameterResults] as const,
-  );
+  const parameterResults = reports.map(({ region, published }) => [region, published] as const);
   const latestEndpoint = findHighestEpochValue(parameterResults.map(([, read]) => valueOrUndefined(read)));
   if (!latestEndpoint) {
     assertValidCredentials(session, parameterResults);

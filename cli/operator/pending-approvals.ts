@@ -52,18 +52,20 @@ export const listPendingApprovals = async (
 ): Promise<{ readonly open: readonly PendingApproval[]; readonly readErrors: readonly string[] }> => {
   const [, cache] = resolveDatastore(session.config, name);
   const readClients = startAvailabilityRead(session, [name, cache]);
-  const source = await readByRegion(regions, (region) => readRegionIncident(session, { name, region }));
-  assertValidCredentials(session, source);
-  const readFailures = [...source].flatMap(([region, incident]) =>
+  const incidentReads = await readByRegion(regions, (region) => readRegionIncident(session, { name, region }));
+  assertValidCredentials(session, incidentReads);
+  const readFailures = [...incidentReads].flatMap(([region, incident]) =>
     incident.outcome === 'answered' ? [] : [explainFailure(incident.detail, session.target(region))],
   );
-  const openRequests = [...source].flatMap(([region, incident]) => {
-    const result = valueOrUndefined(incident);
-    const { approval: request, gameDayPause } = result ?? {};
-    return result && request && hasOpenApprovalRequest(result, Date.now()) ? [{ region, request, gameDayPause }] : [];
+  const openRequests = [...incidentReads].flatMap(([region, read]) => {
+    const incident = valueOrUndefined(read);
+    const { approval: request, gameDayPause } = incident ?? {};
+    return incident && request && hasOpenApprovalRequest(incident, Date.now())
+      ? [{ region, request, gameDayPause }]
+      : [];
   });
-  const result = await Promise.all(openRequests.map((approval) => attachTaskToken(session, approval)));
-  const pending = result.flatMap((approval) => approval ?? []);
+  const waitingRuns = await Promise.all(openRequests.map((request) => attachTaskToken(session, request)));
+  const pending = waitingRuns.flatMap((approval) => approval ?? []);
   if (pending.length === 0) return { open: [], readErrors: readFailures };
   const { clients } = await readClients();
   const open = await Promise.all(
@@ -84,9 +86,11 @@ const attachTaskToken = async (
   session: Session,
   { region, request, gameDayPause }: Pick<PendingApproval, 'region' | 'request' | 'gameDayPause'>,
 ): Promise<WaitingRun | undefined> => {
-  const source = () =>
+  const readRequest = () =>
     createApprovalRequests(createStepFunctionsClient(session, region)).read(getOwnerExecutionArn(request.owner));
-  const pending = await callOrExplain(session.target(region), () => retryWhileThrottled(session.world(region), source));
+  const pending = await callOrExplain(session.target(region), () =>
+    retryWhileThrottled(session.world(region), readRequest),
+  );
   if (!pending) return undefined;
   const taskInput = parseLenient(TaskInput, pending);
   if (!taskInput)

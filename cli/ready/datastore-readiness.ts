@@ -172,14 +172,16 @@ export const buildReadinessRow = (
     name: datastore,
     findings: findings.map((item) => toDisplayedFinding(item, print(session.config, describeFinding(item)))),
   });
-  const results = monitoringAlarm ? [toAlarmFinding(monitoringAlarm, region), ...displayedFindings] : displayedFindings;
+  const allFindings = monitoringAlarm
+    ? [toAlarmFinding(monitoringAlarm, region), ...displayedFindings]
+    : displayedFindings;
   const heading: Conclusion = isCheckOverdue(checkedAt, Date.now())
     ? {
         state: 'unconfirmed',
         text: `not checked since ${formatCompactTime(checkedAt, Date.now())}. Reconcile skips these checks during an outage. If there is no outage, check its log`,
       }
-    : buildCheckedHeading(checkedAt, results.length === 0 && !unreadAlarms);
-  return { where: location, ...heading, notes, findings: results };
+    : buildCheckedHeading(checkedAt, allFindings.length === 0 && !unreadAlarms);
+  return { where: location, ...heading, notes, findings: allFindings };
 };
 
 const toAlarmFinding = (alarm: PagingAlarm, region: Region): Finding => ({

@@ -110,10 +110,7 @@ const generaliseNote = (
   // This note is about the cache, whose name is often also the ID of its first cluster.
   if (text.includes(formatUntestedWarning(name))) return text;
   const hasProblem = !ok && !(isIsolated && needsCutover);
-  if (
-    hasProblem ||
-    getAdviceParts(note).some((rowGroup) => typeof rowGroup === 'object' && rowGroup.kind !== 'runbook')
-  )
+  if (hasProblem || getAdviceParts(note).some((part) => typeof part === 'object' && part.kind !== 'runbook'))
     return text;
   const { dns = 'none' } = session.config.backups?.[name] ?? {};
   const replacements = new Map([

@@ -40,19 +40,19 @@ export const applyCrossCheck = (
     ? `gdf can reach ${observedCluster.region}, and ElastiCache reports the cache there as available`
     : `gdf detects that the cache in ${observedCluster.region} still has its data: ${observedCluster.detail}`;
   const summary = `${finding}. The run in ${region} cannot detect this.`;
-  const observation = { clients: { state: 'unchecked' }, summary } as const;
+  const pageOverrides = { clients: { state: 'unchecked' }, summary } as const;
   if (request?.existing)
     return {
       ...page,
-      ...observation,
+      ...pageOverrides,
       facts: [`Clients that move will lose any data that exists only in ${observedCluster.region}.`, ...page.facts],
     };
   if (request?.keepClients || report.isIsolated || blockers.length > 0)
-    return { ...page, ...observation, action: page.action && withStatement('SeenByGdf', page.action) };
+    return { ...page, ...pageOverrides, action: page.action && withStatement('SeenByGdf', page.action) };
   const purpose = `To create the cluster anyway, if clients cannot reach ${observedCluster.region}`;
   return {
     ...page,
-    ...observation,
+    ...pageOverrides,
     action:
       observedCluster.condition === 'refusing'
         ? describeWriteErrorRemedy(observedCluster.refusal, report)

@@ -70,9 +70,9 @@ export const findMisroutedClients = (status: Status): Pick<Availability, 'misled
 
 const evaluateDnsClients = (status: Status): DnsClients | undefined => {
   const { datastore, flag, regions } = status;
-  const primary = getHighestPublished(regions);
-  const [endpoint] = listEndpointHosts(primary);
-  if (datastore.dns === 'none' || !primary || !endpoint) return undefined;
+  const published = getHighestPublished(regions);
+  const [endpoint] = listEndpointHosts(published);
+  if (datastore.dns === 'none' || !published || !endpoint) return undefined;
   const record = evaluateDnsRecord(status);
   const toDnsName = (
     name: string,
@@ -82,7 +82,7 @@ const evaluateDnsClients = (status: Status): DnsClients | undefined => {
     clients?.state === 'unknown'
       ? undefined
       : { name, state: clients?.state === 'unserved' ? misroutedState : 'right' };
-  const takeover = evaluateTakeoverClients(flag, { lead: primary.primaryRegion, record });
+  const takeover = evaluateTakeoverClients(flag, { lead: published.primaryRegion, record });
   return {
     endpoint,
     record: toDnsName(datastore.dns.record, record, 'elsewhere'),
@@ -158,18 +158,18 @@ const evaluateParameter = (
  * primary.
  */
 export const evaluateDnsRecord = ({ datastore: { dns }, record, regions }: Status): ClientReachability | undefined => {
-  const primary = getHighestPublished(regions);
-  if (dns === 'none' || record === undefined || primary === undefined) return undefined;
+  const published = getHighestPublished(regions);
+  if (dns === 'none' || record === undefined || published === undefined) return undefined;
   // The Route 53 control plane goes down with us-east-1, but the primary's Region can still resolve the DNS record.
   const { standing: activeAlerts = [] } =
-    valueOrUndefined(regions.find(({ region }) => region === primary.primaryRegion)?.state) ?? {};
+    valueOrUndefined(regions.find(({ region }) => region === published.primaryRegion)?.state) ?? {};
   if (
     record.outcome !== 'answered' &&
     activeAlerts.some(({ reason, detail }) => reason === 'RecordNotChanged' && detail)
   )
     return { state: 'unserved', reason: 'the DNS record could not be updated' };
   if (record.outcome !== 'answered') return { state: 'unknown', reason: 'Route 53 could not be read' };
-  if (isHostOf(primary, record.value)) return undefined;
+  if (isHostOf(published, record.value)) return undefined;
   const target = findRegionByHost(record.value, regions) ?? record.value;
   return {
     state: 'unserved',

@@ -22,7 +22,7 @@ import { findUnreadableSuccessor, isPausedByGameDay } from './stored-availabilit
 /** Collects the facts that the Regions have stored, and the list of sources that gdf could not read. Pure. */
 export const collectStatusFacts = (status: Status): Facts => {
   const { availability, datastore, regions, readAt: now } = status;
-  const currentPrimary = getHighestPublished(regions);
+  const published = getHighestPublished(regions);
   const primaries = listSelfReportedPrimaries(status);
   const isContested = primaries.length > 1;
   const [primary] = primaries;
@@ -30,12 +30,11 @@ export const collectStatusFacts = (status: Status): Facts => {
   // A recovering old primary also reports itself as PRIMARY, so the published Region must itself report that it was
   // replaced.
   const isReplaced = regions.some(
-    (regionState) =>
-      regionState.region === currentPrimary?.primaryRegion && getReportedRole(regionState) === 'SECONDARY',
+    (regionState) => regionState.region === published?.primaryRegion && getReportedRole(regionState) === 'SECONDARY',
   );
   // The break-glass procedure publishes a cluster as soon as it accepts writes. The API may report its role much later.
   const isAheadOfApi =
-    currentPrimary?.byHand && regions.some(({ group }) => valueOrUndefined(group)?.status === 'modifying');
+    published?.byHand && regions.some(({ group }) => valueOrUndefined(group)?.status === 'modifying');
   const { standby, detachingRegion } = findStandby(status);
   return {
     availability: { ...availability, ...findMisroutedClients(status) },
@@ -47,12 +46,11 @@ export const collectStatusFacts = (status: Status): Facts => {
     otherRegions: regions.some(({ group }) => valueOrUndefined(group)?.status === 'primary-only') ? 'none' : undefined,
     // gdf itself does not have a role. Regions whose role it could not read are listed in `unreadable`.
     regionWithUnknownRole: undefined,
-    separated: currentPrimary?.separated ? currentPrimary.primaryRegion : undefined,
-    successor:
-      findUnreadableSuccessor(regions)?.epoch.region ?? (isContested ? currentPrimary?.primaryRegion : undefined),
+    separated: published?.separated ? published.primaryRegion : undefined,
+    successor: findUnreadableSuccessor(regions)?.epoch.region ?? (isContested ? published?.primaryRegion : undefined),
     isSuccessorConfirmed: isContested && isTakeoverConfirmed(regions, primaries),
     isContested,
-    unpublished: isReplaced && !isAheadOfApi && primary !== currentPrimary?.primaryRegion ? primary : undefined,
+    unpublished: isReplaced && !isAheadOfApi && primary !== published?.primaryRegion ? primary : undefined,
     regionsAwaitingApproval: filterRegions(
       regions,
       ({ incident }) => incident.outcome === 'answered' && getPendingApproval(incident.value, now),

@@ -96,11 +96,9 @@ const discardIfEdited = (
 };
 
 /** Returns the datastore with its deployed profile, which determines the maximum age of a check. Pure. */
-export const withDeployedProfile = (configuredValue: Datastore, reports: readonly Report[]): Datastore => {
-  const [profile = configuredValue.profile] = reports.flatMap(
-    ({ deployed }) => valueOrUndefined(deployed)?.profile ?? [],
-  );
-  return { ...configuredValue, profile };
+export const withDeployedProfile = (datastore: Datastore, reports: readonly Report[]): Datastore => {
+  const [profile = datastore.profile] = reports.flatMap(({ deployed }) => valueOrUndefined(deployed)?.profile ?? []);
+  return { ...datastore, profile };
 };
 
 /** The role that a Region reports for itself. */

@@ -102,7 +102,7 @@ type Times = Pick<TrialResults, 'rolesShownSeconds' | 'otherRegionSeconds' | 'mo
 /** Measures the first promotion as reported by the ElastiCache API. */
 const measureTimes = ({ samples, home, standby: targetRegion }: TrialObservations): Times => {
   const findFirstTime = (region: Region, predicate: (sample: Sample) => boolean): number | undefined => {
-    const regionSamples = samples.filter((failure) => failure.region === region);
+    const regionSamples = samples.filter((sample) => sample.region === region);
     const index = regionSamples.findIndex(predicate);
     const [previousSample, matchingSample] = [regionSamples[index - 1], regionSamples[index]];
     return previousSample && matchingSample && matchingSample.at - previousSample.at <= maxGapMs
