@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { readSelectedConfig } from '../cli/config.ts';
+import { readSelectedConfig } from '../cli/config/load-config.ts';
 import { cachePassword } from '../sandbox/world/credentials.ts';
 import { SandboxError } from '../sandbox/world/options.ts';
 import { runGdf } from '../test/cli/run-gdf.ts';

@@ -1,5 +1,5 @@
 import { unzipSync } from 'fflate';
-import { buildExportFiles } from '../cli/export/export-files.ts';
+import { buildExportFiles } from '../cli/setup/export/export-files.ts';
 import type { Config } from '../functions/contract/config.ts';
 import { synthesise } from '../infra/synthesise.ts';
 import { Template } from '../sandbox/cloudformation.ts';

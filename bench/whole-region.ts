@@ -1,6 +1,6 @@
-import { evacuate } from '../cli/evacuate/evacuate.ts';
-import { maxConcurrentMoves } from '../cli/evacuate/move-all.ts';
-import { respondToAllRequests } from '../cli/operator/respond-to-all.ts';
+import { respondToAllRequests } from '../cli/operate/approve/respond-to-all.ts';
+import { evacuate } from '../cli/operate/evacuate/evacuate.ts';
+import { maxConcurrentMoves } from '../cli/operate/evacuate/move-all.ts';
 import type { Policy } from '../functions/contract/policy.ts';
 import { recordedDialogue } from '../test/cli/recorded-dialogue.ts';
 import { minute } from '../test/scenarios/moves.ts';

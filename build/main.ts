@@ -27,7 +27,7 @@ mkdirSync(dist);
 writeFileSync(distPath('package.json'), '{"type":"commonjs"}\n');
 for (const definition of globSync('state-machines/*.json', { cwd: root }))
   cpSync(source(definition), distPath(definition));
-cpSync(source('cli/proxy/lua'), distPath('proxy/lua'), { recursive: true });
+cpSync(source('cli/setup/proxy/lua'), distPath('proxy/lua'), { recursive: true });
 
 // Build sequentially, so that esbuild keeps only one bundle in memory at a time.
 await writeDeclarations(distPath('types'));

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
-import { shellQuote } from '../cli/text.ts';
+import { shellQuote } from '../cli/output/text.ts';
 import { NotSynthesised } from '../infra/not-synthesised.ts';
 
 /** Replaces `infra/load-cdk.ts` in the npm package. Loads the CDK that is installed alongside the package. */

@@ -1,10 +1,15 @@
 #!/usr/bin/env node
 import { CommanderError } from '@commander-js/extra-typings';
-import { hideUnknownValue, suggestCommandForSynonym, truncateEchoedArguments, withCommandFirst } from './arguments.ts';
-import { commands, program } from './program.ts';
-import { terminal } from './terminal.ts';
-import { splitLines } from './text.ts';
-import { UsageError } from './usage-error.ts';
+import {
+  hideUnknownValue,
+  suggestCommandForSynonym,
+  truncateEchoedArguments,
+  withCommandFirst,
+} from './commands/arguments.ts';
+import { commands, program } from './commands/program.ts';
+import { terminal } from './output/terminal.ts';
+import { splitLines } from './output/text.ts';
+import { UsageError } from './output/usage-error.ts';
 
 const args = withCommandFirst(process.argv.slice(2), commands);
 const printError = (message: string): void =>

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { drillProgram } from '../cli/programs.ts';
-import { terminal } from '../cli/terminal.ts';
+import { drillProgram } from '../cli/output/programs.ts';
+import { terminal } from '../cli/output/terminal.ts';
 import { realClock } from './clock.ts';
 import { runProgram, suppressNodeWarnings } from './commands/command-line.ts';
 import { formatConnectionInfo, getConnectionInfo } from './commands/connection-info.ts';

@@ -1,6 +1,6 @@
-import { sandboxPort, sandboxProgram } from '../cli/programs.ts';
-import { terminal } from '../cli/terminal.ts';
-import { columns, indented, type Line } from '../cli/text.ts';
+import { sandboxPort, sandboxProgram } from '../cli/output/programs.ts';
+import { terminal } from '../cli/output/terminal.ts';
+import { columns, indented, type Line } from '../cli/output/text.ts';
 import { type Command, helpCommand, runProgram, suppressNodeWarnings, UsageError } from './commands/command-line.ts';
 import { remoteCommands } from './commands/remote-commands.ts';
 import { up } from './commands/up.ts';

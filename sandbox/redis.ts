@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
-import { isCheckout } from '../cli/programs.ts';
+import { isCheckout } from '../cli/output/programs.ts';
 import type { Place } from './aws/service.ts';
 import type { CacheDataPlane } from './aws/services/elasticache/model.ts';
 import { contentFromFile } from './aws/services/s3.ts';

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { parseManualSections } from '../cli/explain/manual.ts';
+import { parseManualSections } from '../cli/inspect/explain/manual.ts';
 import { type Advice, print, toAnchor } from '../functions/contract/advice.ts';
 import { unnamedDeployment } from '../functions/contract/deployment.ts';
 import * as errors from '../functions/contract/errors.ts';

@@ -2,10 +2,10 @@ import { GetCallerIdentityCommand, STSClient } from '@aws-sdk/client-sts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
-import { type CallTarget, explainFailure, isCredentialFailure, isLocalNetworkFailure } from '../failure.ts';
-import { terminal } from '../terminal.ts';
-import { shellQuote } from '../text.ts';
-import { UsageError } from '../usage-error.ts';
+import { type CallTarget, explainFailure, isCredentialFailure, isLocalNetworkFailure } from '../output/failure.ts';
+import { terminal } from '../output/terminal.ts';
+import { shellQuote } from '../output/text.ts';
+import { UsageError } from '../output/usage-error.ts';
 import type { Aws } from './connect-to-aws.ts';
 import { parseProxySetting } from './proxy.ts';
 

@@ -9,10 +9,10 @@ import type { Credentials, Transport } from '../../functions/middleware/transpor
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt, classifyCallFailure } from '../../functions/shared/call-result.ts';
 import type { ReportClientFactory } from '../../report/aws/connect.ts';
-import { callOrExplain } from '../failure.ts';
-import { requireOneOf } from '../require-one-of.ts';
-import { terminal } from '../terminal.ts';
-import type { Line } from '../text.ts';
+import { callOrExplain } from '../output/failure.ts';
+import { requireOneOf } from '../output/require-one-of.ts';
+import { terminal } from '../output/terminal.ts';
+import type { Line } from '../output/text.ts';
 import { describeEndpoints, forceEndpoint } from './endpoints.ts';
 import { createTransport, readNetwork } from './network.ts';
 import { fetchSimulatedSetup, getSandboxAddress } from './sandbox.ts';

@@ -1,7 +1,7 @@
 import { records } from '../../functions/aws/records.ts';
 import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
-import type { Session } from '../session.ts';
+import type { Session } from './session.ts';
 
 /** Reads the target of a DNS record from Route 53. Never rejects, and returns within `--timeout`. */
 export const readDnsTarget = (

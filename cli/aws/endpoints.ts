@@ -1,5 +1,5 @@
 import { type EndpointResolvedConfig, resolveEndpointConfig } from '@smithy/core/endpoints';
-import { UsageError } from '../usage-error.ts';
+import { UsageError } from '../output/usage-error.ts';
 
 /** The SDK service IDs of the services that gdf calls. */
 const services = [

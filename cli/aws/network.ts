@@ -6,7 +6,7 @@ import { connect, createSecureContext, type SecureContext } from 'node:tls';
 import { getProfileName, parseKnownFiles } from '@smithy/core/config';
 import { HttpsProxyAgent } from 'https-proxy-agent';
 import type { Transport } from '../../functions/middleware/transport.ts';
-import { UsageError } from '../usage-error.ts';
+import { UsageError } from '../output/usage-error.ts';
 import { type ProxySetting, parseProxySetting, shouldBypassProxy } from './proxy.ts';
 
 /** The proxy and TLS settings for connections to AWS. */

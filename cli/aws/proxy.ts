@@ -1,4 +1,4 @@
-import { UsageError } from '../usage-error.ts';
+import { UsageError } from '../output/usage-error.ts';
 
 /** The HTTPS proxy and the entries in `NO_PROXY`. */
 export interface ProxySetting {

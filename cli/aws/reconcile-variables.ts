@@ -1,7 +1,7 @@
 import { GetFunctionConfigurationCommand, LambdaClient } from '@aws-sdk/client-lambda';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import type { Session } from '../session.ts';
+import type { Session } from './session.ts';
 
 export type Variables = Readonly<Record<string, string | undefined>>;
 

@@ -2,9 +2,9 @@ import { journal } from '../../functions/aws/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { variables } from '../../functions/contract/settings.ts';
 import type { Journal } from '../../functions/ports.ts';
-import type { Session } from '../session.ts';
 import { callWithTimeout } from './connect-to-aws.ts';
 import { getReconcileVariables, type Variables } from './reconcile-variables.ts';
+import type { Session } from './session.ts';
 
 /** All datastores share one journal and its connections. */
 const openJournals = new WeakMap<Variables, Journal>();

@@ -1,8 +1,8 @@
 import * as z from 'zod';
 import { Config } from '../../functions/contract/config.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
-import { gdf, sandboxPort } from '../programs.ts';
-import { UsageError } from '../usage-error.ts';
+import { gdf, sandboxPort } from '../output/programs.ts';
+import { UsageError } from '../output/usage-error.ts';
 
 /**
  * The path at which a sandbox reports the configuration that it simulates. It cannot collide with an AWS call, because

@@ -1,4 +1,4 @@
-import { command, createDryRunOption, createIgnoredYesOption, createReasonOption } from '../options.ts';
+import { command, createDryRunOption, createIgnoredYesOption, createReasonOption } from '../config/options.ts';
 
 export const acknowledge = command('acknowledge', {
   summary: 'acknowledge the last failover and end its cooldown',
@@ -13,8 +13,8 @@ export const acknowledge = command('acknowledge', {
   .addOption(createDryRunOption())
   .addOption(createIgnoredYesOption())
   .action(async (name, { by, reason, ...options }) => {
-    const { acknowledgePromotion } = await import('../operator/acknowledge-promotion.ts');
-    const { resolveOperatorName } = await import('../operator/operator-name.ts');
+    const { acknowledgePromotion } = await import('../operate/pause/acknowledge-promotion.ts');
+    const { resolveOperatorName } = await import('../aws/operator-name.ts');
     const acknowledgement = { by: await resolveOperatorName(by), ...(reason !== undefined && { reason }) };
     process.exitCode = await acknowledgePromotion(options, { name, ...acknowledgement });
   });

@@ -1,6 +1,6 @@
-import { command, createDryRunOption, createReasonOption, createYesOption } from '../options.ts';
-import { createPrompter } from '../runs/prompts.ts';
-import { UsageError } from '../usage-error.ts';
+import { command, createDryRunOption, createReasonOption, createYesOption } from '../config/options.ts';
+import { createPrompter } from '../output/prompts.ts';
+import { UsageError } from '../output/usage-error.ts';
 
 export const approve = command('approve', {
   summary: 'approve or decline a pending approval request',
@@ -25,15 +25,15 @@ export const approve = command('approve', {
   .action(async (name, { by, all, ...options }) => {
     if (all && name !== undefined)
       throw new UsageError(`--all applies to all datastores: omit either ${name} or --all`);
-    const { resolveOperatorName } = await import('../operator/operator-name.ts');
-    const { openSession } = await import('../session.ts');
+    const { resolveOperatorName } = await import('../aws/operator-name.ts');
+    const { openSession } = await import('../aws/session.ts');
     const response = { ...options, by: await resolveOperatorName(by) };
     const session = await openSession(options);
     process.exitCode = all
-      ? await (await import('../operator/respond-to-all.ts')).respondToAllRequests(
+      ? await (await import('../operate/approve/respond-to-all.ts')).respondToAllRequests(
           session,
           response,
           createPrompter(options),
         )
-      : await (await import('../operator/respond-to-request.ts')).respondToRequest(session, response, name);
+      : await (await import('../operate/approve/respond-to-request.ts')).respondToRequest(session, response, name);
   });

@@ -1,4 +1,4 @@
-import { command, createDryRunOption, createIgnoredYesOption } from '../options.ts';
+import { command, createDryRunOption, createIgnoredYesOption } from '../config/options.ts';
 
 export const backup = command('backup', {
   summary: 'take an on-demand backup of a cache',
@@ -14,6 +14,6 @@ export const backup = command('backup', {
   .addOption(createDryRunOption())
   .addOption(createIgnoredYesOption())
   .action(async (name, options) => {
-    const { backUpCache } = await import('../runs/back-up-cache.ts');
+    const { backUpCache } = await import('../operate/backup/back-up-cache.ts');
     process.exitCode = await backUpCache(options, name);
   });

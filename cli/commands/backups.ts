@@ -1,4 +1,4 @@
-import { command } from '../options.ts';
+import { command } from '../config/options.ts';
 
 export const backups = command('backups', {
   summary: 'list cache backups',
@@ -10,6 +10,6 @@ export const backups = command('backups', {
 })
   .argument('[cache]', 'show only this cache')
   .action(async (name, options) => {
-    const { showBackups } = await import('../caches/show-backups.ts');
+    const { showBackups } = await import('../inspect/cache/show-backups.ts');
     process.exitCode = await showBackups(options, name);
   });

@@ -1,4 +1,4 @@
-import { command, createDryRunOption, createPasswordOption, createYesOption } from '../options.ts';
+import { command, createDryRunOption, createPasswordOption, createYesOption } from '../config/options.ts';
 
 export const bootstrap = command('bootstrap', {
   summary: 'refresh the copies of passwords and parameter groups',
@@ -16,6 +16,6 @@ export const bootstrap = command('bootstrap', {
   .addOption(createDryRunOption())
   .addOption(createYesOption())
   .action(async (options) => {
-    const { refreshCopies } = await import('../bootstrap/refresh-copies.ts');
+    const { refreshCopies } = await import('../setup/bootstrap/refresh-copies.ts');
     process.exitCode = await refreshCopies(options);
   });

@@ -1,4 +1,4 @@
-import { command, createDryRunOption, createYesOption } from '../options.ts';
+import { command, createDryRunOption, createYesOption } from '../config/options.ts';
 
 export const deploy = command('deploy', {
   summary: 'create or update the stacks, and check that they work',
@@ -14,5 +14,5 @@ export const deploy = command('deploy', {
   .addOption(createDryRunOption())
   .addOption(createYesOption())
   .action(async (options) => {
-    process.exitCode = await (await import('../deploy/deploy.ts')).deploy(options);
+    process.exitCode = await (await import('../setup/deploy/deploy.ts')).deploy(options);
   });

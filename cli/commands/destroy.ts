@@ -1,4 +1,4 @@
-import { command, createDryRunOption, createYesOption } from '../options.ts';
+import { command, createDryRunOption, createYesOption } from '../config/options.ts';
 
 export const destroy = command('destroy', {
   summary: 'delete the stacks, but no cache or backup',
@@ -12,5 +12,5 @@ export const destroy = command('destroy', {
   .addOption(createDryRunOption())
   .addOption(createYesOption())
   .action(async (options) => {
-    process.exitCode = await (await import('../destroy/destroy.ts')).destroy(options);
+    process.exitCode = await (await import('../setup/destroy/destroy.ts')).destroy(options);
   });

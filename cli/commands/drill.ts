@@ -1,4 +1,4 @@
-import { createPassthroughCommand } from '../options.ts';
+import { createPassthroughCommand } from '../config/options.ts';
 
 export const drill = createPassthroughCommand('drill', {
   summary: 'simulate a Regional outage and watch the failover',
@@ -9,6 +9,6 @@ export const drill = createPassthroughCommand('drill', {
     'gdf drill --help',
   ],
 }).action(async (args) => {
-  const { runInCheckout } = await import('../checkout.ts');
+  const { runInCheckout } = await import('./checkout.ts');
   process.exitCode = await runInCheckout('sandbox/drill.ts', args);
 });

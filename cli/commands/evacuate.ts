@@ -1,5 +1,5 @@
-import { command, createDryRunOption, createReasonOption, createYesOption } from '../options.ts';
-import { assertInteractive, createPrompter } from '../runs/prompts.ts';
+import { command, createDryRunOption, createReasonOption, createYesOption } from '../config/options.ts';
+import { assertInteractive, createPrompter } from '../output/prompts.ts';
 
 export const evacuate = command('evacuate', {
   summary: 'move all primaries out of a Region',
@@ -28,7 +28,7 @@ export const evacuate = command('evacuate', {
   .addOption(createYesOption())
   .action(async (from, names, options) => {
     assertInteractive(options.yes ?? options.dryRun);
-    const { evacuate } = await import('../evacuate/evacuate.ts');
-    const { openSession } = await import('../session.ts');
+    const { evacuate } = await import('../operate/evacuate/evacuate.ts');
+    const { openSession } = await import('../aws/session.ts');
     process.exitCode = await evacuate(await openSession(options), { ...options, from, names }, createPrompter(options));
   });

@@ -1,4 +1,4 @@
-import { command } from '../options.ts';
+import { command } from '../config/options.ts';
 
 export const explain = command('explain', {
   summary: 'show the runbook entry for a term in a page',
@@ -13,4 +13,6 @@ export const explain = command('explain', {
   ],
 })
   .argument('[name...]', 'the term as it appears in the page')
-  .action(async (words, options) => (await import('../explain/explain.ts')).explain(words.join(' ').trim(), options));
+  .action(async (words, options) =>
+    (await import('../inspect/explain/explain.ts')).explain(words.join(' ').trim(), options),
+  );

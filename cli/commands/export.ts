@@ -1,4 +1,4 @@
-import { command, createDryRunOption } from '../options.ts';
+import { command, createDryRunOption } from '../config/options.ts';
 
 export const exportStacks = command('export', {
   summary: 'export the stacks for Terraform, OpenTofu or the AWS CLI',
@@ -8,4 +8,4 @@ export const exportStacks = command('export', {
 })
   .requiredOption('--to <folder>', 'the output folder')
   .addOption(createDryRunOption())
-  .action(async (options) => (await import('../export/export-stacks.ts')).exportStacks(options));
+  .action(async (options) => (await import('../setup/export/export-stacks.ts')).exportStacks(options));

@@ -1,4 +1,4 @@
-import { command, createDryRunOption, createReasonOption, createYesOption } from '../options.ts';
+import { command, createDryRunOption, createReasonOption, createYesOption } from '../config/options.ts';
 
 export const failover = command('failover', {
   summary: 'promote another Region when the primary is down',
@@ -20,7 +20,7 @@ export const failover = command('failover', {
   .addOption(createDryRunOption())
   .addOption(createYesOption())
   .action(async (name, { override, expectedPrimary, reason, by: requestedBy, ...options }) => {
-    const { movePrimary } = await import('../runs/move-primary.ts');
+    const { movePrimary } = await import('../operate/failover/move-primary.ts');
     const { checkGuards, checkRequester } = await import('../runs/check-request.ts');
     checkGuards(override);
     if (!options.dryRun) checkRequester(override, requestedBy);

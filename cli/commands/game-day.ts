@@ -1,4 +1,10 @@
-import { command, createDryRunOption, createIntegerParser, createReasonOption, createYesOption } from '../options.ts';
+import {
+  command,
+  createDryRunOption,
+  createIntegerParser,
+  createReasonOption,
+  createYesOption,
+} from '../config/options.ts';
 
 export const gameDay = command('game-day', {
   summary: 'rehearse a failover on a healthy datastore',
@@ -24,8 +30,8 @@ export const gameDay = command('game-day', {
   .addOption(createDryRunOption())
   .addOption(createYesOption())
   .action(async (name, { outage, soak, reason, by, ...options }) => {
-    const { runGameDay } = await import('../runs/run-game-day.ts');
-    const { resolveOperatorName } = await import('../operator/operator-name.ts');
+    const { runGameDay } = await import('../operate/game-day/run-game-day.ts');
+    const { resolveOperatorName } = await import('../aws/operator-name.ts');
     const requestedBy = outage && !options.dryRun ? await resolveOperatorName(by) : by;
     process.exitCode = await runGameDay({ ...options, request: { outage, soak, reason, requestedBy } }, name);
   });

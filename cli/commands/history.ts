@@ -1,4 +1,4 @@
-import { command, createIntegerParser } from '../options.ts';
+import { command, createIntegerParser } from '../config/options.ts';
 
 export const history = command('history', {
   summary: 'list recent runs and their outcomes',
@@ -11,6 +11,6 @@ export const history = command('history', {
   .option('--limit <number>', 'the maximum number of runs to show', createIntegerParser({ min: 1, max: 100 }), 10)
   .option('--all', 'include dry runs and retries; JSON output always includes them')
   .action(async (name, { limit, all, ...options }) => {
-    const { showHistory } = await import('../history/show-history.ts');
+    const { showHistory } = await import('../inspect/history/show-history.ts');
     process.exitCode = await showHistory(options, { name, limit, all });
   });

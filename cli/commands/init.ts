@@ -1,4 +1,4 @@
-import { collect, command, createDryRunOption, createPasswordOption, createYesOption } from '../options.ts';
+import { collect, command, createDryRunOption, createPasswordOption, createYesOption } from '../config/options.ts';
 
 export const init = command('init', {
   summary: 'scan the account and generate failover.config.ts',
@@ -47,6 +47,6 @@ export const init = command('init', {
   .addOption(createYesOption())
   .addOption(createDryRunOption())
   .action(async (names, options) => {
-    const { writeConfig } = await import('../init/write-config.ts');
+    const { writeConfig } = await import('../setup/init/write-config.ts');
     process.exitCode = await writeConfig(options, names);
   });

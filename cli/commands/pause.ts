@@ -1,4 +1,4 @@
-import { command, createDryRunOption, createIgnoredYesOption, createReasonOption } from '../options.ts';
+import { command, createDryRunOption, createIgnoredYesOption, createReasonOption } from '../config/options.ts';
 
 export const pause = command('pause', {
   summary: 'pause automation for a datastore',
@@ -18,9 +18,9 @@ export const pause = command('pause', {
   .addOption(createDryRunOption())
   .addOption(createIgnoredYesOption())
   .action(async (name, { until, reason, by, ...options }) => {
-    const { setAutomationSwitch } = await import('../operator/set-switch.ts');
-    const { parseUntil } = await import('../operator/until.ts');
-    const { resolveOperatorName } = await import('../operator/operator-name.ts');
+    const { setAutomationSwitch } = await import('../operate/pause/set-switch.ts');
+    const { parseUntil } = await import('../operate/pause/until.ts');
+    const { resolveOperatorName } = await import('../aws/operator-name.ts');
     const setting = {
       automation: 'off' as const,
       ...(reason !== undefined && { reason }),

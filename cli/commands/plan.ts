@@ -1,4 +1,4 @@
-import { command } from '../options.ts';
+import { command } from '../config/options.ts';
 
 export const plan = command('plan', {
   summary: 'show what a failover would do now',
@@ -11,7 +11,7 @@ export const plan = command('plan', {
   .option('--region <region>', 'the Region to promote (default: the first reachable SECONDARY in `preference`)')
   .option('--switchover', 'plan a switchover instead')
   .action(async (name, { switchover, ...options }) => {
-    const { movePrimary } = await import('../runs/move-primary.ts');
+    const { movePrimary } = await import('../operate/failover/move-primary.ts');
     const request = switchover ? { mode: 'switchover' } : {};
     process.exitCode = await movePrimary({ ...options, request, dryRun: true }, name);
   });

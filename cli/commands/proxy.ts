@@ -1,4 +1,4 @@
-import { command, createDryRunOption } from '../options.ts';
+import { command, createDryRunOption } from '../config/options.ts';
 
 export const proxy = command('proxy', {
   summary: 'generate the files for a proxy that routes to the primary',
@@ -10,4 +10,4 @@ export const proxy = command('proxy', {
   .argument('[datastore]', 'optional if there is only one')
   .requiredOption('--to <folder>', 'the output folder')
   .addOption(createDryRunOption())
-  .action(async (name, options) => (await import('../proxy/write-proxy.ts')).writeProxy(name, options));
+  .action(async (name, options) => (await import('../setup/proxy/write-proxy.ts')).writeProxy(name, options));

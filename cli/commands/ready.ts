@@ -1,4 +1,4 @@
-import { command } from '../options.ts';
+import { command } from '../config/options.ts';
 
 export const ready = command('ready', {
   summary: 'show whether the next failover would work',
@@ -14,11 +14,11 @@ export const ready = command('ready', {
   .option('--by <name>', 'your name, for the test page')
   .action(async (name, { page, by, ...options }) => {
     if (page) {
-      const { testPaging } = await import('../ready/test-paging.ts');
-      const { resolveOperatorName } = await import('../operator/operator-name.ts');
+      const { testPaging } = await import('../operate/trial/test-paging.ts');
+      const { resolveOperatorName } = await import('../aws/operator-name.ts');
       process.exitCode = await testPaging(options, by === undefined ? by : await resolveOperatorName(by));
       return;
     }
-    const { showReadiness } = await import('../ready/show-readiness.ts');
+    const { showReadiness } = await import('../inspect/overview/show-readiness.ts');
     process.exitCode = await showReadiness(options, name);
   });

@@ -1,4 +1,4 @@
-import { command } from '../options.ts';
+import { command } from '../config/options.ts';
 
 export const report = command('report', {
   summary: 'write an HTML report of a run',
@@ -11,6 +11,6 @@ export const report = command('report', {
   .option('--run <name>', 'the name or ARN of the run (default: the latest run that made a change)')
   .option('--to <file>', 'the file to write (default: the name of the run)')
   .action(async (name, options) => {
-    const { writeReport } = await import('../report/write-report.ts');
+    const { writeReport } = await import('../inspect/history/write-report.ts');
     process.exitCode = await writeReport(options, name);
   });

@@ -1,5 +1,5 @@
 import { Option } from '@commander-js/extra-typings';
-import { command, createDryRunOption, createReasonOption, createYesOption } from '../options.ts';
+import { command, createDryRunOption, createReasonOption, createYesOption } from '../config/options.ts';
 
 export const restore = command('restore', {
   summary: 'restore or migrate caches from backups, or test a restore',
@@ -74,12 +74,12 @@ export const restore = command('restore', {
     const request = { backup, empty, clusterId, nodeType, existing, accept, keepClients, test, reason, requestedBy };
     const options = { ...rest, request };
     if (options.all || names.length > 1) {
-      const { restoreBatch } = await import('../restore/restore-batch.ts');
+      const { restoreBatch } = await import('../operate/restore-batch/restore-batch.ts');
       process.exitCode = await restoreBatch({ ...options, names });
       return;
     }
     const run = options.fresh
-      ? (await import('../runs/move-cache.ts')).moveCache
-      : (await import('../runs/restore-cache.ts')).restoreCache;
+      ? (await import('../operate/move/move-cache.ts')).moveCache
+      : (await import('../operate/restore/restore-cache.ts')).restoreCache;
     process.exitCode = await run(options, names[0]);
   });

@@ -1,4 +1,4 @@
-import { command, createDryRunOption, createIgnoredYesOption } from '../options.ts';
+import { command, createDryRunOption, createIgnoredYesOption } from '../config/options.ts';
 
 export const resume = command('resume', {
   summary: 'resume automation for a datastore',
@@ -12,6 +12,6 @@ export const resume = command('resume', {
   .addOption(createDryRunOption())
   .addOption(createIgnoredYesOption())
   .action(async (name, options) => {
-    const { setAutomationSwitch } = await import('../operator/set-switch.ts');
+    const { setAutomationSwitch } = await import('../operate/pause/set-switch.ts');
     process.exitCode = await setAutomationSwitch(options, { name, to: undefined });
   });

@@ -1,4 +1,4 @@
-import { createPassthroughCommand } from '../options.ts';
+import { createPassthroughCommand } from '../config/options.ts';
 
 export const sandbox = createPassthroughCommand('sandbox', {
   summary: 'run simulated Regions on this machine',
@@ -15,6 +15,6 @@ export const sandbox = createPassthroughCommand('sandbox', {
     'gdf sandbox --help',
   ],
 }).action(async (args) => {
-  const { runInCheckout } = await import('../checkout.ts');
+  const { runInCheckout } = await import('./checkout.ts');
   process.exitCode = await runInCheckout('sandbox/main.ts', args);
 });

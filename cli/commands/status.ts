@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { command } from '../options.ts';
+import { command } from '../config/options.ts';
 
 const watchIntervalMs = 5000;
 
@@ -16,7 +16,7 @@ export const status = command('status', {
   .option('--caches', 'include backed-up caches in the exit status and the JSON output')
   .option('--watch', `refresh every ${watchIntervalMs / 1000} s until you press Ctrl-C`)
   .action(async (name, options) => {
-    const { showStatus } = await import('../status/show-status.ts');
+    const { showStatus } = await import('../inspect/overview/show-status.ts');
     const show = await showStatus(options, name);
     process.exitCode = await show();
     while (options.watch) {

@@ -1,4 +1,4 @@
-import { command, createDryRunOption, createReasonOption, createYesOption } from '../options.ts';
+import { command, createDryRunOption, createReasonOption, createYesOption } from '../config/options.ts';
 
 export const switchover = command('switchover', {
   summary: 'move a healthy primary without losing writes',
@@ -20,7 +20,7 @@ export const switchover = command('switchover', {
   .addOption(createDryRunOption())
   .addOption(createYesOption())
   .action(async (name, { fence, reason, by: requestedBy, ...options }) => {
-    const { movePrimary } = await import('../runs/move-primary.ts');
+    const { movePrimary } = await import('../operate/failover/move-primary.ts');
     const request = { mode: 'switchover', ...(!fence && { fence }), reason, requestedBy };
     process.exitCode = await movePrimary({ ...options, request }, name);
   });

@@ -1,4 +1,4 @@
-import { command, createDryRunOption, createYesOption } from '../options.ts';
+import { command, createDryRunOption, createYesOption } from '../config/options.ts';
 
 export const trial = command('trial', {
   summary: 'verify AWS behaviour against a test datastore',
@@ -14,6 +14,6 @@ export const trial = command('trial', {
   .addOption(createDryRunOption())
   .addOption(createYesOption())
   .action(async (name, options) => {
-    const { runTrial } = await import('../trial/run-trial.ts');
+    const { runTrial } = await import('../operate/trial/run-trial.ts');
     process.exitCode = await runTrial(options, name);
   });

@@ -1,4 +1,4 @@
-import { command } from '../options.ts';
+import { command } from '../config/options.ts';
 
 export const validate = command('validate', {
   summary: 'validate the configuration offline',
@@ -7,6 +7,6 @@ export const validate = command('validate', {
   failsIf: 'the configuration is invalid',
   examples: ['gdf validate', 'gdf validate --config production.config.ts --json', 'gdf validate --deployment trial'],
 }).action(async (options) => {
-  const { validateConfig } = await import('../validate/validate-config.ts');
+  const { validateConfig } = await import('../setup/validate/validate-config.ts');
   process.exitCode = await validateConfig(options);
 });

@@ -5,8 +5,8 @@ import { FailoverRequest, guards } from '../../functions/contract/request.ts';
 import { RestoreRequest } from '../../functions/contract/restore.ts';
 import { dataLosingGuards } from '../../functions/decision/guards.ts';
 import { parsePrincipal } from '../../functions/state/principal.ts';
-import { requireOneOf } from '../require-one-of.ts';
-import { UsageError } from '../usage-error.ts';
+import { requireOneOf } from '../output/require-one-of.ts';
+import { UsageError } from '../output/usage-error.ts';
 
 const requestSchemas: Readonly<Record<string, z.ZodType>> = {
   [names.stateMachine]: FailoverRequest,

@@ -1,9 +1,9 @@
-import { warnOnConfigDrift } from '../deployed.ts';
-import type { ChangeOptions, Session } from '../session.ts';
-import { terminal } from '../terminal.ts';
-import type { Line } from '../text.ts';
+import { warnOnConfigDrift } from '../aws/deployed.ts';
+import type { ChangeOptions, Session } from '../aws/session.ts';
+import { confirm } from '../output/prompts.ts';
+import { terminal } from '../output/terminal.ts';
+import type { Line } from '../output/text.ts';
 import { formatPageForTerminal } from './page-lines.ts';
-import { confirm } from './prompts.ts';
 import { type FinishedRun, type Request, runWorkflow, type Workflow } from './run-workflow.ts';
 
 /**

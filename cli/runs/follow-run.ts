@@ -1,11 +1,11 @@
 import { GetExecutionHistoryCommand, type HistoryEvent, type SFNClient } from '@aws-sdk/client-sfn';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import { classifyCallFailure, isThrottled } from '../../functions/shared/call-result.ts';
-import { pause } from '../concurrency.ts';
-import { explainFailure, formatErrorSummary, isCredentialFailure } from '../failure.ts';
-import type { Session } from '../session.ts';
-import { terminal } from '../terminal.ts';
-import { OutcomeUnknown } from '../usage-error.ts';
+import { pause } from '../aws/concurrency.ts';
+import type { Session } from '../aws/session.ts';
+import { explainFailure, formatErrorSummary, isCredentialFailure } from '../output/failure.ts';
+import { terminal } from '../output/terminal.ts';
+import { OutcomeUnknown } from '../output/usage-error.ts';
 import { createStepFunctionsClient } from './start-run.ts';
 
 /** An execution entered or exited a state. `payload` is the state's input or output. */

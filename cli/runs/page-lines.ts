@@ -2,9 +2,9 @@ import type { Advice } from '../../functions/contract/advice.ts';
 import { composePage } from '../../functions/paging/pages/compose.ts';
 import { toGdfCommand } from '../../functions/paging/pages/gdf-command.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
-import { formatForTerminal, formatRunbookReference, type PrintOptions } from '../format-advice.ts';
-import type { Session } from '../session.ts';
-import type { Line } from '../text.ts';
+import type { Session } from '../aws/session.ts';
+import { formatForTerminal, formatRunbookReference, type PrintOptions } from '../output/format-advice.ts';
+import type { Line } from '../output/text.ts';
 
 /** Formats a page for the terminal, showing its requests as gdf commands. Pure. */
 export const formatPageForTerminal = (

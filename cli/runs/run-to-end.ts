@@ -3,7 +3,7 @@ import { names } from '../../functions/contract/names.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { RunState } from '../../functions/contract/run-state.ts';
 import { getCaughtErrorMessage } from '../../functions/shared/errors.ts';
-import type { Session } from '../session.ts';
+import type { Session } from '../aws/session.ts';
 import { type CompletedRun, followRun, type Step } from './follow-run.ts';
 import type { Request } from './run-workflow.ts';
 import { startRun } from './start-run.ts';

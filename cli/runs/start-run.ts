@@ -4,10 +4,10 @@ import { getRegionPartition } from '../../functions/contract/aws-regions.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { buildGdfExecutionName } from '../../functions/contract/execution-name.ts';
 import type { Region } from '../../functions/contract/region.ts';
-import { assertDeployed } from '../deployed.ts';
-import { mutateOrExplain } from '../failure.ts';
-import { gdf } from '../programs.ts';
-import type { Session } from '../session.ts';
+import { assertDeployed } from '../aws/deployed.ts';
+import type { Session } from '../aws/session.ts';
+import { mutateOrExplain } from '../output/failure.ts';
+import { gdf } from '../output/programs.ts';
 import { checkRequest } from './check-request.ts';
 
 /** Identifies a workflow in a Region. `machine` does not include the deployment name prefix. */

@@ -1,5 +1,5 @@
-import { terminal } from '../terminal.ts';
-import { hang, type Line } from '../text.ts';
+import { terminal } from '../output/terminal.ts';
+import { hang, type Line } from '../output/text.ts';
 import type { Step } from './follow-run.ts';
 
 /** The result of a step and the number of seconds since the first step. */

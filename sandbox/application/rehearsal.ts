@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
-import { terminal } from '../../cli/terminal.ts';
-import { columns, hang, indented, type Line, type Piece } from '../../cli/text.ts';
+import { terminal } from '../../cli/output/terminal.ts';
+import { columns, hang, indented, type Line, type Piece } from '../../cli/output/text.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { formatServiceName } from '../../functions/contract/ecs-services.ts';
 import { formatElapsed } from '../../report/format.ts';

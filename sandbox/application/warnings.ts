@@ -1,4 +1,4 @@
-import type { Line } from '../../cli/text.ts';
+import type { Line } from '../../cli/output/text.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { listServicesInRegion } from '../../functions/contract/protected-caches.ts';
 import { buildApplicationPlan, isMapped, type PlanFlags } from './plan.ts';

@@ -1,7 +1,7 @@
 import { type ParseArgsConfig, parseArgs } from 'node:util';
-import { sandboxProgram } from '../../cli/programs.ts';
-import { terminal } from '../../cli/terminal.ts';
-import { splitLines } from '../../cli/text.ts';
+import { sandboxProgram } from '../../cli/output/programs.ts';
+import { terminal } from '../../cli/output/terminal.ts';
+import { splitLines } from '../../cli/output/text.ts';
 import { RedisServerUnusable } from '../redis/server.ts';
 import { SandboxError } from '../world/options.ts';
 import { isShuttingDown } from './on-signals.ts';

@@ -1,4 +1,4 @@
-import { indented, type Line } from '../../cli/text.ts';
+import { indented, type Line } from '../../cli/output/text.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
 import { hasServices } from '../../functions/contract/ecs-services.ts';

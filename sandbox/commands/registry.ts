@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
-import { sandboxProgram } from '../../cli/programs.ts';
+import { sandboxProgram } from '../../cli/output/programs.ts';
 import { SandboxError } from '../world/options.ts';
 import type { World } from '../world.ts';
 import { UsageError } from './command-line.ts';

@@ -1,4 +1,4 @@
-import { terminal } from '../../cli/terminal.ts';
+import { terminal } from '../../cli/output/terminal.ts';
 import type { ActionName } from './actions.ts';
 import { type Command, getConfiguredPort, helpCommand, parseCommandLine, UsageError } from './command-line.ts';
 import { requestSandboxAction } from './registry.ts';

@@ -1,6 +1,6 @@
-import { gdf, sandboxPort, sandboxProgram } from '../../cli/programs.ts';
-import { terminal } from '../../cli/terminal.ts';
-import { columns, indented, type Line, splitLines } from '../../cli/text.ts';
+import { gdf, sandboxPort, sandboxProgram } from '../../cli/output/programs.ts';
+import { terminal } from '../../cli/output/terminal.ts';
+import { columns, indented, type Line, splitLines } from '../../cli/output/text.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
 import type { Entry } from '../history.ts';

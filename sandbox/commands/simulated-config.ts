@@ -1,6 +1,6 @@
 import type { SimulatedSetup } from '../../cli/aws/sandbox.ts';
-import { type ConfigSelection, loadDemoConfig, readSelectedConfig } from '../../cli/config.ts';
-import { UsageError as GdfUsageError } from '../../cli/usage-error.ts';
+import { type ConfigSelection, loadDemoConfig, readSelectedConfig } from '../../cli/config/load-config.ts';
+import { UsageError as GdfUsageError } from '../../cli/output/usage-error.ts';
 import { getRegionPartition } from '../../functions/contract/aws-regions.ts';
 import { BackedUpCache, type Kind } from '../../functions/contract/backups.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';

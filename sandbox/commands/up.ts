@@ -1,6 +1,6 @@
 import type { SimulatedSetup } from '../../cli/aws/sandbox.ts';
-import { sandboxPort } from '../../cli/programs.ts';
-import { terminal } from '../../cli/terminal.ts';
+import { sandboxPort } from '../../cli/output/programs.ts';
+import { terminal } from '../../cli/output/terminal.ts';
 import type { World, WorldOptions } from '../world.ts';
 import {
   type Command,
@@ -52,7 +52,7 @@ export const up: Command = {
       { prepareRehearsal },
       { getRehearsalWarnings },
     ] = await Promise.all([
-      import('../../cli/config.ts'),
+      import('../../cli/config/load-config.ts'),
       import('./simulated-config.ts'),
       import('./limitations.ts'),
       import('../application/rehearsal.ts'),

@@ -1,5 +1,5 @@
-import { drillProgram } from '../../cli/programs.ts';
-import { columns, indented, type Line } from '../../cli/text.ts';
+import { drillProgram } from '../../cli/output/programs.ts';
+import { columns, indented, type Line } from '../../cli/output/text.ts';
 import { Kind } from '../../functions/contract/backups.ts';
 import { parseCommandLine, parseWholeNumber, UsageError } from '../commands/command-line.ts';
 import type { ConfigFlags } from '../commands/simulated-config.ts';

@@ -1,6 +1,6 @@
 import type { WriteStream } from 'node:tty';
-import { createLineWriter } from '../../cli/terminal.ts';
-import { hang, type Line } from '../../cli/text.ts';
+import { createLineWriter } from '../../cli/output/terminal.ts';
+import { hang, type Line } from '../../cli/output/text.ts';
 import type { World } from '../world.ts';
 import type { SessionClient } from './clients/session-client.ts';
 import { findDrillMilestones } from './milestones.ts';

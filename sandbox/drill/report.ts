@@ -1,6 +1,6 @@
 import * as z from 'zod';
-import { drillProgram } from '../../cli/programs.ts';
-import { shellQuote } from '../../cli/text.ts';
+import { drillProgram } from '../../cli/output/programs.ts';
+import { shellQuote } from '../../cli/output/text.ts';
 import { Report } from '../../report/contract.ts';
 import type { ConfigFlags } from '../commands/simulated-config.ts';
 import { ApplicationReport, summariseApplication } from './application/observation.ts';

@@ -1,4 +1,4 @@
-import { findProxyBlocker, formatProxyClusterModeMessage } from '../../cli/proxy/unsupported.ts';
+import { findProxyBlocker, formatProxyClusterModeMessage } from '../../cli/setup/proxy/unsupported.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { buildReport } from '../../report/main.ts';
 import { withService } from '../application/plan.ts';

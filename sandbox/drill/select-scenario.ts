@@ -1,4 +1,4 @@
-import { sandboxProgram } from '../../cli/programs.ts';
+import { sandboxProgram } from '../../cli/output/programs.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { hasServices } from '../../functions/contract/ecs-services.ts';
 import { names } from '../../functions/contract/names.ts';

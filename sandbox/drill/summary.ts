@@ -1,4 +1,4 @@
-import { hang, type Line } from '../../cli/text.ts';
+import { hang, type Line } from '../../cli/output/text.ts';
 import { formatElapsed, formatNumber, pluralise } from '../../report/format.ts';
 import { formatApplicationResults } from './application/observation.ts';
 import type { DrillReport } from './report.ts';

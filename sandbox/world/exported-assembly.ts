@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { unzipSync } from 'fflate';
-import { indexFile, readIndex } from '../../cli/export/export-index.ts';
+import { indexFile, readIndex } from '../../cli/setup/export/export-index.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { temporaryAssembly } from '../../infra/synthesise.ts';
 import { SandboxError } from './options.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { suggestCommandForSynonym, truncateEchoedArguments, withCommandFirst } from '../../cli/arguments.ts';
-import { commands } from '../../cli/program.ts';
+import { suggestCommandForSynonym, truncateEchoedArguments, withCommandFirst } from '../../cli/commands/arguments.ts';
+import { commands } from '../../cli/commands/program.ts';
 import { parseOnly } from './parse-only.ts';
 import { runGdf } from './run-gdf.ts';
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { chooseAccess } from '../../cli/bootstrap/choose-access.ts';
-import { askForConsent, findJoinedGroup } from '../../cli/bootstrap/join-groups.ts';
-import type { RegionNetworks } from '../../cli/bootstrap/read-ec2.ts';
-import { assertVpcRange, chooseRecoveryVpcs } from '../../cli/bootstrap/recovery-vpc.ts';
-import { type Resources, withFunctionGroup, withRecoveryNetwork } from '../../cli/bootstrap/template.ts';
+import { chooseAccess } from '../../cli/setup/bootstrap/choose-access.ts';
+import { askForConsent, findJoinedGroup } from '../../cli/setup/bootstrap/join-groups.ts';
+import type { RegionNetworks } from '../../cli/setup/bootstrap/read-ec2.ts';
+import { assertVpcRange, chooseRecoveryVpcs } from '../../cli/setup/bootstrap/recovery-vpc.ts';
+import { type Resources, withFunctionGroup, withRecoveryNetwork } from '../../cli/setup/bootstrap/template.ts';
 import { allowsConnection } from '../../sandbox/aws/services/elasticache/security-groups.ts';
 
 const rule = (peer: string, fromPort = 6379, toPort = fromPort) => ({ peer, fromPort, toPort });

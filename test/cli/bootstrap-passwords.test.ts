@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { parsePassword } from '../../cli/bootstrap/passwords/read-source.ts';
-import { assignSources } from '../../cli/bootstrap/passwords/source.ts';
-import { suggestSources } from '../../cli/bootstrap/passwords/suggest.ts';
-import { findCacheReferences } from '../../cli/init/cache-uses.ts';
+import { parsePassword } from '../../cli/setup/bootstrap/passwords/read-source.ts';
+import { assignSources } from '../../cli/setup/bootstrap/passwords/source.ts';
+import { suggestSources } from '../../cli/setup/bootstrap/passwords/suggest.ts';
+import { findCacheReferences } from '../../cli/setup/draft/cache-uses.ts';
 
 const [region, account] = ['us-east-1', '111122223333'];
 const secret = `arn:aws:secretsmanager:${region}:${account}:secret:prod/app-AbCdEf`;

@@ -1,21 +1,25 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { buildCacheReadinessRow, evaluateCacheReadiness, formatOutageLines } from '../../cli/caches/cache-readiness.ts';
+import {
+  buildCacheReadinessRow,
+  evaluateCacheReadiness,
+  formatOutageLines,
+} from '../../cli/inspect/cache/cache-readiness.ts';
 import {
   buildCacheHeadline,
   formatCacheStatusLines,
   listFailbackOptions,
   toCacheStatusJson,
-} from '../../cli/caches/cache-status.ts';
+} from '../../cli/inspect/cache/cache-status.ts';
 import {
   type CacheRegion,
   type CacheState,
   findActiveRegionName,
   selectDatastoresAndCaches,
-} from '../../cli/caches/read-cache.ts';
-import { formatRowLines } from '../../cli/ready/readiness.ts';
-import { restoreWorkflow } from '../../cli/runs/restore-cache.ts';
-import { type Line, renderLine } from '../../cli/text.ts';
+} from '../../cli/inspect/cache/read-cache.ts';
+import { formatRowLines } from '../../cli/inspect/readiness/rows.ts';
+import { restoreWorkflow } from '../../cli/operate/restore/restore-cache.ts';
+import { type Line, renderLine } from '../../cli/output/text.ts';
 import config from '../../failover.config.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 import { valueOrUndefined } from '../../functions/shared/call-result.ts';

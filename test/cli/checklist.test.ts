@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { listSteps } from '../../cli/checklist/steps.ts';
+import { listSteps } from '../../cli/setup/checklist/steps.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { names } from '../../functions/contract/names.ts';

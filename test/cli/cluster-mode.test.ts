@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { getClusterModeMismatchWarning } from '../../cli/ready/cluster-mode.ts';
+import { getClusterModeMismatchWarning } from '../../cli/inspect/overview/cluster-mode.ts';
 
 const region = (value: object | undefined) => ({ published: Object({ outcome: 'answered', value }) });
 const [withMode, without] = [region({ configuration: 'host' }), region({ primary: 'host' })];

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { evaluateCurrentAvailability } from '../../cli/status/current-availability.ts';
-import type { RegionStatus } from '../../cli/status/read-region.ts';
+import { evaluateCurrentAvailability } from '../../cli/inspect/datastore/current-availability.ts';
+import type { RegionStatus } from '../../cli/inspect/datastore/read-region.ts';
 import type { Incident } from '../../functions/contract/journal.ts';
 import { answered, dark, datastore, east, now, reportOf, takingOver, west } from '../support/region-reports.ts';
 

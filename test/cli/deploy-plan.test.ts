@@ -1,9 +1,9 @@
 import { expect, test } from '@jest/globals';
-import { getRevision, planDeployment, type StackState } from '../../cli/deploy/plan.ts';
-import { buildImportTemplate, listNewBuckets } from '../../cli/deploy/retained-buckets.ts';
-import { listClients } from '../../cli/destroy/plan-lines.ts';
-import { assertDeletable } from '../../cli/destroy/read-stacks.ts';
-import type { DeployedStack, Template } from '../../cli/stacks/read-stack.ts';
+import { getRevision, planDeployment, type StackState } from '../../cli/setup/deploy/plan.ts';
+import { buildImportTemplate, listNewBuckets } from '../../cli/setup/deploy/retained-buckets.ts';
+import { listClients } from '../../cli/setup/destroy/plan-lines.ts';
+import { assertDeletable } from '../../cli/setup/destroy/read-stacks.ts';
+import type { DeployedStack, Template } from '../../cli/setup/stacks/read-stack.ts';
 import { names } from '../../functions/contract/names.ts';
 import { config, configWith, west } from '../support/sessions.ts';
 

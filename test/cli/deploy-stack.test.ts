@@ -1,12 +1,12 @@
 import { Readable } from 'node:stream';
 import { afterEach, beforeEach, expect, jest, test } from '@jest/globals';
-import type { StackAccess } from '../../cli/stacks/connect.ts';
-import { deleteStack } from '../../cli/stacks/delete-stack.ts';
-import { deployStack, type StackRequest } from '../../cli/stacks/deploy-stack.ts';
-import { explainDeployFailure, explainReason } from '../../cli/stacks/explain.ts';
-import { verifyAccount } from '../../cli/stacks/ownership.ts';
-import { readPhysicalIds, readStack } from '../../cli/stacks/read-stack.ts';
-import { terminal } from '../../cli/terminal.ts';
+import { terminal } from '../../cli/output/terminal.ts';
+import type { StackAccess } from '../../cli/setup/stacks/connect.ts';
+import { deleteStack } from '../../cli/setup/stacks/delete-stack.ts';
+import { deployStack, type StackRequest } from '../../cli/setup/stacks/deploy-stack.ts';
+import { explainDeployFailure, explainReason } from '../../cli/setup/stacks/explain.ts';
+import { verifyAccount } from '../../cli/setup/stacks/ownership.ts';
+import { readPhysicalIds, readStack } from '../../cli/setup/stacks/read-stack.ts';
 
 const target = { region: 'us-west-2', account: '111122223333' };
 const address = { target, name: 'demo' };

@@ -1,11 +1,11 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { readEntries } from '../../cli/explain/entries.ts';
-import { formatEntryLines } from '../../cli/explain/entry-lines.ts';
-import { findEntries } from '../../cli/explain/look-up.ts';
-import { parseManualSections, readSections } from '../../cli/explain/manual.ts';
-import { formatRunbookReference } from '../../cli/format-advice.ts';
-import { renderLine } from '../../cli/text.ts';
+import { readEntries } from '../../cli/inspect/explain/entries.ts';
+import { formatEntryLines } from '../../cli/inspect/explain/entry-lines.ts';
+import { findEntries } from '../../cli/inspect/explain/look-up.ts';
+import { parseManualSections, readSections } from '../../cli/inspect/explain/manual.ts';
+import { formatRunbookReference } from '../../cli/output/format-advice.ts';
+import { renderLine } from '../../cli/output/text.ts';
 import * as errors from '../../functions/contract/errors.ts';
 import { BlockReason } from '../../functions/contract/execution.ts';
 import { subjectPrefixes } from '../../functions/contract/page.ts';

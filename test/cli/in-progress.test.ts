@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { formatGameDayImpact } from '../../cli/evacuate/game-days.ts';
-import { findUnpublishedCall } from '../../cli/in-progress/promotion.ts';
-import type { Session } from '../../cli/session.ts';
+import type { Session } from '../../cli/aws/session.ts';
+import { formatGameDayImpact } from '../../cli/operate/evacuate/game-days.ts';
+import { findUnpublishedCall } from '../../cli/runs/running-promotion.ts';
 import { answered, dark, east, now, recordOf, reportOf, takingOver, west } from '../support/region-reports.ts';
 
 const earlier = new Date(now - 600_000).toISOString();

@@ -1,12 +1,12 @@
 import { expect, test } from '@jest/globals';
-import { chooseAuthSetting } from '../../cli/init/auth-setting.ts';
-import { explainChoices } from '../../cli/init/choices.ts';
-import { composeBackups } from '../../cli/init/compose-backups.ts';
-import { composeConfig } from '../../cli/init/compose-config.ts';
-import { findCapacityProblem, isNearCapacity } from '../../cli/init/config-problems.ts';
-import { generateConfigFile } from '../../cli/init/config-text.ts';
-import { formatInitCommand, parseInitOptions } from '../../cli/init/init-options.ts';
-import type { Cluster } from '../../cli/init/inventory.ts';
+import type { Cluster } from '../../cli/setup/account/inventory.ts';
+import { chooseAuthSetting } from '../../cli/setup/draft/auth-setting.ts';
+import { composeBackups } from '../../cli/setup/draft/compose-backups.ts';
+import { composeConfig } from '../../cli/setup/draft/compose-config.ts';
+import { findCapacityProblem, isNearCapacity } from '../../cli/setup/draft/config-problems.ts';
+import { formatInitCommand, parseInitOptions } from '../../cli/setup/draft/init-options.ts';
+import { explainChoices } from '../../cli/setup/init/choices.ts';
+import { generateConfigFile } from '../../cli/setup/init/config-text.ts';
 import { away, home } from './mock-account.ts';
 
 const clusterOf = (group: Cluster['group'], region = home): Cluster => ({

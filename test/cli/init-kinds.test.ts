@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { normaliseCaches } from '../../cli/init/normalise-caches.ts';
-import { chooseRecoveryNetwork } from '../../cli/init/recovery-network.ts';
-import { listBackupCandidates, listUnsupportedCaches } from '../../cli/init/unsupported-caches.ts';
+import { normaliseCaches } from '../../cli/setup/account/normalise-caches.ts';
+import { chooseRecoveryNetwork } from '../../cli/setup/draft/recovery-network.ts';
+import { listBackupCandidates, listUnsupportedCaches } from '../../cli/setup/draft/unsupported-caches.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { away, cache, datastore, home, init, keyIn, node, serverless, subnets, toAway, user } from './mock-account.ts';
 

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { assignCacheNames, generateSpareId } from '../../cli/init/cache-names.ts';
-import { composeBackups } from '../../cli/init/compose-backups.ts';
-import { composeConfig } from '../../cli/init/compose-config.ts';
-import type { Cluster } from '../../cli/init/inventory.ts';
-import { estimateMonthlyUsd, monthlyUsd } from '../../cli/init/overview.ts';
+import type { Cluster } from '../../cli/setup/account/inventory.ts';
+import { assignCacheNames, generateSpareId } from '../../cli/setup/draft/cache-names.ts';
+import { composeBackups } from '../../cli/setup/draft/compose-backups.ts';
+import { composeConfig } from '../../cli/setup/draft/compose-config.ts';
+import { estimateMonthlyUsd, monthlyUsd } from '../../cli/setup/draft/overview.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 
 const network = { subnetGroup: 'caches', vpc: 'vpc-1', subnets: ['subnet-1'], securityGroups: ['sg-1'] };

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { describeReadFailures } from '../../cli/init/read-failures.ts';
+import { describeReadFailures } from '../../cli/setup/account/read-failures.ts';
 import { awsRegions } from '../../functions/contract/aws-regions.ts';
 
 const regions = awsRegions.aws ?? [];

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { describeReadFailures } from '../../cli/init/read-failures.ts';
-import { readServices } from '../../cli/init/read-services.ts';
-import { createProgressDisplay } from '../../cli/init/search-services.ts';
+import { describeReadFailures } from '../../cli/setup/account/read-failures.ts';
+import { readServices } from '../../cli/setup/draft/read-services.ts';
+import { createProgressDisplay } from '../../cli/setup/draft/search-services.ts';
 import { manualClock } from '../support/manual-clock.ts';
 import { definitionArn, type MockService, mockEcs, service } from './mock-ecs.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { findMissingRules } from '../../cli/firewall/security-rules.ts';
+import { findMissingRules } from '../../cli/setup/firewall/security-rules.ts';
 import type { SecurityRule } from '../../functions/aws/ec2.ts';
 
 const connection = {

@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { assignCacheNames } from '../../cli/init/cache-names.ts';
-import { assignRecoveryRegions, parseRegionList } from '../../cli/init/recovery-region.ts';
-import { type AccountCaches, selectCaches } from '../../cli/init/select.ts';
+import { assignCacheNames } from '../../cli/setup/draft/cache-names.ts';
+import { assignRecoveryRegions, parseRegionList } from '../../cli/setup/draft/recovery-region.ts';
+import { type AccountCaches, selectCaches } from '../../cli/setup/draft/select.ts';
 
 const region = 'us-east-1';
 const clusterOf = (id: string) => ({

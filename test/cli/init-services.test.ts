@@ -1,14 +1,14 @@
 import type { ContainerDefinition } from '@aws-sdk/client-ecs';
 import { expect, test } from '@jest/globals';
-import { buildCacheHostMap } from '../../cli/init/cache-hosts.ts';
-import { findCacheReferences } from '../../cli/init/cache-uses.ts';
-import { chooseServices, withServices } from '../../cli/init/choose-services.ts';
-import { composeConfig } from '../../cli/init/compose-config.ts';
-import { generateConfigFile } from '../../cli/init/config-text.ts';
-import { normaliseCaches } from '../../cli/init/normalise-caches.ts';
-import type { DiscoveredService } from '../../cli/init/read-services.ts';
-import { listContainerChanges } from '../../cli/init/service-changes.ts';
-import { describeServiceChanges } from '../../cli/init/services-text.ts';
+import { buildCacheHostMap } from '../../cli/setup/account/cache-hosts.ts';
+import { normaliseCaches } from '../../cli/setup/account/normalise-caches.ts';
+import { findCacheReferences } from '../../cli/setup/draft/cache-uses.ts';
+import { chooseServices, withServices } from '../../cli/setup/draft/choose-services.ts';
+import { composeConfig } from '../../cli/setup/draft/compose-config.ts';
+import type { DiscoveredService } from '../../cli/setup/draft/read-services.ts';
+import { generateConfigFile } from '../../cli/setup/init/config-text.ts';
+import { listContainerChanges } from '../../cli/setup/init/service-changes.ts';
+import { describeServiceChanges } from '../../cli/setup/init/services-text.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { container } from './mock-ecs.ts';
 

@@ -2,13 +2,13 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { ReplicationGroup } from '@aws-sdk/client-elasticache';
 import { expect, test } from '@jest/globals';
-import { explainChoices } from '../../cli/init/choices.ts';
-import { composeBackups } from '../../cli/init/compose-backups.ts';
-import { composeConfig } from '../../cli/init/compose-config.ts';
-import { buildTakeoverProposals, generateConfigFile } from '../../cli/init/config-text.ts';
-import { describeUnreadableMembers } from '../../cli/init/read-inventory.ts';
-import { describeReplacement } from '../../cli/init/read-protected.ts';
-import { listBackupCandidates, listUnsupportedCaches } from '../../cli/init/unsupported-caches.ts';
+import { describeUnreadableMembers } from '../../cli/setup/account/read-inventory.ts';
+import { composeBackups } from '../../cli/setup/draft/compose-backups.ts';
+import { composeConfig } from '../../cli/setup/draft/compose-config.ts';
+import { describeReplacement } from '../../cli/setup/draft/read-protected.ts';
+import { listBackupCandidates, listUnsupportedCaches } from '../../cli/setup/draft/unsupported-caches.ts';
+import { explainChoices } from '../../cli/setup/init/choices.ts';
+import { buildTakeoverProposals, generateConfigFile } from '../../cli/setup/init/config-text.ts';
 import config from '../../failover.config.ts';
 
 test('gdf init writes a valid configuration even if a value contains quotes or backslashes', async () => {

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { text } from 'node:stream/consumers';
-import type { Template } from '../../cli/stacks/read-stack.ts';
+import type { Template } from '../../cli/setup/stacks/read-stack.ts';
 import { createMockServer, toAway, xml } from './mock-account.ts';
 import { runGdf } from './run-gdf.ts';
 

@@ -1,5 +1,5 @@
-import { withCommandFirst } from '../../cli/arguments.ts';
-import { program } from '../../cli/program.ts';
+import { withCommandFirst } from '../../cli/commands/arguments.ts';
+import { program } from '../../cli/commands/program.ts';
 
 /** Splits a command line into arguments as a shell would, without the program name. */
 export const argumentsOf = (line: string): string[] =>

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { describeAutomationSwitch, outlastsPause } from '../../cli/operator/switch-text.ts';
-import { parseUntil } from '../../cli/operator/until.ts';
+import { describeAutomationSwitch, outlastsPause } from '../../cli/inspect/datastore/switch-text.ts';
+import { parseUntil } from '../../cli/operate/pause/until.ts';
 import { answered, now } from '../support/region-reports.ts';
 
 const parameterOf = (value: object | string) => ({

@@ -3,10 +3,10 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { formatStartInstructions, getListenAddressWarning } from '../../cli/proxy/instructions.ts';
-import { generateProxyFiles } from '../../cli/proxy/proxy-files.ts';
-import { findChangedProxyFiles, writeProxyFiles } from '../../cli/proxy/proxy-folder.ts';
-import { resolveProxiedDatastore } from '../../cli/proxy/read-plan.ts';
+import { formatStartInstructions, getListenAddressWarning } from '../../cli/setup/proxy/instructions.ts';
+import { generateProxyFiles } from '../../cli/setup/proxy/proxy-files.ts';
+import { findChangedProxyFiles, writeProxyFiles } from '../../cli/setup/proxy/proxy-folder.ts';
+import { resolveProxiedDatastore } from '../../cli/setup/proxy/read-plan.ts';
 import config from '../../failover.config.ts';
 import { type Answer, cleanUp, fakeAws, keys, result, runGdfAgainst } from './laptop.ts';
 

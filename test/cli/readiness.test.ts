@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { type Conclusion, formatRowLines } from '../../cli/ready/readiness.ts';
-import { withServiceSummary } from '../../cli/services/service-readiness.ts';
+import { type Conclusion, formatRowLines } from '../../cli/inspect/readiness/rows.ts';
+import { withServiceSummary } from '../../cli/inspect/services/service-readiness.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 
 test('a gdf ready row has its heading, its notes, and each finding with its hints and runbook section', () => {

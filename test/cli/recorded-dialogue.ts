@@ -1,5 +1,5 @@
-import type { Prompter } from '../../cli/runs/prompts.ts';
-import { type Line, renderLine, toEscapedJson } from '../../cli/text.ts';
+import type { Prompter } from '../../cli/output/prompts.ts';
+import { type Line, renderLine, toEscapedJson } from '../../cli/output/text.ts';
 
 /**
  * A user who confirms every prompt, after `whileAsked` has run. `text` returns everything they have been shown so far.

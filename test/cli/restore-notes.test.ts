@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { formatBatchNoteLines } from '../../cli/restore/notes.ts';
-import { renderLine } from '../../cli/text.ts';
+import { formatBatchNoteLines } from '../../cli/operate/restore-batch/notes.ts';
+import { renderLine } from '../../cli/output/text.ts';
 import { formatUntestedWarning } from '../../functions/backups/checks/restore-test-status.ts';
 import { configOf } from '../simulation/assembly/shapes.ts';
 

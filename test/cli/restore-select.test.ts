@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import type { CacheState } from '../../cli/caches/read-cache.ts';
-import type { Batch } from '../../cli/restore/batch.ts';
-import { selectForBatch } from '../../cli/restore/select.ts';
+import type { CacheState } from '../../cli/inspect/cache/read-cache.ts';
+import type { Batch } from '../../cli/operate/restore-batch/batch.ts';
+import { selectForBatch } from '../../cli/operate/restore-batch/select.ts';
 import { unnamedDeployment as deployment } from '../../functions/contract/deployment.ts';
 import { hourMs, minuteMs } from '../../functions/shared/time.ts';
 import { aDoubt, ago, answered, away, catalog, denied, home, now } from '../functions/backups/a-backup.ts';

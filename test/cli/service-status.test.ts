@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { formatServiceLines } from '../../cli/services/service-status.ts';
-import { buildStatusHeadline } from '../../cli/status/headline.ts';
-import { renderLine } from '../../cli/text.ts';
+import { buildStatusHeadline } from '../../cli/inspect/datastore/headline.ts';
+import { formatServiceLines } from '../../cli/inspect/services/service-status.ts';
+import { renderLine } from '../../cli/output/text.ts';
 import { nothingToDo } from '../../functions/paging/lead/headline.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
 import { config, east, sessions, west } from '../support/sessions.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { canAllWrite } from '../../cli/status/clients.ts';
-import { collectStatusFacts } from '../../cli/status/facts.ts';
-import { listActiveAlarms } from '../../cli/status/open-problems.ts';
-import type { RegionStatus } from '../../cli/status/read-region.ts';
+import { canAllWrite } from '../../cli/inspect/datastore/clients.ts';
+import { collectStatusFacts } from '../../cli/inspect/datastore/facts.ts';
+import { listActiveAlarms } from '../../cli/inspect/datastore/open-problems.ts';
+import type { RegionStatus } from '../../cli/inspect/datastore/read-region.ts';
 import { getNextStep } from '../../functions/advice/next-step.ts';
 import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { getReconcileOwner } from '../../functions/state/lock.ts';

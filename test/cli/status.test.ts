@@ -1,19 +1,19 @@
 import { expect, test } from '@jest/globals';
-import { parseDeployedState } from '../../cli/deployed.ts';
-import { getDisplayedAutomation } from '../../cli/operator/switch-text.ts';
+import { parseDeployedState } from '../../cli/aws/deployed.ts';
+import { canAllWrite } from '../../cli/inspect/datastore/clients.ts';
 import {
   formatReadinessLines,
   isReady,
   listRegionReadiness,
   summariseReadiness,
-} from '../../cli/ready/datastore-readiness.ts';
-import { findReachableTarget } from '../../cli/runs/target.ts';
-import { canAllWrite } from '../../cli/status/clients.ts';
-import type { RegionStatus } from '../../cli/status/read-region.ts';
-import type { Status } from '../../cli/status/read-status.ts';
-import { formatDatastoreStatus } from '../../cli/status/status-lines.ts';
-import { evaluateStoredAvailability } from '../../cli/status/stored-availability.ts';
-import { renderLine } from '../../cli/text.ts';
+} from '../../cli/inspect/datastore/datastore-readiness.ts';
+import type { RegionStatus } from '../../cli/inspect/datastore/read-region.ts';
+import type { Status } from '../../cli/inspect/datastore/read-status.ts';
+import { formatDatastoreStatus } from '../../cli/inspect/datastore/status-lines.ts';
+import { evaluateStoredAvailability } from '../../cli/inspect/datastore/stored-availability.ts';
+import { getDisplayedAutomation } from '../../cli/inspect/datastore/switch-text.ts';
+import { findReachableTarget } from '../../cli/operate/failover/target.ts';
+import { renderLine } from '../../cli/output/text.ts';
 import config from '../../failover.config.ts';
 import { hashConfiguration } from '../../functions/contract/deployed-settings.ts';
 import type { Intent, ProbeMemory } from '../../functions/contract/journal.ts';

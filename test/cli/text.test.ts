@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
+import { formatSessionFlags } from '../../cli/aws/session.ts';
+import { describeRestoreChange } from '../../cli/operate/restore/restore-cache.ts';
+import { columns, renderLine, toEscapedJson } from '../../cli/output/text.ts';
 import { formatPageForTerminal } from '../../cli/runs/page-lines.ts';
-import { describeRestoreChange } from '../../cli/runs/restore-cache.ts';
-import { formatSessionFlags } from '../../cli/session.ts';
-import { columns, renderLine, toEscapedJson } from '../../cli/text.ts';
 import config from '../../failover.config.ts';
 import { advice, aws } from '../../functions/contract/advice.ts';
 

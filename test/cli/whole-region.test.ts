@@ -1,17 +1,21 @@
 import { expect, test } from '@jest/globals';
+import { buildApprovalList } from '../../cli/operate/approve/approval-list.ts';
+import type { PendingApproval } from '../../cli/operate/approve/pending-approvals.ts';
 import {
   type ActiveRun,
   type DatastoreState,
   findBlockingRun,
   selectDatastoresToMove,
-} from '../../cli/evacuate/datastore-state.ts';
-import { switchOverInBatches } from '../../cli/evacuate/move-all.ts';
-import { formatSuggestedCommands } from '../../cli/evacuate/plan-lines.ts';
-import type { Plan } from '../../cli/evacuate/plan-move.ts';
-import { buildEvacuationInput, type EvacuationRequest, validateEvacuationRequest } from '../../cli/evacuate/request.ts';
-import type { EvacuationRunResult } from '../../cli/evacuate/run-result.ts';
-import { buildApprovalList } from '../../cli/operator/approval-list.ts';
-import type { PendingApproval } from '../../cli/operator/pending-approvals.ts';
+} from '../../cli/operate/evacuate/datastore-state.ts';
+import { switchOverInBatches } from '../../cli/operate/evacuate/move-all.ts';
+import { formatSuggestedCommands } from '../../cli/operate/evacuate/plan-lines.ts';
+import type { Plan } from '../../cli/operate/evacuate/plan-move.ts';
+import {
+  buildEvacuationInput,
+  type EvacuationRequest,
+  validateEvacuationRequest,
+} from '../../cli/operate/evacuate/request.ts';
+import type { EvacuationRunResult } from '../../cli/operate/evacuate/run-result.ts';
 import config from '../../failover.config.ts';
 import { FailoverRequest, type Guard } from '../../functions/contract/request.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from '@jest/globals';
-import { formatPlannedCall } from '../../cli/runs/failover-page.ts';
-import { failoverWorkflow } from '../../cli/runs/move-primary.ts';
-import { gameDayWorkflow } from '../../cli/runs/run-game-day.ts';
-import type { Session } from '../../cli/session.ts';
+import type { Session } from '../../cli/aws/session.ts';
+import { formatPlannedCall } from '../../cli/operate/failover/failover-page.ts';
+import { failoverWorkflow } from '../../cli/operate/failover/move-primary.ts';
+import { gameDayWorkflow } from '../../cli/operate/game-day/run-game-day.ts';
 import config from '../../failover.config.ts';
 import { aGameDay } from '../report/a-game-day.ts';
 import { outcome, state } from '../report/a-source.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { commands, groups, program } from '../../cli/program.ts';
+import { commands, groups, program } from '../../cli/commands/program.ts';
+import { createLineWriter, terminal } from '../../cli/output/terminal.ts';
+import { columns, indented, type Line, renderLine, table } from '../../cli/output/text.ts';
+import { wrapLine } from '../../cli/output/wrap-line.ts';
 import { createStepPrinter } from '../../cli/runs/step-lines.ts';
-import { createLineWriter, terminal } from '../../cli/terminal.ts';
-import { columns, indented, type Line, renderLine, table } from '../../cli/text.ts';
-import { wrapLine } from '../../cli/wrap-line.ts';
 import { gdfVerbs } from '../../functions/contract/gdf-verbs.ts';
 
 const shown = (width: number, ...lines: readonly Line[]): readonly string[] =>

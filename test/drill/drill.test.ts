@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { renderLine } from '../../cli/text.ts';
+import { renderLine } from '../../cli/output/text.ts';
 import { UsageError } from '../../sandbox/commands/command-line.ts';
 import { checks, runDrillChecks } from '../../sandbox/drill/checks.ts';
 import { getTimeLimitMs, readFlags } from '../../sandbox/drill/flags.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { readSelectedConfig } from '../../cli/config.ts';
+import { readSelectedConfig } from '../../cli/config/load-config.ts';
 import { cachePassword } from '../../sandbox/world/credentials.ts';
 import { getCloudAssembly, noWorldDelays, startWorld } from '../../sandbox/world.ts';
 import { eventually } from '../support/eventually.ts';

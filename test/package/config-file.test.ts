@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, jest, test } from '@jest/globals';
-import { readConfig } from '../../cli/config.ts';
+import { readConfig } from '../../cli/config/load-config.ts';
 import config from '../../failover.config.ts';
 
 const folders = mkdtempSync(path.join(tmpdir(), 'failover-config-'));

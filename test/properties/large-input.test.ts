@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { findDuplicateKeys } from '../../cli/duplicate-keys.ts';
+import { findDuplicateKeys } from '../../cli/config/duplicate-keys.ts';
 import { checkGuards } from '../../cli/runs/check-request.ts';
 import { parseConsoleResponse } from '../../functions/contract/approval-response.ts';
 import { BackupRequest } from '../../functions/contract/backup-run.ts';

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { requireHaproxy } from '../../sandbox/proxy.ts';
 
-const scripts = fileURLToPath(new URL('../../cli/proxy/lua', import.meta.url));
+const scripts = fileURLToPath(new URL('../../cli/setup/proxy/lua', import.meta.url));
 
 /** Formats a value as a Lua literal. Lists are not supported. */
 export const lua = (value: unknown): string => {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { renderLine } from '../../cli/text.ts';
+import { renderLine } from '../../cli/output/text.ts';
 import demo from '../../failover.config.ts';
 import { describeSandboxLimitations } from '../../sandbox/commands/limitations.ts';
 

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { TrialResults } from '../../cli/trial/answers.ts';
+import type { TrialResults } from '../../cli/operate/trial/answers.ts';
 import { openGdf } from '../stage/actors/gdf.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { minute, second } from './moves.ts';

@@ -1,7 +1,7 @@
-import { evacuate } from '../../cli/evacuate/evacuate.ts';
-import type { EvacuationRequest } from '../../cli/evacuate/request.ts';
-import { respondToAllRequests } from '../../cli/operator/respond-to-all.ts';
-import type { Session } from '../../cli/session.ts';
+import type { Session } from '../../cli/aws/session.ts';
+import { respondToAllRequests } from '../../cli/operate/approve/respond-to-all.ts';
+import { evacuate } from '../../cli/operate/evacuate/evacuate.ts';
+import type { EvacuationRequest } from '../../cli/operate/evacuate/request.ts';
 import { recordedDialogue } from '../cli/recorded-dialogue.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
 import { losePrimary, minute, second } from './moves.ts';

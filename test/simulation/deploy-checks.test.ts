@@ -1,8 +1,8 @@
 import { afterEach, expect, jest, test } from '@jest/globals';
-import { checkDeployment } from '../../cli/deploy/check-deployment.ts';
-import { readRestoredClusters } from '../../cli/destroy/read-clusters.ts';
-import { assertNoRuns } from '../../cli/destroy/read-stacks.ts';
-import { terminal } from '../../cli/terminal.ts';
+import { terminal } from '../../cli/output/terminal.ts';
+import { checkDeployment } from '../../cli/setup/deploy/check-deployment.ts';
+import { readRestoredClusters } from '../../cli/setup/destroy/read-clusters.ts';
+import { assertNoRuns } from '../../cli/setup/destroy/read-stacks.ts';
 import { names } from '../../functions/contract/names.ts';
 import { hourMs, minuteMs } from '../../functions/shared/time.ts';
 import type { History } from '../../sandbox/history.ts';

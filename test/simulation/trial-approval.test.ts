@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { handleGameDayOutage } from '../../cli/runs/game-day-outage.ts';
+import { handleGameDayOutage } from '../../cli/operate/game-day/game-day-outage.ts';
 import { at, heldAt } from '../functions/game-day/an-outage.ts';
 import { losePrimary, minute, untilApprovalRequested } from '../scenarios/moves.ts';
 import { simulateRun } from '../simulation.ts';

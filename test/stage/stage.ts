@@ -1,4 +1,4 @@
-import type { Session } from '../../cli/session.ts';
+import type { Session } from '../../cli/aws/session.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import type { Policy, Profile } from '../../functions/contract/policy.ts';
 import type { FaultPlan } from '../../sandbox/faults.ts';

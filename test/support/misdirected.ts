@@ -1,4 +1,4 @@
-import { commands } from '../../cli/program.ts';
+import { commands } from '../../cli/commands/program.ts';
 
 const verbs = commands.map((command) => command.name()).join('|');
 

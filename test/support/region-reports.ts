@@ -1,4 +1,4 @@
-import type { RegionStatus } from '../../cli/status/read-region.ts';
+import type { RegionStatus } from '../../cli/inspect/datastore/read-region.ts';
 import config from '../../failover.config.ts';
 import type { Incident, ProbeMemory } from '../../functions/contract/journal.ts';
 import type { CallResult } from '../../functions/ports.ts';

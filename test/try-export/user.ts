@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual, promisify } from 'node:util';
-import { type ExportedStack, readIndex, scriptFile } from '../../cli/export/export-index.ts';
+import { type ExportedStack, readIndex, scriptFile } from '../../cli/setup/export/export-index.ts';
 import demo from '../../failover.config.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, expect, test } from '@jest/globals';
-import { moduleFile, readIndex } from '../../cli/export/export-index.ts';
+import { moduleFile, readIndex } from '../../cli/setup/export/export-index.ts';
 import config from '../../failover.config.ts';
 import { runGdf } from '../cli/run-gdf.ts';
 import { pathOf } from '../support/path-of.ts';

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, jest, test } from '@jest/globals';
-import { terminal } from '../../cli/terminal.ts';
+import { terminal } from '../../cli/output/terminal.ts';
 import type { Config } from '../../functions/contract/config.ts';
 import { prepareRehearsal } from '../../sandbox/application/rehearsal.ts';
 import { loadSimulatedConfig } from '../../sandbox/commands/simulated-config.ts';

@@ -1,5 +1,5 @@
 import { rootCertificates } from 'node:tls';
-import type { ProxyPlan } from '../../../cli/proxy/plan.ts';
+import type { ProxyPlan } from '../../../cli/setup/proxy/plan.ts';
 import { redisKeys } from '../../../functions/contract/names.ts';
 import { startDns } from '../../../sandbox/dns.ts';
 import { getHaproxyVersion, type RunningProxy, startProxy } from '../../../sandbox/proxy.ts';

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { configFile } from '../../../cli/proxy/plan.ts';
+import { configFile } from '../../../cli/setup/proxy/plan.ts';
 import { startHaproxy } from '../../../sandbox/proxy.ts';
 import { findProgram } from '../../../sandbox/redis/server.ts';
 import { run } from '../../clients/toolchain.ts';

@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { createSecureContext } from 'node:tls';
-import { generateProxyFiles } from '../../../cli/proxy/proxy-files.ts';
+import { generateProxyFiles } from '../../../cli/setup/proxy/proxy-files.ts';
 import { redisKeys } from '../../../functions/contract/names.ts';
 import { formatEpoch } from '../../../functions/shared/epoch.ts';
 import { startDns } from '../../../sandbox/dns.ts';

@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { shellQuote } from '../../../cli/text.ts';
+import { shellQuote } from '../../../cli/output/text.ts';
 import { formatServiceName } from '../../../functions/contract/ecs-services.ts';
 import { buildApplicationPlan } from '../../application/plan.ts';
 import { Application, type Task } from '../../application.ts';

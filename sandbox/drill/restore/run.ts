@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises';
-import { hang, type Line } from '../../../cli/text.ts';
+import { hang, type Line } from '../../../cli/output/text.ts';
 import { getTestClusterId } from '../../../functions/contract/backup-clusters.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { listEcsServices } from '../../../functions/contract/ecs-services.ts';

@@ -1,4 +1,4 @@
-import type { Line } from '../../../cli/text.ts';
+import type { Line } from '../../../cli/output/text.ts';
 import { earlyRestartNote } from '../application/drill-application.ts';
 import { formatApplicationResults } from '../application/observation.ts';
 import { formatCheckLines, formatTimedLine } from '../summary.ts';

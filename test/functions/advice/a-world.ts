@@ -1,7 +1,7 @@
 import fc from 'fast-check';
-import type { RegionStatus } from '../../../cli/status/read-region.ts';
-import type { Status } from '../../../cli/status/read-status.ts';
-import { evaluateStoredAvailability } from '../../../cli/status/stored-availability.ts';
+import type { RegionStatus } from '../../../cli/inspect/datastore/read-region.ts';
+import type { Status } from '../../../cli/inspect/datastore/read-status.ts';
+import { evaluateStoredAvailability } from '../../../cli/inspect/datastore/stored-availability.ts';
 import { getExtraObservations } from '../../../functions/advice/extra-observations.ts';
 import type { ProbeMemory } from '../../../functions/contract/journal.ts';
 import type { TouchResponse } from '../../../functions/contract/touch.ts';

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { CacheRegion, CacheState } from '../../../cli/caches/read-cache.ts';
+import type { CacheRegion, CacheState } from '../../../cli/inspect/cache/read-cache.ts';
 import type { ClusterView, Restores, WatchPorts } from '../../../functions/backup-ports.ts';
 import { getClusterCondition } from '../../../functions/backups/advice/condition.ts';
 import { chooseRestoreTarget, listRestoreTargets } from '../../../functions/backups/advice/restore-targets.ts';

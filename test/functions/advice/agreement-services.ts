@@ -1,6 +1,6 @@
 import fc from 'fast-check';
-import type { Status } from '../../../cli/status/read-status.ts';
-import { evaluateStoredAvailability } from '../../../cli/status/stored-availability.ts';
+import type { Status } from '../../../cli/inspect/datastore/read-status.ts';
+import { evaluateStoredAvailability } from '../../../cli/inspect/datastore/stored-availability.ts';
 import type { Config, Datastore } from '../../../functions/contract/config.ts';
 import { listEcsServices, listRegionsWithServices } from '../../../functions/contract/ecs-services.ts';
 import type { Page } from '../../../functions/contract/page.ts';

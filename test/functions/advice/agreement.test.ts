@@ -1,11 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { recommendCacheAction } from '../../../cli/caches/cache-recommendation.ts';
-import { buildCacheHeadline, isCacheHealthy } from '../../../cli/caches/cache-status.ts';
-import { areAllServicesCurrent } from '../../../cli/services/service-status.ts';
-import { canAllWrite } from '../../../cli/status/clients.ts';
-import type { Status } from '../../../cli/status/read-status.ts';
-import { buildDatastoreHeadline } from '../../../cli/status/status-lines.ts';
+import { recommendCacheAction } from '../../../cli/inspect/cache/cache-recommendation.ts';
+import { buildCacheHeadline, isCacheHealthy } from '../../../cli/inspect/cache/cache-status.ts';
+import { canAllWrite } from '../../../cli/inspect/datastore/clients.ts';
+import type { Status } from '../../../cli/inspect/datastore/read-status.ts';
+import { buildDatastoreHeadline } from '../../../cli/inspect/datastore/status-lines.ts';
+import { areAllServicesCurrent } from '../../../cli/inspect/services/service-status.ts';
 import { buildCacheDownPage, getCacheOutageStep } from '../../../functions/backups/watch/outage-pages.ts';
 import { type Advice, getStatements } from '../../../functions/contract/advice.ts';
 import type { AvailabilityVerdict } from '../../../functions/contract/availability.ts';

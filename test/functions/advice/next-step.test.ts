@@ -1,10 +1,10 @@
 import { expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { isReady, listRegionReadiness } from '../../../cli/ready/datastore-readiness.ts';
-import { canAllWrite } from '../../../cli/status/clients.ts';
-import { collectStatusFacts } from '../../../cli/status/facts.ts';
-import { describeNextStep } from '../../../cli/status/next-step.ts';
-import type { Status } from '../../../cli/status/read-status.ts';
+import { canAllWrite } from '../../../cli/inspect/datastore/clients.ts';
+import { isReady, listRegionReadiness } from '../../../cli/inspect/datastore/datastore-readiness.ts';
+import { collectStatusFacts } from '../../../cli/inspect/datastore/facts.ts';
+import { describeNextStep } from '../../../cli/inspect/datastore/next-step.ts';
+import type { Status } from '../../../cli/inspect/datastore/read-status.ts';
 import { getExtraObservations } from '../../../functions/advice/extra-observations.ts';
 import type { Facts } from '../../../functions/advice/facts.ts';
 import { buildFactsFromAvailability } from '../../../functions/advice/facts-from-availability.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from '@jest/globals';
+import { renderLine } from '../../../cli/output/text.ts';
 import { formatPageForTerminal } from '../../../cli/runs/page-lines.ts';
-import { renderLine } from '../../../cli/text.ts';
 import { formatForChat, formatForPager, formatPlain } from '../../../functions/aws/page-formats.ts';
 import { advice, gdf } from '../../../functions/contract/advice.ts';
 import type { Outcome, Run } from '../../../functions/contract/execution.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { explainFailure } from '../../../cli/failure.ts';
+import { explainFailure } from '../../../cli/output/failure.ts';
 import { attempt } from '../../../functions/shared/call-result.ts';
 import { messageOf } from '../../support/printed.ts';
 

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { HttpHandler } from '@smithy/core/protocols';
-import type { Session } from '../../../cli/session.ts';
+import type { Session } from '../../../cli/aws/session.ts';
 import { buildClientOptions } from '../../../functions/aws/clients.ts';
 import type { Transport } from '../../../functions/middleware/transport.ts';
 

@@ -2,23 +2,20 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { CommanderError } from '@commander-js/extra-typings';
-import { withCommandFirst } from '../../../cli/arguments.ts';
-import { program } from '../../../cli/program.ts';
-import type { Session } from '../../../cli/session.ts';
-import { terminal } from '../../../cli/terminal.ts';
-import { type Line, renderLine, splitLines, toEscapedJson } from '../../../cli/text.ts';
-import { UsageError } from '../../../cli/usage-error.ts';
-import { wrapLine } from '../../../cli/wrap-line.ts';
+import type { Session } from '../../../cli/aws/session.ts';
+import { withCommandFirst } from '../../../cli/commands/arguments.ts';
+import { program } from '../../../cli/commands/program.ts';
+import { terminal } from '../../../cli/output/terminal.ts';
+import { type Line, renderLine, splitLines, toEscapedJson } from '../../../cli/output/text.ts';
+import { UsageError } from '../../../cli/output/usage-error.ts';
+import { wrapLine } from '../../../cli/output/wrap-line.ts';
 import type { AvailabilityVerdict } from '../../../functions/contract/availability.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import type { Stage } from '../stage.ts';
 import { endingAt, withCtrlC } from './ctrl-c.ts';
 
 // A command imports its code when it starts, and virtual time would keep running while the file is read.
-const code = join(
-  import.meta.dirname,
-  '../../../cli/{caches,deploy,operator,ready,report,restore,runs,status,evacuate,trial}/*.ts',
-);
+const code = join(import.meta.dirname, '../../../cli/{inspect/*,operate/*,setup/deploy}/*.ts');
 await Promise.all([...globSync(code), '../../../functions/aws/objects.ts'].map((file) => import(file)));
 
 /** The output of a command, as the user sees it. */

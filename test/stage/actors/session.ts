@@ -1,5 +1,5 @@
-import type { Session } from '../../../cli/session.ts';
-import { formatSessionFlags } from '../../../cli/session.ts';
+import type { Session } from '../../../cli/aws/session.ts';
+import { formatSessionFlags } from '../../../cli/aws/session.ts';
 import { buildClientOptions } from '../../../functions/aws/clients.ts';
 import { sleep } from '../../../sandbox/clock.ts';
 import type { SimulatedWorld } from '../../simulation/world.ts';

@@ -1,4 +1,4 @@
-import { assumedDelays } from '../../../../cli/trial/assumed-delays.ts';
+import { assumedDelays } from '../../../../cli/operate/trial/assumed-delays.ts';
 import type { VpcModel } from './security-groups.ts';
 
 /** Simulated AWS delays, in milliseconds. A change at run time applies to requests that are accepted afterwards. */

@@ -1,0 +1,386 @@
+import { getExpiryWarning } from '../../../functions/backups/advice/expiry.ts';
+import {
+  buildNoBackupFinding,
+  describePassedTest,
+  hasPersisted,
+  listMissingSettingFindings,
+  listRestoreTestFindings,
+} from '../../../functions/backups/checks/findings.ts';
+import {
+  checkRecoveryRegionClusters,
+  describeTestBlocker,
+  getRecoveryRegion,
+  recoveryRegionSubjects,
+} from '../../../functions/backups/checks/recovery-region.ts';
+import { buildUntestedCacheFinding } from '../../../functions/backups/checks/restore-test-status.ts';
+import { getRemainingKeysBound } from '../../../functions/backups/contents.ts';
+import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { getStateSinceBackup } from '../../../functions/backups/restore/last-known-state.ts';
+import { listChangeWarnings } from '../../../functions/backups/restore/warnings.ts';
+import { advice, getAdviceParts, machineName, print } from '../../../functions/contract/advice.ts';
+import { getSpareId, isTestedInRegion } from '../../../functions/contract/backup-clusters.ts';
+import { parseIntervalMs } from '../../../functions/contract/backups.ts';
+import { entersIsolatedNetwork, listPrivateZoneWarnings } from '../../../functions/contract/isolation.ts';
+import type { Manifest } from '../../../functions/contract/manifest.ts';
+import { names } from '../../../functions/contract/names.ts';
+import type { Region } from '../../../functions/contract/region.ts';
+import type { LastTests, RestoreFinding } from '../../../functions/contract/restore-checks.ts';
+import { formatIsolationWarning } from '../../../functions/paging/lead/reachability.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { getAlertName, isBlocking } from '../../../functions/problems/problem.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { withFullStop } from '../../../functions/shared/sentence.ts';
+import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
+import { formatDuration, hourMs } from '../../../functions/shared/time.ts';
+import { formatRetryHint } from '../../aws/retry-hint.ts';
+import type { Session } from '../../aws/session.ts';
+import { formatAsInPage, formatForTerminal, type PrintOptions } from '../../output/format-advice.ts';
+import { gdf } from '../../output/programs.ts';
+import { formatLocations, type Line, warning } from '../../output/text.ts';
+import { type Conclusion, type Finding, type LastCheck, type Row, withPasswordCopyHints } from '../readiness/rows.ts';
+import { describeCacheClients, findCacheOutage, isCacheWritable } from './cache-clients.ts';
+import { findClusterView, findCurrentCluster, listObservedClusters } from './cache-clusters.ts';
+import {
+  type CacheRegion,
+  type CacheState,
+  findActiveRegionName,
+  isCacheUnmonitored,
+  listUnreadableRegions,
+} from './read-cache.ts';
+
+/** Whether a Region could restore a cache. `checkedAt` is the time of the last `MeasureBackups` check. */
+interface CacheReadiness extends LastCheck<RestoreFinding> {
+  readonly kind: 'backups';
+  /** Set if the failure is that gdf could not read enough data to evaluate readiness. */
+  readonly isUnread?: true;
+  /** The snapshot time of the latest complete backup. */
+  readonly dataFrom: string | undefined;
+  readonly lastPass: LastTests['passed'];
+  /** Clients use this Region and it has no spare, so a restore would run in the other Region. */
+  readonly isInUse?: true;
+  /** This type of cache requires a restore test, and none has passed yet. */
+  readonly isUnproven?: true;
+  readonly isReady: boolean;
+}
+
+/**
+ * Evaluates each Region that is configured for restores, and the recovery Region even if it is not. Backups, tests and
+ * clusters reflect the current state. Everything else comes from the last check. Pure.
+ */
+export const evaluateCacheReadiness = (cacheState: CacheState): readonly CacheReadiness[] => {
+  const recoveryRegion = getRecoveryRegion(cacheState.cache, findActiveRegionName(cacheState.regions));
+  return cacheState.regions.flatMap((item) =>
+    item.backup || item.region === recoveryRegion ? [evaluateRegion(item, cacheState)] : [],
+  );
+};
+
+const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadiness => {
+  const { region, notes, backup, cluster } = source;
+  const { deployment, name, cache, isUnproven, now } = cacheState;
+  const activeCluster = findCurrentCluster(cacheState);
+  // With a spare, the clients' Region is the first choice for a restore.
+  const isInUse = region === activeCluster?.region && getSpareId(cache, region) === undefined;
+  const { check, tests, spares } = { ...valueOrUndefined(notes) };
+  const recordedFindings = (check?.findings ?? []).filter((item) => {
+    if (item.subject === 'backup') return backup?.outcome !== 'answered';
+    if (recoveryRegionSubjects.includes(item.subject))
+      return cluster.outcome !== 'answered' && item.subject === 'cluster';
+    // The cluster of a restore test always remains for a few minutes afterwards.
+    return item.subject !== 'testCluster' || hasPersisted(item, now);
+  });
+  const testResults =
+    tests && isTestedInRegion(cache, region) && !isInUse
+      ? listRestoreTestFindings(tests, { deployment, name, cache, region, settings: check?.settings, now })
+      : [];
+  // A cluster that belongs to a running restore is not a blocker.
+  const clusters = listObservedClusters(cacheState)
+    .filter((item) => item.region === region)
+    .map(({ id, view }) => ({ id, cluster: cacheState.run?.region === region ? undefined : valueOrUndefined(view) }));
+  const isCopy = cacheState.sourceDatastore !== undefined;
+  const context = {
+    deployment,
+    name,
+    cache,
+    region,
+    inUse: activeCluster,
+    now,
+    clusters,
+    reported: spares,
+    isCopy,
+    isUnproven,
+  };
+  const targetFindings = checkRecoveryRegionClusters(context);
+  const testCoverageFindings =
+    isUnproven && !isInUse
+      ? [...testResults.filter(isBlocking), buildUntestedCacheFinding(deployment, name)]
+      : testResults;
+  const hasClusterFinding = targetFindings.some(({ subject }) => subject === 'cluster');
+  const testBlocker = hasClusterFinding || isStateVerified(cacheState) ? describeTestBlocker(context) : undefined;
+  const action =
+    testBlocker && hasClusterFinding ? 'A test cannot start while an existing cluster is blocking it.' : testBlocker;
+  // The cluster is billed even while no test is due.
+  const unusedClusterFindings =
+    testBlocker && !hasClusterFinding && testCoverageFindings.every(isBlocking)
+      ? [{ reason: 'TestClusterLeft', subject: 'test', detail: `${region} has an unused cluster`, todo: testBlocker }]
+      : [];
+  // A datastore's copy has no clients, so missing settings do not matter.
+  const missingSettings =
+    cacheState.sourceDatastore === undefined
+      ? listMissingSettingFindings(valueOrUndefined(backup), { cache, region })
+      : [];
+  const findings = [
+    ...targetFindings,
+    ...unusedClusterFindings,
+    ...listBackupFindings(source, cacheState),
+    ...recordedFindings,
+    ...missingSettings,
+    ...listChangeFindings(source, cacheState),
+    ...testCoverageFindings.map((item) => (action && !isBlocking(item) ? { ...item, todo: action } : item)),
+  ].map((item) => ({
+    ...withSafeAction(item, cacheState),
+    isBlocking: isBlocking(item),
+  }));
+  const readFailure = findReadFailure(source);
+  const failure =
+    readFailure ??
+    findStaleCheck(check?.checkedAt, now) ??
+    findLinkFailure(region, cacheState) ??
+    findMonitoringFailure(source, cacheState);
+  return {
+    datastore: name,
+    kind: 'backups',
+    region,
+    checkedAt: check?.checkedAt,
+    findings,
+    ...(failure && { failure }),
+    ...(readFailure && { isUnread: true }),
+    dataFrom: valueOrUndefined(backup)?.dataFrom,
+    lastPass: tests?.passed,
+    ...(isInUse && { isInUse }),
+    ...(isUnproven && { isUnproven }),
+    isReady: !failure && !findings.some(({ isBlocking }) => isBlocking),
+  };
+};
+
+const findReadFailure = ({ notes, published, cluster, backup }: CacheRegion): string | undefined => {
+  // If the cluster or the backups cannot be read, the last check is used instead.
+  const requiredReads = {
+    journal: notes,
+    parameter: published,
+    ...(!valueOrUndefined(notes)?.check && { cluster, backups: backup }),
+  };
+  return Object.entries(requiredReads).flatMap(([label, result]) =>
+    result && result.outcome !== 'answered' ? `the ${label} cannot be read: ${result.detail}` : [],
+  )[0];
+};
+
+const isStateVerified = (cacheState: CacheState): boolean =>
+  isCacheWritable(cacheState) && listUnreadableRegions(cacheState.regions).length === 0;
+
+/**
+ * Until gdf has verified the state, assume that clients use the blocking cluster or that it has the only copy of the
+ * data.
+ */
+const withSafeAction = (finding: RestoreFinding, cacheState: CacheState): RestoreFinding => {
+  if (isStateVerified(cacheState) || !recoveryRegionSubjects.includes(finding.subject)) return finding;
+  return {
+    ...finding,
+    todo: print(
+      cacheState.deployment,
+      advice`Do not change anything yet. First check where clients are writing: ${gdfCommand('status', cacheState.name)}`,
+    ),
+  };
+};
+
+/** A Region that runs an earlier release has never run this check, which is not a failure. */
+const findStaleCheck = (checkedAt: string | undefined, now: Date): string | undefined => {
+  const ageMs = checkedAt === undefined ? 0 : now.getTime() - Date.parse(checkedAt);
+  return ageMs > 2 * hourMs
+    ? `MeasureBackups has not run a check for ${formatDuration(ageMs)}. Check its log.`
+    : undefined;
+};
+
+/** The active Region creates the backups, so it can detect whether the other Region is reachable. */
+const findLinkFailure = (region: Region, { regions }: CacheState): string | undefined => {
+  const standbyAwayName = getAlertName({ reason: 'StandbyAway', of: region });
+  const reportingRegion = regions.find(({ notes }) =>
+    valueOrUndefined(notes)?.differences?.includes(standbyAwayName),
+  )?.region;
+  return reportingRegion && `${reportingRegion} cannot reach this Region (StandbyAway), so new backups may not arrive`;
+};
+
+/** Only the recovery Region can report that the active Region is down. */
+const findMonitoringFailure = (source: CacheRegion, { sourceDatastore, now }: CacheState): string | undefined =>
+  sourceDatastore === undefined && isCacheUnmonitored(source, now)
+    ? 'the caches-unwatched alarm is not OK, so this Region might not report an outage. See that alarm in the runbook.'
+    : undefined;
+
+/** Finds changes to the cache since its latest backup that a restore would not reproduce. */
+const listChangeFindings = (
+  { region, backup, notes }: CacheRegion,
+  cacheState: CacheState,
+): readonly RestoreFinding[] => {
+  const { cache, deployment, name } = cacheState;
+  const manifest = valueOrUndefined(backup);
+  // No setting depends on the bucket.
+  const createRequest = manifest && buildCreateRequest({ manifest, bucket: '' }, { cache, region });
+  if (!manifest || !createRequest) return [];
+  const currentState = { ...getStateSinceBackup(manifest.dataFrom, valueOrUndefined(notes)?.check) };
+  const action = print(deployment, advice`Create a new backup: ${gdfCommand('backup', name)}`);
+  const changeFindings = listChangeWarnings(createRequest, { present: currentState, manifest }).filter(
+    ({ subject }) => subject !== 'nodeType',
+  );
+  return [...listNodeTypeFindings(manifest, { region, state: cacheState }), ...changeFindings].map((finding) => ({
+    ...finding,
+    todo: action,
+  }));
+};
+
+/** A restore keeps a larger node type only within the same family, and only after a check has observed it. */
+const listNodeTypeFindings = (
+  { nodeType: backupNodeType }: Manifest,
+  { region, state: cacheState }: { readonly region: Region; readonly state: CacheState },
+): readonly Omit<RestoreFinding, 'todo'>[] => {
+  const activeCluster = findCurrentCluster(cacheState);
+  const currentNodeType = activeCluster && findClusterView(cacheState, activeCluster)?.nodeType;
+  if (
+    !currentNodeType ||
+    !backupNodeType ||
+    currentNodeType === backupNodeType ||
+    cacheState.cache.restore[region]?.nodeType !== undefined
+  )
+    return [];
+  const detail = `The cache runs on ${currentNodeType}, but its latest backup may be restored on ${backupNodeType}`;
+  return [{ reason: 'RestoreDiffers', subject: 'nodeType', detail }];
+};
+
+const listBackupFindings = (
+  { region, backup }: CacheRegion,
+  { deployment, name, cache, now }: CacheState,
+): readonly RestoreFinding[] => {
+  if (backup?.outcome !== 'answered') return [];
+  if (!backup.value) return [buildNoBackupFinding(deployment, { name, region })];
+  if (now.getTime() - Date.parse(backup.value.dataFrom) <= 2 * parseIntervalMs(cache.every)) return [];
+  const detail = `The last good backup is older than twice the backup interval of ${cache.every}`;
+  return [
+    {
+      reason: 'backup-age',
+      subject: 'backup',
+      detail,
+      todo: print(
+        deployment,
+        advice`Check the last execution of "${machineName(names.backup)}", or run: ${gdfCommand('backups', name)}`,
+      ),
+    },
+  ];
+};
+
+/**
+ * A cache that is down can still be ready for a restore. An outage therefore does not affect the result, but it must be
+ * shown. Pure.
+ */
+export const formatOutageLines = (cacheState: CacheState, flags: string): readonly Line[] =>
+  findCacheOutage(cacheState)
+    ? [
+        { text: `${cacheState.name}: ${describeCacheClients(cacheState).detail}`, style: 'bad' },
+        `  For the next step, run: ${gdf} status ${cacheState.name}${flags}`,
+      ]
+    : [];
+
+/** The data can be restored in an isolated network, so these warnings do not affect the result. Pure. */
+export const listIsolationNotes = ({ cache, regions, sourceDatastore }: CacheState): readonly string[] => {
+  const move = { stage: 'offered', from: findActiveRegionName(regions), to: getRecoveryRegion(cache) } as const;
+  return sourceDatastore === undefined && entersIsolatedNetwork(cache, move)
+    ? [formatIsolationWarning(cache, move), ...listPrivateZoneWarnings(cache)]
+    : [];
+};
+
+export const formatIsolationLines = (cacheState: CacheState): readonly Line[] =>
+  listIsolationNotes(cacheState).map((note) => warning(`${cacheState.name}: ${note}`));
+
+/** A backup can be restored even if its keys expire, so this warning does not affect the result. Pure. */
+export const listExpiryNotes = ({ lastGoodBackup, cache, sourceDatastore }: CacheState): readonly string[] =>
+  getExpiryWarning(lastGoodBackup, { every: cache.every, isCopy: sourceDatastore !== undefined });
+
+/**
+ * Formats the expiry warnings for one cache. Unknown expiry is reported explicitly, because empty output would suggest
+ * that there is no risk. Pure.
+ */
+export const formatExpiryLines = (cacheState: CacheState): readonly Line[] => {
+  const { name, lastGoodBackup } = cacheState;
+  if (lastGoodBackup && !getRemainingKeysBound(lastGoodBackup, 0))
+    return [`${name}: The cache does not report TTLs, so the number of keys that a restore would recover is unknown.`];
+  return listExpiryNotes(cacheState).map((note, index) => (index === 0 ? warning(`${name}: ${note}`) : `  ${note}`));
+};
+
+/** A one-line summary of whether the caches are ready for a restore. Empty if there are no caches. Pure. */
+export const summariseCacheReadiness = (results: readonly CacheReadiness[]): readonly Conclusion[] => {
+  const notReadyResults = results.filter(({ isReady, isUnread }) => !isReady && !isUnread);
+  if (notReadyResults.length > 0)
+    return [{ state: 'unready', text: `Not ready for a restore: ${formatLocations(notReadyResults)}.` }];
+  const unreadResults = results.filter(({ isUnread }) => isUnread);
+  if (unreadResults.length > 0)
+    return [{ state: 'unready', text: `Restore readiness is unknown: ${formatLocations(unreadResults)}.` }];
+  const uncheckedResults = results.filter(({ checkedAt }) => checkedAt === undefined);
+  if (uncheckedResults.length > 0)
+    return [
+      {
+        state: 'unconfirmed',
+        text: `Restore readiness has not been checked yet: ${formatLocations(uncheckedResults)}.`,
+      },
+    ];
+  const names = [...new Set(results.flatMap(({ isUnproven, datastore }) => (isUnproven ? datastore : [])))];
+  if (names.length > 0)
+    return [{ state: 'unconfirmed', text: `Unproven until a restore test has loaded the data: ${names.join(', ')}.` }];
+  return results.length > 0 ? [{ state: 'ready', text: 'Ready for a restore.' }] : [];
+};
+
+/** Whether a Region that is not ready needs only a backup. A restore without data may still work there. Pure. */
+export const lacksOnlyBackup = ({ failure, findings }: CacheReadiness): boolean =>
+  !failure && findings.every(({ reason, isBlocking }) => !isBlocking || reason === 'NoBackup');
+
+/** Builds the row that shows whether a Region is ready for a restore. Pure. */
+export const buildCacheReadinessRow = (
+  session: Pick<Session, 'config' | 'flags' | 'awsFlags'>,
+  { readiness, now }: { readonly readiness: CacheReadiness; readonly now: Date },
+): Row => {
+  const { datastore, region, checkedAt, findings, failure, dataFrom, lastPass, isInUse, isReady } = readiness;
+  const formatAge = (instant: string): string => formatDuration(now.getTime() - Date.parse(instant));
+  const readyText = isInUse ? 'clients use this Region' : 'no blockers for a restore';
+  const blockedText = lacksOnlyBackup(readiness) ? 'there is no good backup to restore' : 'a restore would not work';
+  const verdict = isReady ? readyText : blockedText;
+  const uncheckedHeading = isReady ? 'MeasureBackups has not run a check yet' : verdict;
+  const heading = checkedAt ? `${verdict} (last full check ${formatAge(checkedAt)} ago)` : uncheckedHeading;
+  return {
+    where: `${datastore} in ${region}`,
+    state: isReady ? (checkedAt ? 'ready' : 'unconfirmed') : 'unready',
+    text: failure ?? heading,
+    notes: readiness.isUnread ? [formatRetryHint(`ready ${datastore}`, session.flags)] : [],
+    facts: [
+      ...(dataFrom === undefined ? [] : [`The latest backup is ${formatAge(dataFrom)} old.`]),
+      ...(lastPass ? [`A restore test ${describePassedTest(lastPass, now)}.`] : []),
+    ],
+    findings: withPasswordCopyHints(session, {
+      name: datastore,
+      findings: findings.map(({ reason, subject, detail, todo: action, isBlocking }) => ({
+        text: `${reason}: ${formatAsInPage(session, parseStoredAdvice(withFullStop(detail)))}`,
+        isBlocking,
+        hints: [formatForTerminal(session, parseStoredAdvice(action))],
+        section: reason,
+        deletion: subject === 'cluster' || subject === 'test' ? findDeletionCommand(session, action) : undefined,
+      })),
+    }),
+  };
+};
+
+const findDeletionCommand = (printOptions: PrintOptions, action: string): Finding['deletion'] => {
+  const commands = getAdviceParts(parseStoredAdvice(action)).filter((part) => typeof part !== 'string');
+  const deletion = commands.find(({ value }) => value.startsWith('elasticache delete-'));
+  const comparison = commands.find(({ kind }) => kind === 'gdf');
+  return (
+    deletion && {
+      command: formatForTerminal(printOptions, deletion),
+      comparison: comparison && formatForTerminal(printOptions, comparison),
+    }
+  );
+};

@@ -1,0 +1,48 @@
+import { objects } from '../../../functions/aws/objects.ts';
+import { markAbandonedClusterBackups, type StoredBackup } from '../../../functions/backups/choose-backup.ts';
+import { readBackups } from '../../../functions/backups/io/read-backups.ts';
+import type { BackedUpCache } from '../../../functions/contract/backups.ts';
+import type { Region } from '../../../functions/contract/region.ts';
+import type { CallResult } from '../../../functions/ports.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { findHighestEpochValue } from '../../../functions/state/published-parameter.ts';
+import { callWithTimeout } from '../../aws/connect-to-aws.ts';
+import type { Session } from '../../aws/session.ts';
+import { readParameters } from './read-cache.ts';
+
+/** The backups of a cache that are stored in one Region. */
+export interface RegionBackups {
+  readonly region: Region;
+  readonly backups: CallResult<readonly StoredBackup[]>;
+}
+
+/** Lists the backups in both Regions, and marks suspect backups in the same way as a restore. Never rejects. */
+export const listStoredBackups = async (
+  session: Session,
+  [name, cache]: readonly [string, BackedUpCache],
+): Promise<readonly RegionBackups[]> => {
+  const [parameters, regionBackups] = await Promise.all([
+    readParameters(session, [name, cache]),
+    Promise.all(Object.keys(cache.replicationGroups).map((region) => listRegionBackups(session, { region, name }))),
+  ]);
+  const activeEndpoint = findHighestEpochValue(parameters.map(({ published }) => valueOrUndefined(published)));
+  return regionBackups.map(({ region, backups: listResult }) => ({
+    region,
+    backups:
+      listResult.outcome === 'answered'
+        ? { ...listResult, value: markAbandonedClusterBackups(listResult.value, activeEndpoint) }
+        : listResult,
+  }));
+};
+
+/** Lists the backups in one Region's buckets. Never rejects. */
+export const listRegionBackups = async (
+  session: Session,
+  { region, name }: { readonly region: Region; readonly name: string },
+): Promise<RegionBackups> => {
+  const world = session.world(region);
+  const listResult = await callWithTimeout(session, region, () =>
+    readBackups({ objects: objects(world) }, world.settings, name),
+  );
+  return { region, backups: listResult };
+};

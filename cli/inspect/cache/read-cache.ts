@@ -1,0 +1,325 @@
+import { clusters } from '../../../functions/aws/clusters.ts';
+import { monitoring } from '../../../functions/aws/monitoring.ts';
+import { parameters } from '../../../functions/aws/parameters.ts';
+import { restores } from '../../../functions/aws/restores.ts';
+import type { ClusterView, RestoreExecution, Restores } from '../../../functions/backup-ports.ts';
+import { discardIfSuperseded } from '../../../functions/backups/advice/next-step.ts';
+import { chooseRestoreTarget, type DescribedCluster } from '../../../functions/backups/advice/restore-targets.ts';
+import { getBackedUpEntry } from '../../../functions/backups/cache-entry.ts';
+import type { LocalCache } from '../../../functions/backups/catalog.ts';
+import type { StoredBackup } from '../../../functions/backups/choose-backup.ts';
+import { findLatestGoodBackup, markAbandonedClusterBackups } from '../../../functions/backups/choose-backup.ts';
+import { isSameCluster } from '../../../functions/backups/clusters.ts';
+import { readBackups } from '../../../functions/backups/io/read-backups.ts';
+import {
+  readLastCheck,
+  readLastPublished,
+  readLastTests,
+  readLosses,
+  toClusterRecordKey,
+} from '../../../functions/backups/io/records.ts';
+import { isCacheUntested } from '../../../functions/backups/io/restore-test-record.ts';
+import { memoiseRestoreLists, readRunningOrStoppedRestore } from '../../../functions/backups/io/runs.ts';
+import { readReportedSpares } from '../../../functions/backups/io/spares.ts';
+import {
+  type Cluster,
+  findBackedUpDatastore,
+  listClusterIdsInRegion,
+} from '../../../functions/contract/backup-clusters.ts';
+import type { BackedUpCache } from '../../../functions/contract/backups.ts';
+import type { Config } from '../../../functions/contract/config.ts';
+import { type Deployment, deploymentNames } from '../../../functions/contract/deployment.ts';
+import type { Outage } from '../../../functions/contract/journal.ts';
+import { getKindTraits } from '../../../functions/contract/kinds.ts';
+import type { KeyLoss } from '../../../functions/contract/lineage.ts';
+import type { Manifest } from '../../../functions/contract/manifest.ts';
+import type { PublishedEndpoint } from '../../../functions/contract/published-endpoint.ts';
+import type { Region } from '../../../functions/contract/region.ts';
+import type { LastTests, RestoreCheck } from '../../../functions/contract/restore-checks.ts';
+import type { AlarmView, CallResult } from '../../../functions/ports.ts';
+import { hasForeignHost } from '../../../functions/publication/edits.ts';
+import type { RegionalServiceState } from '../../../functions/restart/service-state.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { minuteMs } from '../../../functions/shared/time.ts';
+import { readRegionParameter } from '../../../functions/state/io/read-published.ts';
+import type { PublishedResult } from '../../../functions/state/observation.ts';
+import { getPublishedCluster } from '../../../functions/state/published-cluster.ts';
+import {
+  findHighestEpochValue,
+  getTargetHost,
+  isEncrypted,
+  isInvalidParameter,
+} from '../../../functions/state/published-parameter.ts';
+import { callWithTimeout } from '../../aws/connect-to-aws.ts';
+import { openRegionJournal } from '../../aws/region-journal.ts';
+import type { Connection, Session } from '../../aws/session.ts';
+import { type NamedDatastore, resolveDatastoreOrCache, selectDatastores } from '../../config/datastores.ts';
+import { evaluateServiceStates, readServices } from '../services/read-services.ts';
+
+interface JournalRecords {
+  readonly outage: Outage | undefined;
+  readonly tests: LastTests;
+  readonly check: RestoreCheck | undefined;
+  /** The key losses in `CacheRegion.cluster` that have been paged. */
+  readonly losses?: readonly KeyLoss[];
+  /** The spares that the other Region has reported. */
+  readonly spares?: readonly Cluster[];
+  /** The differences that `WatchCaches` has detected. */
+  readonly differences?: readonly string[];
+  /** The last parameter value that `WatchCaches` confirmed. */
+  readonly confirmed?: PublishedEndpoint | undefined;
+}
+
+/** The state of a cache listed under `backups`, as read from one Region. Each read can fail independently. */
+export interface CacheRegion {
+  readonly region: Region;
+  /** With a spare, this is the active cluster, or otherwise the cluster that a restore in this Region would use. */
+  readonly cluster: CallResult<ClusterView | undefined>;
+  /** Both clusters, if the Region has a spare. */
+  readonly both?: readonly DescribedCluster[];
+  readonly published: PublishedResult;
+  readonly notes: CallResult<JournalRecords>;
+  /** The state of the `caches-unwatched` alarm, if it exists. */
+  readonly watchAlarm?: AlarmView['state'] | 'unread' | undefined;
+  /** The latest complete backup. Absent if the Region is not configured for restores. */
+  readonly backup?: CallResult<Manifest | undefined>;
+}
+
+export interface CacheState {
+  readonly deployment: Deployment;
+  readonly name: string;
+  readonly cache: BackedUpCache;
+  /** The datastore that the cluster belongs to, if any. */
+  readonly sourceDatastore: string | undefined;
+  readonly regions: readonly CacheRegion[];
+  /** The last good backup in either Region. */
+  readonly lastGoodBackup?: Manifest | undefined;
+  /** The reason why the latest backup of the active cluster is suspect, if it is. */
+  readonly suspectReason?: string | undefined;
+  /** The cache requires a restore test, and neither Region has recorded a passing test. */
+  readonly isUnproven?: boolean;
+  /** The oldest restore that is still running. */
+  readonly run?: RestoreExecution | undefined;
+  /** If no restore is running, the latest one that was stopped recently. */
+  readonly stopped: RestoreExecution | undefined;
+  readonly now: Date;
+  readonly services?: readonly RegionalServiceState[];
+}
+
+/** The caches that a command shows, and whether they affect its exit status. */
+export interface CacheSelection {
+  readonly shown: readonly [string, BackedUpCache][];
+  readonly affectsExitStatus: boolean;
+}
+
+/**
+ * Selects the datastore or cache with the given name, or all datastores and caches if no name is given. Throws
+ * `UsageError` for an unknown name. Existing scripts expect only datastores, so the JSON output and the exit status
+ * include caches only on request.
+ */
+export const selectDatastoresAndCaches = (
+  config: Config,
+  requestedName: string | undefined,
+  options: Pick<Connection, 'output'> & { readonly caches?: true },
+): { readonly datastores: readonly NamedDatastore[]; readonly caches: CacheSelection } => {
+  const allCaches = Object.entries(config.backups ?? {});
+  if (allCaches.length === 0)
+    return { datastores: selectDatastores(config, requestedName), caches: { shown: [], affectsExitStatus: false } };
+  const name = requestedName && resolveDatastoreOrCache(config, requestedName).name;
+  const isSelected = ([candidate]: readonly [string, unknown]): boolean => name === undefined || candidate === name;
+  const datastores = Object.entries(config.datastores).filter(isSelected);
+  const affectsExitStatus = options.caches === true || datastores.length === 0;
+  return {
+    datastores,
+    caches: {
+      shown: affectsExitStatus || options.output === 'text' ? allCaches.filter(isSelected) : [],
+      affectsExitStatus,
+    },
+  };
+};
+
+/** Reads a cache's state from both Regions concurrently. Read-only, never rejects, and returns within `--timeout`. */
+export const readCache = async (
+  session: Session,
+  [name, cache]: readonly [string, BackedUpCache],
+  runs: Restores = createRestoreLister(session),
+): Promise<CacheState> => {
+  // The S3 client is slow to load and is not needed unless `backups` is configured.
+  const { objects } = await import('../../../functions/aws/objects.ts');
+  const readRegion = async (region: Region) => {
+    const world = session.world(region);
+    const read = <T>(call: () => Promise<T>) => callWithTimeout(session, region, call);
+    const [observedClusters, published, notes, alarms, backups, unprovenResult] = await Promise.all([
+      Promise.all(
+        listClusterIdsInRegion(cache, region).map(async (id) => ({
+          region,
+          id,
+          view: await read(() => clusters(world).read(id)),
+        })),
+      ),
+      readParameter(session, { region, name }),
+      read(() => readJournalRecords(session, { localRegion: region, name, cache })),
+      session.withTimeout(
+        region,
+        monitoring(world).readAlarms(region, [deploymentNames(session.config).operationAlarm('caches-unwatched')]),
+      ),
+      read(() => readBackups({ objects: objects(world) }, world.settings, name)),
+      read(() => isCacheUntested({ objects: objects(world) }, world.settings, name)),
+    ]);
+    const watchAlarm = alarms.outcome === 'answered' ? alarms.value[0]?.state : ('unread' as const);
+    return {
+      region,
+      seen: observedClusters,
+      published,
+      notes,
+      backups,
+      watchAlarm,
+      isProven: valueOrUndefined(unprovenResult) === false,
+    };
+  };
+  const [read, { run, stopped: lastStopped }, serviceListings] = await Promise.all([
+    Promise.all(Object.keys(cache.replicationGroups).map(readRegion)),
+    readRunningOrStoppedRestore(runs, { name, regions: Object.keys(cache.replicationGroups) }),
+    readServices(session, cache),
+  ]);
+  const activeEndpoint = findHighestEpochValue(read.map(({ published }) => valueOrUndefined(published)));
+  const stopped = discardIfSuperseded(lastStopped, activeEndpoint?.promotedAt);
+  const findLastGood = (backups: readonly StoredBackup[]) =>
+    findLatestGoodBackup(markAbandonedClusterBackups(backups, activeEndpoint))?.manifest;
+  const allBackups = read.flatMap(({ backups }) => valueOrUndefined(backups) ?? []);
+  const regions = read.map(({ backups, seen: observedClusters, notes, isProven: _, ...regionState }): CacheRegion => {
+    const { id, view } =
+      observedClusters.find((candidate) =>
+        isSameCluster(activeEndpoint && getPublishedCluster(cache, activeEndpoint), candidate),
+      ) ?? chooseRestoreTarget(observedClusters);
+    return {
+      ...regionState,
+      cluster: view,
+      ...(observedClusters.length > 1 && { both: observedClusters }),
+      notes:
+        notes.outcome === 'answered'
+          ? { ...notes, value: { ...notes.value, losses: notes.value.losses.get(id) ?? [] } }
+          : notes,
+      ...(cache.restore[regionState.region] && {
+        backup: backups.outcome === 'answered' ? { ...backups, value: findLastGood(backups.value) } : backups,
+      }),
+    };
+  });
+  const datastoreName = findBackedUpDatastore(session.config, cache);
+  const services = evaluateServiceStates(serviceListings, regions);
+  const isUnproven = getKindTraits(cache).requiresRestoreTest && !read.some(({ isProven }) => isProven);
+  return {
+    deployment: session.config,
+    name,
+    cache,
+    sourceDatastore: datastoreName,
+    regions,
+    lastGoodBackup: findLastGood(allBackups),
+    suspectReason: findSuspectReason(allBackups, activeEndpoint),
+    isUnproven,
+    run,
+    stopped,
+    services,
+    now: new Date(),
+  };
+};
+
+/** Backups from before the last cutover or from the other Region are of another cluster, and need no decision. */
+const findSuspectReason = (
+  backups: readonly StoredBackup[],
+  inUse: PublishedEndpoint | undefined,
+): string | undefined => {
+  const movedAt = inUse?.promotedAt === undefined ? 0 : Date.parse(inUse.promotedAt);
+  return backups
+    .filter(({ at, manifest }) => manifest && at > movedAt && (!inUse || manifest.region === inUse.primaryRegion))
+    .toSorted((a, b) => b.at - a.at)[0]?.manifest?.doubt;
+};
+
+/** Lists running and recently stopped restores. The result is shared by all caches that are read together. */
+export const createRestoreLister = (session: Session): Restores =>
+  memoiseRestoreLists({
+    list: (region, status) => session.withTimeout(region, restores(session.world(region)).list(region, status)),
+  });
+
+/** Returns the Region in the parameter with the highest epoch. Undefined if no parameter could be read. Pure. */
+export const findActiveRegionName = (regions: readonly Pick<CacheRegion, 'published'>[]): Region | undefined =>
+  findHighestEpochValue(regions.map(({ published }) => valueOrUndefined(published)))?.primaryRegion;
+
+/** Lists the Regions in which at least one read failed. Pure. */
+export const listUnreadableRegions = (regions: readonly CacheRegion[]): readonly Region[] =>
+  regions.flatMap(({ region, cluster, published, notes, backup, watchAlarm }) =>
+    watchAlarm === 'unread' || [cluster, published, notes, backup].some((read) => read && read.outcome !== 'answered')
+      ? region
+      : [],
+  );
+
+/** Whether a Region's parameter contains invalid text or a host outside ElastiCache. Pure. */
+export const isParameterEdited = ({ published, notes }: CacheRegion): boolean => {
+  const [parameter, confirmedEndpoint] = [valueOrUndefined(published), valueOrUndefined(notes)?.confirmed];
+  if (parameter) return hasForeignHost(parameter, confirmedEndpoint && getTargetHost(confirmedEndpoint));
+  // The functions cannot repair a SecureString, so the operator must not be told to wait for a repair.
+  return isInvalidParameter(published) && !isEncrypted(published);
+};
+
+/**
+ * A new alarm has no data for the first few minutes. Until then, the first publication shows that `WatchCaches` is
+ * running. Pure.
+ */
+export const isCacheUnmonitored = ({ watchAlarm, published }: CacheRegion, now: Date): boolean => {
+  const { epoch, promotedAt = '' } = { ...valueOrUndefined(published) };
+  const isNew = epoch?.counter === 1 && now.getTime() - Date.parse(promotedAt) < 10 * minuteMs;
+  return watchAlarm === 'ALARM' || (watchAlarm === 'INSUFFICIENT_DATA' && !isNew);
+};
+
+/** Reads only a cache's parameters, for commands that need to know where its clients are. */
+export const readParameters = (
+  session: Session,
+  [name, { replicationGroups }]: readonly [string, BackedUpCache],
+): Promise<readonly Pick<CacheRegion, 'region' | 'published'>[]> =>
+  Promise.all(
+    Object.keys(replicationGroups).map(async (region) => ({
+      region,
+      published: await readParameter(session, { region, name }),
+    })),
+  );
+
+/** A datastore's copy has no clients, even if an earlier release published an endpoint for it. */
+const readParameter = async (
+  session: Session,
+  location: { readonly region: Region; readonly name: string },
+): Promise<PublishedResult> => {
+  const { region, name } = location;
+  const read = await session.withTimeout(
+    region,
+    readRegionParameter({ parameters: parameters(session.world(region)) }, location),
+  );
+  const isCopy = getBackedUpEntry({ config: session.config, region }, name).kind === 'copy';
+  return isCopy && read.outcome === 'answered' ? { outcome: 'answered', value: undefined } : read;
+};
+
+const readJournalRecords = async (
+  session: Session,
+  cacheEntry: LocalCache,
+): Promise<Omit<JournalRecords, 'losses'> & { readonly losses: ReadonlyMap<string, readonly KeyLoss[]> }> => {
+  const { localRegion: region, name, cache } = cacheEntry;
+  const journal = await openRegionJournal(session, region);
+  const [{ outage }, tests, check, reconcileState, spares, confirmedEndpoint, ...lossEntries] = await Promise.all([
+    journal.readIncident(name),
+    readLastTests(journal, name),
+    readLastCheck(journal, name),
+    journal.readReconcile(name),
+    readReportedSpares(journal, cacheEntry),
+    readLastPublished(journal, name),
+    ...listClusterIdsInRegion(cache, region).map(
+      async (id) => [id, await readLosses(journal, toClusterRecordKey(cacheEntry, id))] as const,
+    ),
+  ]);
+  const losses = new Map(lossEntries);
+  const differences = (reconcileState?.standing ?? []).flatMap(({ reason, firstSeenAt }) =>
+    firstSeenAt ? reason : [],
+  );
+  const isCopy = getBackedUpEntry({ config: session.config, region }, name).kind === 'copy';
+  return isCopy
+    ? { outage: undefined, tests, check, losses }
+    : { outage, tests, check, losses, differences, spares, confirmed: confirmedEndpoint };
+};

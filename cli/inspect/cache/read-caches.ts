@@ -1,0 +1,31 @@
+import type { Session } from '../../aws/session.ts';
+import { assertValidCredentials, explainRejections } from '../../output/failure.ts';
+import { type CacheSelection, type CacheState, createRestoreLister, readCache } from './read-cache.ts';
+
+/**
+ * Reads all caches concurrently. `failures` explains the reads that failed. Throws `UsageError` for invalid
+ * credentials.
+ */
+export const readCaches = async (
+  session: Session,
+  caches: CacheSelection,
+): Promise<{ readonly states: readonly CacheState[]; readonly failures: readonly string[] }> => {
+  const runs = createRestoreLister(session);
+  const cacheStates: readonly CacheState[] = await Promise.all(
+    caches.shown.map((entry) => readCache(session, entry, runs)),
+  );
+  return { states: cacheStates, failures: describeRejectedReads(session, cacheStates) };
+};
+
+/** Describes the reads that AWS rejected, listing each cause once. Throws `UsageError` for invalid credentials. */
+export const describeRejectedReads = (session: Session, cacheStates: readonly CacheState[]): readonly string[] => {
+  const regions = cacheStates.flatMap((cacheState) => cacheState.regions);
+  assertValidCredentials(
+    session,
+    regions.map(({ region, cluster }) => [region, cluster] as const),
+  );
+  const failures = regions.flatMap(({ region, cluster, published, notes, backup }) =>
+    explainRejections([cluster, published, notes, backup], session.target(region)),
+  );
+  return [...new Set(failures)];
+};

@@ -1,0 +1,36 @@
+import { type Connection, openSession } from '../../aws/session.ts';
+import { resolveCache } from '../../config/datastores.ts';
+import { assertValidCredentials, explainFailure } from '../../output/failure.ts';
+import { terminal } from '../../output/terminal.ts';
+import { buildBackupList, formatBackupListLines, formatExpiryWarning } from './backup-list.ts';
+import { listStoredBackups } from './list-stored-backups.ts';
+
+/** Lists the backups of one cache or of all caches. Returns the exit status. */
+export const showBackups = async (connection: Connection, cacheName: string | undefined): Promise<number> => {
+  const session = await openSession(connection);
+  const allCaches = Object.entries(session.config.backups ?? {});
+  const caches =
+    cacheName === undefined && allCaches.length > 0 ? allCaches : [resolveCache(session.config, cacheName)];
+  const listings = await Promise.all(
+    caches.map(async (cacheEntry) => ({ named: cacheEntry, stored: await listStoredBackups(session, cacheEntry) })),
+  );
+  const results = listings.flatMap(({ stored: regionBackups }) =>
+    regionBackups.map(({ region, backups: listResult }) => [region, listResult] as const),
+  );
+  assertValidCredentials(session, results);
+
+  const sections = listings.map(({ named: cacheEntry, stored: regionBackups }) => ({
+    list: buildBackupList(cacheEntry, regionBackups),
+    expiry: formatExpiryWarning(cacheEntry[1], regionBackups),
+  }));
+  if (session.output === 'json') terminal.printData(sections.map(({ list }) => list));
+  else
+    terminal.print(...sections.flatMap(({ list, expiry }) => ['', ...formatBackupListLines(list), ...expiry]).slice(1));
+  const failures = results.flatMap(([region, listResult]) =>
+    listResult.outcome === 'answered'
+      ? []
+      : `The backups in ${region} could not be read: ${explainFailure(listResult.detail, session.target(region))}`,
+  );
+  for (const text of new Set(failures)) terminal.printMessage({ text, style: 'warn' });
+  return failures.length > 0 ? 1 : 0;
+};

@@ -1,0 +1,37 @@
+import type { FailoverBlocker } from '../../../functions/contract/journal.ts';
+import { getLastProgressTime } from '../../../functions/decision/heartbeat.ts';
+import { getRecentCheck } from '../../../functions/health/probe-signals.ts';
+import { listFailoverBlockers } from '../../../functions/problems/active-alerts.ts';
+import { isReplicationProblem } from '../../../functions/readiness/replication.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { formatDuration } from '../../../functions/shared/time.ts';
+import { getReportedRole, type RegionStatus } from './read-region.ts';
+import type { Status } from './read-status.ts';
+
+/**
+ * Lists the problems that would affect the next failover to a Region. Used by both `gdf status` and `gdf ready`. Pure.
+ */
+export const listFailoverProblems = (regionState: RegionStatus, status: Status): readonly FailoverBlocker[] => {
+  const storedBlockers = listFailoverBlockers(valueOrUndefined(regionState.state));
+  return storedBlockers.some(isReplicationProblem)
+    ? storedBlockers
+    : [...detectPartition(regionState, status), ...storedBlockers];
+};
+
+/**
+ * A standby cannot distinguish a network partition from an outage, so it does not store a finding. gdf can see that the
+ * primary is healthy.
+ */
+export const detectPartition = (
+  regionState: RegionStatus,
+  { availability, datastore, readAt: now }: Status,
+): readonly FailoverBlocker[] => {
+  const { probe } = getRecentCheck(regionState, { datastore, now }) ?? {};
+  if (availability.state !== 'served' || getReportedRole(regionState) !== 'SECONDARY' || probe?.badSince === undefined)
+    return [];
+  // A check follows its Region's local parameter. While that parameter points to the standby itself, the check does not
+  // test the primary.
+  if (valueOrUndefined(regionState.published)?.primaryRegion === regionState.region) return [];
+  const since = getLastProgressTime(probe) || probe.badSince;
+  return [{ reason: 'ReplicationStopped', detail: `no data has arrived for ${formatDuration(now - since)}` }];
+};

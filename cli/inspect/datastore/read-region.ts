@@ -1,0 +1,124 @@
+import { monitoring } from '../../../functions/aws/monitoring.ts';
+import { parameters } from '../../../functions/aws/parameters.ts';
+import { singleAttemptTopology } from '../../../functions/aws/topology.ts';
+import type { Datastore } from '../../../functions/contract/config.ts';
+import { getReplicationGroupId } from '../../../functions/contract/config-regions.ts';
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
+import type { ReconcileMemory } from '../../../functions/contract/journal.ts';
+import type { Region } from '../../../functions/contract/region.ts';
+import type { RegionReport } from '../../../functions/health/probe-signals.ts';
+import type { CallResult, Parameter } from '../../../functions/ports.ts';
+import { attempt, valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { readRegionParameter } from '../../../functions/state/io/read-published.ts';
+import type { PublishedResult } from '../../../functions/state/observation.ts';
+import { markRefuted } from '../../../functions/state/published-parameter.ts';
+import { hasOtherEndpoints } from '../../../functions/state/reported-endpoints.ts';
+import { type DeployedState, readDeployed } from '../../aws/deployed.ts';
+import { openRegionJournal } from '../../aws/region-journal.ts';
+import type { Session } from '../../aws/session.ts';
+import { type PagingState, readPagingState } from './paging-state.ts';
+import { type DisplayedAutomation, getDisplayedAutomation } from './switch-text.ts';
+
+/** One Region's report on write availability. */
+interface Report extends RegionReport {
+  readonly deployed?: CallResult<DeployedState>;
+}
+
+/** A datastore's state as reported by one Region. Each read can fail independently. */
+export interface RegionStatus extends Report, PagingState {
+  readonly automation: DisplayedAutomation;
+  readonly switch?: Parameter | undefined;
+  readonly acknowledged?: CallResult<Parameter | undefined>;
+  /** The AWS GlobalDatastoreReplicationLag metric, in seconds. */
+  readonly lag: CallResult<number | undefined>;
+}
+
+interface RegionalDatastore {
+  readonly region: Region;
+  readonly name: string;
+  readonly datastore: Datastore;
+}
+
+/** Reads all state from one Region concurrently. Read-only, never rejects, and returns within `--timeout`. */
+export const readRegion = async (session: Session, target: RegionalDatastore): Promise<RegionStatus> => {
+  const { region, name, datastore } = target;
+  const read = (parameter: string) =>
+    session.withTimeout(region, parameters(session.world(region)).read(region, parameter));
+  const [report, pagingState, switchRead, acknowledged, lag] = await Promise.all([
+    readReport(session, target),
+    readPagingState(session, region, name),
+    read(deploymentNames(session.config).switchParameter(name)),
+    read(deploymentNames(session.config).acknowledgedParameter(name)),
+    session.withTimeout(
+      region,
+      readLag(session, { region, replicationGroupId: getReplicationGroupId(datastore, region) }),
+    ),
+  ]);
+  const configuredValue = valueOrUndefined(report.deployed)?.automation;
+  const automation = getDisplayedAutomation({ configured: configuredValue, read: switchRead }, Date.now());
+  return { ...report, ...pagingState, automation, switch: valueOrUndefined(switchRead), acknowledged, lag };
+};
+
+/** The subset of `readRegion` that determines write availability. `withTimeout` applies a timeout to each call. */
+export const readReport = async (
+  session: Session,
+  {
+    region,
+    name,
+    datastore,
+    withTimeout = session.withTimeout,
+  }: RegionalDatastore & Partial<Pick<Session, 'withTimeout'>>,
+): Promise<Report> => {
+  const world = session.world(region);
+  const withRegionTimeout = <T>(call: Promise<CallResult<T>>): Promise<CallResult<T>> => withTimeout(region, call);
+  const journal = openRegionJournal(session, region);
+  const [group, storedEndpoint, probe, incident, reconcileState, deployed] = await Promise.all([
+    withRegionTimeout(singleAttemptTopology(world).readGroup(region, datastore.globalReplicationGroupId)),
+    withRegionTimeout(readRegionParameter({ parameters: parameters(world) }, { region, name })),
+    withRegionTimeout(attempt(async () => (await journal).readProbe(name))),
+    withRegionTimeout(attempt(async () => (await journal).readIncident(name))),
+    withRegionTimeout(attempt(async () => (await journal).readReconcile(name))),
+    withRegionTimeout(readDeployed(session, region, name)),
+  ]);
+  const published = discardIfEdited(storedEndpoint, valueOrUndefined(reconcileState)?.reported);
+  return { region, group, published, deployed, probe, incident };
+};
+
+/**
+ * A parameter that points to an unknown host says nothing about the datastore, and advice must never repeat that host.
+ */
+const discardIfEdited = (
+  published: PublishedResult,
+  reportedEndpoints: ReconcileMemory['reported'],
+): PublishedResult => {
+  const parameter = valueOrUndefined(published);
+  return parameter && hasOtherEndpoints(parameter, reportedEndpoints) ? markRefuted(parameter) : published;
+};
+
+/** Returns the datastore with its deployed profile, which determines the maximum age of a check. Pure. */
+export const withDeployedProfile = (datastore: Datastore, reports: readonly Report[]): Datastore => {
+  const [profile = datastore.profile] = reports.flatMap(({ deployed }) => valueOrUndefined(deployed)?.profile ?? []);
+  return { ...datastore, profile };
+};
+
+/** The role that a Region reports for itself. */
+export const getReportedRole = ({ region, group }: RegionStatus) =>
+  valueOrUndefined(group)?.members.find((member) => member.region === region)?.role;
+
+const readLag = async (
+  session: Session,
+  { region, replicationGroupId }: { readonly region: Region; readonly replicationGroupId: string },
+): Promise<CallResult<number | undefined>> => {
+  const world = session.world(region);
+  const member = await singleAttemptTopology(world).readMember(region, replicationGroupId);
+  return member.outcome === 'answered'
+    ? monitoring(world).readReplicationLag(valueOrUndefined(member)?.nodes ?? [])
+    : member;
+};
+
+type Read = CallResult<unknown>;
+
+/** Whether both ElastiCache and Parameter Store are unreachable in a Region of a datastore or cache. Pure. */
+export const isRegionUnreachable = (
+  read: Record<'published', Read> & (Record<'group', Read> | Record<'cluster', Read>),
+): boolean => ('group' in read ? read.group : read.cluster).outcome === 'dark' && read.published.outcome === 'dark';

@@ -1,0 +1,90 @@
+import { monitoring } from '../../../functions/aws/monitoring.ts';
+import type { Datastore } from '../../../functions/contract/config.ts';
+import type { Intent } from '../../../functions/contract/journal.ts';
+import type { Region } from '../../../functions/contract/region.ts';
+import type { Availability } from '../../../functions/health/availability.ts';
+import { findLatestIntent } from '../../../functions/health/probe-signals.ts';
+import type { CallResult } from '../../../functions/ports.ts';
+import type { RegionalServiceState } from '../../../functions/restart/service-state.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { compareEpochs } from '../../../functions/shared/epoch.ts';
+import { findHighestEpochValue, isHostOf } from '../../../functions/state/published-parameter.ts';
+import { readDnsTarget } from '../../aws/dns-target.ts';
+import type { Session } from '../../aws/session.ts';
+import { type RunningGameDay, readGameDay } from '../../runs/running-game-day.ts';
+import { evaluateServiceStates, readServices } from '../services/read-services.ts';
+import { type FlagStatus, readFlag } from './flag-status.ts';
+import { type RegionStatus, readRegion, withDeployedProfile } from './read-region.ts';
+import { evaluateStoredAvailability } from './stored-availability.ts';
+
+/** A datastore's state as reported by all of its Regions. */
+export interface Status {
+  readonly name: string;
+  readonly datastore: Datastore;
+  readonly readAt: number;
+  readonly availability: Availability;
+  readonly regions: readonly RegionStatus[];
+  /** The host that the DNS record points to. Absent if no DNS record is configured. */
+  readonly record?: CallResult<string | undefined>;
+  readonly flag?: FlagStatus | undefined;
+  readonly gameDay?: RunningGameDay | undefined;
+  /** The client alarms that are in the ALARM state. A test write can succeed while applications are locked out. */
+  readonly firing?: Datastore['clientAlarms'];
+  readonly services?: readonly RegionalServiceState[];
+  /** The last primary change in the journals, or the Region that recorded it if that Region is not responding. */
+  readonly lastChange: Intent | { readonly unreadIn: Region } | undefined;
+}
+
+/** Reads a datastore's state from all of its Regions concurrently. Read-only, and never rejects. */
+export const readStatus = async (session: Session, name: string, datastoreConfig: Datastore): Promise<Status> => {
+  const { dns, replicationGroups } = datastoreConfig;
+  const members = Object.keys(replicationGroups);
+  const [regions, record, flag, gameDay, firingAlarms, services] = await Promise.all([
+    Promise.all(members.map((region) => readRegion(session, { region, name, datastore: datastoreConfig }))),
+    dns === 'none' ? undefined : readDnsTarget(session, dns),
+    readFlag(session, name, datastoreConfig),
+    readGameDay(session, [name, datastoreConfig]),
+    readFiringAlarms(session, datastoreConfig),
+    readServices(session, datastoreConfig),
+  ]);
+  const readAt = Date.now();
+  const datastore = withDeployedProfile(datastoreConfig, regions);
+  return {
+    name,
+    datastore,
+    readAt,
+    regions,
+    availability: evaluateStoredAvailability({ datastore, regions, readAt }),
+    ...(record && { record }),
+    flag,
+    gameDay: valueOrUndefined(gameDay),
+    firing: firingAlarms,
+    services: evaluateServiceStates(services, regions),
+    lastChange: findLastChange(regions),
+  };
+};
+
+const readFiringAlarms = async (session: Session, { clientAlarms }: Datastore): Promise<Datastore['clientAlarms']> => {
+  const read = clientAlarms.map(async (alarm) => {
+    const { region, name } = alarm;
+    const result = await session.withTimeout(region, monitoring(session.world(region)).readAlarms(region, [name]));
+    return valueOrUndefined(result)?.[0]?.state === 'ALARM' ? [alarm] : [];
+  });
+  return (await Promise.all(read)).flat();
+};
+
+const findLastChange = (regions: readonly RegionStatus[]): Status['lastChange'] => {
+  const recordedIntent = findLatestIntent(regions);
+  const published = findHighestEpochValue(regions.map((regionState) => valueOrUndefined(regionState.published)))?.epoch;
+  if (published === undefined || (recordedIntent && compareEpochs(recordedIntent.epoch, published) >= 0))
+    return recordedIntent;
+  const isUnreadable = regions.some(
+    ({ region, incident }) => region === published.region && incident.outcome !== 'answered',
+  );
+  return isUnreadable ? { unreadIn: published.region } : recordedIntent;
+};
+
+/** Finds the Region whose published endpoint has this host. */
+export const findRegionByHost = (host: string | undefined, regions: readonly RegionStatus[]): string | undefined =>
+  regions.flatMap(({ published }) => valueOrUndefined(published) ?? []).find((parameter) => isHostOf(parameter, host))
+    ?.primaryRegion;

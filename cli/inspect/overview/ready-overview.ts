@@ -1,0 +1,226 @@
+import type { Audience } from '../../../functions/contract/advice.ts';
+import type { Region } from '../../../functions/contract/region.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { withFullStop } from '../../../functions/shared/sentence.ts';
+import { formatDuration } from '../../../functions/shared/time.ts';
+import type { Session } from '../../aws/session.ts';
+import { formatRunbookReference } from '../../output/format-advice.ts';
+import { gdf } from '../../output/programs.ts';
+import { danger, indented, type Line, type Piece, warning } from '../../output/text.ts';
+import { findCacheOutage } from '../cache/cache-clients.ts';
+import {
+  buildCacheReadinessRow,
+  evaluateCacheReadiness,
+  listExpiryNotes,
+  listIsolationNotes,
+} from '../cache/cache-readiness.ts';
+import type { CacheState } from '../cache/read-cache.ts';
+import {
+  buildReadinessRow,
+  findAdditionalStep,
+  isInOutage,
+  isReady,
+  listRegionReadiness,
+} from '../datastore/datastore-readiness.ts';
+import type { Status } from '../datastore/read-status.ts';
+import type { Finding, Row } from '../readiness/rows.ts';
+import { buildServiceReadinessRow, type ServiceReadiness } from '../services/service-readiness.ts';
+import { findRestoreTargetRegion, formatBackupCell, formatStandbyCell } from './cells.ts';
+import {
+  buildSparseTable,
+  type Cells,
+  formatOverviewHeadline,
+  listUnreachableRegions,
+  type OverviewData,
+} from './frame.ts';
+import { type Entry, formatNoteLines, type Note } from './notes.ts';
+
+const titles = ['NAME', 'READY', 'FALLBACK', 'FALLBACK TEST', 'FINDINGS'] as const;
+
+type PrintSession = Pick<Session, 'config' | 'flags' | 'awsFlags' | 'target'>;
+
+/** The readiness details for one Region. */
+type Check = Row & { readonly region: Region; readonly failure?: string };
+
+interface ReadyEntry extends Entry {
+  readonly cells: Cells<(typeof titles)[number]>;
+  readonly checks: readonly Check[];
+  readonly isInOutage: boolean;
+  readonly step?: string | undefined;
+  /** Empty unless most keys expire between two backups. */
+  readonly expiry?: readonly string[];
+  /** Empty unless the recovery network is isolated. */
+  readonly isolation?: readonly string[];
+}
+
+/** Formats `gdf ready` for several datastores and caches: one row each, followed by findings and next steps. Pure. */
+export const formatReadyOverview = (
+  overview: OverviewData & { readonly services: readonly ServiceReadiness[] },
+  session: PrintSession,
+): readonly Line[] => {
+  const unreachableRegions = listUnreachableRegions(overview);
+  const entries = [
+    ...overview.datastores.map((item) => buildDatastoreEntry(item, session)),
+    ...overview.caches.map((item) => buildCacheEntry(item, session)),
+  ].map((entry) => withServices(entry, overview.services));
+  // During an outage, non-blocking findings can wait. They are still listed in the table.
+  const isUrgent = unreachableRegions.length > 0 || entries.some((item) => item.isInOutage);
+  const withVisibleFindings = (check: Check): Check => ({
+    ...check,
+    findings: collectFindings([check]).filter((item) => item.isBlocking || !isUrgent),
+  });
+  const getVisibleChecks = ({ checks }: ReadyEntry): readonly Check[] => checks.map(withVisibleFindings);
+  const rows = entries.map(({ name, cells, checks }) => ({
+    NAME: name,
+    ...cells,
+    FINDINGS: formatFindingsCell(checks),
+  }));
+  return [
+    formatOverviewHeadline(unreachableRegions),
+    ...buildSparseTable(titles, rows),
+    '',
+    ...formatNoteLines(entries, (entry) =>
+      getVisibleChecks(entry).flatMap((check) =>
+        buildNotes(check, { ...session, unresponsiveRegions: unreachableRegions }),
+      ),
+    ),
+    ...(isUrgent ? [] : formatExpiryLines(entries)),
+    ...formatNoteLines(entries, ({ isolation = [] }) => isolation.map(warning)),
+    ...formatNoteLines(entries, (entry) => buildSteps(entry, session)),
+    ...formatDeletionLines(collectFindings(entries.flatMap(getVisibleChecks))),
+  ];
+};
+
+const yesCell: Piece = { text: 'yes', style: 'good' };
+const noCell = danger('NO');
+
+const buildDatastoreEntry = (status: Status, session: PrintSession): ReadyEntry => {
+  const entries = listRegionReadiness(session, status);
+  const readyCell = entries.some(({ unreadAlarms }) => unreadAlarms) ? warning('unknown') : yesCell;
+  return {
+    name: status.name,
+    kind: 'datastore',
+    cells: {
+      READY: entries.every((item) => isReady(item, status.readAt)) ? readyCell : noCell,
+      FALLBACK: formatStandbyCell(status),
+    },
+    checks: entries.map((item) => ({ ...item, findings: [], ...buildReadinessRow(session, item) })),
+    isInOutage: isInOutage(status),
+    step: findAdditionalStep(status, session),
+  };
+};
+
+const buildCacheEntry = (cacheState: CacheState, session: PrintSession): ReadyEntry => {
+  const { name, now } = cacheState;
+  const entries = evaluateCacheReadiness(cacheState);
+  return {
+    name,
+    kind: 'backed-up cache',
+    cells: {
+      READY: formatRestoreCell(entries),
+      FALLBACK: formatBackupCell(cacheState),
+      'FALLBACK TEST': formatTestCell(cacheState),
+    },
+    checks: entries.map((readiness) => ({
+      ...readiness,
+      findings: [],
+      ...buildCacheReadinessRow(session, { readiness, now }),
+    })),
+    isInOutage: findCacheOutage(cacheState) !== undefined,
+    expiry: listExpiryNotes(cacheState),
+    isolation: listIsolationNotes(cacheState),
+  };
+};
+
+const formatRestoreCell = (entries: ReturnType<typeof evaluateCacheReadiness>): Piece => {
+  if (entries.some((item) => !item.isReady && !item.isUnread)) return noCell;
+  if (entries.some(({ isUnread, checkedAt }) => isUnread || checkedAt === undefined)) return warning('unknown');
+  return entries.some(({ isUnproven }) => isUnproven) ? warning('unproven') : yesCell;
+};
+
+const formatTestCell = (cacheState: CacheState): Piece => {
+  const tests = valueOrUndefined(findRestoreTargetRegion(cacheState)?.notes)?.tests;
+  if (!tests) return warning('unknown');
+  if (tests.failed) return danger('failed');
+  if (!tests.passed) return 'never';
+  const age = formatDuration(cacheState.now.getTime() - Date.parse(tests.passed.at));
+  return `${age} ago${tests.passed.isDataProven ? '' : ', data not proven'}`;
+};
+
+const withServices = (entry: ReadyEntry, entries: readonly ServiceReadiness[]): ReadyEntry => {
+  const services = entries.filter(({ datastore }) => datastore === entry.name);
+  const checks = services.map((item): Check => {
+    const row = buildServiceReadinessRow(item);
+    return { ...item, findings: [], ...row, text: `ECS services: ${row.text}` };
+  });
+  const isBlocked = collectFindings(checks).some(({ isBlocking }) => isBlocking);
+  // Services that could not be checked, for example in a failed Region, do not block a failover or a restore.
+  const isUnknown = entry.cells.READY !== noCell && services.some((item) => !item.isReady);
+  const READY = isBlocked ? noCell : isUnknown ? warning('unknown') : entry.cells.READY;
+  return { ...entry, cells: { ...entry.cells, READY }, checks: [...entry.checks, ...checks] };
+};
+
+const collectFindings = (checks: readonly Check[]): readonly Finding[] =>
+  checks.flatMap(({ findings = [] }) => findings);
+
+const formatFindingsCell = (checks: readonly Check[]): Piece | undefined => {
+  const findings = collectFindings(checks);
+  if (findings.length === 0) return undefined;
+  const text = [...new Set(findings.map(({ section }) => section))].join(', ');
+  return findings.some(({ isBlocking }) => isBlocking) ? danger(text) : warning(text);
+};
+
+const buildNotes = (
+  { region, state, text, failure, notes = [], findings = [] }: Check,
+  {
+    config,
+    unresponsiveRegions: unreachableRegions,
+  }: { readonly config: Audience; readonly unresponsiveRegions: readonly Region[] },
+): readonly Note[] => {
+  // Without a failure, an `unready` heading only summarises its findings.
+  const heading = failure ? [danger(text)] : state === 'unconfirmed' ? [warning(text)] : [];
+  const checkNotes = unreachableRegions.includes(region) ? [] : [...heading, ...notes.map(warning)];
+  return [
+    ...checkNotes.map((note) => ({ ...note, region })),
+    ...findings.map((item) => ({
+      ...toFindingNote(item, config),
+      region: item.isBlocking || !item.text.includes(region) ? region : undefined,
+    })),
+  ];
+};
+
+const toFindingNote = ({ text, hints, isBlocking, section, deletion }: Finding, config: Audience): Note => {
+  const style = isBlocking ? 'bad' : 'warn';
+  if (deletion && isBlocking) return { text: `${section}: A cluster listed below blocks a restore.`, style };
+  if (deletion) return { text: `${text} A cluster listed below blocks a test.`, style };
+  const suggestions = isBlocking && hints.length === 0 ? [`See: ${formatRunbookReference(config, section)}`] : hints;
+  return { text: [withFullStop(text), ...suggestions].join(' '), style };
+};
+
+/** The figures differ per cache, but many caches share the same remedy. */
+const formatExpiryLines = (entries: readonly ReadyEntry[]): readonly Line[] => [
+  ...formatNoteLines(entries, ({ expiry = [] }) => expiry.slice(0, 1).map(warning)),
+  ...formatNoteLines(entries, ({ expiry = [] }) => expiry.slice(1).map((text) => ({ text, style: undefined }))),
+];
+
+const buildSteps = ({ name, isInOutage: isDown, step }: ReadyEntry, { flags }: PrintSession): readonly Note[] => {
+  if (isDown) return [danger(`An outage may be in progress. For the next step, run: ${gdf} status ${name}${flags}`)];
+  return step === undefined ? [] : [{ text: step, style: 'strong' }];
+};
+
+/** Prints each command on its own line, so that they can be copied together. */
+const formatDeletionLines = (findings: readonly Finding[]): readonly Line[] => {
+  const deletions = findings.flatMap(({ deletion }) => deletion ?? []);
+  const formatCommandList = (text: string, commands: readonly string[]): readonly Line[] =>
+    commands.length > 0 ? [{ text, style: 'strong' }, ...[...new Set(commands)].map(indented)] : [];
+  return [
+    ...formatCommandList(
+      'First, check what each cluster contains:',
+      deletions.flatMap(({ comparison }) => comparison ?? []),
+    ),
+    ...formatCommandList(
+      'If no restore is using a cluster and you do not need its keys, delete it:',
+      deletions.map(({ command }) => command),
+    ),
+  ];
+};

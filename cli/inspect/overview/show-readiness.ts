@@ -1,0 +1,109 @@
+import { type Connection, openSession, type Session } from '../../aws/session.ts';
+import { terminal } from '../../output/terminal.ts';
+import { type Line, warning } from '../../output/text.ts';
+import { findCacheOutage } from '../cache/cache-clients.ts';
+import {
+  buildCacheReadinessRow,
+  evaluateCacheReadiness,
+  formatExpiryLines,
+  formatIsolationLines,
+  formatOutageLines,
+  summariseCacheReadiness,
+} from '../cache/cache-readiness.ts';
+import { type CacheState, selectDatastoresAndCaches } from '../cache/read-cache.ts';
+import { readCaches } from '../cache/read-caches.ts';
+import {
+  formatCurrentStatusLines,
+  formatReadinessLines,
+  isReady,
+  listRegionReadiness,
+  summariseReadiness,
+} from '../datastore/datastore-readiness.ts';
+import { readStatus, type Status } from '../datastore/read-status.ts';
+import { formatConclusionLine, formatRowLines } from '../readiness/rows.ts';
+import {
+  buildServiceReadinessRow,
+  readServiceReadiness,
+  type ServiceReadiness,
+  withServiceSummary,
+} from '../services/service-readiness.ts';
+import { getClusterModeMismatchWarning } from './cluster-mode.ts';
+import { ignoredCachesWarning, type OverviewData } from './frame.ts';
+import { formatReadyOverview } from './ready-overview.ts';
+
+/**
+ * Prints the problems that `Reconcile` found in each Region that would affect the next failover. Returns the exit
+ * status, which is 1 if a problem blocks a failover, if a Region has not run a check recently, or during an outage.
+ */
+export const showReadiness = async (connection: Connection, name: string | undefined): Promise<number> => {
+  const session = await openSession(connection);
+  const { datastores, caches } = selectDatastoresAndCaches(session.config, name, connection);
+  const reads = datastores.map(([item, datastore]) => readStatus(session, item, datastore));
+  const [statuses, { states: cacheStates, failures }, services] = await Promise.all([
+    Promise.all(reads),
+    readCaches(session, caches),
+    readServiceReadiness(session, [...datastores, ...caches.shown]),
+  ]);
+  const datastoreResults = statuses.flatMap((status) => listRegionReadiness(session, status));
+  const cacheResults = cacheStates.flatMap(evaluateCacheReadiness);
+  const [isJson, isOverview] = [connection.output === 'json', statuses.length + cacheStates.length > 1];
+  const format = isOverview ? formatReadyOverview : formatDetailLines;
+  if (isJson) terminal.printData([...datastoreResults, ...cacheResults, ...services]);
+  else terminal.print(...format({ datastores: statuses, caches: cacheStates, services }, session));
+  terminal.printMessage(
+    ...failures,
+    ...cacheStates.flatMap(getCacheSettingWarnings),
+    ...statuses.flatMap(getDatastoreSettingWarnings),
+  );
+  const conclusions = withServiceSummary(
+    [...summariseReadiness(datastoreResults), ...summariseCacheReadiness(cacheResults)],
+    services,
+  );
+  if (!isJson) terminal.print(...conclusions.map(formatConclusionLine));
+  const notReadyResults = [...cacheResults, ...services].filter((item) => !item.isReady);
+  const affectsExitStatus = notReadyResults.some(
+    ({ datastore }) => caches.affectsExitStatus || Object.hasOwn(session.config.datastores, datastore),
+  );
+  if (affectsExitStatus || !datastoreResults.every((item) => isReady(item, Date.now()))) return 1;
+  if (notReadyResults.length > 0) terminal.print(ignoredCachesWarning);
+  else if (isOverview && !isJson && cacheStates.some(findCacheOutage)) terminal.print(ignoredOutageWarning);
+  return 0;
+};
+
+const ignoredOutageWarning = warning(
+  'The exit status is 0 because a backed-up cache that is down can still be ready for a restore.',
+);
+
+const formatDetailLines = (
+  { datastores, caches, services }: OverviewData & { readonly services: readonly ServiceReadiness[] },
+  session: Session,
+): readonly Line[] => [
+  ...datastores
+    .flatMap((item) => listRegionReadiness(session, item))
+    .flatMap((item) => formatReadinessLines(session, item)),
+  ...caches
+    .flatMap(evaluateCacheReadiness)
+    .flatMap((readiness) =>
+      formatRowLines(session.config, buildCacheReadinessRow(session, { readiness, now: new Date() })),
+    ),
+  ...caches.flatMap(formatExpiryLines),
+  ...caches.flatMap(formatIsolationLines),
+  ...caches.flatMap((item) => formatOutageLines(item, session.flags)),
+  ...services.flatMap((item) => formatRowLines(session.config, buildServiceReadinessRow(item))),
+  '',
+  ...datastores.flatMap((item) => formatCurrentStatusLines(item, session)),
+];
+
+const getDatastoreSettingWarnings = ({ name, datastore: { clusterMode }, regions }: Status): readonly string[] =>
+  getClusterModeMismatchWarning({ path: `datastores.${name}`, clusterMode, regions });
+
+/** The other cache types have only one mode. */
+const getCacheSettingWarnings = ({
+  name,
+  cache: { kind, clusterMode },
+  sourceDatastore,
+  regions,
+}: CacheState): readonly string[] =>
+  sourceDatastore === undefined && kind === undefined
+    ? getClusterModeMismatchWarning({ path: `backups.${name}`, clusterMode, regions })
+    : [];

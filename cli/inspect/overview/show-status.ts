@@ -1,0 +1,106 @@
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { type Connection, openSession, type Session } from '../../aws/session.ts';
+import { assertValidCredentials, explainRejections } from '../../output/failure.ts';
+import { terminal } from '../../output/terminal.ts';
+import type { Line } from '../../output/text.ts';
+import { formatCacheStatusLines, isCacheHealthy, toCacheStatusJson } from '../cache/cache-status.ts';
+import { selectDatastoresAndCaches } from '../cache/read-cache.ts';
+import { readCaches } from '../cache/read-caches.ts';
+import { canAllWrite } from '../datastore/clients.ts';
+import { isLagCurrent } from '../datastore/lag.ts';
+import { listOpenProblems } from '../datastore/open-problems.ts';
+import { getReportedRole, type RegionStatus } from '../datastore/read-region.ts';
+import { readStatus, type Status } from '../datastore/read-status.ts';
+import { formatDatastoreStatus } from '../datastore/status-lines.ts';
+import { areAllServicesCurrent, toServicesJson } from '../services/service-status.ts';
+import { ignoredCachesWarning, type OverviewData } from './frame.ts';
+import { formatStatusOverview } from './status-overview.ts';
+
+/**
+ * Returns a function that reads and prints the status of one datastore or of all datastores. That function returns the
+ * exit status, which is 1 if any clients cannot write or if write availability is unknown.
+ */
+export const showStatus = async (
+  connection: Connection & { readonly watch?: true },
+  name: string | undefined,
+): Promise<() => Promise<number>> => {
+  const session = await openSession(connection);
+  const { datastores, caches } = selectDatastoresAndCaches(session.config, name, connection);
+  return async () => {
+    const [statuses, { states: cacheStates, failures }] = await Promise.all([
+      Promise.all(datastores.map(([item, datastore]) => readStatus(session, item, datastore))),
+      readCaches(session, caches),
+    ]);
+    assertValidCredentials(
+      session,
+      statuses.flatMap(({ regions }) => regions.map(({ region, group }) => [region, group] as const)),
+    );
+    if (connection.watch) terminal.clear(...session.notices);
+    if (connection.output === 'json')
+      terminal.printData([...statuses.map(toStatusJson), ...cacheStates.map(toCacheStatusJson)]);
+    else terminal.print(...formatStatus({ datastores: statuses, caches: cacheStates }, session));
+    terminal.printMessage(
+      ...new Set([...statuses.flatMap((status) => describeFailures(session, status)), ...failures]),
+    );
+    const areCachesHealthy = cacheStates.every(isCacheHealthy);
+    if (!statuses.every(isHealthy) || (caches.affectsExitStatus && !areCachesHealthy)) return 1;
+    if (!areCachesHealthy) terminal.print(ignoredCachesWarning);
+    return 0;
+  };
+};
+
+const formatStatus = ({ datastores, caches }: OverviewData, session: Session): readonly Line[] =>
+  datastores.length + caches.length > 1
+    ? formatStatusOverview({ datastores, caches }, session)
+    : [
+        ...datastores.flatMap((item) => formatDatastoreStatus(item, session)),
+        ...caches.flatMap((item) => formatCacheStatusLines(item, session.flags)),
+      ];
+
+const isHealthy = (status: Status): boolean => canAllWrite(status) && areAllServicesCurrent(status.services);
+
+/** Explains the failed reads. An unreachable Region is omitted, because its row already shows that. */
+const describeFailures = ({ target: getCallTarget }: Session, { regions, record, flag }: Status): readonly string[] => [
+  ...regions.flatMap(({ region, group, published, deployed, probe, incident, lag, alarms }) =>
+    explainRejections([group, published, deployed, probe, incident, lag, alarms], getCallTarget(region)),
+  ),
+  ...explainRejections([record], getCallTarget('Route 53')),
+  ...(flag ? explainRejections([flag.isRaised], getCallTarget(flag.refuge)) : []),
+];
+
+/** Builds a datastore's status as JSON. */
+const toStatusJson = (status: Status) => {
+  const { name, availability, regions, record, lastChange, readAt } = status;
+  return {
+    datastore: name,
+    readAt: new Date(readAt).toISOString(),
+    clients: { ...availability, writer: undefined },
+    canAllWrite: isHealthy(status),
+    services: toServicesJson(status.services),
+    regions: regions.map((regionState) => toRegionJson(regionState, status)),
+    record: record && (record.outcome === 'answered' ? record : { outcome: record.outcome, detail: record.detail }),
+    flag: status.flag,
+    lastChange,
+    problems: listOpenProblems(status).map(({ section: _, ...problem }) => problem),
+  };
+};
+
+const toRegionJson = (regionState: RegionStatus, status: Status) => {
+  const { region, group, published, automation, deployed, lag, probe, incident } = regionState;
+  const isCurrent = isLagCurrent(regionState, status);
+  return {
+    region,
+    role: getReportedRole(regionState),
+    ...(group.outcome !== 'answered' && { failure: { outcome: group.outcome, detail: group.detail } }),
+    status: valueOrUndefined(group)?.status,
+    replicationLagSeconds: isCurrent ? valueOrUndefined(lag) : undefined,
+    heartbeatDelayMs: valueOrUndefined(probe)?.lastDelayMs,
+    isLagCurrent: isCurrent,
+    published: valueOrUndefined(published),
+    automation,
+    differsFromFile: valueOrUndefined(deployed)?.isOther,
+    outage: valueOrUndefined(incident)?.outage,
+    claim: valueOrUndefined(incident)?.claim,
+    approval: valueOrUndefined(incident)?.approval,
+  };
+};

@@ -1,0 +1,76 @@
+import { isDeepStrictEqual } from 'node:util';
+import { isClusterDown } from '../../../functions/backups/advice/condition.ts';
+import { listRecoveryClusters } from '../../../functions/backups/advice/restore-targets.ts';
+import { getRecoveryRegion } from '../../../functions/backups/checks/recovery-region.ts';
+import {
+  formatRestoreTestAdvice,
+  formatUntestedWarning,
+} from '../../../functions/backups/checks/restore-test-status.ts';
+import { type Advice, advice, runbookSection } from '../../../functions/contract/advice.ts';
+import { entersIsolatedNetwork } from '../../../functions/contract/isolation.ts';
+import type { Region } from '../../../functions/contract/region.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { evaluateActiveCluster } from '../../inspect/cache/cache-clients.ts';
+import { pickRestoreTarget, withUsableSpares } from '../../inspect/cache/cache-clusters.ts';
+import type { CacheState } from '../../inspect/cache/read-cache.ts';
+import { buildRestoreCommand, getRowNames } from '../restore-batch/batch.ts';
+
+/** The options for `gdf restore`, or `status` if the next step is not a restore. */
+export type CacheMigration = { readonly fresh?: true; readonly keepClients?: true; readonly region: Region } | 'status';
+
+/** A backed-up cache that an evacuation does not move. */
+export interface RemainingCache {
+  readonly name: string;
+  readonly migration: CacheMigration;
+  readonly isUnproven: boolean | undefined;
+}
+
+/** Warns about each cache that `--fresh` would skip. A restore during an outage does not need a proof. Pure. */
+export const listUnprovenWarnings = (caches: readonly RemainingCache[]): readonly Advice[] =>
+  caches
+    .filter(({ migration, isUnproven }) => isUnproven && migration !== 'status' && migration.fresh)
+    .flatMap(({ name }) => [
+      advice`${formatUntestedWarning(name)}. --fresh will not move it until a test passes.`,
+      advice`  ${formatRestoreTestAdvice(name)}`,
+    ]);
+
+/** Explains why the command for a working cache neither backs it up nor moves its clients. Pure. */
+export const listIsolationWarnings = (caches: readonly RemainingCache[]): readonly Advice[] => {
+  const names = getRowNames(caches.filter(({ migration }) => migration !== 'status' && migration.keepClients));
+  return names.length > 0
+    ? [
+        advice`The recovery network of ${names.join(', ')} is isolated, so this only restores the latest backup. For the other steps, see ${runbookSection('Restore into an isolated network')}`,
+      ]
+    : [];
+};
+
+/**
+ * Builds one command for each group of caches that need the same options. The command lists the caches by name, because
+ * `--all` might include others. Pure.
+ */
+export const buildCacheMigrationCommands = (caches: readonly RemainingCache[]): readonly Advice[] =>
+  caches.flatMap(({ name, migration }) => {
+    if (migration === 'status') return gdfCommand('status', name);
+    const names = getRowNames(caches.filter((candidate) => isDeepStrictEqual(candidate.migration, migration)));
+    return name === names[0] ? buildRestoreCommand(names, migration) : [];
+  });
+
+/**
+ * Decides how to move a cache's clients out of a Region. A cache that may still have its data is migrated with that
+ * data. If a run or a cluster blocks the restore, `gdf status` shows the next step. Pure.
+ */
+export const planCacheMigration = (cacheState: CacheState, from: Region): CacheMigration => {
+  const { cache, run } = cacheState;
+  if (run) return 'status';
+  const region = getRecoveryRegion(cache, from);
+  const sourceRegion = cacheState.regions.find((candidate) => candidate.region === from);
+  // For the first few minutes of a Regional outage, no outage is recorded yet, but the cluster cannot be read.
+  const isSourceDown =
+    isClusterDown(evaluateActiveCluster(cacheState)?.condition ?? 'unknown') ||
+    !valueOrUndefined(sourceRegion?.cluster);
+  const isIsolated = entersIsolatedNetwork(cache, { from, to: region });
+  if (!isSourceDown && !isIsolated) return { fresh: true, region };
+  const { view } = pickRestoreTarget(cacheState, listRecoveryClusters(withUsableSpares(cacheState), { region: from }));
+  return valueOrUndefined(view) ? 'status' : { region, ...(!isSourceDown && { keepClients: true }) };
+};

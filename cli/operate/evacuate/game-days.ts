@@ -1,0 +1,89 @@
+import { getGameDayTarget } from '../../../functions/contract/game-day-setup.ts';
+import type { Region } from '../../../functions/contract/region.ts';
+import type { CallResult } from '../../../functions/ports.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import type { Session } from '../../aws/session.ts';
+import { explainFailure } from '../../output/failure.ts';
+import { describeRunningGameDay, type RunningGameDay, readGameDay } from '../../runs/running-game-day.ts';
+import type { EvacuationRequest } from './request.ts';
+
+/** The game days of a datastore that move its primary through the Region being evacuated. */
+export interface GameDays {
+  readonly name: string;
+  readonly standby: Region;
+  readonly isScheduled: boolean;
+  readonly running: CallResult<RunningGameDay | undefined>;
+}
+
+/** Reads the game days that could undo an evacuation. Does not query a Region that is down. Never rejects. */
+export const readGameDays = (
+  session: Session,
+  { from, names, failover }: EvacuationRequest,
+): Promise<readonly GameDays[]> =>
+  Promise.all(
+    Object.entries(session.config.datastores).flatMap(([name, datastore]) => {
+      const targetRegion = getGameDayTarget(datastore);
+      const isAffected = from === datastore.gameDays?.home || (from === targetRegion && !failover);
+      if (targetRegion === undefined || !isAffected || (names.length > 0 && !names.includes(name))) return [];
+      const isScheduled = datastore.gameDays?.schedule !== undefined;
+      return readGameDay(session, [name, datastore]).then((runningGameDay) => ({
+        name,
+        standby: targetRegion,
+        isScheduled,
+        running: runningGameDay,
+      }));
+    }),
+  );
+
+/** Lists the datastores whose running game day will still move the primary into `from`. Pure. */
+export const listDatastoresReturningTo = (from: Region, gameDays: readonly GameDays[]): readonly string[] =>
+  gameDays.flatMap(({ name, running: runningGameDay }) =>
+    valueOrUndefined(runningGameDay)?.movesTo.includes(from) ? name : [],
+  );
+
+/** Describes how game days affect an evacuation and what the operator can do about them. */
+export const formatGameDayImpact = (
+  session: Session,
+  { from }: EvacuationRequest,
+  gameDays: readonly GameDays[],
+): readonly string[] => {
+  // A game day starts only while the primary is in its home Region, so a schedule cannot undo an evacuation of the home
+  // Region.
+  const scheduledNames = gameDays.flatMap(({ name, standby: targetRegion, isScheduled }) =>
+    isScheduled && targetRegion === from ? name : [],
+  );
+  const lines = [
+    ...gameDays.flatMap((entry) => formatRunningGameDay(session, from, entry)),
+    ...(scheduledNames.length > 0
+      ? [
+          `Scheduled game days move these datastores into ${from}: ${scheduledNames.join(', ')}. To prevent this, remove gameDays.schedule and deploy.`,
+        ]
+      : []),
+  ];
+  return lines.length > 0 ? ['', ...lines] : [];
+};
+
+const formatRunningGameDay = (
+  session: Session,
+  from: Region,
+  { name, standby: targetRegion, running: runningGameDay }: GameDays,
+): readonly string[] => {
+  if (runningGameDay.outcome !== 'answered')
+    return [
+      `${name}: Could not determine whether a game day will move the primary to ${from}: ${explainFailure(runningGameDay.detail, session.target(targetRegion))}`,
+    ];
+  const gameDay = runningGameDay.value;
+  if (!gameDay) return [];
+  const description = `${name}: ${describeRunningGameDay(gameDay, Date.now())}`;
+  if (!gameDay.movesTo.includes(from))
+    return [`${description} If you move the primary before it finishes, the game day will not pass.`];
+  const waitMessage = `${description} Run this command again after it finishes.`;
+  // Outside the soak period, stopping the game day could end a write pause, or take effect after the next switchover
+  // has started.
+  if (gameDay.soakEndsAt === undefined) return [waitMessage];
+  return [
+    waitMessage,
+    `To keep the primary in ${targetRegion}, stop the game day before that time. This triggers the game-days-aborted alarm:`,
+    `  aws${session.awsFlags} stepfunctions stop-execution --region ${targetRegion} --execution-arn ${gameDay.execution}`,
+  ];
+};

@@ -1,0 +1,122 @@
+import { describeSettingsToAdd, getRecoveryRegion } from '../../../functions/backups/checks/recovery-region.ts';
+import { getSiblingCluster, isSameCluster } from '../../../functions/backups/clusters.ts';
+import { findBackedUpDatastore, listCacheClusters } from '../../../functions/contract/backup-clusters.ts';
+import type { Region } from '../../../functions/contract/region.ts';
+import { getFirstCluster } from '../../../functions/state/published-cluster.ts';
+import { warnOnConfigDrift } from '../../aws/deployed.ts';
+import { openSession, type Session } from '../../aws/session.ts';
+import { resolveCacheToRestore } from '../../config/datastores.ts';
+import { findCurrentCluster, pickRestoreTarget, withUsableSpares } from '../../inspect/cache/cache-clusters.ts';
+import { type CacheState, readCache } from '../../inspect/cache/read-cache.ts';
+import { describeRejectedReads } from '../../inspect/cache/read-caches.ts';
+import { formatAsInPage } from '../../output/format-advice.ts';
+import { gdf } from '../../output/programs.ts';
+import { assertInteractive, confirm } from '../../output/prompts.ts';
+import { requireRegionOf } from '../../output/require-one-of.ts';
+import { terminal } from '../../output/terminal.ts';
+import { UsageError } from '../../output/usage-error.ts';
+import type { RunOptions } from '../../runs/dry-run-then-run.ts';
+import { describeMoveLocation, isMoveSuccess, type Move, type MoveResult, type Reporter } from './move.ts';
+import { formatMoveResult, withConnectivityWarning } from './move-lines.ts';
+import { findMoveBlocker } from './preconditions.ts';
+import { dryRunMove, executeMove, type MoveContext } from './steps.ts';
+
+/** Moves a cache and its clients to another cluster by restoring a new backup. Returns the exit status. */
+export const moveCache = async (options: RunOptions, cacheName: string | undefined): Promise<number> => {
+  assertInteractive(options.yes ?? options.dryRun);
+  const session = await openSession(options);
+  const [name, cache] = resolveCacheToRestore(session.config, cacheName);
+  const region = resolveRequestedRegion(session, { name, cache, region: options.region });
+  const [cacheState] = await Promise.all([
+    readCache(session, [name, cache]),
+    warnOnConfigDrift(session, region ?? getRecoveryRegion(cache)),
+  ]);
+  terminal.printMessage(...describeRejectedReads(session, [cacheState]));
+
+  const move: MoveContext = {
+    name,
+    cache,
+    ...resolveSourceAndTarget(cacheState, region),
+    request: options.request,
+    session,
+    state: cacheState,
+    runs: {},
+    reporter: terminalReporter,
+  };
+  return reportResult(
+    move,
+    withConnectivityWarning(move, findMoveBlocker(move, cacheState) ?? (await dryRunThenMove(move, options))),
+  );
+};
+
+const terminalReporter: Reporter = {
+  onStep: (number, title) => terminal.printMessage('', { text: `Step ${number} of 4: ${title}`, style: 'strong' }),
+  printMessage: (text) => terminal.printMessage(text),
+  warn: (text) => terminal.printMessage({ text, style: 'warn' }),
+  withProgress: (workflow) => workflow,
+};
+
+/** Validates the Region that the user specified, if any. Throws `UsageError` if the cache cannot move there. */
+export const resolveRequestedRegion = (
+  { config, flags }: Session,
+  { name, cache, region }: Pick<Move, 'name' | 'cache'> & Pick<RunOptions, 'region'>,
+): Region | undefined => {
+  const datastore = findBackedUpDatastore(config, cache);
+  if (datastore !== undefined)
+    throw new UsageError(
+      `${name} is a copy of the datastore ${datastore} and has no clients to move. To move the datastore's clients, run: ${gdf} switchover ${datastore}${flags}`,
+    );
+  if (region === undefined) return undefined;
+  const to = requireRegionOf(name, region, Object.keys(cache.replicationGroups));
+  if (cache.restore[to]) return to;
+  throw new UsageError(
+    `no restore of ${name} is configured in ${to}. To move its data there, ${describeSettingsToAdd(name, cache)}`,
+  );
+};
+
+/**
+ * By default, a cache with a spare stays in its Region, and any other cache moves out of its home Region. In both
+ * cases, repeating the command never moves the clients back to the Region that they just left.
+ */
+export const resolveSourceAndTarget = (
+  cacheState: CacheState,
+  requestedRegion: Region | undefined,
+): Pick<Move, 'from' | 'to'> => {
+  const [cache, activeCluster] = [withUsableSpares(cacheState), findCurrentCluster(cacheState)];
+  const region =
+    requestedRegion ??
+    (activeCluster && getSiblingCluster(cacheState.cache, activeCluster)?.region) ??
+    getRecoveryRegion(cache);
+  const from = activeCluster ?? getFirstCluster(cache, getRecoveryRegion(cache, region));
+  const candidates = listCacheClusters(cache).filter(
+    (cluster) => cluster.region === region && !isSameCluster(cluster, from),
+  );
+  const { id } = candidates.length > 0 ? pickRestoreTarget(cacheState, candidates) : from;
+  return { from, to: { region, id } };
+};
+
+const dryRunThenMove = async (move: MoveContext, { dryRun, yes }: RunOptions): Promise<MoveResult> => {
+  const { name, to } = move;
+  if (!dryRun) terminal.printMessage('Starting with a dry run, which does not change anything:');
+  const plan = await dryRunMove(move);
+  if (dryRun || plan.outcome !== 'planned') return plan;
+  terminal.printMessage(
+    '',
+    ...(plan.facts ?? []).map((fact) => formatAsInPage(move.session, fact)),
+    'Keep gdf running until the move finishes, because gdf starts each step.',
+  );
+  if (!yes)
+    await confirm(
+      `${name} and its clients will be moved to ${describeMoveLocation(move, to)}. The backup starts when you confirm.`,
+      name,
+    );
+  return executeMove(move);
+};
+
+const reportResult = ({ session, name, to, runs }: MoveContext, result: MoveResult): number => {
+  const { outcome, summary } = result;
+  const isJson = session.output === 'json';
+  (isJson ? terminal.printMessage : terminal.print)(...formatMoveResult(result, session));
+  if (isJson) terminal.printData({ summary, cache: name, outcome, region: to.region, runs });
+  return isMoveSuccess(outcome) ? 0 : 1;
+};

@@ -1,0 +1,159 @@
+import { formatImportAdvice } from '../../../functions/backups/advice/messages.ts';
+import { describePassedTest, isWarning } from '../../../functions/backups/checks/findings.ts';
+import { getSiblingCluster } from '../../../functions/backups/clusters.ts';
+import { buildDeleteWithSnapshot } from '../../../functions/backups/deletion.ts';
+import { listMissingSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { type Advice, withStatement } from '../../../functions/contract/advice.ts';
+import { hasServices } from '../../../functions/contract/ecs-services.ts';
+import type { RestoreReport, StartedRestore } from '../../../functions/contract/restore.ts';
+import { buildHeadline, type Headline } from '../../../functions/paging/lead/headline.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { withFullStop } from '../../../functions/shared/sentence.ts';
+import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
+import { formatDateTime } from '../../../functions/shared/time.ts';
+import type { Session } from '../../aws/session.ts';
+import { findClusterView } from '../../inspect/cache/cache-clusters.ts';
+import type { CacheState } from '../../inspect/cache/read-cache.ts';
+import { formatForTerminal } from '../../output/format-advice.ts';
+import type { Line } from '../../output/text.ts';
+import { formatPageForTerminal } from '../../runs/page-lines.ts';
+import { actionRequiredNote } from '../../runs/run-workflow.ts';
+import type { FreshBackup } from '../backup/wait-for-copy.ts';
+import {
+  buildMoveCommands,
+  describeMoveLocation,
+  isMoveSuccess,
+  type Move,
+  type MoveResult,
+  type SuggestedCommand,
+} from './move.ts';
+
+/** Describes what a move would do. Omits the dry run's notes, because they describe an older backup. Pure. */
+export const describePlannedMove = (
+  move: Move,
+  { manifest, order: createRequest, findings = [], lastPass }: Partial<StartedRestore>,
+  cacheState: CacheState,
+): MoveResult => {
+  const { cache, from, to } = move;
+  const { now } = cacheState;
+  const existingClusters = listOlderClusters(move, cacheState);
+  const { warnings, notes } = buildCaveats(move, 'offered');
+  const omittedSettings = manifest && createRequest ? listMissingSettings(manifest, createRequest) : [];
+  // The new backup will have the current layout, and the move waits for its copy.
+  const relevantFindings = findings.filter(({ subject }) => !['layout', 'newerBackup'].includes(subject));
+  return {
+    outcome: 'planned',
+    hasWarnings: relevantFindings.some(isWarning),
+    summary: `Dry run: ${relevantFindings.some(isWarning) ? 'the move would start, but review the warnings' : 'no blockers were found'}. Nothing changed.`,
+    facts: [
+      `The move backs up ${from.id} in ${from.region}, restores it as ${to.id} in ${to.region}${createRequest?.nodeType ? ` on ${createRequest.nodeType}` : ''}, and moves the clients there.`,
+      ...warnings,
+      ...existingClusters.map(
+        ({ id }) =>
+          `The older cluster ${id} in ${to.region} is left unchanged, and its keys are not included in the move.`,
+      ),
+      'Writes after the snapshot will be lost. To avoid data loss, stop your writers until they have been moved.',
+      ...notes,
+      ...(hasServices(cache) ? ['Anything that the ECS services write before they restart will also be lost.'] : []),
+      ...(omittedSettings.length > 0
+        ? [`The restored cluster will not have these settings from the original cache: ${omittedSettings.join(', ')}.`]
+        : []),
+      ...relevantFindings.map(({ detail }) => parseStoredAdvice(withFullStop(detail))),
+      ...(lastPass ? [`A restore test ${describePassedTest(lastPass, now)}.`] : []),
+    ],
+    suggestions: [
+      ...existingClusters.map(
+        (item): SuggestedCommand => [
+          `To see what ${item.id} contains`,
+          buildMoveCommands({ ...move, to: item }).compare,
+        ],
+      ),
+      ['To start the move', buildMoveCommands(move).again],
+    ],
+  };
+};
+
+/** Returns the other cluster in the target Region, if the move crosses Regions. */
+const listOlderClusters = ({ cache, from, to }: Move, cacheState: CacheState): readonly Move['to'][] => {
+  const sibling = from.region === to.region ? undefined : getSiblingCluster(cache, to);
+  return sibling && findClusterView(cacheState, sibling) ? [sibling] : [];
+};
+
+interface CompletedMove extends FreshBackup {
+  readonly report: Pick<RestoreReport, 'degraded' | 'endpoint' | 'closedAt'>;
+  readonly state: CacheState;
+}
+
+/** Describes a completed move and the remaining steps. Pure. */
+export const describeCompletedMove = (
+  move: Move,
+  { backup, dataFrom, report, state: cacheState }: CompletedMove,
+): MoveResult => {
+  const { degraded, endpoint, closedAt } = report;
+  const { name, cache, from, to } = move;
+  const { id } = from;
+  const restartInstruction = `${degraded.length > 0 ? 'After a page confirms that the DNS record has been updated, restart' : 'Restart'} any clients that keep connections open, because they are still using ${id}. Then start the writers that you stopped.`;
+  const { warnings, notes } = buildCaveats(move, 'done', [withStatement('RestartClients', restartInstruction)]);
+  // If the DNS record was not updated, DNS clients still use the old cluster.
+  const isUnused = degraded.length === 0 && findClusterView(cacheState, from)?.globalReplicationGroupId === undefined;
+  const deletion: SuggestedCommand = [
+    `You are still charged for ${id}. When the SetTypeCmds metric stays at zero on each of its primary nodes, delete it`,
+    buildDeleteWithSnapshot({ ...from, kind: findClusterView(cacheState, from)?.kind }, new Date(closedAt)),
+  ];
+  return {
+    outcome: 'moved',
+    hasWarnings: degraded.length > 0,
+    summary: `${name} has moved to ${describeMoveLocation(move, to)}, with data as of ${formatDateTime(dataFrom)}. ${actionRequiredNote}`,
+    facts: [
+      `The parameter points to ${endpoint}.`,
+      ...warnings,
+      ...degraded.map((item) => `Not done: ${withFullStop(item)} DNS clients are still using ${id}.`),
+      `Data written to ${id} after backup ${backup} was not moved.`,
+      restartInstruction,
+      ...(hasServices(cache)
+        ? [`The listed ECS services will keep writing to ${id} until they restart, which takes several minutes.`]
+        : []),
+      ...notes,
+      ...listOlderClusters(move, cacheState).map(
+        ({ region }) => `An older cluster in ${region} now blocks the next restore there.`,
+      ),
+      formatImportAdvice(to.id),
+    ],
+    suggestions: [...(isUnused ? [deletion] : []), ['To see what the next restore needs', gdfCommand('ready', name)]],
+  };
+};
+
+/** A stopped move suggests how to continue, so it must repeat the connectivity warning from its plan. Pure. */
+export const withConnectivityWarning = (move: Move, result: MoveResult): MoveResult =>
+  isMoveSuccess(result.outcome) || !result.suggestions?.length
+    ? result
+    : { ...result, facts: [...(result.facts ?? []), ...buildCaveats(move, 'offered').warnings] };
+
+/** A move does not print its own page, but it has the same caveats. */
+const buildCaveats = (
+  { name, cache, from, to }: Move,
+  stage: 'offered' | 'done',
+  actions?: readonly Advice[],
+): Headline =>
+  buildHeadline(
+    { datastore: name, clients: { state: 'unchecked' }, actions, move: { stage, from: from.region, to: to.region } },
+    cache,
+  );
+
+/** Formats the result of a move for the terminal. If the move stopped, the reason comes before the next steps. Pure. */
+export const formatMoveResult = (
+  { outcome, summary, page, facts = [], suggestions = [] }: MoveResult,
+  session: Session,
+): readonly Line[] => {
+  const verdict: readonly Line[] = ['', { text: summary, style: styles[outcome] }];
+  const detailLines = [
+    ...(facts.length > 0 ? ['', ...facts.map((fact) => formatForTerminal(session, fact))] : []),
+    ...suggestions.flatMap(([purpose, command]) => ['', `${purpose}:`, `  ${formatForTerminal(session, command)}`]),
+  ];
+  return [
+    ...(page ? ['', ...formatPageForTerminal(page, session)] : []),
+    ...(isMoveSuccess(outcome) ? [...detailLines, ...verdict] : [...verdict, ...detailLines]),
+  ];
+};
+
+const styles = { moved: 'strong', planned: 'strong', held: 'warn', failed: 'bad' } as const;

@@ -1,0 +1,65 @@
+import { formatClusterLocation, getIdIfAmbiguous } from '../../../functions/backups/clusters.ts';
+import type { Advice } from '../../../functions/contract/advice.ts';
+import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
+import type { BackedUpCache } from '../../../functions/contract/backups.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import type { Page } from '../../../functions/paging/pages/page.ts';
+import type { Request, Workflow } from '../../runs/run-workflow.ts';
+
+/** A planned move, which takes a cache's clients to another cluster that is restored from a new backup. */
+export interface Move {
+  readonly name: string;
+  readonly cache: BackedUpCache;
+  readonly from: Cluster;
+  readonly to: Cluster;
+  /** The node type, reason and name that the user specified. */
+  readonly request: Request;
+}
+
+/** Reports the progress of a move, either on its own or as one of several moves. */
+export interface Reporter {
+  readonly onStep: (number: 1 | 2 | 3 | 4, title: string) => void;
+  readonly printMessage: (text: string) => void;
+  readonly warn: (text: string) => void;
+  /** Controls how a workflow's runs are displayed. */
+  readonly withProgress: (workflow: Workflow) => Workflow;
+}
+
+/** A suggested gdf or AWS CLI command and its purpose. */
+export type SuggestedCommand = readonly [why: string, command: Advice];
+
+/** The result of a move, or the reason why it cannot continue. */
+export interface MoveResult {
+  readonly outcome: 'moved' | 'planned' | 'held' | 'failed';
+  readonly summary: string;
+  readonly hasWarnings?: boolean;
+  /** The page from the move's last run. */
+  readonly page?: Page;
+  readonly facts?: readonly Advice[];
+  readonly suggestions?: readonly SuggestedCommand[];
+}
+
+export const isMoveSuccess = (outcome: MoveResult['outcome']): boolean => outcome === 'moved' || outcome === 'planned';
+
+export const toBlockedMove = (cause: string, ...suggestions: readonly SuggestedCommand[]): MoveResult => ({
+  outcome: 'held',
+  summary: `gdf did not move the clients: ${cause}.`,
+  suggestions,
+});
+
+/** Builds the commands for restarting a move or completing it step by step. */
+export const buildMoveCommands = ({ name, cache, to, request: { nodeType } }: Move) => {
+  const [region, clusterId] = [to.region, getIdIfAmbiguous(cache, to)];
+  return {
+    again: gdfCommand('restore', name, { fresh: true, region, nodeType }),
+    restore: (backup: string): Advice => gdfCommand('restore', name, { backup, region, clusterId, nodeType }),
+    existing: gdfCommand('restore', name, { existing: true, region, clusterId }),
+    compare: gdfCommand('restore', name, { existing: true, region, clusterId, dryRun: true }),
+    backups: gdfCommand('backups', name),
+    status: gdfCommand('status', name),
+  };
+};
+
+/** Describes a cluster by its Region, adding its ID if the Region has two clusters. */
+export const describeMoveLocation = ({ cache }: Pick<Move, 'cache'>, cluster: Cluster): string =>
+  formatClusterLocation({ region: cluster.region, id: getIdIfAmbiguous(cache, cluster) });

@@ -1,0 +1,131 @@
+import { composePage } from '../../../functions/paging/pages/compose.ts';
+import { formatDuration } from '../../../functions/shared/time.ts';
+import { pluralise } from '../../../report/format.ts';
+import { formatForTerminal } from '../../output/format-advice.ts';
+import { type Line, type Piece, table } from '../../output/text.ts';
+import { actionRequiredNote } from '../../runs/run-workflow.ts';
+import { isolatedCutoverWarning } from '../restore/restore-cache.ts';
+import { type Batch, type BatchMode, type BatchRow, getBatchMode, getRowNames } from './batch.ts';
+import {
+  type BatchPrintOptions,
+  formatBatchNoteLines,
+  formatSuggestions,
+  listCutoverSuggestions,
+  listRowNotes,
+  listRowSuggestions,
+} from './notes.ts';
+
+/** Formats a batch as text and as JSON. Every function in this file is pure. */
+
+interface BatchView {
+  readonly batch: Batch;
+  readonly rows: readonly BatchRow[];
+  readonly title: 'DRY RUN' | 'RESULT';
+  readonly now: number;
+}
+
+/** Formats one row per cache, followed by the notes and the suggested commands. */
+export const formatBatchLines = (
+  session: BatchPrintOptions,
+  { batch, rows, title, now }: BatchView,
+): readonly Line[] => {
+  const hasAges = rows.some(({ dataFrom }) => dataFrom !== undefined);
+  const toCells = ({ name, page, region = '-', id = '-', dataFrom, ...row }: BatchRow): readonly Piece[] => [
+    { text: name, style: undefined, source: page && composePage(page, session.config) },
+    region,
+    id,
+    ...(hasAges ? [dataFrom === undefined ? '-' : formatDuration(now - Date.parse(dataFrom))] : []),
+    formatResultCell(row),
+  ];
+  const pendingCutovers = rows.filter(({ needsCutover }) => needsCutover);
+  return [
+    ...table(['CACHE', 'REGION', 'CLUSTER', ...(hasAges ? ['BACKUP AGE'] : []), title], rows.map(toCells)),
+    ...formatBatchNoteLines(session, rows),
+    ...formatSuggestions(session, [
+      ...listCutoverSuggestions(batch, pendingCutovers),
+      ...listRowSuggestions(session, rows),
+    ]),
+  ];
+};
+
+const formatResultCell = ({ ok, summary, hasWarnings }: Pick<BatchRow, 'ok' | 'summary' | 'hasWarnings'>): Piece => {
+  if (!ok) return { text: summary, style: 'bad' };
+  return hasWarnings ? { text: `${summary}; see below`, style: 'warn' } : { text: summary, style: 'good' };
+};
+
+/** Describes the change that the user must confirm. */
+export const describeBatchChange = (batch: Batch, rows: readonly BatchRow[]): string => {
+  const planned = rows.filter(({ outcome }) => outcome === 'planned');
+  const isolated = getRowNames(planned.filter(({ isIsolated }) => isIsolated));
+  const caches = pluralise(planned.length, 'cache');
+  const verb = batch.dryRun ? 'would' : 'will';
+  const { empty } = batch.request;
+  const label = `${caches}${empty ? ' without data' : ''}`;
+  const loss = empty
+    ? 'All of their keys will be lost.'
+    : 'Writes since the backup will be lost, deleted keys will reappear, and completed jobs will run again.';
+  const changes: Readonly<Record<BatchMode, string>> = {
+    restore: `gdf ${verb} restore ${label} and move each cache's clients when its new cluster is ready, unless the old cluster is responding. ${loss}`,
+    keepClients: `gdf ${verb} restore ${label} without moving any clients.`,
+    existing: `gdf ${verb} move the clients of ${caches} to the clusters above, with their current data. No backups are restored.`,
+    test: `gdf ${verb} test a restore of ${caches}. Clients are not affected. The test clusters are deleted afterwards.`,
+    fresh: `gdf ${verb} back up ${caches} and move each one to ${batch.region} with its clients. Stop your writers first, and keep gdf running until it finishes.`,
+  };
+  const isolatedChanges: Partial<typeof changes> = {
+    restore:
+      isolated.length === planned.length
+        ? `gdf ${verb} restore ${label} in an isolated network, without moving any clients.`
+        : `${changes.restore} It ${verb} not move the clients of ${isolated.join(', ')} into the isolated network.`,
+    existing: `${changes.existing} ${isolatedCutoverWarning}`,
+  };
+  const mode = getBatchMode(batch);
+  return `${(isolated.length > 0 && isolatedChanges[mode]) || changes[mode]}${describeProblems(rows)}`;
+};
+
+const describeProblems = (rows: readonly BatchRow[]): string =>
+  [
+    ...Map.groupBy(
+      rows.filter(({ ok }) => !ok),
+      ({ outcome, needsCutover }) =>
+        outcome === 'skipped' ? 'Skipped' : needsCutover ? 'Clients not moved' : 'Not done',
+    ),
+  ]
+    .map(([label, group]) => ` ${label}: ${getRowNames(group).join(', ')}.`)
+    .join('');
+
+/** The summary line of a batch that does not start any runs. */
+export const summariseBatchPlans = (batch: Batch, rows: readonly BatchRow[]): string => {
+  if (rows.some(({ outcome }) => outcome === 'planned'))
+    return `Dry run: ${describeBatchChange(batch, rows)} Nothing changed.`;
+  if (batch.all && batch.request.existing && rows.every(({ ok, run }) => ok && !run))
+    return 'Nothing was started: --all moves only the clients of caches with a detected outage. To move other caches, specify them by name.';
+  if (rows.length > 0) return `Nothing was started.${describeProblems(rows)}`;
+  if (batch.fresh) return `No cache can move to ${batch.region}. Nothing changed.`;
+  if (batch.request.test) return `No cache has restore tests in ${batch.region}. Nothing changed.`;
+  return 'No backed-up cache has a detected outage. Nothing changed. To restore other caches, specify them by name.';
+};
+
+/** The summary line after the runs have finished. */
+export const summariseBatchResults = (batch: Batch, rows: readonly BatchRow[]): string => {
+  const relevantRows = batch.fresh ? rows.filter(({ outcome }) => outcome !== 'unchanged') : rows;
+  const countText = `${relevantRows.filter(({ ok }) => ok).length} of ${pluralise(relevantRows.length, 'cache')}`;
+  const summaries: Readonly<Record<BatchMode, string>> = {
+    restore: rows.some(({ needsCutover }) => needsCutover)
+      ? `Created clusters for ${rows.filter(({ ok, needsCutover }) => ok || needsCutover).length} of ${pluralise(rows.length, 'cache')}.`
+      : `Restored ${countText}.`,
+    keepClients: `Created clusters for ${countText}.`,
+    existing: `Moved the clients of ${countText}.`,
+    test: `The restore test passed for ${countText}.`,
+    fresh: `Moved ${countText} to ${batch.region}.`,
+  };
+  const hasTasks = rows.some((row) => row.hasWarnings || row.needsCutover || row.outcome === 'moved');
+  return `${summaries[getBatchMode(batch)]}${describeProblems(rows)}${hasTasks ? ` ${actionRequiredNote}` : ''}`;
+};
+
+/** Builds the JSON output of a batch. */
+export const toBatchJson = (session: BatchPrintOptions, rows: readonly BatchRow[]): readonly object[] =>
+  rows.map((row) => {
+    const { name: cache, outcome, ok, summary, region, runs = {} } = row;
+    const notes = listRowNotes(session, row).map((note) => formatForTerminal(session, note));
+    return { cache, outcome, ok, summary, region, notes, runs };
+  });

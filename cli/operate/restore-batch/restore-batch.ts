@@ -1,0 +1,90 @@
+import type { Config } from '../../../functions/contract/config.ts';
+import { names as machines } from '../../../functions/contract/names.ts';
+import { openSession } from '../../aws/session.ts';
+import { resolveCache } from '../../config/datastores.ts';
+import { createPrompter } from '../../output/prompts.ts';
+import { requireRegionOf } from '../../output/require-one-of.ts';
+import { terminal } from '../../output/terminal.ts';
+import { UsageError } from '../../output/usage-error.ts';
+import { checkRequest, toOptionName } from '../../runs/check-request.ts';
+import { checkRestoreOptions } from '../restore/restore-cache.ts';
+import { type Batch, type BatchRow, rebuildBatchCommand } from './batch.ts';
+import {
+  describeBatchChange,
+  formatBatchLines,
+  summariseBatchPlans,
+  summariseBatchResults,
+  toBatchJson,
+} from './batch-lines.ts';
+import { formatSuggestions } from './notes.ts';
+import { type NamedCache, planBatch } from './plan-batch.ts';
+import { runBatch } from './run-batch.ts';
+import { suggestCacheStatus } from './select.ts';
+
+/**
+ * Restores, moves or tests several caches with regular runs, after showing the dry runs and prompting once. No state is
+ * stored, and a repeated command finds the runs that an earlier one started. Returns the exit status.
+ */
+export const restoreBatch = async (batch: Batch): Promise<number> => {
+  checkBatch(batch);
+  const session = await openSession(batch);
+  const isJson = session.output === 'json';
+  const print = isJson ? terminal.printMessage : terminal.print;
+  const formatTable = (rows: readonly BatchRow[], title: 'DRY RUN' | 'RESULT') =>
+    rows.length > 0 ? ['', ...formatBatchLines(session, { batch, rows, title, now: Date.now() })] : [];
+  const printSummary = (rows: readonly BatchRow[], text: string): number => {
+    const ok = rows.every((row) => row.ok);
+    print(...(rows.length > 0 ? [''] : []), { text, style: ok ? 'strong' : 'warn' });
+    if (isJson) terminal.printData(toBatchJson(session, rows));
+    return ok ? 0 : 1;
+  };
+
+  const plans = await planBatch(session, batch, resolveCaches(session.config, batch));
+  const hasPlannedRuns = plans.some(({ outcome }) => outcome === 'planned');
+  if (batch.dryRun || !plans.some(({ run }) => run)) {
+    print(
+      ...formatTable(plans, 'DRY RUN'),
+      ...formatSuggestions(session, hasPlannedRuns ? [['To start', rebuildBatchCommand(batch)]] : []),
+    );
+    return printSummary(plans, summariseBatchPlans(batch, plans));
+  }
+  terminal.printMessage(...formatTable(plans, 'DRY RUN'), '');
+  const { confirm } = createPrompter(batch.yes || batch.request.test ? { yes: true } : {});
+  if (hasPlannedRuns) await confirm(describeBatchChange(batch, plans), 'all');
+  const results = await runBatch(session, batch, plans);
+  print(...formatTable(results.map(withoutStaleAdvice), 'RESULT'));
+  return printSummary(results, summariseBatchResults(batch, results));
+};
+
+/**
+ * Drops the advice for a cache that was skipped before the runs, which can take hours. By now, clients may be using the
+ * cluster that was blocking it.
+ */
+const withoutStaleAdvice = (row: BatchRow): BatchRow =>
+  row.outcome === 'skipped' && !row.needsCutover
+    ? { ...row, page: undefined, notes: [], suggestions: [suggestCacheStatus(row)] }
+    : row;
+
+const checkBatch = (batch: Batch): void => {
+  const { all, names, fresh, region, request } = batch;
+  if (all && names.length > 0) throw new UsageError('specify either --all or cache names');
+  const singleCacheOption = ['backup', 'clusterId', 'nodeType'].find((member) => request[member] !== undefined);
+  if (singleCacheOption)
+    throw new UsageError(
+      `${toOptionName(singleCacheOption)} applies to a single cache: specify only that cache, or omit the option`,
+    );
+  // Without a Region, repeating the command would move every cache to its other cluster.
+  if (fresh && region === undefined)
+    throw new UsageError('--fresh moves several caches to one Region: specify it with --region');
+  checkRestoreOptions(batch);
+};
+
+/** Throws `UsageError` for an error in the command itself, which would affect every cache. */
+const resolveCaches = (config: Config, { all, names, region, request }: Batch): readonly NamedCache[] => {
+  const [firstName, ...otherNames] = new Set(all ? Object.keys(config.backups ?? {}) : names);
+  const caches = [firstName, ...otherNames].map((name) => resolveCache(config, name));
+  const regions = new Set(caches.flatMap(([, cache]) => Object.keys(cache.replicationGroups)));
+  if (region !== undefined) requireRegionOf('these caches', region, [...regions]);
+  checkRequest(machines.restore, { cache: firstName, ...request });
+  return caches;
+};

@@ -1,0 +1,184 @@
+import type { RestoreExecution } from '../../../functions/backup-ports.ts';
+import { isTestedInRegion } from '../../../functions/contract/backup-clusters.ts';
+import { emptyOrigin } from '../../../functions/contract/lineage.ts';
+import { buildRestartClientsAdvice, reviewPlanWarning } from '../../../functions/paging/lead/after-move.ts';
+import { getPathWarning } from '../../../functions/paging/lead/reachability.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { dayMs, hourMs } from '../../../functions/shared/time.ts';
+import { findHighestEpochValue } from '../../../functions/state/published-parameter.ts';
+import {
+  describeCacheClients,
+  evaluateActiveCluster,
+  findCacheOutage,
+  findOpenKeyLoss,
+  isCacheWritable,
+} from '../../inspect/cache/cache-clients.ts';
+import { findClusterView, findCurrentCluster } from '../../inspect/cache/cache-clusters.ts';
+import { recommendCacheAction } from '../../inspect/cache/cache-recommendation.ts';
+import type { CacheState } from '../../inspect/cache/read-cache.ts';
+import { isRegionUnreachable } from '../../inspect/datastore/read-region.ts';
+import { formatCompactTime } from '../../output/text.ts';
+import type { SuggestedCommand } from '../move/move.ts';
+import { findUnreadableRegion } from '../move/preconditions.ts';
+import { type Batch, type BatchRow, buildSkippedRow, getBatchMode, rebuildBatchCommand } from './batch.ts';
+
+/** Selects the caches that a batch acts on. Every function in this file is pure. */
+
+export interface Candidate {
+  readonly state: CacheState;
+  /** The cache's running restores. */
+  readonly runs: readonly RestoreExecution[];
+  /** The state of every cache in the batch. */
+  readonly batchStates: readonly CacheState[];
+}
+
+/** `omit` means that `--all` does not include this cache. A row is a final result that does not need a dry run. */
+export type Selection = 'omit' | 'dryRun' | { readonly executionToWatch: RestoreExecution } | BatchRow;
+
+export const selectForBatch = (batch: Batch, candidate: Candidate): Selection => {
+  const { cache, sourceDatastore } = candidate.state;
+  const mode = getBatchMode(batch);
+  if (mode === 'test') return batch.all && batch.region && !isTestedInRegion(cache, batch.region) ? 'omit' : 'dryRun';
+  if (sourceDatastore !== undefined) return batch.all ? 'omit' : 'dryRun';
+  return mode === 'fresh' ? selectForMove(batch, candidate) : selectForRestore(batch, candidate);
+};
+
+const selectForRestore = (batch: Batch, candidate: Candidate): Selection => {
+  const { state: cacheState, runs } = candidate;
+  const isWritable = evaluateActiveCluster(cacheState)?.condition === 'served';
+  // During a network partition, only the other Region records an outage. Its page is what prompted the user to run this
+  // command.
+  if (batch.all && isWritable && !isOutageRecordedAnywhere(cacheState))
+    return findAlreadyRestoredRow(candidate) ?? 'omit';
+  const { keepClients, empty } = batch.request;
+  const runningRestore = runs.find(
+    ({ asked: request }) => (keepClients || !request.keepClients) && (request.empty || !empty),
+  );
+  if (runningRestore) return { executionToWatch: runningRestore };
+  if (!batch.all || isWritable) return 'dryRun';
+  if (!findCacheOutage(cacheState))
+    return isRegionDown(cacheState) ? 'dryRun' : buildUnknownStateRow(batch, cacheState);
+  const { step } = recommendCacheAction(cacheState, '');
+  const suggestions = [suggestCacheStatus(cacheState)];
+  // A rollback starts by deleting the cluster, and the latest backup may contain the damage that the user wants to
+  // undo.
+  if (step === 'ChooseBackup') return buildSkippedRow(cacheState.name, 'its cluster was deleted', { suggestions });
+  return step === 'AwaitCluster'
+    ? buildSkippedRow(cacheState.name, 'its cluster is being created', { suggestions })
+    : 'dryRun';
+};
+
+const isOutageRecordedAnywhere = ({ regions }: CacheState): boolean =>
+  regions
+    .flatMap(({ notes }) => valueOrUndefined(notes)?.outage ?? [])
+    .some(({ servedSince, replaced }) => servedSince === undefined && replaced === undefined);
+
+/**
+ * If a Region's checks are failing, its outage record may be stale. It is trusted here because gdf cannot reach the
+ * cache's Region either, and the dry run checks again.
+ */
+const isRegionDown = (cacheState: CacheState): boolean =>
+  isOutageRecordedAnywhere(cacheState) &&
+  cacheState.regions.some(
+    (item) => item.region === findCurrentCluster(cacheState)?.region && isRegionUnreachable(item),
+  );
+
+const buildUnknownStateRow = (batch: Batch, cacheState: CacheState): BatchRow => {
+  const { name } = cacheState;
+  const unreadableRegion = findUnreadableRegion(cacheState);
+  return buildSkippedRow(name, 'state unknown', {
+    notes: [
+      unreadableRegion
+        ? `${unreadableRegion} could not be read, and no outage has been recorded. A Region outage is recorded within a few minutes.`
+        : describeCacheClients(cacheState).detail,
+      '--all restores only caches with a detected outage. If you know that a cache is down, specify it by name.',
+    ],
+    suggestions: [
+      ...(unreadableRegion ? [['To try again', rebuildBatchCommand(batch)] as const] : []),
+      suggestCacheStatus(cacheState),
+    ],
+  });
+};
+
+export const suggestCacheStatus = ({ name }: Pick<BatchRow, 'name'>): SuggestedCommand => [
+  'For next steps',
+  gdfCommand('status', name),
+];
+
+/**
+ * Returns the row for a writable cache if a restore recovered it during this outage. The journal drops an outage ten
+ * minutes after it ends, so this relies on the cutover time instead.
+ */
+export const findAlreadyRestoredRow = ({
+  state: cacheState,
+  batchStates: allCaches,
+}: Candidate): BatchRow | undefined => {
+  const activeCluster = findCurrentCluster(cacheState);
+  const movedAt = findHighestEpochValue(
+    cacheState.regions.map(({ published }) => valueOrUndefined(published)),
+  )?.promotedAt;
+  const origin = activeCluster && findClusterView(cacheState, activeCluster)?.backup;
+  if (!activeCluster || !movedAt || origin === undefined || findOpenKeyLoss(cacheState)) return undefined;
+  const now = cacheState.now.getTime();
+  const outages = allCaches.flatMap((item) => findCacheOutage(item) ?? []).map(({ since }) => Date.parse(since));
+  const since = Math.min(now - (findUnreadableRegion(cacheState) ? dayMs : hourMs), ...outages);
+  if (Date.parse(movedAt) < since) return undefined;
+  const row = buildUnchangedRow(
+    cacheState,
+    `restored${origin === emptyOrigin ? ' without data' : ''} at ${formatCompactTime(movedAt, now)}`,
+  );
+  // The run may have finished after Ctrl-C, so the user may not have seen the steps that follow the cutover.
+  const { cache } = cacheState;
+  const cutoverNotes = [
+    getPathWarning(cache, { stage: 'past', to: activeCluster.region }),
+    buildRestartClientsAdvice(cache),
+    reviewPlanWarning,
+  ];
+  return { ...row, movedAt, notes: [...(row.notes ?? []), ...cutoverNotes.filter((note) => note !== undefined)] };
+};
+
+/** Builds the row for a cache that does not need a run. Some of its clients may still be unable to reach it. */
+export const buildUnchangedRow = (cacheState: CacheState, summary: string): BatchRow => ({
+  name: cacheState.name,
+  ...findCurrentCluster(cacheState),
+  outcome: 'unchanged',
+  ok: true,
+  summary,
+  ...(!isCacheWritable(cacheState) &&
+    !findCacheOutage(cacheState) && {
+      hasWarnings: true,
+      notes: [describeCacheClients(cacheState).detail],
+      suggestions: [suggestCacheStatus(cacheState)],
+    }),
+});
+
+/** The target is a Region, so repeating the command never moves a cache twice. */
+const selectForMove = (
+  { all: isAll, region = '' }: Batch,
+  { state: cacheState, batchStates: allCaches }: Candidate,
+): Selection => {
+  const { name, cache } = cacheState;
+  if (isAll && !(region in cache.replicationGroups)) return 'omit';
+  if (findCurrentCluster(cacheState)?.region === region) {
+    const suggestions = [suggestCacheStatus(cacheState)];
+    if (findCacheOutage(cacheState)) return buildSkippedRow(name, 'it is not accepting writes', { suggestions });
+    // The Region that could not be read may have a newer parameter.
+    const unreadableRegion = findUnreadableRegion(cacheState);
+    return unreadableRegion
+      ? buildSkippedRow(name, `${unreadableRegion} could not be read`, { suggestions })
+      : buildUnchangedRow(cacheState, 'already there');
+  }
+  // A user who is failing caches back does not expect other caches to leave their home Region.
+  const isFailback = allCaches.some((item) => item.sourceDatastore === undefined && item.cache.home === region);
+  if (!isAll || !isFailback || cache.home === region) return 'dryRun';
+  return {
+    ...buildUnchangedRow(cacheState, `not moved: its home Region is ${cache.home}`),
+    suggestions: [
+      [
+        'To move a cache out of its home Region, specify it by name',
+        gdfCommand('restore', name, { fresh: true, region }),
+      ],
+    ],
+  };
+};

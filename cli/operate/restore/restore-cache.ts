@@ -1,0 +1,228 @@
+import { isWarning } from '../../../functions/backups/checks/findings.ts';
+import {
+  isBlockedOnlyByFindings,
+  wouldDuplicateRestore,
+} from '../../../functions/backups/restore/follow-up-requests.ts';
+import {
+  buildRestoreResultPage,
+  dataNotVerifiedSummary,
+  isHeldByIsolation,
+  passedWithoutVerifyingData,
+} from '../../../functions/backups/restore/restore-pages.ts';
+import { describeTestCost } from '../../../functions/backups/restore/test-notes.ts';
+import type { Advice } from '../../../functions/contract/advice.ts';
+import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
+import { names } from '../../../functions/contract/names.ts';
+import { RestoreReport, RestoreState, type StartedRestore } from '../../../functions/contract/restore.ts';
+import { hasStaleDnsClients } from '../../../functions/publication/dns-advice.ts';
+import { toSentence, withFullStop } from '../../../functions/shared/sentence.ts';
+import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
+import { formatDuration, minuteMs } from '../../../functions/shared/time.ts';
+import { openSession } from '../../aws/session.ts';
+import { resolveCacheToRestore } from '../../config/datastores.ts';
+import { evaluateActiveCluster } from '../../inspect/cache/cache-clients.ts';
+import { readCache } from '../../inspect/cache/read-cache.ts';
+import { assertInteractive } from '../../output/prompts.ts';
+import { terminal } from '../../output/terminal.ts';
+import { UsageError } from '../../output/usage-error.ts';
+import { dryRunThenRun, type RunOptions, runAndPrint, showDryRun } from '../../runs/dry-run-then-run.ts';
+import type { CompletedRun, Step } from '../../runs/follow-run.ts';
+import { actionRequiredNote, buildFailedRunPage, type RunResult, type Workflow } from '../../runs/run-workflow.ts';
+import { waitForLatestBackup } from '../backup/wait-for-backup.ts';
+import { withCrossCheck } from './cross-check.ts';
+import { chooseRestoreRegion } from './restore-region.ts';
+
+/** Restores a cache from its backup. Returns the exit status. */
+export const restoreCache = async (options: RunOptions, cacheName: string | undefined): Promise<number> => {
+  checkRestoreOptions(options);
+  const { empty, existing, keepClients, test } = options.request;
+  const session = await openSession(options);
+  const [name, cache] = resolveCacheToRestore(session.config, cacheName);
+  const cacheState = test ? undefined : await readCache(session, [name, cache]);
+  const region = chooseRestoreRegion(session, { name, cache, regions: cacheState?.regions ?? [] }, options);
+  const observation = cacheState && evaluateActiveCluster(cacheState);
+  const plan = {
+    workflow: withCrossCheck(restoreWorkflow, observation),
+    region,
+    request: { cache: name, ...options.request },
+  };
+  if (options.dryRun) return showDryRun(session, plan);
+  if (test) {
+    if (options.request.backup === undefined) await waitForLatestBackup(session, { name, cache, region });
+    terminal.printMessage(
+      `Testing a restore of ${name} in ${region}. Clients are not affected. The test cluster is deleted afterwards.`,
+    );
+    return runAndPrint(session, plan);
+  }
+  const change = (dryRunOutput: unknown): string => {
+    const isIsolated = parseLenient(RestoreReport, dryRunOutput)?.isIsolated;
+    return keepClients || cacheState?.sourceDatastore || (isIsolated && !existing)
+      ? `${name} will be restored in ${region}${empty ? ' without data' : ''}. No clients will be moved.`
+      : `${describeRestoreChange(name, region, options.request)}${isIsolated ? ` ${isolatedCutoverWarning}` : ''}`;
+  };
+  return dryRunThenRun(
+    session,
+    { ...plan, workflow: withCrossCheck(overridableRestoreWorkflow, observation), name, change },
+    options.yes,
+  );
+};
+
+/** Throws `UsageError` if the options conflict, or if a required confirmation cannot be typed. */
+export const checkRestoreOptions = (options: RunOptions): void => {
+  const { clusterId, existing, accept, keepClients, test } = options.request;
+  if (keepClients && existing)
+    throw new UsageError('--existing moves the clients: it cannot be used with --keep-clients');
+  if (accept && options.request.empty) throw new UsageError('--accept does not apply to --empty: omit it');
+  if (accept && !existing) throw new UsageError('--accept requires --existing: add --existing, or omit --accept');
+  if (test && existing) throw new UsageError('a test creates its own cluster: specify either --test or --existing');
+  if (test && clusterId) throw new UsageError('a test creates its own cluster: specify either --test or --cluster-id');
+  if (!options.dryRun && !test) assertInteractive(options.yes);
+};
+
+export const isolatedCutoverWarning =
+  'Applications that you have not connected to the isolated network will be unable to reach the cache.';
+
+/** Describes the change that the user must confirm before the run starts. */
+export const describeRestoreChange = (
+  name: string,
+  region: string,
+  { existing, empty }: RunOptions['request'],
+): string =>
+  existing
+    ? `The clients of ${name} will be moved to its cluster in ${region}, with that cluster's current data. Nothing will be restored.`
+    : `${name} will be restored in ${region}${empty ? ' without data' : ''}. Its clients will be moved there, unless their current cluster is still responding.`;
+
+const describeStepDetail = ({ kind, state, at, payload }: Step): Advice | undefined => {
+  if (kind === 'entered') return undefined;
+  const { restore, cluster, warm: warmUpState, published } = parseLenient(RestoreState.partial(), payload) ?? {};
+  switch (state) {
+    case 'OpenRestore':
+      return parseStoredAdvice(restore?.obstacles[0] ?? describePlan(restore));
+    case 'CreateCluster':
+      return cluster?.detail;
+    case 'CheckCluster':
+      return cluster?.isOver === false && restore
+        ? `${cluster.detail}${describeProgress(restore, at)}`
+        : cluster?.detail;
+    case 'WarmUp':
+      return (
+        restore?.warmUp &&
+        (warmUpState?.isOver ? 'your function has warmed up the cache' : 'your function is warming up the cache')
+      );
+    case 'PublishCache':
+      return published?.held ? `clients were not moved: ${published.held}` : 'the parameter points to the cluster';
+    default:
+      return undefined;
+  }
+};
+
+const describePlan = ({ manifest, order: createRequest, test, empty }: Partial<StartedRestore> = {}): string => {
+  if (empty) return 'no backup will be loaded';
+  if (!manifest) return 'no blockers were found';
+  return `the backup is ${manifest.backup}${test && createRequest ? `. ${describeTestCost(createRequest, manifest)}` : ''}`;
+};
+
+/**
+ * ElastiCache does not report progress. A line is printed only when it changes, so this produces one line per minute at
+ * first, and one every five minutes later.
+ */
+const describeProgress = ({ openedAt, lastPass }: StartedRestore, at: Date): string => {
+  const minutes = Math.floor((at.getTime() - Date.parse(openedAt)) / minuteMs);
+  const parts = [
+    ...(minutes > 0 ? [`${minutes < 10 ? minutes : minutes - (minutes % 5)} min so far`] : []),
+    ...(lastPass ? [`the last test took ${formatDuration(lastPass.rtoSeconds * 1000)}`] : []),
+  ];
+  return parts.length > 0 ? ` (${parts.join('; ')})` : '';
+};
+
+const results: Readonly<Record<RestoreReport['outcome'], RunResult>> = {
+  restored: 'done',
+  published: 'done',
+  planned: 'done',
+  passed: 'done',
+  held: 'held',
+  yielded: 'held',
+  failed: 'failed',
+};
+
+const getResult = ({ end }: CompletedRun): RunResult => {
+  const report = parseLenient(RestoreReport, end.output);
+  if (report?.outcome === 'planned' && report.obstacles.length > 0) return 'held';
+  if (report?.outcome === 'held' && report.obstacles.length === 0 && report.asked?.keepClients) return 'done';
+  if (report && passedWithoutVerifyingData(report)) return 'held';
+  return report ? results[report.outcome] : 'failed';
+};
+
+/** Whether a successful run still requires urgent action. */
+export const requiresAction = ({ degraded, isShort, dns }: RestoreReport): boolean =>
+  degraded.length > 0 || isShort === true || hasStaleDnsClients(dns);
+
+const getSummary = ({ end }: CompletedRun): Advice | undefined => {
+  const report = parseLenient(RestoreReport, end.output);
+  if (!report) return undefined;
+  const {
+    cache,
+    region,
+    outcome,
+    obstacles: blockers,
+    reason,
+    inUse: activeCluster,
+    asked: request,
+    replicationGroupId: id,
+  } = report;
+  const findingsText = report.findings?.some(isWarning)
+    ? 'a real run would start, but review the warnings'
+    : 'no blockers were found';
+  const dryRunText =
+    (report.isIsolated || activeCluster?.condition === 'refusing') && !request?.existing
+      ? 'a real run would not move the clients'
+      : findingsText;
+  const unblockedText = wouldDuplicateRestore(report) ? 'another restore is already running' : dryRunText;
+  const notMovedText = request?.keepClients
+    ? `${id} is ready, and clients were not moved`
+    : `${isHeldByIsolation(report) ? `${id} is ready, but clients` : 'Clients'} were not moved: ${reason}`;
+  const location = activeCluster?.id === undefined ? `its cluster in ${region}` : `${id} in ${region}`;
+  const actionNote = requiresAction(report) ? ` ${actionRequiredNote}` : '';
+  const summaries: Readonly<Record<RestoreReport['outcome'], Advice>> = {
+    restored: `${cache} was restored in ${region}${request?.empty ? ' without data' : ''}, and its parameter points to the new cluster.${actionNote}`,
+    published: `The parameter for ${cache} points to ${location}.${actionNote}`,
+    planned: `Dry run: ${blockers.length > 0 ? 'a real run would be blocked or fail' : unblockedText}. Nothing changed.`,
+    passed: passedWithoutVerifyingData(report) ? dataNotVerifiedSummary : `The restore test passed.${actionNote}`,
+    held: blockers.length > 0 ? 'The run stopped without making changes.' : withFullStop(notMovedText),
+    yielded: withFullStop(`The test ended early: ${reason}`),
+    failed: parseStoredAdvice(`The run failed. ${toSentence(reason)}`),
+  };
+  return summaries[outcome];
+};
+
+/** The workflow that restores caches from their backups. */
+export const restoreWorkflow: Workflow = {
+  stateMachine: names.restore,
+  describeStep: describeStepDetail,
+  getResult,
+  getSummary,
+  buildPage: async (session, run) => {
+    const report = parseLenient(RestoreReport, run.end.output);
+    if (!report) return buildFailedRunPage(session, run, 'Backups');
+    const { error, published } = parseLenient(RestoreState.pick({ error: true, published: true }), run.state) ?? {};
+    return buildRestoreResultPage(report, { execution: run.arn, error, published, config: session.config });
+  },
+};
+
+/**
+ * The restore workflow for the dry run that precedes a real run. The user can review the findings and proceed anyway,
+ * because a finding may be wrong.
+ */
+const overridableRestoreWorkflow: Workflow = {
+  ...restoreWorkflow,
+  getResult: (run) => {
+    const report = parseLenient(RestoreReport, run.end.output);
+    return report?.outcome === 'planned' && isBlockedOnlyByFindings(report) ? 'done' : getResult(run);
+  },
+  buildPage: async (session, run) => {
+    const page = await restoreWorkflow.buildPage(session, run);
+    if (overridableRestoreWorkflow.getResult(run) !== 'done') return page;
+    // A prompt follows, so the page does not need to suggest the command that the user just typed.
+    return { ...page, requests: (page.requests ?? []).filter(({ input }) => input.dryRun === true) };
+  },
+};

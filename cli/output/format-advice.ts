@@ -1,0 +1,31 @@
+import { type Advice, type Audience, print, runbookSection, toAnchor } from '../../functions/contract/advice.ts';
+import { runbookPath } from '../../functions/contract/names.ts';
+import { gdf as program } from './programs.ts';
+
+/** The session settings that control how advice is printed. */
+export interface PrintOptions {
+  readonly config: Audience;
+  readonly flags: string;
+  readonly awsFlags: string;
+}
+
+/**
+ * Formats advice as in a page, but adds the session's options to each AWS CLI command. Sandbox clusters can share names
+ * with real ones, so a command without these options could change production. Pure.
+ */
+export const formatAsInPage = ({ config, awsFlags }: Omit<PrintOptions, 'flags'>, text: Advice): string =>
+  print({ ...config, awsFlags }, text);
+
+/** Formats advice so that its commands can be run in this terminal. Pure. */
+export const formatForTerminal = ({ config, flags, awsFlags }: PrintOptions, text: Advice): string =>
+  print({ ...config, awsFlags, terminal: { program, flags } }, text);
+
+/**
+ * Returns a reference to a runbook section. Unless `runbook` is configured, a link would point to a file in this
+ * repository, which does not exist in a project that installed the package. Pure.
+ */
+export const formatRunbookReference = (config: Audience, heading: string): string => {
+  if ((config.runbook ?? runbookPath) !== runbookPath) return print(config, runbookSection(heading));
+  const flags = config.name === undefined ? '' : ` --deployment ${config.name}`;
+  return `${program} explain ${heading.includes(' ') ? toAnchor(heading) : heading}${flags}`;
+};

@@ -1,9 +1,0 @@
-import { maxTimeoutSeconds } from './options.ts';
-import { gdf } from './programs.ts';
-
-/** Suggests repeating the command with a longer timeout after a failed read. Pure. */
-export const formatRetryHint = (command: string, flags: string): string => {
-  const [timeoutFlag = '', seconds = 0] = / --timeout (\S+)/.exec(flags) ?? [];
-  const longerTimeout = Math.min(Math.max(15, 2 * Number(seconds)), maxTimeoutSeconds);
-  return `To retry with a longer timeout: ${gdf} ${command} --timeout ${longerTimeout}${flags.replace(timeoutFlag, '')}`;
-};

@@ -1,0 +1,109 @@
+import { ListExecutionsCommand } from '@aws-sdk/client-sfn';
+import { ignoreError } from '../../functions/aws/responses.ts';
+import { GameDayRequest, GameDayState } from '../../functions/contract/game-day.ts';
+import { getGameDayTarget } from '../../functions/contract/game-day-setup.ts';
+import { parseLenient } from '../../functions/contract/lenient-parse.ts';
+import { names } from '../../functions/contract/names.ts';
+import type { Region } from '../../functions/contract/region.ts';
+import type { CallResult } from '../../functions/ports.ts';
+import { valueOrUndefined } from '../../functions/shared/call-result.ts';
+import { readLastState } from '../../report/aws/read-execution.ts';
+import { callWithTimeout } from '../aws/connect-to-aws.ts';
+import type { Session } from '../aws/session.ts';
+import type { NamedDatastore } from '../config/datastores.ts';
+import { formatCompactTime, type Line } from '../output/text.ts';
+import { createStepFunctionsClient, getStateMachineArn } from './start-run.ts';
+
+/**
+ * A game day that will still move the primary. It does not hold the lock between its switchovers, so it does not appear
+ * in the journal.
+ */
+export interface RunningGameDay {
+  readonly execution: string;
+  /** The Region in which the execution runs. */
+  readonly region: Region;
+  /** The Regions that it will still move the primary to, in order. The last one is the home Region. */
+  readonly movesTo: readonly Region[];
+  /** Set during the soak period, when writes are not paused. */
+  readonly soakEndsAt?: string | undefined;
+}
+
+/**
+ * Finds a datastore's running game day, regardless of who started it. Never rejects, and returns within `--timeout`.
+ */
+export const readGameDay = async (
+  session: Session,
+  [name, datastore]: NamedDatastore,
+): Promise<CallResult<RunningGameDay | undefined>> => {
+  const [home, targetRegion] = [datastore.gameDays?.home, getGameDayTarget(datastore)];
+  if (home === undefined || targetRegion === undefined) return { outcome: 'answered', value: undefined };
+  return callWithTimeout(session, targetRegion, async () =>
+    (await listRunningShared(session, targetRegion))
+      .flatMap((run) => toRunningGameDay(run, { name, home, standby: targetRegion }) ?? [])
+      .at(-1),
+  );
+};
+
+/** Describes in one sentence what a running game day will do next. Pure. */
+export const describeRunningGameDay = ({ movesTo, soakEndsAt }: RunningGameDay, now: number): string => {
+  const timeSuffix = soakEndsAt === undefined ? '' : ` at about ${formatCompactTime(soakEndsAt, now)}`;
+  return `A game day is running and plans to move the primary to ${movesTo.join(', then to ')}${timeSuffix}.`;
+};
+
+/** The warnings to show before the user starts a manual switchover. */
+export const getSwitchoverWarnings = async (
+  session: Session,
+  namedDatastore: NamedDatastore,
+): Promise<readonly Line[]> => {
+  const gameDay = valueOrUndefined(await readGameDay(session, namedDatastore));
+  return gameDay
+    ? [
+        {
+          text: `${describeRunningGameDay(gameDay, Date.now())} If you switch over now, the game day will end without passing.`,
+          style: 'warn',
+        },
+      ]
+    : [];
+};
+
+interface RunningExecution {
+  readonly execution: string;
+  /** The input of the execution's current state. In the first state, this is the request. */
+  readonly state: unknown;
+}
+
+const toRunningGameDay = (
+  { execution, state }: RunningExecution,
+  { name, home, standby: targetRegion }: { readonly name: string; readonly home: Region; readonly standby: Region },
+): RunningGameDay | undefined => {
+  const { day: gameDay, movedAway, soak, movedHome } = parseLenient(GameDayState, state) ?? {};
+  const request = gameDay ?? parseLenient(GameDayRequest, state);
+  const isFinished = gameDay?.held !== undefined || movedHome?.isOver || (movedAway?.isOver && !movedAway.isMoved);
+  if (request?.datastore !== name || request.dryRun || isFinished) return undefined;
+  const movesTo = movedAway?.isMoved ? [home] : [targetRegion, home];
+  return { execution, region: targetRegion, movesTo, soakEndsAt: soak?.isOver ? undefined : soak?.until };
+};
+
+const inFlight = new WeakMap<Session, Map<Region, Promise<readonly RunningExecution[]>>>();
+
+/** Datastores that are read concurrently share one list call, because its quota applies to the whole account. */
+const listRunningShared = (session: Session, region: Region): Promise<readonly RunningExecution[]> => {
+  const reads = inFlight.get(session) ?? new Map<Region, Promise<readonly RunningExecution[]>>();
+  const read =
+    reads.get(region) ??
+    ignoreError('StateMachineDoesNotExist', listRunning(session, region))
+      .then((runs) => runs ?? [])
+      .finally(() => reads.delete(region));
+  inFlight.set(session, reads.set(region, read));
+  return read;
+};
+
+const listRunning = async (session: Session, region: Region): Promise<readonly RunningExecution[]> => {
+  const client = createStepFunctionsClient(session, region);
+  const stateMachineArn = getStateMachineArn(session, { region, stateMachine: names.gameDay });
+  const { executions = [] } = await client.send(
+    new ListExecutionsCommand({ stateMachineArn, statusFilter: 'RUNNING', maxResults: 1000 }),
+  );
+  const arns = executions.flatMap(({ executionArn }) => executionArn ?? []);
+  return Promise.all(arns.map(async (execution) => ({ execution, state: await readLastState(client, execution) })));
+};

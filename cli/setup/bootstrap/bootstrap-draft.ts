@@ -1,0 +1,149 @@
+import type { ConfigInput } from '../../../functions/contract/config.ts';
+import { initPlaceholder } from '../../../functions/contract/placeholders.ts';
+import type { Aws } from '../../aws/connect-to-aws.ts';
+import { terminal } from '../../output/terminal.ts';
+import { mergeRepeatedLines, warning } from '../../output/text.ts';
+import { UsageError } from '../../output/usage-error.ts';
+import type { NamedCache } from '../account/cache-hosts.ts';
+import { findCapacityProblem } from '../draft/config-problems.ts';
+import type { Draft } from '../draft/draft-config.ts';
+import { findNameConflicts } from '../draft/read-protected.ts';
+import { applyPlan, confirmPlan } from './apply-plan.ts';
+import { completeConfig } from './complete-config.ts';
+import type { BootstrapContext } from './context.ts';
+import { askForConsent, findJoinedGroup } from './join-groups.ts';
+import type { BootstrapRequest } from './options.ts';
+import { type ParameterCopy, planParameterCopy, withParameterCopies } from './parameter-copies.ts';
+import { assertPasswordsKnown, type PasswordNeed, planPasswords, withPasswordCopies } from './passwords/copies.ts';
+import { suggestSources } from './passwords/suggest.ts';
+import type { BootstrapPlan } from './plan.ts';
+import { formatPlan } from './plan-lines.ts';
+import { planAccess, planTargets, type RegionState, withNetworks } from './plan-networks.ts';
+import { readRegionNetworks } from './read-ec2.ts';
+import { readBootstrapStack } from './stacks.ts';
+import { listPasswordSources } from './template.ts';
+
+interface Input {
+  readonly draft: Draft;
+  readonly request: BootstrapRequest;
+}
+
+/** Asks for passwords and consent, and shows what the draft needs. Read-only. Throws `UsageError`. */
+export const showBootstrapPlan = async (aws: Aws, input: Input): Promise<BootstrapPlan> => {
+  assertDeployable(input.draft);
+  const plan = await planBootstrap(createContext(aws, input.draft), input);
+  terminal.printMessage('', 'Bootstrap plan. None of your own resources will change.', ...formatPlan(plan));
+  terminal.printMessage(...listMissingUserGroups(input.draft).map(warning));
+  return plan;
+};
+
+/** Creates what the draft lacks, and returns the completed configuration. Safe to repeat. Throws `UsageError`. */
+export const bootstrapDraft = async (aws: Aws, { draft, request }: Input): Promise<ConfigInput> => {
+  const plan = await showBootstrapPlan(aws, { draft, request });
+  await confirmPlan(plan, request.yes);
+  return completeConfig(draft.config, await applyPlan(createContext(aws, draft), plan));
+};
+
+const createContext = (aws: Aws, { config, target }: Draft): BootstrapContext => ({
+  aws,
+  deployment: config,
+  target: (region) => ({ ...target, region, account: config.account }),
+});
+
+const listMissingUserGroups = ({ config, caches }: Draft): readonly string[] =>
+  mergeRepeatedLines(
+    caches.flatMap(({ name, cluster, recoveryRegion = '' }) =>
+      config.backups?.[name]?.restore[recoveryRegion]?.userGroups?.includes(initPlaceholder)
+        ? {
+            name,
+            text: `gdf does not copy the user group ${cluster.group.UserGroupIds}. Create it in ${recoveryRegion} before you deploy.`,
+          }
+        : [],
+    ),
+  );
+
+/** Nothing is created for a configuration that could not be deployed. */
+const assertDeployable = ({ config, caches, nearbyCaches }: Draft): void => {
+  const unassigned = caches.find(({ recoveryRegion }) => recoveryRegion === undefined);
+  if (unassigned)
+    throw new UsageError(
+      `${unassigned.name} needs a recovery Region: specify one other than ${unassigned.cluster.region} with --backup-region`,
+    );
+  if (config.account === initPlaceholder)
+    throw new UsageError('the account ID could not be read: resolve the warning above');
+  const problem = findCapacityProblem(config) ?? findNameConflicts(nearbyCaches, config)[0];
+  if (problem !== undefined) throw new UsageError(problem);
+};
+
+const planBootstrap = async (context: BootstrapContext, { draft, request }: Input): Promise<BootstrapPlan> => {
+  const regions = await readRegions(context, draft);
+  // A deployed cache keeps its networks, unless the user asks for other subnets.
+  const isNew = ({ name }: { readonly name: string }): boolean => !draft.keptCaches.includes(name);
+  const choices = draft.namedCaches.filter(isNew).flatMap((cache) => planAccess(cache, regions));
+  const targets = planTargets(
+    draft.caches.filter((cache) => isNew(cache) || request.subnets.length > 0),
+    { regions, ...request },
+  );
+  const parameters = await planParameterCopies(context, { draft, regions });
+  const needs = draft.namedCaches.flatMap((cache) => describePasswordNeed(cache, { draft, regions }) ?? []);
+  const consented = await askForConsent(choices, { specified: request.groups, canPrompt: request.canPrompt });
+  const passwords = await planPasswords(context, { ...request, needs, originals: 'use' });
+  if (!request.dryRun) assertPasswordsKnown(passwords);
+  const access = choices.map((choice) => ({ ...choice, joined: findJoinedGroup(choice, consented) }));
+  const stacks = regions
+    .map((stack) => withNetworks(stack, { access, targets }))
+    .map((stack) => withParameterCopies(stack, parameters))
+    .map((stack) => withPasswordCopies(stack, { plans: passwords, deployment: context.deployment }));
+  return { stacks, access, targets, parameters, passwords };
+};
+
+/** Recovery Regions come first, because a quota or a policy is most likely to stop the deployment there. */
+const readRegions = (context: BootstrapContext, { config, caches }: Draft): Promise<readonly RegionState[]> =>
+  Promise.all(
+    [...new Set([...caches.flatMap(({ recoveryRegion }) => recoveryRegion ?? []), ...config.regions])].map(
+      async (region) => ({
+        ...(await readBootstrapStack(context, region)),
+        networks: await readRegionNetworks(context, region),
+      }),
+    ),
+  );
+
+interface Account {
+  readonly draft: Draft;
+  readonly regions: readonly RegionState[];
+}
+
+const planParameterCopies = async (
+  context: BootstrapContext,
+  { draft, regions }: Account,
+): Promise<readonly ParameterCopy[]> => {
+  const copies = [];
+  for (const {
+    name: cache,
+    cluster: { region: home, parameterGroup: group },
+  } of draft.caches) {
+    const stack = regions.find(
+      ({ region }) => draft.config.backups?.[cache]?.restore[region]?.parameterGroup === initPlaceholder,
+    );
+    if (stack && group) copies.push(await planParameterCopy(context, { cache, home, group, stack }));
+  }
+  return copies;
+};
+
+const describePasswordNeed = (
+  { name, clusters }: NamedCache,
+  { draft, regions }: Account,
+): PasswordNeed | undefined => {
+  const { secret = {} } = Object({ ...draft.config.datastores, ...draft.config.backups }[name]?.access.auth);
+  const stacks = regions.filter(({ region }) => secret[region] === initPlaceholder);
+  if (stacks.length === 0) return undefined;
+  return {
+    cache: name,
+    stacks,
+    suggestions: suggestSources(
+      { name, clusters },
+      { ...draft, taken: regions.flatMap(({ deployed }) => listPasswordSources(deployed)) },
+    ),
+    hasUserGroup: clusters.some(({ group }) => group.UserGroupIds?.length),
+  };
+};

@@ -1,0 +1,100 @@
+import type { SecurityRule } from '../../../functions/aws/ec2.ts';
+import { lambdaVpcLimits } from '../../../functions/contract/value-checks.ts';
+import { containsCidr } from '../firewall/cidr.ts';
+import { allowsPort } from '../firewall/security-rules.ts';
+import type { RegionNetworks, SecurityGroup, Subnet } from './read-ec2.ts';
+
+/** An existing cluster that the functions must reach. */
+export interface ClusterNetwork {
+  readonly vpc: string;
+  readonly subnets: readonly string[];
+  readonly securityGroups: readonly string[];
+  readonly ports: readonly number[];
+}
+
+/** A security group whose members the cache admits. */
+export interface AdmittedGroup extends Pick<SecurityGroup, 'id' | 'name'> {
+  /** The other groups and ports that admit its members, such as `postgres:5432`. */
+  readonly reach: readonly string[];
+  readonly needsConsent: boolean;
+}
+
+export interface AccessChoice {
+  readonly subnets: readonly string[];
+  /** Whether the cache admits the functions in these subnets even if they join no group. */
+  readonly isAdmitted: boolean;
+  /** Otherwise, the groups that they could join. The one that gives the least access comes first. */
+  readonly candidates: readonly AdmittedGroup[];
+}
+
+/**
+ * Finds a way into the cache that its security groups already allow, with as little additional access as possible.
+ * `functionGroup` is the functions' own group, if it already exists. Pure.
+ */
+export const chooseAccess = (
+  cluster: ClusterNetwork,
+  { networks, functionGroup = '' }: { readonly networks: RegionNetworks; readonly functionGroup?: string | undefined },
+): AccessChoice => {
+  const rules = networks.groups
+    .filter(({ id }) => cluster.securityGroups.includes(id))
+    .flatMap(({ ingress }) => ingress);
+  const admits = (matches: (rule: SecurityRule) => boolean): boolean =>
+    cluster.ports.every((port) => rules.some((rule) => allowsPort(rule, port) && matches(rule)));
+  const admitsGroup = (id: string): boolean => admits(({ groups }) => groups.includes(id));
+  const subnets = cluster.subnets.slice(0, lambdaVpcLimits.subnets);
+  if (admitsGroup(functionGroup)) return { subnets, isAdmitted: true, candidates: [] };
+
+  const vpcSubnets = networks.subnets.filter(({ vpc }) => vpc === cluster.vpc);
+  const admittedSubnets = pickOnePerZone(
+    vpcSubnets.filter(({ range }) => admits(({ ranges }) => ranges.some((block) => containsCidr(block, range)))),
+    cluster.subnets,
+  );
+  // From a single zone, the functions would report that zone's outage as an outage of the cache.
+  const cacheZones = new Set(vpcSubnets.filter(({ id }) => cluster.subnets.includes(id)).map(({ zoneId }) => zoneId));
+  if (admittedSubnets.length >= (cacheZones.size > 1 ? 2 : 1))
+    return { subnets: admittedSubnets, isAdmitted: true, candidates: [] };
+
+  const candidates = networks.groups
+    .filter(({ id, vpc }) => vpc === cluster.vpc && admitsGroup(id))
+    .map((group) => describeGroup(group, { cluster, networks }))
+    .toSorted(
+      (a, b) =>
+        Number(a.needsConsent) - Number(b.needsConsent) || a.reach.length - b.reach.length || a.id.localeCompare(b.id),
+    );
+  return { subnets, isAdmitted: false, candidates };
+};
+
+/** Prefers the cache's own subnets, and uses others only if fewer than two of them are admitted. */
+const pickOnePerZone = (subnets: readonly Subnet[], cacheSubnets: readonly string[]): readonly string[] => {
+  const usable = subnets.filter(({ freeAddresses }) => freeAddresses > 0).toSorted((a, b) => a.id.localeCompare(b.id));
+  const own = usable.filter(({ id }) => cacheSubnets.includes(id));
+  const pick = (choices: readonly Subnet[]): readonly string[] =>
+    [...Map.groupBy(choices, ({ zoneId }) => zoneId).values()].flatMap(([first]) => first?.id ?? []).slice(0, 3);
+  return pick(own).length >= Math.min(2, cacheSubnets.length) ? pick(own) : pick([...own, ...usable]);
+};
+
+/** The cache's own group may be shared, as an EKS cluster's group is. In that case, it needs consent like any other. */
+const describeGroup = (
+  { id, name }: SecurityGroup,
+  { cluster, networks }: { readonly cluster: ClusterNetwork; readonly networks: RegionNetworks },
+): AdmittedGroup => {
+  const isCacheRule = (group: SecurityGroup, { fromPort, toPort }: SecurityRule): boolean =>
+    cluster.securityGroups.includes(group.id) && cluster.ports.includes(fromPort) && toPort - fromPort <= 1;
+  const reach = networks.groups.flatMap((group) =>
+    group.ingress
+      .filter((rule) => rule.groups.includes(id) && !isCacheRule(group, rule))
+      .map((rule) => `${group.name}${formatPorts(rule)}`),
+  );
+  return {
+    id,
+    name,
+    reach: [...new Set(reach)],
+    needsConsent: reach.length > 0 || !cluster.securityGroups.includes(id),
+  };
+};
+
+const formatPorts = ({ protocol, fromPort, toPort }: SecurityRule): string => {
+  if (protocol === '-1') return ' (all ports)';
+  if (!['tcp', 'udp', '6', '17'].includes(protocol)) return ` (${protocol})`;
+  return fromPort === toPort ? `:${fromPort}` : `:${fromPort}-${toPort}`;
+};

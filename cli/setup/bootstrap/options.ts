@@ -1,0 +1,46 @@
+import { UsageError } from '../../output/usage-error.ts';
+import type { BootstrapOptions } from '../draft/init-options.ts';
+import { assertVpcRange } from './recovery-vpc.ts';
+
+export interface BootstrapRequest extends Pick<BootstrapOptions, 'yes' | 'dryRun'> {
+  readonly passwordFrom: readonly string[];
+  readonly groups: readonly string[];
+  readonly subnets: readonly string[];
+  readonly ranges: readonly string[];
+  readonly canPrompt: boolean;
+}
+
+/** Undefined without `--bootstrap`. Throws `UsageError` for an invalid option. */
+export const parseBootstrapOptions = (options: BootstrapOptions): BootstrapRequest | undefined => {
+  const { passwordFrom, joinGroup, recoverySubnets, cidr, yes, dryRun } = options;
+  if (!options.bootstrap) {
+    const values = {
+      '--password-from': passwordFrom,
+      '--join-group': joinGroup,
+      '--recovery-subnets': recoverySubnets,
+      '--cidr': cidr,
+    };
+    const [option] = Object.entries(values).find(([, value]) => value) ?? [];
+    if (option) throw new UsageError(`${option} requires --bootstrap`);
+    return undefined;
+  }
+  assertNotSandbox(options);
+  const ranges = splitLists(cidr);
+  for (const range of ranges) assertVpcRange(range);
+  const [groups, subnets] = [splitLists(joinGroup), splitLists(recoverySubnets)];
+  return { passwordFrom: passwordFrom ?? [], groups, subnets, ranges, yes, dryRun, canPrompt: canPrompt(options) };
+};
+
+export const canPrompt = ({ yes, dryRun }: BootstrapOptions): boolean =>
+  process.stdin.isTTY === true && !yes && !dryRun;
+
+export const assertNotSandbox = ({ sandbox }: BootstrapOptions): void => {
+  if (sandbox)
+    throw new UsageError(
+      'the sandbox has no bootstrap stacks: to see the plan for your account, use --dry-run instead of --sandbox',
+    );
+};
+
+const splitLists = (lists: readonly string[] = []): readonly string[] => [
+  ...new Set(lists.flatMap((list) => list.split(/[\s,]+/)).filter((item) => item !== '')),
+];

@@ -1,0 +1,194 @@
+import { getRegionPartition } from '../../../functions/contract/aws-regions.ts';
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
+import { names } from '../../../functions/contract/names.ts';
+import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
+import { gdf } from '../../output/programs.ts';
+import { listCacheConnections, listRuleCommands } from '../firewall/security-rules.ts';
+import { type Action, type Context, onlyIf } from './action.ts';
+import { listApplicationActions } from './applications.ts';
+import { listLifecycleBlocks } from './lifecycle-blocks.ts';
+import {
+  approverRole,
+  buildApproverStatement,
+  formatPolicy,
+  hasBackups,
+  listEngineerStatements,
+  listPipelineStatements,
+} from './policies.ts';
+import { splitPolicy } from './split-policy.ts';
+
+interface Step {
+  /** A heading in docs/deploy.md. */
+  readonly title: string;
+  readonly actions: readonly Action[];
+}
+
+/** Lists the deployment steps that follow a valid configuration, and omits those that it does not need. Pure. */
+export const listSteps = (context: Context): readonly Step[] =>
+  [
+    { title: 'Security group rules', actions: listFirewallActions(context) },
+    { title: 'Permissions in the cache', actions: listCacheUserActions(context) },
+    { title: 'Protect your caches', actions: listProtectionActions(context) },
+    { title: 'Deploy the stacks', actions: listDeployActions(context) },
+    { title: 'Subscribe to pages', actions: listSubscribeActions(context) },
+    { title: 'Grant access', actions: listAccessActions(context) },
+    { title: 'Connect your applications', actions: listApplicationActions(context) },
+    { title: 'Verify', actions: listVerifyActions(context) },
+    { title: 'Rehearse in AWS', actions: listRehearsalActions(context) },
+  ].filter(({ actions }) => actions.length > 0);
+
+/** Users often create the groups in a recovery Region after `gdf init`. An isolated network already has its rules. */
+const listFirewallActions = ({ config, awsFlags }: Context): readonly Action[] => {
+  const connections = Object.entries(config.backups ?? {}).flatMap(([name, { home, network }]) =>
+    listCacheConnections(config, [{ name, clusters: [] }]).filter(
+      ({ region }) => region !== home && !network[region]?.isolated,
+    ),
+  );
+  const hasConnectedNetwork = connections.length + Object.keys(config.datastores).length > 0;
+  const commands = listRuleCommands(connections, awsFlags);
+  return [
+    {
+      instruction: "Let the functions' security groups reach your existing caches. gdf deploy prints any missing rule.",
+    },
+    ...onlyIf(commands.length > 0, {
+      instruction:
+        'Let the functions reach the clusters that a restore creates. Skip any rule that exists, and change 6379 for a cache with another port:',
+      text: commands.join('\n'),
+    }),
+    ...onlyIf(hasConnectedNetwork, {
+      instruction: 'In each standby and recovery Region, allow inbound traffic from your applications to the caches.',
+    }),
+  ];
+};
+
+const accessString =
+  'on ~failover:* +get +strlen +set +del +ping +info +role +dbsize +cluster|slots +readonly +client|pause +client|unpause +multi +exec +discard';
+
+const listCacheUserActions = ({ config }: Context): readonly Action[] => {
+  const caches = listConfiguredCaches(config).flatMap(([name, { access }]) => (access.auth === 'none' ? [] : name));
+  return onlyIf(caches.length > 0, {
+    instruction: `For ${caches.join(', ')}, check that the functions' user has at least these permissions in every Region. An AUTH token already has them:`,
+    text: accessString,
+  });
+};
+
+const listProtectionActions = ({ config }: Context): readonly Action[] => {
+  const records = listConfiguredCaches(config).flatMap(([, { dns }]) => (dns === 'none' ? [] : dns.record));
+  return [
+    ...splitPolicy(listPipelineStatements(config)).map((text, index) => ({
+      instruction:
+        index === 0
+          ? 'Attach this policy to the role with which Terraform or CloudFormation manages your caches:'
+          : 'The remaining clusters do not fit in that policy. Attach this one too, as a managed policy:',
+      text,
+    })),
+    ...listLifecycleBlocks(config).map(({ resourceType, ids, block }) => ({
+      instruction: `With Terraform, add this to the ${resourceType} of ${ids.join(', ')}:`,
+      text: block,
+    })),
+    { instruction: 'With CloudFormation, set DeletionPolicy and UpdateReplacePolicy to Retain on each cache.' },
+    ...onlyIf(records.length > 0, {
+      instruction: `Remove these DNS records from your infrastructure code without deleting them: ${records.join(', ')}`,
+    }),
+  ];
+};
+
+const listDeployActions = ({ config, flags, awsFlags }: Context): readonly Action[] => {
+  const { stem } = deploymentNames(config);
+  const environments = [config.regions, config.witness ?? []]
+    .flat()
+    .map((region) => `aws://${config.account}/${region}`);
+  return [
+    { instruction: 'Deploy the stacks, and check each cache:', text: `${gdf} deploy${flags}` },
+    {
+      instruction:
+        'With Terraform or the AWS CLI, export the stacks instead, and follow the instructions that gdf prints:',
+      text: `${gdf} export --to infra/${stem}${flags}`,
+    },
+    {
+      instruction: 'With the CDK, call addFailoverStacks(app, config) in your app instead, and run:',
+      text: [`npx cdk bootstrap ${environments.join(' ')}`, `npx cdk diff "${stem}-*"`, `npx cdk deploy "${stem}-*"`]
+        .map((command) => `${command}${awsFlags}`)
+        .join('\n'),
+    },
+  ];
+};
+
+const listSubscribeActions = ({ config, awsFlags }: Context): readonly Action[] => {
+  const { account, regions, pageTo, pager, chat } = config;
+  const { pagerTopic, chatTopic } = deploymentNames(config);
+  const getTopicArn = (region: string, topic: string): string =>
+    `arn:${getRegionPartition(region)}:sns:${region}:${account}:${topic}`;
+  const formatSubscription = (region: string): string =>
+    `aws${awsFlags} sns subscribe --region ${region} --topic-arn ${getTopicArn(region, pagerTopic)} --protocol https --notification-endpoint URL`;
+  return [
+    ...onlyIf(pageTo.length > 0, {
+      instruction: `Confirm one email from each of ${regions.join(', ')} within 48 hours: ${pageTo.join(', ')}`,
+    }),
+    pager
+      ? {
+          instruction: 'Create a CloudWatch integration in your pager for each Region, and subscribe its URL:',
+          text: regions.map(formatSubscription).join('\n'),
+        }
+      : { instruction: 'If you have a pager, set pager: true before you deploy, and print this checklist again.' },
+    ...onlyIf(chat === true, {
+      instruction: 'Add these topics to your channel in Amazon Q Developer:',
+      text: regions.map((region) => getTopicArn(region, chatTopic)).join('\n'),
+    }),
+  ];
+};
+
+const listAccessActions = ({ config, awsFlags }: Context): readonly Action[] => {
+  const formatQuery = (region: string): string =>
+    `aws${awsFlags} cloudformation describe-stacks --region ${region} --stack-name ${deploymentNames(config).stem}-${region} --query "Stacks[0].Outputs[?ends_with(OutputKey, 'PolicyArn')].[OutputKey, OutputValue]" --output text`;
+  return [
+    {
+      instruction: config.backupsOnly
+        ? "Attach each Region's operator and reader policies to your on-call role. To list them:"
+        : "Attach each Region's operator and approver policies to different roles, and its reader policy to both. To list them:",
+      text: config.regions.map(formatQuery).join('\n'),
+    },
+    {
+      instruction: `Attach this policy to your engineers' roles${hasBackups(config) ? '. Omit NoBackups for those who may restore without gdf. To forbid restores, add NoRestores from SECURITY.md' : ''}:`,
+      text: formatPolicy(listEngineerStatements(config)),
+    },
+    {
+      instruction:
+        "If you deploy the construct in your own stack, add the functions whose names begin with that stack's name to NoFunctionsByHand.",
+    },
+    ...onlyIf(config.approveInConsole === true, {
+      instruction: `Anyone who can start ${deploymentNames(config).machine(names.approval)} can approve. Replace ${approverRole} in this policy, and attach it to each role that can start any state machine. See SECURITY.md#restrict-who-can-approve:`,
+      text: formatPolicy([buildApproverStatement(config)]),
+    }),
+    {
+      instruction:
+        'Give the on-call engineer a way to sign in while us-east-1 is down, and a copy of gdf and the configuration.',
+    },
+  ];
+};
+
+const listVerifyActions = ({ flags }: Context): readonly Action[] => [
+  {
+    instruction: 'Check the deployment, and send a test page from each Region:',
+    text: ['status', 'ready', 'ready --page'].map((command) => `${gdf} ${command}${flags}`).join('\n'),
+  },
+];
+
+const listRehearsalActions = ({ config, flags }: Context): readonly Action[] => {
+  const datastores = Object.keys(config.datastores);
+  return [
+    ...onlyIf(hasBackups(config), {
+      instruction: 'After the first backups, test the restores. AWS charges for each test cluster:',
+      text: `${gdf} restore --all --test${flags}`,
+    }),
+    ...onlyIf(
+      datastores.length > 0,
+      { instruction: 'Run the trial against a test datastore: see docs/trial.md' },
+      {
+        instruction:
+          'At a quiet time, run each command twice, to move the primary and move it back. Writes pause each time. Without peering, your application cannot write to it from the old Region in between:',
+        text: datastores.map((name) => `${gdf} switchover ${name}${flags}`).join('\n'),
+      },
+    ),
+  ];
+};

@@ -1,0 +1,88 @@
+import { findLatestGoodBackup } from '../../../functions/backups/choose-backup.ts';
+import { BackupReport } from '../../../functions/contract/backup-run.ts';
+import { type BackedUpCache, parseIntervalMs } from '../../../functions/contract/backups.ts';
+import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
+import { names } from '../../../functions/contract/names.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { minuteMs } from '../../../functions/shared/time.ts';
+import type { Session } from '../../aws/session.ts';
+import { listStoredBackups } from '../../inspect/cache/list-stored-backups.ts';
+import { callOrExplain } from '../../output/failure.ts';
+import { listRunningExecutions } from '../../runs/executions.ts';
+import { followRun } from '../../runs/follow-run.ts';
+import { describeRunFailure } from '../../runs/run-to-end.ts';
+import { startRun } from '../../runs/start-run.ts';
+import { printProgress } from '../stacks/wait.ts';
+import { type Attempt, findReadFailure, getTime, pollMs, toFailure } from './check.ts';
+
+type NamedCache = readonly [string, BackedUpCache];
+
+/** A new schedule starts the first backup itself, with a precision of one minute. */
+const scheduleGraceMs = 3 * minuteMs;
+
+/**
+ * Returns a check that passes once a recent backup is in the cache's other Region. It starts at most one backup, and only
+ * if the schedule has not produced one and none is running, as after a failed first backup.
+ */
+export const createBackupCheck = (
+  session: Session,
+  { entry, deployedAt }: { readonly entry: NamedCache; readonly deployedAt: number },
+): (() => Promise<Attempt>) => {
+  // The sandbox does not run a schedule when it is created.
+  const startAfter = deployedAt + (session.target(entry[1].home).isSandbox ? 0 : scheduleGraceMs);
+  let hasStarted = false;
+  return async () => {
+    const copy = await checkCopy(session, entry);
+    if (copy) return copy;
+    const waiting = { state: 'pending', detail: 'no recent backup has finished' } as const;
+    if (hasStarted || getTime(session) < startAfter || (await isBackupRunning(session, entry))) return waiting;
+    // A backup may have finished between those two reads.
+    const lateCopy = await checkCopy(session, entry);
+    if (lateCopy) return lateCopy;
+    hasStarted = true;
+    return (await takeBackup(session, entry).catch(toFailure)) ?? waiting;
+  };
+};
+
+/** Undefined if there is no recent backup. The limit is that of the `backup-age` alarm. */
+const checkCopy = async (session: Session, entry: NamedCache): Promise<Attempt | undefined> => {
+  const listings = await listStoredBackups(session, entry);
+  const failure = findReadFailure(
+    session,
+    listings.map(({ region, backups }) => [region, backups]),
+  );
+  if (failure) return failure;
+  const findLatest = (selected: typeof listings) =>
+    findLatestGoodBackup(selected.flatMap(({ backups }) => valueOrUndefined(backups) ?? []));
+  const latest = findLatest(listings);
+  if (!latest || getTime(session) - latest.at > 2 * parseIntervalMs(entry[1].every)) return undefined;
+  const others = listings.filter(({ region }) => region !== latest.manifest.region);
+  return findLatest(others)?.name === latest.name
+    ? { state: 'passed', detail: `the backup ${latest.name} is in ${others[0]?.region}` }
+    : { state: 'pending', detail: `S3 has not yet copied ${latest.name} to ${others[0]?.region}` };
+};
+
+/** The name of a scheduled execution does not identify its cache, so any cache's backup counts. */
+const isBackupRunning = async (session: Session, [, { replicationGroups }]: NamedCache): Promise<boolean> => {
+  for (const region of Object.keys(replicationGroups)) {
+    const list = () => listRunningExecutions(session, { region, stateMachine: names.backup });
+    if ((await callOrExplain(session.target(region), list)).length > 0) return true;
+  }
+  return false;
+};
+
+/** Returns the failure, if any. As with the schedules, the Region that clients do not use declines the request. */
+const takeBackup = async (
+  session: Session,
+  [cache, { home, replicationGroups }]: NamedCache,
+): Promise<Attempt | undefined> => {
+  printProgress(cache, 'there is no recent backup, so gdf is taking one and waiting until it ends');
+  for (const region of new Set([home, ...Object.keys(replicationGroups)])) {
+    const executionArn = await startRun(session, { region, stateMachine: names.backup }, { cache });
+    const run = await followRun(session, { executionArn, pollMs }, () => {});
+    const report = parseLenient(BackupReport, run.end.output);
+    if (report?.outcome === 'complete') return undefined;
+    if (report?.outcome !== 'elsewhere') return { state: 'failed', detail: report?.reason ?? describeRunFailure(run) };
+  }
+  return { state: 'failed', detail: 'the Regions disagree about which cluster clients use' };
+};

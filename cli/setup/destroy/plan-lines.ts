@@ -1,0 +1,56 @@
+import type { Config } from '../../../functions/contract/config.ts';
+import { names } from '../../../functions/contract/names.ts';
+import { getTakeover } from '../../../functions/contract/takeover.ts';
+import { columns, indented, type Line, warning } from '../../output/text.ts';
+import type { Leftover } from './leftovers.ts';
+
+export interface DestroyPlan {
+  readonly stacks: readonly string[];
+  /** By datastore or cache: what its clients may use to find it. */
+  readonly clients: Readonly<Record<string, readonly string[]>>;
+  readonly warnings: readonly string[];
+  readonly leftovers: readonly Leftover[];
+}
+
+/** Lists the clients that depend on the stacks in these member Regions. Pure. */
+export const listClients = (config: Config, regions: readonly string[]): DestroyPlan['clients'] =>
+  Object.fromEntries(
+    Object.entries({ ...config.datastores, ...config.backups })
+      .filter(([, { replicationGroups }]) => regions.some((region) => replicationGroups[region]))
+      .map(([name, { dns, ecsServices, replicationGroups }]) => {
+        // A remaining Region still updates the DNS record and the key.
+        const isEverywhere = Object.keys(replicationGroups).every((region) => regions.includes(region));
+        const datastore = config.datastores[name];
+        const services = regions.flatMap((region) => ecsServices?.[region] ?? []);
+        const sources = [
+          `readers of ${names.parametersOf(name)}${isEverywhere ? '' : ` in ${regions.join(' and ')}`}`,
+          isEverywhere &&
+            dns !== 'none' &&
+            `users of ${[dns.record, (datastore && getTakeover(datastore)?.name) ?? []].flat().join(' or ')}`,
+          isEverywhere && datastore?.announcePrimary && 'proxies and other readers of the key',
+          ...new Set(services.map(({ cluster, service }) => `the ECS service ${cluster}/${service}`)),
+        ];
+        return [name, sources.filter((source) => typeof source === 'string')];
+      }),
+  );
+
+/** Formats the plan. What to do first comes last, next to the prompt. Pure. */
+export const formatDestroyPlan = ({ stacks, clients, warnings, leftovers }: DestroyPlan): readonly Line[] => {
+  const clientRows = Object.entries(clients).map(([name, sources]) => [name, sources.join(', ')]);
+  const kept = [...Map.groupBy(leftovers, ({ removal }) => removal.join()).values()].flatMap((group) => [
+    ...group.map(({ resource, cost }) => `${resource} (${cost})`),
+    ...(group[0]?.removal ?? []).map((text) => indented({ text, style: 'dim' })),
+  ]);
+  return [
+    ...section('Stacks to delete:', stacks),
+    ...section('What remains, its cost, and how to delete it afterwards:', kept),
+    ...section(
+      "First move these clients to the cache's own endpoint, because they will no longer follow a cutover:",
+      columns(clientRows),
+    ),
+    ...warnings.map(warning),
+  ];
+};
+
+const section = (text: string, lines: readonly Line[]): readonly Line[] =>
+  lines.length > 0 ? [{ text, style: 'strong' }, ...lines.map(indented), ''] : [];

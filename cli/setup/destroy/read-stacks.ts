@@ -1,0 +1,75 @@
+import type { Config } from '../../../functions/contract/config.ts';
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
+import { names } from '../../../functions/contract/names.ts';
+import type { Region } from '../../../functions/contract/region.ts';
+import type { Session } from '../../aws/session.ts';
+import { UsageError } from '../../output/usage-error.ts';
+import { listRunningExecutions } from '../../runs/executions.ts';
+import { connectToStack, type StackAddress } from '../stacks/connect.ts';
+import { deployOrExplain } from '../stacks/explain.ts';
+import { findOtherTool, listProtectedNames, verifyAccount } from '../stacks/ownership.ts';
+import { type DeployedStack, describeStack, readStack } from '../stacks/read-stack.ts';
+
+export interface ExistingStack extends StackAddress {
+  /** The stack has the functions that monitor the caches. */
+  readonly isMember: boolean;
+  /** Undefined for the empty stack that a rejected change set leaves behind. */
+  readonly deployed: DeployedStack | undefined;
+}
+
+/** Finds the deployment's stacks in a Region, including those that the configuration no longer needs. */
+export const readExistingStacks = async (session: Session, region: Region): Promise<readonly ExistingStack[]> => {
+  const target = session.target(region);
+  await verifyAccount(session, target);
+  const stacks = await Promise.all(
+    ['', 'witness-', 'takeover-', 'copies-'].map(async (kind) => {
+      const address = { target, name: `${deploymentNames(session.config).stem}-${kind}${region}` };
+      if (!(await hasStack(session, address))) return [];
+      return { ...address, isMember: kind === '', deployed: await readStack(session, address) };
+    }),
+  );
+  return stacks.flat();
+};
+
+export const hasStack = async (session: Session, address: StackAddress): Promise<boolean> =>
+  (await deployOrExplain(address.target, () => describeStack(connectToStack(session, address)))) !== undefined;
+
+/** Throws `UsageError` unless the stack belongs to this configuration and retains its data. Pure. */
+export const assertDeletable = ({ name, deployed }: Pick<ExistingStack, 'name' | 'deployed'>, config: Config): void => {
+  if (!deployed) return;
+  const tool = findOtherTool(deployed);
+  if (tool)
+    throw new UsageError(
+      `${name} was deployed with ${tool}: delete it with that tool (docs/change.md#remove-everything)`,
+    );
+  if (deployed.hasTerminationProtection)
+    throw new UsageError(`${name} has termination protection: turn it off in the CloudFormation console first`);
+  const configured = Object.keys({ ...config.datastores, ...config.backups });
+  const unknown = listProtectedNames(deployed.template).filter((cache) => !configured.includes(cache));
+  if (unknown.length > 0)
+    throw new UsageError(
+      `${name} protects ${unknown.join(', ')}, which this configuration lacks: use the configuration that is deployed`,
+    );
+  // The deployed template decides what is deleted, and somebody may have edited it.
+  for (const [id, { Type, DeletionPolicy = 'Delete' }] of Object.entries(deployed.template.Resources))
+    if (
+      /^AWS::(S3::Bucket$|DynamoDB::|ElastiCache::|SSM::Parameter$)/.test(Type) &&
+      !DeletionPolicy.startsWith('Retain')
+    )
+      throw new UsageError(`deleting ${name} would delete the data in ${id}: set its DeletionPolicy to Retain first`);
+};
+
+const workflows = [names.stateMachine, names.gameDay, names.restore, names.backup];
+
+/** Throws `UsageError` if a run is in progress, or if that is unknown. Without its functions, it could not finish. */
+export const assertNoRuns = async (session: Session, regions: readonly Region[]): Promise<void> => {
+  for (const region of regions)
+    for (const stateMachine of workflows) {
+      const list = () => listRunningExecutions(session, { region, stateMachine });
+      const [run] = await deployOrExplain(session.target(region), list);
+      if (run)
+        throw new UsageError(
+          `a ${stateMachine} run is in progress in ${region} (${run.name}): wait until it ends${stateMachine === names.stateMachine ? ', or decline its approval request' : ''}`,
+        );
+    }
+};

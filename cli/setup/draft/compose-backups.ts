@@ -1,0 +1,131 @@
+import type { ConfigInput } from '../../../functions/contract/config.ts';
+import { initPlaceholder } from '../../../functions/contract/placeholders.ts';
+import { getRequiredFunctionMemory } from '../../../functions/readiness/function-memory.ts';
+import type { DiscoveredRecord } from '../account/find-record.ts';
+import type { Network, RegionInventory } from '../account/inventory.ts';
+import { chooseAuthSetting } from './auth-setting.ts';
+import { generateRecoveryClusterId, generateSpareId, getClusterId } from './cache-names.ts';
+import {
+  buildClusterModeSetting,
+  buildDnsSetting,
+  buildFunctionNetwork,
+  getIdsOrPlaceholder,
+  getShardCount,
+} from './compose-config.ts';
+import { findReplacementNodeType } from './node-types.ts';
+import type { CacheDetails } from './read-settings.ts';
+import type { Vpcs } from './read-vpcs.ts';
+import { chooseRecoveryNetwork } from './recovery-network.ts';
+
+export type Backups = NonNullable<ConfigInput['backups']>;
+type CacheInput = Backups[string];
+
+/**
+ * The placeholder for a recovery Region that was not specified. It differs from the other placeholders so that it can
+ * be replaced globally in an editor.
+ */
+export const regionPlaceholder = `${initPlaceholder} REGION`;
+
+interface Account {
+  readonly inventories: readonly RegionInventory[];
+  readonly records: readonly DiscoveredRecord[];
+  readonly vpcs?: Vpcs;
+}
+
+/**
+ * Builds the `backups` entries, without validating them. New IDs never collide with an existing or planned ID in their
+ * Region. Pure.
+ */
+export const composeBackups = (caches: readonly CacheDetails[], { inventories, records, vpcs }: Account): Backups => {
+  const usedIds = new Map(inventories.map((inventory) => [inventory.region, listUsedIds(inventory)]));
+  const allocateId = (region: string, choose: (ids: ReadonlySet<string>) => string): string => {
+    const ids = usedIds.get(region) ?? new Set<string>();
+    const id = choose(ids);
+    usedIds.set(region, ids.add(id));
+    return id;
+  };
+  const toFunctionNetwork = (network: Network) =>
+    buildFunctionNetwork({ ...network, vpc: network.vpc || (vpcs?.get(network.subnets[0] ?? '') ?? '') });
+  const buildEntry = (cache: CacheDetails): CacheInput => {
+    const { cluster } = cache;
+    const [home, recoveryRegion] = [cluster.region, cache.recoveryRegion ?? regionPlaceholder];
+    const recoveryNetwork = chooseRecoveryNetwork(cache, inventories);
+    const id = allocateId(recoveryRegion, (ids) => generateRecoveryClusterId(cluster, cache.recoveryRegion, ids));
+    const { kind } = cluster;
+    const nodeType = findReplacementNodeType(cluster.group.CacheNodeType);
+    const functionMemory = getRequiredFunctionMemory(getShardCount([cluster]));
+    return {
+      home,
+      ...(kind && { kind }),
+      replicationGroups: { [home]: getClusterId(cluster), [recoveryRegion]: id },
+      ...buildClusterModeSetting([cluster]),
+      every: '1d',
+      keep: 2,
+      restore: {
+        [home]: buildRestoreSettings(cluster, {
+          ...getHomeSettings(cache),
+          kind,
+          nodeType,
+          spare: allocateId(home, (ids) => generateSpareId(getClusterId(cluster), ids)),
+        }),
+        [recoveryRegion]: buildRestoreSettings(recoveryNetwork, {
+          ...getRecoverySettings(cache),
+          kind,
+          nodeType,
+          spare: allocateId(recoveryRegion, (ids) => generateSpareId(id, ids)),
+        }),
+      },
+      access: {
+        tls: cluster.group.TransitEncryptionEnabled === true,
+        auth: chooseAuthSetting([cache], [home, recoveryRegion]),
+      },
+      network: { [home]: toFunctionNetwork(cluster), [recoveryRegion]: toFunctionNetwork(recoveryNetwork) },
+      ...(functionMemory && { functionMemory }),
+      dns: buildDnsSetting([cluster], records),
+    };
+  };
+  return Object.fromEntries(caches.map((cache) => [cache.name, buildEntry(cache)]));
+};
+
+type Settings = CacheDetails['inRecoveryRegion'];
+
+/** The settings that a restored cluster gets only if the configuration specifies them. */
+export const getHomeSettings = ({ cluster: { parameterGroup, group } }: Pick<CacheDetails, 'cluster'>): Settings => ({
+  parameterGroup,
+  userGroup: group.UserGroupIds?.[0],
+  kmsKey: group.KmsKeyId,
+});
+
+const getRecoverySettings = (cache: CacheDetails): Settings => {
+  const homeSettings = getHomeSettings(cache);
+  const getSettingOrPlaceholder = (setting: keyof Settings) =>
+    homeSettings[setting] && (cache.inRecoveryRegion[setting] ?? initPlaceholder);
+  return {
+    parameterGroup: getSettingOrPlaceholder('parameterGroup'),
+    userGroup: getSettingOrPlaceholder('userGroup'),
+    kmsKey: getSettingOrPlaceholder('kmsKey'),
+  };
+};
+
+const listUsedIds = ({ clusters, memcached }: RegionInventory): Set<string> =>
+  new Set([...clusters.map(getClusterId), ...memcached]);
+
+const buildRestoreSettings = (
+  { subnetGroup = initPlaceholder, subnets, securityGroups }: Network,
+  {
+    kind,
+    spare,
+    nodeType,
+    parameterGroup,
+    userGroup,
+    kmsKey,
+  }: Settings & Pick<CacheInput, 'kind'> & Pick<CacheInput['restore'][string], 'spare' | 'nodeType'>,
+): CacheInput['restore'][string] => ({
+  spare,
+  ...(kind === 'serverless' ? { subnets: getIdsOrPlaceholder(subnets) } : { subnetGroup }),
+  securityGroups: getIdsOrPlaceholder(securityGroups),
+  ...(nodeType && { nodeType }),
+  ...(parameterGroup && { parameterGroup }),
+  ...(userGroup && { userGroups: [userGroup] }),
+  ...(kmsKey && { kmsKey }),
+});

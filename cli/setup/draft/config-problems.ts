@@ -1,0 +1,110 @@
+import type { ConfigInput } from '../../../functions/contract/config.ts';
+import { defineConfig, InvalidConfig, maxBackups, maxDatastores } from '../../../functions/contract/define-config.ts';
+import { initPlaceholder } from '../../../functions/contract/placeholders.ts';
+import { stackCapacity } from '../../../infra/not-synthesised.ts';
+import { gdf } from '../../output/programs.ts';
+import { shellQuote } from '../../output/text.ts';
+import { regionPlaceholder } from './compose-backups.ts';
+import { formatConfigOption, formatInitCommand, type InitRequest, isJsonFile } from './init-options.ts';
+
+/**
+ * Lists the problems that make a configuration invalid. All placeholders share one line, because they are easy to find
+ * in the file. Pure.
+ */
+export const listConfigProblems = (config: ConfigInput, request: InitRequest): readonly string[] => {
+  const firstProblem = findCapacityProblem(config) ?? findMissingRegion(config, request);
+  if (firstProblem) return [firstProblem];
+  const problems = validate(config);
+  const entries = Object.entries({ ...config.datastores, ...config.backups });
+  const incompleteEntries = [
+    ...(config.account === initPlaceholder ? ['account'] : []),
+    ...entries.filter(hasPlaceholder).map(([name]) => name),
+  ];
+  if (incompleteEntries.length === 0) return problems;
+  return [
+    `replace each ${initPlaceholder} in ${incompleteEntries.join(', ')}. To list them: ${gdf} validate${formatConfigOption(request)}`,
+    ...suggestBootstrap(config, request),
+    // In a long list, the last line is only a count of the remaining problems.
+    ...problems.filter((line) => line.includes('expected ') && !line.includes(initPlaceholder)),
+  ];
+};
+
+/** The fewest of a stack's 500 resources that each part uses, which is with `compact`. */
+const minResources = { shared: 100, datastore: 7, cache: 3 };
+
+/** Explains in one line that a Region has more caches than can fit in its stack. Accepts placeholders. Pure. */
+export const findCapacityProblem = (config: ConfigInput): string | undefined => {
+  const { shared, datastore, cache } = minResources;
+  const full = countCachesByRegion(config).find(
+    ({ datastores, backups }) =>
+      datastores > maxDatastores || backups > maxBackups || shared + datastores * datastore + backups * cache > 500,
+  );
+  return (
+    full &&
+    `the ${full.datastores + full.backups} caches in ${full.region} do not fit in one deployment. Split them into groups of about ${stackCapacity.backups} backed-up caches or ${stackCapacity.datastores} Global Datastores: ${gdf} init NAME... --deployment NAME`
+  );
+};
+
+/** Whether the stacks fit only with some names and settings, so that it takes a synthesis to know. Pure. */
+export const isNearCapacity = (config: ConfigInput): boolean =>
+  findCapacityProblem(config) === undefined &&
+  countCachesByRegion(config).some(
+    ({ datastores, backups }) => datastores / stackCapacity.datastores + backups / stackCapacity.backups > 1,
+  );
+
+const countCachesByRegion = ({ regions, datastores, backups = {} }: ConfigInput) =>
+  regions
+    .filter((region) => region !== regionPlaceholder)
+    .map((region) => {
+      const count = (caches: typeof datastores | typeof backups): number =>
+        Object.values(caches).filter(({ replicationGroups }) => region in replicationGroups).length;
+      return { region, datastores: count(datastores), backups: count(backups) };
+    });
+
+const findMissingRegion = ({ backups = {} }: ConfigInput, request: InitRequest): string | undefined => {
+  const names = Object.entries(backups).flatMap(([name, cache]) =>
+    regionPlaceholder in cache.replicationGroups ? name : [],
+  );
+  if (names.length === 0) return undefined;
+  const command = formatRetry({ ...request, backupRegions: [...request.backupRegions, 'REGION'] });
+  return `no recovery Region is specified for ${names.join(', ')}. Choose one, and run: ${command}`;
+};
+
+const suggestBootstrap = ({ datastores, backups = {} }: ConfigInput, request: InitRequest): readonly string[] => {
+  const targets = Object.values(backups).flatMap(({ home, restore }) =>
+    Object.entries(restore).flatMap(([region, settings]) => (region === home ? [] : { region, ...settings })),
+  );
+  const resources = Object.entries({
+    'recovery network': targets.map(({ subnetGroup, subnets, securityGroups }) => [
+      subnetGroup,
+      subnets,
+      securityGroups,
+    ]),
+    'parameter groups': targets.map(({ parameterGroup }) => parameterGroup),
+    'KMS key': targets.map(({ kmsKey }) => kmsKey),
+    secrets: Object.values({ ...datastores, ...backups }).map(({ access }) => Object(access.auth).secret),
+  }).flatMap(([resource, values]) => (hasPlaceholder(values) ? resource : []));
+  if (resources.length === 0) return [];
+  // The Regions may have been typed at the prompt.
+  const backupRegions =
+    request.backupRegions.length > 0 ? request.backupRegions : [...new Set(targets.map(({ region }) => region))];
+  return [
+    `or let gdf create the ${new Intl.ListFormat('en-GB').format(resources)}: ${formatRetry({ ...request, backupRegions })} --bootstrap`,
+  ];
+};
+
+/** A JSON file cannot carry the comment that lets the next attempt replace it. */
+const formatRetry = (request: InitRequest): string =>
+  `${isJsonFile(request.to) && !request.dryRun ? `rm ${shellQuote(request.to)} && ` : ''}${formatInitCommand(request)}`;
+
+const hasPlaceholder = (value: unknown): boolean => JSON.stringify(value).includes(`"${initPlaceholder}"`);
+
+const validate = (config: ConfigInput): readonly string[] => {
+  try {
+    defineConfig(config);
+    return [];
+  } catch (error) {
+    if (!(error instanceof InvalidConfig)) throw error;
+    return error.problems;
+  }
+};

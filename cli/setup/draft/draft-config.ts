@@ -1,0 +1,95 @@
+import type { ConfigInput } from '../../../functions/contract/config.ts';
+import type { Aws } from '../../aws/connect-to-aws.ts';
+import { buildCacheHostMap, type NamedCache } from '../account/cache-hosts.ts';
+import { type DiscoveredRecord, findRecords } from '../account/find-record.ts';
+import { describeReadFailures } from '../account/read-failures.ts';
+import { type CacheClient, chooseServices, withServices } from './choose-services.ts';
+import { composeBackups, regionPlaceholder } from './compose-backups.ts';
+import { composeConfig, getUniqueDatastoreName, listMemberRegions } from './compose-config.ts';
+import { keepDeployedSettings, listKeptCaches } from './deployed-config.ts';
+import { type Discovery, discoverCaches } from './discover-caches.ts';
+import type { InitRequest } from './init-options.ts';
+import { warn } from './messages.ts';
+import { listProtectedCaches, type ProtectedCache } from './read-protected.ts';
+import type { DiscoveredService } from './read-services.ts';
+import { type CacheDetails, readRelatedSettings } from './read-settings.ts';
+import { readVpcs } from './read-vpcs.ts';
+import { searchServices } from './search-services.ts';
+
+/** A configuration that may contain placeholders, and everything that was read to build it. */
+export interface Draft extends Discovery {
+  readonly config: ConfigInput;
+  /** The existing clusters of each datastore and backed-up cache in `config`. */
+  readonly namedCaches: readonly NamedCache[];
+  /** The caches under `backups`. */
+  readonly caches: readonly CacheDetails[];
+  readonly services: readonly DiscoveredService[];
+  readonly clients: readonly CacheClient[];
+  readonly records: readonly DiscoveredRecord[];
+  readonly isAllDnsRead: boolean;
+  /** The caches that any deployment protects in these Regions. */
+  readonly nearbyCaches: readonly ProtectedCache[];
+  /** The caches that this deployment already protects. */
+  readonly deployedCaches: readonly ProtectedCache[];
+  /** The names of those that keep their deployed settings. */
+  readonly keptCaches: readonly string[];
+}
+
+/** Builds a configuration from the account, and warns about anything that it cannot read. Read-only. */
+export const draftConfig = async (aws: Aws, request: InitRequest): Promise<Draft> => {
+  const discovery = await discoverCaches(aws, request);
+  const { inventories, choices, found: datastores, account, target } = discovery;
+  const { users, vpcs, ...related } = await readRelatedResources(aws, discovery);
+  const { records, caches, nearbyCaches } = related;
+  const deployedCaches = nearbyCaches.filter(({ deployment }) => deployment === request.deployment);
+  const composed = composeConfig(datastores, {
+    name: request.deployment,
+    pageTo: request.pageTo,
+    allDatastores: choices.all,
+    account,
+    records,
+    users,
+    listedRegions: inventories.map(({ region }) => region),
+    isDeployed: deployedCaches.length > 0,
+    backups: composeBackups(caches, { inventories, records, vpcs }),
+  });
+  const namedCaches = listNamedCaches(discovery);
+  const { services, readFailures } = await searchServices(aws, {
+    regions: composed.regions.filter((region) => region !== regionPlaceholder),
+    account,
+    hosts: buildCacheHostMap(namedCaches, records),
+  });
+  warn(describeReadFailures(readFailures, target));
+  const clients = chooseServices(services, composed);
+  const deployedConfig = deployedCaches.find(({ config }) => config)?.config;
+  const config = withServices(keepDeployedSettings(composed, deployedConfig), clients);
+  const keptCaches = listKeptCaches(composed, deployedConfig);
+  return { ...discovery, ...related, config, namedCaches, services, clients, deployedCaches, keptCaches };
+};
+
+const readRelatedResources = async (aws: Aws, discovery: Discovery) => {
+  const { choices, planned, target } = discovery;
+  const recoveryRegions = [...new Set(planned.flatMap(({ recoveryRegion }) => recoveryRegion ?? []))];
+  const unsearchedRegions = recoveryRegions.filter((region) => !choices.regionsWithCaches.includes(region));
+  const results = await Promise.all([
+    findRecords(aws, target.region),
+    readRelatedSettings(aws, discovery),
+    readVpcs(aws, discovery),
+    listProtectedCaches(aws, unsearchedRegions, choices.deployed),
+  ]);
+  const readFailures = results.flatMap((result) => result.readFailures);
+  warn(describeReadFailures(readFailures, target));
+  const [dns, { caches, users }, { vpcs }, { deployed }] = results;
+  const regions = [
+    ...listMemberRegions(choices.all),
+    ...planned.map(({ cluster }) => cluster.region),
+    ...recoveryRegions,
+  ];
+  const nearbyCaches = [...choices.deployed, ...deployed].filter(({ region }) => regions.includes(region));
+  return { records: dns.records, isAllDnsRead: dns.readFailures.length === 0, caches, users, vpcs, nearbyCaches };
+};
+
+const listNamedCaches = ({ found, planned, choices }: Discovery): readonly NamedCache[] => [
+  ...found.map((datastore) => ({ name: getUniqueDatastoreName(datastore, choices.all), clusters: datastore.clusters })),
+  ...planned.map(({ name, cluster }) => ({ name, clusters: [cluster] })),
+];

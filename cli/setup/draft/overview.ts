@@ -1,0 +1,121 @@
+import type { ConfigInput } from '../../../functions/contract/config.ts';
+import { describeDeployment } from '../../../functions/contract/deployment.ts';
+import { type Line, table } from '../../output/text.ts';
+import { getClusterId } from './cache-names.ts';
+import type { DiscoveredDatastore } from './compose-config.ts';
+import { getUniqueDatastoreName } from './compose-config.ts';
+import type { ProtectedCache } from './read-protected.ts';
+import type { CacheToBackUp } from './read-settings.ts';
+import { type AccountCaches, describeIdConflict, hasIdConflict } from './select.ts';
+
+/**
+ * The monthly cost when idle, in US dollars, from `npm run bench -- cost`. A test checks these values against
+ * docs/measurements.md.
+ */
+export const monthlyUsd = {
+  /** With the `fast` profile. */
+  datastore: { first: 10.42, further: 6.6 },
+  /** With a spare in both Regions. `first` applies with `backupsOnly`. */
+  cache: { first: 3.5, further: 1.42 },
+  /** What the failover's checks and alarms add if there is neither a datastore nor `backupsOnly`. */
+  unusedFailover: 1.09,
+  gigabyte: 0.69,
+} as const;
+
+interface Selection {
+  readonly found: readonly DiscoveredDatastore[];
+  readonly planned: readonly CacheToBackUp[];
+  readonly config?: Pick<ConfigInput, 'backupsOnly'>;
+}
+
+/**
+ * Builds a table of every cache in the account, showing how it is protected and at what cost, or why it is not. Pure.
+ */
+export const formatProtectionTable = (accountCaches: AccountCaches, selection: Selection): readonly Line[] => {
+  const rows = [
+    ...buildDatastoreRows(accountCaches, selection),
+    ...buildCacheRows(accountCaches, selection),
+    ...accountCaches.excluded.map(({ id, region, reason }) => [id, region, '', `nothing: ${reason}`]),
+  ];
+  if (rows.length === 0) return [];
+  const titles = ['CACHE', 'REGION', 'US$/MONTH', 'PROTECTED BY'];
+  return [
+    '',
+    ...table(
+      titles,
+      rows.toSorted((a, b) => Number(!a[2]) - Number(!b[2])),
+    ),
+    ...formatCostLines(selection),
+  ];
+};
+
+/** The monthly cost of an idle deployment with this many datastores and caches, in US dollars. Pure. */
+export const estimateMonthlyUsd = (datastores: number, caches: number): number => {
+  const { datastore, cache } = monthlyUsd;
+  return datastores > 0
+    ? datastore.first + (datastores - 1) * datastore.further + caches * cache.further
+    : cache.first + (caches - 1) * cache.further;
+};
+
+const buildDatastoreRows = (
+  { all: allDatastores, deployed: protectedCaches }: AccountCaches,
+  { found: selectedDatastores }: Selection,
+): readonly string[][] =>
+  allDatastores.map((datastore) => {
+    const [name, regions] = [
+      getUniqueDatastoreName(datastore, allDatastores),
+      datastore.clusters.map(({ region }) => region),
+    ];
+    const [primary = '', ...secondaries] = regions;
+    const owner = protectedCaches.find((entry) => entry.name === name && regions.includes(entry.region));
+    return selectedDatastores.includes(datastore)
+      ? [
+          datastore.id,
+          primary,
+          formatUsd(monthlyUsd.datastore.further),
+          `failover to ${secondaries.join(' or ')}, as ${name}`,
+        ]
+      : [datastore.id, primary, '', explainExclusion(owner, `specify ${name}`)];
+  });
+
+const buildCacheRows = (
+  { candidates, deployed: protectedCaches }: AccountCaches,
+  { found: selectedDatastores, planned: plannedCaches }: Selection,
+): readonly string[][] => {
+  const selectedClusters = [
+    ...selectedDatastores.flatMap(({ clusters }) => clusters),
+    ...plannedCaches.map(({ cluster }) => cluster),
+  ];
+  return candidates.map((cache) => {
+    const { name, cluster } = cache;
+    const idCells = [getClusterId(cluster), cluster.region];
+    const plan = plannedCaches.find((entry) => entry.name === name);
+    const owner = protectedCaches.find((entry) => entry.name === name && entry.region === cluster.region);
+    const hint = hasIdConflict(cache, selectedClusters) ? describeIdConflict(cache) : `specify ${name}, or add --all`;
+    return plan
+      ? [
+          ...idCells,
+          formatUsd(monthlyUsd.cache.further),
+          `daily backups in ${plan.recoveryRegion ?? 'a Region to fill in'}, as ${name}`,
+        ]
+      : [...idCells, '', explainExclusion(owner, hint)];
+  });
+};
+
+const formatCostLines = ({ found, planned, config }: Selection): readonly Line[] => {
+  const [datastores, caches] = [found.length, planned.length];
+  if (datastores + caches === 0) return [];
+  const { first: firstCost, further: additionalCost } = datastores > 0 ? monthlyUsd.datastore : monthlyUsd.cache;
+  const unused = datastores > 0 || config?.backupsOnly ? 0 : monthlyUsd.unusedFailover;
+  const storage = `backups (US$ ${formatUsd(monthlyUsd.gigabyte)} per GB each month), restored clusters`;
+  return [
+    '',
+    `Total: about US$ ${formatUsd(estimateMonthlyUsd(datastores, caches) + unused)} per month at us-east-1 prices, including US$ ${formatUsd(firstCost - additionalCost + unused)} for shared resources.`,
+    `Not included: ${caches > 0 ? storage : 'your caches and secrets'}. See docs/measurements.md#cost`,
+  ];
+};
+
+const explainExclusion = (owner: ProtectedCache | undefined, hint: string): string =>
+  owner ? `not by this file: ${describeDeployment(owner.deployment)} protects ${owner.name}` : `nothing yet: ${hint}`;
+
+const formatUsd = (amount: number): string => amount.toFixed(2);

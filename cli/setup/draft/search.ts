@@ -1,0 +1,62 @@
+import type { Aws } from '../../aws/connect-to-aws.ts';
+import type { CallTarget } from '../../output/failure.ts';
+import type { RegionInventory } from '../account/inventory.ts';
+import { describeReadFailures } from '../account/read-failures.ts';
+import { describeUnreadableMembers, readRegionInventory } from '../account/read-inventory.ts';
+import { assignCacheNames } from './cache-names.ts';
+import { getUniqueDatastoreName, listDiscoveredDatastores, listMemberRegions } from './compose-config.ts';
+import { listProtectedCaches } from './read-protected.ts';
+import type { AccountCaches } from './select.ts';
+import { getGlobalDatastoreId, listBackupCandidates, listUnsupportedCaches } from './unsupported-caches.ts';
+
+interface SearchResult {
+  readonly inventories: readonly RegionInventory[];
+  readonly choices: AccountCaches;
+  /** One warning for each resource that could not be read. */
+  readonly warnings: readonly string[];
+}
+
+interface SearchScope {
+  readonly regions: readonly string[];
+  readonly target: CallTarget;
+}
+
+/** Finds the account's caches and how they are currently protected. Read-only, and never rejects. */
+export const searchAccount = async (aws: Aws, { regions, target }: SearchScope): Promise<SearchResult> => {
+  const results = await Promise.all(regions.map((entry) => readRegionInventory(aws, entry)));
+  const inventories = results.flatMap(({ inventory }) => inventory ?? []);
+  const discoveredDatastores = listDiscoveredDatastores(inventories);
+  const homeRegions = listBackupCandidates(inventories, []).map(({ region }) => region);
+  const regionsWithCaches = [...new Set([...listMemberRegions(discoveredDatastores), ...homeRegions])];
+  const { deployed: protectedCaches, readFailures } = await listProtectedCaches(aws, regionsWithCaches);
+  const all = discoveredDatastores.map((datastore) => ({
+    ...datastore,
+    deployedName: protectedCaches.find(
+      ({ name, config }) => config?.datastores[name]?.globalReplicationGroupId === datastore.id,
+    )?.name,
+  }));
+  const datastores = all.map((datastore) => getUniqueDatastoreName(datastore, all));
+  const respondingRegions = inventories.map(({ region }) => region);
+  return {
+    inventories,
+    choices: {
+      all,
+      candidates: assignCacheNames(listBackupCandidates(inventories, protectedCaches), datastores, protectedCaches),
+      excluded: listUnsupportedCaches(inventories, protectedCaches),
+      hasDatastore:
+        discoveredDatastores.length > 0 ||
+        inventories.some(({ clusters }) => clusters.some(({ group }) => getGlobalDatastoreId(group))),
+      deployed: protectedCaches,
+      regionsWithCaches,
+    },
+    warnings: [
+      ...describeReadFailures(
+        results.flatMap((entry) => entry.readFailures),
+        target,
+        respondingRegions,
+      ),
+      ...describeUnreadableMembers(inventories),
+      ...describeReadFailures(readFailures, target),
+    ],
+  };
+};

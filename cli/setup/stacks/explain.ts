@@ -1,0 +1,81 @@
+import { describeBlockingPolicy, parseDeniedAction } from '../../../functions/shared/denial.ts';
+import {
+  type CallTarget,
+  explainFailure,
+  formatErrorSummary,
+  hadNoEffect,
+  isUnrecognisedCredentials,
+} from '../../output/failure.ts';
+import { UsageError } from '../../output/usage-error.ts';
+import type { StackAddress } from './connect.ts';
+
+/** An operation on stacks failed after it had changed something. */
+export class StackFailed extends UsageError {
+  override readonly name = 'StackFailed';
+  override readonly status = 1;
+}
+
+/** Like `callOrExplain`, with the remedies that apply to deploying. */
+export const deployOrExplain = async <T>(target: CallTarget, call: () => Promise<T>): Promise<T> => {
+  try {
+    return await call();
+  } catch (cause) {
+    if (cause instanceof UsageError) throw cause;
+    throw new UsageError(explainDeployFailure(formatErrorSummary(cause), target), { cause });
+  }
+};
+
+export const formatContinueHint = (name: string): string =>
+  `CloudFormation may still be changing ${name}. Run the same command again to continue.`;
+
+/** Starts an operation on a stack. Throws `StackFailed` if the call failed but may have taken effect. */
+export const changeOrExplain = async ({ target, name }: StackAddress, call: () => Promise<unknown>): Promise<void> => {
+  try {
+    await call();
+  } catch (cause) {
+    const reason = explainDeployFailure(formatErrorSummary(cause), target);
+    if (hadNoEffect(cause)) throw new UsageError(reason, { cause });
+    throw new StackFailed(`${reason}. ${formatContinueHint(name)}`, { cause });
+  }
+};
+
+/** Runs the steps that follow a change. Their errors must not exit with 2, which means that nothing was changed. */
+export const afterChange = async <T>(steps: () => Promise<T>): Promise<T> => {
+  try {
+    return await steps();
+  } catch (cause) {
+    throw cause instanceof UsageError ? new StackFailed(cause.message, { cause }) : cause;
+  }
+};
+
+/** Explains a failed call, formatted as `Name: message`, in one line. Pure. */
+export const explainDeployFailure = (text: string, target: CallTarget): string =>
+  isUnrecognisedCredentials(text) && !text.includes('Signature')
+    ? `${target.region} does not recognise these credentials: enable the Region for account ${target.account}, or check the keys if it is already enabled`
+    : (explainKnownCause(text, target) ?? explainFailure(text, target));
+
+/** Explains the reason that CloudFormation gives for a failed resource, in one line. Pure. */
+export const explainReason = (reason: string, target: CallTarget): string => {
+  const message = reason
+    .replace(/\s+/g, ' ')
+    .replace(/^Resource handler returned message: "(.*)" \(RequestToken: .*$/, '$1')
+    .replace(/ \((Service|SDK Attempt Count): [^)]*\)| Encoded authorization failure message: \S+/g, '')
+    .replace(/\.? ?$/, '');
+  return explainKnownCause(message, target) ?? message;
+};
+
+const permissionsHint = 'docs/deploy.md#permissions lists what deploying requires';
+
+const explainKnownCause = (text: string, { region }: CallTarget): string | undefined => {
+  if (/VpcLimitExceeded|maximum number of VPCs/.test(text))
+    return `the account has reached its VPC quota in ${region}: raise "VPCs per Region" in Service Quotas, or use an existing VPC with gdf init --bootstrap --recovery-subnets`;
+  const policy = describeBlockingPolicy(text);
+  if (policy !== undefined) return `access is denied in ${region}: ${policy}`;
+  const action = parseDeniedAction(text)?.action;
+  // The error of a role that cannot be assumed has its own remedy.
+  if (action?.startsWith('sts:')) return undefined;
+  if (action !== undefined) return `the permission ${action} is missing in ${region}: ${permissionsHint}`;
+  return /^UnauthorizedOperation|not authorized to perform this operation/.test(text)
+    ? `an EC2 permission is missing in ${region}: ${permissionsHint}`
+    : undefined;
+};
