@@ -26,9 +26,9 @@ export const readSource = async (
   const { connect, deployment, datastore, regions } = target;
   const history = await readHistory(target);
   const readErrors = [...history.readErrors];
-  const readOrFallback = async <T>(description: string, fallback: T, regionResults: () => Promise<T>): Promise<T> => {
+  const readOrFallback = async <T>(description: string, fallback: T, read: () => Promise<T>): Promise<T> => {
     try {
-      return await regionResults();
+      return await read();
     } catch (error) {
       readErrors.push(`${description}: ${describeReadError(error)}`);
       return fallback;

@@ -63,16 +63,15 @@ const checkIsolation: DatastoreCheck = (datastore) =>
     reason: 'a failover always moves the clients (this setting applies only under backups)',
   });
 
-const checkPreference: DatastoreCheck = ({ preference: checkPreference, replicationGroups }) => {
-  const checkMembers = Object.keys(replicationGroups);
-  const isComplete =
-    checkPreference.length === checkMembers.length && checkMembers.every((region) => checkPreference.includes(region));
+const checkPreference: DatastoreCheck = ({ preference, replicationGroups }) => {
+  const members = Object.keys(replicationGroups);
+  const isComplete = preference.length === members.length && members.every((region) => preference.includes(region));
   if (isComplete) return [];
   return [
     {
       path: ['preference'],
-      expected: `each of ${listOrNone(checkMembers)} once, in failover order`,
-      actual: formatConfigValue(checkPreference),
+      expected: `each of ${listOrNone(members)} once, in failover order`,
+      actual: formatConfigValue(preference),
     },
   ];
 };
@@ -168,10 +167,10 @@ const checkConfirmations: DatastoreCheck = (datastore, { witness }) => {
 };
 
 /** A game day moves the primary back to `home`, so `home` must be a member. */
-const checkGameDayHome: DatastoreCheck = ({ gameDays: checkGameDayHome, replicationGroups }) => {
-  if (!checkGameDayHome || replicationGroups[checkGameDayHome.home] !== undefined) return [];
+const checkGameDayHome: DatastoreCheck = ({ gameDays, replicationGroups }) => {
+  if (!gameDays || replicationGroups[gameDays.home] !== undefined) return [];
   const expected = `one of the Regions in replicationGroups (${listOrNone(Object.keys(replicationGroups))})`;
-  return [{ path: ['gameDays', 'home'], expected, actual: formatConfigValue(checkGameDayHome.home) }];
+  return [{ path: ['gameDays', 'home'], expected, actual: formatConfigValue(gameDays.home) }];
 };
 
 /**
@@ -180,18 +179,18 @@ const checkGameDayHome: DatastoreCheck = ({ gameDays: checkGameDayHome, replicat
 const outageMarginSeconds = 180;
 
 /** A third member would keep replicating from the primary, and could also be promoted. */
-const checkOutageLimit: DatastoreCheck = ({ gameDays: checkGameDayHome, policy, replicationGroups }) => {
-  if (checkGameDayHome?.outageLimit === undefined) return [];
-  const problem = { path: ['gameDays', 'outageLimit'], actual: formatConfigValue(checkGameDayHome.outageLimit) };
+const checkOutageLimit: DatastoreCheck = ({ gameDays, policy, replicationGroups }) => {
+  if (gameDays?.outageLimit === undefined) return [];
+  const problem = { path: ['gameDays', 'outageLimit'], actual: formatConfigValue(gameDays.outageLimit) };
   if (Object.keys(replicationGroups).length > 2)
     return [{ ...problem, expected: 'nothing, because a game day with an outage needs a datastore with two members' }];
   const minimum = policy.persistence + outageMarginSeconds;
   const expected = `at least ${minimum}, which is policy.persistence plus ${outageMarginSeconds} s`;
-  return checkGameDayHome.outageLimit < minimum ? [{ ...problem, expected }] : [];
+  return gameDays.outageLimit < minimum ? [{ ...problem, expected }] : [];
 };
 
-const checkGameDaySchedule: DatastoreCheck = ({ gameDays: checkGameDayHome }) =>
-  checkSchedule(['gameDays', 'schedule'], checkGameDayHome?.schedule);
+const checkGameDaySchedule: DatastoreCheck = ({ gameDays }) =>
+  checkSchedule(['gameDays', 'schedule'], gameDays?.schedule);
 
 const checks: readonly DatastoreCheck[] = [
   checkMembers,
@@ -211,13 +210,10 @@ const checks: readonly DatastoreCheck[] = [
 const checkSameRegions = (
   path: readonly string[],
   configuredRegions: readonly string[],
-  {
-    members: checkMembers,
-    description: expected,
-  }: { readonly members: readonly string[]; readonly description: string },
+  { members, description: expected }: { readonly members: readonly string[]; readonly description: string },
 ): readonly ConfigProblem[] => {
-  const missing = checkMembers.filter((region) => !configuredRegions.includes(region));
-  const extra = configuredRegions.filter((region) => !checkMembers.includes(region));
+  const missing = members.filter((region) => !configuredRegions.includes(region));
+  const extra = configuredRegions.filter((region) => !members.includes(region));
   if (missing.length + extra.length === 0) return [];
   const mismatches = [
     ...(missing.length > 0 ? [`none for ${listOrNone(missing)}`] : []),

@@ -16,9 +16,9 @@ interface ConfiguredCaches {
 }
 
 /** Finds the problems with a configuration's Regions. */
-export const checkRegions = (scope: ConfigScope, inUse: ConfiguredCaches): readonly ConfigProblem[] => [
-  ...checkRegionList(scope, inUse),
-  ...checkPartition([...listDeploymentRegions(scope), ...listClientAlarmRegions(inUse.whole)]),
+export const checkRegions = (scope: ConfigScope, caches: ConfiguredCaches): readonly ConfigProblem[] => [
+  ...checkRegionList(scope, caches),
+  ...checkPartition([...listDeploymentRegions(scope), ...listClientAlarmRegions(caches.whole)]),
 ];
 
 const checkRegionList = (

@@ -87,8 +87,8 @@ export const needsSecondApprover = (
  * Returns the lowest epoch that the promotion can take. An approval is bound to this epoch because it does not depend
  * on the time.
  */
-const getProposedEpoch = ({ proposedEpoch: getProposedEpoch, highestEpoch, here }: Evidence): Epoch =>
-  getProposedEpoch ?? getNextEpoch(highestEpoch, here);
+const getProposedEpoch = ({ proposedEpoch, highestEpoch, here }: Evidence): Epoch =>
+  proposedEpoch ?? getNextEpoch(highestEpoch, here);
 
 interface ApprovalContext {
   readonly run: Run;

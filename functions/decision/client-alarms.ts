@@ -77,11 +77,11 @@ type AlarmAssessment = Pick<Confirmation, 'verdict' | 'detail'>;
  * `down`.
  */
 const assessComposite = ({ state }: AlarmView, children: readonly AlarmView[], readAt: number): AlarmAssessment => {
-  const firingAlarms = children.find(
+  const firingAlarm = children.find(
     (child) => child.kind === 'metric' && assessAlarm(child, readAt).verdict === 'down',
   );
-  if (state === 'ALARM' && firingAlarms)
-    return { verdict: 'down', detail: `is in ALARM because of ${firingAlarms.name}` };
+  if (state === 'ALARM' && firingAlarm)
+    return { verdict: 'down', detail: `is in ALARM because of ${firingAlarm.name}` };
   return { verdict: 'unknown', detail: `is in ${state}, but no alarm in its rule has fresh data beyond its threshold` };
 };
 

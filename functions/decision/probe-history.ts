@@ -145,15 +145,13 @@ const classifyCheck = (
   if (mayBeServingClients(response?.remote)) return 'good';
   const shards = response?.local?.shards ?? [];
   if (!previous || shards.length === 0 || response?.local?.reach !== 'alive') return 'unknown';
-  const checkResult = shards.map((shard) => {
+  const verdicts = shards.map((shard) => {
     const shardState = findShardState(previous, shard);
     if (!shardState || hasDataArrivedSince(shardState, shard, { now: at, since: previous.badSince })) return 'good';
     const isShardUnreadable = shard.heartbeat === undefined && shard.offset === undefined;
     return isShardUnreadable || hasShardProgressed(shardState, shard, at) ? 'unknown' : 'bad';
   });
-  return (
-    checkResult.find((verdict) => verdict === 'good') ?? checkResult.find((verdict) => verdict === 'unknown') ?? 'bad'
-  );
+  return verdicts.find((verdict) => verdict === 'good') ?? verdicts.find((verdict) => verdict === 'unknown') ?? 'bad';
 };
 
 /**

@@ -90,13 +90,13 @@ const buildSwitchoverOutcome = (state: RunState, base: BaseOutcome): Outcome => 
   const from = promotion?.from ?? fence?.region ?? 'the old primary';
   const unprovenReason =
     run.fence === false ? 'the request specified that writes should not be paused' : findUnprovenReason(fence);
-  const recoveryTime =
+  const recoveryPoint =
     unprovenReason === undefined || fence?.isMarkLost ? undefined : getLossAtPromotion(state).recoveryPoint;
   return {
     ...base,
     outcome: unprovenReason === undefined ? 'lossless' : 'lossy',
     reason: unprovenReason ?? `all writes that ${from} acknowledged have reached ${base.region}`,
-    ...(recoveryTime !== undefined && { recoveryPoint: new Date(recoveryTime).toISOString() }),
+    ...(recoveryPoint !== undefined && { recoveryPoint: new Date(recoveryPoint).toISOString() }),
     // If there was no fence or it broke, it is unknown how long clients could not write.
     ...(since !== undefined &&
       writableAt !== undefined &&
@@ -160,13 +160,13 @@ const buildPromotionOutcome = (state: RunState, base: BaseOutcome): Outcome => {
   // was demoted.
   const isLossUnknown =
     verification && calledAt !== undefined && isPromotionLate(calledAt, Date.parse(verification.verifiedAt));
-  const { boundMs, recoveryPoint: recoveryTime } = getLossAtPromotion(state);
+  const { boundMs, recoveryPoint } = getLossAtPromotion(state);
   const bound = isLossUnknown ? undefined : boundMs;
   // If data was only observed long after it was written, this Region ran no checks in between, so it is unknown when
   // clients stopped being able to write. If no arrival was recorded, the first failed check is used instead.
   const movedAt = evidence?.dataArriving.lastMovedAt ?? outageStart;
   const hasMonitoringGap =
-    movedAt !== undefined && recoveryTime !== undefined && movedAt - recoveryTime > maxUnobservedMs;
+    movedAt !== undefined && recoveryPoint !== undefined && movedAt - recoveryPoint > maxUnobservedMs;
   const writableAt = getWritableAt(state);
   return {
     ...base,
@@ -176,7 +176,7 @@ const buildPromotionOutcome = (state: RunState, base: BaseOutcome): Outcome => {
       !hasMonitoringGap &&
       writableAt !== undefined && { rtoMs: Date.parse(writableAt) - outageStart }),
     ...(bound !== undefined && { rpoBoundMs: bound }),
-    ...(recoveryTime !== undefined && { recoveryPoint: new Date(recoveryTime).toISOString() }),
+    ...(recoveryPoint !== undefined && { recoveryPoint: new Date(recoveryPoint).toISOString() }),
   };
 };
 

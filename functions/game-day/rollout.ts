@@ -28,8 +28,8 @@ interface Facts {
 
 /** Returns the reason that the services would not pick up a new endpoint now. */
 export const findServiceBlocker = (facts: Facts): string | undefined => {
-  const pendingServices = listServiceStates(facts).find((service) => !usesCurrentEndpoint(service));
-  if (pendingServices) return `the ECS service ${formatServiceState(pendingServices)}`;
+  const pendingService = listServiceStates(facts).find((service) => !usesCurrentEndpoint(service));
+  if (pendingService) return `the ECS service ${formatServiceState(pendingService)}`;
   const [firstEntry] = facts.regions.flatMap(({ region, services, note: record }) =>
     services
       .flatMap((service) => valueOrUndefined(record)?.services[formatServiceName(service)]?.findings ?? [])

@@ -32,8 +32,8 @@ export const lacksStandbySince = (
   { reason, since }: { readonly reason: string; readonly since: string },
 ): boolean =>
   (alerts ?? []).some(
-    (first) =>
-      toProblemName(first.reason) === reason &&
-      first.detail !== undefined &&
-      isSameRegionOutage(first.firstSeenAt ?? '', since),
+    (alert) =>
+      toProblemName(alert.reason) === reason &&
+      alert.detail !== undefined &&
+      isSameRegionOutage(alert.firstSeenAt ?? '', since),
   );

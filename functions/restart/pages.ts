@@ -79,20 +79,17 @@ const listSplitDetails = (services: readonly string[], record: RestartRecord): r
 /** That deployment also restarts the service, so the page does not suggest a separate restart. */
 const readParameterAdvice = 'Deploy a task definition that reads the host from its parameter.';
 
-const buildStuckProblem = (
-  service: ListedService,
-  { stuck: stuckProblems, changedAt }: Restart,
-): readonly ServiceProblem[] => {
-  if (!stuckProblems) return [];
-  const hasCallFailed = stuckProblems.reason === 'NotCalled';
+const buildStuckProblem = (service: ListedService, { stuck, changedAt }: Restart): readonly ServiceProblem[] => {
+  if (!stuck) return [];
+  const hasCallFailed = stuck.reason === 'NotCalled';
   return [
     {
       reason: 'RestartStuck',
       // Each restart has its own incident, so that an acknowledged one cannot suppress the next.
       of: `${formatServiceName(service)}, ${changedAt}`,
       service,
-      detail: withFullStop(`${stuckProblems.reason}: ${stuckProblems.detail}`),
-      ...(stuckProblems.reason === 'HostNotRead' && { action: readParameterAdvice, commands: [] }),
+      detail: withFullStop(`${stuck.reason}: ${stuck.detail}`),
+      ...(stuck.reason === 'HostNotRead' && { action: readParameterAdvice, commands: [] }),
       facts: [
         hasCallFailed
           ? 'The ECS call is retried every minute.'
@@ -175,12 +172,12 @@ const describeUpdate = (context: ServicePageContext): Pick<Page, 'headline' | 's
   const { cache, region, services, note: record, unreachableRegion } = context;
   const serviceRecords = services.map((service) => ({ ...record.services[formatServiceName(service)] }));
   const serviceList = `The listed ECS services for ${cache} in ${region}`;
-  const otherServices = 'Each Region reports on its own services.';
+  const otherRegionsNote = 'Each Region reports on its own services.';
   if (serviceRecords.every(({ isIdle }) => isIdle))
     return {
       headline: 'ECS services have no tasks',
       summary: `${serviceList} have no running tasks.`,
-      action: withStatement('NoTasks', `Scale them up if this Region needs to serve traffic. ${otherServices}`),
+      action: withStatement('NoTasks', `Scale them up if this Region needs to serve traffic. ${otherRegionsNote}`),
     };
   const fixedHostNote = serviceRecords.some(({ otherHost }) => otherHost)
     ? ' A task definition also has a hard-coded host (see below).'
@@ -188,7 +185,7 @@ const describeUpdate = (context: ServicePageContext): Pick<Page, 'headline' | 's
   return {
     headline: `ECS services have the new endpoint${unreachableRegion === undefined ? '' : ', but may be unable to reach it'}`,
     summary: `${serviceList} have picked up the new endpoint, and no old tasks remain.${fixedHostNote}`,
-    action: `Check that your application can write. ${otherServices}`,
+    action: `Check that your application can write. ${otherRegionsNote}`,
   };
 };
 

@@ -129,9 +129,12 @@ const evaluateAcknowledgement = (
 const toAcknowledgedEpoch = ({ epoch, region }: Acknowledgement) => ({ counter: epoch, region });
 
 /** Operators may omit the milliseconds. */
-const isSameTime = (acknowledgement: string, promotedAt: string): boolean => {
-  const sources = Date.parse(promotedAt);
-  return Date.parse(acknowledgement) === (acknowledgement.includes('.') ? sources : sources - (sources % 1000));
+const isSameTime = (acknowledgedTime: string, promotedAt: string): boolean => {
+  const promotedAtMs = Date.parse(promotedAt);
+  return (
+    Date.parse(acknowledgedTime) ===
+    (acknowledgedTime.includes('.') ? promotedAtMs : promotedAtMs - (promotedAtMs % 1000))
+  );
 };
 
 const parseAcknowledgement = ({ value, isEncrypted }: Parameter): Acknowledgement | InvalidAcknowledgement => {

@@ -45,9 +45,9 @@ export const markRefutedParameters = (observation: Observation, sources: Validat
 /** Lists the Regions that a suspect value marks as separated, and whose own parameter can be read. */
 export const listSuspectSeparations = (observation: Observation): readonly Region[] => {
   const values = [...observation.published.values()].flatMap((result) => valueOrUndefined(result) ?? []);
-  const target = values.filter((value) => value.separated && isSuspect(observation, value));
+  const suspects = values.filter((value) => value.separated && isSuspect(observation, value));
   return [...observation.published].flatMap(([region, { outcome }]) =>
-    outcome === 'answered' && target.some(({ primaryRegion }) => primaryRegion === region) ? region : [],
+    outcome === 'answered' && suspects.some(({ primaryRegion }) => primaryRegion === region) ? region : [],
   );
 };
 

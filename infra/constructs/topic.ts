@@ -43,10 +43,8 @@ export interface TopicProps {
  */
 export const createPagingTopics = (scope: Construct, context: RegionContext, provided: TopicProps = {}): Topics => {
   const { pageTo, pager, chat } = context.config;
-  const resourceNames = [provided.topic, provided.pagerTopic, provided.chatTopic].flatMap(
-    (topic) => topic?.topicArn ?? [],
-  );
-  if (new Set(resourceNames).size < resourceNames.length)
+  const topicArns = [provided.topic, provided.pagerTopic, provided.chatTopic].flatMap((topic) => topic?.topicArn ?? []);
+  if (new Set(topicArns).size < topicArns.length)
     throw new Error(
       `${scope.node.path}: expected different topics as topic, pagerTopic and chatTopic, because each receives pages in a different format`,
     );

@@ -134,14 +134,14 @@ const listDowntimes = (outage: Outage): Downtime[] =>
   );
 
 const toEvent = (
-  { who: clients, from, until: formatDuration }: Downtime,
+  { who: clients, from, until }: Downtime,
   { isStartKnown }: Outage,
   { observed }: Source,
 ): TimelineEvent => {
   const detail = isStartKnown ? 'It may have begun up to two minutes earlier.' : 'It began before the run.';
   return {
     at: from,
-    until: formatDuration,
+    until,
     what: `${clients} cannot write`,
     kind: 'trouble',
     ...(!observed && { detail }),

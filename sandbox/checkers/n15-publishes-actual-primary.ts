@@ -53,13 +53,13 @@ const checkTestWrites = (record: RunRecord, { at, datastore, region }: Published
 };
 
 /** Whether the primary's Region published the same endpoint for itself, with the same epoch. */
-const isCopy = (record: RunRecord, { at, owner: datastoreEntry, record: copy }: EndpointWrite<Publisher>): boolean =>
+const isCopy = (record: RunRecord, { at, owner, record: copy }: EndpointWrite<Publisher>): boolean =>
   copy !== undefined &&
   [...listDatastoreWrites(record), ...listCacheWrites(record)].some(
     (other) =>
       other.at <= at &&
       other.region === copy.primaryRegion &&
-      other.owner.name === datastoreEntry.name &&
+      other.owner.name === owner.name &&
       sameEpoch(other.record?.epoch, copy.epoch) &&
       getWriteHost(other.record ?? copy) === getWriteHost(copy),
   );
@@ -89,34 +89,29 @@ const checkParameters = (record: RunRecord): readonly Violation[] =>
  * Region's endpoint. Any other write must be a copy of what the referenced Region has published.
  */
 const findCacheProblem = (record: RunRecord, endpointWrite: EndpointWrite<Publisher>): string | undefined => {
-  const { at, region, owner: datastoreEntry, record: published } = endpointWrite;
+  const { at, region, owner, record: published } = endpointWrite;
   if (!published) return undefined;
   const { primaryRegion } = published;
   if (primaryRegion !== region)
     return isCopy(record, endpointWrite) ? undefined : `${primaryRegion} has not published that value for itself`;
   if (isRestoring(record, endpointWrite)) return undefined;
   if (isClusterChange(record, endpointWrite)) return 'no restore pointed clients to that cluster';
-  if (record.config.backups?.[datastoreEntry.name]?.home === region) return undefined;
+  if (record.config.backups?.[owner.name]?.home === region) return undefined;
   const wasPublishedBefore = listCacheWrites(record).some(
     (other) =>
-      other.at < at &&
-      other.region === region &&
-      other.owner === datastoreEntry &&
-      other.record?.primaryRegion === region,
+      other.at < at && other.region === region && other.owner === owner && other.record?.primaryRegion === region,
   );
   return wasPublishedBefore ? undefined : 'neither a restore nor an operator pointed clients there';
 };
 
 /** Whether a Region publishes a different local cluster than last time, or its spare on the first publication. */
 const isClusterChange = (record: RunRecord, endpointWrite: EndpointWrite<Publisher>): boolean => {
-  const { at, region, owner: datastoreEntry } = endpointWrite;
-  const localClusters = listClusterHosts(record, datastoreEntry.name).filter(
-    (candidate) => candidate.region === region,
-  );
+  const { at, region, owner } = endpointWrite;
+  const localClusters = listClusterHosts(record, owner.name).filter((candidate) => candidate.region === region);
   const findCluster = ({ record: value }: EndpointWrite<Publisher>) =>
     value && localClusters.find(({ hosts }) => hosts.includes(getWriteHost(value)));
   const earlierWrites = listCacheWrites(record).filter(
-    (other) => other.at < at && other.region === region && other.owner === datastoreEntry && findCluster(other),
+    (other) => other.at < at && other.region === region && other.owner === owner && findCluster(other),
   );
   // After a manual edit, the Region can either keep the edited value or restore its own.
   const previousClusters = [
@@ -136,8 +131,8 @@ const isRestoring = (record: RunRecord, { at, region }: EndpointWrite<Publisher>
 const checkCaches = (record: RunRecord): readonly Violation[] =>
   listCacheWrites(record).flatMap((endpointWrite) => {
     const problem = endpointWrite.isByOrchestrator ? findCacheProblem(record, endpointWrite) : undefined;
-    const { at, region, owner: datastoreEntry, entry, record: published } = endpointWrite;
-    const message = `${region} pointed the clients of ${datastoreEntry.name} to ${published?.primaryRegion} (epoch ${formatRecordedEpoch(published?.epoch)}) at ${formatRunTime(record, at)} although ${problem}`;
+    const { at, region, owner, entry, record: published } = endpointWrite;
+    const message = `${region} pointed the clients of ${owner.name} to ${published?.primaryRegion} (epoch ${formatRecordedEpoch(published?.epoch)}) at ${formatRunTime(record, at)} although ${problem}`;
     return problem === undefined ? [] : [{ id: 'N15', at, message, entries: [entry] }];
   });
 

@@ -48,12 +48,12 @@ const checkParameters = (record: RunRecord): readonly Violation[] =>
       entry,
     } = endpointWrite;
     if (!isOrchestratorWrite) return [];
-    const lowerEpoch = after && before && compareEpochs(after.epoch, before.epoch) < 0;
+    const isEpochLower = after && before && compareEpochs(after.epoch, before.epoch) < 0;
     const isHostChanged =
       after && before && compareEpochs(after.epoch, before.epoch) === 0 && getWriteHost(after) !== getWriteHost(before);
     const problem = !after
       ? `is not a complete record: ${raw.slice(0, 80) || 'nothing'}`
-      : lowerEpoch
+      : isEpochLower
         ? `has epoch ${formatRecordedEpoch(after.epoch)} and replaces ${formatRecordedEpoch(before.epoch)}`
         : isHostChanged && !isEditReversal(record, endpointWrite)
           ? `changes the host within epoch ${formatRecordedEpoch(after.epoch)}`
@@ -77,7 +77,7 @@ const findBatchProblems = (record: RunRecord, { changes, before }: DnsBatch): re
   const epochNames = listDatastoreEntries(record).map((datastoreEntry) => getDnsRecordNames(datastoreEntry)?.txt);
   const unreplacedDeletions = deletions.filter((set) => !writes.some((candidate) => isSameRecordSet(set, candidate)));
   const emptyWrites = writes.filter(({ values }) => values.length === 0 || values.some((value) => value.trim() === ''));
-  const lowerEpoch = writes.flatMap((set) => {
+  const epochProblems = writes.flatMap((set) => {
     if (!epochNames.includes(set.name)) return [];
     const previous = before.find((candidate) => isSameRecordSet(set, candidate));
     const [next, last] = [parseEpochText(set.values[0] ?? ''), parseEpochText(previous?.values[0] ?? '')];
@@ -89,7 +89,7 @@ const findBatchProblems = (record: RunRecord, { changes, before }: DnsBatch): re
   return [
     ...unreplacedDeletions.map(({ name, type }) => `deletes ${name} ${type} without replacing it`),
     ...emptyWrites.map(({ name, type }) => `leaves ${name} ${type} empty`),
-    ...lowerEpoch,
+    ...epochProblems,
   ];
 };
 

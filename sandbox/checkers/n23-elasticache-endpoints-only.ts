@@ -25,9 +25,9 @@ const listHosts = ({ primary, reader, configuration }: PublishedEndpoint): reado
 
 const checkEndpointParameters = (record: RunRecord): readonly Violation[] =>
   [...listDatastoreWrites(record), ...listCacheWrites(record)].flatMap(
-    ({ at, region, owner: datastoreEntry, isByOrchestrator: isOrchestratorWrite, record: published, entry }) => {
+    ({ at, region, owner, isByOrchestrator: isOrchestratorWrite, record: published, entry }) => {
       if (!isOrchestratorWrite || !published) return [];
-      const clusters = listClusterHosts(record, datastoreEntry.name).filter(
+      const clusters = listClusterHosts(record, owner.name).filter(
         (cluster) => cluster.region === published.primaryRegion,
       );
       // All hosts must belong to the same cluster, even though a Region can have two.
@@ -36,7 +36,7 @@ const checkEndpointParameters = (record: RunRecord): readonly Violation[] =>
         clusters[0] ??
         {};
       const unknownHosts = listHosts(published).filter((host) => !hosts.includes(normaliseHostName(host)));
-      const message = `${region} published ${unknownHosts.join(', ')} for ${datastoreEntry.name} at ${formatRunTime(record, at)}; ElastiCache does not report that endpoint in ${published.primaryRegion}`;
+      const message = `${region} published ${unknownHosts.join(', ')} for ${owner.name} at ${formatRunTime(record, at)}; ElastiCache does not report that endpoint in ${published.primaryRegion}`;
       return unknownHosts.length > 0 ? [{ id: 'N23', at, message, entries: [entry] }] : [];
     },
   );
@@ -47,20 +47,14 @@ const checkEndpointParameters = (record: RunRecord): readonly Violation[] =>
  */
 const checkPlainParameters = (record: RunRecord): readonly Violation[] => {
   const owners = new Map(
-    [...listDatastoreEntries(record), ...listRecordedCaches(record)].flatMap((datastoreEntry) =>
-      [...hostMembers, ...addressMembers].map(
-        (member) => [names.plainParameter(datastoreEntry.name, member), datastoreEntry] as const,
-      ),
+    [...listDatastoreEntries(record), ...listRecordedCaches(record)].flatMap((owner) =>
+      [...hostMembers, ...addressMembers].map((member) => [names.plainParameter(owner.name, member), owner] as const),
     ),
   );
   return getEntries(record, 'effect', 'ssm:PutParameter').flatMap((entry) => {
     const [parameter, value] = [getDetailString(entry, 'parameter'), getDetailString(entry, 'value')];
-    const datastoreEntry = owners.get(parameter);
-    if (
-      !datastoreEntry ||
-      !isFromOrchestrator(entry) ||
-      findHostRegions(record, datastoreEntry, extractParameterHost(value)).length > 0
-    )
+    const owner = owners.get(parameter);
+    if (!owner || !isFromOrchestrator(entry) || findHostRegions(record, owner, extractParameterHost(value)).length > 0)
       return [];
     const message = `${entry.region} wrote ${value} to ${parameter} at ${formatRunTime(record, entry.at)}; ElastiCache does not report that endpoint`;
     return [{ id: 'N23', at: entry.at, message, entries: [entry] }];
@@ -106,16 +100,16 @@ const checkPortsAndTls = (record: RunRecord): readonly Violation[] => {
 
 const checkDnsRecords = (record: RunRecord): readonly Violation[] =>
   listDnsBatches(record).flatMap(({ at, isByOrchestrator: isOrchestratorWrite, zone, changes, entry }) =>
-    [...listDatastoreEntries(record), ...listRecordedCaches(record)].flatMap((datastoreEntry) => {
-      const dnsNames = getDnsRecordNames(datastoreEntry);
+    [...listDatastoreEntries(record), ...listRecordedCaches(record)].flatMap((owner) => {
+      const dnsNames = getDnsRecordNames(owner);
       if (!isOrchestratorWrite || !dnsNames || zone !== dnsNames.zone) return [];
       const createdRecords = changes.filter(
         ({ action, type, name }) => action !== 'DELETE' && type === 'CNAME' && name === dnsNames.cname,
       );
       const unknownHosts = createdRecords.flatMap(({ values }) =>
-        values.filter((value) => findHostRegions(record, datastoreEntry, normaliseHostName(value)).length === 0),
+        values.filter((value) => findHostRegions(record, owner, normaliseHostName(value)).length === 0),
       );
-      const message = `the DNS record of ${datastoreEntry.name} was pointed to ${unknownHosts.join(', ')} at ${formatRunTime(record, at)}; ElastiCache does not report that endpoint`;
+      const message = `the DNS record of ${owner.name} was pointed to ${unknownHosts.join(', ')} at ${formatRunTime(record, at)}; ElastiCache does not report that endpoint`;
       return unknownHosts.length > 0 ? [{ id: 'N23' as const, at, message, entries: [entry] }] : [];
     }),
   );

@@ -26,7 +26,7 @@ export const getResidentMb = (rootPid: number = process.pid): number => {
 };
 
 /** Whether a process exists and is not a zombie. */
-export const isAlive = (pid: number): boolean => listProcesses().some((child) => child.pid === pid);
+export const isAlive = (pid: number): boolean => listProcesses().some((candidate) => candidate.pid === pid);
 
 /** Some containers do not have `ps`, and macOS does not have /proc. */
 const listProcesses = (): Process[] => (existsSync('/proc/self/status') ? listFromProc() : listWithPs());

@@ -44,7 +44,7 @@ export const readDnsBlocker = async (
   const { dns } = datastore;
   const endpoint = listEndpointHosts(valueOrUndefined(member) ?? {}).at(-1);
   if (dns === 'none' || endpoint === undefined) return undefined;
-  const [record, takeoverRegion] = await Promise.all([
+  const [record, takeoverState] = await Promise.all([
     plannedRead,
     dns.takeover && readTakeoverRegion(ports, observation, dns.takeover.region),
   ]);
@@ -55,7 +55,7 @@ export const readDnsBlocker = async (
     endpoint: normalizeHost(endpoint),
     resolved: lookups,
     record,
-    takeoverRegion,
+    takeoverRegion: takeoverState,
   });
 };
 

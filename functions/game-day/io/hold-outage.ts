@@ -155,8 +155,8 @@ const renewIfNeeded = async (ports: OutagePorts, context: DatastoreContext, outa
 };
 
 const readSwitch = async ({ clock, parameters }: OutagePorts, { localRegion, name, datastore }: DatastoreContext) => {
-  const updatedOutage = await parameters.readSwitch(localRegion, name);
-  return getEffectiveAutomation(datastore.policy.automation, { read: updatedOutage, now: clock.now() }).automation;
+  const read = await parameters.readSwitch(localRegion, name);
+  return getEffectiveAutomation(datastore.policy.automation, { read, now: clock.now() }).automation;
 };
 
 const readStatus = async (

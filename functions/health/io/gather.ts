@@ -223,9 +223,9 @@ const checkCaches = async (
 };
 
 /** Extracts the epoch in DNS from the names that `TouchCache` resolved. */
-export const getDnsEpoch = (checkCaches: CallResult<TouchResponse>, { dns }: Datastore): Observation['recordEpoch'] => {
+export const getDnsEpoch = (touchResult: CallResult<TouchResponse>, { dns }: Datastore): Observation['recordEpoch'] => {
   if (dns === 'none') return { outcome: 'answered', value: undefined };
-  const match = valueOrUndefined(checkCaches)?.names?.find(({ name }) => name === names.epochRecord(dns.record));
+  const match = valueOrUndefined(touchResult)?.names?.find(({ name }) => name === names.epochRecord(dns.record));
   if (!match || match.outcome === 'unknown') return { outcome: 'unknown', detail: 'the epoch record did not resolve' };
   return { outcome: 'answered', value: match.txt.flatMap((text) => parseEpoch(text) ?? [])[0] };
 };

@@ -88,11 +88,11 @@ export const notifyProblems = async <T extends Problem>(
  */
 export const createAlertStore = (
   journal: Ports['journal'],
-  { stored, state: remainder }: { readonly stored: ReconcileMemory | undefined; readonly state: ReconcileMemory },
+  { stored, state }: { readonly stored: ReconcileMemory | undefined; readonly state: ReconcileMemory },
 ): NotifierInput<Problem>['saveAlerts'] => {
   let lastWritten = canonicalJson(stored);
   return async (alerts) => {
-    const item = { ...remainder, ...(alerts.length > 0 && { standing: alerts }) };
+    const item = { ...state, ...(alerts.length > 0 && { standing: alerts }) };
     if (canonicalJson(item) !== lastWritten) await journal.writeReconcile(item);
     lastWritten = canonicalJson(item);
   };

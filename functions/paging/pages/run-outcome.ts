@@ -360,11 +360,11 @@ const listRunbookSections = (
     return degraded.length > 0 ? ['What is left to do', afterOutageSection] : [afterOutageSection];
   const guards = listCurrentBlockers({ heldBy, objections: blockers }).map(({ guard }) => guard);
   const operationSection = mode === 'switchover' ? 'Switch over' : 'Fail over';
-  const [first = outcome === 'planned' ? operationSection : 'Holds', ...otherRegions] = [
+  const [first = outcome === 'planned' ? operationSection : 'Holds', ...rest] = [
     ...(heldBy ? [heldBy] : []),
     ...guards,
   ];
-  return [first, ...otherRegions];
+  return [first, ...rest];
 };
 
 const afterOutageSection = 'After it is over';
@@ -476,8 +476,8 @@ const listAcknowledgeCommands = (
   // A separation is followed by a rebuild rather than a cooldown, and a switchover does not start a cooldown.
   if (outcome === 'separated' || !epoch || promotedAt === undefined || mode === 'switchover') return [];
   if (otherRegions.length === 0) return [];
-  const reasons = `During the cooldown, automation will not fail over to ${otherRegions.join(' or ')}. If this failover was justified, you can end the cooldown`;
-  return [{ label: reasons, condition: 'if', ...buildAcknowledgeCommand({ datastore, region, epoch, promotedAt }) }];
+  const label = `During the cooldown, automation will not fail over to ${otherRegions.join(' or ')}. If this failover was justified, you can end the cooldown`;
+  return [{ label, condition: 'if', ...buildAcknowledgeCommand({ datastore, region, epoch, promotedAt }) }];
 };
 
 interface PromotionRef {

@@ -50,8 +50,8 @@ export const observe = async (
     assessment: initialAssessment,
     state,
   });
-  const localResult = getLocalIneligibility(initialAssessment.evidence, { state, policy: datastore.policy });
-  const ineligibilities = [localResult, preferredIneligibility].filter((entry) => entry !== undefined);
+  const localIneligibility = getLocalIneligibility(initialAssessment.evidence, { state, policy: datastore.policy });
+  const ineligibilities = [localIneligibility, preferredIneligibility].filter((entry) => entry !== undefined);
   const isOutdated = state !== undefined && (preferredIneligibility !== undefined || state.inabilities !== undefined);
   const assessment = isOutdated
     ? assessObservation(observation, { ...state, inabilities: ineligibilities })

@@ -84,13 +84,13 @@ const measureLag = async (ports: FencePorts, context: DatastoreContext, query: M
   const { clock } = ports;
   const since = clock.now().getTime();
   for (;;) {
-    const readings = await findMarker(ports, context, query);
+    const result = await findMarker(ports, context, query);
     const lag = clock.now().getTime() - since;
-    if (valueOrUndefined(readings)) return { lag };
+    if (valueOrUndefined(result)) return { lag };
     if (lag > maxLagMs)
-      return readings.outcome === 'answered'
+      return result.outcome === 'answered'
         ? { lag: 'late' }
-        : { obstacle: { guard: 'FenceUnavailable', reason: readings.detail } };
+        : { obstacle: { guard: 'FenceUnavailable', reason: result.detail } };
     await clock.sleep(200);
   }
 };

@@ -68,7 +68,7 @@ export const backupGrants = (context: RegionContext) => {
   );
   const regions = [...new Set(caches.flatMap(([, cache]) => listRegionsLocalFirst(cache, context)))];
   const localBucket = arn.bucket(deploymentNames(config).backupBucket(region));
-  const copyResources = arn.bucket(deploymentNames(config).copyBucket(region));
+  const copyBucket = arn.bucket(deploymentNames(config).copyBucket(region));
   const otherBuckets = regions
     .filter((item) => item !== region)
     .flatMap((item) =>
@@ -171,13 +171,13 @@ export const backupGrants = (context: RegionContext) => {
     ...snapshotGrants(context),
     /** A listing includes each file's size and ETag, so the functions do not need to read the data. */
     readBackups: combineGrants(
-      grant({ sid: 'ListBackups', actions: ['s3:ListBucket'], resources: [localBucket, copyResources], conditions }),
+      grant({ sid: 'ListBackups', actions: ['s3:ListBucket'], resources: [localBucket, copyBucket], conditions }),
       grant({
         sid: 'ReadManifests',
         actions: ['s3:GetObject'],
         conditions,
         because: wildcardReason,
-        resources: [`${localBucket}/*.json`, `${copyResources}/*.json`],
+        resources: [`${localBucket}/*.json`, `${copyBucket}/*.json`],
       }),
     ),
     /**
@@ -204,7 +204,7 @@ export const backupGrants = (context: RegionContext) => {
       sid: 'LoadBackups',
       actions: ['s3:GetObject'],
       because: wildcardReason,
-      resources: caches.some(([, { restore }]) => restore[region]) ? [`${localBucket}/*`, `${copyResources}/*`] : [],
+      resources: caches.some(([, { restore }]) => restore[region]) ? [`${localBucket}/*`, `${copyBucket}/*`] : [],
     }),
     writeManifests: grant({
       sid: 'WriteManifests',
@@ -236,7 +236,7 @@ export const backupGrants = (context: RegionContext) => {
       actions: ['s3:DeleteObject'],
       conditions,
       because: wildcardReason,
-      resources: [`${localBucket}/*`, `${copyResources}/*`],
+      resources: [`${localBucket}/*`, `${copyBucket}/*`],
     }),
     /** Check whether a restore is in progress in any of the caches' Regions. */
     readRestores: grant({
@@ -269,8 +269,8 @@ export type BackupGrants = ReturnType<typeof backupGrants>;
  * The parameters that a cache's clients read. A cache has no switch or acknowledgement parameter under the same path.
  */
 const listPublishedParameters = (context: RegionContext, [name, cache]: readonly [string, BackedUpCache]): string[] => {
-  const copyResources = listPlainParameterMembers(cache).map((member) => names.plainParameter(name, member));
-  return copyResources.length > 0 && isLarge(context)
+  const plainParameters = listPlainParameterMembers(cache).map((member) => names.plainParameter(name, member));
+  return plainParameters.length > 0 && isLarge(context)
     ? [names.parametersOf(name)]
-    : [names.endpointParameter(name), ...copyResources];
+    : [names.endpointParameter(name), ...plainParameters];
 };

@@ -61,8 +61,8 @@ export const serviceGrants = (context: RegionContext) => {
     queryRestarts: grant({
       sid: 'AskRestarts',
       actions: ['lambda:InvokeFunction'],
-      resources: [...new Set(gameDayDatastores.flatMap(listRegionsWithServices))].map((otherRegion) =>
-        arn.function(deploymentNames(config).restart, otherRegion),
+      resources: [...new Set(gameDayDatastores.flatMap(listRegionsWithServices))].map((serviceRegion) =>
+        arn.function(deploymentNames(config).restart, serviceRegion),
       ),
     }),
   };

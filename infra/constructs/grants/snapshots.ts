@@ -134,25 +134,25 @@ const serverlessSnapshotGrants = (context: RegionContext): SnapshotGrants => {
  * https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/backups-exporting.html
  */
 const writeExports = (context: RegionContext): Grant => {
-  const scope = createArnBuilder(context).bucket(deploymentNames(context.config).backupBucket(context.region));
+  const bucket = createArnBuilder(context).bucket(deploymentNames(context.config).backupBucket(context.region));
   return combineGrants(
     grant({
       sid: 'FindBucket',
       actions: ['s3:GetBucketLocation', 's3:GetBucketAcl', 's3:ListBucket'],
-      resources: [scope],
+      resources: [bucket],
     }),
     grant({
       sid: 'WriteFiles',
       actions: ['s3:PutObject', 's3:GetObject', 's3:DeleteObject'],
       because: backupNameReason,
-      resources: [`${scope}/*`],
+      resources: [`${bucket}/*`],
     }),
     // In a shared role, this would also block the steps that write and delete manifests.
     grant({
       sid: 'SpareManifests',
       effect: Effect.DENY,
       actions: ['s3:PutObject', 's3:DeleteObject'],
-      resources: context.config.compact ? [] : [`${scope}/*.json`],
+      resources: context.config.compact ? [] : [`${bucket}/*.json`],
     }),
     grant({
       sid: 'ListBuckets',

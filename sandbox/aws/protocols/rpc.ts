@@ -70,8 +70,8 @@ const buildErrorBody = (model: ServiceModel, error: AwsError): object => {
 };
 
 /** DynamoDB responses use an older namespace than its model does. */
-const getDynamoErrorType = (errorModel: string | undefined, code: string): string =>
-  errorModel === undefined ? `com.amazon.coral.service#${code}` : `com.amazonaws.dynamodb.v20120810#${errorModel}`;
+const getDynamoErrorType = (shapeName: string | undefined, code: string): string =>
+  shapeName === undefined ? `com.amazon.coral.service#${code}` : `com.amazonaws.dynamodb.v20120810#${shapeName}`;
 
 /** https://smithy.io/2.0/aws/protocols/aws-query-protocol.html#aws-protocols-awsquerycompatible-trait */
 const buildQueryErrorHeader = (model: ServiceModel, error: AwsError): Record<string, string> => {

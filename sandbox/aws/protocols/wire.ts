@@ -22,7 +22,7 @@ export interface WireResponse {
 const encoder = new TextEncoder();
 const decoder = new TextDecoder('utf-8', { fatal: true });
 
-export const toBytes = (toText: string): Uint8Array => encoder.encode(toText);
+export const toBytes = (text: string): Uint8Array => encoder.encode(text);
 
 /** Throws a TypeError if the bytes are not valid UTF-8. */
 export const toText = (body: Uint8Array): string => decoder.decode(body);

@@ -60,7 +60,7 @@ export const createCloudwatch = (dependencies: CloudwatchDependencies): Cloudwat
   const { clock, isUnreachable } = dependencies;
   const delays = { ...cloudwatchDelays, ...dependencies.delays };
   const regions = new Map<string, RegionState>();
-  const regionState = (region: string): RegionState => {
+  const getRegionState = (region: string): RegionState => {
     const state = regions.get(region) ?? { region, metrics: new MetricStore(), alarms: new Map() };
     regions.set(region, state);
     return state;
@@ -68,7 +68,7 @@ export const createCloudwatch = (dependencies: CloudwatchDependencies): Cloudwat
   const putMetrics: Parameters<typeof createOperations>[0]['put'] = (region, input) => {
     const now = clock.now();
     for (const { id, sample } of toMetricSamples(input, { now, visibilityMs: delays.visibilityMs }))
-      regionState(region).metrics.put(id, { sample, now });
+      getRegionState(region).metrics.put(id, { sample, now });
   };
 
   const transitions = createTransitions(dependencies);
@@ -82,7 +82,7 @@ export const createCloudwatch = (dependencies: CloudwatchDependencies): Cloudwat
   return {
     service: {
       id: 'monitoring',
-      operations: createOperations({ ...dependencies, home: regionState, transitions, put: putMetrics }),
+      operations: createOperations({ ...dependencies, home: getRegionState, transitions, put: putMetrics }),
     },
     publish: (region, { Namespace, MetricData }) => putMetrics(region, { Namespace, MetricData: [...MetricData] }),
     ...evaluation,
@@ -100,12 +100,12 @@ const createOperations = ({
   clock,
   history,
   account,
-  home: regionState,
+  home: getRegionState,
   transitions,
   put: putMetrics,
 }: OperationDependencies): Service['operations'] => {
-  const getMetricSource = ({ region }: Call) => ({ store: regionState(region).metrics, now: clock.now() });
-  const getContext = ({ region }: Call) => ({ home: regionState(region), account, now: clock.now() });
+  const getMetricSource = ({ region }: Call) => ({ store: getRegionState(region).metrics, now: clock.now() });
+  const getContext = ({ region }: Call) => ({ home: getRegionState(region), account, now: clock.now() });
   const recordEffect = ({ region, operation }: Call, alarms: readonly (string | undefined)[]): void =>
     history.append({ kind: 'effect', region, name: `monitoring:${operation}`, detail: { alarms } });
   const recordChange = (call: Call, names: readonly (string | undefined)[] = []) => {
@@ -124,9 +124,9 @@ const createOperations = ({
       describeAlarmHistory(input, { region, entries: history.entries }),
     GetMetricStatistics: (input: GetMetricStatisticsCommandInput, call) =>
       getMetricStatistics(input, getMetricSource(call)),
-    ListMetrics: (input: ListMetricsCommandInput, call) => listMetrics(input, regionState(call.region).metrics),
+    ListMetrics: (input: ListMetricsCommandInput, call) => listMetrics(input, getRegionState(call.region).metrics),
     DescribeAlarms: (input: DescribeAlarmsCommandInput, call) =>
-      describeAlarms(input, { home: regionState(call.region), canReadComposites: call.allows('*') }),
+      describeAlarms(input, { home: getRegionState(call.region), canReadComposites: call.allows('*') }),
     PutMetricAlarm: (input: PutMetricAlarmCommandInput, call) => {
       putMetricAlarm(input, getContext(call));
       return recordChange(call, [input.AlarmName]);
@@ -134,21 +134,21 @@ const createOperations = ({
     PutCompositeAlarm: (input: PutCompositeAlarmCommandInput, call) => {
       const { composite, change } = putCompositeAlarm(input, getContext(call));
       recordEffect(call, [input.AlarmName]);
-      transitions.evaluate(regionState(call.region), composite, change);
+      transitions.evaluate(getRegionState(call.region), composite, change);
       return {};
     },
     DeleteAlarms: (input: DeleteAlarmsCommandInput, call) =>
-      recordChange(call, deleteAlarms(input, regionState(call.region))),
+      recordChange(call, deleteAlarms(input, getRegionState(call.region))),
     SetAlarmState: (input: SetAlarmStateCommandInput, call) => {
-      setAlarmState(input, { home: regionState(call.region), enter: transitions.enter });
+      setAlarmState(input, { home: getRegionState(call.region), enter: transitions.enter });
       return {};
     },
     EnableAlarmActions: (input: EnableAlarmActionsCommandInput, call) => {
-      setActionsEnabled(input.AlarmNames ?? [], { home: regionState(call.region), on: true });
+      setActionsEnabled(input.AlarmNames ?? [], { home: getRegionState(call.region), on: true });
       return recordChange(call, input.AlarmNames);
     },
     DisableAlarmActions: (input: DisableAlarmActionsCommandInput, call) => {
-      setActionsEnabled(input.AlarmNames ?? [], { home: regionState(call.region), on: false });
+      setActionsEnabled(input.AlarmNames ?? [], { home: getRegionState(call.region), on: false });
       return recordChange(call, input.AlarmNames);
     },
   };

@@ -91,10 +91,10 @@ const getParameters = (store: ParameterStore, request: GetParametersRequest, reg
   const { Names: names = [], WithDecryption: decrypt = false } = request;
   if (names.length > 10)
     throw constraintError('names', `[${names.join(', ')}]`, 'have length less than or equal to 10');
-  const result = names.map((name) => tryRead(() => store.find(name, { region, decrypt })));
+  const results = names.map((name) => tryRead(() => store.find(name, { region, decrypt })));
   return {
-    Parameters: result.filter((parameter) => parameter !== undefined),
-    InvalidParameters: names.filter((_, index) => result[index] === undefined),
+    Parameters: results.filter((parameter) => parameter !== undefined),
+    InvalidParameters: names.filter((_, index) => results[index] === undefined),
   };
 };
 

@@ -63,10 +63,7 @@ export const listSimulatedOutages = memoisePerRecord((record): readonly Pause[] 
   const pauses = listPauses(record);
   return [
     ...new Set(
-      pauses.flatMap(
-        (secondaryPause) =>
-          (secondaryPause.isSecondary && !secondaryPause.shard && findEnclosingPause(pauses, secondaryPause)) || [],
-      ),
+      pauses.flatMap((pause) => (pause.isSecondary && !pause.shard && findEnclosingPause(pauses, pause)) || []),
     ),
   ];
 });

@@ -53,10 +53,8 @@ const listWrites = <Owner extends Publisher>(
   publishers: readonly Owner[],
 ): readonly EndpointWrite<Owner>[] =>
   getEntries(record, 'effect', 'ssm:PutParameter').flatMap((entry) => {
-    const datastoreEntry = publishers.find(
-      ({ name }) => names.endpointParameter(name) === getDetailString(entry, 'parameter'),
-    );
-    if (!datastoreEntry) return [];
+    const owner = publishers.find(({ name }) => names.endpointParameter(name) === getDetailString(entry, 'parameter'));
+    if (!owner) return [];
     const { at, region = '', detail } = entry;
     const before = parseEndpoint(asObject(detail?.before).value);
     const raw = getDetailString(entry, 'value');
@@ -65,7 +63,7 @@ const listWrites = <Owner extends Publisher>(
         entry,
         at,
         region,
-        owner: datastoreEntry,
+        owner,
         isByOrchestrator: isFromOrchestrator(entry),
         raw,
         record: parseEndpoint(detail?.value),

@@ -85,22 +85,22 @@ interface Bindings {
   readonly values: DynamoJson;
 }
 
-export const evaluateItemCondition = (itemCondition: Condition, item: Item, placeholderBindings: Bindings): boolean => {
-  switch (itemCondition.kind) {
+export const evaluateItemCondition = (condition: Condition, item: Item, placeholderBindings: Bindings): boolean => {
+  switch (condition.kind) {
     case 'and':
-      return itemCondition.parts.every((part) => evaluateItemCondition(part, item, placeholderBindings));
+      return condition.parts.every((part) => evaluateItemCondition(part, item, placeholderBindings));
     case 'or':
-      return itemCondition.parts.some((part) => evaluateItemCondition(part, item, placeholderBindings));
+      return condition.parts.some((part) => evaluateItemCondition(part, item, placeholderBindings));
     case 'not':
-      return !evaluateItemCondition(itemCondition.part, item, placeholderBindings);
+      return !evaluateItemCondition(condition.part, item, placeholderBindings);
     case 'exists':
-      return (getAtPath(item, itemCondition.path, placeholderBindings) !== undefined) === itemCondition.wanted;
+      return (getAtPath(item, condition.path, placeholderBindings) !== undefined) === condition.wanted;
     case 'compare': {
       const [left, right] = [
-        resolveOperand(itemCondition.left, item, placeholderBindings),
-        resolveOperand(itemCondition.right, item, placeholderBindings),
+        resolveOperand(condition.left, item, placeholderBindings),
+        resolveOperand(condition.right, item, placeholderBindings),
       ];
-      return compareValues(itemCondition.operator, left, right);
+      return compareValues(condition.operator, left, right);
     }
   }
 };
@@ -109,8 +109,8 @@ export const evaluateItemCondition = (itemCondition: Condition, item: Item, plac
  * Returns the item after an update. Every SET reads the original item. Throws if an expression reads a missing
  * attribute or modifies a map that does not exist.
  */
-export const applyItemUpdate = (itemUpdate: Update, item: Item, placeholderBindings: Bindings): Item => {
-  const values = itemUpdate.set.map(({ path, value }) => {
+export const applyItemUpdate = (update: Update, item: Item, placeholderBindings: Bindings): Item => {
+  const values = update.set.map(({ path, value }) => {
     const resolvedValue = resolveOperand(value, item, placeholderBindings);
     if (resolvedValue === undefined)
       throw validationError('The provided expression refers to an attribute that does not exist in the item');
@@ -118,7 +118,7 @@ export const applyItemUpdate = (itemUpdate: Update, item: Item, placeholderBindi
   });
   let next = item;
   for (const { path, found: resolvedValue } of values) next = withValue(next, path, resolvedValue);
-  for (const path of itemUpdate.remove)
+  for (const path of update.remove)
     next = withValue(
       next,
       path.map((name) => resolveName(name, placeholderBindings)),

@@ -90,9 +90,9 @@ export const paginateByMarker = <T>(
 ): { items: T[]; Marker?: string } => {
   if (!Number.isInteger(MaxRecords) || MaxRecords < 20 || MaxRecords > 100)
     throw elasticacheErrors.value(`Invalid value ${MaxRecords} for MaxRecords. Must be between 20 and 100`);
-  const getFirstSlot = Marker === undefined || Marker === '' ? 0 : decodeMarker(Marker);
-  const end = getFirstSlot + MaxRecords;
-  return { items: items.slice(getFirstSlot, end), ...(end < items.length && { Marker: encodeMarker(end) }) };
+  const start = Marker === undefined || Marker === '' ? 0 : decodeMarker(Marker);
+  const end = start + MaxRecords;
+  return { items: items.slice(start, end), ...(end < items.length && { Marker: encodeMarker(end) }) };
 };
 
 const encodeMarker = (offset: number): string => Buffer.from(`offset:${offset}`).toString('base64url');
