@@ -9,7 +9,7 @@ import {
   untilPublished,
   untilSettled,
 } from '../scenarios/moves.ts';
-import type { Gdf } from './actors/gdf.ts';
+import type { Gdf, GdfOutput } from './actors/gdf.ts';
 import type { Stage } from './stage.ts';
 
 /* On-call situations for the scenarios and the benchmark that count incidents. */
@@ -151,4 +151,40 @@ export const lag = async ({ network, primary, preferred, advance }: Stage): Prom
     await advance(10 * second);
   }
   await advance(15 * minute);
+};
+
+/**
+ * The README's rehearsal: the primary Region is lost, two commands recover every cache, the Region returns, and two more
+ * commands fail back. `eachMinute` runs beside it. Returns the output of `gdf restore --all`.
+ */
+export const regionOutageAndFailback = async (
+  { network, primary, preferred, advance }: Stage,
+  { gdf, eachMinute }: { readonly gdf: Gdf['run']; readonly eachMinute: () => Promise<unknown> },
+): Promise<GdfOutput> => {
+  const run = async (line: string, thenWaitMs: number): Promise<GdfOutput> => {
+    const output = await gdf(line);
+    if (output.status !== 0) throw new Error(`${line} exited with ${output.status}:\n${output.text}`);
+    await advance(thenWaitMs);
+    return output;
+  };
+  const play = async (): Promise<GdfOutput> => {
+    network.blackout(primary);
+    await advance(5 * minute);
+    await run('gdf approve --all', 0);
+    const restore = await run('gdf restore --all', 10 * minute);
+    network.heal(primary);
+    await advance(15 * minute);
+    await run(`gdf evacuate ${preferred}`, 0);
+    await run(`gdf restore --all --fresh --region ${primary}`, 8 * minute);
+    return restore;
+  };
+  let isOver = false;
+  const watch = async (): Promise<void> => {
+    while (!isOver) await Promise.all([eachMinute(), advance(minute)]);
+  };
+  const end = (): void => {
+    isOver = true;
+  };
+  const [restore] = await Promise.all([play().finally(end), watch()]);
+  return restore;
 };
