@@ -6,7 +6,7 @@ import { setTimeout as wait } from 'node:timers/promises';
  */
 export const pollUntil = async (
   condition: () => boolean | Promise<boolean>,
-  { isFinished: isTimedOut, everyMs = 100 }: { readonly isFinished: () => boolean; readonly everyMs?: number },
+  { isTimedOut, everyMs = 100 }: { readonly isTimedOut: () => boolean; readonly everyMs?: number },
 ): Promise<boolean> => {
   for (;;) {
     if (await condition()) return true;

@@ -159,7 +159,7 @@ const runAndObserve = async (
       show: progress,
       clients: clients.all,
       application,
-      isFinished: () => now() > deadline,
+      isTimedOut: () => now() > deadline,
     });
     const clientsStoppedAt = now();
     await Promise.all([clients.stop(), application?.stop()]);
@@ -182,7 +182,7 @@ const stopAll = async (world: World): Promise<DrillCheckResult> => {
   const pids = listDescendantProcesses().map(({ pid }) => pid);
   await world.stop();
   const deadline = performance.now() + 5_000;
-  await pollUntil(() => !pids.some(isAlive), { isFinished: () => performance.now() > deadline });
+  await pollUntil(() => !pids.some(isAlive), { isTimedOut: () => performance.now() > deadline });
   const remainingPids = pids.filter(isAlive);
   const violations = remainingPids.map((pid) => `process ${pid} is still running`);
   return {

@@ -21,7 +21,7 @@ interface DrillContext {
   readonly clients: readonly SessionClient[];
   readonly application?: DrillApplication | undefined;
   readonly show: ProgressPrinter;
-  readonly isFinished: () => boolean;
+  readonly isTimedOut: () => boolean;
 }
 
 /** Lists the ways in which the drill deviates from AWS, for its report. */
@@ -46,15 +46,15 @@ const REFIRE_MS = 10_000;
 
 /** Runs a drill, from the first publication until the old primary has rejoined. Ends early on timeout. */
 export const runDrillScenario = async (context: DrillContext): Promise<void> => {
-  const { world, scenario, show: progress, isFinished: isTimedOut } = context;
+  const { world, scenario, show: progress, isTimedOut } = context;
   progress.phase('Waiting until the endpoint is published, clients are writing, and the alarms are OK');
-  const isReady = await pollUntil(() => listUnmetPreconditions(context).length === 0, { isFinished: isTimedOut });
+  const isReady = await pollUntil(() => listUnmetPreconditions(context).length === 0, { isTimedOut });
   if (!isReady) return progress.phase(`Timed out. Still missing: ${listUnmetPreconditions(context).join(', ')}`);
 
   await scenarios[scenario.kind](context);
   await awaitRollouts(context);
   // A late alarm can start a run at any time. That run has nothing to do, but takes a few seconds.
-  await pollUntil(() => !hasRunInProgress(world.history.entries), { isFinished: isTimedOut });
+  await pollUntil(() => !hasRunInProgress(world.history.entries), { isTimedOut });
 };
 
 /**
@@ -62,12 +62,12 @@ export const runDrillScenario = async (context: DrillContext): Promise<void> => 
  * sent.
  */
 const awaitRollouts = async (
-  { application, scenario, show: progress, isFinished: isTimedOut }: DrillContext,
+  { application, scenario, show: progress, isTimedOut }: DrillContext,
   regions?: readonly string[],
 ): Promise<void> => {
   if (!application) return;
   progress.phase('Waiting for the rollout');
-  if (!(await application.waitForRolloutPages({ from: scenario.standby, regions, isFinished: isTimedOut })))
+  if (!(await application.waitForRolloutPages({ from: scenario.standby, regions, isTimedOut })))
     progress.phase('Timed out. The rollout did not finish');
 };
 
@@ -80,14 +80,13 @@ const hasRunInProgress = (entries: readonly Entry[]): boolean => {
 
 /** Runs a game day, failing back as soon as the game day allows. */
 const runGameDay = async (context: DrillContext): Promise<void> => {
-  const { world, scenario, show: progress, isFinished: isTimedOut } = context;
+  const { world, scenario, show: progress, isTimedOut } = context;
   progress.phase(`Starting a game day${scenario.outage ? ' with an outage' : ''}`);
   if (scenario.outage) await recordPassedGameDay(context);
   const input = { datastore: scenario.datastore, soak: 0, requestedBy: 'drill', outage: scenario.outage };
   await world.startExecution(scenario.standby, input, names.gameDay);
   const isFinished = () => world.history.entries.some(isGameDayResultPage) && context.clients.every(hasFailedBack);
-  if (!(await pollUntil(isFinished, { isFinished: isTimedOut })))
-    progress.phase('Timed out. The game day did not finish');
+  if (!(await pollUntil(isFinished, { isTimedOut }))) progress.phase('Timed out. The game day did not finish');
   progress.phase('Letting the clients write a little longer');
   await wait(SETTLE_MS);
 };
@@ -115,7 +114,7 @@ const hasFailedBack = ({ acknowledged }: SessionClient): boolean => acknowledged
 
 /** Runs a planned switchover while everything is healthy. */
 const switchOver = async (context: DrillContext): Promise<void> => {
-  const { world, scenario, show: progress, isFinished: isTimedOut } = context;
+  const { world, scenario, show: progress, isTimedOut } = context;
   progress.phase(`Moving the primary to ${scenario.standby}`);
   await world.startExecution(scenario.standby, {
     datastore: scenario.datastore,
@@ -123,18 +122,17 @@ const switchOver = async (context: DrillContext): Promise<void> => {
     requestedBy: 'drill',
   });
   const isDone = async () => isFailedOver(context) && (await hasRejoined(context));
-  if (!(await pollUntil(isDone, { isFinished: isTimedOut })))
-    progress.phase('Timed out. The switchover did not finish');
+  if (!(await pollUntil(isDone, { isTimedOut }))) progress.phase('Timed out. The switchover did not finish');
   progress.phase('Letting the clients write a little longer');
   await wait(SETTLE_MS);
 };
 
 const failOver = async (context: DrillContext): Promise<void> => {
-  const { world, scenario, show: progress, isFinished: isTimedOut } = context;
+  const { world, scenario, show: progress, isTimedOut } = context;
   progress.phase(`Cutting off ${scenario.home}${scenario.losesRoute53 ? " and Route 53's control plane" : ''}`);
   if (!scenario.losesRoute53) world.network.setRoute53('up');
   world.blackout(scenario.home);
-  if (!(await pollUntil(() => isFailedOver(context), { isFinished: isTimedOut })))
+  if (!(await pollUntil(() => isFailedOver(context), { isTimedOut })))
     progress.phase('Timed out. The failover did not finish');
   await awaitRollouts(
     context,
@@ -146,7 +144,7 @@ const failOver = async (context: DrillContext): Promise<void> => {
   progress.phase(`Bringing ${scenario.home} back`);
   world.heal(scenario.home);
   await world.fire('ReconcileEveryMinuteSchedule', scenario.home);
-  if (!(await pollUntil(() => hasRejoined(context), { isFinished: isTimedOut })))
+  if (!(await pollUntil(() => hasRejoined(context), { isTimedOut })))
     progress.phase(`Timed out. ${scenario.home} has not rejoined as a secondary`);
 
   progress.phase('Waiting for Reconcile to finish');
@@ -156,7 +154,7 @@ const failOver = async (context: DrillContext): Promise<void> => {
   while (!isDone() && !isTimedOut()) {
     await world.fire('ReconcileEveryMinuteSchedule', scenario.standby);
     const retryAt = world.clock.now() + REFIRE_MS;
-    await pollUntil(isDone, { isFinished: () => isTimedOut() || world.clock.now() > retryAt });
+    await pollUntil(isDone, { isTimedOut: () => isTimedOut() || world.clock.now() > retryAt });
   }
   if (!isRejoinNotified(context)) progress.phase(`Timed out. No page reported that ${scenario.home} has rejoined`);
   if (!isInSync(context)) progress.phase(`Timed out. ${scenario.record} does not point to the new primary`);

@@ -94,7 +94,7 @@ test('after a failover, the application resumes writing, and the drill counts th
     return published(world, east)?.primaryRegion === west;
   });
   const deadline = Date.now() + 120_000;
-  await application.waitForRolloutPages({ from: west, isFinished: () => Date.now() > deadline });
+  await application.waitForRolloutPages({ from: west, isTimedOut: () => Date.now() > deadline });
   await Promise.all([clients.stop(), application.stop()]);
 
   const { all, defaultClient: byDefault } = clients;

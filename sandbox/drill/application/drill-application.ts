@@ -71,16 +71,16 @@ export class DrillApplication {
   async waitForRolloutPages({
     from: primaryRegion,
     regions = this.regions,
-    isFinished: isTimedOut,
-  }: RolloutTarget & { isFinished: () => boolean }): Promise<boolean> {
+    isTimedOut,
+  }: RolloutTarget & { isTimedOut: () => boolean }): Promise<boolean> {
     const haveAllPaged = async (): Promise<boolean> => {
       const pendingRegions = this.regions.filter((region) => regions.includes(region) && !this.#hasPaged(region));
       await Promise.all(pendingRegions.map((region) => this.#world.invoke(region, 'Restart', {})));
       return pendingRegions.length === 0;
     };
     return (
-      (await pollUntil(() => this.follows({ from: primaryRegion, regions }), { isFinished: isTimedOut })) &&
-      (await pollUntil(haveAllPaged, { isFinished: isTimedOut, everyMs: 1000 }))
+      (await pollUntil(() => this.follows({ from: primaryRegion, regions }), { isTimedOut })) &&
+      (await pollUntil(haveAllPaged, { isTimedOut, everyMs: 1000 }))
     );
   }
 

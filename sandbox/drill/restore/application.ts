@@ -23,7 +23,7 @@ export const awaitApplication = async (context: RestoreDrillContext): Promise<vo
   if (!application) return;
   log(`Starting an unmodified application that uses ${cache} in ${application.regions.join(' and ')}`);
   await runFirstCacheWatch(world);
-  if (!(await pollUntil(() => application.follows({ from: home }), { isFinished: startTimeout(context) })))
+  if (!(await pollUntil(() => application.follows({ from: home }), { isTimedOut: startTimeout(context) })))
     throw new SandboxError(`the application could not write to ${cache}: if this machine is busy, try again later`);
 };
 
@@ -36,7 +36,7 @@ export const awaitRestoreRollout = async (
   if (!application || outcome.outcome !== 'restored') return outcome;
   const rolloutTarget = { from: standby, regions: [standby] };
   log(`Waiting for the rollout in ${standby}`);
-  await application.waitForRolloutPages({ ...rolloutTarget, isFinished: startTimeout(context) });
+  await application.waitForRolloutPages({ ...rolloutTarget, isTimedOut: startTimeout(context) });
   await application.stop();
   const query = { keys: application.keys(), now: world.clock.now };
   const storedKeys = await withPublishedClient(world, { cache, region: standby }, (client) =>

@@ -93,7 +93,7 @@ export class Stage {
 
   async waitFor(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
     const end = performance.now() + this.#setting.patienceMs;
-    assert.ok(await pollUntil(holds, { isFinished: () => performance.now() > end }), `waited in vain for ${what}`);
+    assert.ok(await pollUntil(holds, { isTimedOut: () => performance.now() > end }), `waited in vain for ${what}`);
   }
 
   /**
