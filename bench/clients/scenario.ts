@@ -27,7 +27,7 @@ interface RunningScenario extends Datastore {
 
 const waitAtMost = (ms: number, condition: () => boolean | Promise<boolean>): Promise<boolean> => {
   const end = Date.now() + ms;
-  return pollUntil(condition, { isFinished: () => Date.now() > end });
+  return pollUntil(condition, { isTimedOut: () => Date.now() > end });
 };
 
 const waitFor = async (description: string, condition: () => boolean | Promise<boolean>): Promise<void> => {

@@ -80,7 +80,7 @@ export const connectToPrimary = ({ world, scenario }: Stage): Redis => {
 
 export const waitUntil = async (description: string, condition: () => boolean | Promise<boolean>): Promise<void> => {
   const end = performance.now() + timeoutMs;
-  if (!(await pollUntil(condition, { isFinished: () => performance.now() > end })))
+  if (!(await pollUntil(condition, { isTimedOut: () => performance.now() > end })))
     throw new Error(`timed out waiting for ${description}`);
 };
 

@@ -158,7 +158,7 @@ export class Stage {
 /** Waits up to `ms` for the condition. Returns whether it was met. */
 export const within = (ms: number, condition: () => boolean | Promise<boolean>): Promise<boolean> => {
   const deadline = Date.now() + ms;
-  return pollUntil(condition, { isFinished: () => Date.now() > deadline, everyMs: 50 });
+  return pollUntil(condition, { isTimedOut: () => Date.now() > deadline, everyMs: 50 });
 };
 
 const startNodes = async (servers: Servers): Promise<Parts['nodes']> => {
