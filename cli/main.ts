@@ -1,4 +1,7 @@
 #!/usr/bin/env node
+import nodeModule from 'node:module';
+import { homedir } from 'node:os';
+import { join } from 'node:path';
 import { CommanderError } from '@commander-js/extra-typings';
 import {
   hideUnknownValue,
@@ -7,6 +10,7 @@ import {
   withCommandFirst,
 } from './commands/arguments.ts';
 import { commands, program } from './commands/program.ts';
+import { isCheckout } from './output/programs.ts';
 import { terminal } from './output/terminal.ts';
 import { splitLines } from './output/text.ts';
 import { UsageError } from './output/usage-error.ts';
@@ -15,6 +19,9 @@ const args = withCommandFirst(process.argv.slice(2), commands);
 const printError = (message: string): void =>
   terminal.printMessage(...splitLines(`gdf: ${truncateEchoedArguments(message, args)}`));
 
+// The commands are imported later, and compiling them is a large part of gdf's CPU time. Node's default folder is in
+// the temporary folder, which all users of the machine share. Node has this cache since 22.8, and ignores its failures.
+if (!isCheckout) nodeModule.enableCompileCache?.(join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'gdf'));
 // Node and SDK warnings are meant for developers, not for the on-call engineer.
 process.removeAllListeners('warning');
 // EPIPE means that a reader such as `head` has closed the pipe. Node ignores SIGPIPE, so gdf exits with that signal's
@@ -48,5 +55,6 @@ try {
     process.exitCode = 3;
   }
 }
-// An unresponsive Region may keep a connection open, which would keep the process alive.
-process.stdout.write('', () => process.exit());
+// An unresponsive Region may keep a connection open, which would keep the process alive. Exiting discards
+// whatever a slow reader has not taken yet, so both streams are flushed first.
+process.stdout.write('', () => process.stderr.write('', () => process.exit()));

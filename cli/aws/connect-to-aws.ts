@@ -1,4 +1,3 @@
-import { setTimeout } from 'node:timers/promises';
 import { getDefaultRoleAssumer, getDefaultRoleAssumerWithWebIdentity } from '@aws-sdk/client-sts';
 import { defaultProvider } from '@aws-sdk/credential-provider-node';
 import { parseKnownFiles } from '@smithy/core/config';
@@ -6,7 +5,6 @@ import { buildClientOptions } from '../../functions/aws/clients.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import type { Runtime } from '../../functions/middleware/runtime.ts';
 import type { Credentials, Transport } from '../../functions/middleware/transport.ts';
-import type { CallResult } from '../../functions/ports.ts';
 import { attempt, classifyCallFailure } from '../../functions/shared/call-result.ts';
 import type { ReportClientFactory } from '../../report/aws/connect.ts';
 import { callOrExplain } from '../output/failure.ts';
@@ -16,6 +14,7 @@ import type { Line } from '../output/text.ts';
 import { describeEndpoints, forceEndpoint } from './endpoints.ts';
 import { createTransport, readNetwork } from './network.ts';
 import { fetchSimulatedSetup, getSandboxAddress } from './sandbox.ts';
+import { createAdaptiveTimeouts, createCallTimeout, type WithTimeout } from './timeouts.ts';
 
 /** The options that select the AWS endpoint, the credentials and the timeout. */
 export interface AwsAccessOptions {
@@ -32,13 +31,10 @@ export interface Aws {
   readonly link: Pick<Runtime, 'credentials' | 'transport' | 'log'>;
   /** SDK clients for calls that the functions' adapters do not make. */
   readonly connect: ReportClientFactory;
-  /** Returns the result of a call, or `dark` (unreachable) if the call takes longer than `--timeout`. */
-  readonly withTimeout: <T>(target: string, call: Promise<CallResult<T>>) => Promise<CallResult<T>>;
+  readonly withTimeout: WithTimeout;
   /** The notices that were printed about endpoint overrides. */
   readonly notices: readonly Line[];
 }
-
-const defaultTimeoutSeconds = 2.5;
 
 /** Discards log output. A failed call is reported where its result would have been shown. */
 const log: Runtime['log'] = { info: () => {}, warn: () => {} };
@@ -52,29 +48,23 @@ export const connectToAws = async (access: AwsAccessOptions, regions: readonly R
   if (profile !== undefined && !sandbox) await chooseProfile(profile);
   const notices = sandbox ? [await chooseSandbox(port)] : (await describeEndpoints()).map(toWarning);
   terminal.printMessage(...notices);
-  const transport = createTransport(sandbox ? {} : await readNetwork(), (timeout ?? 0) * 1000);
+  const fixedTransport = createTransport(sandbox ? {} : await readNetwork(), (timeout ?? 0) * 1000);
+  const adaptive = timeout === undefined ? createAdaptiveTimeouts(terminal.showWaiting) : undefined;
+  const transport = adaptive?.adaptTransport(fixedTransport) ?? fixedTransport;
   const credentials = sandbox ? getSandboxCredentials : createCredentialProvider(transport, regions);
   await callOrExplain({ region: 'STS', account: 'unknown', profile }, credentials);
   const link = { credentials, transport, log };
   return {
     link,
     connect: (Constructor, region) => new Constructor(buildClientOptions(link, region, 'here')),
-    withTimeout: createCallTimeout(timeout ?? defaultTimeoutSeconds),
+    withTimeout: adaptive?.withTimeout ?? createCallTimeout(Number(timeout)),
     notices,
   };
 };
 
 const toWarning = (text: string): Line => ({ text, style: 'warn' });
 
-/** Applies a timeout to a call. */
-export const createCallTimeout =
-  (seconds: number): Aws['withTimeout'] =>
-  (target, call) => {
-    const timeoutResult = { outcome: 'dark', detail: `${target} did not respond within ${seconds} s` } as const;
-    return Promise.race([call, setTimeout(seconds * 1000, timeoutResult, { ref: false })]);
-  };
-
-/** Returns the outcome of a call that may reject or exceed `--timeout`. Never rejects. */
+/** Returns the outcome of a call that may reject or time out. Never rejects. */
 export const callWithTimeout = <T>({ withTimeout }: Pick<Aws, 'withTimeout'>, target: string, call: () => Promise<T>) =>
   withTimeout(target, attempt(call));
 

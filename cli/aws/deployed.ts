@@ -23,9 +23,14 @@ export interface DeployedState {
   readonly profile?: Profile | undefined;
 }
 
-/** Reads the deployed settings. Never rejects, and returns within `--timeout`. */
-export const readDeployed = (session: Session, region: Region, name: string): Promise<CallResult<DeployedState>> =>
-  callWithTimeout(session, region, async () =>
+/** Reads the deployed settings. Never rejects, and returns within the timeout. */
+export const readDeployed = (
+  session: Session,
+  region: Region,
+  name: string,
+  withTimeout = session.withTimeout,
+): Promise<CallResult<DeployedState>> =>
+  callWithTimeout({ withTimeout }, region, async () =>
     parseDeployedState(await getReconcileVariables(session, region), { config: session.config, name }),
   );
 

@@ -3,7 +3,7 @@ import type { CallResult } from '../../functions/ports.ts';
 import { attempt } from '../../functions/shared/call-result.ts';
 import type { Session } from './session.ts';
 
-/** Reads the target of a DNS record from Route 53. Never rejects, and returns within `--timeout`. */
+/** Reads the target of a DNS record from Route 53. Never rejects, and returns within the timeout. */
 export const readDnsTarget = (
   session: Session,
   { zone, record }: { readonly zone: string; readonly record: string },

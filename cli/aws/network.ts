@@ -4,8 +4,9 @@ import { Agent, type AgentOptions } from 'node:https';
 import type { Duplex } from 'node:stream';
 import { connect, createSecureContext, type SecureContext } from 'node:tls';
 import { getProfileName, parseKnownFiles } from '@smithy/core/config';
+import type { NodeHttpHandlerOptions } from '@smithy/node-http-handler';
 import { HttpsProxyAgent } from 'https-proxy-agent';
-import type { Transport } from '../../functions/middleware/transport.ts';
+import type { Deadlines } from '../../functions/middleware/transport.ts';
 import { UsageError } from '../output/usage-error.ts';
 import { type ProxySetting, parseProxySetting, shouldBypassProxy } from './proxy.ts';
 
@@ -22,11 +23,11 @@ export const readNetwork = async (): Promise<Network> => ({
 });
 
 /** Creates the HTTP transport for gdf's SDK clients. Timeouts shorter than `minMs` are raised to `minMs`. */
-export const createTransport = ({ proxy, secureContext }: Network, minMs: number): Transport => {
+export const createTransport = ({ proxy, secureContext }: Network, minMs: number) => {
   // By default, Node tries each resolved address for 250 ms, which is too short for a distant Region.
   const autoSelectFamilyAttemptTimeout = Math.max(500, Math.round(minMs / 4));
   const options = { keepAlive: true, maxSockets: 50, autoSelectFamilyAttemptTimeout, secureContext };
-  return ({ connectionTimeout, requestTimeout }) => ({
+  return ({ connectionTimeout, requestTimeout }: Deadlines): NodeHttpHandlerOptions => ({
     connectionTimeout: Math.max(connectionTimeout, minMs),
     requestTimeout: Math.max(requestTimeout, minMs),
     socketTimeout: Math.max(requestTimeout, minMs),

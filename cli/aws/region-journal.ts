@@ -2,7 +2,7 @@ import { journal } from '../../functions/aws/journal.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { variables } from '../../functions/contract/settings.ts';
 import type { Journal } from '../../functions/ports.ts';
-import { callWithTimeout } from './connect-to-aws.ts';
+import { attempt } from '../../functions/shared/call-result.ts';
 import { getReconcileVariables, type Variables } from './reconcile-variables.ts';
 import type { Session } from './session.ts';
 
@@ -25,4 +25,10 @@ export const openRegionJournal = async (session: Session, region: Region): Promi
 export const readRegionIncident = (
   session: Session,
   { name, region }: { readonly name: string; readonly region: Region },
-) => callWithTimeout(session, region, async () => (await openRegionJournal(session, region)).readIncident(name));
+  shouldWait?: (region: Region) => boolean,
+) =>
+  session.withTimeout(
+    region,
+    attempt(async () => (await openRegionJournal(session, region)).readIncident(name)),
+    shouldWait,
+  );

@@ -1,3 +1,6 @@
+import { once } from 'node:events';
+import { get } from 'node:http';
+import { text } from 'node:stream/consumers';
 import * as z from 'zod';
 import { Config } from '../../functions/contract/config.ts';
 import { parseJson } from '../../functions/contract/parse-json.ts';
@@ -52,8 +55,9 @@ export const fetchCacheAccess = async (address: string, datastore: string): Prom
 
 const fetchJson = async (address: string, path: string): Promise<unknown> => {
   try {
-    const response = await fetch(`${address}${path}`, { signal: AbortSignal.timeout(10_000) });
-    return parseJson(await response.text());
+    // `fetch` would first have to compile its HTTP parser.
+    const [response] = await once(get(`${address}${path}`, { signal: AbortSignal.timeout(10_000) }), 'response');
+    return parseJson(await text(response));
   } catch (cause) {
     const suggestion = `start one with ${gdf} sandbox up, or specify its --port`;
     throw new UsageError(`no sandbox is responding at ${address}: ${suggestion}`, { cause });

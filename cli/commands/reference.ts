@@ -41,6 +41,8 @@ const conventions = `**[The configuration](configuration.md)** is \`failover.con
 \`AmazonElastiCacheReadOnlyAccess\` and \`AmazonRoute53ReadOnlyAccess\`. It uses \`lambda:ListFunctions\` and \`lambda:GetFunction\` to read existing deployments, \`kms:DescribeKey\` to find the replica of a multi-Region key, and \`ec2:DescribeSubnets\` to find the VPC of a serverless cache. It uses \`ec2:DescribeSubnets\` and \`ec2:DescribeSecurityGroups\` to check the security groups. To find your services, it needs \`ecs:ListClusters\`,
 \`ecs:ListServices\`, \`ecs:DescribeServices\` and \`ecs:DescribeTaskDefinition\`. If any of these permissions is missing, it prints a warning and still writes the file.
 
+**Startup:** on Node 22.8 and later, the installed gdf keeps its compiled code in \`~/.cache/gdf\`, or under \`XDG_CACHE_HOME\`. You can delete that folder at any time. \`NODE_DISABLE_COMPILE_CACHE=1\` turns this off.
+
 **Completion:** \`source <(gdf complete zsh)\` or \`source <(gdf complete bash)\`.
 
 [If gdf does not work](runbook.md#break-glass), use the AWS CLI.
@@ -57,7 +59,7 @@ gdf uses the same settings as the AWS CLI.
 | endpoints | \`AWS_ENDPOINT_URL\`, \`AWS_ENDPOINT_URL_<SERVICE>\`, \`endpoint_url\` and \`services\` in the profile | each command prints the overrides in use. \`--sandbox\` takes precedence over all of them |
 | proxy | \`HTTPS_PROXY\`, \`NO_PROXY\`, or their lowercase forms | an HTTP or HTTPS proxy, with \`user:password@\` if it requires authentication. An endpoint with \`http://\` is called directly |
 | certificates | \`AWS_CA_BUNDLE\`, \`ca_bundle\` in the profile | a PEM file, which replaces the default certificate authorities |
-| slow links | \`--timeout\`, \`GDF_TIMEOUT\` | a Region that takes longer is shown as not responding |
+| slow links | \`--timeout\`, \`GDF_TIMEOUT\` | by default, gdf waits 2.5 s for a Region. If the Region has responded to any call, gdf waits up to 15 s and says so on standard error. After such a wait has failed, the Region gets 2.5 s for the next minute. \`approve\`, \`failover\`, \`evacuate --failover\` and \`pause --until\` do not extend the wait for a Region that would delay them. \`--timeout\` sets one fixed limit instead |
 
 If an explicit deny, a service control policy or a permissions boundary blocks a call, gdf reports the type of policy. Attaching the stack's policies does not help in that case.
 `;

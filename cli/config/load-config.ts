@@ -1,4 +1,5 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import nodeModule from 'node:module';
 import { basename, extname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { ParseError } from 'jsonc-parser';
@@ -164,7 +165,7 @@ interface Module {
  */
 const importModule = async (file: string): Promise<Module> => {
   try {
-    return await import(pathToFileURL(file).href);
+    return await importWithOwnDefineConfig(pathToFileURL(file).href);
   } catch (error) {
     if (isInvalidConfig(error)) throw error;
     const { createJiti } = await import('jiti/static');
@@ -179,6 +180,22 @@ const importModule = async (file: string): Promise<Module> => {
         return createJiti(file, { ...options, virtualModules }).import<Module>(file);
       });
   }
+};
+
+/**
+ * Gives the file gdf's own `defineConfig`, because loading the package and the CDK would slow down every command. If the
+ * file needs any other export, the import fails, and jiti loads the real package.
+ */
+const importWithOwnDefineConfig = (url: string): Promise<Module> => {
+  Object.assign(globalThis, { gdfDefineConfig: defineConfig });
+  // Node has these hooks since 22.15.
+  const hooks = nodeModule.registerHooks?.({
+    resolve: (specifier, context, nextResolve) =>
+      specifier === 'global-datastore-failover' && context.parentURL === url
+        ? { url: 'data:text/javascript,export const defineConfig = gdfDefineConfig', shortCircuit: true }
+        : nextResolve(specifier, context),
+  });
+  return import(url).finally(() => hooks?.deregister());
 };
 
 /** Accepts comments and trailing commas. */

@@ -66,7 +66,10 @@ export const command = (name: string, texts: HelpTexts) =>
     .addOption(asGlobal(new Option('--port <number>', 'the sandbox port (default: 4566)').env('GDF_PORT')))
     .addOption(
       asGlobal(
-        new Option('--timeout <seconds>', 'how long to wait for a Region (default: 2.5; at least 15 for init)')
+        new Option(
+          '--timeout <seconds>',
+          'how long to wait for a Region (default: 2.5, or 15 if it responds to other calls; at least 15 for init)',
+        )
           .argParser(parseSeconds)
           .env('GDF_TIMEOUT'),
       ),

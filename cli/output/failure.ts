@@ -2,7 +2,7 @@ import type { CallResult } from '../../functions/ports.ts';
 import { classifyCallFailure, isThrottled } from '../../functions/shared/call-result.ts';
 import { describeBlockingPolicy, parseDeniedAction } from '../../functions/shared/denial.ts';
 import { simplifyErrorMessage } from '../../functions/shared/errors.ts';
-import { withInterruptWarning } from './terminal.ts';
+import { terminal, withInterruptWarning } from './terminal.ts';
 import { shellQuote } from './text.ts';
 import { OutcomeUnknown, UsageError } from './usage-error.ts';
 
@@ -136,6 +136,18 @@ export const explainRejections = (
 ): readonly string[] => [
   ...new Set(results.flatMap((result) => (result?.outcome === 'refused' ? explainFailure(result.detail, target) : []))),
 ];
+
+/** Prints a warning for each cause of a failed read. `what` follows "Could not". */
+export const warnAboutFailedReads = (
+  session: { readonly target: (region: string) => CallTarget },
+  what: string,
+  results: Iterable<readonly [region: string, result: CallResult<unknown>]>,
+): void => {
+  const causes = [...results].flatMap(([region, result]) =>
+    result.outcome === 'answered' ? [] : explainFailure(result.detail, session.target(region)),
+  );
+  for (const cause of new Set(causes)) terminal.printMessage({ text: `Could not ${what}: ${cause}`, style: 'warn' });
+};
 
 /**
  * Whether a failure means that every call will fail, such as invalid credentials. Such a failure is reported only once.

@@ -9,6 +9,37 @@ type Stream = Pick<NodeJS.WriteStream, 'isTTY' | 'hasColors' | 'columns' | 'writ
 /** The last line written to the terminal, and a function that erases it. */
 let lastLine: { readonly line: Line; readonly erase: () => void } | undefined;
 
+/** What gdf is waiting for, once for each waiting call. */
+const waitingMessages: string[] = [];
+let isWaitingShown = false;
+let isPrompting = false;
+
+const eraseWaiting = (): void => {
+  if (isWaitingShown) process.stderr.write('\r\x1b[K');
+  isWaitingShown = false;
+};
+
+/**
+ * Says what gdf is waiting for, until the returned function is called or anything else is printed. A pipe or a file gets
+ * one line for all concurrent calls.
+ */
+const showWaiting = (message: string): (() => void) => {
+  const { isTTY, columns } = process.stderr;
+  const canErase = isTTY && process.env.TERM !== 'dumb';
+  const redraw = (): void => {
+    eraseWaiting();
+    isWaitingShown = canErase && !isPrompting && waitingMessages.length > 0;
+    if (isWaitingShown) process.stderr.write(`${waitingMessages[0]}`.slice(0, (columns || 80) - 1));
+  };
+  if (!canErase && !waitingMessages.includes(message)) terminal.printMessage(message);
+  waitingMessages.push(message);
+  redraw();
+  return () => {
+    waitingMessages.splice(waitingMessages.indexOf(message), 1);
+    redraw();
+  };
+};
+
 /**
  * Writes lines, wrapped to the terminal width. Lines are not wrapped for a pipe or a file, so that `grep` can match
  * them.
@@ -16,6 +47,7 @@ let lastLine: { readonly line: Line; readonly erase: () => void } | undefined;
 export const createLineWriter =
   (stream: Stream) =>
   (...lines: readonly Line[]): void => {
+    eraseWaiting();
     const isColoured = stream.isTTY && !process.env.NO_COLOR && stream.hasColors();
     // A terminal of unknown size reports 0 columns.
     const width = stream.columns || 80;
@@ -50,7 +82,9 @@ const readLine = async (
 ): Promise<string> => {
   if (!process.stdin.isTTY)
     throw new UsageError(`cannot prompt for "${question.trim()}": standard input is not a terminal`);
+  eraseWaiting();
   lastLine = undefined;
+  isPrompting = true;
   const reader = createInterface({ input: process.stdin, ...echo });
   const closeController = new AbortController();
   // Otherwise, the prompt would stay open forever after Ctrl-C or Ctrl-D.
@@ -61,6 +95,7 @@ const readLine = async (
   } catch (cause) {
     throw new UsageError('no input was received. Nothing changed.', { cause });
   } finally {
+    isPrompting = false;
     reader.close();
   }
 };
@@ -70,16 +105,19 @@ export const terminal = {
   print: createLineWriter(process.stdout),
   /** Prints a result as JSON. */
   printData: (value: unknown): void => {
+    eraseWaiting();
     process.stdout.write(`${toEscapedJson(value)}\n`);
   },
   printMessage: createLineWriter(process.stderr),
   /** Erases a line from the terminal, unless something was written after it. Returns whether the line was erased. */
   eraseLine: (line: Line): boolean => {
     if (lastLine?.line !== line) return false;
+    eraseWaiting();
     lastLine.erase();
     lastLine = undefined;
     return true;
   },
+  showWaiting,
   ask,
   askHidden,
   /** Clears the screen before `--watch` prints the next state, and reprints the given lines. */

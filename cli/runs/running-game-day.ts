@@ -29,7 +29,7 @@ export interface RunningGameDay {
 }
 
 /**
- * Finds a datastore's running game day, regardless of who started it. Never rejects, and returns within `--timeout`.
+ * Finds a datastore's running game day, regardless of who started it. Never rejects, and returns within the timeout.
  */
 export const readGameDay = async (
   session: Session,

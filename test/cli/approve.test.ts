@@ -3,7 +3,7 @@ import { toItem } from '../../functions/aws/items.ts';
 import { outcome, state } from '../report/a-source.ts';
 import { assessmentOf } from '../support/evidence.ts';
 import { aRun, arnOf } from '../support/run.ts';
-import { instant, west } from '../support/sessions.ts';
+import { east, instant, west } from '../support/sessions.ts';
 import { cleanUp, fakeAws, keys, runGdfAgainst } from './laptop.ts';
 
 afterAll(cleanUp);
@@ -77,4 +77,46 @@ test.each<[when: string, flags: string, screen: object, ends: RegExp]>([
   expect({ out, status }).toEqual({ out: expect.stringMatching(ends), status: 0 });
   expect(err).not.toContain('OpenIncident');
   expect(err.includes('0 s  PromoteRegion')).toBe(flags === '' && 'COLUMNS' in screen);
+});
+
+/** Runs gdf with its default timeouts. */
+const withoutTimeout = { ...keys, GDF_TIMEOUT: undefined };
+
+test.each(['sessions', '--all'])(
+  'gdf approve %s does not wait for a Region in which only STS responds, and says that it could not check it',
+  async (name) => {
+    const answers = pendingApprovalResponses();
+    const aws = await fakeAws(({ host, action }) =>
+      host.includes(east) && !host.startsWith('sts.')
+        ? new Promise(() => {})
+        : answers[action] && [200, JSON.stringify(answers[action])],
+    );
+    const { err } = await runGdfAgainst(aws, `approve ${name} --by ada --dry-run`, { environment: withoutTimeout });
+    expect(err).toContain(`Could not check every Region for requests: ${east} did not respond within 2.5 s`);
+    expect(err).not.toContain('responding slowly');
+  },
+);
+
+test.each([
+  ['a pipe gets one line', {}, /^us-west-2 is responding slowly\. Waiting up to 15 s\.\n(?!.*slowly)/s],
+  [
+    'a terminal erases the line',
+    { COLUMNS: '80', TYPED: '' },
+    /^(us-west-2 is responding slowly.{21}\r.\[K)+(?!.*slowly)/s,
+  ],
+])('gdf approve waits for a slow Region: %s', async (_, screen, message) => {
+  const answers = pendingApprovalResponses();
+  const { promise: isWaiting, resolve } = Promise.withResolvers<void>();
+  const aws = await fakeAws(async ({ host, action }) => {
+    if (action === 'GetItem' && host.includes(west)) await isWaiting;
+    return answers[action] && [200, JSON.stringify(answers[action])];
+  });
+  const { out, err } = await runGdfAgainst(
+    aws,
+    `approve sessions --region ${west} --by ada --dry-run --json`,
+    { environment: { ...withoutTimeout, ...screen } },
+    (child) => child.stderr?.once('readable', resolve),
+  );
+  expect(JSON.parse(out)).toMatchObject({ region: west });
+  expect(err).toMatch(message);
 });

@@ -1,8 +1,8 @@
 import { DescribeExecutionCommand, SFNClient } from '@aws-sdk/client-sfn';
 import { expect, test } from '@jest/globals';
-import { createCallTimeout } from '../../cli/aws/connect-to-aws.ts';
 import { openRegionJournal } from '../../cli/aws/region-journal.ts';
 import type { Session } from '../../cli/aws/session.ts';
+import { createCallTimeout } from '../../cli/aws/timeouts.ts';
 import { readRuns } from '../../cli/inspect/history/read-runs.ts';
 import { explainEmptyHistory } from '../../cli/inspect/history/show-history.ts';
 import { readActiveRun } from '../../cli/operate/evacuate/read-state.ts';

@@ -127,7 +127,7 @@ test.each([
     false,
     reading(notes({ differences: ['ParameterEdited (plain)'] })),
   ],
-  [/us-east-1 is in use.*--timeout 15 --sandbox.*us-west-2 +not responding/s, true, reading({ ...lost, backup: dark })],
+  [/us-east-1 is in use.*--timeout 30 --sandbox.*us-west-2 +not responding/s, true, reading({ ...lost, backup: dark })],
   [
     /Clients that read only the parameter in us-east-1 cannot reach the active cluster/,
     false,

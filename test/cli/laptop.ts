@@ -122,7 +122,7 @@ export const fakeProxy = async (aws: FakeAws, refusal?: number) => {
 };
 
 interface Laptop {
-  readonly environment?: Readonly<Record<string, string>>;
+  readonly environment?: Readonly<Record<string, string | undefined>>;
   /** The contents of ~/.aws, by path. */
   readonly files?: Readonly<Record<string, string>>;
 }

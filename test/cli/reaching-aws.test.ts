@@ -186,7 +186,7 @@ describe('the network', () => {
     const silent = await fakeAws(() => new Promise(() => {}));
     const { out, err } = await runGdfAgainst(silent, 'status sessions --timeout 0.1', { environment: keys });
     expect(err).toMatch(/STS did not respond within 0.1 s\n.*--timeout/);
-    expect(out).toContain('gdf status sessions --timeout 15');
+    expect(out).toContain('gdf status sessions --timeout 30');
     expect(createTransport({}, 9000)(deadlines.there)).toMatchObject({ connectionTimeout: 9000, requestTimeout: 9000 });
   });
 });

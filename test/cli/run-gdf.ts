@@ -13,7 +13,7 @@ const terminal = ['--import', path.join(import.meta.dirname, 'at-a-terminal.ts')
  */
 export const runGdf = async (
   args: readonly string[],
-  environment: Readonly<Record<string, string>> = {},
+  environment: Readonly<Record<string, string | undefined>> = {},
   started: (child: ChildProcess) => void = () => {},
 ) => {
   const child = spawn(process.execPath, [...('TYPED' in environment ? terminal : []), program, ...args], {

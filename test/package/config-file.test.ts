@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, jest, test } from '@jest/globals';
@@ -17,7 +17,10 @@ afterAll(() => {
 /** Returns the result of loading a folder with these files. */
 const read = async (files: Readonly<Record<string, string | Buffer>>, named?: string): Promise<string> => {
   const cwd = mkdtempSync(path.join(folders, 'app-'));
-  for (const [name, content] of Object.entries(files)) writeFileSync(path.join(cwd, name), content);
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(path.dirname(path.join(cwd, name)), { recursive: true });
+    writeFileSync(path.join(cwd, name), content);
+  }
   const before = process.cwd();
   process.chdir(cwd);
   return await readConfig(named)
@@ -44,6 +47,20 @@ test.each([
     'what gdf init writes, where the package is not installed',
     {
       'failover.config.ts': `import { defineConfig } from 'global-datastore-failover';\nexport default defineConfig(${json});`,
+    },
+  ],
+  [
+    'what gdf init writes, without loading the package',
+    {
+      'failover.config.mjs': `import { defineConfig } from 'global-datastore-failover';\nexport default defineConfig(${json});`,
+      'node_modules/global-datastore-failover/index.js': "throw new Error('the package was loaded');",
+    },
+  ],
+  [
+    'a file that needs another export of the package',
+    {
+      'failover.config.mjs': "import { other } from 'global-datastore-failover';\nexport default other;",
+      'node_modules/global-datastore-failover/index.js': `exports.other = ${json};`,
     },
   ],
 ])('gdf reads %s', async (_, files) => {

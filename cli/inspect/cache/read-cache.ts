@@ -53,6 +53,7 @@ import {
 import { callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { openRegionJournal } from '../../aws/region-journal.ts';
 import type { Connection, Session } from '../../aws/session.ts';
+import { getAdapter, shareRead } from '../../aws/shared.ts';
 import { type NamedDatastore, resolveDatastoreOrCache, selectDatastores } from '../../config/datastores.ts';
 import { evaluateServiceStates, readServices } from '../services/read-services.ts';
 
@@ -138,7 +139,7 @@ export const selectDatastoresAndCaches = (
   };
 };
 
-/** Reads a cache's state from both Regions concurrently. Read-only, never rejects, and returns within `--timeout`. */
+/** Reads a cache's state from both Regions concurrently. Read-only, never rejects, and returns within the timeout. */
 export const readCache = async (
   session: Session,
   [name, cache]: readonly [string, BackedUpCache],
@@ -147,24 +148,21 @@ export const readCache = async (
   // The S3 client is slow to load and is not needed unless `backups` is configured.
   const { objects } = await import('../../../functions/aws/objects.ts');
   const readRegion = async (region: Region) => {
-    const world = session.world(region);
+    const [{ settings }, storage] = [session.world(region), { objects: getAdapter(session, objects, region) }];
     const read = <T>(call: () => Promise<T>) => callWithTimeout(session, region, call);
     const [observedClusters, published, notes, alarms, backups, unprovenResult] = await Promise.all([
       Promise.all(
         listClusterIdsInRegion(cache, region).map(async (id) => ({
           region,
           id,
-          view: await read(() => clusters(world).read(id)),
+          view: await read(() => getAdapter(session, clusters, region).read(id)),
         })),
       ),
       readParameter(session, { region, name }),
       read(() => readJournalRecords(session, { localRegion: region, name, cache })),
-      session.withTimeout(
-        region,
-        monitoring(world).readAlarms(region, [deploymentNames(session.config).operationAlarm('caches-unwatched')]),
-      ),
-      read(() => readBackups({ objects: objects(world) }, world.settings, name)),
-      read(() => isCacheUntested({ objects: objects(world) }, world.settings, name)),
+      readWatchAlarm(session, region),
+      read(() => readBackups(storage, settings, name)),
+      read(() => isCacheUntested(storage, settings, name)),
     ]);
     const watchAlarm = alarms.outcome === 'answered' ? alarms.value[0]?.state : ('unread' as const);
     return {
@@ -224,6 +222,11 @@ export const readCache = async (
   };
 };
 
+const readWatchAlarm = shareRead((session, region) => {
+  const name = deploymentNames(session.config).operationAlarm('caches-unwatched');
+  return session.withTimeout(region, getAdapter(session, monitoring, region).readAlarms(region, [name]));
+});
+
 /** Backups from before the last cutover or from the other Region are of another cluster, and need no decision. */
 const findSuspectReason = (
   backups: readonly StoredBackup[],
@@ -238,7 +241,7 @@ const findSuspectReason = (
 /** Lists running and recently stopped restores. The result is shared by all caches that are read together. */
 export const createRestoreLister = (session: Session): Restores =>
   memoiseRestoreLists({
-    list: (region, status) => session.withTimeout(region, restores(session.world(region)).list(region, status)),
+    list: (region, status) => session.withTimeout(region, getAdapter(session, restores, region).list(region, status)),
   });
 
 /** Returns the Region in the parameter with the highest epoch. Undefined if no parameter could be read. Pure. */
@@ -291,7 +294,7 @@ const readParameter = async (
   const { region, name } = location;
   const read = await session.withTimeout(
     region,
-    readRegionParameter({ parameters: parameters(session.world(region)) }, location),
+    readRegionParameter({ parameters: getAdapter(session, parameters, region) }, location),
   );
   const isCopy = getBackedUpEntry({ config: session.config, region }, name).kind === 'copy';
   return isCopy && read.outcome === 'answered' ? { outcome: 'answered', value: undefined } : read;

@@ -33,11 +33,12 @@ const graceMs = 1000;
 export const startAvailabilityRead = (
   session: Session,
   [name, datastoreConfig]: NamedDatastore,
+  shouldWait: (region: string) => boolean = () => false,
 ): (() => Promise<AvailabilitySnapshot>) => {
   const { promise: graceExpired, resolve: expireGrace } = Promise.withResolvers<void>();
   const withTimeout: Session['withTimeout'] = (target, call) =>
     Promise.race([
-      session.withTimeout(target, call),
+      session.withTimeout(target, call, shouldWait),
       graceExpired.then(() => ({ outcome: 'unknown', detail: `${target} has not responded yet` }) as const),
     ]);
   const pendingReports = Promise.all(

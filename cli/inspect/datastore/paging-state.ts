@@ -7,6 +7,7 @@ import type { CallResult } from '../../../functions/ports.ts';
 import { attempt } from '../../../functions/shared/call-result.ts';
 import { openRegionJournal } from '../../aws/region-journal.ts';
 import type { Session } from '../../aws/session.ts';
+import { getAdapter } from '../../aws/shared.ts';
 
 /** The pages that a Region has sent through its notifier and its alarms. */
 export interface PagingState {
@@ -30,7 +31,7 @@ export const pagingAlarms = {
 } as const;
 export type PagingAlarm = keyof typeof pagingAlarms;
 
-/** Never rejects, and returns within `--timeout`. */
+/** Never rejects, and returns within the timeout. */
 export const readPagingState = async (session: Session, region: Region, name: string): Promise<PagingState> => {
   const alarms = (Object.keys(pagingAlarms) as PagingAlarm[]).map((alarm) => ({
     alarm,
@@ -42,7 +43,7 @@ export const readPagingState = async (session: Session, region: Region, name: st
       region,
       attempt(async () => (await openRegionJournal(session, region)).readReconcile(name)),
     ),
-    session.withTimeout(region, monitoring(session.world(region)).readAlarms(region, alarmNames)),
+    session.withTimeout(region, getAdapter(session, monitoring, region).readAlarms(region, alarmNames)),
   ]);
   if (read.outcome !== 'answered') return { state: reconcileState, alarms: read };
   const firingNames = read.value.flatMap((alarmView) => (alarmView.state === 'ALARM' ? alarmView.name : []));

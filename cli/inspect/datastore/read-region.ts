@@ -16,6 +16,7 @@ import { hasOtherEndpoints } from '../../../functions/state/reported-endpoints.t
 import { type DeployedState, readDeployed } from '../../aws/deployed.ts';
 import { openRegionJournal } from '../../aws/region-journal.ts';
 import type { Session } from '../../aws/session.ts';
+import { getAdapter } from '../../aws/shared.ts';
 import { type PagingState, readPagingState } from './paging-state.ts';
 import { type DisplayedAutomation, getDisplayedAutomation } from './switch-text.ts';
 
@@ -39,11 +40,11 @@ interface RegionalDatastore {
   readonly datastore: Datastore;
 }
 
-/** Reads all state from one Region concurrently. Read-only, never rejects, and returns within `--timeout`. */
+/** Reads all state from one Region concurrently. Read-only, never rejects, and returns within the timeout. */
 export const readRegion = async (session: Session, target: RegionalDatastore): Promise<RegionStatus> => {
   const { region, name, datastore } = target;
   const read = (parameter: string) =>
-    session.withTimeout(region, parameters(session.world(region)).read(region, parameter));
+    session.withTimeout(region, getAdapter(session, parameters, region).read(region, parameter));
   const [report, pagingState, switchRead, acknowledged, lag] = await Promise.all([
     readReport(session, target),
     readPagingState(session, region, name),
@@ -69,16 +70,17 @@ export const readReport = async (
     withTimeout = session.withTimeout,
   }: RegionalDatastore & Partial<Pick<Session, 'withTimeout'>>,
 ): Promise<Report> => {
-  const world = session.world(region);
   const withRegionTimeout = <T>(call: Promise<CallResult<T>>): Promise<CallResult<T>> => withTimeout(region, call);
   const journal = openRegionJournal(session, region);
   const [group, storedEndpoint, probe, incident, reconcileState, deployed] = await Promise.all([
-    withRegionTimeout(singleAttemptTopology(world).readGroup(region, datastore.globalReplicationGroupId)),
-    withRegionTimeout(readRegionParameter({ parameters: parameters(world) }, { region, name })),
+    withRegionTimeout(
+      getAdapter(session, singleAttemptTopology, region).readGroup(region, datastore.globalReplicationGroupId),
+    ),
+    withRegionTimeout(readRegionParameter({ parameters: getAdapter(session, parameters, region) }, { region, name })),
     withRegionTimeout(attempt(async () => (await journal).readProbe(name))),
     withRegionTimeout(attempt(async () => (await journal).readIncident(name))),
     withRegionTimeout(attempt(async () => (await journal).readReconcile(name))),
-    withRegionTimeout(readDeployed(session, region, name)),
+    readDeployed(session, region, name, withTimeout),
   ]);
   const published = discardIfEdited(storedEndpoint, valueOrUndefined(reconcileState)?.reported);
   return { region, group, published, deployed, probe, incident };
@@ -109,10 +111,9 @@ const readLag = async (
   session: Session,
   { region, replicationGroupId }: { readonly region: Region; readonly replicationGroupId: string },
 ): Promise<CallResult<number | undefined>> => {
-  const world = session.world(region);
-  const member = await singleAttemptTopology(world).readMember(region, replicationGroupId);
+  const member = await getAdapter(session, singleAttemptTopology, region).readMember(region, replicationGroupId);
   return member.outcome === 'answered'
-    ? monitoring(world).readReplicationLag(valueOrUndefined(member)?.nodes ?? [])
+    ? getAdapter(session, monitoring, region).readReplicationLag(valueOrUndefined(member)?.nodes ?? [])
     : member;
 };
 

@@ -19,6 +19,7 @@ import { findHighestEpochValue } from '../../../functions/state/published-parame
 import { callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { getReconcileVariables } from '../../aws/reconcile-variables.ts';
 import type { Session } from '../../aws/session.ts';
+import { shareRead } from '../../aws/shared.ts';
 
 /**
  * Reads the ECS services of a datastore or cache, with the state that `Restart` has recorded in each Region. Never
@@ -42,13 +43,18 @@ export const readIdleServices = async (
   return services.filter((service) => valueOrUndefined(record)?.services[formatServiceName(service)]?.isIdle);
 };
 
-const readRegionServices = async (session: Session, { cache, region }: CacheInRegion): Promise<RegionServices> => {
-  const record = await callWithTimeout(session, region, async () => {
+const readRegionServices = async (session: Session, { cache, region }: CacheInRegion): Promise<RegionServices> => ({
+  region,
+  services: listEcsServices(cache, region),
+  note: await readRestartRecord(session, region),
+});
+
+const readRestartRecord = shareRead((session, region) =>
+  callWithTimeout(session, region, async () => {
     const journalTable = (await getReconcileVariables(session, region))[variables.journalTable];
     return (await restartJournal(session.world(region, { journalTable })).read())?.note;
-  });
-  return { region, services: listEcsServices(cache, region), note: record };
-};
+  }),
+);
 
 /** Evaluates each service against the highest epoch that any Region has published. */
 export const evaluateServiceStates = (

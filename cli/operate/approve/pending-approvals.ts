@@ -44,15 +44,22 @@ const TaskInput = z.object({ state: RunState, token: z.string() });
 
 /**
  * Reads a datastore's pending approval requests in these Regions. Also returns the reason for each Region that could
- * not be read.
+ * not be read. Once a Region is known to have a request, the others get no extra time, because one of them has
+ * probably failed. Concurrent calls share that knowledge through `requestingRegions`.
  */
 export const listPendingApprovals = async (
   session: Session,
   { name, regions }: { readonly name: string; readonly regions: readonly Region[] },
+  requestingRegions = new Set<Region>(),
 ): Promise<{ readonly open: readonly PendingApproval[]; readonly readErrors: readonly string[] }> => {
   const [, cache] = resolveDatastore(session.config, name);
-  const readClients = startAvailabilityRead(session, [name, cache]);
-  const incidentReads = await readByRegion(regions, (region) => readRegionIncident(session, { name, region }));
+  const shouldWait = (region: Region): boolean => requestingRegions.size === 0 || requestingRegions.has(region);
+  const readClients = startAvailabilityRead(session, [name, cache], shouldWait);
+  const incidentReads = await readByRegion(regions, async (region) => {
+    const read = await readRegionIncident(session, { name, region }, shouldWait);
+    if (read.outcome === 'answered' && hasOpenApprovalRequest(read.value, Date.now())) requestingRegions.add(region);
+    return read;
+  });
   assertValidCredentials(session, incidentReads);
   const readFailures = [...incidentReads].flatMap(([region, incident]) =>
     incident.outcome === 'answered' ? [] : [explainFailure(incident.detail, session.target(region))],

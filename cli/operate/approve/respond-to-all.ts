@@ -9,7 +9,12 @@ import { requireOneOf } from '../../output/require-one-of.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { type ApprovalListEntry, buildApprovalList, formatApprovalList } from './approval-list.ts';
 import { listPendingApprovals } from './pending-approvals.ts';
-import { type ApprovalResponse, sendApprovalResponse, toPendingApprovalJson } from './respond-to-request.ts';
+import {
+  type ApprovalResponse,
+  sendApprovalResponse,
+  toPendingApprovalJson,
+  warnAboutUncheckedRegions,
+} from './respond-to-request.ts';
 
 /**
  * Each approved run immediately reads ElastiCache and later writes a parameter. Parameter Store allows three writes per
@@ -29,7 +34,7 @@ export const respondToAllRequests = async (
   response: ApprovalResponse,
   prompter: Prompter,
 ): Promise<number> => {
-  const list = buildApprovalList(await readPendingApprovals(session, response.region, prompter), response);
+  const list = buildApprovalList(await readPendingApprovals(session, response.region), response);
   const items = list.filter(({ leftOpen: skipReason }) => skipReason === undefined);
   const verb = response.decline ? 'decline' : 'approve';
   const shouldProceed = items.length > 0 && !response.dryRun;
@@ -78,17 +83,20 @@ const toJson = ({ approval, leftOpen: skipReason }: ApprovalListEntry, response:
   leftOpen: skipReason,
 });
 
-/** Warns about unreachable Regions, because they may have pending requests too. */
-const readPendingApprovals = async (session: Session, region: Region | undefined, { printMessage }: Prompter) => {
+const readPendingApprovals = async (session: Session, region: Region | undefined) => {
   if (region !== undefined) requireOneOf('member Region', region, session.config.regions);
   const items = selectDatastores(session.config, undefined);
+  const requestingRegions = new Set<Region>();
   const results = await mapThrottled(session, { items, ms: msPerRead }, ([name, { replicationGroups }]) =>
-    listPendingApprovals(session, {
-      name,
-      regions: Object.keys(replicationGroups).filter((memberRegion) => memberRegion === (region ?? memberRegion)),
-    }),
+    listPendingApprovals(
+      session,
+      {
+        name,
+        regions: Object.keys(replicationGroups).filter((memberRegion) => memberRegion === (region ?? memberRegion)),
+      },
+      requestingRegions,
+    ),
   );
-  for (const reason of new Set(results.flatMap(({ readErrors: readFailures }) => readFailures)))
-    printMessage({ text: `Could not check every Region for requests: ${reason}`, style: 'warn' });
+  warnAboutUncheckedRegions(results.flatMap(({ readErrors }) => readErrors));
   return results.flatMap(({ open: approvals }) => approvals);
 };

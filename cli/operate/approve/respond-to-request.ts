@@ -99,7 +99,14 @@ const findSingleRequest = async (
     throw new UsageError(
       `no reachable Region has an approval request for ${query.name} (${readFailures.join('; ')}). If you received a request in a page, use the AWS CLI command in that page`,
     );
+  warnAboutUncheckedRegions(readFailures);
   return approvals[0];
+};
+
+/** An unreachable Region may have a pending request too. */
+export const warnAboutUncheckedRegions = (reasons: readonly string[]): void => {
+  for (const reason of new Set(reasons))
+    terminal.printMessage({ text: `Could not check every Region for requests: ${reason}`, style: 'warn' });
 };
 
 const approvedMessage = 'Approved. The run will repeat all checks before it makes any change.';

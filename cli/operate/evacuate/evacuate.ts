@@ -27,7 +27,17 @@ import type { EvacuationRunResult } from './run-result.ts';
  * Moves primaries out of a Region with regular runs, after showing the dry runs and prompting once. Nothing is rolled
  * back and no state is stored, so repeating the request resumes an earlier evacuation. Returns the exit status.
  */
-export const evacuate = async (session: Session, request: EvacuationRequest, prompter: Prompter): Promise<number> => {
+export const evacuate = async (
+  baseSession: Session,
+  request: EvacuationRequest,
+  prompter: Prompter,
+): Promise<number> => {
+  // A failover must not wait for the Region that has failed, even if some of its services still respond.
+  const shouldWait = (region: string): boolean => !request.failover || region !== request.from;
+  const session: Session = {
+    ...baseSession,
+    withTimeout: (target, call) => baseSession.withTimeout(target, call, shouldWait),
+  };
   const { flags, output } = session;
   validateEvacuationRequest(session.config, request);
   const { plans, left: remainingResources, gameDays } = await planAll(session, request, prompter);

@@ -21,9 +21,13 @@ export const chooseTargetRegion = async (
 ): Promise<Region> => {
   const members = Object.keys(datastore.replicationGroups);
   if (region !== undefined) return requireRegionOf(name, region, members);
-  const groups = await readByRegion(members, (member) => {
+  // The primary's Region is the one that has probably failed, so it gets no extra time.
+  const reportedPrimaries = new Set<Region | undefined>();
+  const groups = await readByRegion(members, async (member) => {
     const read = singleAttemptTopology(session.world(member)).readGroup(member, datastore.globalReplicationGroupId);
-    return session.withTimeout(member, read);
+    const group = await session.withTimeout(member, read, () => !reportedPrimaries.has(member));
+    reportedPrimaries.add(getReportedPrimary(group));
+    return group;
   });
   const target = findReachableTarget({ groups, datastore });
   const preferredRegion = findPreferredTarget({ groups, datastore });

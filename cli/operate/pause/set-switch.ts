@@ -9,6 +9,7 @@ import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { isUndeployed, readDeployed } from '../../aws/deployed.ts';
 import { type ChangeOptions, openSession, type Session } from '../../aws/session.ts';
+import type { WithTimeout } from '../../aws/timeouts.ts';
 import { resolveDatastore, selectMemberRegions } from '../../config/datastores.ts';
 import {
   type DisplayedAutomation,
@@ -51,7 +52,9 @@ export const setAutomationSwitch = async (options: ChangeOptions, change: Switch
   const namedDatastore = resolveDatastore(session.config, name);
   const regions = selectMemberRegions(namedDatastore, options.region);
   // Regions wait for each other only when necessary, because a pause may need to stop a run within seconds.
-  const switchReads = regions.map((region) => startSwitchRead(session, { region, name }));
+  const withTimeout: WithTimeout = (target, call) =>
+    session.withTimeout(target, call, () => setting?.until === undefined);
+  const switchReads = regions.map((region) => startSwitchRead(session, { region, name }, withTimeout));
   if (setting?.until !== undefined)
     await assertNoSwitchOutlastsPause(session, { readings: switchReads, name, until: setting.until });
   const applyAll = () =>
@@ -90,12 +93,15 @@ export const setAutomationSwitch = async (options: ChangeOptions, change: Switch
 
 type SwitchRead = ReturnType<typeof startSwitchRead>;
 
-const startSwitchRead = (session: Session, { region, name }: { readonly region: Region; readonly name: string }) => {
+const startSwitchRead = (
+  session: Session,
+  { region, name }: { readonly region: Region; readonly name: string },
+  withTimeout: WithTimeout,
+) => {
   const parameter = deploymentNames(session.config).switchParameter(name);
   const port = parameters(session.world(region));
-  const read = (): Promise<CallResult<Parameter | undefined>> =>
-    session.withTimeout(region, port.read(region, parameter));
-  const deployed = readDeployed(session, region, name);
+  const read = (): Promise<CallResult<Parameter | undefined>> => withTimeout(region, port.read(region, parameter));
+  const deployed = readDeployed(session, region, name, withTimeout);
   const deployedMode = deployed.then((result) => valueOrUndefined(result)?.automation);
   return { region, parameter, read, before: read(), configured: deployedMode, deployed };
 };

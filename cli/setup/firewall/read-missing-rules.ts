@@ -1,5 +1,6 @@
 import type { ConfigInput } from '../../../functions/contract/config.ts';
-import { type Aws, createCallTimeout } from '../../aws/connect-to-aws.ts';
+import type { Aws } from '../../aws/connect-to-aws.ts';
+import { createCallTimeout } from '../../aws/timeouts.ts';
 import { readRegionInventory } from '../account/read-inventory.ts';
 import { readFirewall } from './read-firewall.ts';
 import { listCacheConnections, listMissingRules, type MissingRule } from './security-rules.ts';

@@ -1,4 +1,5 @@
-import { connectToAws, createCallTimeout } from '../../aws/connect-to-aws.ts';
+import { connectToAws } from '../../aws/connect-to-aws.ts';
+import { createCallTimeout } from '../../aws/timeouts.ts';
 import { terminal } from '../../output/terminal.ts';
 import { bootstrapDraft, showBootstrapPlan } from '../bootstrap/bootstrap-draft.ts';
 import { parseBootstrapOptions } from '../bootstrap/options.ts';
