@@ -8,9 +8,10 @@ import { compact, type Line, type Style } from './text.ts';
 
 /**
  * The worst first. `loss`: data was or will be lost. `outage`: clients cannot write. `blocker`: a failover or restore
- * would not work. `stranded`: an application cannot use the cache. `routine`: shown only in the view of one cache.
+ * would not work. `stranded`: an application cannot use the cache. `task`: a step that always follows. `routine`:
+ * shown only in the view of one cache.
  */
-const severities = ['loss', 'outage', 'blocker', 'stranded', 'warning', 'routine'] as const;
+const severities = ['loss', 'outage', 'blocker', 'stranded', 'warning', 'task', 'routine'] as const;
 export type Severity = (typeof severities)[number];
 
 export interface Note {

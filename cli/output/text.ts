@@ -60,7 +60,7 @@ const toUnicodeEscape = (code: number): string => `\\u${code.toString(16).padSta
 
 /** Formats a value as JSON with all control characters escaped, except for the line breaks outside strings. */
 export const toEscapedJson = (value: unknown): string =>
-  JSON.stringify(value, undefined, 2)
+  JSON.stringify(value, omitInternalMembers, 2)
     .split('\n')
     .map((line) =>
       line.replace(unsafeCharacters, (run) =>
@@ -68,6 +68,9 @@ export const toEscapedJson = (value: unknown): string =>
       ),
     )
     .join('\n');
+
+/** A run's output has `codedNotes` only so that gdf can build its screens. Scripts must not come to rely on them. */
+const omitInternalMembers = (key: string, value: unknown): unknown => (key === 'codedNotes' ? undefined : value);
 
 /** Renders a line for the terminal. */
 export const renderLine = (line: Line, isColoured: boolean): string =>

@@ -11,6 +11,20 @@ export type Advice = string | Reference | ComposedAdvice | UnrenderedAdvice;
 interface ComposedAdvice {
   readonly parts: readonly (string | Reference)[];
   readonly statements: readonly Statement[];
+  readonly rating?: Rating;
+}
+
+/**
+ * How much a sentence matters. `stranded` means that some clients may be unable to use the cache, and a `task` is a step
+ * that always follows. A list of several caches leaves out the last two: a `detail` from its screen, and a `routine`
+ * sentence from its JSON too.
+ */
+export type Severity = 'loss' | 'blocker' | 'stranded' | 'warning' | 'task' | 'detail' | 'routine';
+
+interface Rating {
+  readonly severity: Severity;
+  /** The wording for a list of several caches. It omits the names that differ between them. */
+  readonly summary?: Advice | undefined;
 }
 
 /** A quotation, or a command or name whose spelling depends on the audience. */
@@ -93,6 +107,16 @@ export const withStatement = (code: Statement['code'], text: Advice, value?: Sta
 
 export const getStatements = (text: Advice): readonly Statement[] =>
   typeof text === 'object' && 'statements' in text ? text.statements : [];
+
+/** Rates a sentence. Advice that is composed from it has no rating, because it may say more. */
+export const withSeverity = (severity: Severity, text: Advice, summary?: Advice): Advice => ({
+  parts: getAdviceParts(text),
+  statements: getStatements(text),
+  rating: { severity, summary },
+});
+
+export const getRating = (text: Advice): Rating | undefined =>
+  typeof text === 'object' && 'rating' in text ? text.rating : undefined;
 
 const createReferenceBuilder =
   <Kind extends Reference['kind']>(kind: Kind) =>

@@ -96,10 +96,23 @@ export const CreateClusterRequest = z.strictObject({
 });
 export type CreateClusterRequest = z.infer<typeof CreateClusterRequest>;
 
+/**
+ * The code and values of each sentence in `notes`, in the same order. Earlier releases do not write them. They only
+ * affect how notes are displayed, so they never fail a run.
+ */
+const CodedNotes = z
+  .array(z.looseObject({ code: z.string() }))
+  .optional()
+  .catch(undefined);
+
 /** Output of `OpenRestore`. */
 export const StartedRestore = RestoreRequest.extend({
   region: Region,
-  execution: Execution,
+  /**
+   * The steps of earlier releases ignore unknown members of `execution`, but reject them next to it. The coded notes are
+   * stored here so that a run survives a downgrade.
+   */
+  execution: Execution.extend({ codedNotes: CodedNotes }),
   openedAt: Instant,
   replicationGroupId: z.string(),
   /** The kind of the cluster that has or will get this id. Absent for a replication group. */
@@ -255,6 +268,8 @@ export const RestoreReport = z.strictObject({
   /** The restored cluster is missing so many keys that AWS may not have loaded the backup. */
   isShort: z.boolean().optional(),
   notes: z.array(z.string()),
+  /** Only for gdf, which leaves them out of its JSON. The event does not have them either. */
+  codedNotes: CodedNotes,
   /** The findings of a dry run. Those that would make the restore fail are also listed as blockers in `obstacles`. */
   findings: z.array(RestoreFinding).optional(),
   measured: TestMeasurements.optional(),

@@ -49,6 +49,7 @@ export const closeRestore =
       return withSummary('The restore could not start.', rejection);
     }
     const report = buildRestoreReport({ ...state, restore }, clock.now().toISOString());
+    const { codedNotes: _, ...record } = report;
     const { cache, execution } = restore;
     // These writes come first so that they are retried until they succeed. A passed test does not count unless both are
     // stored.
@@ -74,12 +75,12 @@ export const closeRestore =
         return pageOnce(ports, { datastore: cache, topic: 'over', skipsDeduplication: true, page: () => page });
       },
       ...(report.degraded.length > 0 && { record: () => recordDnsPage(ports, cache) }),
-      machines: () => bus.emit({ type: 'Restore Closed', detail: report }),
+      machines: () => bus.emit({ type: 'Restore Closed', detail: record }),
       journal: () =>
         (isPermanent ? journal.keep : journal.note)(
           cache,
           `restore ${execution.name}`,
-          JSON.stringify(isPermanent ? { ...report, state } : report),
+          JSON.stringify(isPermanent ? { ...record, state } : record),
         ),
       ...(hasMovedClients({ ...state, restore }) && {
         lineage: () => recordRestoreCutover(ports, settings, { ...state, restore }),

@@ -9,12 +9,13 @@ import { restores } from '../aws/restores.ts';
 import { secrets } from '../aws/secrets.ts';
 import { topology } from '../aws/topology.ts';
 import { getBackedUpCache } from '../backups/catalog.ts';
-import { listStalePasswordNotes } from '../backups/checks/findings.ts';
+import { getPreviousPasswordFindings } from '../backups/checks/findings.ts';
 import { getRecoveryRegion } from '../backups/checks/recovery-region.ts';
 import { withFindings } from '../backups/io/dry-run.ts';
 import type { RestorePorts } from '../backups/io/observe-restore.ts';
 import { observeRestore } from '../backups/io/observe-restore.ts';
 import { buildCreateRequest } from '../backups/restore/create-cluster-request.ts';
+import { listNotes, withNotes } from '../backups/restore/notes.ts';
 import { planRestore } from '../backups/restore/plan-restore.ts';
 import { describeExport } from '../backups/restore/test-notes.ts';
 import { getScaledUpNodeType } from '../backups/restore/warnings.ts';
@@ -46,7 +47,12 @@ export const openRestore =
     const { empty } = facts.request;
     const replicationGroupId = facts.test?.id ?? facts.replicationGroupId;
     const identity = { replicationGroupId, ...(facts.test && { testedBy: execution.name }) };
-    const { blockers, notes, backup, ...plan } = planRestore(facts, (selectedBackup) => {
+    const {
+      blockers,
+      notes: planNotes,
+      backup,
+      ...plan
+    } = planRestore(facts, (selectedBackup) => {
       const requestedType = request.nodeType ?? cache.restore[region]?.nodeType;
       const nodeType = requestedType ?? getScaledUpNodeType({ ...facts.present }, selectedBackup.manifest);
       return buildCreateRequest(selectedBackup, {
@@ -62,7 +68,14 @@ export const openRestore =
     const { restoredAs, requiresRestoreTest } = getKindTraits(cache);
     const kind = (!facts.test && facts.cluster?.kind) || restoredAs;
     const next = blockers.length > 0 || request.dryRun ? 'close' : request.existing ? 'publish' : 'create';
-    const restore: StartedRestore = {
+    // A real run does not test the password, and its test write succeeds with the password that it has just set.
+    const wasPasswordRejected = getPreviousPasswordFindings(observation.lastFindings).length > 0;
+    const notes = listNotes(
+      next === 'create' && !request.test && wasPasswordRejected && { code: 'StalePassword', region },
+      ...planNotes,
+      requiresRestoreTest && request.test && backup && { code: 'Export', text: describeExport(backup.manifest) },
+    );
+    const restore: Omit<StartedRestore, 'notes'> = {
       ...facts.request,
       region,
       execution,
@@ -72,11 +85,6 @@ export const openRestore =
       next,
       obstacles: [...blockers],
       ...plan,
-      notes: [
-        ...(next === 'create' && !request.test ? listStalePasswordNotes(observation.lastFindings, region) : []),
-        ...notes,
-        ...(requiresRestoreTest && request.test && backup ? [describeExport(backup.manifest)] : []),
-      ],
       ...(facts.isIsolated && { isIsolated: true }),
       ...(facts.run && { isBesideRun: true }),
       ...(clients?.isAlone && { isAlone: true }),
@@ -89,8 +97,8 @@ export const openRestore =
       ...(warmUp !== undefined && { warmUp }),
     };
     return request.dryRun
-      ? withFindings(ports, settings, { ...observation, restore, manifest: backup?.manifest })
-      : restore;
+      ? withFindings(ports, settings, { ...observation, restore, notes, manifest: backup?.manifest })
+      : withNotes(restore, notes);
   };
 
 const validateRequest = (

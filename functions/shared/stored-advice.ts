@@ -1,6 +1,8 @@
 import { type Advice, aws, gdf, joinAdvice } from '../contract/advice.ts';
 import { gdfVerbs } from '../contract/gdf-verbs.ts';
 
+/** The only patterns for the orchestrator's own sentences. They read what a Region has stored or returned as text. */
+
 const commandPattern = new RegExp(
   `(\\baws elasticache [a-z -]+ --.*?(?=\`| aws |\\)?\\. |\\)?\\.?$)|(?<=: )gdf (?:--deployment \\w+ )?(?:${gdfVerbs.join('|')})\\b[\\w -]*)`,
 );
@@ -19,3 +21,29 @@ export const parseStoredAdvice = (text: string): Advice =>
       return piece.startsWith('aws') ? aws(line) : gdf(line);
     }),
   );
+
+/** Finds the code of a note from a release that reported only sentences. Undefined if the note is unknown. Pure. */
+export const recogniseStoredNote = (text: string): { readonly code: string } | undefined =>
+  storedNotePatterns.flatMap(([code, pattern]) => (pattern.test(text) ? { code } : []))[0];
+
+/** Where a pattern has two wordings, the second is that of version 0.5.0. Current wording does not belong here. */
+const storedNotePatterns: readonly (readonly [code: string, RegExp])[] = [
+  ['BackupAge', /^The backup \S+ (contains data as of|has the data of) [^.]+\.$/],
+  [
+    'LaterWrites',
+    /^(All later writes are missing|It lacks all later writes)\. Keys that were deleted later come back(, so \w+ jobs run again)?\.$/,
+  ],
+  ['OtherCluster', /^Clients moved to their current cluster after this backup was created\./],
+  ['OtherBackups', /^Other backups (in this Region|here): /],
+  ['ExpiryUnknown', /^The backup has [1-9]\d* keys, but it is unknown how many have expired\.$/],
+  ['NoneExpired', /^The backup has [1-9]\d* keys, (none of which have a TTL|of which none expires)\.$/],
+  ['SomeExpired', /^\d+ keys (in|of) the backup have a TTL, so /],
+  ['EmptyHint', /^To start without data instead, /],
+  ['StartsEmpty', /^The cluster starts empty\./],
+  ['SettingsFrom', /^The cluster gets the settings of the backup \S+$/],
+  ['NodeType', /^The node type of the restored cluster is \S+$/],
+  ['NothingRestored', /^Nothing is restored or copied\./],
+  ['DnsBlocked', /^The DNS record \S+ cannot currently be updated: /],
+  ['Unproven', /^\S+ is unproven: /],
+  ['TestPassed', /^A restore test passed /],
+];

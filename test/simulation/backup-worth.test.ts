@@ -28,7 +28,7 @@ test('among several caches, only the one whose backup has mostly expired stands 
     expect((await gdf('gdf ready')).text.match(/^.*: Most keys expire/gm)).toEqual(['catalog: Most keys expire']);
     expect((await gdf('gdf ready carts')).text).toMatch(/carts: The cache does not report TTLs/);
     const beside = await gdf('gdf restore catalog legacy --keep-clients --dry-run');
-    expect(beside.text).toMatch(/^catalog .* passed; see below\nlegacy .* passed\n/m);
+    expect(beside.text.match(/^.*: Most keys in the backup/gm)).toEqual(['catalog: Most keys in the backup']);
 
     await loseHome(stage);
     await stage.advance(2 * minuteMs);
@@ -38,9 +38,9 @@ test('among several caches, only the one whose backup has mostly expired stands 
     );
     const { text } = await gdf('gdf restore --all --dry-run');
     expect(text).toMatch(
-      /\ncatalog:\n {2}Most keys in the backup have expired, so a restore recovers at most \d+ of \d+ keys/,
+      /\ncatalog: Most keys in the backup have expired, so a restore recovers at most \d+ of \d+ keys/,
     );
-    expect(text).not.toMatch(/have a TTL|All later writes are missing/);
+    expect(text).not.toMatch(/have a TTL/);
   }));
 
 test.each([

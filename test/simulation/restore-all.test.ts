@@ -1,6 +1,8 @@
 import { expect, test } from '@jest/globals';
+import { renderLine } from '../../cli/output/text.ts';
+import { wrapLine } from '../../cli/output/wrap-line.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
-import { backUpAll } from '../stage/nights.ts';
+import { backUpAll, initDefaults } from '../stage/nights.ts';
 import { afterNextStart, caches, loseHome, offered, outcomesOf, regionsInUse, restoresIn } from './several-caches.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
@@ -17,7 +19,7 @@ test('gdf restore --all restores each cache of a failed Region once, even after 
     for (const warning of [
       /does not declare one \(reachesOthers\)/g,
       /cannot currently be updated/g,
-      /carts is unproven/g,
+      /^carts: The cache is unproven/gm,
     ])
       expect(plan.text.match(warning)).toHaveLength(1);
     expect(plan.result.split('\n').length).toBeLessThan(25);
@@ -32,6 +34,16 @@ test('gdf restore --all restores each cache of a failed Region once, even after 
     const again = await gdf('gdf restore catalog carts --json');
     expect([again.status, outcomesOf(again)]).toEqual([0, { catalog: 'unchanged', carts: 'unchanged' }]);
     expect(restoresIn(stage)).toHaveLength(3);
+  }));
+
+test('with seven caches, gdf restore --all needs 20 lines before its prompt and 15 for its result', () =>
+  told({ ...initDefaults, shape: 'seven', ecsServices: true }, async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await loseHome(stage);
+    const lines = (await gdf('gdf restore --all')).text.split('\n').flatMap((line) => wrapLine(line, 100));
+    const progress = lines.flatMap((line, index) => (/^ +\d+ s /.test(renderLine(line, false)) ? index : []));
+    expect(progress[0]).toBeLessThanOrEqual(20);
+    expect(lines.length - 1 - Number(progress.at(-1))).toBeLessThanOrEqual(15);
   }));
 
 test('without --yes, gdf restore --all starts no restore until the operator confirms, even with --json', () =>
@@ -59,7 +71,7 @@ test('a restored cache shows the notes of the run that moved its clients, not of
     const request = { datastore: undefined, cache: 'carts', clusterId: 'carts-usw2', dryRun: true };
     await stage.people.start(away, request, { workflow: 'restore' });
     await stage.advance(minuteMs);
-    expect((await gdf('gdf restore --all --dry-run')).text).toMatch(/carts .*; see below\n.*has \d+ of the backup's/s);
+    expect((await gdf('gdf restore --all --dry-run')).text).toMatch(/^carts: .* has \d+ of the backup's/m);
   }));
 
 test('a mistake in a multi-cache command prints one line and does not start anything', () =>

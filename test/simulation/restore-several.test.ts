@@ -165,7 +165,7 @@ test('a cache that was restored while gdf was not running is not reported as don
     await backUpAll(stage, gdf);
     await loseHome(stage);
     await gdf('gdf restore carts');
-    expect((await gdf('gdf restore --all --dry-run')).text).toMatch(/carts .*; see below\n.*has \d+ of the backup's/s);
+    expect((await gdf('gdf restore --all --dry-run')).text).toMatch(/^carts: .* has \d+ of the backup's/m);
   }));
 
 test('a check that began before a restore ended does not make the cache look down again', () =>

@@ -3,7 +3,7 @@ import { describePassedTest, isWarning } from '../../../functions/backups/checks
 import { getSiblingCluster } from '../../../functions/backups/clusters.ts';
 import { buildDeleteWithSnapshot } from '../../../functions/backups/deletion.ts';
 import { listMissingSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
-import { type Advice, withStatement } from '../../../functions/contract/advice.ts';
+import { type Advice, type Severity, withSeverity, withStatement } from '../../../functions/contract/advice.ts';
 import { hasServices } from '../../../functions/contract/ecs-services.ts';
 import type { RestoreReport, StartedRestore } from '../../../functions/contract/restore.ts';
 import { buildHeadline, type Headline } from '../../../functions/paging/lead/headline.ts';
@@ -41,25 +41,30 @@ export const describePlannedMove = (
   const omittedSettings = manifest && createRequest ? listMissingSettings(manifest, createRequest) : [];
   // The new backup will have the current layout, and the move waits for its copy.
   const relevantFindings = findings.filter(({ subject }) => !['layout', 'newerBackup'].includes(subject));
+  const nodeType = createRequest?.nodeType ? ` on ${createRequest.nodeType}` : '';
+  const plan = `The move backs up ${from.id} in ${from.region}, restores it as ${to.id} in ${to.region}${nodeType}, and moves the clients there.`;
+  const describeOlderCluster = (id: string): string =>
+    `The older cluster ${id}in ${to.region} is left unchanged, and its keys are not included in the move.`;
+  const losses = [
+    'Writes after the snapshot will be lost. To avoid that, stop your writers until they have been moved.',
+    ...(hasServices(cache) ? ['Anything that the ECS services write before they restart will also be lost.'] : []),
+  ];
   return {
     outcome: 'planned',
-    hasWarnings: relevantFindings.some(isWarning),
     summary: `Dry run: ${relevantFindings.some(isWarning) ? 'the move would start, but review the warnings' : 'no blockers were found'}. Nothing changed.`,
     facts: [
-      `The move backs up ${from.id} in ${from.region}, restores it as ${to.id} in ${to.region}${createRequest?.nodeType ? ` on ${createRequest.nodeType}` : ''}, and moves the clients there.`,
+      withSeverity('routine', plan),
       ...warnings,
-      ...existingClusters.map(
-        ({ id }) =>
-          `The older cluster ${id} in ${to.region} is left unchanged, and its keys are not included in the move.`,
+      ...existingClusters.map(({ id }) =>
+        withSeverity('warning', describeOlderCluster(`${id} `), describeOlderCluster('')),
       ),
-      'Writes after the snapshot will be lost. To avoid data loss, stop your writers until they have been moved.',
+      ...losses.map((loss) => withSeverity('loss', loss)),
       ...notes,
-      ...(hasServices(cache) ? ['Anything that the ECS services write before they restart will also be lost.'] : []),
       ...(omittedSettings.length > 0
         ? [`The restored cluster will not have these settings from the original cache: ${omittedSettings.join(', ')}.`]
         : []),
       ...relevantFindings.map(({ detail }) => parseStoredAdvice(withFullStop(detail))),
-      ...(lastPass ? [`A restore test ${describePassedTest(lastPass, now)}.`] : []),
+      ...(lastPass ? [withSeverity('routine', `A restore test ${describePassedTest(lastPass, now)}.`)] : []),
     ],
     suggestions: [
       ...existingClusters.map(
@@ -92,12 +97,22 @@ export const describeCompletedMove = (
   const { degraded, endpoint, closedAt } = report;
   const { name, cache, from, to } = move;
   const { id } = from;
-  const restartInstruction = `${degraded.length > 0 ? 'After a page confirms that the DNS record has been updated, restart' : 'Restart'} any clients that keep connections open, because they are still using ${id}. Then start the writers that you stopped.`;
+  const aboutSource = (severity: Severity, describe: (cluster: string) => string): Advice =>
+    withSeverity(severity, describe(id), describe('the old cluster'));
+  const restartInstruction = aboutSource(
+    'task',
+    (cluster) =>
+      `${degraded.length > 0 ? 'After a page confirms that the DNS record has been updated, restart' : 'Restart'} any clients that keep connections open, because they are still using ${cluster}. Then start the writers that you stopped.`,
+  );
   const { warnings, notes } = buildCaveats(move, 'done', [withStatement('RestartClients', restartInstruction)]);
   // If the DNS record was not updated, DNS clients still use the old cluster.
   const isUnused = degraded.length === 0 && findClusterView(cacheState, from)?.globalReplicationGroupId === undefined;
   const deletion: SuggestedCommand = [
-    `You are still charged for ${id}. When the SetTypeCmds metric stays at zero on each of its primary nodes, delete it`,
+    aboutSource(
+      'task',
+      (cluster) =>
+        `You are still charged for ${cluster}. When the SetTypeCmds metric stays at zero on each of its primary nodes, delete it`,
+    ),
     buildDeleteWithSnapshot({ ...from, kind: findClusterView(cacheState, from)?.kind }, new Date(closedAt)),
   ];
   return {
@@ -105,14 +120,18 @@ export const describeCompletedMove = (
     hasWarnings: degraded.length > 0,
     summary: `${name} has moved to ${describeMoveLocation(move, to)}, with data as of ${formatDateTime(dataFrom)}. ${actionRequiredNote}`,
     facts: [
-      `The parameter points to ${endpoint}.`,
+      withSeverity('routine', `The parameter points to ${endpoint}.`),
       ...warnings,
-      ...degraded.map((item) => `Not done: ${withFullStop(item)} DNS clients are still using ${id}.`),
-      `Data written to ${id} after backup ${backup} was not moved.`,
+      ...degraded.map((item) =>
+        aboutSource('stranded', (cluster) => `Not done: ${withFullStop(item)} DNS clients are still using ${cluster}.`),
+      ),
+      withSeverity(
+        'loss',
+        `Data written to ${id} after backup ${backup} was not moved.`,
+        'Data written to the old cluster after the backup was not moved.',
+      ),
       restartInstruction,
-      ...(hasServices(cache)
-        ? [`The listed ECS services will keep writing to ${id} until they restart, which takes several minutes.`]
-        : []),
+      ...(hasServices(cache) ? [aboutSource('loss', describeLateWrites)] : []),
       ...notes,
       ...listOlderClusters(move, cacheState).map(
         ({ region }) => `An older cluster in ${region} now blocks the next restore there.`,
@@ -122,6 +141,9 @@ export const describeCompletedMove = (
     suggestions: [...(isUnused ? [deletion] : []), ['To see what the next restore needs', gdfCommand('ready', name)]],
   };
 };
+
+const describeLateWrites = (cluster: string): string =>
+  `The listed ECS services will keep writing to ${cluster} until they restart, within minutes.`;
 
 /** A stopped move suggests how to continue, so it must repeat the connectivity warning from its plan. Pure. */
 export const withConnectivityWarning = (move: Move, result: MoveResult): MoveResult =>
@@ -148,7 +170,11 @@ export const formatMoveResult = (
   const verdict: readonly Line[] = ['', { text: summary, style: styles[outcome] }];
   const detailLines = [
     ...(facts.length > 0 ? ['', ...facts.map((fact) => formatForTerminal(session, fact))] : []),
-    ...suggestions.flatMap(([purpose, command]) => ['', `${purpose}:`, `  ${formatForTerminal(session, command)}`]),
+    ...suggestions.flatMap(([purpose, command]) => [
+      '',
+      `${formatForTerminal(session, purpose)}:`,
+      `  ${formatForTerminal(session, command)}`,
+    ]),
   ];
   return [
     ...(page ? ['', ...formatPageForTerminal(page, session)] : []),

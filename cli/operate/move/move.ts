@@ -26,7 +26,7 @@ export interface Reporter {
 }
 
 /** A suggested gdf or AWS CLI command and its purpose. */
-export type SuggestedCommand = readonly [why: string, command: Advice];
+export type SuggestedCommand = readonly [why: Advice, command: Advice];
 
 /** The result of a move, or the reason why it cannot continue. */
 export interface MoveResult {

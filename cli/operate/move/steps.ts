@@ -1,4 +1,5 @@
 import { getIdIfAmbiguous, isSameCluster } from '../../../functions/backups/clusters.ts';
+import { advice } from '../../../functions/contract/advice.ts';
 import { BackupReport } from '../../../functions/contract/backup-run.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
 import { RestoreReport, RestoreState } from '../../../functions/contract/restore.ts';
@@ -87,7 +88,7 @@ const createStepRunner =
     const [purpose, command] = nextStep;
     reporter.onStep(...heading);
     try {
-      return await withInterruptWarning(`${purpose}: ${formatForTerminal(session, command)}`, operation);
+      return await withInterruptWarning(formatForTerminal(session, advice`${purpose}: ${command}`), operation);
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       return { outcome: 'failed', summary: `gdf cannot continue: ${error.message}`, suggestions: [nextStep] };

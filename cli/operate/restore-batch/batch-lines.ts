@@ -1,3 +1,6 @@
+import { gdf } from '../../../functions/contract/advice.ts';
+import { hasServices } from '../../../functions/contract/ecs-services.ts';
+import { manualCheck } from '../../../functions/paging/lead/headline.ts';
 import { composePage } from '../../../functions/paging/pages/compose.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
 import { pluralise } from '../../../report/format.ts';
@@ -35,22 +38,18 @@ export const formatBatchLines = (
     region,
     id,
     ...(hasAges ? [dataFrom === undefined ? '-' : formatDuration(now - Date.parse(dataFrom))] : []),
-    formatResultCell(row),
+    { text: row.summary, style: row.ok ? (row.hasWarnings ? 'warn' : 'good') : 'bad' },
   ];
+  const notes = formatBatchNoteLines(session, rows);
   const pendingCutovers = rows.filter(({ needsCutover }) => needsCutover);
   return [
     ...table(['CACHE', 'REGION', 'CLUSTER', ...(hasAges ? ['BACKUP AGE'] : []), title], rows.map(toCells)),
-    ...formatBatchNoteLines(session, rows),
+    ...(notes.length > 0 ? ['', ...notes] : []),
     ...formatSuggestions(session, [
       ...listCutoverSuggestions(batch, pendingCutovers),
       ...listRowSuggestions(session, rows),
     ]),
   ];
-};
-
-const formatResultCell = ({ ok, summary, hasWarnings }: Pick<BatchRow, 'ok' | 'summary' | 'hasWarnings'>): Piece => {
-  if (!ok) return { text: summary, style: 'bad' };
-  return hasWarnings ? { text: `${summary}; see below`, style: 'warn' } : { text: summary, style: 'good' };
 };
 
 /** Describes the change that the user must confirm. */
@@ -61,9 +60,7 @@ export const describeBatchChange = (batch: Batch, rows: readonly BatchRow[]): st
   const verb = batch.dryRun ? 'would' : 'will';
   const { empty } = batch.request;
   const label = `${caches}${empty ? ' without data' : ''}`;
-  const loss = empty
-    ? 'All of their keys will be lost.'
-    : 'Writes since the backup will be lost, deleted keys will reappear, and completed jobs will run again.';
+  const loss = empty ? 'All of their keys will be lost.' : 'Writes since the backup will be lost.';
   const changes: Readonly<Record<BatchMode, string>> = {
     restore: `gdf ${verb} restore ${label} and move each cache's clients when its new cluster is ready, unless the old cluster is responding. ${loss}`,
     keepClients: `gdf ${verb} restore ${label} without moving any clients.`,
@@ -105,8 +102,8 @@ export const summariseBatchPlans = (batch: Batch, rows: readonly BatchRow[]): st
   return 'No backed-up cache has a detected outage. Nothing changed. To restore other caches, specify them by name.';
 };
 
-/** The summary line after the runs have finished. */
-export const summariseBatchResults = (batch: Batch, rows: readonly BatchRow[]): string => {
+/** The summary line after the runs have finished, and the next command. */
+export const summariseBatchResults = (session: BatchPrintOptions, batch: Batch, rows: readonly BatchRow[]): string => {
   const relevantRows = batch.fresh ? rows.filter(({ outcome }) => outcome !== 'unchanged') : rows;
   const countText = `${relevantRows.filter(({ ok }) => ok).length} of ${pluralise(relevantRows.length, 'cache')}`;
   const summaries: Readonly<Record<BatchMode, string>> = {
@@ -119,7 +116,12 @@ export const summariseBatchResults = (batch: Batch, rows: readonly BatchRow[]): 
     fresh: `Moved ${countText} to ${batch.region}.`,
   };
   const hasTasks = rows.some((row) => row.hasWarnings || row.needsCutover || row.outcome === 'moved');
-  return `${summaries[getBatchMode(batch)]}${describeProblems(rows)}${hasTasks ? ` ${actionRequiredNote}` : ''}`;
+  const movedRows = rows.filter(({ outcome }) => ['restored', 'published', 'moved'].includes(outcome));
+  const restartsServices = movedRows.some(({ name }) => hasServices({ ...session.config.backups?.[name] }));
+  const summary = `${summaries[getBatchMode(batch)]}${describeProblems(rows)}${hasTasks ? ` ${actionRequiredNote}` : ''}`;
+  if (movedRows.length === 0) return summary;
+  if (!restartsServices) return `${summary} ${manualCheck}`;
+  return `${summary} ${manualCheck} To watch the ECS services restart: ${formatForTerminal(session, gdf('status'))}`;
 };
 
 /** Builds the JSON output of a batch. */

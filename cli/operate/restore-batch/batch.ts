@@ -38,8 +38,6 @@ export interface BatchRow {
   readonly region?: Region | undefined;
   readonly id?: string | undefined;
   readonly dataFrom?: string | undefined;
-  /** The cluster that clients were originally using. */
-  readonly sourceId?: string | undefined;
   /** The time at which an earlier restore moved the clients. */
   readonly movedAt?: string;
   readonly page?: Page | undefined;

@@ -1,4 +1,5 @@
 import { DescribeExecutionCommand, ListExecutionsCommand } from '@aws-sdk/client-sfn';
+import { listReportNotes } from '../../../functions/backups/restore/notes.ts';
 import { isGdfDryRun } from '../../../functions/contract/execution-name.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
 import { names } from '../../../functions/contract/names.ts';
@@ -6,7 +7,6 @@ import { parseJson } from '../../../functions/contract/parse-json.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { RestoreReport } from '../../../functions/contract/restore.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
-import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import { readByRegion } from '../../../functions/state/io/by-region.ts';
 import { callWithTimeout } from '../../aws/connect-to-aws.ts';
@@ -33,9 +33,9 @@ export const withEarlierReports = async (session: Session, rows: readonly BatchR
       (candidate) =>
         candidate.cache === name && candidate.replicationGroupId === id && candidate.endpoint !== undefined,
     );
-    const reportNotes = report?.notes.map(parseStoredAdvice) ?? [
-      'gdf could not read the result of that restore. Check the data.',
-    ];
+    const reportNotes = report
+      ? listReportNotes(report)
+      : ['gdf could not read the result of that restore. Check the data.'];
     return { ...row, hasWarnings: row.hasWarnings || !report || report.isShort, notes: [...reportNotes, ...notes] };
   });
 };

@@ -110,13 +110,12 @@ const runMove = async (move: MoveContext, progress: BatchProgress): Promise<Batc
 const summaries = { planned: 'passed', moved: 'moved', held: 'stopped', failed: 'failed' } as const;
 
 const toRow = (move: MoveContext, result: MoveResult): BatchRow => {
-  const { name, from, to, runs } = move;
+  const { name, to, runs } = move;
   const { outcome, summary, page, facts = [], suggestions, hasWarnings } = withConnectivityWarning(move, result);
   const ok = isMoveSuccess(outcome);
   return {
     name,
     ...to,
-    sourceId: from.id,
     dataFrom: parseLenient(BackupReport, runs.backup)?.dataFrom,
     outcome,
     ok,

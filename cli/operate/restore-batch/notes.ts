@@ -1,127 +1,70 @@
 import { isDeepStrictEqual } from 'node:util';
-import { formatUntestedWarning } from '../../../functions/backups/checks/restore-test-status.ts';
-import { type Advice, advice, gdf, getAdviceParts } from '../../../functions/contract/advice.ts';
+import { type Advice, getRating, getStatements } from '../../../functions/contract/advice.ts';
 import { acceptCaveat } from '../../../functions/contract/isolation.ts';
 import type { PageRequest } from '../../../functions/contract/message.ts';
-import { restartNotePrefix } from '../../../functions/paging/lead/after-move.ts';
-import { composePage } from '../../../functions/paging/pages/compose.ts';
+import { type ComposedPage, composePage } from '../../../functions/paging/pages/compose.ts';
 import { toGdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import type { Session } from '../../aws/session.ts';
-import { capitaliseFirst } from '../../config/options.ts';
 import { formatForTerminal, type PrintOptions } from '../../output/format-advice.ts';
-import { indented, type Line } from '../../output/text.ts';
+import { formatNotes } from '../../output/notes.ts';
+import type { Line } from '../../output/text.ts';
 import type { SuggestedCommand } from '../move/move.ts';
 import { type Batch, type BatchRow, buildRestoreCommand, getRowNames } from './batch.ts';
 
 /**
- * The notes below the table. They include everything that the single-cache command would print, but without duplicates.
- * Every function in this file is pure.
+ * The notes and commands below the table. They come from the page that the single-cache command would print. A sentence
+ * is left out only if its severity says so. Every function in this file is pure.
  */
 
 export type BatchPrintOptions = PrintOptions & Pick<Session, 'config'>;
 
-/**
- * Prints each note once, under the names of the caches that it applies to. Notes for caches with a problem come last.
- */
+/** Prints each note once, the most severe first, after the names of the caches that it applies to. */
 export const formatBatchNoteLines = (session: BatchPrintOptions, rows: readonly BatchRow[]): readonly Line[] =>
-  [rows.filter(({ ok }) => ok), rows.filter(({ ok }) => !ok)].flatMap((rowGroup) => {
-    const notes = rowGroup.flatMap((row) =>
-      listRowNotes(session, row).map((note) => ({
-        name: row.name,
-        text: formatForTerminal(session, note),
-        general: generaliseNote(session, row, note),
-      })),
-    );
-    const mergedNotes = [...Map.groupBy(notes, ({ general: genericText }) => genericText)].map(
-      ([genericText, group]) => {
-        const [firstText = genericText, secondText] = new Set(group.map(({ text }) => text));
-        return { names: [...new Set(getRowNames(group))], text: secondText === undefined ? firstText : genericText };
-      },
-    );
-    const sortedNotes = mergedNotes.toSorted((a, b) => b.names.length - a.names.length);
-    return [...Map.groupBy(sortedNotes, ({ names }) => names.join(', '))].flatMap(([names, group]): Line[] => [
-      '',
-      { text: `${names}:`, style: 'strong' },
-      ...group.map(({ text }) => indented(text)),
-    ]);
-  });
+  formatNotes(
+    rows.map((row) => ({ ...row, kind: 'backed-up cache' as const })),
+    (row) =>
+      listRowNotes(session, row, summariseFirstLine).flatMap((note) => {
+        const { severity = row.ok ? 'warning' : 'blocker', summary = note } = getRating(note) ?? {};
+        return severity === 'detail' ? [] : { severity, text: summary };
+      }),
+    session,
+  );
 
-/** Returns a cache's notes, except those that only repeat its row. */
+/** Returns a cache's notes, except the routine ones and those that only repeat its row. */
 export const listRowNotes = (
   session: BatchPrintOptions,
-  { page, notes = [], outcome, ok, needsCutover }: BatchRow,
+  row: BatchRow,
+  getOpening = ({ line }: ComposedPage, _: BatchRow): readonly Advice[] => [line],
 ): readonly Advice[] => {
-  const { line, denial = [], action, facts = [], details = [] } = page ? composePage(page, session.config) : {};
+  const { notes = [], outcome, ok, needsCutover } = row;
+  const page = row.page && composePage(row.page, session.config);
   // For these outcomes, the batch prints its own next step, unless clients are down in the meantime.
   const isCovered =
     outcome === 'planned' ||
     (needsCutover && !page?.opensIncident) ||
-    (outcome === 'passed' && page?.action === undefined);
-  return [line, ...denial, isCovered ? undefined : action, ...facts, ...details, ...notes]
-    .concat(!ok && !needsCutover && outcome !== 'skipped' && page?.execution ? `Execution: ${page.execution}` : [])
-    .filter((note) => note !== undefined)
-    .filter((note) => !routineNotePatterns.some((pattern) => pattern.test(formatForTerminal(session, note))));
+    (outcome === 'passed' && row.page?.action === undefined);
+  const pageNotes = page
+    ? [
+        ...getOpening(page, row),
+        ...page.denial,
+        ...(isCovered ? [] : [page.action]),
+        ...page.facts,
+        ...(page.details ?? []),
+      ]
+    : [];
+  const execution =
+    !ok && !needsCutover && outcome !== 'skipped' && page?.execution ? [`Execution: ${page.execution}`] : [];
+  return [...pageNotes, ...notes, ...execution].filter((note) => getRating(note)?.severity !== 'routine');
 };
 
-/**
- * A report's notes are plain text, worded by the release that runs in the Region. This list matches the routine notes,
- * and all other notes are shown. A change in wording can therefore add a line but never hide a warning. Where a pattern
- * has two alternatives, the second matches version 0.5.0.
- */
-const routineNotePatterns: readonly RegExp[] = [
-  /^The backup \S+ (contains data as of|has the data of) [^.]+\.$/,
-  /^(All later writes are missing|It lacks all later writes)\. Keys that were deleted later come back(, so \w+ jobs run again)?\.$/,
-  /^The backup has [1-9]\d* keys, (none of which have a TTL|of which none expires)\.$/,
-  /^\d+ keys (in|of) the backup have a TTL, so /,
-  /^The node type of the restored cluster is \S+$/,
-  /^Other backups (in this Region|here): /,
-  /^To start without data instead, /,
-  /^The cluster gets the settings of the backup \S+$/,
-  /^A restore test passed /,
-  /^(\S+|The restored cluster) holds [1-9]\d* keys\.$/,
-  /^The parameter points to \S+$/,
-  /^The move backs up /,
-  /^R[TP]O: /,
-];
-
-/**
- * These notes mention different services or clusters for each cache. One paragraph per cache would push the table off
- * the screen.
- */
-const perCacheNotes: readonly (readonly [start: string, general: Advice])[] = [
-  [restartNotePrefix, 'A new endpoint restarts their ECS services in minutes, but does not scale them up.'],
-  ['The older cluster ', 'Their older clusters are left unchanged, and those keys are not included in the move.'],
-  ['Data written to ', 'Data written to the old clusters after the backups was not moved.'],
-  [
-    'Listed ECS services: ',
-    advice`To check whether their ECS services have picked up the new endpoint: ${gdf('status')}`,
-  ],
-];
-
-/** Rewords a note so that it can apply to other caches too. Notes that contain a command keep their names. */
-const generaliseNote = (
-  session: BatchPrintOptions,
-  { name, id, sourceId, outcome, ok, isIsolated, needsCutover }: BatchRow,
-  note: Advice,
-): string => {
-  const text = formatForTerminal(session, note);
-  const [, genericNote] = perCacheNotes.find(([start]) => text.startsWith(start)) ?? [];
-  if (genericNote) return formatForTerminal(session, genericNote);
-  // This note is about the cache, whose name is often also the ID of its first cluster.
-  if (text.includes(formatUntestedWarning(name))) return text;
-  const hasProblem = !ok && !(isIsolated && needsCutover);
-  if (hasProblem || getAdviceParts(note).some((part) => typeof part === 'object' && part.kind !== 'runbook'))
-    return text;
-  const { dns = 'none' } = session.config.backups?.[name] ?? {};
-  const replacements = new Map([
-    [sourceId, outcome === 'planned' ? 'the cluster in use' : 'the old cluster'],
-    [id, 'the target cluster'],
-    [dns === 'none' ? undefined : dns.record, 'the DNS record'],
-  ]);
-  return text.replace(/(?:[Tt]he DNS record )?(\w[\w./-]*\w)/g, (match, word: string, offset: number) => {
-    const genericText = replacements.get(word);
-    return genericText && offset === 0 ? capitaliseFirst(genericText) : (genericText ?? match);
-  });
+/** Leaves out a verdict that the table or another note states, but never the clients that it makes an exception for. */
+const summariseFirstLine = (page: ComposedPage, { ok, needsCutover }: BatchRow): readonly Advice[] => {
+  const { line, caveats, clients, summary, move, facts } = page;
+  if (clients.state === 'served' && summary === undefined)
+    return move?.stage === 'done' ? caveats : ['The cluster in use accepts writes.', ...caveats];
+  const mayBePartition = facts.flatMap(getStatements).some(({ code }) => code === 'MayBeCutLink');
+  if (clients.state === 'unknown' && mayBePartition) return caveats;
+  return ok && (clients.state === 'unaffected' || (needsCutover && clients.state === 'unchecked')) ? caveats : [line];
 };
 
 /** Collects the commands suggested by the caches' pages and moves. */
@@ -135,7 +78,7 @@ export const listRowSuggestions = (
       ...requests.map((request) => [request.label, mergeCommands(request, rows)] as const),
       ...commands.map((item) => [item.label, item.gdf || item.command] as const),
       ...(row.suggestions ?? []),
-    ].map(([heading, command]): SuggestedCommand => [generaliseNote(session, row, heading), command]);
+    ];
   });
 
 /** During a network partition, every page suggests `--keep-clients`. This merges those suggestions into one command. */
@@ -176,9 +119,11 @@ export const listCutoverSuggestions = (
 };
 
 /** Commands with the same purpose share a heading. */
-export const formatSuggestions = (session: PrintOptions, suggestions: readonly SuggestedCommand[]): readonly Line[] =>
-  [...Map.groupBy(suggestions, ([heading]) => heading)].flatMap(([heading, group]) => [
+export const formatSuggestions = (session: PrintOptions, suggestions: readonly SuggestedCommand[]): readonly Line[] => {
+  const format = (text: Advice): string => formatForTerminal(session, getRating(text)?.summary ?? text);
+  return [...Map.groupBy(suggestions, ([heading]) => format(heading))].flatMap(([heading, group]) => [
     '',
     `${heading}:`,
-    ...new Set(group.map(([, command]) => `  ${formatForTerminal(session, command)}`)),
+    ...new Set(group.map(([, command]) => `  ${format(command)}`)),
   ]);
+};

@@ -1,4 +1,5 @@
 import { readRuns } from '../../../functions/backups/io/runs.ts';
+import { withSeverity } from '../../../functions/contract/advice.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { formatDuration, minuteMs } from '../../../functions/shared/time.ts';
 import { mapThrottled, pause } from '../../aws/concurrency.ts';
@@ -8,6 +9,7 @@ import { createRestoreLister, listUnreadableRegions, readCache } from '../../ins
 import { describeRejectedReads } from '../../inspect/cache/read-caches.ts';
 import { listIdleWarnings } from '../../inspect/services/service-status.ts';
 import { terminal } from '../../output/terminal.ts';
+import { warning } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { type Batch, type BatchRow, buildSkippedRow } from './batch.ts';
 import { withEarlierReports } from './earlier-runs.ts';
@@ -49,8 +51,9 @@ const readCandidates = async (session: Session, caches: readonly NamedCache[]): 
     readCache(session, entry, restores),
   );
   terminal.printMessage(...describeRejectedReads(session, cacheStates));
-  for (const region of new Set(cacheStates.flatMap(({ regions }) => listUnreadableRegions(regions))))
-    terminal.printMessage({ text: `Some data in ${region} could not be read.`, style: 'warn' });
+  const unreadRegions = [...new Set(cacheStates.flatMap(({ regions }) => listUnreadableRegions(regions)))];
+  if (unreadRegions.length > 0)
+    terminal.printMessage(warning(`Some data in ${unreadRegions.join(' and ')} could not be read.`));
   return Promise.all(
     cacheStates.map(async (cacheState) => {
       const regions = Object.keys(cacheState.cache.replicationGroups);
@@ -83,5 +86,6 @@ const withIdleWarnings = (row: BatchRow, { state: { services } }: Candidate): Ba
   const { outcome, region, notes = [] } = row;
   if (outcome !== 'planned' || region === undefined) return row;
   const idleServices = services?.filter((service) => service.region === region && service.isIdle);
-  return { ...row, notes: [...notes, ...listIdleWarnings(region, idleServices)] };
+  const idleWarnings = listIdleWarnings(region, idleServices).map((text) => withSeverity('stranded', text));
+  return { ...row, notes: [...notes, ...idleWarnings] };
 };

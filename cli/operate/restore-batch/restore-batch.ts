@@ -31,10 +31,10 @@ export const restoreBatch = async (batch: Batch): Promise<number> => {
   const isJson = session.output === 'json';
   const print = isJson ? terminal.printMessage : terminal.print;
   const formatTable = (rows: readonly BatchRow[], title: 'DRY RUN' | 'RESULT') =>
-    rows.length > 0 ? ['', ...formatBatchLines(session, { batch, rows, title, now: Date.now() })] : [];
+    rows.length > 0 ? formatBatchLines(session, { batch, rows, title, now: Date.now() }) : [];
   const printSummary = (rows: readonly BatchRow[], text: string): number => {
     const ok = rows.every((row) => row.ok);
-    print(...(rows.length > 0 ? [''] : []), { text, style: ok ? 'strong' : 'warn' });
+    print({ text, style: ok ? 'strong' : 'warn' });
     if (isJson) terminal.printData(toBatchJson(session, rows));
     return ok ? 0 : 1;
   };
@@ -48,12 +48,12 @@ export const restoreBatch = async (batch: Batch): Promise<number> => {
     );
     return printSummary(plans, summariseBatchPlans(batch, plans));
   }
-  terminal.printMessage(...formatTable(plans, 'DRY RUN'), '');
+  terminal.printMessage(...formatTable(plans, 'DRY RUN'));
   const { confirm } = createPrompter(batch.yes || batch.request.test ? { yes: true } : {});
   if (hasPlannedRuns) await confirm(describeBatchChange(batch, plans), 'all');
   const results = await runBatch(session, batch, plans);
-  print(...formatTable(results.map(withoutStaleAdvice), 'RESULT'));
-  return printSummary(results, summariseBatchResults(batch, results));
+  print('', ...formatTable(results.map(withoutStaleAdvice), 'RESULT'));
+  return printSummary(results, summariseBatchResults(session, batch, results));
 };
 
 /**

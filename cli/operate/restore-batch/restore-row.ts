@@ -1,8 +1,6 @@
 import type { RestoreExecution } from '../../../functions/backup-ports.ts';
 import { stillHasData } from '../../../functions/backups/advice/condition.ts';
-import { isWarning } from '../../../functions/backups/checks/findings.ts';
 import { getIdIfAmbiguous } from '../../../functions/backups/clusters.ts';
-import { getRemainingKeysBound, isMostlyExpired } from '../../../functions/backups/contents.ts';
 import { isBlockedOnlyByFindings, wouldCutOver } from '../../../functions/backups/restore/follow-up-requests.ts';
 import { isHeldByIsolation, passedWithoutVerifyingData } from '../../../functions/backups/restore/restore-pages.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
@@ -26,12 +24,12 @@ import { buildUnchangedRow, type Candidate, findAlreadyRestoredRow } from './sel
 
 /** Plans the `restore` run for one cache with a dry run. Does not change anything. Throws `UsageError`. */
 export const planRestore = async (session: Session, batch: Batch, candidate: Candidate): Promise<BatchRow> => {
-  const { state: cacheState } = candidate;
-  const { name } = cacheState;
-  const observation = batch.request.test ? undefined : evaluateActiveCluster(cacheState);
+  const { state } = candidate;
+  const { name } = state;
+  const observation = batch.request.test ? undefined : evaluateActiveCluster(state);
   const restoredRow = observation?.condition === 'served' && isRecovery(batch) && findAlreadyRestoredRow(candidate);
   if (restoredRow) return restoredRow;
-  const region = chooseRestoreRegion(session, cacheState, batch);
+  const region = chooseRestoreRegion(session, state, batch);
   const request = { cache: name, ...batch.request, dryRun: true };
   const dryRun = await runWorkflow(session, { workflow: withoutStepOutput(restoreWorkflow, pollMs), region, request });
   const report = parseLenient(RestoreReport, dryRun.output);
@@ -46,11 +44,7 @@ export const planRestore = async (session: Session, batch: Batch, candidate: Can
   const row = { ...getTarget(report), page, runs };
   if (observedCluster?.isAvailable && getBatchMode(batch) === 'restore' && !report.isIsolated)
     return buildSkippedRow(name, 'it may still have its data', row);
-  const skipReason = findSkipReason(
-    batch,
-    cacheState,
-    observedCluster ? { ...report, inUse: observedCluster } : report,
-  );
+  const skipReason = findSkipReason(batch, state, observedCluster ? { ...report, inUse: observedCluster } : report);
   if (skipReason !== undefined) return buildSkippedRow(name, skipReason, row);
   return {
     ...row,
@@ -59,19 +53,8 @@ export const planRestore = async (session: Session, batch: Batch, candidate: Can
     outcome: 'planned',
     ok: true,
     summary: 'passed',
-    hasWarnings:
-      observedCluster !== undefined ||
-      (cacheState.isUnproven && report.backup !== undefined && !batch.request.test) ||
-      hasMostlyExpired(cacheState, report) ||
-      report.findings?.some(isWarning),
-    run: (progress) => startRestore(session, { batch, state: cacheState, report }, progress),
+    run: (progress) => startRestore(session, { batch, state, report }, progress),
   };
-};
-
-const hasMostlyExpired = ({ regions, now }: CacheState, report: RestoreReport): boolean => {
-  const manifest = regions.map(({ backup }) => valueOrUndefined(backup)).find((item) => item?.backup === report.backup);
-  const bound = manifest && getRemainingKeysBound(manifest, now.getTime() - Date.parse(manifest.dataFrom));
-  return bound !== undefined && isMostlyExpired(bound);
 };
 
 /** Whether the batch applies only to caches that have lost their data. */
@@ -80,23 +63,23 @@ const isRecovery = (batch: Batch): boolean =>
 
 /** The journal can show an outage for up to a minute after it ends. The dry run's test write is more recent. */
 const findRowWithoutRun = (batch: Batch, candidate: Candidate, report: RestoreReport): BatchRow | undefined => {
-  const { servedBy, region, obstacles: blockers, needsAccept } = report;
+  const { servedBy, region, obstacles, needsAccept } = report;
   if (servedBy === undefined) return undefined;
   if (isRecovery(batch)) return findAlreadyRestoredRow(candidate);
-  if (!batch.request.existing || servedBy !== region || blockers.length === 0 || needsAccept) return undefined;
-  const { state: cacheState } = candidate;
-  const clusters = listObservedClusters(cacheState).flatMap(
+  if (!batch.request.existing || servedBy !== region || obstacles.length === 0 || needsAccept) return undefined;
+  const { state } = candidate;
+  const clusters = listObservedClusters(state).flatMap(
     (item) => (item.region === region && valueOrUndefined(item.view)) || [],
   );
   if (clusters.some(({ status }) => status === 'creating')) return undefined;
-  return clusters.length === 1 ? buildUnchangedRow(cacheState, 'already there') : findAlreadyRestoredRow(candidate);
+  return clusters.length === 1 ? buildUnchangedRow(state, 'already there') : findAlreadyRestoredRow(candidate);
 };
 
 const findSkipReason = (batch: Batch, { sourceDatastore }: CacheState, report: RestoreReport): string | undefined => {
-  const { inUse: activeCluster, servedBy, obstacles: blockers } = report;
-  if (isRecovery(batch) && (servedBy !== undefined || stillHasData(activeCluster?.condition)))
-    return activeCluster?.condition === 'refusing' ? 'it still has its data' : 'it is accepting writes';
-  if (blockers.length > 0) return isBlockedOnlyByFindings(report) ? 'it would probably fail' : 'it cannot start';
+  const { inUse, servedBy, obstacles } = report;
+  if (isRecovery(batch) && (servedBy !== undefined || stillHasData(inUse?.condition)))
+    return inUse?.condition === 'refusing' ? 'it still has its data' : 'it is accepting writes';
+  if (obstacles.length > 0) return isBlockedOnlyByFindings(report) ? 'it would probably fail' : 'it cannot start';
   // An isolated network only postpones the cutover, so a cache that is down still needs its cluster.
   const result = {
     ...report,
@@ -109,19 +92,11 @@ const findSkipReason = (batch: Batch, { sourceDatastore }: CacheState, report: R
   return getBatchMode(batch) === 'restore' && !wouldCutOver(result) ? 'it would not move any clients' : undefined;
 };
 
-const getTarget = ({
-  cache: name,
+const getTarget = ({ cache, region, replicationGroupId, dataFrom, isIsolated }: RestoreReport) => ({
+  name: cache,
   region,
-  replicationGroupId: id,
+  id: replicationGroupId,
   dataFrom,
-  inUse: activeCluster,
-  isIsolated,
-}: RestoreReport) => ({
-  name,
-  region,
-  id,
-  dataFrom,
-  sourceId: activeCluster?.id,
   isIsolated,
 });
 
@@ -133,17 +108,17 @@ interface PlannedRestore {
 
 const startRestore = async (
   session: Session,
-  { batch, state: cacheState, report }: PlannedRestore,
+  { batch, state, report }: PlannedRestore,
   progress: BatchProgress,
 ): Promise<BatchRow> => {
-  const { name, cache } = cacheState;
+  const { name, cache } = state;
   const { region, backup, replicationGroupId: id } = report;
   const { test, existing } = batch.request;
   if (test) await waitForLatestBackup(session, { name, cache, region });
   // The run uses the data that the user confirmed. Tests are the exception, because a test of a specific backup would
   // not count as the latest test.
   const confirmedOptions = existing
-    ? { clusterId: getIdIfAmbiguous(withUsableSpares(cacheState), { region, id }) }
+    ? { clusterId: getIdIfAmbiguous(withUsableSpares(state), { region, id }) }
     : { backup };
   progress.enter('starting');
   const request = { cache: name, ...batch.request, ...(!test && confirmedOptions) };
@@ -168,8 +143,8 @@ const followRestore = async (
 ): Promise<BatchRow> => {
   progress.enter('restoring');
   const onStep = (step: Step): void => {
-    const state = describeState(step);
-    if (state !== undefined) progress.printMessage(state);
+    const text = describeState(step);
+    if (text !== undefined) progress.printMessage(text);
   };
   const finishedRun = await watchRun(session, {
     workflow: { ...withoutStepOutput(restoreWorkflow, pollMs), onStep },
@@ -191,7 +166,7 @@ const describeState = ({ kind, state, payload }: Step): string | undefined => {
 const toResultRow = ({ output, page, result }: FinishedRun): Omit<BatchRow, 'name'> => {
   const report = parseLenient(RestoreReport, output);
   if (!report) return { outcome: 'failed', ok: false, summary: 'failed', page };
-  const { outcome, measured: measurements } = report;
+  const { outcome, measured } = report;
   const ok = result === 'done';
   const needsCutover = isHeldByIsolation(report) || (outcome === 'held' && ok && page.move !== undefined);
   const summaries: Readonly<Record<RestoreReport['outcome'], string>> = {
@@ -200,7 +175,7 @@ const toResultRow = ({ output, page, result }: FinishedRun): Omit<BatchRow, 'nam
     planned: 'passed',
     passed: passedWithoutVerifyingData(report)
       ? 'data not proven'
-      : `passed in ${formatDuration((measurements?.rtoSeconds ?? 0) * 1000)}`,
+      : `passed in ${formatDuration((measured?.rtoSeconds ?? 0) * 1000)}`,
     held: report.obstacles.length > 0 ? 'stopped, nothing changed' : 'created, clients not moved',
     yielded: 'ended early',
     failed: 'failed',

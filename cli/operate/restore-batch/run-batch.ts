@@ -5,7 +5,7 @@ import { pause } from '../../aws/concurrency.ts';
 import type { Session } from '../../aws/session.ts';
 import { formatForTerminal } from '../../output/format-advice.ts';
 import { terminal } from '../../output/terminal.ts';
-import { hang, type Line } from '../../output/text.ts';
+import { hang, indented, type Line } from '../../output/text.ts';
 import { OutcomeUnknown, UsageError } from '../../output/usage-error.ts';
 import { formatElapsedSeconds } from '../../runs/step-lines.ts';
 import type { SuggestedCommand } from '../move/move.ts';
@@ -59,7 +59,9 @@ export const runBatch = async (
 const reportEarly = (session: Session, row: BatchRow, progress: BatchProgress): void => {
   if (!row.ok && !row.needsCutover)
     terminal.printMessage(
-      ...formatBatchNoteLines(session, [row]),
+      '',
+      `${row.name}:`,
+      ...formatBatchNoteLines(session, [row]).map(indented),
       ...formatSuggestions(session, listRowSuggestions(session, [row])),
       '',
     );

@@ -1,7 +1,9 @@
 import type { RestoreExecution } from '../../../functions/backup-ports.ts';
+import { type Advice, joinAdvice, withSeverity } from '../../../functions/contract/advice.ts';
 import { isTestedInRegion } from '../../../functions/contract/backup-clusters.ts';
 import { emptyOrigin } from '../../../functions/contract/lineage.ts';
 import { buildRestartClientsAdvice, reviewPlanWarning } from '../../../functions/paging/lead/after-move.ts';
+import { buildHeadline } from '../../../functions/paging/lead/headline.ts';
 import { getPathWarning } from '../../../functions/paging/lead/reachability.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
@@ -10,6 +12,7 @@ import { findHighestEpochValue } from '../../../functions/state/published-parame
 import {
   describeCacheClients,
   evaluateActiveCluster,
+  evaluateCacheClients,
   findCacheOutage,
   findOpenKeyLoss,
   isCacheWritable,
@@ -45,27 +48,23 @@ export const selectForBatch = (batch: Batch, candidate: Candidate): Selection =>
 };
 
 const selectForRestore = (batch: Batch, candidate: Candidate): Selection => {
-  const { state: cacheState, runs } = candidate;
-  const isWritable = evaluateActiveCluster(cacheState)?.condition === 'served';
+  const { state, runs } = candidate;
+  const isWritable = evaluateActiveCluster(state)?.condition === 'served';
   // During a network partition, only the other Region records an outage. Its page is what prompted the user to run this
   // command.
-  if (batch.all && isWritable && !isOutageRecordedAnywhere(cacheState))
-    return findAlreadyRestoredRow(candidate) ?? 'omit';
+  if (batch.all && isWritable && !isOutageRecordedAnywhere(state)) return findAlreadyRestoredRow(candidate) ?? 'omit';
   const { keepClients, empty } = batch.request;
-  const runningRestore = runs.find(
-    ({ asked: request }) => (keepClients || !request.keepClients) && (request.empty || !empty),
-  );
+  const runningRestore = runs.find(({ asked }) => (keepClients || !asked.keepClients) && (asked.empty || !empty));
   if (runningRestore) return { executionToWatch: runningRestore };
   if (!batch.all || isWritable) return 'dryRun';
-  if (!findCacheOutage(cacheState))
-    return isRegionDown(cacheState) ? 'dryRun' : buildUnknownStateRow(batch, cacheState);
-  const { step } = recommendCacheAction(cacheState, '');
-  const suggestions = [suggestCacheStatus(cacheState)];
+  if (!findCacheOutage(state)) return isRegionDown(state) ? 'dryRun' : buildUnknownStateRow(batch, state);
+  const { step } = recommendCacheAction(state, '');
+  const suggestions = [suggestCacheStatus(state)];
   // A rollback starts by deleting the cluster, and the latest backup may contain the damage that the user wants to
   // undo.
-  if (step === 'ChooseBackup') return buildSkippedRow(cacheState.name, 'its cluster was deleted', { suggestions });
+  if (step === 'ChooseBackup') return buildSkippedRow(state.name, 'its cluster was deleted', { suggestions });
   return step === 'AwaitCluster'
-    ? buildSkippedRow(cacheState.name, 'its cluster is being created', { suggestions })
+    ? buildSkippedRow(state.name, 'its cluster is being created', { suggestions })
     : 'dryRun';
 };
 
@@ -78,25 +77,23 @@ const isOutageRecordedAnywhere = ({ regions }: CacheState): boolean =>
  * If a Region's checks are failing, its outage record may be stale. It is trusted here because gdf cannot reach the
  * cache's Region either, and the dry run checks again.
  */
-const isRegionDown = (cacheState: CacheState): boolean =>
-  isOutageRecordedAnywhere(cacheState) &&
-  cacheState.regions.some(
-    (item) => item.region === findCurrentCluster(cacheState)?.region && isRegionUnreachable(item),
-  );
+const isRegionDown = (state: CacheState): boolean =>
+  isOutageRecordedAnywhere(state) &&
+  state.regions.some((item) => item.region === findCurrentCluster(state)?.region && isRegionUnreachable(item));
 
-const buildUnknownStateRow = (batch: Batch, cacheState: CacheState): BatchRow => {
-  const { name } = cacheState;
-  const unreadableRegion = findUnreadableRegion(cacheState);
+const buildUnknownStateRow = (batch: Batch, state: CacheState): BatchRow => {
+  const { name } = state;
+  const unreadableRegion = findUnreadableRegion(state);
   return buildSkippedRow(name, 'state unknown', {
     notes: [
       unreadableRegion
         ? `${unreadableRegion} could not be read, and no outage has been recorded. A Region outage is recorded within a few minutes.`
-        : describeCacheClients(cacheState).detail,
+        : describeCacheClients(state).detail,
       '--all restores only caches with a detected outage. If you know that a cache is down, specify it by name.',
     ],
     suggestions: [
       ...(unreadableRegion ? [['To try again', rebuildBatchCommand(batch)] as const] : []),
-      suggestCacheStatus(cacheState),
+      suggestCacheStatus(state),
     ],
   });
 };
@@ -110,26 +107,21 @@ export const suggestCacheStatus = ({ name }: Pick<BatchRow, 'name'>): SuggestedC
  * Returns the row for a writable cache if a restore recovered it during this outage. The journal drops an outage ten
  * minutes after it ends, so this relies on the cutover time instead.
  */
-export const findAlreadyRestoredRow = ({
-  state: cacheState,
-  batchStates: allCaches,
-}: Candidate): BatchRow | undefined => {
-  const activeCluster = findCurrentCluster(cacheState);
-  const movedAt = findHighestEpochValue(
-    cacheState.regions.map(({ published }) => valueOrUndefined(published)),
-  )?.promotedAt;
-  const origin = activeCluster && findClusterView(cacheState, activeCluster)?.backup;
-  if (!activeCluster || !movedAt || origin === undefined || findOpenKeyLoss(cacheState)) return undefined;
-  const now = cacheState.now.getTime();
-  const outages = allCaches.flatMap((item) => findCacheOutage(item) ?? []).map(({ since }) => Date.parse(since));
-  const since = Math.min(now - (findUnreadableRegion(cacheState) ? dayMs : hourMs), ...outages);
+export const findAlreadyRestoredRow = ({ state, batchStates }: Candidate): BatchRow | undefined => {
+  const activeCluster = findCurrentCluster(state);
+  const movedAt = findHighestEpochValue(state.regions.map(({ published }) => valueOrUndefined(published)))?.promotedAt;
+  const origin = activeCluster && findClusterView(state, activeCluster)?.backup;
+  if (!activeCluster || !movedAt || origin === undefined || findOpenKeyLoss(state)) return undefined;
+  const now = state.now.getTime();
+  const outages = batchStates.flatMap((item) => findCacheOutage(item) ?? []).map(({ since }) => Date.parse(since));
+  const since = Math.min(now - (findUnreadableRegion(state) ? dayMs : hourMs), ...outages);
   if (Date.parse(movedAt) < since) return undefined;
   const row = buildUnchangedRow(
-    cacheState,
+    state,
     `restored${origin === emptyOrigin ? ' without data' : ''} at ${formatCompactTime(movedAt, now)}`,
   );
   // The run may have finished after Ctrl-C, so the user may not have seen the steps that follow the cutover.
-  const { cache } = cacheState;
+  const { cache } = state;
   const cutoverNotes = [
     getPathWarning(cache, { stage: 'past', to: activeCluster.region }),
     buildRestartClientsAdvice(cache),
@@ -139,41 +131,48 @@ export const findAlreadyRestoredRow = ({
 };
 
 /** Builds the row for a cache that does not need a run. Some of its clients may still be unable to reach it. */
-export const buildUnchangedRow = (cacheState: CacheState, summary: string): BatchRow => ({
-  name: cacheState.name,
-  ...findCurrentCluster(cacheState),
+export const buildUnchangedRow = (state: CacheState, summary: string): BatchRow => ({
+  name: state.name,
+  ...findCurrentCluster(state),
   outcome: 'unchanged',
   ok: true,
   summary,
-  ...(!isCacheWritable(cacheState) &&
-    !findCacheOutage(cacheState) && {
+  ...(!isCacheWritable(state) &&
+    !findCacheOutage(state) && {
       hasWarnings: true,
-      notes: [describeCacheClients(cacheState).detail],
-      suggestions: [suggestCacheStatus(cacheState)],
+      notes: [describeStrandedClients(state)],
+      suggestions: [suggestCacheStatus(state)],
     }),
 });
 
+/** The verdict names the cluster, so the caveats alone are what several caches have in common. */
+const describeStrandedClients = (state: CacheState): Advice => {
+  const { line, clients, caveats } = buildHeadline(evaluateCacheClients(state), state.cache);
+  return withSeverity(
+    'stranded',
+    line,
+    clients.state === 'served' && caveats.length > 0 ? joinAdvice(caveats, ' ') : line,
+  );
+};
+
 /** The target is a Region, so repeating the command never moves a cache twice. */
-const selectForMove = (
-  { all: isAll, region = '' }: Batch,
-  { state: cacheState, batchStates: allCaches }: Candidate,
-): Selection => {
-  const { name, cache } = cacheState;
-  if (isAll && !(region in cache.replicationGroups)) return 'omit';
-  if (findCurrentCluster(cacheState)?.region === region) {
-    const suggestions = [suggestCacheStatus(cacheState)];
-    if (findCacheOutage(cacheState)) return buildSkippedRow(name, 'it is not accepting writes', { suggestions });
+const selectForMove = ({ all, region = '' }: Batch, { state, batchStates }: Candidate): Selection => {
+  const { name, cache } = state;
+  if (all && !(region in cache.replicationGroups)) return 'omit';
+  if (findCurrentCluster(state)?.region === region) {
+    const suggestions = [suggestCacheStatus(state)];
+    if (findCacheOutage(state)) return buildSkippedRow(name, 'it is not accepting writes', { suggestions });
     // The Region that could not be read may have a newer parameter.
-    const unreadableRegion = findUnreadableRegion(cacheState);
+    const unreadableRegion = findUnreadableRegion(state);
     return unreadableRegion
       ? buildSkippedRow(name, `${unreadableRegion} could not be read`, { suggestions })
-      : buildUnchangedRow(cacheState, 'already there');
+      : buildUnchangedRow(state, 'already there');
   }
   // A user who is failing caches back does not expect other caches to leave their home Region.
-  const isFailback = allCaches.some((item) => item.sourceDatastore === undefined && item.cache.home === region);
-  if (!isAll || !isFailback || cache.home === region) return 'dryRun';
+  const isFailback = batchStates.some((item) => item.sourceDatastore === undefined && item.cache.home === region);
+  if (!all || !isFailback || cache.home === region) return 'dryRun';
   return {
-    ...buildUnchangedRow(cacheState, `not moved: its home Region is ${cache.home}`),
+    ...buildUnchangedRow(state, `not moved: its home Region is ${cache.home}`),
     suggestions: [
       [
         'To move a cache out of its home Region, specify it by name',

@@ -1,12 +1,12 @@
 import { stillHasData } from '../../../functions/backups/advice/condition.ts';
 import { describeWriteErrorRemedy } from '../../../functions/backups/advice/messages.ts';
-import { advice, machineName, withStatement } from '../../../functions/contract/advice.ts';
+import { listReportNotes } from '../../../functions/backups/restore/notes.ts';
+import { advice, machineName, withSeverity, withStatement } from '../../../functions/contract/advice.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { RestoreReport } from '../../../functions/contract/restore.ts';
 import { composePage } from '../../../functions/paging/pages/compose.ts';
 import type { Page } from '../../../functions/paging/pages/page.ts';
-import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
 import type { ObservedCluster } from '../../inspect/cache/cache-clients.ts';
 import { formatAsInPage } from '../../output/format-advice.ts';
 import { terminal } from '../../output/terminal.ts';
@@ -21,53 +21,53 @@ import type { CompletedRun } from '../../runs/follow-run.ts';
 /** Returns the active cluster if gdf can see that it may still have its data but the dry run cannot. Pure. */
 export const findClusterMissedByRun = (
   report: RestoreReport,
-  observedCluster: ObservedCluster | undefined,
+  seen: ObservedCluster | undefined,
 ): ObservedCluster | undefined => {
   // Regions on 0.3.0 or earlier do not report why writes fail. Any other result from the run is more recent than the
   // records that gdf reads.
   const isUnobserved = report.inUse ? report.inUse.condition === 'unseen' : report.servedBy === undefined;
-  const mayHaveData = stillHasData(observedCluster?.condition) || observedCluster?.isAvailable;
-  return isUnobserved && observedCluster?.region !== report.region && mayHaveData ? observedCluster : undefined;
+  const mayHaveData = stillHasData(seen?.condition) || seen?.isAvailable;
+  return isUnobserved && seen?.region !== report.region && mayHaveData ? seen : undefined;
 };
 
 /** Adjusts the page of such a dry run. Pure. */
 export const applyCrossCheck = (
   page: Page,
-  { report, seen: observedCluster }: { readonly report: RestoreReport; readonly seen: ObservedCluster },
+  { report, seen }: { readonly report: RestoreReport; readonly seen: ObservedCluster },
 ): Page => {
-  const { cache, region, asked: request, inUse: activeCluster, notes, obstacles: blockers } = report;
-  const finding = observedCluster.isAvailable
-    ? `gdf can reach ${observedCluster.region}, and ElastiCache reports the cache there as available`
-    : `gdf detects that the cache in ${observedCluster.region} still has its data: ${observedCluster.detail}`;
+  const { cache, region, asked: request, inUse, obstacles } = report;
+  const finding = seen.isAvailable
+    ? `gdf can reach ${seen.region}, and ElastiCache reports the cache there as available`
+    : `gdf detects that the cache in ${seen.region} still has its data: ${seen.detail}`;
   const summary = `${finding}. The run in ${region} cannot detect this.`;
   const pageOverrides = { clients: { state: 'unchecked' }, summary } as const;
   if (request?.existing)
     return {
       ...page,
       ...pageOverrides,
-      facts: [`Clients that move will lose any data that exists only in ${observedCluster.region}.`, ...page.facts],
+      facts: [
+        withSeverity('loss', `Clients that move will lose any data that exists only in ${seen.region}.`),
+        ...page.facts,
+      ],
     };
-  if (request?.keepClients || report.isIsolated || blockers.length > 0)
+  if (request?.keepClients || report.isIsolated || obstacles.length > 0)
     return { ...page, ...pageOverrides, action: page.action && withStatement('SeenByGdf', page.action) };
-  const purpose = `To create the cluster anyway, if clients cannot reach ${observedCluster.region}`;
+  const purpose = `To create the cluster anyway, if clients cannot reach ${seen.region}`;
   return {
     ...page,
     ...pageOverrides,
     action:
-      observedCluster.condition === 'refusing'
-        ? describeWriteErrorRemedy(observedCluster.refusal, report)
+      seen.condition === 'refusing'
+        ? describeWriteErrorRemedy(seen.refusal, report)
         : 'Do not restore it while your application can write. There may be a network partition between the Regions.',
     facts: [
-      withStatement(
-        'SeenByGdf',
-        `A restore ${observedCluster.isAvailable ? 'may' : 'would'} move the clients to older data.`,
-      ),
-      ...notes.map(parseStoredAdvice),
-      activeCluster
+      withStatement('SeenByGdf', `A restore ${seen.isAvailable ? 'may' : 'would'} move the clients to older data.`),
+      ...listReportNotes(report),
+      inUse
         ? 'With --keep-clients, the run only creates the cluster. --existing then moves the clients.'
         : advice`To restore it anyway, start an execution of "${machineName(names.restore)}" in the console.`,
     ],
-    requests: activeCluster
+    requests: inUse
       ? [{ label: purpose, region, stateMachine: names.restore, input: { cache, ...request, keepClients: true } }]
       : [],
   };
@@ -83,12 +83,12 @@ export const withCrossCheck = (
 ): RunPlan['workflow'] => {
   const crossCheck = ({ end }: CompletedRun) => {
     const report = parseLenient(RestoreReport, end.output);
-    const observedCluster = report?.outcome === 'planned' ? findClusterMissedByRun(report, observation) : undefined;
+    const seen = report?.outcome === 'planned' ? findClusterMissedByRun(report, observation) : undefined;
     return (
       report &&
-      observedCluster && {
+      seen && {
         report,
-        seen: observedCluster,
+        seen,
         holds: !report.asked?.existing && !report.asked?.keepClients && !report.isIsolated,
       }
     );

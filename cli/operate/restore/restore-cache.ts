@@ -160,35 +160,26 @@ export const requiresAction = ({ degraded, isShort, dns }: RestoreReport): boole
 const getSummary = ({ end }: CompletedRun): Advice | undefined => {
   const report = parseLenient(RestoreReport, end.output);
   if (!report) return undefined;
-  const {
-    cache,
-    region,
-    outcome,
-    obstacles: blockers,
-    reason,
-    inUse: activeCluster,
-    asked: request,
-    replicationGroupId: id,
-  } = report;
+  const { cache, region, outcome, obstacles, reason, inUse, asked, replicationGroupId: id } = report;
   const findingsText = report.findings?.some(isWarning)
     ? 'a real run would start, but review the warnings'
     : 'no blockers were found';
   const dryRunText =
-    (report.isIsolated || activeCluster?.condition === 'refusing') && !request?.existing
+    (report.isIsolated || inUse?.condition === 'refusing') && !asked?.existing
       ? 'a real run would not move the clients'
       : findingsText;
   const unblockedText = wouldDuplicateRestore(report) ? 'another restore is already running' : dryRunText;
-  const notMovedText = request?.keepClients
+  const notMovedText = asked?.keepClients
     ? `${id} is ready, and clients were not moved`
     : `${isHeldByIsolation(report) ? `${id} is ready, but clients` : 'Clients'} were not moved: ${reason}`;
-  const location = activeCluster?.id === undefined ? `its cluster in ${region}` : `${id} in ${region}`;
+  const location = inUse?.id === undefined ? `its cluster in ${region}` : `${id} in ${region}`;
   const actionNote = requiresAction(report) ? ` ${actionRequiredNote}` : '';
   const summaries: Readonly<Record<RestoreReport['outcome'], Advice>> = {
-    restored: `${cache} was restored in ${region}${request?.empty ? ' without data' : ''}, and its parameter points to the new cluster.${actionNote}`,
+    restored: `${cache} was restored in ${region}${asked?.empty ? ' without data' : ''}, and its parameter points to the new cluster.${actionNote}`,
     published: `The parameter for ${cache} points to ${location}.${actionNote}`,
-    planned: `Dry run: ${blockers.length > 0 ? 'a real run would be blocked or fail' : unblockedText}. Nothing changed.`,
+    planned: `Dry run: ${obstacles.length > 0 ? 'a real run would be blocked or fail' : unblockedText}. Nothing changed.`,
     passed: passedWithoutVerifyingData(report) ? dataNotVerifiedSummary : `The restore test passed.${actionNote}`,
-    held: blockers.length > 0 ? 'The run stopped without making changes.' : withFullStop(notMovedText),
+    held: obstacles.length > 0 ? 'The run stopped without making changes.' : withFullStop(notMovedText),
     yielded: withFullStop(`The test ended early: ${reason}`),
     failed: parseStoredAdvice(`The run failed. ${toSentence(reason)}`),
   };

@@ -1,6 +1,6 @@
 import { freeMemoryAdvice } from '../../advice/step-text.ts';
 import type { RestoreExecution } from '../../backup-ports.ts';
-import { type Advice, advice, runbookSection } from '../../contract/advice.ts';
+import { type Advice, advice, runbookSection, withSeverity } from '../../contract/advice.ts';
 import { type Cluster, getSpareId } from '../../contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import { getKindTraits } from '../../contract/kinds.ts';
@@ -35,7 +35,10 @@ export const formatPartitionWarning = (localRegion: Region, otherRegion: Region)
   `${localRegion} cannot distinguish a network partition from an outage of ${otherRegion}. The cache may still be serving clients.`;
 
 export const formatImportAdvice = (id: string): Advice =>
-  advice`To keep ${id} in production, import it into Terraform or CloudFormation: ${runbookSection('Keep a restored cluster')}`;
+  withSeverity(
+    'detail',
+    advice`To keep ${id} in production, import it into Terraform or CloudFormation: ${runbookSection('Keep a restored cluster')}`,
+  );
 
 /** The facts needed to describe a step. */
 export interface StepFacts {

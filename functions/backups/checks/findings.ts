@@ -13,7 +13,7 @@ import { buildCreateRequest, listMissingSettings } from '../restore/create-clust
 export type Finding = RestoreFinding & { readonly reason: keyof typeof restoreFindings };
 
 /** Formats a finding as one line. */
-export const formatRestoreFinding = ({ detail, todo: remedy }: RestoreFinding): string =>
+export const formatRestoreFinding = ({ detail, todo: remedy }: Pick<RestoreFinding, 'detail' | 'todo'>): string =>
   `${withFullStop(detail)} ${remedy}`;
 
 /** A warning does not block a restore, but the operator should read it first. */
@@ -128,16 +128,6 @@ export const getPreviousPasswordFindings = (previousFindings: readonly RestoreFi
       detail,
       todo: `If you have not already done so: ${remedy}`,
     }));
-
-/** A real run does not test the password, and its test write succeeds with the password that it has just set. */
-export const listStalePasswordNotes = (
-  previousFindings: readonly RestoreFinding[],
-  region: string,
-): readonly string[] =>
-  getPreviousPasswordFindings(previousFindings).map(
-    () =>
-      `At the last check, the old cluster rejected the password in the secret in ${region} (WRONGPASS). The restore uses that secret, so check that your applications can authenticate.`,
-  );
 
 export const getPasswordFindings = (
   passwordFindings: readonly Finding[],

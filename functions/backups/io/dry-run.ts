@@ -4,7 +4,6 @@ import type { StartedRestore } from '../../contract/restore.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { isBlocking } from '../../problems/problem.ts';
 import { attempt, valueOrUndefined } from '../../shared/call-result.ts';
-import { withFullStop } from '../../shared/sentence.ts';
 import { getFirstCluster, getPublishedCluster } from '../../state/published-cluster.ts';
 import {
   describePassedTest,
@@ -15,13 +14,15 @@ import {
   listRestoreTestFindings,
 } from '../checks/findings.ts';
 import { downgradeUpgradeFinding } from '../checks/upgrade.ts';
+import { listNotes, type RestoreNote, toFindingNote, withNotes } from '../restore/notes.ts';
 import type { RestoreObservation, RestorePorts } from './observe-restore.ts';
 import { checkRestorePassword, findRestoreBlockers } from './read-prerequisites.ts';
 import { checkDnsUpdatable, findNewerBackup } from './read-warnings.ts';
 import { hashRestoreSettings, readLastCheck } from './records.ts';
 
 interface DryRunInput extends RestoreObservation {
-  readonly restore: StartedRestore;
+  readonly restore: Omit<StartedRestore, 'notes'>;
+  readonly notes: readonly RestoreNote[];
   /** The backup whose settings the cluster will get. */
   readonly manifest: Manifest | undefined;
 }
@@ -35,9 +36,9 @@ export const withFindings = async (
   settings: Settings,
   input: DryRunInput,
 ): Promise<StartedRestore> => {
-  const { restore, subject: cacheEntry } = input;
-  const { existing, obstacles, notes, lastPass, findings = [] } = restore;
-  if (!existing && !cacheEntry.cache.restore[cacheEntry.localRegion]) return restore;
+  const { restore, notes, subject: cacheEntry } = input;
+  const { existing, obstacles, lastPass, findings = [] } = restore;
+  if (!existing && !cacheEntry.cache.restore[cacheEntry.localRegion]) return withNotes(restore, notes);
   const now = ports.clock.now();
   const [warnings, resourceFindings] = await Promise.all([
     findWarnings(ports, settings, input),
@@ -45,18 +46,19 @@ export const withFindings = async (
   ]);
   const newFindings = [...warnings, ...resourceFindings];
   const untestedFindings = existing ? [] : listUntestedFindings(settings, input);
-  return {
+  const checkedRestore = {
     ...restore,
     findings: [...findings, ...newFindings, ...untestedFindings],
     obstacles: [...obstacles, ...newFindings.filter(isBlocking).map(formatRestoreFinding)],
-    notes: [
-      ...newFindings.filter(isWarning).map(formatRestoreFinding),
-      ...notes,
-      ...newFindings.filter(({ reason }) => reason === 'NotChecked').map(({ detail }) => `Unknown: ${detail}`),
-      ...untestedFindings.map(({ reason, detail }) => `${reason}: ${withFullStop(detail)}`),
-      ...(lastPass ? [`A restore test ${describePassedTest(lastPass, now)}.`] : []),
-    ],
   };
+  const allNotes = listNotes(
+    ...newFindings.filter(isWarning).map(toFindingNote),
+    ...notes,
+    ...newFindings.map(({ reason, detail }) => reason === 'NotChecked' && ({ code: 'NotChecked', detail } as const)),
+    ...untestedFindings.map(({ reason, detail }) => ({ code: 'Untested', reason, detail }) as const),
+    lastPass && { code: 'TestPassed', text: `A restore test ${describePassedTest(lastPass, now)}.` },
+  );
+  return withNotes(checkedRestore, allNotes);
 };
 
 const findWarnings = async (

@@ -1,43 +1,39 @@
 import type { Manifest } from '../../contract/manifest.ts';
-import { formatDateTime, formatDuration } from '../../shared/time.ts';
-import { formatKeyBound } from '../advice/expiry.ts';
-import { formatDrainedQueueHints } from '../advice/messages.ts';
 import { checkKeyCountDrop, checkSizeDrop, type StoredBackup } from '../choose-backup.ts';
 import { getRemainingKeysBound, isMostlyExpired } from '../contents.ts';
+import { listNotes, type RestoreNote } from './notes.ts';
 import type { RestoreContext } from './restore-context.ts';
-
-/** Clients may have been moved to an existing cluster, whose data the backup never had. */
-export const otherClusterNote =
-  'Clients moved to their current cluster after this backup was created. Any data that exists only in that cluster is also missing.';
 
 /** Returns the notes to read before restoring a backup. */
 export const getBackupNotes = (
   manifest: Manifest,
   { now, test, request, backups, promotedAt = '' }: RestoreContext,
-): readonly string[] => {
+): readonly RestoreNote[] => {
   const { backup, dataFrom, doubt } = manifest;
   const ageMs = now.getTime() - Date.parse(dataFrom);
-  return [
-    `The backup ${backup} contains data as of ${formatDateTime(dataFrom)} (${formatDuration(ageMs)} old${request.dryRun ? '' : ' when the run began'}).`,
-    ...(test
-      ? []
-      : ['All later writes are missing. Keys that were deleted later come back, so completed jobs run again.']),
-    ...(!test && promotedAt > dataFrom ? [otherClusterNote] : []),
-    describeBackupKeys(manifest, ageMs),
-    ...(!test && backups.some((backup) => hasShrunkSince(manifest, backup))
-      ? formatDrainedQueueHints(request.cache)
-      : []),
-    ...(doubt === undefined ? [] : [`The backup is suspect: ${doubt}.`]),
-  ];
+  return listNotes(
+    { code: 'BackupAge', backup, dataFrom, ageMs, isDryRun: request.dryRun === true },
+    !test && { code: 'LaterWrites' },
+    // Clients may have been moved to an existing cluster, whose data the backup never had.
+    !test && promotedAt > dataFrom && { code: 'OtherCluster' },
+    getKeysNote(manifest, ageMs),
+    !test && backups.some((later) => hasShrunkSince(manifest, later)) && { code: 'DrainedQueue', cache: request.cache },
+    doubt !== undefined && { code: 'SuspectBackup', reason: doubt },
+  );
 };
 
+/** Returns the notes to read before clients are moved to an empty cluster. */
+export const getEmptyClusterNotes = (backup: string, since: string | undefined): readonly RestoreNote[] => [
+  ...(since === undefined ? [] : [{ code: 'EmptySince', since } as const]),
+  { code: 'StartsEmpty' },
+  { code: 'ColdStart' },
+  { code: 'EarlierBackupsIgnored' },
+  { code: 'SettingsFrom', backup },
+];
+
 /** Returns the advice for a requested backup that does not exist. */
-export const getMissingBackupNotes = ({ request: { backup }, backups }: RestoreContext): readonly string[] =>
-  backup === undefined || backups.some(({ name }) => name === backup)
-    ? []
-    : [
-        `If ${backup} was deleted in the last 7 days, S3 still has its files. To recover them, see docs/backups.md#recover-a-deleted-backup`,
-      ];
+export const getMissingBackupNotes = ({ request: { backup }, backups }: RestoreContext): readonly RestoreNote[] =>
+  backup === undefined || backups.some(({ name }) => name === backup) ? [] : [{ code: 'DeletedBackup', backup }];
 
 /** Whether a later backup is suspect and much smaller. */
 const hasShrunkSince = (selectedManifest: Manifest, { manifest: laterManifest }: StoredBackup): boolean =>
@@ -46,15 +42,12 @@ const hasShrunkSince = (selectedManifest: Manifest, { manifest: laterManifest }:
   (checkKeyCountDrop(laterManifest.keys, selectedManifest) ?? checkSizeDrop(laterManifest, selectedManifest)) !==
     undefined;
 
-const describeBackupKeys = (manifest: Manifest, ageMs: number): string => {
+const getKeysNote = (manifest: Manifest, ageMs: number): RestoreNote => {
   const { keys, expiring } = manifest;
   const bound = getRemainingKeysBound(manifest, ageMs);
-  if (keys === undefined) return 'The keys in the backup were not counted.';
-  if (!bound) return `The backup has ${keys} keys, but it is unknown how many have expired.`;
-  if (expiring === 0) return `The backup has ${keys} keys, none of which have a TTL.`;
-  if (bound.maxKeys === keys)
-    return `${expiring} keys in the backup have a TTL, so some of its ${keys} keys may have expired.`;
-  return isMostlyExpired(bound)
-    ? `Most keys in the backup have expired, so a restore recovers ${formatKeyBound(bound)}.`
-    : `${expiring} keys in the backup have a TTL, so a restore recovers ${formatKeyBound(bound)}.`;
+  if (keys === undefined) return { code: 'KeysNotCounted' };
+  if (keys === 0) return { code: 'NoKeys' };
+  if (!bound) return { code: 'ExpiryUnknown', keys };
+  if (!expiring) return { code: 'NoneExpired', keys };
+  return isMostlyExpired(bound) ? { code: 'MostExpired', ...bound } : { code: 'SomeExpired', expiring, ...bound };
 };

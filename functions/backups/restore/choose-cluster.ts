@@ -89,3 +89,6 @@ const isAwaitingCutover = ({ cluster, isUsed, isPublishedCluster }: Candidate): 
   !isPublishedCluster &&
   cluster.status !== 'deleting' &&
   !cluster.status.endsWith('failed');
+
+export const describeUnreportedSpare = ({ id }: Pick<Candidate, 'id'>): string =>
+  `the spare ${id} cannot be used yet, because the other Region has not reported it. Deploy the same configuration there`;

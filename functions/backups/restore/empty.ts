@@ -1,7 +1,6 @@
 import type { ClusterView } from '../../backup-ports.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { RestoreRequest, StartedRestore } from '../../contract/restore.ts';
-import { formatDateTime } from '../../shared/time.ts';
 import type { CompleteBackup, StoredBackup } from '../choose-backup.ts';
 
 /** A restore with `empty` creates a cluster with a backup's settings but none of its keys. Pure. */
@@ -43,18 +42,3 @@ export const getResumeOptions = (cluster: Pick<ClusterView, 'backup'> | undefine
 /** Describes a cluster's origin, for use after "restored" or "created". */
 export const describeOrigin = (origin: string | undefined): string =>
   origin === emptyOrigin ? 'without data' : origin === undefined ? 'without a backup' : `from ${origin}`;
-
-/** Returns the notes to read before clients are moved to an empty cluster. */
-export const getEmptyClusterNotes = (settingsFrom: string, since: string | undefined): readonly string[] => [
-  ...(since === undefined
-    ? []
-    : [`Clients were moved to an empty cache on ${formatDateTime(since)}, and this Region has no good backup of it.`]),
-  emptyClusterNote,
-  'At first, every read will be a cache miss, so your database will take the full load.',
-  'Once the clients have moved, a restore will use an earlier backup only if you specify it.',
-  `The cluster gets the settings of the backup ${settingsFrom}.`,
-];
-
-export const emptyClusterNote = "The cluster starts empty. None of the old cluster's keys are restored.";
-
-export const startEmptyHint = 'To start without data instead, add --empty ("empty": true).';

@@ -2,37 +2,34 @@ import { parseExecutionName } from '../../contract/execution-name.ts';
 import { describeIsolation } from '../../contract/isolation.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import type { CreateClusterRequest } from '../../contract/restore.ts';
-import { toSentence } from '../../shared/sentence.ts';
-import { formatTime } from '../../shared/time.ts';
 import { isUsableStatus } from '../catalog.ts';
-import { type Finding, formatRestoreFinding } from '../checks/findings.ts';
-import { formatUntestedWarning } from '../checks/restore-test-status.ts';
+import type { Finding } from '../checks/findings.ts';
 import type { CompleteBackup } from '../choose-backup.ts';
 import { chooseBackup, explainSkippedBackups, findLatestGoodBackup, isComplete } from '../choose-backup.ts';
 import { describeSuspectParameter } from '../parameter/trust.ts';
-import { getBackupNotes, getMissingBackupNotes } from './backup-notes.ts';
+import { getBackupNotes, getEmptyClusterNotes, getMissingBackupNotes } from './backup-notes.ts';
 import { findClusterBlocker, findTestBlocker } from './blocking-cluster.ts';
-import type { Candidate } from './choose-cluster.ts';
+import { describeUnreportedSpare } from './choose-cluster.ts';
 import {
   describeCutoverRisk,
   findRollbackBackup,
   formatKeyCount,
-  formatMissingWrites,
   formatNewerBackupNotes,
   getDataTime,
   isEmpty as holdsNothing,
 } from './compare-clusters.ts';
 import { listMissingSettings } from './create-cluster-request.ts';
-import { chooseSettingsBackup, emptyClusterNote, getEmptyClusterNotes, startEmptyHint } from './empty.ts';
+import { chooseSettingsBackup } from './empty.ts';
 import { compareEngines, formatEngine } from './engine.ts';
+import { listNotes, type RestoreNote, toFindingNote } from './notes.ts';
 import { isServing, type RestoreContext } from './restore-context.ts';
 import { describeTestCost } from './test-notes.ts';
-import { formatLimits, listChangeWarnings } from './warnings.ts';
+import { listChangeWarnings } from './warnings.ts';
 
 /** What a restore would do, the blockers that stop it, and the notes to read first. */
 export interface RestorePlan {
   readonly blockers: readonly string[];
-  readonly notes: readonly string[];
+  readonly notes: readonly RestoreNote[];
   readonly needsAccept?: true;
   readonly isInPlace?: true;
   readonly isFirstUseOfEmpty?: true;
@@ -50,20 +47,14 @@ export const planRestore = (
   const plan = buildPlan(facts, buildRequest);
   const { staleParameter, run } = facts;
   const unreportedSpare = facts.candidates?.find(({ isUnknown }) => isUnknown);
-  const notes = [
-    ...(run
-      ? [
-          `Another restore started in ${run.region} at ${formatTime(run.startedAt)} (execution ${parseExecutionName(run.arn)}).`,
-        ]
-      : []),
+  const notes = listNotes(
+    run && { code: 'OtherRun', region: run.region, startedAt: run.startedAt, execution: parseExecutionName(run.arn) },
     ...plan.notes,
-    ...(unreportedSpare && unreportedSpare.id !== facts.replicationGroupId && !facts.test
-      ? [toSentence(describeUnreportedSpare(unreportedSpare))]
-      : []),
-    ...(staleParameter
-      ? [`When the run began, a parameter was not confirmed: ${describeSuspectParameter(staleParameter)}.`]
-      : []),
-  ];
+    unreportedSpare &&
+      unreportedSpare.id !== facts.replicationGroupId &&
+      !facts.test && { code: 'UnreportedSpare', id: unreportedSpare.id },
+    staleParameter && { code: 'ParameterUnconfirmed', reason: describeSuspectParameter(staleParameter) },
+  );
   return { ...plan, notes };
 };
 
@@ -89,16 +80,14 @@ const buildPlan: typeof planRestore = (facts, buildRequest) => {
     blockers: blocker === undefined ? [] : [blocker],
     ...(clusterBlocker?.isActiveCluster && { isInPlace: true }),
     ...(canProveCache(facts) && { canProveCache: true }),
-    notes: [
-      ...changes.map(formatRestoreFinding),
+    notes: listNotes(
+      ...changes.map(toFindingNote),
       ...(request.empty ? getEmptyClusterNotes(backup.name, facts.emptySince) : getBackupNotes(backup.manifest, facts)),
       ...(request.dryRun && !request.empty ? suggestEmptyStart(facts) : []),
       ...getClusterNotes(createRequest, { ...facts, manifest: backup.manifest }),
       ...(request.empty ? [] : getChoiceNotes(backup, facts)),
-      ...(isResumed
-        ? [`${id} was already requested ${request.empty ? 'without data' : 'from this backup'}. The run will use it.`]
-        : []),
-    ],
+      isResumed && { code: 'AlreadyRequested', id, isEmpty: request.empty === true },
+    ),
     ...(changes.length > 0 && { findings: changes }),
     backup,
     order: createRequest,
@@ -132,54 +121,47 @@ const findRequestBlocker = ({
     : `a restore ${request.empty ? 'from a backup' : 'without data'} is in progress. Wait for it to finish, or stop its execution`;
 };
 
-const suggestEmptyStart = ({ request, backups, sourceDatastore }: RestoreContext): readonly string[] =>
+const suggestEmptyStart = ({ request, backups, sourceDatastore }: RestoreContext): readonly RestoreNote[] =>
   !request.test &&
   request.backup === undefined &&
   sourceDatastore === undefined &&
   backups.some(({ manifest }) => manifest)
-    ? [startEmptyHint]
+    ? [{ code: 'EmptyHint' }]
     : [];
 
 const getClusterNotes = (
   createRequest: CreateClusterRequest,
   facts: RestoreContext & Pick<CompleteBackup, 'manifest'>,
-): readonly string[] => {
+): readonly RestoreNote[] => {
   const { manifest, test, isStandaloneNodeId, cluster } = facts;
-  const missingSettings = listMissingSettings(manifest, createRequest);
-  return [
-    ...(createRequest.nodeType ? [`The node type of the restored cluster is ${createRequest.nodeType}.`] : []),
-    ...(compareEngines(createRequest, manifest) > 0
-      ? [
-          `The cache was upgraded from ${formatEngine(manifest)} after the backup, so the run requests ${formatEngine(createRequest)}.`,
-        ]
-      : []),
-    ...(createRequest.kept?.limits ? [`The restored cache has ${formatLimits(createRequest.kept.limits)}.`] : []),
-    ...(test ? [describeTestCost(createRequest, manifest)] : []),
-    ...(isStandaloneNodeId && !test && !(cluster?.backup && facts.isUsed) ? [newHostNote] : []),
-    ...(missingSettings.length > 0
-      ? [`The restored cluster lacks these features of the original cache: ${missingSettings.join(', ')}.`]
-      : []),
-  ];
+  const { nodeType, kept } = createRequest;
+  const features = [...listMissingSettings(manifest, createRequest)];
+  const isUpgraded = compareEngines(createRequest, manifest) > 0;
+  return listNotes(
+    nodeType !== undefined && { code: 'NodeType', nodeType },
+    isUpgraded && { code: 'Upgraded', from: formatEngine(manifest), to: formatEngine(createRequest) },
+    kept?.limits && { code: 'Limits', limits: kept.limits },
+    test && { code: 'TestCost', text: describeTestCost(createRequest, manifest) },
+    isStandaloneNodeId && !test && !(cluster?.backup && facts.isUsed) && { code: 'NewHost' },
+    features.length > 0 && { code: 'MissingFeatures', features },
+  );
 };
-
-const newHostNote =
-  'A standalone node is restored as a replication group, which has a different host even though the ID is the same. Clients that use the old host will stay down until you update it.';
 
 const getChoiceNotes = (
   backup: CompleteBackup,
   { request, backups, isUnproven, test }: RestoreContext,
-): readonly string[] => {
+): readonly RestoreNote[] => {
   const otherBackups = backups
     .filter((entry) => isComplete(entry) && entry.name !== backup.name)
-    .map(({ name, manifest }) => (manifest?.doubt ? `${name} (suspect)` : name));
-  const skippedBackups = request.backup === undefined ? explainSkippedBackups(backups, backup) : undefined;
-  return [
+    .map(({ name, manifest }) => ({ name, isSuspect: Boolean(manifest?.doubt) }));
+  const skipReason = request.backup === undefined ? explainSkippedBackups(backups, backup) : undefined;
+  return listNotes(
     // A real run reports its notes when it ends, and by then it may have proven the cache.
-    ...(isUnproven && request.dryRun && !test ? [`${formatUntestedWarning(request.cache)}.`] : []),
-    ...(request.dryRun && otherBackups.length > 0 ? [`Other backups in this Region: ${otherBackups.join(', ')}.`] : []),
-    ...(request.test && (request.backup ?? request.nodeType) ? [testNotCountedNote] : []),
-    ...(skippedBackups === undefined ? [] : [`Newer backups were skipped: ${skippedBackups}.`]),
-  ];
+    isUnproven && request.dryRun && !test && { code: 'Unproven', cache: request.cache },
+    request.dryRun && otherBackups.length > 0 && { code: 'OtherBackups', backups: otherBackups },
+    request.test && (request.backup ?? request.nodeType) !== undefined && { code: 'TestNotCounted' },
+    skipReason !== undefined && { code: 'SkippedBackups', reason: skipReason },
+  );
 };
 
 /** Plans a request with `existing`. */
@@ -195,30 +177,26 @@ const planCutover = (facts: RestoreContext): RestorePlan => {
   const backup = findLatestGoodBackup(backups)?.manifest;
   // A backup substitutes only for a cluster that cannot be counted.
   const fallbackBackup = sides?.from.count.outcome === 'answered' ? undefined : backup;
-  const notes = [
-    ...(sides ? [formatKeyCount(sides.to), formatKeyCount(sides.from)] : []),
-    ...(dataFrom === undefined
-      ? []
-      : [formatMissingWrites(id, dataFrom), ...formatNewerBackupNotes(fallbackBackup, dataFrom)]),
-    isEmpty ? emptyClusterNote : `Nothing is restored or copied. Clients get the data that is currently in ${id}.`,
-  ];
+  const keyCounts = sides ? [sides.to, sides.from].map(formatKeyCount) : [];
+  const newerBackups = dataFrom === undefined ? [] : formatNewerBackupNotes(fallbackBackup, dataFrom);
+  const notes = listNotes(
+    ...keyCounts.map((text) => ({ code: 'Contents', text }) as const),
+    dataFrom !== undefined && { code: 'MissingWrites', id, dataFrom },
+    ...newerBackups.map((text) => ({ code: 'NewerBackup', text }) as const),
+    isEmpty ? { code: 'StartsEmpty' } : { code: 'NothingRestored', id },
+  );
   const move = { backup, origin, dataFrom, rollbackBackup: findRollbackBackup(unusedCluster) };
   const risk = sides && (isEmpty ? `${id} was created without data` : describeCutoverRisk({ ...sides, ...move }));
   const plan = { blockers: [], notes, ...(isEmpty && ({ isFirstUseOfEmpty: true } as const)) };
   const risks = [facts.isIsolated ? describeIsolation(facts.region) : [], risk ?? []].flat();
   if (risks.length === 0) return plan;
   return request.accept
-    ? { ...plan, notes: [...notes, ...risks.map((accepted) => `The request accepts this risk: ${accepted}.`)] }
+    ? { ...plan, notes: [...notes, ...risks.map((accepted) => ({ code: 'RiskAccepted', risk: accepted }) as const)] }
     : { blockers: risks, notes, needsAccept: true };
 };
 
-const describeUnreportedSpare = ({ id }: Pick<Candidate, 'id'>): string =>
-  `the spare ${id} cannot be used yet, because the other Region has not reported it. Deploy the same configuration there`;
-
 const findSpareBlocker = ({ candidates, replicationGroupId: id }: RestoreContext): string | undefined =>
   candidates?.some((entry) => entry.id === id && entry.isUnknown) ? describeUnreportedSpare({ id }) : undefined;
-
-const testNotCountedNote = 'This test specifies a backup or a node type, so it does not count as the last test.';
 
 const findCutoverBlocker = (facts: RestoreContext): string | undefined => {
   const { cluster, replicationGroupId: id, region, sourceDatastore, staleParameter, candidates = [] } = facts;

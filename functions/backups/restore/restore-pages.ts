@@ -1,4 +1,12 @@
-import { type Advice, advice, gdf, joinAdvice, runbookSection, withStatement } from '../../contract/advice.ts';
+import {
+  type Advice,
+  advice,
+  gdf,
+  joinAdvice,
+  runbookSection,
+  withSeverity,
+  withStatement,
+} from '../../contract/advice.ts';
 import type { AvailabilityVerdict } from '../../contract/availability.ts';
 import { findBackedUpDatastore } from '../../contract/backup-clusters.ts';
 import type { Config } from '../../contract/config.ts';
@@ -19,8 +27,6 @@ import { describeWriteErrorRemedy, formatImportAdvice, formatPartitionWarning } 
 import { isWarning } from '../checks/findings.ts';
 import { shortTtlHint } from '../checks/restore-test-status.ts';
 import { formatClusterLocation } from '../clusters.ts';
-import { otherClusterNote } from './backup-notes.ts';
-import { emptyClusterNote } from './empty.ts';
 import type { RestoreResult } from './follow-up-requests.ts';
 import {
   isAwaitingRequestedCutover,
@@ -32,6 +38,7 @@ import {
   wouldCutOver,
   wouldDuplicateRestore,
 } from './follow-up-requests.ts';
+import { listReportNotes } from './notes.ts';
 import { buildRollbackAdvice } from './rollback-advice.ts';
 
 const runbookSections = ['Restore a cache'] as const;
@@ -161,8 +168,10 @@ const getRemainingTasks = (result: RestoreResult): Partial<Page> => {
       requests: listOldClusterDryRuns(result),
     };
   }
+  const describeBlocker = (cluster: string | undefined): string =>
+    `If ${cluster} still exists, it blocks the next restore in this Region. To see what to do, wait two minutes and run`;
   const oldClusterCommand = {
-    label: `If ${inUse?.id} still exists, it blocks the next restore in this Region. To see what to do, wait two minutes and run`,
+    label: withSeverity('task', describeBlocker(inUse?.id), describeBlocker('the old cluster')),
     command: gdfCommand('ready', cache),
   };
   return {
@@ -193,9 +202,9 @@ const shareOutputRequest =
   'The execution output records what AWS did and does not contain any cache data. Please share it with this project, unless it comes from the sandbox.';
 
 const describeTestResult = (result: RestoreResult): Pick<Page, 'clients' | 'summary' | 'action' | 'facts'> => {
-  const { outcome, reason, notes, replicationGroupId: id, measured } = result;
+  const { outcome, reason, replicationGroupId: id, measured } = result;
   const clients = { state: 'unaffected' } as const;
-  const removal = `${id} will be deleted automatically.`;
+  const removal = withSeverity('detail', `${id} will be deleted automatically.`);
   const sharingNotes = getKindTraits(result).requiresRestoreTest
     ? [...(measured?.isDataProven ? [] : [nodeBasedAdvice]), shareOutputRequest]
     : [];
@@ -222,10 +231,13 @@ const describeTestResult = (result: RestoreResult): Pick<Page, 'clients' | 'summ
     summary: passedWithoutVerifyingData(result) ? dataNotVerifiedSummary : 'The restore test passed.',
     action: measured.isDataProven ? undefined : 'Data not proven: create a new backup and test again.',
     facts: [
-      `RTO: ${formatDuration(measured.rtoSeconds * 1000)} until the cluster accepted a write. A real restore also needs time for warm-up and DNS.`,
-      `RPO: ${formatDuration(measured.rpoSeconds * 1000)}, the age of the backup.`,
-      ...notes.map(parseStoredAdvice),
-      `The restored cluster holds ${result.keys} keys.`,
+      withSeverity(
+        'routine',
+        `RTO: ${formatDuration(measured.rtoSeconds * 1000)} until the cluster accepted a write. A real restore also needs time for warm-up and DNS.`,
+      ),
+      withSeverity('routine', `RPO: ${formatDuration(measured.rpoSeconds * 1000)}, the age of the backup.`),
+      ...listReportNotes(result),
+      describeKeyCount('The restored cluster', result.keys),
       ...(passedWithoutVerifyingData(result) ? [advice`${shortTtlHint} See ${runbookSection('RestoreUntested')}`] : []),
       removal,
       ...sharingNotes,
@@ -340,7 +352,7 @@ const getDryRunAdvice = (result: RestoreResult): Advice => {
 
 /** `leadingFacts` comes before the run's notes. */
 const listFacts = (result: RestoreResult, leadingFacts: readonly Advice[] = []): readonly Advice[] => {
-  const { outcome, reason, obstacles, notes, degraded, keys, endpoint, asked, replicationGroupId: id } = result;
+  const { outcome, reason, obstacles, degraded, keys, endpoint, asked, replicationGroupId: id } = result;
   if (outcome === 'failed') return [parseStoredAdvice(reason)];
   const hasNoProblems =
     outcome === 'planned' &&
@@ -350,37 +362,39 @@ const listFacts = (result: RestoreResult, leadingFacts: readonly Advice[] = []):
     !asked?.existing &&
     result.inUse?.condition !== 'refusing';
   return [
-    ...obstacles.map((blocker) => parseStoredAdvice(`Cause: ${withFullStop(blocker)}`)),
+    ...obstacles.map((blocker) => withSeverity('blocker', parseStoredAdvice(`Cause: ${withFullStop(blocker)}`))),
     ...(outcome === 'planned' && result.inUse?.condition === 'unseen'
-      ? [withStatement('MayBeCutLink', formatPartitionWarning(result.region, result.inUse.region))]
+      ? [describePartition(result.region, result.inUse.region)]
       : []),
     ...(hasNoProblems
-      ? ['The checks found no problems. Only a restore test can verify permissions and capacity.']
+      ? [
+          withSeverity(
+            'detail',
+            'The checks found no problems. Only a restore test can verify permissions and capacity.',
+          ),
+        ]
       : []),
-    ...(keys === undefined ? [] : [`${id} holds ${keys} keys.`]),
-    ...(endpoint === undefined ? [] : [`The parameter points to ${endpoint}.`]),
+    ...(keys === undefined ? [] : [describeKeyCount(id, keys)]),
+    ...(endpoint === undefined ? [] : [withSeverity('routine', `The parameter points to ${endpoint}.`)]),
     ...degraded.map(
       (failure) =>
         `Not completed: ${withFullStop(failure)} This is retried every minute, and you will be notified when it succeeds.`,
     ),
     ...(result.isIsolated && result.configured ? listPrivateZoneWarnings(result.configured) : []),
     ...leadingFacts,
-    ...notes.map((note) => tagNote(result, note)),
+    ...listReportNotes(result),
   ];
 };
 
-/**
- * A report's notes are plain text. This function uses the report's other fields to tag the notes that describe which
- * data clients will get.
- */
-const tagNote = ({ asked, dataFrom }: RestoreResult, note: string): Advice => {
-  if (asked?.existing || [emptyClusterNote, otherClusterNote].includes(note))
-    return withStatement('AllLost', parseStoredAdvice(note));
-  const describesData = dataFrom !== undefined && note.includes(formatDateTime(dataFrom));
-  return describesData
-    ? withStatement('DataFrom', parseStoredAdvice(note), Date.parse(dataFrom))
-    : parseStoredAdvice(note);
-};
+const describeKeyCount = (cluster: string, keys: number | undefined): Advice =>
+  withSeverity(keys ? 'routine' : 'loss', `${cluster} holds ${keys} keys.`, `The restored cluster holds ${keys} keys.`);
+
+const describePartition = (region: string, clientsRegion: string): Advice =>
+  withSeverity(
+    'warning',
+    withStatement('MayBeCutLink', formatPartitionWarning(region, clientsRegion)),
+    `${region} cannot reach ${clientsRegion}, but the cache may still be serving clients there.`,
+  );
 
 /**
  * Returns the advice after a failed restore. The error catalogue describes how a failover handles a failed publication,

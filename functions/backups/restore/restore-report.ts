@@ -4,13 +4,12 @@ import { formatDuration } from '../../shared/time.ts';
 import { getTargetHost } from '../../state/published-parameter.ts';
 import { isWarning } from '../checks/findings.ts';
 import { describeOrigin, getClusterOrigin } from './empty.ts';
+import type { NoteCode } from './notes.ts';
 
 /** Builds the report for a finished restore. Pure. */
-export const buildRestoreReport = (
-  { restore, created, cluster, published, error }: RestoreState,
-  closedAt: string,
-): RestoreReport => {
-  const { cache, region, replicationGroupId, manifest, obstacles, notes, openedAt } = restore;
+export const buildRestoreReport = (state: RestoreState, closedAt: string): RestoreReport => {
+  const { restore, cluster, published, error } = state;
+  const { cache, region, replicationGroupId, manifest, obstacles, openedAt } = restore;
   const { backup, empty, clusterId, nodeType, existing, accept, keepClients, test } = restore;
   const asked = {
     ...(backup !== undefined && { backup }),
@@ -22,7 +21,6 @@ export const buildRestoreReport = (
     ...(keepClients && { keepClients }),
     ...(test && { test }),
   };
-  const shortfall = cluster?.isOver ? cluster.lacks : undefined;
   const base = {
     ...(Object.keys(asked).length > 0 && { asked }),
     cache,
@@ -35,14 +33,8 @@ export const buildRestoreReport = (
     ...(restore.isInPlace && { isInPlace: true }),
     ...(restore.isBesideRun && { isBesideRun: true }),
     ...(restore.isAlone && { isAlone: true }),
-    ...(shortfall && { isShort: true }),
-    notes: [
-      ...(shortfall ? [shortfall] : []),
-      ...(published?.notes ?? []),
-      ...notes,
-      ...(created?.lacks ? [created.lacks] : []),
-      ...(cluster?.seen ?? []),
-    ],
+    ...(cluster?.isOver && cluster.lacks && { isShort: true }),
+    ...collectNotes(state),
     openedAt,
     closedAt,
     degraded: published?.degraded ?? [],
@@ -82,6 +74,27 @@ export const buildRestoreReport = (
         outcome: 'restored',
         reason: `${cache} was restored ${describeOrigin(getClusterOrigin(restore))}`,
       };
+};
+
+/** The steps after `OpenRestore` pass on their notes as text, so the member that holds a note determines its code. */
+const collectNotes = ({
+  restore,
+  created,
+  cluster,
+  published,
+}: RestoreState): Pick<RestoreReport, 'notes' | 'codedNotes'> => {
+  const quote = (code: NoteCode, texts: string | readonly string[] = []) =>
+    [texts].flat().map((text) => ({ code, text }));
+  const leading = [
+    ...quote('KeysMissing', cluster?.isOver ? cluster.lacks : []),
+    ...quote('Contents', published?.notes),
+  ];
+  const trailing = [...quote('SettingsRejected', created?.lacks), ...quote('TestObservation', cluster?.seen)];
+  const { codedNotes } = restore.execution;
+  return {
+    notes: [...leading.map(({ text }) => text), ...restore.notes, ...trailing.map(({ text }) => text)],
+    ...(codedNotes && { codedNotes: [...leading, ...codedNotes, ...trailing] }),
+  };
 };
 
 const describeCleanDryRun = ({ existing }: StartedRestore): string =>

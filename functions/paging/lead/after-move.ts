@@ -1,5 +1,5 @@
 import { describeStep } from '../../advice/step-text.ts';
-import { type Advice, advice, withStatement } from '../../contract/advice.ts';
+import { type Advice, advice, withSeverity, withStatement } from '../../contract/advice.ts';
 import {
   formatServiceName,
   hasServices,
@@ -12,17 +12,16 @@ import type { Cache } from './groups.ts';
 
 /** Follow-up tasks that remain even after a successful cutover. Pure. */
 
-export const buildRestartClientsAdvice = (cache: Cache | undefined): Advice =>
-  withStatement(
-    'RestartClients',
-    `Restart ${cache && hasServices(cache) ? 'any applications not listed in ecsServices' : 'your applications'}, unless they pick up the new endpoint automatically.`,
-  );
+export const buildRestartClientsAdvice = (cache: Cache | undefined): Advice => {
+  const applications = cache && hasServices(cache) ? 'applications not listed in ecsServices' : undefined;
+  const instruction = `Restart ${applications ? `any ${applications}` : 'your applications'}, unless they pick up the new endpoint automatically.`;
+  const summary = applications && `Restart ${applications}, unless they pick up the new endpoint.`;
+  return withSeverity('task', withStatement('RestartClients', instruction), summary);
+};
 
 /** A paused Region does not copy the new parameter, so its clients keep using the old primary. */
 export const buildResumeAdvice = (name: string): Advice =>
   advice`Regions where automation is paused will not pick up the new endpoint. To resume automation: ${gdfCommand('resume', name)}`;
-
-export const restartNotePrefix = 'A new endpoint restarts these ECS services in minutes, but does not scale them up: ';
 
 /** The notes at the end of a cutover page. They do not claim that the ECS services have restarted. */
 export const listCutoverNotes = (
@@ -30,11 +29,16 @@ export const listCutoverNotes = (
   { name, cache }: { name: string; cache: Cache | undefined },
 ): readonly Advice[] => {
   const serviceList = cache && hasServices(cache) ? formatServiceList(cache) : undefined;
-  if (move.stage === 'offered') return serviceList ? [`${restartNotePrefix}${serviceList}.`] : [];
+  if (move.stage === 'offered') return serviceList ? [describeServiceRestart(serviceList)] : [];
   if (move.stage === 'past') return [];
   return [
     ...(serviceList
-      ? [advice`Listed ECS services: ${serviceList}. To check their status: ${gdfCommand('status', name)}`]
+      ? [
+          withSeverity(
+            'detail',
+            advice`Listed ECS services: ${serviceList}. To check their status: ${gdfCommand('status', name)}`,
+          ),
+        ]
       : []),
     reviewPlanWarning,
     ...listCooldownNotes(move),
@@ -45,8 +49,18 @@ export const listCutoverNotes = (
  * The user's infrastructure code still specifies the old primary, and no function can tell whether it is protected
  * against that drift.
  */
-export const reviewPlanWarning =
-  'If Terraform or CloudFormation manages the cache, review the plan before the next apply, because it could undo this change.';
+export const reviewPlanWarning = withSeverity(
+  'task',
+  'If Terraform or CloudFormation manages the cache, review the plan before the next apply, because it could undo this change.',
+  'Review the next Terraform or CloudFormation plan, because it could undo this change.',
+);
+
+const describeServiceRestart = (serviceList: string): Advice =>
+  withSeverity(
+    'task',
+    `A new endpoint restarts these ECS services in minutes, but does not scale them up: ${serviceList}.`,
+    'A new endpoint restarts the listed ECS services in minutes, but does not scale them up.',
+  );
 
 const listCooldownNotes = ({ cooldown }: PageMove): readonly Advice[] => {
   if (!cooldown?.cooldownSeconds) return [];

@@ -1,3 +1,4 @@
+import { type Advice, withSeverity } from '../../contract/advice.ts';
 import type { AvailabilityVerdict, ClientGroup, ObservedAvailability } from '../../contract/availability.ts';
 import type { PageMove } from '../../contract/page.ts';
 import { type Cache, getOverallState } from './groups.ts';
@@ -34,6 +35,16 @@ export const buildFirstLine = (input: FirstLineInput): string => {
     }
   };
   return listSentences().filter(Boolean).join(' ');
+};
+
+/** Lists the parts of the first line that name clients that may be unable to use the cache. */
+export const listClientCaveats = (input: FirstLineInput): readonly Advice[] => {
+  const groupCaveats = input.groups.flatMap((group) => {
+    const caveat = describeGroup(group, input);
+    const summary = group.kind === 'dns' ? describeGroup({ ...group, name: 'DNS' }, input) : undefined;
+    return caveat === undefined ? [] : withSeverity('stranded', caveat, summary);
+  });
+  return [...(input.serviceCaveat ? [withSeverity('stranded', input.serviceCaveat)] : []), ...groupCaveats];
 };
 
 const notChecked = 'Write availability was not checked';

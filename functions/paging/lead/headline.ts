@@ -1,13 +1,13 @@
 import { buildFactsFromAvailability } from '../../advice/facts-from-availability.ts';
 import { getNextStep } from '../../advice/next-step.ts';
 import { describeStep, describeStepIfAny } from '../../advice/step-text.ts';
-import { type Advice, advice, getStatements, joinAdvice } from '../../contract/advice.ts';
+import { type Advice, advice, getStatements, withSeverity } from '../../contract/advice.ts';
 import { type Availability, type AvailabilityVerdict, isObserved } from '../../contract/availability.ts';
 import { hasServices } from '../../contract/ecs-services.ts';
 import type { Page } from '../../contract/page.ts';
 import { gdfCommand } from '../pages/gdf-command.ts';
 import { buildRestartClientsAdvice, buildResumeAdvice, listCutoverNotes } from './after-move.ts';
-import { buildFirstLine } from './first-line.ts';
+import { buildFirstLine, listClientCaveats } from './first-line.ts';
 import { describeGameDayPause, isGameDayPausing } from './game-day.ts';
 import { type Cache, getOverallState, listClientGroups } from './groups.ts';
 import { describeServicesWithoutPath, getPathWarning, getServiceWarning } from './reachability.ts';
@@ -32,6 +32,8 @@ export interface Headline {
   /** The verdict that `line` states. */
   readonly clients: AvailabilityVerdict;
   readonly line: string;
+  /** The parts of `line` that a list of several caches must keep, even if its table states the verdict. */
+  readonly caveats: readonly Advice[];
   /** The second line: the next action. */
   readonly action: Advice;
   readonly isIdle: boolean;
@@ -76,16 +78,18 @@ export const buildHeadline = (input: HeadlineInput, cache: Cache | undefined): H
   // gdf does not check clients for a cache that is only a backup copy of a datastore.
   const isIdle =
     nextAction === undefined && input.hasReadAllProblems === true && (state === 'served' || !isObserved(clients));
+  const firstLine = { verdict: clients, groups, cache, summary, move, outage, serviceCaveat };
   return {
     state,
     clients,
-    line: buildFirstLine({ verdict: clients, groups, cache, summary, move, outage, serviceCaveat }),
+    line: buildFirstLine(firstLine),
+    caveats: listClientCaveats(firstLine),
     action: nextAction ?? (isIdle ? nothingToDo : buildNoActionAdvice(name)),
     isIdle,
     moreActions,
     warnings: [
       ...(gameDay ? describeGameDayPause(gameDay.pause, gameDay.now) : []),
-      isCaveatInFirstLine ? undefined : serviceWarningText,
+      isCaveatInFirstLine || !serviceWarningText ? undefined : withSeverity('stranded', serviceWarningText),
       pathWarningText,
     ].filter((item) => item !== undefined),
     notes: [...(tasks.urgent.length > 0 ? tasks.later : []), ...(move ? listCutoverNotes(move, { name, cache }) : [])],
@@ -109,7 +113,7 @@ interface TaskContext {
 
 const listTasks = (
   input: HeadlineInput,
-  { clients, cache, check: manualCheck }: TaskContext,
+  { clients, cache, check }: TaskContext,
 ): Record<'urgent' | 'later', readonly Advice[]> => {
   const { datastore: name = '', actions = [], open = [], move } = input;
   const isCutoverDone = move?.stage === 'done';
@@ -124,14 +128,16 @@ const listTasks = (
       `Still open: ${open.join(', ')}. See the earlier ${open.length > 1 ? 'pages' : 'page'} for instructions.`,
     isCutoverDone && move.isPaused && buildResumeAdvice(name),
   ].flatMap((item) => item || []);
-  const mustCheck =
-    manualCheck !== undefined && (isCutoverDone || (allTasks.length === 0 && !input.hasReadAllProblems));
-  const urgentTasks = mustCheck
-    ? [joinAdvice([manualCheck, ...allTasks.slice(0, 1)], ' '), ...allTasks.slice(1)]
-    : allTasks;
+  const mustCheck = check !== undefined && (isCutoverDone || (allTasks.length === 0 && !input.hasReadAllProblems));
+  const urgentTasks = mustCheck ? prependCheck(check, allTasks) : allTasks;
   const hasRestartAdvice = actions.flatMap(getStatements).some(({ code }) => code === 'RestartClients');
   return { urgent: urgentTasks, later: isCutoverDone && !hasRestartAdvice ? [buildRestartClientsAdvice(cache)] : [] };
 };
+
+const prependCheck = (check: Advice, [firstTask, ...otherTasks]: readonly Advice[]): readonly Advice[] => [
+  firstTask === undefined ? check : advice`${check} ${firstTask}`,
+  ...otherTasks,
+];
 
 /** Returns the check that the operator must make manually, because a test write cannot cover it. */
 const getManualCheck = (
@@ -142,13 +148,14 @@ const getManualCheck = (
     path: pathWarningText,
   }: Pick<TaskContext, 'cache'> & Record<'unused' | 'path', Advice | undefined>,
 ): Advice | undefined => {
-  const manualCheck = 'Check that your application can write.';
   if (move && serviceWarningText) return `${manualCheck} If it cannot, run it in ${move.to}.`;
-  if (pathWarningText) return manualCheck;
+  if (pathWarningText) return withSeverity('detail', manualCheck);
   return kind === 'over' && outage !== undefined && move?.stage !== 'done' && cache && hasServices(cache)
     ? advice`${manualCheck} To see the listed ECS services, run: ${gdfCommand('status', name)}`
     : undefined;
 };
+
+export const manualCheck = 'Check that your application can write.';
 
 export const nothingToDo = 'Nothing to do.';
 

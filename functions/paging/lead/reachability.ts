@@ -1,4 +1,4 @@
-import { type Advice, withStatement } from '../../contract/advice.ts';
+import { type Advice, withSeverity, withStatement } from '../../contract/advice.ts';
 import type { ServiceObservation } from '../../contract/availability.ts';
 import type { BackedUpCache } from '../../contract/backups.ts';
 import type { Datastore } from '../../contract/config.ts';
@@ -90,12 +90,10 @@ export const getPathWarning = (cache: ReachabilityConfig, query: ReachabilityQue
     .flatMap((item) => (item === undefined ? [] : [query.to, ...alternatives].map((to) => ({ from: item, to }))))
     .filter((path) => !hasDeclaredPath(cache, path));
   if (!missingPath) return undefined;
-  return withStatement(
-    'NeedsPath',
-    entersIsolatedNetwork(cache, missingPath)
-      ? formatIsolationWarning(cache, { ...query, to: missingPath.to })
-      : `Applications in ${missingPath.from} can use a cluster in ${missingPath.to} only if they have a network path to it, and the configuration does not declare one (reachesOthers).`,
-  );
+  const warning = entersIsolatedNetwork(cache, missingPath)
+    ? formatIsolationWarning(cache, { ...query, to: missingPath.to })
+    : `Applications in ${missingPath.from} can use a cluster in ${missingPath.to} only if they have a network path to it, and the configuration does not declare one (reachesOthers).`;
+  return withSeverity('stranded', withStatement('NeedsPath', warning));
 };
 
 /** Says what applications need in order to use a cluster in the isolated network of `to`. */

@@ -21,6 +21,8 @@ const restoreResults: readonly Page['kind'][] = ['restoring', 'restored', 'ledTo
 export interface ComposedPage extends Page {
   /** The first line. */
   readonly line: string;
+  /** See `Headline.caveats`. */
+  readonly caveats: readonly Advice[];
   /** The policy that denied a call. It is printed before the advice, which cannot work until the denial is fixed. */
   readonly denial: readonly string[];
   readonly action: Advice;
@@ -32,7 +34,7 @@ export const composePage = (page: Page, config: Caches): ComposedPage => {
   const { kind, datastore, region, runbookSections, details = [], commands = [] } = page;
   const [, cache] = listConfiguredCaches(config).find(([name]) => name === datastore) ?? [];
   const headline = buildHeadline({ ...page, actions: page.action === undefined ? [] : [page.action] }, cache);
-  const { clients, line, action } = headline;
+  const { clients, line, caveats, action } = headline;
   const { refusal = isObserved(clients) ? clients.refusal : undefined } = page;
   const lacksReplicas = kind !== 'over' && refusal === 'NOREPLICAS';
   return {
@@ -40,6 +42,7 @@ export const composePage = (page: Page, config: Caches): ComposedPage => {
     ...(isStillPaused(page) && { headline: page.headline ?? 'game day still pausing writes' }),
     clients,
     line,
+    caveats,
     denial: formatDenialLines([...page.facts, ...details]),
     action: lacksReplicas ? addMinReplicasAdvice(action, runbookSections) : action,
     facts: [

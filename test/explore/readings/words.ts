@@ -1,7 +1,7 @@
 import { formatStorePasswordAdvice } from '../../../functions/backups/checks/check-prerequisites.ts';
 import { formatUntestedWarning } from '../../../functions/backups/checks/restore-test-status.ts';
 import { lessThanHalfText } from '../../../functions/backups/restore/compare-clusters.ts';
-import { emptyClusterNote } from '../../../functions/backups/restore/empty.ts';
+import { formatNote } from '../../../functions/backups/restore/notes.ts';
 import { print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import { nothingToDo } from '../../../functions/paging/lead/headline.ts';
@@ -100,7 +100,9 @@ export const deletedByWordsIn = reading('a sentence that advises a deletion', ({
 export const keyCountsIn = reading('gdf counts keys', ({ result, text }) =>
   result === undefined
     ? []
-    : [...text.replace(emptyClusterNote, '0 keys').matchAll(/(\d+) keys?/g)].map(([, count]) => Number(count)),
+    : [...text.replace(formatNote({ code: 'StartsEmpty' }), '0 keys').matchAll(/(\d+) keys?/g)].map(([, count]) =>
+        Number(count),
+      ),
 );
 
 export const pagedKeysIn = reading('a page counts keys', ({ result, text }) =>

@@ -6,6 +6,7 @@ import { buildCreateRequest } from '../../../functions/backups/restore/create-cl
 import { compareEngines } from '../../../functions/backups/restore/engine.ts';
 import { listAttemptsWithoutUpgrade } from '../../../functions/backups/restore/fallback-requests.ts';
 import { getLastKnownState } from '../../../functions/backups/restore/last-known-state.ts';
+import { formatNote } from '../../../functions/backups/restore/notes.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
 import { getScaledUpNodeType, listChangeWarnings } from '../../../functions/backups/restore/warnings.ts';
@@ -119,7 +120,9 @@ const notesOf = (more: Partial<RestoreContext>): string => {
     replicationGroupId: 'id',
   };
   const known = { ...facts, backups: [redisBackup], cluster: undefined, servingRegion: undefined, now, ...more };
-  return planRestore(known, () => orderOf(more.present?.runs)).notes.join();
+  return planRestore(known, () => orderOf(more.present?.runs))
+    .notes.map(formatNote)
+    .join();
 };
 
 test('the dry run mentions the upgrade', () => {

@@ -9,6 +9,7 @@ import { describeCutoverRisk } from '../../../functions/backups/restore/compare-
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { getEmptyRestoreTime, getResumeOptions } from '../../../functions/backups/restore/empty.ts';
 import { evaluateRestoredCluster } from '../../../functions/backups/restore/evaluate-restored.ts';
+import { formatNote } from '../../../functions/backups/restore/notes.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
 import { buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
@@ -37,7 +38,8 @@ const planned = (more: Partial<RestoreContext>, request: object = { empty: true 
     ...more,
   };
   const wanted = { cache: withSpare, region: away, empty: facts.request.empty };
-  return planRestore(facts, (backup) => buildCreateRequest(backup, wanted));
+  const plan = planRestore(facts, (backup) => buildCreateRequest(backup, wanted));
+  return { ...plan, notes: plan.notes.map(formatNote) };
 };
 const cluster = (status: string, backup = 'nothing') => ({ cluster: { status, backup } });
 

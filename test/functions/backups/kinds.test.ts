@@ -8,6 +8,7 @@ import { buildDeleteWithSnapshot, buildDeletionWaitStep } from '../../../functio
 import { pointsToPreviousCluster } from '../../../functions/backups/restore/client-location.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { evaluateRestoredShards, hasRestoreProvenCache } from '../../../functions/backups/restore/evaluate-restored.ts';
+import { formatNote } from '../../../functions/backups/restore/notes.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import { buildRestoreResultPage } from '../../../functions/backups/restore/restore-pages.ts';
 import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
@@ -231,7 +232,7 @@ test('the plan of an unproven cache says so, and warns of limits that have chang
   const request = { cache: 'catalog', dryRun: true };
   const { blockers, notes } = planned({ request, isUnproven: true, present: { limits: { maxGb: 20 } } });
   expect(blockers).toEqual([]);
-  expect(notes.join()).toMatch(/limits have changed .* up to 10 GB.*catalog is unproven/);
+  expect(notes.map(formatNote).join()).toMatch(/limits have changed .* up to 10 GB.*catalog is unproven/);
   expect(planned({ present: { limits: { maxGb: 10 } } }).findings).toBeUndefined();
 });
 

@@ -159,7 +159,14 @@ test('a restored copy of a Global Datastore never receives clients, and the data
   const replicationGroups = { [home]: 'sessions-use1', [away]: 'sessions-copy' };
   const backups = { catalog: { ...cache, replicationGroups } };
   const published = await publish(world, {}, backups);
-  const restore = { cache: 'catalog', region: away, replicationGroupId: 'sessions-copy', obstacles: [], notes: [] };
+  const restore = {
+    cache: 'catalog',
+    region: away,
+    replicationGroupId: 'sessions-copy',
+    execution: {},
+    obstacles: [],
+    notes: [],
+  };
   const report = buildRestoreReport({ restore, published } as never, '');
   expect(report.reason).toContain('they follow the datastore sessions,');
   const run = { execution: 'an execution', error: undefined, config: { ...config, backups } };
@@ -179,7 +186,14 @@ test.each([
   ['RestoreFailed', 'this quotes InsufficientCacheClusterCapacityFault', [{}]],
 ])('the page for a restore chooses its offer by the code of %s, not by the reason', (name, Cause, offers) => {
   const error = { Error: name, Cause };
-  const restore = { cache: 'catalog', region: away, obstacles: [], notes: [], order: { nodeType: 'cache.r7g.large' } };
+  const restore = {
+    cache: 'catalog',
+    region: away,
+    execution: {},
+    obstacles: [],
+    notes: [],
+    order: { nodeType: 'cache.r7g.large' },
+  };
   const report = { ...buildRestoreReport({ restore, error } as never, ''), reason: 'any words' };
   const { requests } = buildRestoreResultPage(report, { execution: 'an execution', error, config });
   expect(requests?.map(({ input }) => input)).toEqual(offers.map((offer) => ({ cache: 'catalog', ...offer })));

@@ -8,6 +8,7 @@ import {
 } from '../../../functions/backups/catalog.ts';
 import { markSkippedBackups } from '../../../functions/backups/choose-backup.ts';
 import { buildCreateRequest, listMissingSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
+import { formatNote } from '../../../functions/backups/restore/notes.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
 import { toRestoredRecord } from '../../../functions/backups/watch/cluster-record.ts';
@@ -47,7 +48,8 @@ const twoIds = (own: object, other: object = {}) => ({
 
 const planned = (more: Partial<RestoreContext>) => {
   const facts = { ...usual, ...more };
-  return planRestore(facts, (backup) => buildCreateRequest(backup, { cache: catalog, region: facts.region }));
+  const plan = planRestore(facts, (backup) => buildCreateRequest(backup, { cache: catalog, region: facts.region }));
+  return { ...plan, notes: plan.notes.map(formatNote) };
 };
 
 test.each<[string, Partial<RestoreContext>]>([

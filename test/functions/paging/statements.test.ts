@@ -1,10 +1,8 @@
 import { expect, test } from '@jest/globals';
 import { advice, gdf, getStatements, withStatement } from '../../../functions/contract/advice.ts';
 import { formatTaggedDuration, formatTaggedTime } from '../../../functions/paging/pages/figures.ts';
-import { formatDateTime } from '../../../functions/shared/time.ts';
 import { printed } from '../../support/printed.ts';
-import { instant, now } from '../../support/sessions.ts';
-import { restore } from './a-page-of-each-kind.ts';
+import { instant } from '../../support/sessions.ts';
 
 test('a sentence keeps the statements of its parts, and prints each figure from its value', () => {
   const loss = advice`${formatTaggedDuration('LostLastMs', 31_000)} since ${formatTaggedTime('LostSince', instant(0))}`;
@@ -15,15 +13,4 @@ test('a sentence keeps the statements of its parts, and prints each figure from 
     { code: 'LostLastMs', value: 31_000 },
     { code: 'LostSince', value: 0 },
   ]);
-});
-
-test('the notes of a restore state which data the clients get', () => {
-  const dataFrom = instant(now);
-  const { facts } = restore('restored', {
-    dataFrom,
-    notes: [`It is of ${formatDateTime(dataFrom)}.`, 'It has 3 keys.'],
-  });
-  expect(facts.flatMap(getStatements)).toEqual([{ code: 'DataFrom', value: now }]);
-  const moved = restore('published', { asked: { existing: true }, notes: ['Nothing is copied.'] });
-  expect(moved.facts.flatMap(getStatements)).toEqual([{ code: 'AllLost' }]);
 });

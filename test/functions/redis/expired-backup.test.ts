@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect, test } from '@jest/globals';
 import { getBackupNotes } from '../../../functions/backups/restore/backup-notes.ts';
+import { formatNote } from '../../../functions/backups/restore/notes.ts';
 import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
@@ -66,5 +67,5 @@ const dryRunOf = (manifest: Manifest): string => {
     servingRegion: undefined,
     now: new Date(),
   };
-  return getBackupNotes(manifest, facts).join(' ');
+  return getBackupNotes(manifest, facts).map(formatNote).join(' ');
 };
