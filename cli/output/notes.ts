@@ -8,10 +8,10 @@ import { compact, type Line, type Style } from './text.ts';
 
 /**
  * The worst first. `loss`: data was or will be lost. `outage`: clients cannot write. `blocker`: a failover or restore
- * would not work. `stranded`: an application cannot use the cache. `task`: a step that always follows. `routine`:
- * shown only in the view of one cache.
+ * would not work. `stranded`: an application cannot use the cache. `reminder`: can wait until nothing worse is
+ * left. `routine`: shown only in the view of one cache.
  */
-const severities = ['loss', 'outage', 'blocker', 'stranded', 'warning', 'task', 'routine'] as const;
+const severities = ['loss', 'outage', 'blocker', 'stranded', 'warning', 'reminder', 'routine'] as const;
 export type Severity = (typeof severities)[number];
 
 export interface Note {
@@ -33,11 +33,16 @@ export interface NoteSubject {
   readonly kind: 'datastore' | 'backed-up cache';
 }
 
+export const toWarningNote = (text: Advice): Note => ({ severity: 'warning', text });
+
 /** No screen leaves out such a note, whatever its length. */
 export const isCritical = ({ severity }: Pick<Note, 'severity'>): boolean =>
   severity === 'loss' || severity === 'blocker' || severity === 'stranded';
 
-export const getNoteStyle = ({ severity }: Pick<Note, 'severity'>): Style =>
+export const isUrgent = ({ severity }: Pick<Note, 'severity'>): boolean =>
+  severity !== 'reminder' && severity !== 'routine';
+
+const getNoteStyle = ({ severity }: Pick<Note, 'severity'>): Style =>
   severities.indexOf(severity) <= severities.indexOf('blocker') ? 'bad' : 'warn';
 
 /** Leaves out routine notes, and those that another note or one of the codes already on the screen explains. */
@@ -84,6 +89,10 @@ export const formatNotes = <Subject extends NoteSubject>(
     });
   });
 };
+
+/** Formats notes for the view of one cache, which includes the routine ones. */
+export const formatOwnNotes = (notes: readonly Note[], options: PrintOptions): readonly Line[] =>
+  formatNotes([{ name: '', kind: 'datastore' }], () => notes, options);
 
 const bySeverity = (a: Pick<Note, 'severity'>, b: Pick<Note, 'severity'>): number =>
   severities.indexOf(a.severity) - severities.indexOf(b.severity);

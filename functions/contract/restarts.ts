@@ -52,8 +52,11 @@ const ServiceRecord = z.object({
    * the failback.
    */
   earlier: z.array(Restart).optional(),
-  /** The problems that would hinder the next restart. Absent until the service has been checked. */
-  findings: z.array(FailoverBlocker).optional(),
+  /**
+   * The problems that would hinder the next restart. Absent until the service has been checked. A finding without
+   * `cache` affects all of the service's caches.
+   */
+  findings: z.array(FailoverBlocker.extend({ cache: z.string().optional() })).optional(),
   /**
    * The creation time of each deployment as first observed, keyed by id. A rollback may give an old deployment a new
    * date.

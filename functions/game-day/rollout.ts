@@ -1,4 +1,3 @@
-import { formatServiceName } from '../contract/ecs-services.ts';
 import type { Rollout } from '../contract/game-day.ts';
 import type { PublishedEndpoint } from '../contract/published-endpoint.ts';
 import type { Region } from '../contract/region.ts';
@@ -6,7 +5,6 @@ import { usesCurrentEndpoint } from '../paging/lead/groups.ts';
 import { isBlocking } from '../problems/problem.ts';
 import { stallMs } from '../restart/rollout.ts';
 import { formatServiceState, listServiceStates, type RegionServices } from '../restart/service-state.ts';
-import { valueOrUndefined } from '../shared/call-result.ts';
 import { minuteMs } from '../shared/time.ts';
 
 /** Tracks a datastore's ECS services during a game day. Each move restarts them. */
@@ -28,15 +26,12 @@ interface Facts {
 
 /** Returns the reason that the services would not pick up a new endpoint now. */
 export const findServiceBlocker = (facts: Facts): string | undefined => {
-  const pendingService = listServiceStates(facts).find((service) => !usesCurrentEndpoint(service));
+  const services = listServiceStates(facts);
+  const pendingService = services.find((service) => !usesCurrentEndpoint(service));
   if (pendingService) return `the ECS service ${formatServiceState(pendingService)}`;
-  const [firstEntry] = facts.regions.flatMap(({ region, services, note: record }) =>
-    services
-      .flatMap((service) => valueOrUndefined(record)?.services[formatServiceName(service)]?.findings ?? [])
-      .filter(isBlocking)
-      .map(({ reason, detail }) => `${reason} in ${region}: ${detail}`),
-  );
-  return firstEntry;
+  return services.flatMap(({ region, findings = [] }) =>
+    findings.filter(isBlocking).map(({ reason, detail }) => `${reason} in ${region}: ${detail}`),
+  )[0];
 };
 
 /**

@@ -105,7 +105,7 @@ export const toDetailAdvice = ({ reason, detail }: Pick<FailoverBlocker, 'reason
 
 /** Formats a problem for a dry run or `gdf ready`. */
 export const describeFinding = (problem: FailoverBlocker): Advice => {
-  const level = isBlocking(problem) ? 'Would block a failover' : 'Fix before the next failover';
+  const level = isBlocking(problem) ? 'Would block a failover' : 'Warning';
   // A Region on a newer release may report problems that this release does not know.
   const action =
     toProblemName(problem.reason) === 'ReconcileFailed' ? '' : advice`. ${getProblemDefinition(problem).action}`;

@@ -35,6 +35,9 @@ export interface Inspection {
   readonly publications: readonly Publication[];
 }
 
+/** `cache` is set if the finding concerns only one of the service's caches. */
+type ServiceFinding = Finding & { readonly cache?: string };
+
 /** Lists a service's findings, most severe first. */
 export const listServiceFindings = ({
   service,
@@ -42,7 +45,7 @@ export const listServiceFindings = ({
   read,
   definition,
   publications,
-}: Inspection): readonly Finding[] => {
+}: Inspection): readonly ServiceFinding[] => {
   const toFinding = (reason: Finding['reason']) => (text: string) => ({
     reason,
     detail: `${formatServiceName(service)} ${text}`,
@@ -65,12 +68,16 @@ export const listServiceFindings = ({
       toReadFailure(definition ?? { detail: 'ECS does not report a task definition' }),
       ...checkRolloutDelays(view).map(toWarning),
     ];
-  const runCheck = (check: Check): readonly string[] =>
-    publications.flatMap((publication) => check(definition.value, publication));
+  const runCheck = (check: Check, build: (text: string) => Finding): readonly ServiceFinding[] =>
+    publications.flatMap((publication) =>
+      check(definition.value, publication).map((text) => ({ ...build(text), cache: publication.cache })),
+    );
   return [
-    ...runCheck(checkHostRead).map(toBlocker),
+    ...runCheck(checkHostRead, toBlocker),
     ...blockers,
-    ...[checkHardCodedHosts, checkUnpublishedHosts, checkIamParametersRead].flatMap(runCheck).map(toWarning),
+    ...[checkHardCodedHosts, checkUnpublishedHosts, checkIamParametersRead].flatMap((check) =>
+      runCheck(check, toWarning),
+    ),
     ...[...checkMutableTags(definition.value.containers), ...checkRolloutDelays(view)].map(toWarning),
   ];
 };

@@ -49,11 +49,16 @@ export const listServiceStates = ({ regions, published, now }: ServiceStateInput
       if (record.outcome === 'dark') return { ...toUnknownState('its Region is not responding'), isSilent: true };
       if (record.outcome !== 'answered') return toUnknownState(`the Restart record cannot be read: ${record.detail}`);
       if (!published) return toUnknownState('no published host was read');
-      const { isIdle, findings = [] } = { ...record.value?.services[formatServiceName(service)] };
+      const serviceRecord = record.value?.services[formatServiceName(service)];
+      const [isIdle, findings] = [serviceRecord?.isIdle, listFindingsForCache(serviceRecord, published.datastore)];
       const state = evaluateServiceState(record.value, { service, published, now });
       return { ...service, region, ...state, ...(isIdle && { isIdle }), ...(findings.length > 0 && { findings }) };
     }),
   );
+
+/** Lists the findings of a service that affect one of its caches. */
+export const listFindingsForCache = (record: ServiceRecord | undefined, name: string): readonly FailoverBlocker[] =>
+  (record?.findings ?? []).flatMap(({ cache = name, ...finding }) => (cache === name ? finding : []));
 
 /** Whether the scheduled pass has stopped running. */
 export const isOverdue = ({ checkedAt }: RestartRecord, now: Date): boolean =>

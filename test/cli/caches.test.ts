@@ -5,12 +5,8 @@ import {
   evaluateCacheReadiness,
   formatOutageLines,
 } from '../../cli/inspect/cache/cache-readiness.ts';
-import {
-  buildCacheHeadline,
-  formatCacheStatusLines,
-  listFailbackOptions,
-  toCacheStatusJson,
-} from '../../cli/inspect/cache/cache-status.ts';
+import { buildCacheReport, findFailbackStep } from '../../cli/inspect/cache/cache-report.ts';
+import { formatCacheStatusLines, toCacheStatusJson } from '../../cli/inspect/cache/cache-status.ts';
 import {
   type CacheRegion,
   type CacheState,
@@ -84,12 +80,13 @@ const unwatchedSince = (ms: number) => ({
   watchAlarm: 'INSUFFICIENT_DATA' as const,
   published: answered({ ...aDoubt.parameter, promotedAt: ago(ms) }),
 });
-const todoOf = (read: CacheState): string => printed(buildCacheHeadline(read, '').action);
+const withFlags = (flags: string) => ({ config, flags, awsFlags: '' });
+const todoOf = (read: CacheState): string => printed(buildCacheReport(read, withFlags('')).headline.action);
 const textOf = (lines: readonly Line[]): string => lines.map((line) => renderLine(line, false)).join('\n');
 
 test.each([
   [/us-east-1 is in use.*Nothing to do.*3 hours old +passed 3 days ago, in 12 min/s, true, reading()],
-  [/restore catalog --sandbox --test.*never/s, true, reading(notes({ tests: {} }))],
+  [/restore catalog --test --sandbox.*never/s, true, reading(notes({ tests: {} }))],
   [/no good backup.*none/s, true, reading({ backup: answered(undefined) })],
   [/not read/, true, reading({ backup: denied })],
   [
@@ -133,7 +130,7 @@ test.each([
     false,
     reading({ published: restored().regions[0]?.published }),
   ],
-  [/us-west-2 is in use.*That cluster blocks a restore in the Region/s, true, restored()],
+  [/us-west-2 is in use.*Another cluster in us-east-1 blocks a restore/s, true, restored()],
   [
     /cannot write: writes to us-west-2 have been failing.*--existing --region us-east-1 --dry-run/s,
     false,
@@ -151,7 +148,7 @@ test.each([
   ],
   [/Wait for the restore.*has been running in us-west-2/, false, { ...reading({}, notes({ outage })), run: aRun }],
   [
-    /restore in us-west-2. It was stopped manually.*restore catalog --sandbox --region us-west-2 --backup older/s,
+    /restore in us-west-2. It was stopped manually.*restore catalog --region us-west-2 --backup older --sandbox/s,
     false,
     { ...reading({}, notes({ outage })), stopped: { ...aRun, asked: { backup: 'older' } } },
   ],
@@ -172,7 +169,7 @@ test.each([
   ],
   [/use the datastore sessions/, true, { ...reading(), sourceDatastore: 'sessions' }],
 ])('gdf status for a cache prints %s', (words, canAllWrite, read) => {
-  expect(textOf(formatCacheStatusLines(read, ' --sandbox'))).toMatch(words);
+  expect(textOf(formatCacheStatusLines(read, withFlags(' --sandbox')))).toMatch(words);
   expect(toCacheStatusJson(read)).toMatchObject({ datastore: 'catalog', canAllWrite });
 });
 
@@ -208,7 +205,7 @@ test.each([
   const all = evaluateCacheReadiness(reading(there));
   const session = { config, flags: ' --sandbox', awsFlags: '' };
   expect(
-    textOf(all.flatMap((readiness) => formatRowLines(config, buildCacheReadinessRow(session, { readiness, now })))),
+    textOf(all.flatMap((readiness) => formatRowLines(session, buildCacheReadinessRow(session, { readiness, now })))),
   ).toMatch(words);
   expect(all).toMatchObject([{ region: away, isReady }]);
 });
@@ -269,7 +266,7 @@ test.each([
   [1, undefined],
   [0, aRun],
 ])('gdf status offers %i ways to fail back (none during a restore)', (count, run) => {
-  expect(listFailbackOptions({ ...restored(), cache: withSpare, run }, '')).toHaveLength(count);
+  expect([findFailbackStep({ ...restored(), cache: withSpare, run }) ?? []].flat()).toHaveLength(count);
 });
 
 test('gdf ready fails while the Region that takes the backups cannot reach the recovery Region', () => {
@@ -330,7 +327,7 @@ const factsOf = ({ regions }: CacheState) => {
 const advised = fc.sample(readings, { seed: 1, numRuns: 3000 }).map((read) => {
   const session = { config, flags: '', awsFlags: '' };
   const ready = evaluateCacheReadiness(read).flatMap((readiness) =>
-    formatRowLines(config, buildCacheReadinessRow(session, { readiness, now })),
+    formatRowLines(session, buildCacheReadinessRow(session, { readiness, now })),
   );
   return { status: todoOf(read), ready: textOf(ready), ...factsOf(read) };
 });
@@ -354,7 +351,7 @@ test.each<['status' | 'ready', RegExp, string, (facts: ReturnType<typeof factsOf
 });
 
 test('if gdf cannot read anything about a cache, it suggests a longer timeout', () => {
-  const text = textOf(formatCacheStatusLines(reading({ ...lost, backup: dark }, lost), ' --timeout 20'));
+  const text = textOf(formatCacheStatusLines(reading({ ...lost, backup: dark }, lost), withFlags(' --timeout 20')));
   expect(text).toMatch(/could not determine which cluster.*status catalog --timeout 40\n/s);
 });
 
@@ -395,5 +392,5 @@ test('a cluster that clients have left is listed with its deletion, even if it b
     buildCacheReadinessRow({ config, flags: '', awsFlags: '' }, { readiness, now }),
   );
   expect(rows).toMatchObject([{ state: 'ready', findings: [{ deletion: { command: expect.stringContaining(id) } }] }]);
-  expect(todoOf(state)).toMatch(/^us-west-2 has a cluster that the parameter does not point to.*gdf ready/);
+  expect(todoOf(state)).toMatch(/^Another cluster in us-west-2 blocks restore tests.*gdf ready/);
 });

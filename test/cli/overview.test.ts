@@ -4,10 +4,8 @@ import type { RegionStatus } from '../../cli/inspect/datastore/read-region.ts';
 import type { Status } from '../../cli/inspect/datastore/read-status.ts';
 import { formatServicesCell } from '../../cli/inspect/overview/cells.ts';
 import type { OverviewData } from '../../cli/inspect/overview/frame.ts';
-import { type Entry, formatNoteLines } from '../../cli/inspect/overview/notes.ts';
 import { formatStatusOverview } from '../../cli/inspect/overview/status-overview.ts';
-import { extractWarnings } from '../../cli/inspect/overview/warnings.ts';
-import { columns, danger, type Line, renderLine, table, warning } from '../../cli/output/text.ts';
+import { type Line, renderLine } from '../../cli/output/text.ts';
 import { wrapLine } from '../../cli/output/wrap-line.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
@@ -20,7 +18,7 @@ const textOf = (lines: readonly Line[]): string => lines.map((line) => renderLin
 const overviewOf = (readings: Partial<OverviewData>): readonly Line[] =>
   formatStatusOverview(
     { datastores: [], caches: [], ...readings },
-    { flags: ' --sandbox', config: { account: '1', runbook: 'runbook.md' } },
+    { flags: ' --sandbox', awsFlags: '', config: { account: '1', runbook: 'runbook.md' } },
   );
 
 const statusOf = (name: string, changes: Partial<Status> = {}): Status => ({
@@ -74,7 +72,7 @@ test.each<[string, Partial<Status>, RegExp]>([
   [
     'DOWN for some',
     { regions: [reportOf(east), { ...reportOf(west), published: answered(undefined) }] },
-    /b in us-west-2: parameter points to: nothing yet/,
+    /b: .* parameter in us-west-2 .* does not exist yet/,
   ],
 ])('a row that shows %s has its reason below the table', (cell, changes, reason) => {
   const text = textOf(overviewOf({ datastores: [statusOf('a'), statusOf('b', changes)] }));
@@ -116,50 +114,6 @@ test.each([80, 100, 120])('long names are not truncated and fit in %i columns', 
   expect(textOf(lines)).toContain(`${name}  DOWN, 60 min`);
 });
 
-test('anything that the detail view styles as a warning is repeated, regardless of its wording', () => {
-  const details = [
-    'a fact',
-    warning('a line'),
-    ...columns([['label', danger('a value')]]),
-    ...table(['REGION', 'ONE', 'TWO'], [[west, 'fine', warning('a cell')]]),
-  ];
-  expect(extractWarnings(details, [])).toEqual([
-    warning('a line'),
-    danger('label: a value'),
-    { ...warning('two: a cell'), region: west },
-  ]);
-});
-
-const cachesNamed = (names: string): readonly Entry[] =>
-  names.split(' ').map((name) => ({ name, kind: 'backed-up cache' }));
-
-test.each([
-  ['a', 'resume %', 'a: Run a test: script/gdf resume a'],
-  ['a test', 'resume %', 'a, test: Run a test: script/gdf resume NAME'],
-  ['a b', 'status % --watch', 'a, b: Run a test: script/gdf status --watch'],
-  ['a b', 'restore % --test', 'a, b: Run a test: script/gdf restore a b --test'],
-  ['a b', 'restore % --backup x', 'a, b: Run a test: script/gdf restore NAME --backup x'],
-  [
-    'a b c test',
-    'restore % --profile p --test',
-    'Each backed-up cache: Run a test: script/gdf restore --all --profile p --test',
-  ],
-  ['a b c test', 'restore % --existing', 'Each backed-up cache: Run a test: script/gdf restore a b c test --existing'],
-])('for %s, the step "%s" is printed once and does not affect any other cache', (names, command, expected) => {
-  const lines = formatNoteLines(cachesNamed('a b c test'), ({ name }) =>
-    names.split(' ').includes(name) ? [warning(`Run a test: script/gdf ${command.replace('%', name)}`)] : [],
-  );
-  expect(textOf(lines)).toBe(expected);
-});
-
-test.each([
-  ['a b c d e f', 'Each backed-up cache except c'],
-  ['a b c d e', 'a, b, d, e'],
-])('among %s, a warning for all but c begins with "%s"', (names, label) => {
-  const lines = formatNoteLines(cachesNamed(names), ({ name }) => (name === 'c' ? [] : [warning('Look.')]));
-  expect(textOf(lines)).toBe(`${label}: Look.`);
-});
-
 /** A datastore with a service of the same name in both Regions, and no connectivity between them. */
 const withServices = (name: string, stateIn: (region: string) => Partial<RegionalServiceState>): Status => {
   const [status, service] = [statusOf(name), { cluster: 'prod', service: name }];
@@ -181,14 +135,14 @@ const withServices = (name: string, stateIn: (region: string) => Partial<Regiona
 test('the same finding for a service in two Regions takes one line', () => {
   const findings = [{ reason: 'RestartRisky', detail: 'why' }];
   const text = textOf(overviewOf({ datastores: [statusOf('a'), withServices('b', () => ({ findings }))] }));
-  expect(text.match(/.*RestartRisky.*/g)).toEqual(['b: RestartRisky in us-east-1 and us-west-2: why']);
+  expect(text.match(/.*RestartRisky.*/g)).toEqual(['b (us-east-1 and us-west-2): RestartRisky: why']);
 });
 
 test('the services in an unmonitored Region take one line for all caches', () => {
   const stateIn = (region: string) => (region === west ? ({ state: 'unknown', detail: 'why' } as const) : {});
   const text = textOf(overviewOf({ datastores: ['a', 'b'].map((name) => withServices(name, stateIn)) }));
   expect(text.match(/.*: why.*/g)).toEqual([
-    'a, b: Cannot confirm that the ECS services in us-west-2 have the current endpoint: why.',
+    'Cannot confirm that the ECS services in us-west-2 have the current endpoint: why.',
   ]);
 });
 
@@ -221,14 +175,4 @@ test.each<[string, Partial<RegionalServiceState>[]]>([
 ])('the SERVICES column shows %s for %j', (cell, changes) => {
   const service = { cluster: 'c', service: 's', region: east, state: 'follows', detail: '' } as const;
   expect(textOf([formatServicesCell(changes.map((each) => ({ ...service, ...each }))) ?? ''])).toBe(cell);
-});
-
-test.each([
-  ['Until 09:34:13 UTC.', 'Until 09:34:02 UTC.', 'a, b: Until 09:34:02-09:34:13 UTC.'],
-  ['For 101 s, since 09:00:00 UTC.', 'For 99 s, since 09:00:00 UTC.', 'a, b: For 99-101 s, since 09:00:00 UTC.'],
-  ['Until 23:59:59 UTC.', 'Until 00:00:01 UTC.', 'a: Until 23:59:59 UTC.\nb: Until 00:00:01 UTC.'],
-  ['For 9 s.', 'For 9 min.', 'a: For 9 s.\nb: For 9 min.'],
-  ['us-east-1 stops.', 'us-east-2 stops.', 'a: us-east-1 stops.\nb: us-east-2 stops.'],
-])('notes share a line if a range covers their difference: %s %s', (a, b, expected) => {
-  expect(textOf(formatNoteLines(cachesNamed('a b'), ({ name }) => [warning(name === 'a' ? a : b)]))).toBe(expected);
 });

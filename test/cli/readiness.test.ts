@@ -8,8 +8,14 @@ test('a gdf ready row has its heading, its notes, and each finding with its hint
     { text: 'blocking', isBlocking: true, hints: ['hint'], section: 'First' },
     { text: 'minor', isBlocking: false, hints: [], section: 'Second' },
   ];
-  const row = { where: 'sessions in us-west-2', state: 'unready', text: 'heading', notes: ['note'], findings } as const;
-  expect(formatRowLines(unnamedDeployment, row)).toEqual([
+  const row = {
+    where: 'sessions in us-west-2',
+    state: 'unready',
+    text: 'heading',
+    notes: [{ severity: 'warning', text: 'note' }],
+    findings,
+  } as const;
+  expect(formatRowLines({ config: unnamedDeployment, flags: '', awsFlags: '' }, row)).toEqual([
     { text: 'sessions in us-west-2: heading', style: 'bad' },
     '  note',
     { text: '  blocking', style: 'bad' },

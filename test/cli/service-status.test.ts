@@ -1,11 +1,12 @@
 import { expect, test } from '@jest/globals';
-import { buildStatusHeadline } from '../../cli/inspect/datastore/headline.ts';
 import { formatServiceLines } from '../../cli/inspect/services/service-status.ts';
+import { buildStatusReport } from '../../cli/inspect/status/report.ts';
 import { renderLine } from '../../cli/output/text.ts';
 import { nothingToDo } from '../../functions/paging/lead/headline.ts';
 import type { RegionalServiceState } from '../../functions/restart/service-state.ts';
 import { config, east, sessions, west } from '../support/sessions.ts';
 
+const options = { config, flags: '', awsFlags: '' };
 const web = { cluster: 'production', service: 'web' };
 const network = Object.fromEntries(
   Object.entries(sessions.network).map(([region, each]) => [region, { ...each, reachesOthers: false }]),
@@ -13,8 +14,8 @@ const network = Object.fromEntries(
 
 /** The only service is in us-east-1 and has no network path to the primary in us-west-2. */
 const getHeadline = (service: Partial<RegionalServiceState>, subject: { canSwitchOver?: true }) =>
-  buildStatusHeadline(
-    { clients: { state: 'served', detail: 'a test write passed' }, actions: [] },
+  buildStatusReport(
+    { clients: { state: 'served', detail: 'a test write passed' }, notes: [], steps: [] },
     {
       name: 'sessions',
       cache: { ...sessions, network, ecsServices: { [east]: [web] } },
@@ -22,8 +23,8 @@ const getHeadline = (service: Partial<RegionalServiceState>, subject: { canSwitc
       services: [{ ...web, region: east, state: 'follows', detail: '', ...service }],
       ...subject,
     },
-    { flags: '', config },
-  );
+    options,
+  ).headline;
 const wayBack = /start it in us-west-2, or .*gdf switchover sessions --region us-east-1 --dry-run$/;
 
 test.each<[string, Partial<RegionalServiceState>, { canSwitchOver?: true }, RegExp]>([
@@ -52,8 +53,8 @@ test('a service that has the current endpoint but no path prevents the all-clear
   const groups = Object.keys(network).map((name) => ({ kind: 'parameter', name, state: 'served' }) as const);
   const cache = { ...sessions, dns: 'none' as const, network, ecsServices: { [east]: [web], [west]: [web] } };
   const headlineWith = (isIdle?: true) =>
-    buildStatusHeadline(
-      { clients: { state: 'served', detail: 'a test write passed', groups }, actions: [] },
+    buildStatusReport(
+      { clients: { state: 'served', detail: 'a test write passed', groups }, notes: [], steps: [] },
       {
         ...{ name: 'sessions', cache, inUse: west },
         services: [
@@ -61,8 +62,8 @@ test('a service that has the current endpoint but no path prevents the all-clear
           { ...web, region: east, state: 'follows', detail: '', isIdle },
         ],
       },
-      { flags: '', config },
-    );
+      options,
+    ).headline;
   expect(headlineWith()).toMatchObject({
     state: 'served',
     isIdle: false,
@@ -73,6 +74,9 @@ test('a service that has the current endpoint but no path prevents the all-clear
 
 test('the status shows the blocking findings of a stuck service, because they include the remedy', () => {
   const findings = [{ reason: 'RestartWouldFail', detail: 'set maximumPercent to 200' }];
-  const lines = formatServiceLines([{ ...web, region: east, state: 'stuck', detail: 'no progress', findings }]);
+  const lines = formatServiceLines(
+    [{ ...web, region: east, state: 'stuck', detail: 'no progress', findings }],
+    options,
+  );
   expect(lines.map((line) => renderLine(line, false)).join()).toContain('set maximumPercent to 200');
 });

@@ -62,6 +62,7 @@ const statusOf = (changes: Partial<Status>): Status => ({
 
 const shown = (changes: Partial<Status>): string =>
   formatDatastoreStatus(statusOf(changes), {
+    awsFlags: '',
     flags: '',
     config: { account: '1', runbook: 'https://wiki.example.com/failover' },
   })

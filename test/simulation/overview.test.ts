@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { minuteMs } from '../../functions/shared/time.ts';
 import { failingTask } from '../../sandbox/aws/services/ecs/model.ts';
 import { type Gdf, openGdf } from '../stage/actors/gdf.ts';
-import { initDefaults } from '../stage/nights.ts';
+import { backUpAll, initDefaults, regionOutageAndFailback } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
@@ -19,7 +19,7 @@ const claims: Readonly<Record<'status' | 'ready', readonly (readonly [cell: RegE
     [/^stuck$/, / stuck /],
     [/^approve$/, /is waiting for approval\. To respond/],
     [/^restore$/, /restore the cache in \S+ To restore:/],
-    [/^restoring/, /A restore has been running/],
+    [/^wait$/, /[Ww]ait|in progress|every minute|To watch it/],
   ],
   ready: [
     [/^yes$/, /^Ready for a/m],
@@ -104,7 +104,7 @@ test(
       await stage.advance(4 * minuteMs);
       await expectTrueRows(stage, gdf);
       expect(await gdf('gdf status')).toMatchObject(
-        saying(0, /jobs: Clients cannot write.*automation: off.*restore jobs\n.*add --caches\.$/s),
+        saying(0, /jobs: Clients cannot write.*Automation is off.*restore jobs\n.*add --caches\.$/s),
       );
       expect(await gdf('gdf status --caches')).toMatchObject(saying(1, /^(?!.*exit status)/s));
       expect(await gdf('gdf ready')).toMatchObject(saying(0, /\nThe exit status is 0 because .*$/));
@@ -122,6 +122,35 @@ test(
       await stage.advance(6 * minuteMs);
       await expectTrueRows(stage, gdf);
       expect((await gdf('gdf status')).text).toMatch(/^(?!.*approve --all).*--decline/s);
+    }),
+  5 * minuteMs,
+);
+
+test(
+  'gdf status takes at most 20 lines from the outage to the end of the failback, and each NEXT has its command',
+  () =>
+    told({ ...seven, ecsServices: true }, async (stage) => {
+      const terminal = openGdf(stage, 100);
+      const screens: string[] = [];
+      const eachMinute = async () => screens.push((await terminal.run('gdf status')).text);
+      await backUpAll(stage, terminal.run);
+      await regionOutageAndFailback(stage, { gdf: terminal.run, eachMinute }).finally(terminal.close);
+      expect(screens.filter((screen) => screen.split('\n').length > 20)).toEqual([]);
+      const commands = {
+        approve: 'approve --all',
+        restore: 'restore --all',
+        'fail back': '--fresh',
+        retry: '--timeout',
+      };
+      for (const [action, command] of Object.entries(commands)) {
+        const withAction = screens.filter((screen) => screen.includes(`  ${action}\n`));
+        expect(withAction).not.toEqual([]);
+        expect(withAction.filter((screen) => !screen.includes(command))).toEqual([]);
+      }
+      // A cutover in progress ends a split, so no screen advises another.
+      expect(screens.filter((screen) => /Move the caches/.test(screen) && /in progress|running/.test(screen))).toEqual(
+        [],
+      );
     }),
   5 * minuteMs,
 );

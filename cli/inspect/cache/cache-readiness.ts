@@ -12,7 +12,10 @@ import {
   getRecoveryRegion,
   recoveryRegionSubjects,
 } from '../../../functions/backups/checks/recovery-region.ts';
-import { buildUntestedCacheFinding } from '../../../functions/backups/checks/restore-test-status.ts';
+import {
+  buildUntestedCacheFinding,
+  formatUntestedWarning,
+} from '../../../functions/backups/checks/restore-test-status.ts';
 import { getRemainingKeysBound } from '../../../functions/backups/contents.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { getStateSinceBackup } from '../../../functions/backups/restore/last-known-state.ts';
@@ -34,7 +37,8 @@ import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
 import { formatDuration, hourMs } from '../../../functions/shared/time.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
 import type { Session } from '../../aws/session.ts';
-import { formatAsInPage, formatForTerminal, type PrintOptions } from '../../output/format-advice.ts';
+import { formatForTerminal, type PrintOptions } from '../../output/format-advice.ts';
+import { toWarningNote } from '../../output/notes.ts';
 import { gdf } from '../../output/programs.ts';
 import { formatLocations, type Line, warning } from '../../output/text.ts';
 import { type Conclusion, type Finding, type LastCheck, type Row, withPasswordCopyHints } from '../readiness/rows.ts';
@@ -355,17 +359,28 @@ export const buildCacheReadinessRow = (
     where: `${datastore} in ${region}`,
     state: isReady ? (checkedAt ? 'ready' : 'unconfirmed') : 'unready',
     text: failure ?? heading,
-    notes: readiness.isUnread ? [formatRetryHint(`ready ${datastore}`, session.flags)] : [],
+    notes: readiness.isUnread
+      ? [
+          {
+            ...toWarningNote(formatRetryHint(`ready ${datastore}`, session.flags)),
+            summary: formatRetryHint('ready', session.flags),
+          },
+        ]
+      : [],
     facts: [
       ...(dataFrom === undefined ? [] : [`The latest backup is ${formatAge(dataFrom)} old.`]),
       ...(lastPass ? [`A restore test ${describePassedTest(lastPass, now)}.`] : []),
     ],
-    findings: withPasswordCopyHints(session, {
+    findings: withPasswordCopyHints(session.config, {
       name: datastore,
       findings: findings.map(({ reason, subject, detail, todo: action, isBlocking }) => ({
-        text: `${reason}: ${formatAsInPage(session, parseStoredAdvice(withFullStop(detail)))}`,
+        text: advice`${reason}: ${parseStoredAdvice(withFullStop(detail))}`,
+        summary:
+          readiness.isUnproven && reason === 'RestoreUntested'
+            ? `${reason}: ${formatUntestedWarning('Each')}.`
+            : undefined,
         isBlocking,
-        hints: [formatForTerminal(session, parseStoredAdvice(action))],
+        hints: [parseStoredAdvice(action)],
         section: reason,
         deletion: subject === 'cluster' || subject === 'test' ? findDeletionCommand(session, action) : undefined,
       })),

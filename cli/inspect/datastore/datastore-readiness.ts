@@ -1,7 +1,6 @@
 import { getNextStep } from '../../../functions/advice/next-step.ts';
 import type { StepCode } from '../../../functions/advice/step.ts';
 import { formatFirstChecksHint } from '../../../functions/advice/step-text.ts';
-import { print } from '../../../functions/contract/advice.ts';
 import type { FailoverBlocker } from '../../../functions/contract/journal.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { isCheckOverdue, listFailoverBlockers } from '../../../functions/problems/active-alerts.ts';
@@ -10,7 +9,10 @@ import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import type { Session } from '../../aws/session.ts';
 import type { NamedDatastore } from '../../config/datastores.ts';
 import { explainFailure } from '../../output/failure.ts';
-import { abbreviateNames, formatCompactTime, formatLocations, type Line } from '../../output/text.ts';
+import type { PrintOptions } from '../../output/format-advice.ts';
+import { formatForTerminal } from '../../output/format-advice.ts';
+import { toWarningNote } from '../../output/notes.ts';
+import { abbreviateNames, danger, formatCompactTime, formatLocations, type Line, warning } from '../../output/text.ts';
 import {
   buildCheckedHeading,
   type Conclusion,
@@ -21,10 +23,12 @@ import {
   toDisplayedFinding,
   withPasswordCopyHints,
 } from '../readiness/rows.ts';
+import type { NextStep } from '../status/steps.ts';
+import { toStepAdvice } from '../status/steps.ts';
 import { canAllWrite, summariseClients } from './clients.ts';
 import { collectStatusFacts } from './facts.ts';
 import { listFailoverProblems } from './failover-problems.ts';
-import { describeNextStep, type Hints } from './next-step.ts';
+import { findNextStep } from './next-step.ts';
 import { type PagingAlarm, type PagingState, pagingAlarms, readPagingState } from './paging-state.ts';
 import type { Status } from './read-status.ts';
 
@@ -115,19 +119,20 @@ const isUnconfirmedByRegions = (status: Status): boolean =>
 const stepsCoveredByFindings: readonly StepCode[] = ['Correct', 'WatchObstacle', 'AwaitReadiness', 'CheckReconcile'];
 
 /** Returns the headline from `gdf status`, if it adds anything to the findings. */
-export const formatCurrentStatusLines = (status: Status, hints: Hints): readonly Line[] => {
-  const nextAction = describeNextStep(status, hints);
-  if (nextAction === undefined) return [];
-  if (isInOutage(status))
-    return [{ text: `${status.name}: ${summariseClients(status).line}`, style: 'bad' }, `  ${nextAction}`];
-  return findAdditionalStep(status, hints) ? [{ text: `${status.name}: ${nextAction}`, style: 'warn' }] : [];
+export const formatCurrentStatusLines = (status: Status, options: PrintOptions): readonly Line[] => {
+  const step = isInOutage(status) ? findNextStep(status, options) : findAdditionalStep(status, options);
+  if (!step) return [];
+  const text = formatForTerminal(options, toStepAdvice(step));
+  return isInOutage(status)
+    ? [danger(`${status.name}: ${summariseClients(status).line}`), `  ${text}`]
+    : [warning(`${status.name}: ${text}`)];
 };
 
 /** Returns the next step from `gdf status`, unless the findings already cover it. Pure. */
-export const findAdditionalStep = (status: Status, hints: Hints): string | undefined =>
-  stepsCoveredByFindings.includes(getNextStep(collectStatusFacts(status)).code)
-    ? undefined
-    : describeNextStep(status, hints);
+export const findAdditionalStep = (status: Status, options: PrintOptions): NextStep | undefined => {
+  const step = findNextStep(status, options);
+  return step && !stepsCoveredByFindings.includes(step.code) ? step : undefined;
+};
 
 const buildReadiness = (
   session: Pick<Session, 'target'>,
@@ -157,7 +162,7 @@ const buildReadiness = (
 export const formatReadinessLines = (
   session: Pick<Session, 'config' | 'flags' | 'awsFlags'>,
   readiness: Readiness,
-): readonly Line[] => formatRowLines(session.config, buildReadinessRow(session, readiness));
+): readonly Line[] => formatRowLines(session, buildReadinessRow(session, readiness));
 
 export const buildReadinessRow = (
   session: Pick<Session, 'config' | 'flags' | 'awsFlags'>,
@@ -167,10 +172,12 @@ export const buildReadinessRow = (
   if (failure) return { where: location, state: 'unready', text: failure };
   const uncheckedMessage = 'not checked yet. Reconcile runs a check within a minute after clients can write';
   if (!checkedAt) return { where: location, state: 'unconfirmed', text: uncheckedMessage };
-  const notes = unreadAlarms ? [`Could not determine whether its health checks are running: ${unreadAlarms}`] : [];
-  const displayedFindings = withPasswordCopyHints(session, {
+  const notes = unreadAlarms
+    ? [toWarningNote(`Could not determine whether its health checks are running: ${unreadAlarms}`)]
+    : [];
+  const displayedFindings = withPasswordCopyHints(session.config, {
     name: datastore,
-    findings: findings.map((item) => toDisplayedFinding(item, print(session.config, describeFinding(item)))),
+    findings: findings.map((item) => toDisplayedFinding(item, describeFinding(item))),
   });
   const allFindings = monitoringAlarm
     ? [toAlarmFinding(monitoringAlarm, region), ...displayedFindings]

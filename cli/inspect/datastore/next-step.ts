@@ -1,66 +1,98 @@
 import { getNextStep } from '../../../functions/advice/next-step.ts';
-import type { Step } from '../../../functions/advice/step.ts';
-import { describeStepIfAny } from '../../../functions/advice/step-text.ts';
-import { print } from '../../../functions/contract/advice.ts';
-import type { Config } from '../../../functions/contract/config.ts';
-import type { Deployment } from '../../../functions/contract/deployment.ts';
+import type { Step, StepCode } from '../../../functions/advice/step.ts';
+import { describeStep } from '../../../functions/advice/step-text.ts';
+import type { Advice } from '../../../functions/contract/advice.ts';
+import { advice } from '../../../functions/contract/advice.ts';
 import { reasonPlaceholder } from '../../../functions/contract/placeholders.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { rebuildSection } from '../../../functions/shared/runbook-link.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
+import type { PrintOptions } from '../../output/format-advice.ts';
 import { formatRunbookReference } from '../../output/format-advice.ts';
-import { gdf } from '../../output/programs.ts';
+import type { Severity } from '../../output/notes.ts';
+import type { Action, NextStep } from '../status/steps.ts';
+import { buildWatchHint } from '../status/steps.ts';
 import { collectStatusFacts } from './facts.ts';
 import type { Status } from './read-status.ts';
 
-/** The context that makes a hint usable on this machine: the command's options and the runbook URL. */
-export interface Hints {
-  readonly flags: string;
-  readonly config: Pick<Config, 'runbook'> & Deployment;
-}
-
-/** Describes the next step, including its command. Undefined if no action is needed. Pure. */
-export const describeNextStep = (status: Status, hints: Hints): string | undefined => {
+/** Returns a datastore's next step, including its command. Undefined if no action is needed. Pure. */
+export const findNextStep = (status: Status, options: PrintOptions): (NextStep & Pick<Step, 'code'>) | undefined => {
   const step = getNextStep(collectStatusFacts(status));
-  const description = describeStepIfAny(step);
-  return (
-    description &&
-    [print(hints.config, description), describeCommand(step, { ...hints, name: status.name }) ?? []].flat().join(' ')
-  );
+  if (step.code === 'Nothing') return undefined;
+  const [action, severity] = stepKinds[step.code] ?? ['fix', 'blocker'];
+  const command = describeCommand(step, status.name, options);
+  const summary =
+    step.code === 'EndCooldown' ? 'Until the cooldown ends, you must fail over manually in a new outage.' : undefined;
+  return { code: step.code, action, severity, text: describeStep(step), summary, command };
 };
 
-const describeCommand = (
-  step: Step,
-  { name, flags, config }: Hints & { readonly name: string },
-): string | undefined => {
-  const formatCommand = (command: string, options = ''): string => `${gdf} ${command} ${name}${options}${flags}`;
+/** Any other step is a repair that the next failover depends on. */
+const stepKinds: { readonly [Code in StepCode]?: readonly [Action, Severity] } = {
+  Rebuild: ['stop writes', 'loss'],
+  KeepWritersAway: ['stop writes', 'loss'],
+  FindPrimary: ['check', 'loss'],
+  Answer: ['approve', 'outage'],
+  ChooseRequest: ['approve', 'outage'],
+  AnswerThoughServed: ['decline', 'loss'],
+  FailOver: ['decide', 'outage'],
+  Publish: ['publish', 'outage'],
+  FailOverIfLost: ['check', 'outage'],
+  DeferTo: ['check', 'outage'],
+  CheckSeparated: ['check', 'outage'],
+  AskClients: ['check', 'outage'],
+  CheckClients: ['check', 'stranded'],
+  CheckLink: ['check', 'blocker'],
+  CheckReconcile: ['check', 'blocker'],
+  Deploy: ['deploy', 'blocker'],
+  Correct: ['fix', 'warning'],
+  PointClients: ['fix', 'warning'],
+  PointDnsClients: ['fix', 'warning'],
+  ReadAlarm: ['check', 'warning'],
+  Resume: ['resume', 'warning'],
+  LookAgain: ['retry', 'warning'],
+  FollowRun: ['wait', 'warning'],
+  FollowGameDay: ['wait', 'warning'],
+  AwaitPublication: ['wait', 'warning'],
+  AwaitChecks: ['wait', 'warning'],
+  AwaitChange: ['wait', 'warning'],
+  AwaitPromotion: ['wait', 'warning'],
+  AwaitOutageEnd: ['wait', 'warning'],
+  AwaitRegion: ['wait', 'reminder'],
+  AwaitEnd: ['wait', 'reminder'],
+  AwaitReadiness: ['wait', 'reminder'],
+  AwaitRecheck: ['wait', 'reminder'],
+  EndCooldown: ['acknowledge', 'reminder'],
+};
+
+const describeCommand = (step: Step, name: string, { flags, config }: PrintOptions): Advice | undefined => {
   const formatReference = (heading: string): string => `See: ${formatRunbookReference(config, heading)}`;
   switch (step.code) {
     case 'LookAgain':
       return formatRetryHint(`status ${name}`, flags);
     case 'Answer':
-      return `To respond: ${formatCommand('approve')}`;
+      return advice`To respond: ${gdfCommand('approve', name)}`;
     case 'AnswerThoughServed':
-      return `To decline: ${formatCommand('approve', ` --region ${step.region} --decline --reason '${reasonPlaceholder}'`)}`;
+      return advice`To decline: ${gdfCommand('approve', name, { region: step.region, decline: true, reason: reasonPlaceholder })}`;
     case 'ChooseRequest':
-      return `To respond: ${formatCommand('approve', ' --region REGION')}`;
+      return advice`To respond: ${gdfCommand('approve', name, { region: 'REGION' })}`;
     case 'AwaitPublication':
     case 'AwaitChecks':
     case 'AwaitChange':
     case 'AwaitPromotion':
     case 'FollowRun':
     case 'FollowGameDay':
-      return `To watch it: ${formatCommand('status', ' --watch')}`;
+      return buildWatchHint(name);
     case 'Publish':
-      return `To publish it: ${formatCommand('failover', ` --region ${step.region}`)}`;
+      return advice`To publish it: ${gdfCommand('failover', name, { region: step.region })}`;
     case 'FailOver':
     case 'FailOverIfLost':
-      return `To see what a failover would do: ${formatCommand('plan', ` --region ${step.region}`)}`;
+      return advice`To see what a failover would do: ${gdfCommand('plan', name, { region: step.region })}`;
     case 'WatchObstacle':
-      return `To see the cause: ${formatCommand('ready')}`;
+      return advice`To see the cause: ${gdfCommand('ready', name)}`;
     case 'Resume':
-      return `To resume: ${formatCommand('resume')}`;
+      return advice`To resume: ${gdfCommand('resume', name)}`;
     case 'EndCooldown':
-      return `To end the cooldown: ${formatCommand('acknowledge')}`;
+      return advice`To end the cooldown: ${gdfCommand('acknowledge', name)}`;
     case 'CorrectLogin':
       return formatReference('PrimaryOutOfReach');
     case 'Rebuild':

@@ -6,12 +6,14 @@ import { getAlertDetail, listOpenAlerts } from '../../../functions/problems/acti
 import {
   getProblemDefinition,
   getRunbookHeading,
+  isBlocking,
   isPagedDaily,
   preventsParameterSync,
 } from '../../../functions/problems/problem.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { assessAcknowledgement } from '../../../functions/state/acknowledgement.ts';
 import { getLatestPromotionTime } from '../../../functions/state/published-parameter.ts';
+import type { Severity } from '../../output/notes.ts';
 import { type PagingAlarm, pagingAlarms } from './paging-state.ts';
 import type { RegionStatus } from './read-region.ts';
 import type { Status } from './read-status.ts';
@@ -24,6 +26,7 @@ export interface OpenProblem {
   readonly since?: string | undefined;
   /** The heading of the problem's runbook section. */
   readonly section: string;
+  readonly severity: Severity;
 }
 
 /** Lists the open problems and alarms in all Regions, most urgent first. Pure. */
@@ -40,8 +43,14 @@ export const listPagedProblems = (regions: readonly RegionStatus[]): readonly Op
     .toSorted((a, b) => getRank(a, problems) - getRank(b, problems))
     .map((problem) => {
       const { region, reason, firstSeenAt: since } = problem;
-      return { region, reason, detail: getAlertDetail(problem), since, section: getRunbookHeading(reason) };
+      const section = getRunbookHeading(reason);
+      return { region, reason, detail: getAlertDetail(problem), since, section, severity: getSeverity(problem) };
     });
+};
+
+const getSeverity = (problem: ActiveAlert): Severity => {
+  if (getProblemDefinition(problem).dataLossFollowUp) return 'loss';
+  return isBlocking(problem) || !isPagedDaily(problem) ? 'blocker' : 'warning';
 };
 
 /**
@@ -62,7 +71,13 @@ export const listActiveAlarms = ({ regions, datastore, readAt: now }: Status): r
   regions.flatMap((regionState) =>
     (valueOrUndefined(regionState.alarms) ?? [])
       .filter((alarm) => !isOutdated(alarm, getRecentCheck(regionState, { datastore, now })))
-      .map((reason) => ({ region: regionState.region, reason, detail: pagingAlarms[reason].means, section: reason })),
+      .map((reason) => ({
+        region: regionState.region,
+        reason,
+        detail: pagingAlarms[reason].means,
+        section: reason,
+        severity: reason === 'primary-down' ? 'outage' : 'blocker',
+      })),
   );
 
 /** An alarm clears a few minutes after its cause, so a recent health check can show that it is stale. */

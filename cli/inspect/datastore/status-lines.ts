@@ -1,23 +1,26 @@
 import { type Incident, type Intent, isPromotion } from '../../../functions/contract/journal.ts';
 import { getApprovalDeadline } from '../../../functions/paging/deadline.ts';
-import { describeGameDayPause } from '../../../functions/paging/lead/game-day.ts';
-import type { Headline } from '../../../functions/paging/lead/headline.ts';
 import type { CallResult } from '../../../functions/ports.ts';
 import { getPendingApproval } from '../../../functions/reconcile/approval-request.ts';
 import { isDenial, valueOrUndefined } from '../../../functions/shared/call-result.ts';
-import { isSameEpoch } from '../../../functions/shared/epoch.ts';
 import { mayAct } from '../../../functions/state/automation-switch.ts';
-import { isInvalidParameter } from '../../../functions/state/published-parameter.ts';
-import { describeConfigDrift } from '../../aws/deployed.ts';
+import type { PrintOptions } from '../../output/format-advice.ts';
 import { formatRunbookReference } from '../../output/format-advice.ts';
+import { formatOwnNotes } from '../../output/notes.ts';
 import { columns, formatCompactTime, indented, type Line, type Piece, table, warning } from '../../output/text.ts';
-import { describeRunningGameDay } from '../../runs/running-game-day.ts';
 import { formatServiceLines } from '../services/service-status.ts';
-import { evaluateDatastoreClients, getHighestPublished, listSelfReportedPrimaries } from './clients.ts';
+import { formatHeadline } from '../status/report.ts';
+import { listSelfReportedPrimaries } from './clients.ts';
+import {
+  buildDatastoreReport,
+  findDeclineTime,
+  findOutage,
+  findParameterProblem,
+  isOutsideDatastore,
+  listGeneralNotes,
+} from './datastore-report.ts';
 import { describeTakeoverFlag } from './flag-status.ts';
-import { buildStatusHeadline, formatHeadline } from './headline.ts';
 import { formatReplicationLag } from './lag.ts';
-import { describeNextStep, type Hints } from './next-step.ts';
 import { findCooldownEnd, listOpenProblems } from './open-problems.ts';
 import { getReportedRole, isRegionUnreachable, type RegionStatus } from './read-region.ts';
 import { findRegionByHost, type Status } from './read-status.ts';
@@ -26,17 +29,9 @@ import { describeAutomationSwitch } from './switch-text.ts';
 type Row = readonly Piece[];
 
 /** Formats a datastore's status: write availability, recommended actions, and one line per Region. Pure. */
-export const formatDatastoreStatus = (status: Status, hints: Hints): readonly Line[] => [
-  ...formatHeadline(status.name, buildDatastoreHeadline(status, hints), hints.config),
-  ...formatDatastoreDetails(status, hints),
-  ...formatServiceLines(status.services),
-];
-
-/** The lines between the headline and the services. The overview repeats any text that is styled as a warning. Pure. */
-export const formatDatastoreDetails = (status: Status, hints: Hints): readonly Line[] => [
-  ...[...getGameDayWarnings(status), ...getRoleWarnings(status), ...getDeploymentWarnings(status)].map((text) =>
-    indented(warning(text)),
-  ),
+export const formatDatastoreStatus = (status: Status, options: PrintOptions): readonly Line[] => [
+  ...formatHeadline(status.name, buildDatastoreReport(status, options).headline, options.config),
+  ...formatOwnNotes(listGeneralNotes(status), options).map(indented),
   '',
   ...table(
     ['REGION', 'ROLE', 'LAG', 'PARAMETER POINTS TO', 'AUTOMATION'],
@@ -50,69 +45,10 @@ export const formatDatastoreDetails = (status: Status, hints: Hints): readonly L
     ['last change', describeLastChange(status)],
     ...buildCooldownRow(status),
     ...buildInProgressRows(status),
-    ...buildProblemRows(status, hints),
+    ...buildProblemRows(status, options),
   ]).map(indented),
+  ...formatServiceLines(status.services, options),
 ];
-
-/** Builds the headline of a datastore's status. Pure. */
-export const buildDatastoreHeadline = (status: Status, hints: Hints): Headline => {
-  const activeRegion = getHighestPublished(status.regions)?.primaryRegion;
-  const findings = {
-    clients: evaluateDatastoreClients(status),
-    actions: [describeNextStep(status, hints) ?? []].flat(),
-  };
-  return buildStatusHeadline(
-    findings,
-    { ...status, cache: status.datastore, inUse: activeRegion, canSwitchOver: true },
-    hints,
-  );
-};
-
-const getGameDayWarnings = ({ regions, readAt, gameDay }: Status): readonly string[] => [
-  ...regions.flatMap(({ incident }) => describeGameDayPause(valueOrUndefined(incident)?.gameDayPause, readAt)),
-  ...(gameDay ? [describeRunningGameDay(gameDay, readAt)] : []),
-];
-
-const getRoleWarnings = (status: Status): readonly string[] => {
-  const primaries = listSelfReportedPrimaries(status);
-  const reportedPrimaries = status.regions.flatMap((regionState) =>
-    getReportedRole(regionState) === 'PRIMARY' ? regionState.region : [],
-  );
-  const promotedRegion = primaries.find((region) => !reportedPrimaries.includes(region));
-  if (promotedRegion)
-    return [
-      `${promotedRegion} has been promoted, but ElastiCache does not report the new roles yet. The other Regions will update their parameters when it does.`,
-    ];
-  const outdatedRegion = reportedPrimaries.find((region) => !primaries.includes(region));
-  if (outdatedRegion)
-    return [`ElastiCache in ${outdatedRegion} does not report the switchover yet. This is normal for a few seconds.`];
-  return primaries.length < 2
-    ? []
-    : [`${primaries.join(' and ')} each report themselves as PRIMARY. Only the writes to one of them will be kept.`];
-};
-
-/** Describes how the local file differs from the deployed configuration. */
-const getDeploymentWarnings = ({ name, datastore, regions }: Status): readonly string[] => {
-  const filterRegions = (
-    predicate: (deployed: ReturnType<typeof getDeployed>) => boolean | undefined,
-  ): readonly string[] =>
-    regions.flatMap((regionState) => (predicate(getDeployed(regionState)) ? regionState.region : []));
-  const undeployedRegions = filterRegions((deployed) => deployed?.isMissing);
-  if (undeployedRegions.length > 0)
-    return [`${name} is in your configuration file but is not deployed in ${undeployedRegions.join(' and ')}.`];
-  const configuredMode = datastore.policy.automation;
-  const modeDriftRegions = filterRegions(
-    (deployed) => deployed?.automation !== undefined && deployed.automation !== configuredMode,
-  );
-  if (modeDriftRegions.length > 0)
-    return [
-      `${describeConfigDrift(modeDriftRegions)} The file sets automation to ${configuredMode}, but the deployed setting applies.`,
-    ];
-  const driftedRegions = filterRegions((deployed) => deployed?.isOther);
-  return driftedRegions.length > 0 ? [describeConfigDrift(driftedRegions)] : [];
-};
-
-const getDeployed = ({ deployed }: RegionStatus) => valueOrUndefined(deployed);
 
 const buildRegionRow = (regionState: RegionStatus, status: Status): Row => {
   const { region } = regionState;
@@ -133,23 +69,23 @@ const formatUnreadableCell = (result: Exclude<CallResult<unknown>, { outcome: 'a
   warning(isDenial(result.code) ? 'not read: access denied' : 'not read');
 
 const formatRoleCell = (regionState: RegionStatus, status: Status): Piece => {
-  const { region, group, published } = regionState;
+  const { region, group } = regionState;
   const role = getReportedRole(regionState);
   const actualRole = listSelfReportedPrimaries(status).includes(region) ? 'PRIMARY' : 'SECONDARY';
   if ((role === 'PRIMARY' || role === 'SECONDARY') && role !== actualRole) return warning(`${role}, outdated`);
   if (role !== undefined) return { text: role, style: role === 'PRIMARY' ? 'strong' : undefined };
-  // A cluster that has left its Global Datastore may no longer be able to find it.
-  const isStandalone = valueOrUndefined(published)?.separated && valueOrUndefined(published)?.primaryRegion === region;
-  return group.outcome === 'answered' || isStandalone ? warning('not a member') : formatUnreadableCell(group);
+  return group.outcome === 'answered' || isOutsideDatastore(regionState)
+    ? warning('not a member')
+    : formatUnreadableCell(group);
 };
 
-const formatParameterCell = ({ published }: RegionStatus, { regions }: Status): Piece => {
-  if (published.outcome !== 'answered')
-    return isInvalidParameter(published) ? warning('not valid') : formatUnreadableCell(published);
+const formatParameterCell = (regionState: RegionStatus, status: Status): Piece => {
+  const [{ published }, problem] = [regionState, findParameterProblem(regionState, status)];
+  if (published.outcome !== 'answered') return problem ? warning(problem) : formatUnreadableCell(published);
   if (published.value === undefined) return warning('nothing yet');
   const { primaryRegion, epoch, separated } = published.value;
   const text = `${primaryRegion} (epoch ${epoch.counter}${separated ? ', separated' : ''})`;
-  return isSameEpoch(epoch, getHighestPublished(regions)?.epoch) ? text : warning(`${text}, outdated`);
+  return problem ? warning(`${text}, ${problem}`) : text;
 };
 
 const formatAutomationCell = ({ automation: { automation } }: RegionStatus): Piece => {
@@ -205,7 +141,7 @@ const buildCooldownRow = (status: Status): readonly Row[] => {
   return end === undefined ? [] : [['cooldown', `until ${formatCompactTime(end, status.readAt)}`]];
 };
 
-const buildProblemRows = (status: Status, { config }: Hints): readonly Row[] =>
+const buildProblemRows = (status: Status, { config }: PrintOptions): readonly Row[] =>
   listOpenProblems(status).flatMap(({ region, reason, detail, since, section }) => [
     [
       'problem',
@@ -216,19 +152,13 @@ const buildProblemRows = (status: Status, { config }: Hints): readonly Row[] =>
 
 /** Lists the outages, runs and approval requests that are in progress. */
 const buildInProgressRows = (status: Status): readonly Row[] =>
-  status.regions.flatMap(({ region, incident }) => {
-    const { availability, readAt } = status;
-    const { claim: lock, outage, gameDayPause, approval: lastApproval } = valueOrUndefined(incident) ?? {};
-    // The journal also records an outage after a delayed check.
-    const isOutage = outage !== undefined && (outage.told.length > 0 || availability.state === 'unserved');
+  status.regions.flatMap((regionState) => {
+    const [{ region, incident }, { readAt }] = [regionState, status];
+    const { claim: lock, gameDayPause } = valueOrUndefined(incident) ?? {};
+    const [outage, declinedAt] = [findOutage(regionState, status), findDeclineTime(regionState, status)];
     const approval = incident.outcome === 'answered' && getPendingApproval(incident.value, readAt);
-    const isOngoing = isOutage && outage.servedSince === undefined;
-    const declinedAt =
-      isOngoing && lastApproval?.declinedAt && lastApproval.declinedAt >= outage.since
-        ? lastApproval.declinedAt
-        : undefined;
     return [
-      ...(isOutage ? [['outage', describeOutagePeriod(outage, { ...status, region })]] : []),
+      ...(outage ? [['outage', describeOutagePeriod(outage, { ...status, region })]] : []),
       ...(lock
         ? [['run', `${lock.owner.split(':').at(-1)} in ${region}, since ${formatCompactTime(lock.since, readAt)}`]]
         : []),

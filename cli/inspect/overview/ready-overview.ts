@@ -1,11 +1,14 @@
-import type { Audience } from '../../../functions/contract/advice.ts';
+import type { Advice, Audience } from '../../../functions/contract/advice.ts';
+import { advice, joinAdvice, print } from '../../../functions/contract/advice.ts';
 import type { Region } from '../../../functions/contract/region.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
-import { withFullStop } from '../../../functions/shared/sentence.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
+import { formatRetryHint } from '../../aws/retry-hint.ts';
 import type { Session } from '../../aws/session.ts';
 import { formatRunbookReference } from '../../output/format-advice.ts';
-import { gdf } from '../../output/programs.ts';
+import type { Note, NoteSubject } from '../../output/notes.ts';
+import { formatNotes, toWarningNote } from '../../output/notes.ts';
 import { danger, indented, type Line, type Piece, warning } from '../../output/text.ts';
 import { findCacheOutage } from '../cache/cache-clients.ts';
 import {
@@ -25,6 +28,8 @@ import {
 import type { Status } from '../datastore/read-status.ts';
 import type { Finding, Row } from '../readiness/rows.ts';
 import { buildServiceReadinessRow, type ServiceReadiness } from '../services/service-readiness.ts';
+import type { NextStep } from '../status/steps.ts';
+import { toStepNote } from '../status/steps.ts';
 import { findRestoreTargetRegion, formatBackupCell, formatStandbyCell } from './cells.ts';
 import {
   buildSparseTable,
@@ -33,7 +38,6 @@ import {
   listUnreachableRegions,
   type OverviewData,
 } from './frame.ts';
-import { type Entry, formatNoteLines, type Note } from './notes.ts';
 
 const titles = ['NAME', 'READY', 'FALLBACK', 'FALLBACK TEST', 'FINDINGS'] as const;
 
@@ -42,11 +46,11 @@ type PrintSession = Pick<Session, 'config' | 'flags' | 'awsFlags' | 'target'>;
 /** The readiness details for one Region. */
 type Check = Row & { readonly region: Region; readonly failure?: string };
 
-interface ReadyEntry extends Entry {
+interface ReadyEntry extends NoteSubject {
   readonly cells: Cells<(typeof titles)[number]>;
   readonly checks: readonly Check[];
   readonly isInOutage: boolean;
-  readonly step?: string | undefined;
+  readonly step?: NextStep | undefined;
   /** Empty unless most keys expire between two backups. */
   readonly expiry?: readonly string[];
   /** Empty unless the recovery network is isolated. */
@@ -64,12 +68,20 @@ export const formatReadyOverview = (
     ...overview.caches.map((item) => buildCacheEntry(item, session)),
   ].map((entry) => withServices(entry, overview.services));
   // During an outage, non-blocking findings can wait. They are still listed in the table.
-  const isUrgent = unreachableRegions.length > 0 || entries.some((item) => item.isInOutage);
+  const isOutage = unreachableRegions.length > 0 || entries.some((item) => item.isInOutage);
   const withVisibleFindings = (check: Check): Check => ({
     ...check,
-    findings: collectFindings([check]).filter((item) => item.isBlocking || !isUrgent),
+    findings: collectFindings([check]).filter((item) => item.isBlocking || !isOutage),
   });
   const getVisibleChecks = ({ checks }: ReadyEntry): readonly Check[] => checks.map(withVisibleFindings);
+  const listNotes = (entry: ReadyEntry): readonly Note[] => [
+    ...getVisibleChecks(entry).flatMap((check) =>
+      listCheckNotes(check, { config: session.config, unreachableRegions }),
+    ),
+    ...[...(isOutage ? [] : (entry.expiry ?? []).slice(0, 1)), ...(entry.isolation ?? [])].map(toWarningNote),
+    // The figures differ per cache, but many caches share the remedy, which is printed after them.
+    ...(isOutage ? [] : (entry.expiry ?? []).slice(1)).map((text): Note => ({ severity: 'reminder', text })),
+  ];
   const rows = entries.map(({ name, cells, checks }) => ({
     NAME: name,
     ...cells,
@@ -79,14 +91,8 @@ export const formatReadyOverview = (
     formatOverviewHeadline(unreachableRegions),
     ...buildSparseTable(titles, rows),
     '',
-    ...formatNoteLines(entries, (entry) =>
-      getVisibleChecks(entry).flatMap((check) =>
-        buildNotes(check, { ...session, unresponsiveRegions: unreachableRegions }),
-      ),
-    ),
-    ...(isUrgent ? [] : formatExpiryLines(entries)),
-    ...formatNoteLines(entries, ({ isolation = [] }) => isolation.map(warning)),
-    ...formatNoteLines(entries, (entry) => buildSteps(entry, session)),
+    ...formatNotes(entries, listNotes, session),
+    ...formatNotes(entries, (entry) => listSteps(entry, session.flags), { ...session, style: 'strong' }),
     ...formatDeletionLines(collectFindings(entries.flatMap(getVisibleChecks))),
   ];
 };
@@ -170,42 +176,47 @@ const formatFindingsCell = (checks: readonly Check[]): Piece | undefined => {
   return findings.some(({ isBlocking }) => isBlocking) ? danger(text) : warning(text);
 };
 
-const buildNotes = (
+const listCheckNotes = (
   { region, state, text, failure, notes = [], findings = [] }: Check,
-  {
-    config,
-    unresponsiveRegions: unreachableRegions,
-  }: { readonly config: Audience; readonly unresponsiveRegions: readonly Region[] },
+  { config, unreachableRegions }: { readonly config: Audience; readonly unreachableRegions: readonly Region[] },
 ): readonly Note[] => {
   // Without a failure, an `unready` heading only summarises its findings.
-  const heading = failure ? [danger(text)] : state === 'unconfirmed' ? [warning(text)] : [];
-  const checkNotes = unreachableRegions.includes(region) ? [] : [...heading, ...notes.map(warning)];
+  const heading: readonly Note[] =
+    failure || state === 'unconfirmed' ? [{ severity: failure ? 'blocker' : 'warning', text }] : [];
+  const checkNotes = unreachableRegions.includes(region) ? [] : [...heading, ...notes];
   return [
     ...checkNotes.map((note) => ({ ...note, region })),
     ...findings.map((item) => ({
       ...toFindingNote(item, config),
-      region: item.isBlocking || !item.text.includes(region) ? region : undefined,
+      region: item.isBlocking || !print(config, item.text).includes(region) ? region : undefined,
     })),
   ];
 };
 
-const toFindingNote = ({ text, hints, isBlocking, section, deletion }: Finding, config: Audience): Note => {
-  const style = isBlocking ? 'bad' : 'warn';
-  if (deletion && isBlocking) return { text: `${section}: A cluster listed below blocks a restore.`, style };
-  if (deletion) return { text: `${text} A cluster listed below blocks a test.`, style };
-  const suggestions = isBlocking && hints.length === 0 ? [`See: ${formatRunbookReference(config, section)}`] : hints;
-  return { text: [withFullStop(text), ...suggestions].join(' '), style };
+const toFindingNote = ({ text, summary, hints, isBlocking, section, deletion }: Finding, config: Audience): Note => {
+  if (deletion && isBlocking)
+    return { severity: 'blocker', text: `${section}: A cluster listed below blocks a restore.` };
+  const reference = isBlocking && hints.length === 0 ? [`See: ${formatRunbookReference(config, section)}`] : hints;
+  const remedies = deletion ? ['A cluster listed below blocks a test.'] : reference;
+  const withRemedies = (finding: Advice): Advice =>
+    joinAdvice([print(config, finding).endsWith('.') ? finding : advice`${finding}.`, ...remedies], ' ');
+  return {
+    severity: isBlocking ? 'blocker' : 'warning',
+    text: withRemedies(text),
+    summary: summary && withRemedies(summary),
+  };
 };
 
-/** The figures differ per cache, but many caches share the same remedy. */
-const formatExpiryLines = (entries: readonly ReadyEntry[]): readonly Line[] => [
-  ...formatNoteLines(entries, ({ expiry = [] }) => expiry.slice(0, 1).map(warning)),
-  ...formatNoteLines(entries, ({ expiry = [] }) => expiry.slice(1).map((text) => ({ text, style: undefined }))),
-];
-
-const buildSteps = ({ name, isInOutage: isDown, step }: ReadyEntry, { flags }: PrintSession): readonly Note[] => {
-  if (isDown) return [danger(`An outage may be in progress. For the next step, run: ${gdf} status ${name}${flags}`)];
-  return step === undefined ? [] : [{ text: step, style: 'strong' }];
+const listSteps = ({ name, isInOutage, step }: ReadyEntry, flags: string): readonly Note[] => {
+  if (isInOutage)
+    return [
+      {
+        severity: 'outage',
+        text: advice`An outage may be in progress. For the next step, run: ${gdfCommand('status', name)}`,
+      },
+    ];
+  if (step?.action === 'retry') return [toWarningNote(advice`${step.text} ${formatRetryHint('ready', flags)}`)];
+  return step ? [toStepNote(step)] : [];
 };
 
 /** Prints each command on its own line, so that they can be copied together. */

@@ -83,13 +83,11 @@ const formatDetailLines = (
     .flatMap((item) => formatReadinessLines(session, item)),
   ...caches
     .flatMap(evaluateCacheReadiness)
-    .flatMap((readiness) =>
-      formatRowLines(session.config, buildCacheReadinessRow(session, { readiness, now: new Date() })),
-    ),
+    .flatMap((readiness) => formatRowLines(session, buildCacheReadinessRow(session, { readiness, now: new Date() }))),
   ...caches.flatMap(formatExpiryLines),
   ...caches.flatMap(formatIsolationLines),
   ...caches.flatMap((item) => formatOutageLines(item, session.flags)),
-  ...services.flatMap((item) => formatRowLines(session.config, buildServiceReadinessRow(item))),
+  ...services.flatMap((item) => formatRowLines(session, buildServiceReadinessRow(item))),
   '',
   ...datastores.flatMap((item) => formatCurrentStatusLines(item, session)),
 ];

@@ -54,7 +54,7 @@ const formatStatus = ({ datastores, caches }: OverviewData, session: Session): r
     ? formatStatusOverview({ datastores, caches }, session)
     : [
         ...datastores.flatMap((item) => formatDatastoreStatus(item, session)),
-        ...caches.flatMap((item) => formatCacheStatusLines(item, session.flags)),
+        ...caches.flatMap((item) => formatCacheStatusLines(item, session)),
       ];
 
 const isHealthy = (status: Status): boolean => canAllWrite(status) && areAllServicesCurrent(status.services);
@@ -81,7 +81,7 @@ const toStatusJson = (status: Status) => {
     record: record && (record.outcome === 'answered' ? record : { outcome: record.outcome, detail: record.detail }),
     flag: status.flag,
     lastChange,
-    problems: listOpenProblems(status).map(({ section: _, ...problem }) => problem),
+    problems: listOpenProblems(status).map(({ section: _, severity: __, ...problem }) => problem),
   };
 };
 

@@ -1,50 +1,89 @@
 import { nothingToDo } from '../../../functions/paging/lead/headline.ts';
 import { formatTime } from '../../../functions/shared/time.ts';
 import { pluralise } from '../../../report/format.ts';
-import { groupItems } from '../../output/group-items.ts';
+import { formatRetryHint } from '../../aws/retry-hint.ts';
+import type { PrintOptions } from '../../output/format-advice.ts';
+import type { Note } from '../../output/notes.ts';
+import { formatNotes, isCritical, isUrgent, selectNotes } from '../../output/notes.ts';
 import { gdf } from '../../output/programs.ts';
-import { compact, type Line, renderLine } from '../../output/text.ts';
-import type { Hints } from '../datastore/next-step.ts';
-import { buildSparseTable, formatOverviewHeadline, listUnreachableRegions, type OverviewData } from './frame.ts';
-import { formatNoteLines } from './notes.ts';
-import {
-  type Action,
-  buildCacheStatusEntry,
-  buildDatastoreStatusEntry,
-  type StatusEntry,
-  statusTitles,
-} from './status-entries.ts';
+import type { Line } from '../../output/text.ts';
+import { compact } from '../../output/text.ts';
+import { toUnreachableCode } from '../status/notes.ts';
+import { toStepNote, withoutDeferredSteps } from '../status/steps.ts';
+import type { OverviewData } from './frame.ts';
+import { buildSparseTable, formatOverviewHeadline, listUnreachableRegions } from './frame.ts';
+import type { StatusEntry } from './status-entries.ts';
+import { buildCacheStatusEntry, buildDatastoreStatusEntry, statusTitles } from './status-entries.ts';
 
-/** Formats `gdf status` for several datastores and caches: one row each, followed by warnings and next steps. Pure. */
-export const formatStatusOverview = (overview: OverviewData, { config, flags }: Hints): readonly Line[] => {
-  const context = { config, flags, unresponsiveRegions: listUnreachableRegions(overview) };
-  const allEntries = [
-    ...overview.datastores.map((entry) => buildDatastoreStatusEntry(entry, context)),
-    ...overview.caches.map((entry) => buildCacheStatusEntry(entry, context)),
-  ];
-  const rows = allEntries.map(({ cells }) => cells);
-  const otherSteps = formatNoteLines(allEntries, ({ steps }) => steps);
-  const watchCommand = `${gdf} status --watch${flags}`;
-  const suggestsWatch = otherSteps.some((line) => renderLine(line, false).endsWith(watchCommand));
-  const steps = [
-    ...formatApprovalLines(allEntries, flags),
-    ...formatRestoreLines(allEntries, flags),
-    ...otherSteps,
-    ...(filterByAction(allEntries, 'wait').length > 0 && !suggestsWatch
-      ? [formatStepLine('To watch the progress', watchCommand)]
-      : []),
-  ];
+/**
+ * Formats `gdf status` for several datastores and caches: one row each, then each cause once with the worst first, and
+ * then the next commands. Pure.
+ */
+export const formatStatusOverview = (overview: OverviewData, options: PrintOptions): readonly Line[] => {
+  const unreachableRegions = listUnreachableRegions(overview);
+  const entries = withChosenSteps([
+    ...overview.datastores.map((status) => buildDatastoreStatusEntry(status, options)),
+    ...overview.caches.map((cacheState) => buildCacheStatusEntry(cacheState, options)),
+  ]);
+  const rows = entries.map(({ name, cells, steps: [step] }) => ({
+    ...cells,
+    NAME: name,
+    NEXT: step && ({ text: step.action, style: 'strong' } as const),
+  }));
+  const statedCodes = unreachableRegions.map(toUnreachableCode);
+  const listNotes = ({ notes, steps }: StatusEntry): readonly Note[] =>
+    selectNotes(notes, [...statedCodes, ...steps.flatMap(({ code }) => code ?? [])]);
+  const isCalm = unreachableRegions.length === 0 && !entries.flatMap(listNotes).some(isUrgent);
+  const noteLines = formatNotes(
+    entries,
+    (entry) => listNotes(entry).filter((note) => isCalm || isUrgent(note)),
+    options,
+  );
+  const stepLines = formatStepLines(entries, options);
   return [
-    formatOverviewHeadline(context.unresponsiveRegions),
+    formatOverviewHeadline(unreachableRegions),
     ...buildSparseTable(statusTitles, rows),
     '',
-    ...formatNoteLines(allEntries, ({ warnings }) => warnings),
-    ...(steps.length > 0 ? steps : [nothingToDo]),
+    ...noteLines,
+    ...(stepLines.length === 0 && entries.every(({ headline }) => headline.isIdle) ? [nothingToDo] : stepLines),
   ];
 };
 
-const filterByAction = (allEntries: readonly StatusEntry[], code: Action['code']): readonly StatusEntry[] =>
-  allEntries.filter(({ action }) => action?.code === code);
+/** Keeps each row's first step, and any critical ones. Reminders wait until no row has an urgent step. */
+const withChosenSteps = (entries: readonly StatusEntry[]): readonly StatusEntry[] => {
+  const allSteps = entries.flatMap(({ steps }) => steps);
+  const isCalm = !allSteps.some(isUrgent);
+  return entries.map((entry) => ({
+    ...entry,
+    steps: withoutDeferredSteps(entry.steps, allSteps)
+      .filter((step) => isCalm || isUrgent(step))
+      .filter((step, index) => index === 0 || isCritical(step)),
+  }));
+};
+
+const formatStepLines = (entries: readonly StatusEntry[], options: PrintOptions): readonly Line[] => {
+  const { flags } = options;
+  const actions = entries.flatMap(({ steps }) => steps.map(({ action }) => action));
+  const waitsForProgress = entries.some(({ steps }) =>
+    steps.some(({ action, command }) => action === 'wait' && command),
+  );
+  return [
+    ...formatApprovalLines(entries, flags),
+    ...formatRestoreLines(entries, flags),
+    ...formatNotes(entries, listStepNotes, { ...options, style: 'strong' }),
+    ...(actions.includes('retry') ? [formatStepLine(formatRetryHint('status', flags))] : []),
+    ...(waitsForProgress ? [formatStepLine(`To watch the progress: ${gdf} status --watch${flags}`)] : []),
+  ];
+};
+
+/** Leaves out what the lines for all rows say. */
+const listStepNotes = ({ steps, deadline, condition }: StatusEntry): readonly Note[] =>
+  steps.flatMap(({ alternatives = [], ...step }): readonly Note[] => {
+    const { action, severity } = step;
+    const isShared = action === 'retry' || (action === 'approve' && deadline) || (action === 'restore' && condition);
+    const note = toStepNote(action === 'wait' ? { ...step, command: undefined } : step);
+    return [...(isShared ? [] : [note]), ...alternatives.map((alternative) => ({ severity, text: alternative }))];
+  });
 
 /** `--all` is suggested only if it would not affect any row that needs a different step. */
 const canUseAll = (entries: readonly StatusEntry[], allEntries: readonly StatusEntry[]): boolean =>
@@ -52,25 +91,20 @@ const canUseAll = (entries: readonly StatusEntry[], allEntries: readonly StatusE
   allEntries.every((entry) => !entry.isEligibleForAll || entry.kind !== entries[0]?.kind || entries.includes(entry));
 
 const formatApprovalLines = (allEntries: readonly StatusEntry[], flags: string): readonly Line[] => {
-  const entries = filterByAction(allEntries, 'approve');
+  const entries = allEntries.filter(({ deadline }) => deadline !== undefined);
   const [firstEntry, secondEntry] = entries;
   if (!firstEntry) return [];
   const argument = canUseAll(entries, allEntries) ? '--all' : secondEntry ? 'NAME' : firstEntry.name;
-  const deadline = formatTime(Math.min(...entries.flatMap(({ action }) => action?.deadline ?? [])));
-  return [
-    formatStepLine(
-      `To respond to ${pluralise(entries.length, 'request')} by ${deadline}`,
-      `${gdf} approve ${argument}${flags}`,
-    ),
-  ];
+  const deadline = formatTime(Math.min(...entries.flatMap((entry) => entry.deadline ?? [])));
+  const purpose = `To respond to ${pluralise(entries.length, 'request')} by ${deadline}`;
+  return [formatStepLine(`${purpose}: ${gdf} approve ${argument}${flags}`)];
 };
 
 /** A restore loses writes, so the suggestion keeps its condition. */
 const formatRestoreLines = (allEntries: readonly StatusEntry[], flags: string): readonly Line[] =>
-  groupItems(filterByAction(allEntries, 'restore'), ({ action }) => `${action?.condition}`).map((entries) => {
+  [...Map.groupBy(allEntries, ({ condition }) => condition)].flatMap(([condition, entries]) => {
     const argument = canUseAll(entries, allEntries) ? '--all' : entries.map(({ name }) => name).join(' ');
-    return formatStepLine(`${entries[0].action?.condition}`, `${gdf} restore ${argument}${flags}`);
+    return condition === undefined ? [] : [formatStepLine(`${condition}: ${gdf} restore ${argument}${flags}`)];
   });
 
-const formatStepLine = (purpose: string, command: string): Line =>
-  compact({ text: `${purpose}: ${command}`, style: 'strong' });
+const formatStepLine = (text: string): Line => compact({ text, style: 'strong' });

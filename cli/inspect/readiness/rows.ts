@@ -1,11 +1,13 @@
-import type { Audience } from '../../../functions/contract/advice.ts';
+import type { Advice } from '../../../functions/contract/advice.ts';
+import type { Config } from '../../../functions/contract/config.ts';
 import type { FailoverBlocker } from '../../../functions/contract/journal.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { getRunbookHeading } from '../../../functions/problems/problem.ts';
 import { formatDenialLines } from '../../../functions/shared/denial.ts';
 import { formatPasswordCopyHints } from '../../../functions/shared/password-copy.ts';
-import type { Session } from '../../aws/session.ts';
+import type { PrintOptions } from '../../output/format-advice.ts';
 import { formatForTerminal, formatRunbookReference } from '../../output/format-advice.ts';
+import type { Note } from '../../output/notes.ts';
 import { formatCompactTime, type Line } from '../../output/text.ts';
 
 /** The fields shared by every entry in `gdf ready --output json`, so that scripts can handle all kinds the same way. */
@@ -26,10 +28,9 @@ export interface Conclusion {
   readonly text: string;
 }
 
-export interface Finding {
-  readonly text: string;
+export interface Finding extends Pick<Note, 'text' | 'summary'> {
   readonly isBlocking: boolean;
-  readonly hints: readonly string[];
+  readonly hints: readonly Advice[];
   /** The heading of the finding's runbook section. */
   readonly section: string;
   /** Set if the hints recommend deleting a blocking cluster, possibly after checking its contents. */
@@ -40,22 +41,22 @@ export interface Finding {
 export interface Row extends Conclusion {
   readonly where: string;
   /** The overview repeats the notes but not the facts. */
-  readonly notes?: readonly string[];
+  readonly notes?: readonly Note[];
   readonly facts?: readonly string[];
   readonly findings?: readonly Finding[];
 }
 
 /** Pure. */
 export const formatRowLines = (
-  config: Audience,
+  options: PrintOptions,
   { where: location, state, text, notes = [], facts = [], findings = [] }: Row,
 ): readonly Line[] => [
   formatConclusionLine({ state, text: `${location}: ${text}` }),
-  ...[...notes, ...facts].map((note) => `  ${note}`),
+  ...[...notes.map((note) => note.text), ...facts].map((note) => `  ${formatForTerminal(options, note)}`),
   ...findings.flatMap((finding): readonly Line[] => [
-    { text: `  ${finding.text}`, style: finding.isBlocking ? 'bad' : 'warn' },
-    ...finding.hints.map((hint) => `    ${hint}`),
-    { text: `    ${formatRunbookReference(config, finding.section)}`, style: 'dim' },
+    { text: `  ${formatForTerminal(options, finding.text)}`, style: finding.isBlocking ? 'bad' : 'warn' },
+    ...finding.hints.map((hint) => `    ${formatForTerminal(options, hint)}`),
+    { text: `    ${formatRunbookReference(options.config, finding.section)}`, style: 'dim' },
   ]),
 ];
 
@@ -70,7 +71,7 @@ export const buildCheckedHeading = (checkedAt: string, isClean: boolean): Conclu
 /** Builds a finding from a problem that `Reconcile` or `Restart` detected and its description. Pure. */
 export const toDisplayedFinding = (
   { reason, detail, isBlocking }: LastCheck['findings'][number],
-  text: string,
+  text: Advice,
 ): Finding => ({
   text,
   isBlocking,
@@ -80,10 +81,10 @@ export const toDisplayedFinding = (
 
 /** Adds the command that refreshes a copied password to the findings about it. Pure. */
 export const withPasswordCopyHints = (
-  session: Pick<Session, 'config' | 'flags' | 'awsFlags'>,
+  config: Config,
   { name, findings }: { readonly name: string; readonly findings: readonly Finding[] },
 ): readonly Finding[] =>
   findings.map((finding) => {
-    const hints = formatPasswordCopyHints(session.config, { name, facts: [finding.text] });
-    return { ...finding, hints: [...finding.hints, ...hints.map((hint) => formatForTerminal(session, hint))] };
+    const hints = formatPasswordCopyHints(config, { name, facts: [finding.text] });
+    return { ...finding, hints: [...finding.hints, ...hints] };
   });

@@ -1,7 +1,7 @@
 import { formatServiceName, type WithServices } from '../../../functions/contract/ecs-services.ts';
 import { isBlocking } from '../../../functions/problems/problem.ts';
 import { getRecordedHost } from '../../../functions/restart/changes.ts';
-import { isOverdue, type RegionServices } from '../../../functions/restart/service-state.ts';
+import { isOverdue, listFindingsForCache, type RegionServices } from '../../../functions/restart/service-state.ts';
 import type { Session } from '../../aws/session.ts';
 import { explainFailure } from '../../output/failure.ts';
 import { formatLocations } from '../../output/text.ts';
@@ -56,7 +56,8 @@ export const evaluateServiceReadiness = (
     };
 
   const findings = services.map(formatServiceName).flatMap((name) => {
-    const { restart, findings: recordedFindings = [] } = { ...record.services[name] };
+    const restart = record.services[name]?.restart;
+    const recordedFindings = listFindingsForCache(record.services[name], datastore);
     const stuckFindings = restart?.stuck
       ? [{ reason: 'RestartStuck', detail: `${name}: ${restart.stuck.detail}` }]
       : [];

@@ -1,12 +1,17 @@
 import { type EcsService, formatServiceName } from '../../../functions/contract/ecs-services.ts';
+import type { FailoverBlocker } from '../../../functions/contract/journal.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { listLaggingServices } from '../../../functions/paging/lead/groups.ts';
 import { isBlocking } from '../../../functions/problems/problem.ts';
 import { formatServiceState, type RegionalServiceState } from '../../../functions/restart/service-state.ts';
+import { isSplitFinding } from '../../../functions/restart/split-caches.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
+import type { PrintOptions } from '../../output/format-advice.ts';
 import { groupItems } from '../../output/group-items.ts';
+import type { Note } from '../../output/notes.ts';
+import { formatOwnNotes, isCritical, toWarningNote } from '../../output/notes.ts';
 import { gdf } from '../../output/programs.ts';
-import { indented, type Line, table, warning } from '../../output/text.ts';
+import { indented, type Line, table } from '../../output/text.ts';
 
 /** What gdf prints about ECS services, for both datastores and caches. Every function in this file is pure. */
 
@@ -23,7 +28,10 @@ const styles = {
 } as const satisfies Record<RegionalServiceState['state'], unknown>;
 
 /** Formats a blank line and a table with one row per service. Empty if there are no services. */
-export const formatServiceLines = (services: readonly RegionalServiceState[] = []): readonly Line[] => {
+export const formatServiceLines = (
+  services: readonly RegionalServiceState[] = [],
+  options: PrintOptions,
+): readonly Line[] => {
   const rows = services.map((item) => [
     formatServiceName(item),
     item.region,
@@ -33,28 +41,32 @@ export const formatServiceLines = (services: readonly RegionalServiceState[] = [
   if (rows.length === 0) return [];
   return [
     '',
-    ...[...table(['ECS SERVICE', 'REGION', 'STATE', 'DETAIL'], rows), ...formatFindingLines(services)].map(indented),
+    ...[
+      ...table(['ECS SERVICE', 'REGION', 'STATE', 'DETAIL'], rows),
+      ...formatOwnNotes(listFindingNotes(services), options),
+    ].map(indented),
   ];
 };
 
-/**
- * The service warnings for an overview. Omits unreachable Regions and restarts in progress, which the overview's
- * headline and rows already show.
- */
-export const listServiceWarnings = (services: readonly RegionalServiceState[] = []): readonly Line[] => [
-  ...listLaggingServices(services)
-    .filter(({ state }) => state !== 'restarting')
-    .map((item) => ({ text: formatWarning(item), style: styles[item.state] })),
-  ...formatFindingLines(services),
+/** Omits unreachable Regions and restarts in progress, which an overview's headline and rows already show. */
+export const listServiceNotes = (services: readonly RegionalServiceState[]): readonly Note[] => [
+  ...listLaggingServices(services).flatMap((service) => toStateNote(service) ?? []),
+  ...listFindingNotes(services),
 ];
 
-/**
- * The cause of `unknown` is in the Region, not the service. Omitting the service name lets one line cover all caches.
- */
-const formatWarning = (item: RegionalServiceState): string =>
-  item.state === 'unknown'
-    ? `Cannot confirm that the ECS services in ${item.region} have the current endpoint: ${withFullStop(item.detail)}`
-    : formatServiceState(item);
+const toStateNote = (service: RegionalServiceState): Note | undefined => {
+  const { state, region, detail } = service;
+  if (state === 'restarting') return undefined;
+  // The cause is in the Region. Omitting the service's name lets one line cover all caches.
+  if (state === 'unknown')
+    return toWarningNote(
+      `Cannot confirm that the ECS services in ${region} have the current endpoint: ${withFullStop(detail)}`,
+    );
+  const text = formatServiceState(
+    state === 'behind' ? { ...service, detail: 'new tasks still get the old endpoint' } : service,
+  );
+  return { severity: 'stranded', text };
+};
 
 /** Warns before a cutover to `region` about its services that are scaled to zero. Empty if there are none. */
 export const listIdleWarnings = (region: Region, idleServices: readonly EcsService[] = []): readonly string[] =>
@@ -65,23 +77,38 @@ export const listIdleWarnings = (region: Region, idleServices: readonly EcsServi
       ];
 
 /** A hundred services could each have a finding for the `latest` tag. */
-const maxFindings = 5;
+const maxWarnings = 5;
 
-/** Lists the problems that would affect the next restart, most severe first. */
-const formatFindingLines = (services: readonly RegionalServiceState[]): readonly Line[] => {
-  const sortedFindings = services
-    .flatMap(({ region, findings = [] }) => findings.map((item) => ({ ...item, region, blocks: isBlocking(item) })))
-    .toSorted((a, b) => Number(b.blocks) - Number(a.blocks));
-  const findingGroups = groupItems(sortedFindings, ({ reason, detail }) => `${reason}: ${detail}`);
-  const hiddenCount = findingGroups.length - maxFindings;
+/** Lists the problems that would affect the next restart. */
+const listFindingNotes = (services: readonly RegionalServiceState[]): readonly Note[] => {
+  const notes = services.flatMap((service) =>
+    (service.findings ?? []).map((finding) => toFindingNote(finding, service)),
+  );
+  const warnings = groupItems(
+    notes.filter((note) => !isCritical(note)),
+    ({ text }) => text,
+  );
+  const [firstHidden] = warnings[maxWarnings] ?? [];
   return [
-    ...findingGroups.slice(0, maxFindings).map((group): Line => {
-      const [{ reason, detail, blocks }] = group;
-      const regions = group.map(({ region }) => region).join(' and ');
-      return { text: `${reason} in ${regions}: ${detail}`, style: blocks ? 'bad' : 'warn' };
-    }),
-    ...(hiddenCount > 0 ? [warning(`${gdf} ready shows ${hiddenCount} more.`)] : []),
+    ...notes.filter(isCritical),
+    ...warnings.slice(0, maxWarnings).flat(),
+    ...(firstHidden
+      ? [{ severity: firstHidden.severity, text: `${gdf} ready shows ${warnings.length - maxWarnings} more.` }]
+      : []),
   ];
+};
+
+const toFindingNote = (finding: FailoverBlocker, service: RegionalServiceState): Note & { readonly text: string } => {
+  const { reason, detail } = finding;
+  const text = `${reason}: ${detail}`;
+  // Each Region records a split on its own, so for a minute after a cutover they list different locations.
+  if (isSplitFinding(finding)) {
+    const summary = `${reason}: ${formatServiceName(service)} uses caches in two Regions that have no declared network path`;
+    return { severity: 'stranded', text, summary, code: reason };
+  }
+  // A risk matters to an overview only once the service has to follow a cutover.
+  const riskSeverity = service.state === 'unchanged' ? 'routine' : 'warning';
+  return { severity: isBlocking(finding) ? 'stranded' : riskSeverity, text, region: service.region };
 };
 
 /** Builds the `services` field of the JSON output. Absent if there are no services. */

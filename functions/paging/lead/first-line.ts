@@ -20,7 +20,7 @@ interface FirstLineInput {
 /** An observed verdict comes before the summary of the event. Without an observation, the summary comes first. */
 export const buildFirstLine = (input: FirstLineInput): string => {
   const { verdict, groups, summary } = input;
-  const exceptions = groups.flatMap((group) => describeGroup(group, input) ?? []);
+  const exceptions = groups.flatMap((group) => describeGroup(group, input.cache) ?? []);
   const listSentences = (): readonly (string | undefined)[] => {
     switch (verdict.state) {
       case 'unaffected':
@@ -54,21 +54,27 @@ const notChecked = 'Write availability was not checked';
  * it.
  */
 const describeCache = (verdict: ObservedAvailability, { groups, serviceCaveat }: FirstLineInput): string => {
-  const { state, where, isDoubtful, isLikelyDown } = verdict;
-  const detail = verdict.detail.replace(/\.+$/, '');
-  if (state === 'unknown')
-    return `${isLikelyDown ? 'Clients probably cannot write' : 'Cannot confirm that clients can write'}: ${detail}.`;
-  if (state === 'unserved')
-    return where === undefined
-      ? `Clients cannot write: ${detail}.`
-      : `Clients in ${where} cannot write: ${detail}. Clients in other Regions may still be able to write.`;
+  if (verdict.state !== 'served') return describeUnconfirmedWrites(verdict);
+  const [{ isDoubtful }, detail] = [verdict, withOneFullStop(verdict.detail)];
   return getOverallState(verdict, groups) === 'served' && serviceCaveat === undefined
-    ? `Clients ${isDoubtful ? 'could write at the last check' : 'can write'}: ${detail}.`
-    : `The cache ${isDoubtful ? 'accepted writes at the last check' : 'accepts writes'}: ${detail}.`;
+    ? `Clients ${isDoubtful ? 'could write at the last check' : 'can write'}: ${detail}`
+    : `The cache ${isDoubtful ? 'accepted writes at the last check' : 'accepts writes'}: ${detail}`;
 };
 
+/** Describes a verdict other than `served`. */
+export const describeUnconfirmedWrites = (verdict: ObservedAvailability): string => {
+  const [{ state, where, isLikelyDown }, detail] = [verdict, withOneFullStop(verdict.detail)];
+  if (state === 'unknown')
+    return `${isLikelyDown ? 'Clients probably cannot write' : 'Cannot confirm that clients can write'}: ${detail}`;
+  return where === undefined
+    ? `Clients cannot write: ${detail}`
+    : `Clients in ${where} cannot write: ${detail} Clients in other Regions may still be able to write.`;
+};
+
+const withOneFullStop = (text: string): string => `${text.replace(/\.+$/, '')}.`;
+
 /** A client group is mentioned only if there is something to report about it. */
-const describeGroup = (group: ClientGroup, { cache }: FirstLineInput): string | undefined => {
+export const describeGroup = (group: ClientGroup, cache: Cache | undefined): string | undefined => {
   const { kind, state, reason: explanation } = group;
   // An existing DNS record keeps its own TTL, which is not available here.
   if (state === 'following')

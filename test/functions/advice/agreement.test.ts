@@ -1,10 +1,11 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { recommendCacheAction } from '../../../cli/inspect/cache/cache-recommendation.ts';
-import { buildCacheHeadline, isCacheHealthy } from '../../../cli/inspect/cache/cache-status.ts';
+import { buildCacheReport } from '../../../cli/inspect/cache/cache-report.ts';
+import { isCacheHealthy } from '../../../cli/inspect/cache/cache-status.ts';
 import { canAllWrite } from '../../../cli/inspect/datastore/clients.ts';
+import { buildDatastoreReport } from '../../../cli/inspect/datastore/datastore-report.ts';
 import type { Status } from '../../../cli/inspect/datastore/read-status.ts';
-import { buildDatastoreHeadline } from '../../../cli/inspect/datastore/status-lines.ts';
 import { areAllServicesCurrent } from '../../../cli/inspect/services/service-status.ts';
 import { buildCacheDownPage, getCacheOutageStep } from '../../../functions/backups/watch/outage-pages.ts';
 import { type Advice, getStatements } from '../../../functions/contract/advice.ts';
@@ -88,7 +89,7 @@ describe('a cache under backups', () => {
   test('neither a page nor gdf misreports who can write, and no page gives the all-clear', () =>
     always(({ scenes }) => {
       for (const { world, pages, reading } of scenes) {
-        const { clients: ofGdf } = buildCacheHeadline(reading, '');
+        const { clients: ofGdf } = buildCacheReport(reading, { config, flags: '', awsFlags: '' }).headline;
         const findDnsGroup = (verdict: AvailabilityVerdict) =>
           listClientGroups(verdict, reading.cache).find(({ kind }) => kind === 'dns');
         for (const verdict of [ofGdf, ...pages.map(({ clients }) => clients)]) {
@@ -130,7 +131,9 @@ describe('a cache under backups', () => {
         // The cutover that gdf offers, or otherwise the active cluster.
         const kinds = to === world.usedIn ? ['restored', 'over'] : ['began'];
         for (const page of pages.filter(({ kind }) => kinds.includes(kind)))
-          expect(caveatsOf(page)).toEqual(caveatsOf(buildCacheHeadline(reading, '')));
+          expect(caveatsOf(page)).toEqual(
+            caveatsOf(buildCacheReport(reading, { config, flags: '', awsFlags: '' }).headline),
+          );
       }
     }));
 
@@ -139,7 +142,7 @@ describe('a cache under backups', () => {
       for (const { world, pages, reading } of scenes) {
         if (isCacheHealthy(reading))
           expect([acceptsWrites(world), world.fault, world.record]).toEqual([true, 'none', 'right']);
-        if (!buildCacheHeadline(reading, '').isIdle) continue;
+        if (!buildCacheReport(reading, { config, flags: '', awsFlags: '' }).headline.isIdle) continue;
         expect([isCacheHealthy(reading), pages.flatMap(({ opensKey }) => opensKey ?? [])]).toEqual([true, []]);
         expect(world).toMatchObject({ outOfReach: 'nothing', lacks: 'nothing' });
       }
@@ -151,7 +154,8 @@ describe('the ECS services of a datastore', () => {
     (fate): ServiceWorld => ({ services: { [east]: ['follows', fate], [west]: [] }, oldRegion: 'follows', paths: [] }),
   );
   const always = alwaysIn(serviceWorlds, { play: simulateServices, numRuns: 36, examples });
-  const leadIn = (status: Status): Headline => buildDatastoreHeadline(status, { flags: '', config });
+  const leadIn = (status: Status): Headline =>
+    buildDatastoreReport(status, { config, flags: '', awsFlags: '' }).headline;
 
   /** The services that have one of these outcomes, in the Regions that respond and publish the new host. */
   const faring = ({ services, oldRegion }: ServiceWorld, ...fates: RolloutOutcome[]): string[] =>

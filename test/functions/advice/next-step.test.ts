@@ -3,8 +3,9 @@ import fc from 'fast-check';
 import { canAllWrite } from '../../../cli/inspect/datastore/clients.ts';
 import { isReady, listRegionReadiness } from '../../../cli/inspect/datastore/datastore-readiness.ts';
 import { collectStatusFacts } from '../../../cli/inspect/datastore/facts.ts';
-import { describeNextStep } from '../../../cli/inspect/datastore/next-step.ts';
+import { findNextStep } from '../../../cli/inspect/datastore/next-step.ts';
 import type { Status } from '../../../cli/inspect/datastore/read-status.ts';
+import { formatStep } from '../../../cli/inspect/status/steps.ts';
 import { getExtraObservations } from '../../../functions/advice/extra-observations.ts';
 import type { Facts } from '../../../functions/advice/facts.ts';
 import { buildFactsFromAvailability } from '../../../functions/advice/facts-from-availability.ts';
@@ -32,6 +33,12 @@ const always = <T>(values: fc.Arbitrary<T>, rule: (value: T) => void, numRuns = 
 const losingData: readonly StepCode[] = ['FailOver', 'FailOverIfLost', 'DeferTo'];
 const passesReady = (status: Status): boolean =>
   listRegionReadiness({ target: () => ({}) as never }, status).every((each) => isReady(each, now));
+
+const describeNextStep = (status: Status) => {
+  const options = { config, flags: '', awsFlags: '' };
+  const step = findNextStep(status, options);
+  return step && formatStep(step, options)[0];
+};
 
 test('a page, a stopped run, gdf status and gdf ready agree on the verdict and the next step', () =>
   always(worlds, (world) => {
@@ -67,9 +74,7 @@ test('a page, a stopped run, gdf status and gdf ready agree on the verdict and t
       });
     if (world.preferred === 'disassociating' && world.membership !== 'associated')
       return expect(collectStatusFacts(status)).toMatchObject({ standby: undefined, detachingRegion: third });
-    expect(describeNextStep(status, { flags: '', config })?.slice(0, printed(page.action).length)).toBe(
-      page.action && printed(page.action),
-    );
+    expect(describeNextStep(status)?.slice(0, printed(page.action).length)).toBe(page.action && printed(page.action));
   }));
 
 const unreadParts = fc.array(fc.tuple(fc.constantFrom(east, west), fc.constantFrom(...parts)), {
@@ -95,7 +100,7 @@ test('missing data never leads to an all-clear, a failover away from a healthy p
 test('if gdf cannot read anything, it suggests a longer timeout', () => {
   const all = [east, west].flatMap((region) => parts.map((part) => [region, part] as const));
   const { status } = observeWorld(calm, all);
-  expect(describeNextStep(status, { flags: '', config })).toMatch(/could not be read.*--timeout/);
+  expect(describeNextStep(status)).toMatch(/could not be read.*--timeout/);
 });
 
 /** Most facts are usually absent. Otherwise, the first rules would hide the later ones. */

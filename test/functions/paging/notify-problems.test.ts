@@ -135,5 +135,5 @@ test('a resolved finding is not a blocker, even though a difference continues', 
 });
 
 test('a finding of a newer release is shown without advice', () => {
-  expect(describeFinding({ reason: 'Unheard', detail: 'd' })).toBe('Fix before the next failover: Unheard: d');
+  expect(describeFinding({ reason: 'Unheard', detail: 'd' })).toBe('Warning: Unheard: d');
 });

@@ -55,6 +55,17 @@ test('the state of a service without tasks stays, and its findings come with it'
   ]);
 });
 
+test("a finding about one of a service's caches does not affect the others", () => {
+  const [own, shared] = ['own', 'shared'].map((detail) => ({ reason: 'RestartWouldFail', detail }));
+  const findings = [{ ...own, cache: 'sessions' }, { ...own, cache: 'carts' }, shared];
+  const note = answer({ ...noted(west).value, services: { 'production/web': Object({ findings }) } });
+  const regions = [{ region: east, services: [web], note }];
+  expect(listServiceStates({ regions, published: recordOf(west, 2), now: after(0) })[0]?.findings).toEqual([
+    own,
+    shared,
+  ]);
+});
+
 test('a hard-coded host does not hide why a service is stuck', () => {
   const restart = aRestart({ stuck: { reason: 'Stalled', detail: 'why' } });
   expect(getServiceState({ restart, otherHost: 'X has it' })).toEqual({ state: 'stuck', detail: 'why' });

@@ -1,0 +1,97 @@
+import { isClusterIdFree } from '../../../functions/backups/advice/restore-targets.ts';
+import { isUsableStatus } from '../../../functions/backups/catalog.ts';
+import type { Advice } from '../../../functions/contract/advice.ts';
+import { advice } from '../../../functions/contract/advice.ts';
+import { hasDeclaredPath } from '../../../functions/paging/lead/reachability.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { getAlertName } from '../../../functions/problems/problem.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import type { PrintOptions } from '../../output/format-advice.ts';
+import type { Note } from '../../output/notes.ts';
+import { toWarningNote } from '../../output/notes.ts';
+import { buildUnreadNote, toGroupCode, toUnreachableCode } from '../status/notes.ts';
+import type { StatusReport } from '../status/report.ts';
+import { buildStatusReport } from '../status/report.ts';
+import type { NextStep } from '../status/steps.ts';
+import { evaluateCacheClients, findCacheOutage, isCacheWritable, listCacheDifferences } from './cache-clients.ts';
+import { listObservedClusters } from './cache-clusters.ts';
+import { recommendCacheAction } from './cache-recommendation.ts';
+import type { CacheRegion, CacheState } from './read-cache.ts';
+import { findActiveRegionName, isCacheUnmonitored, isParameterEdited, listUnreadableRegions } from './read-cache.ts';
+
+/** The notes and next steps of a cache under `backups`. Every function in this file is pure. */
+
+export const buildCacheReport = (cacheState: CacheState, options: PrintOptions): StatusReport => {
+  const { regions } = cacheState;
+  const { steps, move } = recommendCacheAction(cacheState, options.flags);
+  const withoutBackup = steps.some(({ code }) => code === 'NoBackup') ? [] : regions.filter(lacksBackup);
+  const notes = [
+...withoutBackup.map(({ region }): Note => ({ severity: 'blocker', text: 'There is no good backup.', region })),
+    ...regions.flatMap((source) => listRegionNotes(source, cacheState)),
+    ...listUnreadableRegions(regions).map(buildUnreadNote),
+  ];
+  const findings = { ...evaluateCacheClients(cacheState), move, notes, steps };
+  return buildStatusReport(findings, { ...cacheState, inUse: findActiveRegionName(regions) }, options);
+};
+
+const lacksBackup = ({ backup }: CacheRegion): boolean => backup?.outcome === 'answered' && !backup.value;
+
+/** Covers the cells that the detailed view highlights, and the problems whose step can wait. */
+const listRegionNotes = (source: CacheRegion, { regions, now }: CacheState): readonly Note[] => {
+  const { region, backup, notes: records, both = [] } = source;
+  const standbyAway = getAlertName({ reason: 'StandbyAway', of: region });
+  const unwatched = `caches-unwatched in ${region}`;
+  const notes: readonly (Note | false)[] = [
+    isCacheUnmonitored(source, now) && {
+      severity: 'blocker',
+      text: `${unwatched}: health checks are not completing`,
+      code: unwatched,
+    },
+    listCacheDifferences(regions).includes(standbyAway) && {
+      ...toWarningNote(`${standbyAway}: new backups may not arrive there`),
+      causes: [toUnreachableCode(region), unwatched, standbyAway],
+    },
+    backup !== undefined &&
+      valueOrUndefined(records)?.tests.failed !== undefined && {
+        severity: 'blocker',
+        text: 'The last restore test failed.',
+        region,
+      },
+    isParameterEdited(source) && {
+      ...toWarningNote(`The parameter in ${region} is not valid.`),
+      causes: [toGroupCode({ kind: 'parameter', name: region })],
+    },
+    both.some(({ view }) => view.outcome !== 'answered') && buildUnreadNote(region),
+  ];
+  return notes.flatMap((note) => note || []);
+};
+
+/** Says how a cache in its recovery Region can return. Staying there is no problem, so the headline ignores this. */
+export const findFailbackStep = (cacheState: CacheState): NextStep | undefined => {
+  const { name, cache, regions, run } = cacheState;
+  const { home } = cache;
+  const inUse = findActiveRegionName(regions) ?? home;
+  if (inUse === home || run || findCacheOutage(cacheState)) return undefined;
+  const homeClusters = listObservedClusters(cacheState).filter(({ region }) => region === home);
+  const hasOldCluster = homeClusters.some(({ view }) => isUsableStatus(valueOrUndefined(view)?.status));
+  const hasFreeId = homeClusters.some(isClusterIdFree);
+  const preview = (mode: 'existing' | 'fresh'): Advice =>
+    gdfCommand('restore', name, { [mode]: true, region: home, dryRun: true });
+  // No check can detect that an application cannot reach its cache. Such an application has not written to the
+  // recovery Region, so its old cluster may have the latest data.
+  const remedy = hasOldCluster
+    ? advice`check what the cluster in ${home} still contains: ${preview('existing')}`
+    : hasFreeId && cache.restore[home] && advice`preview a failback: ${preview('fresh')}`;
+  const ifStranded =
+    remedy && !hasDeclaredPath(cache, { from: home, to: inUse })
+      ? advice`If your application cannot reach ${inUse}, ${remedy}`
+      : undefined;
+  if (!hasOldCluster || !hasFreeId || !isCacheWritable(cacheState))
+    return ifStranded === undefined ? undefined : { action: 'check', severity: 'warning', text: ifStranded };
+  return {
+    action: 'fail back',
+    severity: 'warning',
+    text: advice`To preview a failback with the current data: ${preview('fresh')}`,
+    alternatives: ifStranded === undefined ? [] : [ifStranded],
+  };
+};

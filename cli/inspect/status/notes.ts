@@ -1,0 +1,95 @@
+import type { AvailabilityVerdict, ClientGroup } from '../../../functions/contract/availability.ts';
+import { isObserved } from '../../../functions/contract/availability.ts';
+import { formatServiceName } from '../../../functions/contract/ecs-services.ts';
+import type { PageMove } from '../../../functions/contract/page.ts';
+import type { Region } from '../../../functions/contract/region.ts';
+import { describeGroup, describeUnconfirmedWrites } from '../../../functions/paging/lead/first-line.ts';
+import type { Cache } from '../../../functions/paging/lead/groups.ts';
+import { listClientGroups } from '../../../functions/paging/lead/groups.ts';
+import {
+  describeServicesWithoutPath,
+  getPathWarning,
+  getServiceWarning,
+  listRegionsWhereAll,
+  listRegionsWithoutPath,
+} from '../../../functions/paging/lead/reachability.ts';
+import type { RegionalServiceState } from '../../../functions/restart/service-state.ts';
+import { isSplitFinding } from '../../../functions/restart/split-caches.ts';
+import { describeWriteRejection } from '../../../functions/shared/redis-errors.ts';
+import type { Note } from '../../output/notes.ts';
+
+/** The notes that datastores and caches have in common. Every function in this file is pure. */
+
+/** The code of the cause that a Region does not respond at all. An overview states it in its first line. */
+export const toUnreachableCode = (region: Region): string => `Unreachable ${region}`;
+
+/** The code of the note that some clients are not pointed to the cache, such as those that read one parameter. */
+export const toGroupCode = ({ kind, name }: Pick<ClientGroup, 'kind' | 'name'>): string => `${kind} ${name}`;
+
+/** `source` is a Region or Route 53. */
+export const buildUnreadNote = (source: string): Note => ({
+  severity: 'warning',
+  text: `Some data in ${source} could not be read.`,
+  causes: [toUnreachableCode(source)],
+});
+
+/** Says why writes are failing or unconfirmed, and which clients cannot reach the cache. */
+export const listClientNotes = (
+  verdict: AvailabilityVerdict,
+  { cache, inUse }: { readonly cache: Cache; readonly inUse: Region | undefined },
+): readonly Note[] => {
+  if (!isObserved(verdict)) return [];
+  const groupNotes = listClientGroups(verdict, cache).flatMap((group): readonly Note[] => {
+    const text = group.kind === 'services' || group.state === 'served' ? undefined : describeGroup(group, cache);
+    const severity = group.state === 'unserved' ? 'stranded' : 'warning';
+    return text === undefined ? [] : [{ severity, text, code: toGroupCode(group) }];
+  });
+  if (verdict.state === 'served') return groupNotes;
+  const { refusal, state, isLikelyDown } = verdict;
+  // Caches that fail together differ in the seconds that their details mention.
+  const detail = refusal ? `the cache returns ${describeWriteRejection({ refusal })}` : 'add a name to see why';
+  const verdictNote: Note = {
+    severity: state === 'unserved' ? 'outage' : 'warning',
+    text: describeUnconfirmedWrites(verdict),
+    summary: state === 'unserved' || isLikelyDown ? describeUnconfirmedWrites({ ...verdict, detail }) : undefined,
+    code: state,
+    causes: inUse === undefined ? [] : [toUnreachableCode(inUse)],
+  };
+  return [verdictNote, ...groupNotes];
+};
+
+interface Placement {
+  readonly cache: Cache;
+  /** The cutover that took place, or the one that the next step proposes. */
+  readonly move: PageMove;
+  readonly services: readonly RegionalServiceState[];
+  /** A standby Region normally has no path to the cache. That needs attention only once the cache has moved. */
+  readonly hasMoved: boolean;
+  readonly isWritable: boolean;
+}
+
+/** Says which applications may be unable to reach the cache. */
+export const listPathNotes = ({ cache, move, services, hasMoved, isWritable }: Placement): readonly Note[] => {
+  const query = { ...move, services };
+  const pathWarning = getPathWarning(cache, query);
+  const isAway = move.stage === 'offered' || ('home' in cache && hasMoved);
+  const pathNotes: readonly Note[] = pathWarning
+    ? [{ severity: isAway ? 'warning' : 'routine', text: pathWarning, causes: ['NoPath', 'CachesSplit'] }]
+    : [];
+  const noServiceWarning = getServiceWarning(cache, query);
+  // No service can use a cache that is down along with its Region.
+  const isRegionDown =
+    !isWritable && move.stage === 'past' && listRegionsWhereAll(services, 'isSilent').includes(move.to);
+  if (noServiceWarning && isRegionDown)
+    return [{ severity: 'warning', text: noServiceWarning, causes: [toUnreachableCode(move.to)] }, ...pathNotes];
+  if (noServiceWarning) return [{ severity: 'stranded', text: noServiceWarning }, ...pathNotes];
+  const text = isWritable && describeServicesWithoutPath(cache, query);
+  if (!text) return pathNotes;
+  const splitNames = services.filter(({ findings }) => findings?.some(isSplitFinding)).map(formatServiceName);
+  const regions = listRegionsWithoutPath(cache, query);
+  // The note about a split already names its services as stranded.
+  const areAllSplit = services.every(
+    (service) => !regions.includes(service.region) || splitNames.includes(formatServiceName(service)),
+  );
+  return [{ severity: hasMoved && !areAllSplit ? 'stranded' : 'routine', text, code: 'NoPath' }, ...pathNotes];
+};

@@ -1,0 +1,117 @@
+import type { Audience } from '../../../functions/contract/advice.ts';
+import { print } from '../../../functions/contract/advice.ts';
+import { listLaggingServices } from '../../../functions/paging/lead/groups.ts';
+import type { Headline, HeadlineInput } from '../../../functions/paging/lead/headline.ts';
+import { buildHeadline } from '../../../functions/paging/lead/headline.ts';
+import {
+  getServiceWarning,
+  listRegionsWhereAll,
+  listRegionsWithoutPath,
+} from '../../../functions/paging/lead/reachability.ts';
+import { isSplitFinding } from '../../../functions/restart/split-caches.ts';
+import type { PrintOptions } from '../../output/format-advice.ts';
+import type { Note } from '../../output/notes.ts';
+import type { Line } from '../../output/text.ts';
+import { availabilityStyles, hang, indented } from '../../output/text.ts';
+import { listServiceNotes } from '../services/service-status.ts';
+import { buildUnreadNote, listClientNotes, listPathNotes } from './notes.ts';
+import type { ServiceContext } from './service-steps.ts';
+import {
+  adviseOnMissingPath,
+  adviseOnMissingService,
+  adviseOnReadiness,
+  adviseOnRestart,
+  adviseOnSplit,
+} from './service-steps.ts';
+import type { NextStep } from './steps.ts';
+import { formatStep, withoutDeferredSteps } from './steps.ts';
+
+/** What `gdf status` says about a datastore or cache, before it is printed. Every function in this file is pure. */
+
+/** The detailed view and the overview both print from this. */
+export interface StatusReport {
+  readonly headline: Headline;
+  readonly notes: readonly Note[];
+  /** In the order in which to take them. */
+  readonly steps: readonly NextStep[];
+}
+
+/** gdf's findings about the cache itself. `move` is the cutover that the next step proposes. */
+interface CacheFindings extends Pick<HeadlineInput, 'clients' | 'summary' | 'move'>, Omit<StatusReport, 'headline'> {}
+
+/**
+ * Includes the ECS services, because an outage ends only when applications can write again. Problems with the cache
+ * itself come first.
+ */
+export const buildStatusReport = (
+  findings: CacheFindings,
+  context: ServiceContext,
+  options: PrintOptions,
+): StatusReport => {
+  const { name, cache, services = [], inUse } = context;
+  const { clients, summary } = findings;
+  const move = findings.move ?? (inUse === undefined ? undefined : ({ stage: 'past', to: inUse } as const));
+  const isWritable = clients.state === 'served';
+  const steps = withoutDeferredSteps(listSteps({ ...findings, move }, context, options.config));
+  const actions = steps.flatMap((step) => formatStep(step, options));
+  const input = {
+    datastore: name,
+    clients: { ...clients, services },
+    summary,
+    move,
+    actions,
+    hasReadAllProblems: true,
+  };
+  return {
+    headline: buildHeadline(input, cache),
+    notes: [
+      ...listClientNotes(clients, context),
+      ...findings.notes,
+      ...listServiceNotes(services),
+      ...(move ? listPathNotes({ cache, move, services, hasMoved: hasMoved(context), isWritable }) : []),
+      ...listRegionsWhereAll(services, 'isSilent').map(buildUnreadNote),
+    ],
+    steps,
+  };
+};
+
+const listSteps = (
+  { clients, move, steps: cacheSteps }: CacheFindings,
+  context: ServiceContext,
+  config: Audience,
+): readonly NextStep[] => {
+  const { cache, services = [] } = context;
+  const isWritable = clients.state === 'served';
+  const query = isWritable && move ? { ...move, services } : undefined;
+  const isUnused = query !== undefined && getServiceWarning(cache, query) !== undefined;
+  const isSplit = services.some(({ findings }) => findings?.some(isSplitFinding));
+  const needsPathCheck = query && !isUnused && !isSplit && hasMoved(context);
+  const serviceSteps = [
+    isWritable && isSplit && adviseOnSplit(context, config),
+    isUnused && adviseOnMissingService(context),
+    adviseOnRestart(context, config),
+  ];
+  // A service cannot get the new endpoint before its Region has published it.
+  const servicesFirst = isWritable && !listLaggingServices(services).some(({ state }) => state === 'behind');
+  return [
+    ...(servicesFirst ? [...serviceSteps, ...cacheSteps] : [...cacheSteps, ...serviceSteps]),
+    adviseOnReadiness(context, config),
+    ...(needsPathCheck ? listRegionsWithoutPath(cache, query).map(adviseOnMissingPath) : []),
+  ].flatMap((step) => step || []);
+};
+
+const hasMoved = ({ cache, services = [], inUse }: ServiceContext): boolean =>
+  'home' in cache ? inUse !== cache.home : services.some(({ state }) => state !== 'unchanged');
+
+/** Formats the first lines of the detailed view. */
+export const formatHeadline = (name: string, headline: Headline, config: Audience): readonly Line[] => {
+  const { state, clients, line, action, moreActions, warnings, isIdle } = headline;
+  const style = clients.state === 'unchecked' ? undefined : availabilityStyles[state];
+  return [
+    [{ text: name, style: 'strong' }, '  ', hang, { text: line, style, source: clients }],
+    ...[action, ...moreActions].map((item) =>
+      indented({ text: print(config, item), style: isIdle ? undefined : 'strong' }),
+    ),
+    ...warnings.map((item) => indented({ text: print(config, item), style: 'warn' })),
+  ];
+};

@@ -1,0 +1,85 @@
+import type { Audience } from '../../../functions/contract/advice.ts';
+import { advice } from '../../../functions/contract/advice.ts';
+import { listRegionsWithServices } from '../../../functions/contract/ecs-services.ts';
+import type { Region } from '../../../functions/contract/region.ts';
+import type { Cache } from '../../../functions/paging/lead/groups.ts';
+import { listLaggingServices } from '../../../functions/paging/lead/groups.ts';
+import { listRegionsWhereAll } from '../../../functions/paging/lead/reachability.ts';
+import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
+import { isBlocking } from '../../../functions/problems/problem.ts';
+import type { RegionalServiceState } from '../../../functions/restart/service-state.ts';
+import { formatRunbookReference } from '../../output/format-advice.ts';
+import type { NextStep } from './steps.ts';
+import { buildWatchHint } from './steps.ts';
+
+/** The next steps for the ECS services of a datastore or cache. Every function in this file is pure. */
+
+export interface ServiceContext {
+  readonly name: string;
+  readonly cache: Cache;
+  readonly services?: readonly RegionalServiceState[];
+  /** The Region of the cluster that clients use. */
+  readonly inUse: Region | undefined;
+  /** A backed-up cache has its own steps for a failback. */
+  readonly canSwitchOver?: true;
+}
+
+const fix = (text: string, section: string, config: Audience): NextStep => ({
+  action: 'fix',
+  severity: 'warning',
+  text: `${text} See: ${formatRunbookReference(config, section)}`,
+});
+
+/** While a Region is down, the caches that have not left it have their own step. A cutover may also end the split. */
+export const adviseOnSplit = ({ services = [] }: ServiceContext, config: Audience): NextStep | undefined =>
+  services.some(({ isSilent }) => isSilent)
+    ? undefined
+    : {
+        ...fix('Move the caches of each ECS service to one Region.', 'CachesSplit', config),
+        causes: ['FollowRun', 'AwaitRun', 'AwaitEndpoint'],
+      };
+
+export const adviseOnMissingService = ({ name, services, cache, inUse, canSwitchOver }: ServiceContext): NextStep => {
+  const idleRegions = listRegionsWhereAll(services, 'isIdle');
+  const inactiveRegions = [...listRegionsWhereAll(services, 'isSilent'), ...idleRegions];
+  const remedy = `${idleRegions.some((region) => region === inUse) ? 'scale it up' : 'start it'} in ${inUse}`;
+  const region = canSwitchOver && listRegionsWithServices(cache).find((each) => !inactiveRegions.includes(each));
+  const ending = region
+    ? advice`, or preview a switchover to ${region}: ${gdfCommand('switchover', name, { region, dryRun: true })}`
+    : '.';
+  return { action: 'check', severity: 'warning', text: advice`If your application cannot write, ${remedy}${ending}` };
+};
+
+export const adviseOnRestart = ({ name, services = [] }: ServiceContext, config: Audience): NextStep | undefined => {
+  const states = listLaggingServices(services).map(({ state }) => state);
+  const wait = (text: string): NextStep => ({
+    action: 'wait',
+    severity: 'warning',
+    text,
+    command: buildWatchHint(name),
+  });
+  if (states.includes('stuck'))
+    return { ...fix('Fix the cause of the stuck restart.', 'RestartStuck', config), severity: 'stranded' };
+  if (states.includes('unknown')) {
+    const text =
+      'Find out why a service is not being monitored, unless its Region has just recovered or was just deployed.';
+    return { ...fix(text, 'services-unwatched', config), action: 'check' };
+  }
+  if (states.includes('behind'))
+    return {
+      ...wait('A service is not restarted until its Region publishes the new endpoint.'),
+      code: 'AwaitEndpoint',
+    };
+  return states.includes('restarting') ? wait('Wait for the restart, which takes several minutes.') : undefined;
+};
+
+export const adviseOnReadiness = ({ services = [] }: ServiceContext, config: Audience): NextStep | undefined =>
+  listLaggingServices(services).length === 0 && services.some(({ findings }) => findings?.some(isBlocking))
+    ? fix('An ECS service would not pick up the next endpoint change. Fix the finding.', 'RestartWouldFail', config)
+    : undefined;
+
+export const adviseOnMissingPath = (region: Region): NextStep => ({
+  action: 'check',
+  severity: 'reminder',
+  text: `If the ECS services in ${region} are meant to serve traffic, check that they can write.`,
+});
