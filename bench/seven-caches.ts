@@ -1,7 +1,7 @@
 import { hourMs, minuteMs } from '../functions/shared/time.ts';
 import { type Scenario, type Stage, simulateRun } from '../test/simulation.ts';
 import { type Gdf, openGdf } from '../test/stage/actors/gdf.ts';
-import { backUpAll, collectIncidents, initDefaults } from '../test/stage/nights.ts';
+import { backUpAll, collectIncidents, initDefaults, regionOutageAndFailback } from '../test/stage/nights.ts';
 import { printTable, type Row } from './table.ts';
 
 const columns = 100;
@@ -24,19 +24,45 @@ export const sevenCaches = async (): Promise<void> => {
   printTable('An outage of a Region with seven caches', rows, [
     `One simulated run each, with a pager and a terminal of ${columns} columns. By default, the Region recovers 20 minutes after the restores.`,
   ]);
+  const screens = await simulate({ ecsServices: true }, measureScreens);
+  printTable(
+    'Its screens, with an ECS service and no peering',
+    Object.entries(screens).map(([what, lines]) => ({ what, lines })),
+    ['gdf status runs every minute, from the outage until eight minutes after the failback.'],
+  );
 };
 
-const measure = async (fewerWakes: Scenario['fewerWakes'], recoversAfterMs: number): Promise<Row> => {
+const measure = (fewerWakes: Scenario['fewerWakes'], recoversAfterMs: number): Promise<Row> =>
+  simulate({ fewerWakes }, (stage, gdf) => simulateOutage(stage, { gdf, recoversAfterMs }));
+
+const simulate = async (
+  settings: Pick<Scenario, 'fewerWakes' | 'ecsServices'>,
+  takeMeasurements: (stage: Stage, gdf: Gdf['run']) => Promise<Row>,
+): Promise<Row> => {
   let row: Row = {};
   const play = async (stage: Stage): Promise<void> => {
     const gdf = openGdf(stage, columns);
-    row = await simulateOutage(stage, { gdf: gdf.run, recoversAfterMs }).finally(gdf.close);
+    row = await takeMeasurements(stage, gdf.run).finally(gdf.close);
   };
   const pace = { writeEveryMs: minuteMs, lookEveryMs: minuteMs };
-  const scenario: Scenario = { name: 'seven', about: '', ...initDefaults, shape: 'seven', fewerWakes, pace, play };
+  const scenario: Scenario = { name: 'seven', about: '', ...initDefaults, shape: 'seven', ...settings, pace, play };
   const { failure } = await simulateRun({ seed: 1, scenario, patienceMs: 0 });
   if (failure) throw failure;
   return row;
+};
+
+const measureScreens = async (stage: Stage, gdf: Gdf['run']): Promise<Row> => {
+  const counts: number[] = [];
+  const eachMinute = async (): Promise<number> => counts.push((await gdf('gdf status')).text.split('\n').length);
+  await backUpAll(stage, gdf);
+  await stage.advance(10 * minuteMs);
+  const restore = (await regionOutageAndFailback(stage, { gdf, eachMinute })).text.split('\n');
+  const isProgress = (line: string): boolean => /^ +\d+ s {2}/.test(line);
+  return {
+    'gdf status': `${Math.min(...counts)} to ${Math.max(...counts)}`,
+    'gdf restore --all, before its prompt': restore.findIndex(isProgress),
+    'gdf restore --all, after its last progress line': restore.length - 1 - restore.findLastIndex(isProgress),
+  };
 };
 
 const simulateOutage = async (
@@ -44,16 +70,15 @@ const simulateOutage = async (
   { gdf, recoversAfterMs }: { gdf: Gdf['run']; recoversAfterMs: number },
 ): Promise<Row> => {
   const { network, primary, advance } = stage;
-  const statusLines = async (): Promise<number> => (await gdf('gdf status')).text.split('\n').length;
   await backUpAll(stage, gdf);
   // `backup-age` takes two hours to leave its initial state, which only matters for a long outage.
   await advance(recoversAfterMs > hourMs ? 2.2 * hourMs : 10 * minuteMs);
-  const row: Record<string, string | number> = { 'lines of gdf status, healthy': await statusLines() };
+  const row: Record<string, string | number> = {};
   const lostAt = stage.now();
   const outageIncidents = await collectIncidents(stage, async () => {
     network.blackout(primary);
     await advance(5 * minuteMs);
-    Object.assign(row, { 'lines of gdf status, during the outage': await statusLines() }, await recover(stage, gdf));
+    Object.assign(row, await recover(stage, gdf));
     await advance(recoversAfterMs);
   });
   const recoveryIncidents = await collectIncidents(stage, () => {

@@ -1,18 +1,18 @@
-import { type Advice, gdf, getAdviceParts, joinAdvice, print } from '../../functions/contract/advice.ts';
+import {
+  type Advice,
+  gdf,
+  getAdviceParts,
+  joinAdvice,
+  print,
+  type Severity,
+  severities,
+} from '../../functions/contract/advice.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { formatForTerminal, type PrintOptions } from './format-advice.ts';
 import { groupItems } from './group-items.ts';
 import { compact, type Line, type Style } from './text.ts';
 
 /** What gdf has to say about a cache, as data, and its view for several caches. Every function in this file is pure. */
-
-/**
- * The worst first. `loss`: data was or will be lost. `outage`: clients cannot write. `blocker`: a failover or restore
- * would not work. `stranded`: an application cannot use the cache. `reminder`: can wait until nothing worse is
- * left. `routine`: shown only in the view of one cache.
- */
-const severities = ['loss', 'outage', 'blocker', 'stranded', 'warning', 'reminder', 'routine'] as const;
-export type Severity = (typeof severities)[number];
 
 export interface Note {
   readonly severity: Severity;
@@ -39,15 +39,16 @@ export const toWarningNote = (text: Advice): Note => ({ severity: 'warning', tex
 export const isCritical = ({ severity }: Pick<Note, 'severity'>): boolean =>
   severity === 'loss' || severity === 'blocker' || severity === 'stranded';
 
-export const isUrgent = ({ severity }: Pick<Note, 'severity'>): boolean =>
-  severity !== 'reminder' && severity !== 'routine';
+const isWorseThan =
+  (limit: Severity) =>
+  (note: Pick<Note, 'severity'>): boolean =>
+    bySeverity(note, { severity: limit }) < 0;
 
-const getNoteStyle = ({ severity }: Pick<Note, 'severity'>): Style =>
-  severities.indexOf(severity) <= severities.indexOf('blocker') ? 'bad' : 'warn';
+export const isUrgent = isWorseThan('reminder');
 
-/** Leaves out routine notes, and those that another note or one of the codes already on the screen explains. */
+/** Leaves out details and routine notes, and those that another note or one of the codes already on the screen explains. */
 export const selectNotes = (notes: readonly Note[], statedCodes: readonly string[] = []): readonly Note[] => {
-  const notable = notes.filter(({ severity }) => severity !== 'routine');
+  const notable = notes.filter(isWorseThan('detail'));
   const codes = new Set([...statedCodes, ...notable.flatMap(({ code }) => code ?? [])]);
   return notable.filter((note) => isCritical(note) || !note.causes?.some((cause) => codes.has(cause)));
 };
@@ -85,7 +86,7 @@ export const formatNotes = <Subject extends NoteSubject>(
     const prefix = label && first.regions ? `${label} (${first.regions})` : label || first.regions;
     return compact({
       text: `${prefix && `${prefix}: `}${formatForTerminal(options, merged)}`,
-      style: style ?? getNoteStyle(first),
+      style: style ?? (isWorseThan('stranded')(first) ? 'bad' : 'warn'),
     });
   });
 };

@@ -15,11 +15,27 @@ interface ComposedAdvice {
 }
 
 /**
- * How much a sentence matters. `stranded` means that some clients may be unable to use the cache, and a `task` is a step
- * that always follows. A list of several caches leaves out the last two: a `detail` from its screen, and a `routine`
- * sentence from its JSON too.
+ * How much a sentence matters, the worst first.
+ *
+ * - `loss`: data was or will be lost.
+ * - `outage`: clients cannot write.
+ * - `blocker`: a failover or restore would not work.
+ * - `stranded`: some clients may be unable to use the cache.
+ * - `reminder`: a task that can wait until nothing worse is left.
+ * - `detail`: a screen for several caches leaves it out.
+ * - `routine`: the JSON of several restores leaves it out too.
  */
-export type Severity = 'loss' | 'blocker' | 'stranded' | 'warning' | 'task' | 'detail' | 'routine';
+export const severities = [
+  'loss',
+  'outage',
+  'blocker',
+  'stranded',
+  'warning',
+  'reminder',
+  'detail',
+  'routine',
+] as const;
+export type Severity = (typeof severities)[number];
 
 interface Rating {
   readonly severity: Severity;

@@ -1,6 +1,7 @@
 import { explainCacheProblem } from '../../../functions/backups/advice/messages.ts';
 import { isUsableStatus } from '../../../functions/backups/catalog.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
+import type { Severity } from '../../../functions/contract/advice.ts';
 import { advice } from '../../../functions/contract/advice.ts';
 import type { KeyLoss } from '../../../functions/contract/lineage.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
@@ -8,7 +9,6 @@ import { getAlertName, withoutRegion } from '../../../functions/problems/problem
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatDateTime } from '../../../functions/shared/time.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
-import type { Severity } from '../../output/notes.ts';
 import { isRegionUnreachable } from '../datastore/read-region.ts';
 import type { NextStep } from '../status/steps.ts';
 import { describeCacheClients, findOpenKeyLoss, isCacheWritable, listCacheDifferences } from './cache-clients.ts';
@@ -102,12 +102,12 @@ const adviseOnBackups = (cacheState: CacheState): NextStep | undefined => {
     };
   const readiness = evaluateCacheReadiness(cacheState);
   const occupied = readiness.find(({ findings }) => findings.some(({ subject }) => subject === 'cluster'));
-  if (occupied)
-    return buildReadyStep(name, 'blocker', `Another cluster in ${occupied.region} blocks a restore there.`);
+  if (occupied) return buildReadyStep(name, 'blocker', `Another cluster in ${occupied.region} blocks a restore there.`);
   const unready = readiness.filter(({ isReady }) => !isReady);
   if (!unready.every(lacksOnlyBackup)) return buildReadyStep(name, 'blocker', 'A restore would not work.');
   const locations = unready.map(({ region }) => region).join(' or ');
-  if (locations) return { ...buildReadyStep(name, 'blocker', `There is no good backup in ${locations}.`), code: 'NoBackup' };
+  if (locations)
+    return { ...buildReadyStep(name, 'blocker', `There is no good backup in ${locations}.`), code: 'NoBackup' };
   const openFinding = readiness
     .flatMap(({ findings }) => findings)
     .find(({ pagedAt, reason }) => pagedAt || reason === 'backup-age');

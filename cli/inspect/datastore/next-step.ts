@@ -1,7 +1,7 @@
 import { getNextStep } from '../../../functions/advice/next-step.ts';
 import type { Step, StepCode } from '../../../functions/advice/step.ts';
 import { describeStep } from '../../../functions/advice/step-text.ts';
-import type { Advice } from '../../../functions/contract/advice.ts';
+import type { Advice, Severity } from '../../../functions/contract/advice.ts';
 import { advice } from '../../../functions/contract/advice.ts';
 import { reasonPlaceholder } from '../../../functions/contract/placeholders.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
@@ -9,7 +9,6 @@ import { rebuildSection } from '../../../functions/shared/runbook-link.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
 import { formatRunbookReference } from '../../output/format-advice.ts';
-import type { Severity } from '../../output/notes.ts';
 import type { Action, NextStep } from '../status/steps.ts';
 import { buildWatchHint } from '../status/steps.ts';
 import { collectStatusFacts } from './facts.ts';

@@ -1,3 +1,4 @@
+import type { Severity } from '../../../functions/contract/advice.ts';
 import type { ActiveAlert } from '../../../functions/contract/journal.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { getRecentCheck } from '../../../functions/health/probe-signals.ts';
@@ -13,7 +14,6 @@ import {
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { assessAcknowledgement } from '../../../functions/state/acknowledgement.ts';
 import { getLatestPromotionTime } from '../../../functions/state/published-parameter.ts';
-import type { Severity } from '../../output/notes.ts';
 import { type PagingAlarm, pagingAlarms } from './paging-state.ts';
 import type { RegionStatus } from './read-region.ts';
 import type { Status } from './read-status.ts';

@@ -100,7 +100,7 @@ export const describeCompletedMove = (
   const aboutSource = (severity: Severity, describe: (cluster: string) => string): Advice =>
     withSeverity(severity, describe(id), describe('the old cluster'));
   const restartInstruction = aboutSource(
-    'task',
+    'reminder',
     (cluster) =>
       `${degraded.length > 0 ? 'After a page confirms that the DNS record has been updated, restart' : 'Restart'} any clients that keep connections open, because they are still using ${cluster}. Then start the writers that you stopped.`,
   );
@@ -109,7 +109,7 @@ export const describeCompletedMove = (
   const isUnused = degraded.length === 0 && findClusterView(cacheState, from)?.globalReplicationGroupId === undefined;
   const deletion: SuggestedCommand = [
     aboutSource(
-      'task',
+      'reminder',
       (cluster) =>
         `You are still charged for ${cluster}. When the SetTypeCmds metric stays at zero on each of its primary nodes, delete it`,
     ),

@@ -171,7 +171,7 @@ const getRemainingTasks = (result: RestoreResult): Partial<Page> => {
   const describeBlocker = (cluster: string | undefined): string =>
     `If ${cluster} still exists, it blocks the next restore in this Region. To see what to do, wait two minutes and run`;
   const oldClusterCommand = {
-    label: withSeverity('task', describeBlocker(inUse?.id), describeBlocker('the old cluster')),
+    label: withSeverity('reminder', describeBlocker(inUse?.id), describeBlocker('the old cluster')),
     command: gdfCommand('ready', cache),
   };
   return {

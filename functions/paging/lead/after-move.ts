@@ -16,7 +16,7 @@ export const buildRestartClientsAdvice = (cache: Cache | undefined): Advice => {
   const applications = cache && hasServices(cache) ? 'applications not listed in ecsServices' : undefined;
   const instruction = `Restart ${applications ? `any ${applications}` : 'your applications'}, unless they pick up the new endpoint automatically.`;
   const summary = applications && `Restart ${applications}, unless they pick up the new endpoint.`;
-  return withSeverity('task', withStatement('RestartClients', instruction), summary);
+  return withSeverity('reminder', withStatement('RestartClients', instruction), summary);
 };
 
 /** A paused Region does not copy the new parameter, so its clients keep using the old primary. */
@@ -50,14 +50,14 @@ export const listCutoverNotes = (
  * against that drift.
  */
 export const reviewPlanWarning = withSeverity(
-  'task',
+  'reminder',
   'If Terraform or CloudFormation manages the cache, review the plan before the next apply, because it could undo this change.',
   'Review the next Terraform or CloudFormation plan, because it could undo this change.',
 );
 
 const describeServiceRestart = (serviceList: string): Advice =>
   withSeverity(
-    'task',
+    'reminder',
     `A new endpoint restarts these ECS services in minutes, but does not scale them up: ${serviceList}.`,
     'A new endpoint restarts the listed ECS services in minutes, but does not scale them up.',
   );

@@ -40,8 +40,8 @@ export const buildFirstLine = (input: FirstLineInput): string => {
 /** Lists the parts of the first line that name clients that may be unable to use the cache. */
 export const listClientCaveats = (input: FirstLineInput): readonly Advice[] => {
   const groupCaveats = input.groups.flatMap((group) => {
-    const caveat = describeGroup(group, input);
-    const summary = group.kind === 'dns' ? describeGroup({ ...group, name: 'DNS' }, input) : undefined;
+    const caveat = describeGroup(group, input.cache);
+    const summary = group.kind === 'dns' ? describeGroup({ ...group, name: 'DNS' }, input.cache) : undefined;
     return caveat === undefined ? [] : withSeverity('stranded', caveat, summary);
   });
   return [...(input.serviceCaveat ? [withSeverity('stranded', input.serviceCaveat)] : []), ...groupCaveats];
