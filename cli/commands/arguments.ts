@@ -15,6 +15,8 @@ export const withCommandFirst = (args: readonly string[], commands: readonly Com
   // Options without a command print the list of commands.
   if (name === undefined) return args.filter((word) => word === '--help' || word === '-h');
   if (name === '--') return args;
+  // These two commands are separate programs, which know their own options.
+  if (name === 'help' && (rest[0] === 'sandbox' || rest[0] === 'drill')) return [rest[0], '--help'];
   // The sandbox has subcommands, which must also come before the options.
   return name === 'sandbox' ? [name, ...rest, ...args.slice(0, index)] : [name, ...args.slice(0, index), ...rest];
 };

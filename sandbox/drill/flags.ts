@@ -32,53 +32,47 @@ export interface Flags extends ConfigFlags {
   readonly ports: { readonly port?: number; readonly redisPort?: number; readonly dnsPort?: number };
 }
 
+/** The options of the drill, for its help and for docs/cli.md. */
+export const drillOptions: readonly (readonly [flags: string, description: string])[] = [
+  ['--switchover', 'move a healthy primary instead'],
+  ['--game-day', 'run a game day instead: test the alarm, then switch the primary over and back'],
+  ['--outage', 'with --game-day: pause writes until a failover moves the primary; takes about four minutes'],
+  ['--restore', 'cut off the Region of a cache that has no standby and restore its backup in the other Region'],
+  ['--test', 'with --restore: test the restore on a temporary cluster, without an outage'],
+  ['--kind KIND', "with --restore: make the demo's cache a serverless cache (serverless) or a standalone node (node)"],
+  ['--route53-up', "keep Route 53's control plane up when us-east-1 is lost; without dns.takeover it always stays up"],
+  ['--tls', 'enable TLS and a password on every cache, as in production; requires openssl'],
+  ['--cluster-mode', 'enable cluster mode on every cache, with two shards'],
+  [
+    '--restart',
+    'run an unmodified application as an ECS service that is restarted on the new endpoint; implied by ecsServices',
+  ],
+  ['--proxy', 'connect the client with default settings through the proxy that gdf proxy configures; requires haproxy'],
+  ['--stale-reads', 'with --proxy: set PROXY_STALE_READS, so that a replica serves reads during the outage'],
+  ['--config FILE', 'use this configuration (default: the demo)'],
+  ['--deployment NAME', "use this deployment's configuration"],
+  ['--exported DIR', "deploy the configuration's exported templates"],
+  [
+    '--keys N',
+    'with --restore: the number of keys in the cache (default: 1000000, or 100000 with --cluster-mode or --kind serverless)',
+  ],
+  ['--seed N', 'the random seed, for repeating a run (default: 1)'],
+  [
+    '--timeout N',
+    'fail if the drill takes more than N seconds after setup (default: 180, or 480 with --outage, plus the persistence, plus 180 with an application)',
+  ],
+  ['--keep', 'leave the sandbox running at the end; Ctrl-C stops it'],
+  ['--json', 'print only the report, as JSON'],
+  ['--port N', 'the port of the AWS endpoint (default: any free port)'],
+  ['--redis-port N', 'the port of all Redis endpoints (default: any free port)'],
+  ['--dns-port N', 'the port of the DNS server (default: any free port)'],
+  ['--help', 'print this help'],
+];
+
 export const help: readonly Line[] = [
   `${drillProgram}: simulates the loss of a Region in the sandbox and shows the failover.`,
   '',
-  ...columns([
-    ['--switchover', 'move a healthy primary instead'],
-    ['--game-day', 'run a game day instead: test the alarm, then switch the primary over and back'],
-    ['--outage', 'with --game-day: pause writes until a failover moves the primary; takes about four minutes'],
-    ['--restore', 'cut off the Region of a cache that has no standby and restore its backup in the other Region'],
-    ['--test', 'with --restore: test the restore on a temporary cluster, without an outage'],
-    [
-      '--kind KIND',
-      "with --restore: make the demo's cache a serverless cache (serverless) or a standalone node (node)",
-    ],
-    [
-      '--route53-up',
-      "keep Route 53's control plane up when us-east-1 is lost; without dns.takeover it always stays up",
-    ],
-    ['--tls', 'enable TLS and a password on every cache, as in production; requires openssl'],
-    ['--cluster-mode', 'enable cluster mode on every cache, with two shards'],
-    [
-      '--restart',
-      'run an unmodified application as an ECS service that is restarted on the new endpoint; implied by ecsServices',
-    ],
-    [
-      '--proxy',
-      'connect the client with default settings through the proxy that gdf proxy configures; requires haproxy',
-    ],
-    ['--stale-reads', 'with --proxy: set PROXY_STALE_READS, so that a replica serves reads during the outage'],
-    ['--config FILE', 'use this configuration (default: the demo)'],
-    ['--deployment NAME', "use this deployment's configuration"],
-    ['--exported DIR', "deploy the configuration's exported templates"],
-    [
-      '--keys N',
-      'with --restore: the number of keys in the cache (default: 1000000, or 100000 with --cluster-mode or --kind serverless)',
-    ],
-    ['--seed N', 'the random seed, for repeating a run (default: 1)'],
-    [
-      '--timeout N',
-      'fail if the drill takes more than N seconds after setup (default: 180, or 480 with --outage, plus the persistence, plus 180 with an application)',
-    ],
-    ['--keep', 'leave the sandbox running at the end; Ctrl-C stops it'],
-    ['--json', 'print only the report, as JSON'],
-    ['--port N', 'the port of the AWS endpoint (default: any free port)'],
-    ['--redis-port N', 'the port of all Redis endpoints (default: any free port)'],
-    ['--dns-port N', 'the port of the DNS server (default: any free port)'],
-    ['--help', 'print this help'],
-  ]).map(indented),
+  ...columns(drillOptions).map(indented),
   '',
   'The drill writes drill-report.html and drill-report.json.',
   'Exit status: 0 if every check passed, 1 if a check failed, 2 if the drill could not start.',

@@ -10,6 +10,8 @@ test.each([
   ['--sandbox --port=1 pause sessions', 'pause --sandbox --port=1 sessions'],
   ['--port 1 sandbox up', 'sandbox up --port 1'],
   ['--help status', 'status --help'],
+  ['help sandbox up', 'sandbox --help'],
+  ['help drill', 'drill --help'],
   ['--version status', '--version'],
   ['--sandbox -h', '-h'],
 ])('gdf %s is interpreted as gdf %s', (typed, read) => {

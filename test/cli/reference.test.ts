@@ -1,7 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from '@jest/globals';
-import { generateCliReference, referenceFile } from '../../cli/commands/reference.ts';
+import { generateCliReference, referenceFile } from '../../script/cli-reference.ts';
 
-test('docs/cli.md matches the help text; node cli/commands/write-reference.ts regenerates it', () => {
+test('docs/cli.md matches the help text; node script/write-cli-reference.ts regenerates it', () => {
   expect(readFileSync(referenceFile, 'utf8')).toBe(generateCliReference());
+});
+
+test('docs/cli.md lists the options of the sandbox and the drill', () => {
+  expect(generateCliReference()).toMatch(
+    /### gdf drill.*\| `--stale-reads` \|.*### gdf sandbox.*\| `--no-peering` \|/s,
+  );
 });

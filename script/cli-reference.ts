@@ -1,5 +1,7 @@
 import path from 'node:path';
 import { Help, type Option } from '@commander-js/extra-typings';
+import { type commands, groups } from '../cli/commands/program.ts';
+import { status } from '../cli/commands/status.ts';
 import {
   capitaliseFirst,
   createDryRunOption,
@@ -8,11 +10,11 @@ import {
   formatExitStatusNote,
   globalOptionsHeading,
   helpTexts,
-} from '../config/options.ts';
-import { type commands, groups } from './program.ts';
-import { status } from './status.ts';
+} from '../cli/config/options.ts';
+import { upOptions } from '../sandbox/commands/up-options.ts';
+import { drillOptions } from '../sandbox/drill/flags.ts';
 
-export const referenceFile = path.join(import.meta.dirname, '../../docs/cli.md');
+export const referenceFile = path.join(import.meta.dirname, '../docs/cli.md');
 
 const introduction = `# The command line
 
@@ -94,6 +96,7 @@ const formatCommandOverview = (): string => {
 
 const formatSection = (command: (typeof commands)[number]): string => {
   const texts = helpTexts.get(command);
+  const programOptions = programOptionTables[command.name()];
   const sharedFlags = command.options.filter(isCommon).map(({ long }) => `[${long}]`);
   const commandOptions = command.options.filter((option) => !isCommon(option) && !isGlobal(option));
   const description = texts?.task
@@ -104,12 +107,23 @@ const formatSection = (command: (typeof commands)[number]): string => {
     `    ${['gdf', command.name(), command.usage(), ...sharedFlags].join(' ')}\n`,
     `${description}\n`,
     ...(commandOptions.length > 0 ? [formatOptionTable(commandOptions)] : []),
-    // A passthrough command's options belong to another program.
-    ...(command.options.length === 0 ? [`${texts?.examples.map((example) => `    ${example}`).join('\n')}\n`] : []),
+    ...(programOptions ? [`${texts?.examples.map((example) => `    ${example}`).join('\n')}\n`, programOptions] : []),
   ].join('\n');
 };
 
-const formatOptionTable = (options: readonly Option[]): string => {
-  const rows = options.map((option) => `| \`${option.flags}\` | ${new Help().optionDescription(option)} |`);
-  return ['| option | |', '|---|---|', ...rows, ''].join('\n');
+const formatOptionTable = (options: readonly Option[]): string =>
+  formatTable(
+    'option',
+    options.map((option) => [option.flags, new Help().optionDescription(option)]),
+  );
+
+const formatTable = (title: string, rows: typeof upOptions): string =>
+  [`| ${title} | |`, '|---|---|', ...rows.map(([flags, description]) => `| \`${flags}\` | ${description} |`), ''].join(
+    '\n',
+  );
+
+/** These commands pass their arguments to another program. */
+const programOptionTables: Readonly<Record<string, string>> = {
+  drill: formatTable('option', drillOptions),
+  sandbox: formatTable('option of `up`', upOptions),
 };
