@@ -16,6 +16,11 @@ export interface CallTarget {
   readonly isBeforeDeployment?: boolean;
 }
 
+/** Stands for the Region in the explanation of a failure that several Regions share. */
+export const anyRegion = 'AWS';
+
+const formatPlace = (region: string): string => (region === anyRegion ? '' : ` in ${region}`);
+
 type Rule = readonly [pattern: RegExp, line: (match: RegExpExecArray, target: CallTarget) => string];
 
 const formatSignInHint = ({ profile }: CallTarget): string =>
@@ -51,7 +56,7 @@ const credentialRules: readonly Rule[] = [
   ],
   [
     rejectedCredentialsPattern,
-    (_, { region }) => `AWS rejected these credentials in ${region}: check the keys, or specify a --profile`,
+    (_, { region }) => `AWS rejected these credentials${formatPlace(region)}: check the keys, or specify a --profile`,
   ],
 ];
 
@@ -68,13 +73,13 @@ const rules: readonly Rule[] = [
     /^StateMachineDoesNotExist|^ResourceNotFoundException: Function not found/,
     (_, { region, account, isSandbox }) =>
       isSandbox
-        ? `this resource does not exist in ${region} in the sandbox: restart the sandbox with the same --config`
-        : `this resource is not deployed in ${region} in account ${account}: deploy it there, or use a different --profile`,
+        ? `this resource does not exist${formatPlace(region)} in the sandbox: restart the sandbox with the same --config`
+        : `this resource is not deployed${formatPlace(region)} in account ${account}: deploy it there, or use a different --profile`,
   ],
   [
     /^(?:(Global)?ReplicationGroup|CacheCluster|ServerlessCache)NotFound/,
     ([, isGlobal], { region }) =>
-      `ElastiCache in ${region} cannot find this ${isGlobal ? 'Global Datastore' : 'cluster'}: check its ID${isGlobal ? '' : ' and kind'} in the configuration, and check your --profile`,
+      `ElastiCache${formatPlace(region)} cannot find this ${isGlobal ? 'Global Datastore' : 'cluster'}: check its ID${isGlobal ? '' : ' and kind'} in the configuration, and check your --profile`,
   ],
   [
     /^TimeoutError|\b(ENOTFOUND|EAI_AGAIN|ECONN(REFUSED|RESET)|ETIMEDOUT|EPIPE|E(NET|HOST)UNREACH|socket hang up)\b/,
@@ -82,17 +87,17 @@ const rules: readonly Rule[] = [
   ],
   [
     /^(Internal(Failure|Error|Server|Service)|ServiceUnavailable|ServiceException)/,
-    (_, { region }) => `AWS returned an internal error in ${region}: try again`,
+    (_, { region }) => `AWS returned an internal error${formatPlace(region)}: try again`,
   ],
 ];
 
 const explainAccessDenied = (text: string, target: CallTarget): string => {
   const policy = describeBlockingPolicy(text);
-  if (policy !== undefined) return `access is denied in ${target.region}: ${policy}`;
+  if (policy !== undefined) return `access is denied${formatPlace(target.region)}: ${policy}`;
   const denial = parseDeniedAction(text);
-  if (!denial) return `AWS denied access in ${target.region}: ${text}`;
+  if (!denial) return `AWS denied access${formatPlace(target.region)}: ${text}`;
   const { action, resource = '*' } = denial;
-  return `the permission ${action} is missing in ${target.region}${resource === '*' ? '' : ` on ${resource}`}: ${formatPermissionHint(action, target)}`;
+  return `the permission ${action} is missing${formatPlace(target.region)}${resource === '*' ? '' : ` on ${resource}`}: ${formatPermissionHint(action, target)}`;
 };
 
 const managedPolicies: ReadonlyMap<string, string> = new Map([
@@ -125,7 +130,7 @@ export const explainFailure = (text: string, target: CallTarget): string => {
   if (text.startsWith(target.region)) return text;
   const [, code, message = text] = /^(\w+): (.*)$/.exec(text) ?? [];
   if (isThrottled({ name: code }))
-    return `AWS is throttling this account's calls in ${target.region}: try again in a few seconds`;
+    return `AWS is throttling this account's calls${formatPlace(target.region)}: try again in a few seconds`;
   return `a call to ${target.region} failed: ${simplifyErrorMessage(message)}${code && code !== 'Error' ? ` (${code})` : ''}`;
 };
 

@@ -47,7 +47,8 @@ export const formatConfigPath = (path: ConfigProblem['path']): string =>
     )
     .join('');
 
-const maxLines = 20;
+/** The number of items that `limitLines` keeps. */
+export const maxLines = 20;
 
 /** Limits a list to a readable length. If lines are dropped, a final line reports the total number of items. */
 export const limitLines = (lines: readonly string[], itemName: string): readonly string[] =>

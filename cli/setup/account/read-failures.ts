@@ -1,6 +1,6 @@
 import type { Region } from '../../../functions/contract/region.ts';
 import { isThrottled } from '../../../functions/shared/call-result.ts';
-import { type CallTarget, explainFailure, isUnrecognisedCredentials } from '../../output/failure.ts';
+import { anyRegion, type CallTarget, explainFailure, isUnrecognisedCredentials } from '../../output/failure.ts';
 
 /** A resource that `gdf init` could not read, and the error. `region` is absent for Route 53. */
 export interface ReadFailure {
@@ -40,11 +40,9 @@ const regionDisabledMessage =
 const describeCause = ({ region, detail }: ReadFailure, target: Omit<CallTarget, 'region'>): string => {
   if (region === undefined) return explainFailure(detail, { ...target, region: 'Route 53' });
   if (isUnrecognisedCredentials(detail)) return regionDisabledMessage;
-  return explainFailure(detail, { ...target, region })
-    .replaceAll(` in ${region}`, '')
-    .replace(new RegExp(`(?<=^| )${region}(?= )`, 'g'), 'AWS')
-    .replaceAll(region, '*')
-    .replace(/\.$/, '');
+  // The detail names the Region at its start if the call timed out, and otherwise only in ARNs and host names.
+  const genericDetail = detail.replaceAll(region, (_, offset) => (offset === 0 ? anyRegion : '*'));
+  return explainFailure(genericDetail, { ...target, region: anyRegion }).replace(/\.$/, '');
 };
 
 const formatRegions = (failures: readonly ReadFailure[]): string => {

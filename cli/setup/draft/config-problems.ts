@@ -1,4 +1,5 @@
 import type { ConfigInput } from '../../../functions/contract/config.ts';
+import { maxLines } from '../../../functions/contract/config-problem.ts';
 import { defineConfig, InvalidConfig, maxBackups, maxDatastores } from '../../../functions/contract/define-config.ts';
 import { initPlaceholder } from '../../../functions/contract/placeholders.ts';
 import { stackCapacity } from '../../../infra/not-synthesised.ts';
@@ -25,7 +26,7 @@ export const listConfigProblems = (config: ConfigInput, request: InitRequest): r
     `replace each ${initPlaceholder} in ${incompleteEntries.join(', ')}. To list them: ${gdf} validate${formatConfigOption(request)}`,
     ...suggestBootstrap(config, request),
     // In a long list, the last line is only a count of the remaining problems.
-    ...problems.filter((line) => line.includes('expected ') && !line.includes(initPlaceholder)),
+    ...problems.slice(0, maxLines).filter((line) => !line.includes(initPlaceholder)),
   ];
 };
 
