@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { buildApprovalList } from '../../cli/operate/approve/approval-list.ts';
+import { buildApprovalList, formatApprovalList } from '../../cli/operate/approve/approval-list.ts';
 import type { PendingApproval } from '../../cli/operate/approve/pending-approvals.ts';
 import {
   type ActiveRun,
@@ -7,6 +7,7 @@ import {
   findBlockingRun,
   selectDatastoresToMove,
 } from '../../cli/operate/evacuate/datastore-state.ts';
+import type { FinalState } from '../../cli/operate/evacuate/final-state.ts';
 import { switchOverInBatches } from '../../cli/operate/evacuate/move-all.ts';
 import { formatSuggestedCommands } from '../../cli/operate/evacuate/plan-lines.ts';
 import type { Plan } from '../../cli/operate/evacuate/plan-move.ts';
@@ -15,9 +16,14 @@ import {
   type EvacuationRequest,
   validateEvacuationRequest,
 } from '../../cli/operate/evacuate/request.ts';
+import { formatEvacuationResult } from '../../cli/operate/evacuate/result-lines.ts';
 import type { EvacuationRunResult } from '../../cli/operate/evacuate/run-result.ts';
+import { type Line, renderLine } from '../../cli/output/text.ts';
 import config from '../../failover.config.ts';
 import { FailoverRequest, type Guard } from '../../functions/contract/request.ts';
+import { assessmentOf, confirmation } from '../support/evidence.ts';
+
+const textOf = (lines: readonly Line[]): string => lines.map((line) => renderLine(line, false)).join('\n');
 
 const [east, west, third] = ['us-east-1', 'us-west-2', 'eu-central-1'];
 const order: EvacuationRequest = { from: east, names: [] };
@@ -168,3 +174,26 @@ test("approve --all skips a separation, a choice between Regions, the approver's
   ]);
   expect(buildApprovalList(questions, { by: 'ada', decline: true }).filter(({ leftOpen }) => leftOpen)).toEqual([]);
 });
+
+test('approve --all lists a guard that the approval waives, even if every approval has to', () => {
+  const assessment = assessmentOf({ confirmations: [confirmation('primaryApi', 'down')], isUnconfirmable: true });
+  const asked = { action: 'promote', datastore: 'a', target: west, waives: ['TooFewConfirmations'], lossBoundMs: 0 };
+  const approval = {
+    request: { asked, askedAt: new Date(0).toISOString() },
+    state: { assessment },
+    clients: { state: 'unserved' },
+  } as PendingApproval;
+  const lines = formatApprovalList([{ approval, leftOpen: undefined }], { flags: '', now: 0 });
+  expect(textOf(lines)).toMatch(/ TooFewConfirmations \(expected\)\n.*your approval takes its place/s);
+});
+
+test.each([undefined, 'unserved'] as const)(
+  'an evacuation does not say that clients can write before their ECS services can (DNS: %s)',
+  (byRecord) => {
+    const state = { name: 'a', primaries: [west], hasLeft: true, byParameter: 'served', byRecord, isRestarting: true };
+    const finalStates = [{ ...state, clients: { state: byRecord ?? 'served', line: '' } } as FinalState];
+    const text = textOf(formatEvacuationResult({ finalStates, results: new Map() }, { from: east, names: [] }, ''));
+    expect(text).toContain('waiting for ECS services');
+    expect(text).not.toContain('can write');
+  },
+);

@@ -14,6 +14,8 @@ import { readParameters } from './read-cache.ts';
 export interface RegionBackups {
   readonly region: Region;
   readonly backups: CallResult<readonly StoredBackup[]>;
+  /** The Region's parameter, which determines whether a backup is of an abandoned cluster. */
+  readonly published?: CallResult<unknown> | undefined;
 }
 
 /** Lists the backups in both Regions, and marks suspect backups in the same way as a restore. Never rejects. */
@@ -28,6 +30,7 @@ export const listStoredBackups = async (
   const activeEndpoint = findHighestEpochValue(parameters.map(({ published }) => valueOrUndefined(published)));
   return regionBackups.map(({ region, backups: listResult }) => ({
     region,
+    published: parameters.find((parameter) => parameter.region === region)?.published,
     backups:
       listResult.outcome === 'answered'
         ? { ...listResult, value: markAbandonedClusterBackups(listResult.value, activeEndpoint) }

@@ -1,6 +1,6 @@
 import { type Connection, openSession } from '../../aws/session.ts';
 import { resolveCache } from '../../config/datastores.ts';
-import { assertValidCredentials, explainFailure } from '../../output/failure.ts';
+import { assertValidCredentials, explainFailure, warnAboutFailedReads } from '../../output/failure.ts';
 import { terminal } from '../../output/terminal.ts';
 import { buildBackupList, formatBackupListLines, formatExpiryWarning } from './backup-list.ts';
 import { listStoredBackups } from './list-stored-backups.ts';
@@ -32,5 +32,11 @@ export const showBackups = async (connection: Connection, cacheName: string | un
       : `The backups in ${region} could not be read: ${explainFailure(listResult.detail, session.target(region))}`,
   );
   for (const text of new Set(failures)) terminal.printMessage({ text, style: 'warn' });
+  const parameterResults = listings
+    .flatMap(({ stored }) => stored)
+    .flatMap(({ region, backups, published }) =>
+      backups.outcome === 'answered' && published ? [[region, published] as const] : [],
+    );
+  warnAboutFailedReads(session, 'check for backups of an abandoned cluster', parameterResults);
   return failures.length > 0 ? 1 : 0;
 };

@@ -110,12 +110,11 @@ const toRow = (
   availabilityLabels[assessment ? evaluateAvailability(getSignalsFromEvidence(assessment.evidence)).state : 'unknown'],
   `${details.action} ${details.target}`,
   formatLoss(assessment && getReportedLossMs(assessment.evidence), details.lossBoundMs),
-  [
-    ...new Set([
-      ...details.waives.filter((guard) => !(assessment && isUnconfiguredConfirmation(guard, assessment.evidence))),
-      ...(assessment?.decision.waived ?? []).map(({ guard }) => guard),
-    ]),
-  ].join(', ') || 'none',
+  [...new Set([...details.waives, ...(assessment?.decision.waived ?? []).map(({ guard }) => guard)])]
+    .map((guard) =>
+      assessment && isUnconfiguredConfirmation(guard, assessment.evidence) ? `${guard} (expected)` : guard,
+    )
+    .join(', ') || 'none',
 ];
 
 /** The estimate is the figure in the page. An approval allows that much plus the policy's `lossLimit`. */

@@ -1,7 +1,7 @@
 import { pluralise } from '../../../report/format.ts';
 import { mapThrottled, mapWithConcurrency } from '../../aws/concurrency.ts';
 import type { Session } from '../../aws/session.ts';
-import { assertValidCredentials } from '../../output/failure.ts';
+import { assertValidCredentials, warnAboutFailedReads } from '../../output/failure.ts';
 import { gdf } from '../../output/programs.ts';
 import type { Prompter } from '../../output/prompts.ts';
 import { withInterruptWarning } from '../../output/terminal.ts';
@@ -73,7 +73,13 @@ export const evacuate = async (
     prompter.printData(toEvacuationJson({ request, plans, remaining: remainingResources, result }));
   else prompter.print('', ...formatEvacuationResult(result, request, flags));
   // A failover does not wait for a game day, and a scheduled game day may have started in the meantime.
-  const returningNames = listDatastoresReturningTo(request.from, await readGameDays(session, request));
+  const currentGameDays = await readGameDays(session, request);
+  warnAboutFailedReads(
+    session,
+    'check for a running game day',
+    currentGameDays.map(({ standby, running }) => [standby, running]),
+  );
+  const returningNames = listDatastoresReturningTo(request.from, currentGameDays);
   if (returningNames.length > 0)
     prompter.printMessage({
       text: `However, a game day may move ${returningNames.join(', ')} to ${request.from}. Run this command again.`,

@@ -14,6 +14,7 @@ import { readRegionIncident } from '../../aws/region-journal.ts';
 import type { Session } from '../../aws/session.ts';
 import type { NamedDatastore } from '../../config/datastores.ts';
 import { createRestoreLister, findActiveRegionName, readCache } from '../../inspect/cache/read-cache.ts';
+import { warnAboutFailedReads } from '../../output/failure.ts';
 import { planCacheMigration, type RemainingCache } from './cache-migration.ts';
 import type { ActiveRun, DatastoreState } from './datastore-state.ts';
 
@@ -74,6 +75,12 @@ export const listCachesUsingRegion = async (session: Session, from: Region): Pro
   const caches = Object.entries(config.backups ?? {}).filter(([, cache]) => !findBackedUpDatastore(config, cache));
   const runs = createRestoreLister(session);
   const cacheStates = await Promise.all(caches.map((entry) => readCache(session, entry, runs)));
+  const unlocatedCaches = cacheStates.filter(({ regions }) => findActiveRegionName(regions) === undefined);
+  warnAboutFailedReads(
+    session,
+    `check which Region the clients of ${unlocatedCaches.map(({ name }) => name).join(', ')} use`,
+    unlocatedCaches.flatMap(({ regions }) => regions.map(({ region, published }) => [region, published] as const)),
+  );
   return cacheStates
     .filter(({ regions, cache }) => (findActiveRegionName(regions) ?? cache.home) === from)
     .map((cacheState) => ({

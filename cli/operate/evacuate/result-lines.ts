@@ -106,13 +106,14 @@ export const formatEvacuationResult = (
   ];
 };
 
-const formatClientsCell = ({ clients: { state }, byParameter, byRecord }: FinalState): Piece => ({
-  text:
+const formatClientsCell = ({ clients: { state }, byParameter, byRecord, isRestarting }: FinalState): Piece => {
+  if (state === 'served' && isRestarting) return { text: 'waiting for ECS services', style: 'warn' };
+  const text =
     byParameter === 'served' && byRecord !== undefined
-      ? `parameter: ${availabilityLabels[byParameter]}; DNS: ${availabilityLabels[byRecord]}`
-      : availabilityLabels[state],
-  style: availabilityStyles[state],
-});
+      ? `parameter: ${isRestarting ? 'waiting for ECS services' : availabilityLabels[byParameter]}; DNS: ${availabilityLabels[byRecord]}`
+      : availabilityLabels[state];
+  return { text, style: availabilityStyles[state] };
+};
 
 const listNextSteps = (
   { finalStates, results: runResults }: EvacuationResult,

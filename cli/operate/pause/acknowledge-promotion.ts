@@ -9,7 +9,12 @@ import { callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { type ChangeOptions, openSession } from '../../aws/session.ts';
 import { resolveDatastore } from '../../config/datastores.ts';
 import { readReport } from '../../inspect/datastore/read-region.ts';
-import { assertValidCredentials, explainFailure, explainRejections } from '../../output/failure.ts';
+import {
+  assertValidCredentials,
+  explainFailure,
+  explainRejections,
+  warnAboutFailedReads,
+} from '../../output/failure.ts';
 import { terminal, withInterruptWarning } from '../../output/terminal.ts';
 import { columns, formatCompactTime } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
@@ -43,6 +48,17 @@ export const acknowledgePromotion = async (
         : `the parameter for ${datastore} cannot be read in any Region: ${rejection ?? 'try again when a Region is reachable'}`,
     );
   }
+  warnAboutFailedReads(
+    session,
+    'check every Region for a later failover',
+    reports.flatMap(
+      ({ region, published, incident }) =>
+        [
+          [region, published],
+          [region, incident],
+        ] as const,
+    ),
+  );
   const { epoch, promotedAt, primaryRegion } = latestEndpoint;
   // Until a failover is published, the parameters refer to an earlier failover or to none.
   const calls = reports.flatMap(({ incident }) => findCallInProgress(incident) ?? []);

@@ -1,8 +1,10 @@
+import { getGameDayTarget } from '../../../functions/contract/game-day-setup.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import type { Session } from '../../aws/session.ts';
 import type { NamedDatastore } from '../../config/datastores.ts';
 import { readReport } from '../../inspect/datastore/read-region.ts';
+import { warnAboutFailedReads } from '../../output/failure.ts';
 import { gdf } from '../../output/programs.ts';
 import { formatCompactTime, type Line } from '../../output/text.ts';
 import { readGameDay } from '../../runs/running-game-day.ts';
@@ -35,6 +37,12 @@ export const readPauseWarnings = async (
     readGameDay(session, namedDatastore),
     ...Object.keys(datastore.replicationGroups).map((region) => readReport(session, { region, name, datastore })),
   ]);
+  warnAboutFailedReads(
+    session,
+    'check every Region for a promotion in progress',
+    reports.map(({ region, incident }) => [region, incident] as const),
+  );
+  warnAboutFailedReads(session, 'check for a running game day', [[getGameDayTarget(datastore) ?? '', gameDay]]);
   const call = findUnpublishedCall(reports, Date.now());
   // Operators may deliberately pause only a third Region to stop it from promoting itself too.
   if (call && [call.from, call.to].some((region) => pausedRegions.includes(region))) {
