@@ -60,7 +60,11 @@ export const createAdaptiveTimeouts = (showWaiting: (message: string) => () => v
   const withTimeout: WithTimeout = async (target, call, shouldWait = () => true) => {
     const start = clock.now();
     let hideWaiting: (() => void) | undefined;
-    const result = await race(call, silentMs, () => {
+    // A caller that will not wait is in a hurry, so the time in which gdf is busy counts too.
+    const cutOff = clock
+      .sleep(silentMs)
+      .then(() => (shouldWait(target) ? call : toTimeoutResult(target, silentMs / 1000)));
+    const result = await race(Promise.race([call, cutOff]), silentMs, () => {
       if (!isAlive(target) || !shouldWait(target)) return false;
       hideWaiting ??= showWaiting(`${target} is responding slowly. Waiting up to ${slowMs / 1000} s.`);
       return true;

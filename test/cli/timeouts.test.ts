@@ -95,13 +95,15 @@ test('a Region that responded long ago, or that the caller will not wait for, co
   expect(await time(withTimeout(east, never))).toBe(2500);
 });
 
-test('the time in which gdf itself is busy does not count', async () => {
+test('the time in which gdf itself is busy counts only if the caller will not wait', async () => {
   const { withTimeout } = createAdaptiveTimeouts(() => () => {});
   const { send } = setUp();
   const read = withTimeout(
     east,
     attempt(() => send(`${east}/ssm`)),
   );
+  const urgentRead = withTimeout(east, never, () => false);
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 2600);
   expect((await read).outcome).toBe('answered');
+  expect(await Promise.race([urgentRead, nextTurn()])).toMatchObject({ outcome: 'dark' });
 });
