@@ -79,7 +79,7 @@ const adviseOnClients = (cacheState: CacheState): NextStep | undefined => {
     describeCacheClients(cacheState).state === 'unserved' &&
     isUsableStatus(valueOrUndefined(activeRegion?.cluster)?.status);
   const text = isMisrouted
-    ? 'WatchCaches tries to fix this every minute. If the problem persists, point the affected clients to the cluster manually.'
+    ? 'WatchCaches retries every minute. If this persists, repoint the clients manually.'
     : advice`WatchCaches checks every minute. Check again in a few minutes: ${gdfCommand('status', name)}`;
   return { action: 'wait', severity: 'warning', text };
 };

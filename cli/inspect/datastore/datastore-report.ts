@@ -109,7 +109,7 @@ const listRegionNotes = (regionState: RegionStatus, status: Status): readonly No
       severity: 'blocker',
       text: `${region} is not a member of the Global Datastore.`,
     },
-    mode !== 'unknown' && !mayAct(mode) && { severity: 'blocker', text: 'Automation is off.', region },
+    mode !== 'unknown' && !mayAct(mode) && { severity: 'warning', text: 'Automation is off.', region },
     parameterProblem !== undefined && {
       ...toWarningNote(`The parameter in ${region} is ${parameterProblem}.`),
       causes: [toGroupCode({ kind: 'parameter', name: region })],
