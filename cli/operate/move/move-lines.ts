@@ -46,7 +46,7 @@ export const describePlannedMove = (
   const describeOlderCluster = (id: string): string =>
     `The older cluster ${id}in ${to.region} is left unchanged, and its keys are not included in the move.`;
   const losses = [
-    'Writes after the snapshot will be lost. To avoid that, stop your writers until they have been moved.',
+    'Writes after the snapshot will be lost. To avoid that, stop your writers until they have moved.',
     ...(hasServices(cache) ? ['Anything that the ECS services write before they restart will also be lost.'] : []),
   ];
   return {
