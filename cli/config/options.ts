@@ -44,44 +44,33 @@ if (/^(0|false|no|off)?$/i.test(process.env.GDF_SANDBOX ?? '')) delete process.e
 export const command = (name: string, texts: HelpTexts) =>
   createCommand(name, texts)
     .configureHelp({ groupItems: groupOwnOptionsFirst })
+    .optionsGroup(globalOptionsHeading)
+    .option('--config <file>', 'the configuration file (default: failover.config.ts in the current folder)')
+    .option(
+      '--deployment <name>',
+      'a named deployment; loads failover.<name>.config.ts, falling back to the default file',
+      parseDeploymentName,
+    )
+    .option('--profile <name>', 'the AWS profile to use')
     .addOption(
-      asGlobal(
-        new Option('--config <file>', 'the configuration file (default: failover.config.ts in the current folder)'),
-      ),
+      new Option('--sandbox', 'use the local sandbox and the configuration that it simulates').env('GDF_SANDBOX'),
+    )
+    .addOption(new Option('--port <number>', 'the sandbox port (default: 4566)').env('GDF_PORT'))
+    .addOption(
+      new Option(
+        '--timeout <seconds>',
+        'how long to wait for a Region (default: 2.5, or 15 if it responds to other calls; at least 15 for init)',
+      )
+        .argParser(parseSeconds)
+        .env('GDF_TIMEOUT'),
     )
     .addOption(
-      asGlobal(
-        new Option(
-          '--deployment <name>',
-          'a named deployment; loads failover.<name>.config.ts, falling back to the default file',
-        ).argParser(parseDeploymentName),
-      ),
+      new Option('-o, --output <format>', 'the output format')
+        .choices(['text', 'json'] as const)
+        .default('text' as const),
     )
-    .addOption(asGlobal(new Option('--profile <name>', 'the AWS profile to use')))
-    .addOption(
-      asGlobal(
-        new Option('--sandbox', 'use the local sandbox and the configuration that it simulates').env('GDF_SANDBOX'),
-      ),
-    )
-    .addOption(asGlobal(new Option('--port <number>', 'the sandbox port (default: 4566)').env('GDF_PORT')))
-    .addOption(
-      asGlobal(
-        new Option(
-          '--timeout <seconds>',
-          'how long to wait for a Region (default: 2.5, or 15 if it responds to other calls; at least 15 for init)',
-        )
-          .argParser(parseSeconds)
-          .env('GDF_TIMEOUT'),
-      ),
-    )
-    .addOption(
-      asGlobal(
-        new Option('-o, --output <format>', 'the output format')
-          .choices(['text', 'json'] as const)
-          .default('text' as const),
-      ),
-    )
-    .addOption(asGlobal(new Option('--json', 'same as --output json').implies({ output: 'json' })));
+    .addOption(new Option('--json', 'same as --output json').implies({ output: 'json' }))
+    .optionsGroup('Options:');
 
 /** Every command that makes a change has this option. */
 export const createDryRunOption = () => new Option('--dry-run', 'show what would happen without making changes');
@@ -110,11 +99,6 @@ export const createPasswordOption = () =>
 
 /** The help heading for the global options. */
 export const globalOptionsHeading = 'Global options:';
-
-const asGlobal = <T extends Option>(option: T): T => {
-  option.helpGroup(globalOptionsHeading);
-  return option;
-};
 
 /** Lists a command's own options before the global ones. */
 const groupOwnOptionsFirst: Help['groupItems'] = (items, visibleItems, getGroup) =>
