@@ -187,13 +187,16 @@ export const formatErrorSummary = (error: unknown): string => {
 };
 
 /** Sends a call. If it fails, throws `UsageError` with an explanation. */
-export const callOrExplain = async <T>(target: CallTarget, call: () => Promise<T>): Promise<T> => {
+export const callOrExplain = async <T>(
+  target: CallTarget,
+  call: () => Promise<T>,
+  explain = explainFailure,
+): Promise<T> => {
   try {
     return await call();
   } catch (error) {
-    throw error instanceof UsageError
-      ? error
-      : new UsageError(explainFailure(formatErrorSummary(error), target), { cause: error });
+    if (error instanceof UsageError) throw error;
+    throw new UsageError(explain(formatErrorSummary(error), target), { cause: error });
   }
 };
 

@@ -8,7 +8,7 @@ export interface Prompter extends Pick<typeof terminal, 'printMessage' | 'print'
 }
 
 /** Creates the prompts for this terminal. With `yes`, confirmations are skipped. */
-export const createPrompter = ({ yes }: { readonly yes?: true }): Prompter => ({
+export const createPrompter = ({ yes }: { readonly yes?: true | undefined }): Prompter => ({
   ...terminal,
   confirm: async (change, word) => {
     assertInteractive(yes);

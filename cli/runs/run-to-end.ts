@@ -10,18 +10,19 @@ import { startRun } from './start-run.ts';
 
 /** Options for following a run. */
 interface FollowOptions {
+  readonly stateMachine?: string;
   /** The interval between reads of the run's history. */
   readonly pollMs?: number;
   readonly onStep?: (step: Step) => void;
 }
 
-/** Starts a run of the failover workflow and follows it without printing anything. Throws `UsageError`. */
+/** Starts a run, by default of the failover workflow, and follows it without printing anything. Throws `UsageError`. */
 export const runToEnd = async (
   session: Session,
   { region, request }: { readonly region: Region; readonly request: Request },
-  { pollMs, onStep = () => {} }: FollowOptions = {},
+  { stateMachine = names.stateMachine, pollMs, onStep = () => {} }: FollowOptions = {},
 ): Promise<CompletedRun> => {
-  const executionArn = await startRun(session, { region, stateMachine: names.stateMachine }, request);
+  const executionArn = await startRun(session, { region, stateMachine }, request);
   return followRun(session, { executionArn, pollMs }, onStep);
 };
 

@@ -1,5 +1,3 @@
-import { ListExecutionsCommand } from '@aws-sdk/client-sfn';
-import { ignoreError } from '../../functions/aws/responses.ts';
 import { GameDayRequest, GameDayState } from '../../functions/contract/game-day.ts';
 import { getGameDayTarget } from '../../functions/contract/game-day-setup.ts';
 import { parseLenient } from '../../functions/contract/lenient-parse.ts';
@@ -10,9 +8,11 @@ import { valueOrUndefined } from '../../functions/shared/call-result.ts';
 import { readLastState } from '../../report/aws/read-execution.ts';
 import { callWithTimeout } from '../aws/connect-to-aws.ts';
 import type { Session } from '../aws/session.ts';
+import { shareRead } from '../aws/shared.ts';
 import type { NamedDatastore } from '../config/datastores.ts';
-import { formatCompactTime, type Line } from '../output/text.ts';
-import { createStepFunctionsClient, getStateMachineArn } from './start-run.ts';
+import { formatCompactTime, type Line, warning } from '../output/text.ts';
+import { listRunningExecutions } from './executions.ts';
+import { createStepFunctionsClient } from './start-run.ts';
 
 /**
  * A game day that will still move the primary. It does not hold the lock between its switchovers, so it does not appear
@@ -38,7 +38,7 @@ export const readGameDay = async (
   const [home, targetRegion] = [datastore.gameDays?.home, getGameDayTarget(datastore)];
   if (home === undefined || targetRegion === undefined) return { outcome: 'answered', value: undefined };
   return callWithTimeout(session, targetRegion, async () =>
-    (await listRunningShared(session, targetRegion))
+    (await listRunning(session, targetRegion))
       .flatMap((run) => toRunningGameDay(run, { name, home, standby: targetRegion }) ?? [])
       .at(-1),
   );
@@ -56,14 +56,9 @@ export const getSwitchoverWarnings = async (
   namedDatastore: NamedDatastore,
 ): Promise<readonly Line[]> => {
   const gameDay = valueOrUndefined(await readGameDay(session, namedDatastore));
-  return gameDay
-    ? [
-        {
-          text: `${describeRunningGameDay(gameDay, Date.now())} If you switch over now, the game day will end without passing.`,
-          style: 'warn',
-        },
-      ]
-    : [];
+  if (!gameDay) return [];
+  const description = describeRunningGameDay(gameDay, Date.now());
+  return [warning(`${description} If you switch over now, the game day will end without passing.`)];
 };
 
 interface RunningExecution {
@@ -84,26 +79,10 @@ const toRunningGameDay = (
   return { execution, region: targetRegion, movesTo, soakEndsAt: soak?.isOver ? undefined : soak?.until };
 };
 
-const inFlight = new WeakMap<Session, Map<Region, Promise<readonly RunningExecution[]>>>();
-
 /** Datastores that are read concurrently share one list call, because its quota applies to the whole account. */
-const listRunningShared = (session: Session, region: Region): Promise<readonly RunningExecution[]> => {
-  const reads = inFlight.get(session) ?? new Map<Region, Promise<readonly RunningExecution[]>>();
-  const read =
-    reads.get(region) ??
-    ignoreError('StateMachineDoesNotExist', listRunning(session, region))
-      .then((runs) => runs ?? [])
-      .finally(() => reads.delete(region));
-  inFlight.set(session, reads.set(region, read));
-  return read;
-};
-
-const listRunning = async (session: Session, region: Region): Promise<readonly RunningExecution[]> => {
+const listRunning = shareRead(async (session, region): Promise<readonly RunningExecution[]> => {
   const client = createStepFunctionsClient(session, region);
-  const stateMachineArn = getStateMachineArn(session, { region, stateMachine: names.gameDay });
-  const { executions = [] } = await client.send(
-    new ListExecutionsCommand({ stateMachineArn, statusFilter: 'RUNNING', maxResults: 1000 }),
-  );
+  const executions = await listRunningExecutions(session, { region, stateMachine: names.gameDay });
   const arns = executions.flatMap(({ executionArn }) => executionArn ?? []);
   return Promise.all(arns.map(async (execution) => ({ execution, state: await readLastState(client, execution) })));
-};
+});

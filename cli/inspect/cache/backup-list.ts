@@ -108,14 +108,16 @@ export const formatBackupListLines = ({
   return [title, ...lines, ...(notes.length > 0 ? ['', ...notes.map(indented)] : [])];
 };
 
+/** Finds the latest good backup in those Regions that could be read. Pure. */
+export const findLatestListedBackup = (regionBackups: readonly RegionBackups[]) =>
+  findLatestGoodBackup(regionBackups.flatMap(({ backups }) => valueOrUndefined(backups) ?? []));
+
 /** The warning printed after the list if most keys in the last good backup will expire before the next backup. Pure. */
 export const formatExpiryWarning = (
   { every }: BackedUpCache,
   regionBackups: readonly RegionBackups[],
 ): readonly Line[] => {
-  const lastGoodBackup = findLatestGoodBackup(
-    regionBackups.flatMap(({ backups: listResult }) => valueOrUndefined(listResult) ?? []),
-  );
+  const lastGoodBackup = findLatestListedBackup(regionBackups);
   const notes = getExpiryWarning(lastGoodBackup?.manifest, {
     every,
     isCopy: lastGoodBackup?.isDatastoreBackup === true,

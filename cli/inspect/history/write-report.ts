@@ -13,6 +13,7 @@ import { fetchSimulatedSetup, getSandboxAddress } from '../../aws/sandbox.ts';
 import { type Connection, openSession, type Session } from '../../aws/session.ts';
 import { resolveDatastoreOrCache } from '../../config/datastores.ts';
 import { callOrExplain } from '../../output/failure.ts';
+import { withFileErrors } from '../../output/file-errors.ts';
 import { gdf } from '../../output/programs.ts';
 import { terminal } from '../../output/terminal.ts';
 import { UsageError } from '../../output/usage-error.ts';
@@ -56,13 +57,7 @@ export const writeReport = async (
     return 0;
   }
   const file = resolve(to ?? `${source.run.name.replace(/[^\w.-]/g, '_')}.html`);
-  try {
-    writeFileSync(file, html);
-  } catch (cause) {
-    throw new UsageError(`${file} cannot be written (${Object(cause).code}): specify a different file with --to`, {
-      cause,
-    });
-  }
+  withFileErrors(file, () => writeFileSync(file, html));
   terminal.print(file);
   if (run === undefined && json.verdict.mark === 'quiet')
     terminal.printMessage(

@@ -1,9 +1,8 @@
-import { findLatestGoodBackup } from '../../../functions/backups/choose-backup.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { getKindTraits } from '../../../functions/contract/kinds.ts';
-import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { hourMs } from '../../../functions/shared/time.ts';
 import type { Session } from '../../aws/session.ts';
+import { findLatestListedBackup } from '../../inspect/cache/backup-list.ts';
 import { listStoredBackups } from '../../inspect/cache/list-stored-backups.ts';
 import { terminal } from '../../output/terminal.ts';
 import { waitForCopy } from './wait-for-copy.ts';
@@ -18,12 +17,8 @@ export const waitForLatestBackup = async (
 ): Promise<void> => {
   if (!getKindTraits(cache).requiresRestoreTest) return;
   const regionBackups = await listStoredBackups(session, [name, cache]);
-  const findLatest = (entries: typeof regionBackups) =>
-    findLatestGoodBackup(entries.flatMap(({ backups: listResult }) => valueOrUndefined(listResult) ?? []))?.manifest;
-  const [latestBackup, localBackup] = [
-    findLatest(regionBackups),
-    findLatest(regionBackups.filter((entry) => entry.region === region)),
-  ];
+  const latestBackup = findLatestListedBackup(regionBackups)?.manifest;
+  const localBackup = findLatestListedBackup(regionBackups.filter((entry) => entry.region === region))?.manifest;
   if (
     !latestBackup ||
     latestBackup.dataFrom === localBackup?.dataFrom ||

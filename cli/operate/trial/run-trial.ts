@@ -6,6 +6,7 @@ import { describeOutagePhases } from '../../../functions/game-day/outage-pages.t
 import { resolveOperatorName } from '../../aws/operator-name.ts';
 import { type ChangeOptions, openSession } from '../../aws/session.ts';
 import { resolveDatastore } from '../../config/datastores.ts';
+import { withFileErrors } from '../../output/file-errors.ts';
 import { readVersion } from '../../output/programs.ts';
 import { assertInteractive, confirm } from '../../output/prompts.ts';
 import { terminal } from '../../output/terminal.ts';
@@ -76,16 +77,12 @@ const openTrial = async (options: Options, requestedName: string): Promise<Trial
 /** The file is written only after 20 minutes, so an invalid path is rejected up front. */
 const resolveWritableFile = (fileName: string): string => {
   const file = resolve(fileName);
-  try {
+  withFileErrors(file, () => {
     const stats = statSync(file, { throwIfNoEntry: false });
     if (stats?.isDirectory()) throw Object.assign(new Error('a folder'), { code: 'EISDIR' });
     accessSync(stats ? file : dirname(file), constants.W_OK);
-    return file;
-  } catch (cause) {
-    throw new UsageError(`${file} cannot be written (${Object(cause).code}): specify a different file with --to`, {
-      cause,
-    });
-  }
+  });
+  return file;
 };
 
 const formatWarningLines = ({

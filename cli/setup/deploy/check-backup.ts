@@ -1,17 +1,14 @@
-import { findLatestGoodBackup } from '../../../functions/backups/choose-backup.ts';
 import { BackupReport } from '../../../functions/contract/backup-run.ts';
 import { type BackedUpCache, parseIntervalMs } from '../../../functions/contract/backups.ts';
 import { parseLenient } from '../../../functions/contract/lenient-parse.ts';
 import { names } from '../../../functions/contract/names.ts';
-import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { minuteMs } from '../../../functions/shared/time.ts';
 import type { Session } from '../../aws/session.ts';
+import { findLatestListedBackup } from '../../inspect/cache/backup-list.ts';
 import { listStoredBackups } from '../../inspect/cache/list-stored-backups.ts';
 import { callOrExplain } from '../../output/failure.ts';
 import { listRunningExecutions } from '../../runs/executions.ts';
-import { followRun } from '../../runs/follow-run.ts';
-import { describeRunFailure } from '../../runs/run-to-end.ts';
-import { startRun } from '../../runs/start-run.ts';
+import { describeRunFailure, runToEnd } from '../../runs/run-to-end.ts';
 import { printProgress } from '../stacks/wait.ts';
 import { type Attempt, findReadFailure, getTime, pollMs, toFailure } from './check.ts';
 
@@ -52,12 +49,10 @@ const checkCopy = async (session: Session, entry: NamedCache): Promise<Attempt |
     listings.map(({ region, backups }) => [region, backups]),
   );
   if (failure) return failure;
-  const findLatest = (selected: typeof listings) =>
-    findLatestGoodBackup(selected.flatMap(({ backups }) => valueOrUndefined(backups) ?? []));
-  const latest = findLatest(listings);
+  const latest = findLatestListedBackup(listings);
   if (!latest || getTime(session) - latest.at > 2 * parseIntervalMs(entry[1].every)) return undefined;
   const others = listings.filter(({ region }) => region !== latest.manifest.region);
-  return findLatest(others)?.name === latest.name
+  return findLatestListedBackup(others)?.name === latest.name
     ? { state: 'passed', detail: `the backup ${latest.name} is in ${others[0]?.region}` }
     : { state: 'pending', detail: `S3 has not yet copied ${latest.name} to ${others[0]?.region}` };
 };
@@ -78,8 +73,7 @@ const takeBackup = async (
 ): Promise<Attempt | undefined> => {
   printProgress(cache, 'there is no recent backup, so gdf is taking one and waiting until it ends');
   for (const region of new Set([home, ...Object.keys(replicationGroups)])) {
-    const executionArn = await startRun(session, { region, stateMachine: names.backup }, { cache });
-    const run = await followRun(session, { executionArn, pollMs }, () => {});
+    const run = await runToEnd(session, { region, request: { cache } }, { stateMachine: names.backup, pollMs });
     const report = parseLenient(BackupReport, run.end.output);
     if (report?.outcome === 'complete') return undefined;
     if (report?.outcome !== 'elsewhere') return { state: 'failed', detail: report?.reason ?? describeRunFailure(run) };

@@ -9,9 +9,7 @@ import type { NamedDatastore } from '../../config/datastores.ts';
 import { findActiveRegionName, readParameters } from '../../inspect/cache/read-cache.ts';
 import { evaluateCurrentAvailability } from '../../inspect/datastore/current-availability.ts';
 import { readReport } from '../../inspect/datastore/read-region.ts';
-import { followRun } from '../../runs/follow-run.ts';
-import { describeRunFailure } from '../../runs/run-to-end.ts';
-import { startRun } from '../../runs/start-run.ts';
+import { describeRunFailure, runToEnd } from '../../runs/run-to-end.ts';
 import { type Attempt, findReadFailure, getTime } from './check.ts';
 
 /**
@@ -29,8 +27,7 @@ export const checkCacheWrite = async (
     return findReadFailure(session, reads) ?? { state: 'pending', detail: 'its endpoint has not been published' };
   }
   const request = { cache: entry[0], dryRun: true };
-  const executionArn = await startRun(session, { region, stateMachine: names.restore }, request);
-  const run = await followRun(session, { executionArn, pollMs: 1000 }, () => {});
+  const run = await runToEnd(session, { region, request }, { stateMachine: names.restore, pollMs: 1000 });
   const report = parseLenient(RestoreReport, run.end.output);
   if (!report?.inUse) return { state: 'failed', detail: report?.reason ?? describeRunFailure(run) };
   const { condition, detail } = report.inUse;

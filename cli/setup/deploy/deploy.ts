@@ -78,7 +78,7 @@ const applyPlan = async (session: Session, { options, regions, missingRules }: P
   if (dryRun || outdated.length === 0) return plan;
   print(...new Set(missingRules.map((rule) => `  ${formatRuleCommand(rule, session.awsFlags)}`)));
   const change = `This deploys ${countStacks(outdated)} to account ${config.account}.`;
-  await createPrompter({ ...(yes && { yes }) }).confirm(change, 'deploy');
+  await createPrompter({ yes }).confirm(change, 'deploy');
   await deployStacks(session, outdated);
   print(`Deployed ${countStacks(outdated)}.`);
   return plan;

@@ -42,7 +42,7 @@ export const destroy = async (options: ChangeOptions): Promise<number> => {
   else if (dryRun) print('Nothing changed.');
   else {
     const change = `This deletes ${countStacks(stacks)} in account ${config.account}, including logs and run history. It can take 40 minutes.`;
-    await createPrompter({ ...(yes && { yes }) }).confirm(change, 'destroy');
+    await createPrompter({ yes }).confirm(change, 'destroy');
     // The prompt may have been open for a long time.
     await assertNoRuns(session, config.regions);
     await afterChange(() => deleteStacks(session, stacks));

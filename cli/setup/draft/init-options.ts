@@ -29,7 +29,6 @@ export interface InitOptions extends AwsAccessOptions, BootstrapOptions {
   readonly backupRegion?: string | undefined;
   readonly pageTo?: readonly string[] | undefined;
   readonly all?: true | undefined;
-  readonly dryRun?: true | undefined;
   readonly output: 'text' | 'json';
 }
 

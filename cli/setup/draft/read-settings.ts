@@ -7,6 +7,7 @@ import {
 } from '@aws-sdk/client-elasticache';
 import { DescribeKeyCommand, KMSClient } from '@aws-sdk/client-kms';
 import { readAllItems } from '../../../functions/aws/paginate.ts';
+import { ignoreError } from '../../../functions/aws/responses.ts';
 import { type Aws, callWithTimeout } from '../../aws/connect-to-aws.ts';
 import type { Cluster } from '../account/inventory.ts';
 import { type ReadFailure, retryIfThrottled } from '../account/read-failures.ts';
@@ -121,12 +122,8 @@ const listParameterGroups = async (aws: Aws, region: string): Promise<readonly s
 const findReplicaKey = async (aws: Aws, key: string, region: string): Promise<string | undefined> => {
   if (!key.includes(':key/mrk-')) return undefined;
   const KeyId = key.split(':').with(3, region).join(':');
-  try {
-    const client = aws.connect(KMSClient, region);
-    const { KeyMetadata } = await retryIfThrottled(() => client.send(new DescribeKeyCommand({ KeyId })));
-    return KeyMetadata?.Enabled ? KeyId : undefined;
-  } catch (error) {
-    if (Object(error).name === 'NotFoundException') return undefined;
-    throw error;
-  }
+  const client = aws.connect(KMSClient, region);
+  const describeKey = () => client.send(new DescribeKeyCommand({ KeyId }));
+  const response = await ignoreError('NotFoundException', retryIfThrottled(describeKey));
+  return response?.KeyMetadata?.Enabled ? KeyId : undefined;
 };

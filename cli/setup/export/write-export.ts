@@ -2,6 +2,7 @@ import { lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:
 import path from 'node:path';
 import type { Config } from '../../../functions/contract/config.ts';
 import { type Deployment, describeDeployment } from '../../../functions/contract/deployment.ts';
+import { withFolderErrors } from '../../output/file-errors.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import type { Files } from './export-files.ts';
 import { attributesFile, indexFile, listExportedFiles, readIndex, scriptFile } from './export-index.ts';
@@ -18,7 +19,7 @@ export interface Changes {
  * did not write. An existing `.gitattributes` is left unchanged, because the user may have added lines to it.
  */
 export const diffExport = (folder: string, files: Files): Changes =>
-  withFileErrors(folder, () => {
+  withFolderErrors('export', folder, () => {
     const previousIndex = readIndex(folder);
     const exportedFiles = previousIndex ? listExportedFiles(previousIndex) : new Set<string>();
     const stat = (file: string) => lstatSync(path.join(folder, file), { throwIfNoEntry: false });
@@ -58,7 +59,7 @@ export const listDroppedNames = (folder: string, config: Config): readonly strin
  * Applies the changes. The index is written before the files that it lists, so that an interrupted export can be rerun.
  */
 export const writeExport = (folder: string, files: Files, { write, remove }: Changes): void =>
-  withFileErrors(folder, () => {
+  withFolderErrors('export', folder, () => {
     for (const file of remove) rmSync(path.join(folder, file));
     for (const file of write.toSorted((a, b) => Number(b === indexFile) - Number(a === indexFile))) {
       const target = path.join(folder, file);
@@ -68,14 +69,3 @@ export const writeExport = (folder: string, files: Files, { write, remove }: Cha
       writeFileSync(target, files.get(file) ?? '', { mode: file === scriptFile ? 0o777 : 0o666 });
     }
   });
-
-const withFileErrors = <T>(folder: string, operation: () => T): T => {
-  try {
-    return operation();
-  } catch (cause) {
-    if (Object(cause).code === undefined) throw cause;
-    throw new UsageError(`--to: cannot export to ${folder} (${Object(cause).message}): choose another folder`, {
-      cause,
-    });
-  }
-};

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { parseJson } from '../../../functions/contract/parse-json.ts';
+import { withFileErrors } from '../../output/file-errors.ts';
 import { terminal } from '../../output/terminal.ts';
 import { renderLine, splitLines } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
@@ -56,15 +57,8 @@ const isReplaceable = (file: string): boolean => {
   }
 };
 
-const writeFile = (file: string, text: string): void => {
-  try {
-    writeFileSync(file, text, { flag: isReplaceable(file) ? 'w' : 'wx' });
-  } catch (cause) {
-    throw new UsageError(`${file} cannot be written (${Object(cause).code}): specify a different file with --to`, {
-      cause,
-    });
-  }
-};
+const writeFile = (file: string, text: string): void =>
+  withFileErrors(file, () => writeFileSync(file, text, { flag: isReplaceable(file) ? 'w' : 'wx' }));
 
 /** The module that the configuration imports `defineConfig` from. This repository cannot import its own package. */
 const getImportPath = (): string => {

@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { withFolderErrors } from '../../output/file-errors.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { configFile } from './plan.ts';
 import { type ProxyFiles, parseOwnerDatastore } from './proxy-files.ts';
@@ -9,14 +10,18 @@ import { type ProxyFiles, parseOwnerDatastore } from './proxy-files.ts';
  * not belong to this proxy.
  */
 export const findChangedProxyFiles = (folder: string, files: ProxyFiles): ProxyFiles =>
-  withFileErrors(folder, () => new Map([...files].filter(([name, text]) => hasChanged(path.join(folder, name), text))));
+  withFolderErrors(
+    'write',
+    folder,
+    () => new Map([...files].filter(([name, text]) => hasChanged(path.join(folder, name), text))),
+  );
 
 /** Whether a proxy may already be running from this folder. */
 export const hasProxy = (folder: string): boolean => existsSync(path.join(folder, configFile));
 
 /** Stages all files before replacing any, so that a full disk leaves the folder unchanged. Throws `UsageError`. */
 export const writeProxyFiles = (folder: string, files: ProxyFiles): void =>
-  withFileErrors(folder, () => {
+  withFolderErrors('write', folder, () => {
     if (files.size === 0) return;
     mkdirSync(folder, { recursive: true });
     const stagingFolder = mkdtempSync(path.join(folder, '.gdf-'));
@@ -35,14 +40,4 @@ const hasChanged = (file: string, text: string): boolean => {
   if (owner === parseOwnerDatastore(text)) return existingText !== text;
   const problem = owner ? `belongs to the proxy for ${owner}` : 'already exists and was not written by gdf';
   throw new UsageError(`${file} ${problem}: choose another folder with --to`);
-};
-
-const withFileErrors = <T>(folder: string, operation: () => T): T => {
-  try {
-    return operation();
-  } catch (cause) {
-    const { code, message } = Object(cause);
-    if (code === undefined) throw cause;
-    throw new UsageError(`--to: cannot write to ${folder} (${message}): choose another folder`, { cause });
-  }
 };

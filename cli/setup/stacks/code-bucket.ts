@@ -6,6 +6,7 @@ import {
   PutObjectCommand,
   type S3Client,
 } from '@aws-sdk/client-s3';
+import { ignoreError } from '../../../functions/aws/responses.ts';
 import type { CallTarget } from '../../output/failure.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { connectToS3, type StackAccess } from './connect.ts';
@@ -23,9 +24,6 @@ interface Upload extends BucketAddress {
   readonly objects: ReadonlyMap<string, Uint8Array>;
 }
 
-const toTagList = (tags: Tags): { Key: string; Value: string }[] =>
-  Object.entries(tags).map(([Key, Value]) => ({ Key, Value }));
-
 /**
  * Uploads the objects, and creates the bucket if necessary. Its name is predictable, so S3 must confirm the
  * owner: another account could otherwise replace the code.
@@ -35,7 +33,7 @@ export const uploadObjects = async (aws: StackAccess, { tags = {}, objects, ...a
   const client = connectToS3(aws, address.target);
   const owned = { Bucket: address.bucket, ExpectedBucketOwner: address.target.account };
   if (!(await hasBucket(aws, address))) await createBucket(client, address);
-  const TagSet = toTagList(tags);
+  const TagSet = Object.entries(tags).map(([Key, Value]) => ({ Key, Value }));
   if (TagSet.length > 0) await client.send(new PutBucketTaggingCommand({ ...owned, Tagging: { TagSet } }));
   for (const [Key, Body] of objects) await client.send(new PutObjectCommand({ ...owned, Key, Body }));
 };
@@ -60,12 +58,7 @@ export const hasBucket = async (aws: StackAccess, { target, bucket }: BucketAddr
 
 const createBucket = async (client: S3Client, { bucket, target: { region } }: BucketAddress): Promise<void> => {
   const CreateBucketConfiguration = { LocationConstraint: region as BucketLocationConstraint };
-  try {
-    // S3 rejects us-east-1 as a location constraint.
-    await client.send(
-      new CreateBucketCommand({ Bucket: bucket, ...(region !== 'us-east-1' && { CreateBucketConfiguration }) }),
-    );
-  } catch (error) {
-    if (Object(error).name !== 'BucketAlreadyOwnedByYou') throw error;
-  }
+  // S3 rejects us-east-1 as a location constraint.
+  const request = { Bucket: bucket, ...(region !== 'us-east-1' && { CreateBucketConfiguration }) };
+  await ignoreError('BucketAlreadyOwnedByYou', client.send(new CreateBucketCommand(request)));
 };

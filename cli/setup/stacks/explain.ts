@@ -1,6 +1,7 @@
 import { describeBlockingPolicy, parseDeniedAction } from '../../../functions/shared/denial.ts';
 import {
   type CallTarget,
+  callOrExplain,
   explainFailure,
   formatErrorSummary,
   hadNoEffect,
@@ -16,14 +17,8 @@ export class StackFailed extends UsageError {
 }
 
 /** Like `callOrExplain`, with the remedies that apply to deploying. */
-export const deployOrExplain = async <T>(target: CallTarget, call: () => Promise<T>): Promise<T> => {
-  try {
-    return await call();
-  } catch (cause) {
-    if (cause instanceof UsageError) throw cause;
-    throw new UsageError(explainDeployFailure(formatErrorSummary(cause), target), { cause });
-  }
-};
+export const deployOrExplain = <T>(target: CallTarget, call: () => Promise<T>): Promise<T> =>
+  callOrExplain(target, call, explainDeployFailure);
 
 export const formatContinueHint = (name: string): string =>
   `CloudFormation may still be changing ${name}. Run the same command again to continue.`;
