@@ -118,10 +118,8 @@ const planParameterCopies = async (
   { draft, regions }: Account,
 ): Promise<readonly ParameterCopy[]> => {
   const copies = [];
-  for (const {
-    name: cache,
-    cluster: { region: home, parameterGroup: group },
-  } of draft.caches) {
+  for (const { name: cache, cluster } of draft.caches) {
+    const { region: home, parameterGroup: group } = cluster;
     const stack = regions.find(
       ({ region }) => draft.config.backups?.[cache]?.restore[region]?.parameterGroup === initPlaceholder,
     );

@@ -62,14 +62,8 @@ const describeChanges = (stack: BootstrapStack): string => {
   return needsDeployment(stack) ? 'update' : 'no changes';
 };
 
-const describeAccess = ({
-  region,
-  isAdmitted,
-  joined,
-  candidates: [group],
-  subnets,
-  network,
-}: ClusterAccess): string => {
+const describeAccess = ({ region, isAdmitted, joined, candidates, subnets, network }: ClusterAccess): string => {
+  const [group] = candidates;
   if (joined) return `the functions join ${describeAdmittedGroup(joined)}`;
   if (!isAdmitted)
     return `you add an ingress rule in ${region}${group ? `, or use --join-group ${describeAdmittedGroup(group)}` : ''}`;

@@ -118,20 +118,14 @@ const planParameterCopies = async (
 };
 
 const listPasswordNeeds = ({ config, stacks }: Deployed): readonly PasswordNeed[] =>
-  Object.entries({ ...config.datastores, ...config.backups }).flatMap(
-    ([
-      cache,
-      {
-        access: { auth },
-      },
-    ]) => {
-      if (auth === 'none' || !('secret' in auth)) return [];
-      const isCopy = (arn = ''): boolean => isPasswordCopy(config, { name: cache, arn });
-      const owners = stacks.filter(({ region }) => isCopy(auth.secret[region]));
-      const original = Object.values(auth.secret).find((arn) => !isCopy(arn));
-      return owners.length > 0 ? [{ cache, stacks: owners, original, suggestions: [], hasUserGroup: false }] : [];
-    },
-  );
+  Object.entries({ ...config.datastores, ...config.backups }).flatMap(([cache, { access }]) => {
+    const { auth } = access;
+    if (auth === 'none' || !('secret' in auth)) return [];
+    const isCopy = (arn = ''): boolean => isPasswordCopy(config, { name: cache, arn });
+    const owners = stacks.filter(({ region }) => isCopy(auth.secret[region]));
+    const original = Object.values(auth.secret).find((arn) => !isCopy(arn));
+    return owners.length > 0 ? [{ cache, stacks: owners, original, suggestions: [], hasUserGroup: false }] : [];
+  });
 
 /** A parameter group cannot change its family, so an engine upgrade leads to a new copy. */
 const listEdits = ({ config, flags }: Session, plan: AppliedPlan): readonly string[] =>

@@ -114,17 +114,11 @@ export const hasBackups = ({ backups = {} }: Config): boolean => Object.keys(bac
 const denyElastiCache = (
   Sid: string,
   { actions, resources }: { readonly actions: readonly string[]; readonly resources: readonly string[] },
-): readonly Statement[] =>
-  resources.length > 0
-    ? [
-        {
-          Sid,
-          Effect: 'Deny',
-          Action: actions.map((action) => `elasticache:${action}`),
-          Resource: [...new Set(resources)],
-        },
-      ]
-    : [];
+): readonly Statement[] => {
+  if (resources.length === 0) return [];
+  const Action = actions.map((action) => `elasticache:${action}`);
+  return [{ Sid, Effect: 'Deny', Action, Resource: [...new Set(resources)] }];
+};
 
 /** The Region only selects the partition, which is the same for all Regions of a configuration. */
 const toContext = (config: Config): RegionContext => ({ config, region: config.regions[0] ?? '' });

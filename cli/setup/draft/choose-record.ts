@@ -18,16 +18,15 @@ export const chooseRecord = (clusters: readonly Cluster[], records: readonly Dis
     const cluster = clusters.find((member) =>
       [getWriterEndpoint(member), getReaderEndpoint(member)].includes(record.host),
     );
-    return cluster
-      ? [{ ...record, why: findExclusionReason(record, { cluster, isPrimary: cluster === clusters[0] }) }]
-      : [];
+    if (!cluster) return [];
+    return { ...record, reason: findExclusionReason(record, { cluster, isPrimary: cluster === clusters[0] }) };
   });
-  const eligibleRecords = evaluatedRecords.filter(({ why: exclusionReason }) => exclusionReason === undefined);
+  const eligibleRecords = evaluatedRecords.filter(({ reason }) => reason === undefined);
   return {
     taken: eligibleRecords.length === 1 ? eligibleRecords[0] : undefined,
     ambiguousRecords: eligibleRecords.length > 1 ? eligibleRecords : [],
-    excluded: evaluatedRecords.flatMap(({ why: exclusionReason, ...record }) =>
-      exclusionReason === undefined ? [] : [{ ...record, reason: exclusionReason }],
+    excluded: evaluatedRecords.flatMap(({ reason, ...record }) =>
+      reason === undefined ? [] : [{ ...record, reason }],
     ),
   };
 };

@@ -80,23 +80,18 @@ export const readsHost = ({ containers }: CacheClient): boolean =>
 /** The parameters that contain a host. `endpoint` is the JSON parameter. */
 const hostParameters: readonly string[] = ['endpoint', ...membersWithHost];
 
-const filterByCache = (
-  cache: string,
-  { container, hardCoded: hardCodedHosts, reads }: ContainerReferences,
-): ContainerReferences => ({
+const filterByCache = (cache: string, { container, hardCoded, reads }: ContainerReferences): ContainerReferences => ({
   container,
-  hardCoded: hardCodedHosts.filter(({ host }) => host.cache === cache),
+  hardCoded: hardCoded.filter(({ host }) => host.cache === cache),
   reads: reads.filter((item) => item.cache === cache),
 });
 
-export const usesHost = ({ hardCoded: hardCodedHosts, reads }: ContainerReferences): boolean =>
-  hardCodedHosts.length > 0 || reads.some(({ member }) => hostParameters.includes(member));
+export const usesHost = ({ hardCoded, reads }: ContainerReferences): boolean =>
+  hardCoded.length > 0 || reads.some(({ member }) => hostParameters.includes(member));
 
 const findExclusionReason = (client: CacheClient, regions: readonly string[]): string | undefined => {
   const { region, cluster, service, controller, hasShortArn, containers } = client;
-  const writers = containers
-    .flatMap(({ hardCoded: hardCodedHosts }) => hardCodedHosts)
-    .filter(({ host }) => host.member !== 'reader');
+  const writers = containers.flatMap(({ hardCoded }) => hardCoded).filter(({ host }) => host.member !== 'reader');
   if (!regions.includes(region))
     return `only ${regions.join(' and ')} publish the endpoint of this cache. Run the service there, or see docs/clients.md`;
   if (new Set(writers.map(({ host }) => host.cluster.region)).size > 1 && !readsHost(client))

@@ -19,6 +19,7 @@ import { chooseRecoveryNetwork } from './recovery-network.ts';
 
 export type Backups = NonNullable<ConfigInput['backups']>;
 type CacheInput = Backups[string];
+type RestoreInput = CacheInput['restore'][string];
 
 /**
  * The placeholder for a recovery Region that was not specified. It differs from the other placeholders so that it can
@@ -110,17 +111,12 @@ const getRecoverySettings = (cache: CacheDetails): Settings => {
 const listUsedIds = ({ clusters, memcached }: RegionInventory): Set<string> =>
   new Set([...clusters.map(getClusterId), ...memcached]);
 
+type ClusterSettings = Pick<CacheInput, 'kind'> & Pick<RestoreInput, 'spare' | 'nodeType'>;
+
 const buildRestoreSettings = (
   { subnetGroup = initPlaceholder, subnets, securityGroups }: Network,
-  {
-    kind,
-    spare,
-    nodeType,
-    parameterGroup,
-    userGroup,
-    kmsKey,
-  }: Settings & Pick<CacheInput, 'kind'> & Pick<CacheInput['restore'][string], 'spare' | 'nodeType'>,
-): CacheInput['restore'][string] => ({
+  { kind, spare, nodeType, parameterGroup, userGroup, kmsKey }: Settings & ClusterSettings,
+): RestoreInput => ({
   spare,
   ...(kind === 'serverless' ? { subnets: getIdsOrPlaceholder(subnets) } : { subnetGroup }),
   securityGroups: getIdsOrPlaceholder(securityGroups),

@@ -164,15 +164,10 @@ export const buildDnsSetting = (
   clusters: readonly Cluster[],
   records: readonly DiscoveredRecord[],
 ): DatastoreInput['dns'] => {
-  const { taken: selectedRecord } = chooseRecord(clusters, records);
+  const { taken } = chooseRecord(clusters, records);
+  if (!taken) return 'none';
   // Route 53 accepts a TTL of 0, but the configuration does not.
-  return selectedRecord
-    ? {
-        zone: selectedRecord.zone,
-        record: selectedRecord.record,
-        ttl: Math.max(1, Math.min(selectedRecord.ttl, shortTtl)),
-      }
-    : 'none';
+  return { zone: taken.zone, record: taken.record, ttl: Math.max(1, Math.min(taken.ttl, shortTtl)) };
 };
 
 const buildDatastore = (
@@ -183,16 +178,14 @@ const buildDatastore = (
     Object.fromEntries(clusters.map((cluster) => [cluster.region, value(cluster)]));
   const functionMemory = getRequiredFunctionMemory(getShardCount(clusters));
   const members = clusters.map((cluster) => ({ cluster, users: users.get(cluster) }));
+  const regions = clusters.map(({ region }) => region);
   return {
     globalReplicationGroupId: id,
     replicationGroups: mapByRegion(({ group }) => group.ReplicationGroupId ?? ''),
     ...buildClusterModeSetting(clusters),
     access: {
       tls: clusters.some(({ group }) => group.TransitEncryptionEnabled),
-      auth: chooseAuthSetting(
-        members,
-        clusters.map(({ region }) => region),
-      ),
+      auth: chooseAuthSetting(members, regions),
     },
     network: mapByRegion(buildFunctionNetwork),
     ...(functionMemory && { functionMemory }),

@@ -38,13 +38,10 @@ export const formatProtectionTable = (accountCaches: AccountCaches, selection: S
     ...accountCaches.excluded.map(({ id, region, reason }) => [id, region, '', `nothing: ${reason}`]),
   ];
   if (rows.length === 0) return [];
-  const titles = ['CACHE', 'REGION', 'US$/MONTH', 'PROTECTED BY'];
+  const protectedFirst = rows.toSorted((a, b) => Number(!a[2]) - Number(!b[2]));
   return [
     '',
-    ...table(
-      titles,
-      rows.toSorted((a, b) => Number(!a[2]) - Number(!b[2])),
-    ),
+    ...table(['CACHE', 'REGION', 'US$/MONTH', 'PROTECTED BY'], protectedFirst),
     ...formatCostLines(selection),
   ];
 };
@@ -57,48 +54,31 @@ export const estimateMonthlyUsd = (datastores: number, caches: number): number =
     : cache.first + (caches - 1) * cache.further;
 };
 
-const buildDatastoreRows = (
-  { all: allDatastores, deployed: protectedCaches }: AccountCaches,
-  { found: selectedDatastores }: Selection,
-): readonly string[][] =>
-  allDatastores.map((datastore) => {
-    const [name, regions] = [
-      getUniqueDatastoreName(datastore, allDatastores),
-      datastore.clusters.map(({ region }) => region),
-    ];
+const buildDatastoreRows = ({ all, deployed }: AccountCaches, { found }: Selection): readonly string[][] =>
+  all.map((datastore) => {
+    const name = getUniqueDatastoreName(datastore, all);
+    const regions = datastore.clusters.map(({ region }) => region);
     const [primary = '', ...secondaries] = regions;
-    const owner = protectedCaches.find((entry) => entry.name === name && regions.includes(entry.region));
-    return selectedDatastores.includes(datastore)
-      ? [
-          datastore.id,
-          primary,
-          formatUsd(monthlyUsd.datastore.further),
-          `failover to ${secondaries.join(' or ')}, as ${name}`,
-        ]
-      : [datastore.id, primary, '', explainExclusion(owner, `specify ${name}`)];
+    const owner = deployed.find((entry) => entry.name === name && regions.includes(entry.region));
+    if (!found.includes(datastore)) return [datastore.id, primary, '', explainExclusion(owner, `specify ${name}`)];
+    const protection = `failover to ${secondaries.join(' or ')}, as ${name}`;
+    return [datastore.id, primary, formatUsd(monthlyUsd.datastore.further), protection];
   });
 
 const buildCacheRows = (
-  { candidates, deployed: protectedCaches }: AccountCaches,
-  { found: selectedDatastores, planned: plannedCaches }: Selection,
+  { candidates, deployed }: AccountCaches,
+  { found, planned }: Selection,
 ): readonly string[][] => {
-  const selectedClusters = [
-    ...selectedDatastores.flatMap(({ clusters }) => clusters),
-    ...plannedCaches.map(({ cluster }) => cluster),
-  ];
+  const selectedClusters = [...found.flatMap(({ clusters }) => clusters), ...planned.map(({ cluster }) => cluster)];
   return candidates.map((cache) => {
     const { name, cluster } = cache;
     const idCells = [getClusterId(cluster), cluster.region];
-    const plan = plannedCaches.find((entry) => entry.name === name);
-    const owner = protectedCaches.find((entry) => entry.name === name && entry.region === cluster.region);
+    const plan = planned.find((entry) => entry.name === name);
+    const owner = deployed.find((entry) => entry.name === name && entry.region === cluster.region);
     const hint = hasIdConflict(cache, selectedClusters) ? describeIdConflict(cache) : `specify ${name}, or add --all`;
-    return plan
-      ? [
-          ...idCells,
-          formatUsd(monthlyUsd.cache.further),
-          `daily backups in ${plan.recoveryRegion ?? 'a Region to fill in'}, as ${name}`,
-        ]
-      : [...idCells, '', explainExclusion(owner, hint)];
+    if (!plan) return [...idCells, '', explainExclusion(owner, hint)];
+    const protection = `daily backups in ${plan.recoveryRegion ?? 'a Region to fill in'}, as ${name}`;
+    return [...idCells, formatUsd(monthlyUsd.cache.further), protection];
   });
 };
 

@@ -6,6 +6,7 @@ import { describeDeployment } from '../../../functions/contract/deployment.ts';
 import { names } from '../../../functions/contract/names.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { readByRegion } from '../../../functions/state/io/by-region.ts';
 import { type Aws, callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { gdf } from '../../output/programs.ts';
 import { type ReadFailure, retryIfThrottled } from '../account/read-failures.ts';
@@ -30,14 +31,11 @@ export const listProtectedCaches = async (
   regions: readonly Region[],
   knownCaches: readonly ProtectedCache[] = [],
 ): Promise<{ readonly deployed: readonly ProtectedCache[]; readonly readFailures: readonly ReadFailure[] }> => {
-  const results = await Promise.all(
-    regions.map(async (region) => ({
-      region,
-      result: await callWithTimeout(aws, region, () => listInRegion(aws, region)),
-    })),
+  const results = await readByRegion(regions, (region) =>
+    callWithTimeout(aws, region, () => listInRegion(aws, region)),
   );
-  const caches = results.flatMap(({ result }) => (result.outcome === 'answered' ? result.value : []));
-  const readFailures: ReadFailure[] = results.flatMap(({ region, result }) =>
+  const caches = [...results.values()].flatMap((result) => valueOrUndefined(result) ?? []);
+  const readFailures: ReadFailure[] = [...results].flatMap(([region, result]) =>
     result.outcome === 'answered'
       ? []
       : { resource: 'whether a configuration is deployed', region, detail: result.detail },

@@ -57,11 +57,9 @@ export const readServices = async (
   if (clusters.outcome !== 'answered')
     return { services: [], readFailures: [{ resource: 'the ECS clusters', region, detail: clusters.detail }] };
   const listing = await listServices(callEcs, clusters.value, search);
-  const arns = [
-    ...new Set(listing.services.flatMap(({ described: description }) => getTaskDefinitionArn(description) ?? [])),
-  ];
-  const { definitions, unread: readFailures } = await readTaskDefinitions(callEcs, arns, search);
-  const services = listing.services.flatMap(({ cluster, described: description }) => {
+  const arns = [...new Set(listing.services.flatMap(({ description }) => getTaskDefinitionArn(description) ?? []))];
+  const { definitions, readFailures } = await readTaskDefinitions(callEcs, arns, search);
+  const services = listing.services.flatMap(({ cluster, description }) => {
     const definition = definitions.get(getTaskDefinitionArn(description) ?? '');
     const { serviceName: service = '', serviceArn = '', deploymentController } = description;
     const hasShortArn = serviceArn.split('/').length === 2;
@@ -69,15 +67,13 @@ export const readServices = async (
       ? [{ region, cluster, service, controller: deploymentController?.type ?? 'ECS', hasShortArn, ...definition }]
       : [];
   });
-  const servicesWithoutDefinition = listing.services.filter(
-    ({ described: description }) => !getTaskDefinitionArn(description),
-  );
-  const resource = `the ECS services ${abbreviateList(servicesWithoutDefinition.map(({ cluster, described: description }) => `${cluster}/${description.serviceName}`))}`;
+  const servicesWithoutDefinition = listing.services.filter(({ description }) => !getTaskDefinitionArn(description));
+  const resource = `the ECS services ${abbreviateList(servicesWithoutDefinition.map(({ cluster, description }) => `${cluster}/${description.serviceName}`))}`;
   const missingDefinitions =
     servicesWithoutDefinition.length > 0
       ? [{ resource, region, detail: `${region} does not report a task definition for them` }]
       : [];
-  return { services, readFailures: [...listing.unread, ...missingDefinitions, ...readFailures] };
+  return { services, readFailures: [...listing.readFailures, ...missingDefinitions, ...readFailures] };
 };
 
 /** Sends a call, subject to the rate limit. */
@@ -92,7 +88,7 @@ const listClusters = async (callEcs: EcsCaller): Promise<readonly string[]> => {
 };
 
 const listServices = async (callEcs: EcsCaller, clusters: readonly string[], { region, onProgress }: Search) => {
-  const services: { readonly cluster: string; readonly described: Service }[] = [];
+  const services: { readonly cluster: string; readonly description: Service }[] = [];
   const readCluster = async (cluster: string): Promise<void> => {
     const pages = await readAllPages(
       (nextToken) => callEcs((client) => client.send(new ListServicesCommand({ cluster, maxResults, nextToken }))),
@@ -106,9 +102,7 @@ const listServices = async (callEcs: EcsCaller, clusters: readonly string[], { r
       );
       // ECS continues to list a deleted service for a while.
       services.push(
-        ...batchServices
-          .filter(({ status }) => status === 'ACTIVE')
-          .map((description) => ({ cluster, described: description })),
+        ...batchServices.filter(({ status }) => status === 'ACTIVE').map((description) => ({ cluster, description })),
       );
       onProgress(`found ${services.length} services`);
     }
@@ -116,7 +110,7 @@ const listServices = async (callEcs: EcsCaller, clusters: readonly string[], { r
   // A policy may allow some clusters and deny any number of others, so denials do not count as failures.
   const { failed: failedItems, detail } = await readEach(clusters, { read: readCluster, countsDenials: false });
   const resource = `the services of the ECS cluster${failedItems.length > 1 ? 's' : ''} ${abbreviateList(failedItems)}`;
-  return { services, unread: detail === undefined ? [] : [{ resource, region, detail }] };
+  return { services, readFailures: detail === undefined ? [] : [{ resource, region, detail }] };
 };
 
 /**
@@ -141,7 +135,7 @@ const readTaskDefinitions = async (callEcs: EcsCaller, arns: readonly string[], 
   };
   const { failed: failedItems, detail } = await readEach(arns, { read, countsDenials: true });
   const resource = `${failedItems.length < arns.length ? `${failedItems.length} of the ${arns.length}` : 'the'} ECS task definitions`;
-  return { definitions, unread: detail === undefined ? [] : [{ resource, region: search.region, detail }] };
+  return { definitions, readFailures: detail === undefined ? [] : [{ resource, region: search.region, detail }] };
 };
 
 /** A JSON parser's error message quotes the response, which may contain a password. */

@@ -37,10 +37,7 @@ interface RelatedSettings {
 /** Looks up only the resources that these clusters use, fetching each list once. Read-only, and never rejects. */
 export const readRelatedSettings = async (
   aws: Aws,
-  {
-    planned: plannedCaches,
-    found: selectedDatastores,
-  }: { readonly planned: readonly CacheToBackUp[]; readonly found: readonly DiscoveredDatastore[] },
+  { planned, found }: { readonly planned: readonly CacheToBackUp[]; readonly found: readonly DiscoveredDatastore[] },
 ): Promise<RelatedSettings> => {
   const readFailures: ReadFailure[] = [];
   const memoiseByRegion = <T>(resource: string, call: (aws: Aws, region: string) => Promise<T>) => {
@@ -84,11 +81,11 @@ export const readRelatedSettings = async (
       },
     };
   };
-  const members = selectedDatastores
+  const members = found
     .flatMap(({ clusters }) => clusters)
     .map(async (entry) => [entry, await readClusterUsers(entry)] as const);
   return {
-    caches: await Promise.all(plannedCaches.map(readCacheDetails)),
+    caches: await Promise.all(planned.map(readCacheDetails)),
     users: new Map(await Promise.all(members)),
     readFailures,
   };

@@ -2,9 +2,8 @@ import { ElastiCacheClient } from '@aws-sdk/client-elasticache';
 import { readSubnet } from '../../../functions/aws/ec2.ts';
 import { type Aws, callWithTimeout } from '../../aws/connect-to-aws.ts';
 import { resolveServiceEndpoint } from '../../aws/endpoints.ts';
-import type { RegionInventory } from '../account/inventory.ts';
 import { type ReadFailure, retryIfThrottled } from '../account/read-failures.ts';
-import type { CacheToBackUp } from './read-settings.ts';
+import type { Discovery } from './discover-caches.ts';
 import { chooseRecoveryNetwork } from './recovery-network.ts';
 
 /** Maps subnet IDs to VPC IDs. */
@@ -16,12 +15,9 @@ export type Vpcs = ReadonlyMap<string, string>;
  */
 export const readVpcs = async (
   aws: Aws,
-  {
-    planned: plannedCaches,
-    inventories,
-  }: { readonly planned: readonly CacheToBackUp[]; readonly inventories: readonly RegionInventory[] },
+  { planned, inventories }: Discovery,
 ): Promise<{ readonly vpcs: Vpcs; readonly readFailures: readonly ReadFailure[] }> => {
-  const networks = plannedCaches.flatMap((cache) => [
+  const networks = planned.flatMap((cache) => [
     cache.cluster,
     { ...chooseRecoveryNetwork(cache, inventories), region: cache.recoveryRegion },
   ]);

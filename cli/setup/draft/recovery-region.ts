@@ -22,18 +22,15 @@ export const parseRegionList = (list: string, region: string): readonly string[]
  */
 export const assignRecoveryRegions = async (
   caches: readonly Candidate[],
-  {
-    specifiedRegions: requestedRegions,
-    canPrompt,
-  }: { readonly specifiedRegions: readonly string[]; readonly canPrompt: boolean },
+  { specifiedRegions, canPrompt }: { readonly specifiedRegions: readonly string[]; readonly canPrompt: boolean },
 ): Promise<readonly CacheToBackUp[]> => {
   const [firstCache] = caches;
-  if (!firstCache && requestedRegions.length > 0)
+  if (!firstCache && specifiedRegions.length > 0)
     throw new UsageError('--backup-region is for caches without a Global Datastore: specify them, or add --all');
   const regions =
-    firstCache && requestedRegions.length === 0 && canPrompt
+    firstCache && specifiedRegions.length === 0 && canPrompt
       ? await promptForRegions(caches, firstCache.cluster.region)
-      : requestedRegions;
+      : specifiedRegions;
   const plannedCaches = caches.map((cache) => ({
     ...cache,
     recoveryRegion: regions.find((region) => region !== cache.cluster.region),

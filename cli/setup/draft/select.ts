@@ -33,21 +33,16 @@ interface SelectionRequest {
  * `UsageError` if a specified cache cannot be included, or if all caches belong to other deployments. Pure.
  */
 export const selectCaches = (
-  {
-    all: allDatastores,
-    candidates,
-    excluded: unsupportedCaches,
-    hasDatastore,
-    deployed: protectedCaches,
-  }: AccountCaches,
+  accountCaches: AccountCaches,
   { specifiedNames: requestedNames, wantsAll, deployment }: SelectionRequest,
 ): { readonly datastores: readonly DiscoveredDatastore[]; readonly caches: readonly Candidate[] } => {
+  const { all: allDatastores, candidates, hasDatastore, deployed: protectedCaches } = accountCaches;
   const otherDeploymentCaches = protectedCaches.filter((entry) => entry.deployment !== deployment);
   const isDatastore = (input: string): boolean =>
     allDatastores.some((datastore) => [datastore.id, getUniqueDatastoreName(datastore, allDatastores)].includes(input));
   const requestedCaches = requestedNames
     .filter((input) => !isDatastore(input))
-    .flatMap((input) => findCachesByName(input, { all: allDatastores, candidates, excluded: unsupportedCaches }));
+    .flatMap((input) => findCachesByName(input, accountCaches));
   const matches = candidates.filter((entry) =>
     requestedNames.length > 0 ? requestedCaches.includes(entry) : wantsAll || !hasDatastore,
   );
@@ -96,28 +91,17 @@ export const describeIdConflict = ({ name }: Candidate): string =>
   `this serverless cache has the same ID as another cache, so it needs its own deployment: ${gdf} init ${name} --deployment NAME`;
 
 /** A name matches one cache. An ID matches the clusters with that ID in every Region. */
-const findCachesByName = (
-  input: string,
-  {
-    all: allDatastores,
-    candidates,
-    excluded: unsupportedCaches,
-  }: Pick<AccountCaches, 'all' | 'candidates' | 'excluded'>,
-): readonly Candidate[] => {
+const findCachesByName = (input: string, { all, candidates, excluded }: AccountCaches): readonly Candidate[] => {
   const idMatches = candidates.filter(({ cluster }) => getClusterId(cluster) === input);
   if (idMatches.length > 0) return idMatches;
   const names = candidates.map(({ name }) => name);
-  const unsupportedCache = names.includes(input) ? undefined : unsupportedCaches.find(({ id }) => id === input);
+  const unsupportedCache = names.includes(input) ? undefined : excluded.find(({ id }) => id === input);
   if (unsupportedCache)
     throw new UsageError(`${input} in ${unsupportedCache.region} cannot be protected: ${unsupportedCache.reason}`);
-  const noun = candidates.length === 0 ? 'datastore' : allDatastores.length === 0 ? 'cache' : 'datastore or cache';
+  const noun = candidates.length === 0 ? 'datastore' : all.length === 0 ? 'cache' : 'datastore or cache';
   const ids = candidates.map(({ cluster }) => getClusterId(cluster));
   requireOneOf(noun, input, [
-    ...new Set([
-      ...allDatastores.map((datastore) => getUniqueDatastoreName(datastore, allDatastores)),
-      ...names,
-      ...ids,
-    ]),
+    ...new Set([...all.map((datastore) => getUniqueDatastoreName(datastore, all)), ...names, ...ids]),
   ]);
   return candidates.filter(({ name }) => name === input);
 };

@@ -61,10 +61,7 @@ const findFailoverBlocker = (id: string, globals: readonly GlobalReplicationGrou
 };
 
 /** These limits are documented in docs/backup-reference.md. */
-const findBackupBlocker = (
-  cluster: Cluster,
-  { neighbours: regionClusters, protectedCaches }: RegionContext,
-): string | undefined => {
+const findBackupBlocker = (cluster: Cluster, { neighbours, protectedCaches }: RegionContext): string | undefined => {
   const { Status = '', Description = '', DataTiering, CacheNodeType, NetworkType, IpDiscovery } = cluster.group;
   const [, cache, isTest] = restoredDescriptionPattern.exec(Description) ?? [];
   if (terminalStatuses.includes(Status)) return `its status is ${Status}`;
@@ -81,13 +78,9 @@ const findBackupBlocker = (
   if (cluster.isClassic) return 'the functions cannot reach a node outside a VPC. Restore a snapshot of it into a VPC';
   if (cluster.group.ClusterEnabled && IpDiscovery === 'ipv6')
     return 'to back it up, first set its IP discovery to ipv4';
+  const hasSameId = (other: Cluster): boolean => getClusterId(other) === getClusterId(cluster);
   // After the node is deleted, the functions would mistake that group for its restored cluster.
-  if (
-    cluster.kind === 'node' &&
-    regionClusters.some(
-      (candidate) => candidate.kind === undefined && getClusterId(candidate) === getClusterId(cluster),
-    )
-  )
+  if (cluster.kind === 'node' && neighbours.some((other) => other.kind === undefined && hasSameId(other)))
     return 'a replication group has the same ID as this node. Make the node the primary of a new replication group';
   return undefined;
 };

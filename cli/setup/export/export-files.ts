@@ -133,15 +133,12 @@ interface Template {
 /** Returns the CDK's template unchanged, except that the function code comes from a bucket specified by a parameter. */
 const withoutBootstrap = (
   { Parameters, Rules, ...template }: Template,
-  {
-    bucket,
-    getObjectKey: toObjectKey,
-  }: { readonly bucket: string; readonly getObjectKey: (assetKey: string) => string },
+  { bucket, getObjectKey }: { readonly bucket: string; readonly getObjectKey: (assetKey: string) => string },
 ): { readonly exported: Template; readonly functions: string[] } => {
   const functions = new Set<string>();
   for (const { Properties } of Object.values(template.Resources)) {
     if (!Properties?.Code) continue;
-    Properties.Code = { S3Bucket: { Ref: 'CodeBucket' }, S3Key: toObjectKey(Properties.Code.S3Key) };
+    Properties.Code = { S3Bucket: { Ref: 'CodeBucket' }, S3Key: getObjectKey(Properties.Code.S3Key) };
     functions.add(Properties.Code.S3Key);
   }
   const { BootstrapVersion: _version, ...parameters } = Parameters ?? {};

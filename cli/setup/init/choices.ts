@@ -101,16 +101,12 @@ const explainMissingWitness = (regions: readonly string[]): string =>
     ? "this partition has no third Region, so automation cannot be 'auto'"
     : 'none of the Regions without members responded. Specify one that your account can use';
 
-const explainRecordChoice = ({
-  taken: selectedRecord,
-  ambiguousRecords,
-  excluded: excludedRecords,
-}: RecordChoice): readonly string[] => [
-  ...(selectedRecord ? explainTtl(selectedRecord) : []),
-  ...(!selectedRecord && ambiguousRecords.length > 0
+const explainRecordChoice = ({ taken, ambiguousRecords, excluded }: RecordChoice): readonly string[] => [
+  ...(taken ? explainTtl(taken) : []),
+  ...(!taken && ambiguousRecords.length > 0
     ? [`Several records point to the primary: ${ambiguousRecords.map(describeRecord).join(', ')}`]
     : []),
-  ...excludedRecords.map((record) => `${describeRecord(record)} is not used: ${record.reason}`),
+  ...excluded.map((record) => `${describeRecord(record)} is not used: ${record.reason}`),
 ];
 
 /** A failover preserves the TTL of an existing DNS record, unless the TTL is too long. */
