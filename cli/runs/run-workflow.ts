@@ -74,11 +74,8 @@ export const runWorkflow = async (
   session: Session,
   { workflow, region, request }: { readonly workflow: Workflow; readonly region: string; readonly request: Request },
 ): Promise<FinishedRun> => {
-  const arn = await startRun(
-    session,
-    { region, stateMachine: workflow.stateMachine, isFresh: workflow.isFresh },
-    request,
-  );
+  const { stateMachine, isFresh } = workflow;
+  const arn = await startRun(session, { region, stateMachine, isFresh }, request);
   return watchRun(session, { workflow, arn, isDryRun: request.dryRun === true });
 };
 

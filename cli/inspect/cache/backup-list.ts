@@ -47,12 +47,12 @@ export const buildBackupList = (
   regionBackups: readonly RegionBackups[],
 ): BackupList => {
   const allCopies = regionBackups.flatMap(
-    ({ region, backups: listResult }) => valueOrUndefined(listResult)?.map((item) => ({ ...item, region })) ?? [],
+    ({ region, backups }) => valueOrUndefined(backups)?.map((item) => ({ ...item, region })) ?? [],
   );
   const getEarliestTime = (copies: readonly RegionalBackup[]): number => Math.min(...copies.map(({ at }) => at));
-  const defaultBackups = regionBackups.flatMap(({ region, backups: listResult }) =>
-    listResult.outcome === 'answered' && cache.restore[region]
-      ? [[region, findLatestGoodBackup(listResult.value)?.name ?? null]]
+  const defaultBackups = regionBackups.flatMap(({ region, backups }) =>
+    backups.outcome === 'answered' && cache.restore[region]
+      ? [[region, findLatestGoodBackup(backups.value)?.name ?? null]]
       : [],
   );
   return {
@@ -61,9 +61,7 @@ export const buildBackupList = (
       .sort(([, a], [, b]) => getEarliestTime(b) - getEarliestTime(a))
       .map(toBackupEntry),
     restoreTakes: Object.fromEntries(defaultBackups),
-    unread: regionBackups.flatMap(({ region, backups: listResult }) =>
-      listResult.outcome === 'answered' ? [] : region,
-    ),
+    unread: regionBackups.flatMap(({ region, backups }) => (backups.outcome === 'answered' ? [] : region)),
   };
 };
 
@@ -85,15 +83,10 @@ const toBackupEntry = ([backup, copies]: readonly [string, readonly RegionalBack
 };
 
 /** Formats the list for the terminal. Pure. */
-export const formatBackupListLines = ({
-  cache,
-  backups,
-  restoreTakes,
-  unread: unreadRegions,
-}: BackupList): readonly Line[] => {
+export const formatBackupListLines = ({ cache, backups, restoreTakes, unread }: BackupList): readonly Line[] => {
   const title: Line = { text: cache, style: 'strong' };
   if (backups.length === 0)
-    return [title, unreadRegions.length > 0 ? '  No backups could be read.' : '  There are no backups yet.'];
+    return [title, unread.length > 0 ? '  No backups could be read.' : '  There are no backups yet.'];
   const regionsByBackup = Map.groupBy(Object.keys(restoreTakes), (region) => restoreTakes[region]);
   const rows = backups.map((item) => toRow(item, regionsByBackup.has(item.backup)));
   const notes = [

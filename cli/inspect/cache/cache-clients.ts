@@ -43,7 +43,7 @@ export const evaluateCacheClients = (cacheState: CacheState): Pick<HeadlineInput
   return {
     clients: outage
       ? evaluateOutage(outage, activeRegion)
-      : evaluateWithoutOutage(cacheState, { inUse: activeCluster, local: activeRegion }),
+      : evaluateWithoutOutage(cacheState, { activeCluster, activeRegion }),
   };
 };
 
@@ -73,7 +73,7 @@ const evaluateOutage = (
 
 const evaluateWithoutOutage = (
   { cache, regions, now }: CacheState,
-  { inUse: activeCluster, local: activeRegion }: { inUse: Cluster; local: CacheRegion },
+  { activeCluster, activeRegion }: { activeCluster: Cluster; activeRegion: CacheRegion },
 ): AvailabilityVerdict => {
   const editedGroups = regions
     .filter(isParameterEdited)
@@ -200,22 +200,13 @@ export const findCacheOutage = ({ regions, now }: Pick<CacheState, 'regions' | '
  * Finds a key loss that was paged and still needs an operator's decision. Without a backup, there is nothing to decide.
  * Pure.
  */
-export const findOpenKeyLoss = ({
-  cache,
-  sourceDatastore,
-  regions,
-  lastGoodBackup,
-}: CacheState): KeyLoss | undefined => {
-  const dataRegions = regions.filter(
-    ({ region }) => sourceDatastore !== undefined || region === findActiveRegionName(regions),
-  );
-  return (
-    lastGoodBackup &&
-    findUnresolvedLoss(
-      dataRegions.flatMap(({ notes }) => valueOrUndefined(notes)?.losses ?? []),
-      { cache, lastGood: lastGoodBackup },
-    )
-  );
+export const findOpenKeyLoss = (cacheState: CacheState): KeyLoss | undefined => {
+  const { cache, sourceDatastore, regions, lastGoodBackup } = cacheState;
+  if (!lastGoodBackup) return undefined;
+  const losses = regions
+    .filter(({ region }) => sourceDatastore !== undefined || region === findActiveRegionName(regions))
+    .flatMap(({ notes }) => valueOrUndefined(notes)?.losses ?? []);
+  return findUnresolvedLoss(losses, { cache, lastGood: lastGoodBackup });
 };
 
 /** Lists the differences that `WatchCaches` has detected in these Regions. Pure. */

@@ -187,13 +187,8 @@ const isStateVerified = (cacheState: CacheState): boolean =>
  */
 const withSafeAction = (finding: RestoreFinding, cacheState: CacheState): RestoreFinding => {
   if (isStateVerified(cacheState) || !recoveryRegionSubjects.includes(finding.subject)) return finding;
-  return {
-    ...finding,
-    todo: print(
-      cacheState.deployment,
-      advice`Do not change anything yet. First check where clients are writing: ${gdfCommand('status', cacheState.name)}`,
-    ),
-  };
+  const action = advice`Do not change anything yet. First check where clients are writing: ${gdfCommand('status', cacheState.name)}`;
+  return { ...finding, todo: print(cacheState.deployment, action) };
 };
 
 /** A Region that runs an earlier release has never run this check, which is not a failure. */
@@ -234,7 +229,7 @@ const listChangeFindings = (
   const changeFindings = listChangeWarnings(createRequest, { present: currentState, manifest }).filter(
     ({ subject }) => subject !== 'nodeType',
   );
-  return [...listNodeTypeFindings(manifest, { region, state: cacheState }), ...changeFindings].map((finding) => ({
+  return [...listNodeTypeFindings(manifest, { region, cacheState }), ...changeFindings].map((finding) => ({
     ...finding,
     todo: action,
   }));
@@ -243,17 +238,12 @@ const listChangeFindings = (
 /** A restore keeps a larger node type only within the same family, and only after a check has observed it. */
 const listNodeTypeFindings = (
   { nodeType: backupNodeType }: Manifest,
-  { region, state: cacheState }: { readonly region: Region; readonly state: CacheState },
+  { region, cacheState }: { readonly region: Region; readonly cacheState: CacheState },
 ): readonly Omit<RestoreFinding, 'todo'>[] => {
+  if (cacheState.cache.restore[region]?.nodeType !== undefined) return [];
   const activeCluster = findCurrentCluster(cacheState);
   const currentNodeType = activeCluster && findClusterView(cacheState, activeCluster)?.nodeType;
-  if (
-    !currentNodeType ||
-    !backupNodeType ||
-    currentNodeType === backupNodeType ||
-    cacheState.cache.restore[region]?.nodeType !== undefined
-  )
-    return [];
+  if (!currentNodeType || !backupNodeType || currentNodeType === backupNodeType) return [];
   const detail = `The cache runs on ${currentNodeType}, but its latest backup may be restored on ${backupNodeType}`;
   return [{ reason: 'RestoreDiffers', subject: 'nodeType', detail }];
 };
@@ -266,17 +256,8 @@ const listBackupFindings = (
   if (!backup.value) return [buildNoBackupFinding(deployment, { name, region })];
   if (now.getTime() - Date.parse(backup.value.dataFrom) <= 2 * parseIntervalMs(cache.every)) return [];
   const detail = `The last good backup is older than twice the backup interval of ${cache.every}`;
-  return [
-    {
-      reason: 'backup-age',
-      subject: 'backup',
-      detail,
-      todo: print(
-        deployment,
-        advice`Check the last execution of "${machineName(names.backup)}", or run: ${gdfCommand('backups', name)}`,
-      ),
-    },
-  ];
+  const action = advice`Check the last execution of "${machineName(names.backup)}", or run: ${gdfCommand('backups', name)}`;
+  return [{ reason: 'backup-age', subject: 'backup', detail, todo: print(deployment, action) }];
 };
 
 /**

@@ -25,22 +25,11 @@ export const evaluateDatastoreClients = (status: Status): AvailabilityVerdict =>
   const primary = getHighestPublished(regions)?.primaryRegion;
   if (availability.state !== 'served' || primary === undefined) return availability;
   const record = evaluateDnsRecord(status);
-  const groups: readonly ClientGroup[] = [
-    ...evaluateParameters(regions),
-    ...(datastore.dns === 'none'
-      ? []
-      : [{ kind: 'dns', name: datastore.dns.record, ...(record ?? reachable) } as const]),
-    ...(flag
-      ? [
-          {
-            kind: 'dns',
-            name: flag.name,
-            ...(evaluateTakeoverClients(flag, { lead: primary, record }) ?? reachable),
-          } as const,
-        ]
-      : []),
-    { kind: 'key', ...evaluateKey(regions, primary) },
-  ];
+  const takeover = evaluateTakeoverClients(flag, { lead: primary, record });
+  const groups: ClientGroup[] = [...evaluateParameters(regions)];
+  if (datastore.dns !== 'none') groups.push({ kind: 'dns', name: datastore.dns.record, ...(record ?? reachable) });
+  if (flag) groups.push({ kind: 'dns', name: flag.name, ...(takeover ?? reachable) });
+  groups.push({ kind: 'key', ...evaluateKey(regions, primary) });
   return { ...availability, groups };
 };
 
@@ -98,16 +87,13 @@ const evaluateKey = (regions: readonly RegionStatus[], primary: Region): ClientR
 
 const evaluateParameters = (regions: readonly RegionStatus[]): readonly (ClientGroup & { readonly name: Region })[] => {
   const primary = getHighestPublished(regions)?.primaryRegion;
+  if (!primary) return [];
   const primaryEndpoint = valueOrUndefined(regions.find(({ region }) => region === primary)?.published);
-  return regions.flatMap((regionState) =>
-    primary
-      ? {
-          kind: 'parameter',
-          name: regionState.region,
-          ...evaluateParameter(regionState, { lead: primary, original: primaryEndpoint }),
-        }
-      : [],
-  );
+  return regions.map((regionState) => ({
+    kind: 'parameter',
+    name: regionState.region,
+    ...evaluateParameter(regionState, { primary, primaryEndpoint }),
+  }));
 };
 
 /** The published endpoint with the highest epoch. */
@@ -126,10 +112,7 @@ export const listSelfReportedPrimaries = ({ regions, readAt }: Status): readonly
  */
 const evaluateParameter = (
   regionState: RegionStatus,
-  {
-    lead: primary,
-    original: primaryEndpoint,
-  }: { readonly lead: Region; readonly original: PublishedEndpoint | undefined },
+  { primary, primaryEndpoint }: { readonly primary: Region; readonly primaryEndpoint: PublishedEndpoint | undefined },
 ): ClientReachability => {
   const { published } = regionState;
   const incident = valueOrUndefined(regionState.incident);

@@ -157,23 +157,14 @@ const buildInProgressRows = (status: Status): readonly Row[] =>
     const { claim: lock, gameDayPause } = valueOrUndefined(incident) ?? {};
     const [outage, declinedAt] = [findOutage(regionState, status), findDeclineTime(regionState, status)];
     const approval = incident.outcome === 'answered' && getPendingApproval(incident.value, readAt);
-    return [
-      ...(outage ? [['outage', describeOutagePeriod(outage, { ...status, region })]] : []),
-      ...(lock
-        ? [['run', `${lock.owner.split(':').at(-1)} in ${region}, since ${formatCompactTime(lock.since, readAt)}`]]
-        : []),
-      ...(approval
-        ? [
-            [
-              'approval',
-              `pending until ${formatCompactTime(getApprovalDeadline(approval, gameDayPause, readAt), readAt)}`,
-            ],
-          ]
-        : []),
-      ...(declinedAt
-        ? [['approval', warning(`declined in ${region} at ${formatCompactTime(declinedAt, readAt)}`)]]
-        : []),
+    const formatTime = (instant: string | number): string => formatCompactTime(instant, readAt);
+    const rows = [
+      outage && ['outage', describeOutagePeriod(outage, { ...status, region })],
+      lock && ['run', `${lock.owner.split(':').at(-1)} in ${region}, since ${formatTime(lock.since)}`],
+      approval && ['approval', `pending until ${formatTime(getApprovalDeadline(approval, gameDayPause, readAt))}`],
+      declinedAt && ['approval', warning(`declined in ${region} at ${formatTime(declinedAt)}`)],
     ];
+    return rows.filter((row) => Array.isArray(row));
   });
 
 /** `Reconcile` runs once a minute, so it records the end of an outage some time after clients can write again. */

@@ -72,15 +72,12 @@ const readLatestRuns = async (
   const listings = await Promise.all(
     stateMachines.map(async (stateMachine) => {
       const items = await listExecutions(session, { region, stateMachine }, onlyRelevant ? briefListingSize : limit);
-      return (onlyRelevant ? filterRelevantRuns(items, region) : items).map((item) => ({
-        item,
-        machine: stateMachine,
-      }));
+      return (onlyRelevant ? filterRelevantRuns(items, region) : items).map((item) => ({ item, stateMachine }));
     }),
   );
   const sortedExecutions = listings.flat().toSorted((a, b) => getStartTime(b.item) - getStartTime(a.item));
   return Promise.all(
-    sortedExecutions.slice(0, limit).map(async ({ item, machine: stateMachine }) => {
+    sortedExecutions.slice(0, limit).map(async ({ item, stateMachine }) => {
       const { input, output, error } = await createStepFunctionsClient(session, region).send(
         new DescribeExecutionCommand({ executionArn: item.executionArn }),
       );

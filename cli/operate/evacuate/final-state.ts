@@ -51,12 +51,11 @@ export const readFinalStates = async (
   const listPendingNames = () => movedNames.filter((name) => isSettling(finalStates.get(name), from));
   await refresh(names);
   if (listPendingNames().length > 0) onWaiting();
-  for (
-    const deadline = Date.now() + settleTimeoutMs;
-    listPendingNames().length > 0 && Date.now() < deadline;
-    await refresh(listPendingNames())
-  )
+  const deadline = Date.now() + settleTimeoutMs;
+  while (listPendingNames().length > 0 && Date.now() < deadline) {
     await pause(session, pollIntervalMs);
+    await refresh(listPendingNames());
+  }
   return names.flatMap((name) => finalStates.get(name) ?? []);
 };
 

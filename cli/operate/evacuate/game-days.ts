@@ -22,24 +22,17 @@ export const readGameDays = (
 ): Promise<readonly GameDays[]> =>
   Promise.all(
     Object.entries(session.config.datastores).flatMap(([name, datastore]) => {
-      const targetRegion = getGameDayTarget(datastore);
-      const isAffected = from === datastore.gameDays?.home || (from === targetRegion && !failover);
-      if (targetRegion === undefined || !isAffected || (names.length > 0 && !names.includes(name))) return [];
+      const standby = getGameDayTarget(datastore);
+      const isAffected = from === datastore.gameDays?.home || (from === standby && !failover);
+      if (standby === undefined || !isAffected || (names.length > 0 && !names.includes(name))) return [];
       const isScheduled = datastore.gameDays?.schedule !== undefined;
-      return readGameDay(session, [name, datastore]).then((runningGameDay) => ({
-        name,
-        standby: targetRegion,
-        isScheduled,
-        running: runningGameDay,
-      }));
+      return readGameDay(session, [name, datastore]).then((running) => ({ name, standby, isScheduled, running }));
     }),
   );
 
 /** Lists the datastores whose running game day will still move the primary into `from`. Pure. */
 export const listDatastoresReturningTo = (from: Region, gameDays: readonly GameDays[]): readonly string[] =>
-  gameDays.flatMap(({ name, running: runningGameDay }) =>
-    valueOrUndefined(runningGameDay)?.movesTo.includes(from) ? name : [],
-  );
+  gameDays.flatMap(({ name, running }) => (valueOrUndefined(running)?.movesTo.includes(from) ? name : []));
 
 /** Describes how game days affect an evacuation and what the operator can do about them. */
 export const formatGameDayImpact = (
@@ -49,30 +42,27 @@ export const formatGameDayImpact = (
 ): readonly string[] => {
   // A game day starts only while the primary is in its home Region, so a schedule cannot undo an evacuation of the home
   // Region.
-  const scheduledNames = gameDays.flatMap(({ name, standby: targetRegion, isScheduled }) =>
-    isScheduled && targetRegion === from ? name : [],
+  const scheduledNames = gameDays.flatMap(({ name, standby, isScheduled }) =>
+    isScheduled && standby === from ? name : [],
   );
-  const lines = [
-    ...gameDays.flatMap((entry) => formatRunningGameDay(session, from, entry)),
-    ...(scheduledNames.length > 0
-      ? [
-          `Scheduled game days move these datastores into ${from}: ${scheduledNames.join(', ')}. To prevent this, remove gameDays.schedule and deploy.`,
-        ]
-      : []),
-  ];
+  const lines = gameDays.flatMap((entry) => formatRunningGameDay(session, from, entry));
+  if (scheduledNames.length > 0)
+    lines.push(
+      `Scheduled game days move these datastores into ${from}: ${scheduledNames.join(', ')}. To prevent this, remove gameDays.schedule and deploy.`,
+    );
   return lines.length > 0 ? ['', ...lines] : [];
 };
 
 const formatRunningGameDay = (
   session: Session,
   from: Region,
-  { name, standby: targetRegion, running: runningGameDay }: GameDays,
+  { name, standby, running }: GameDays,
 ): readonly string[] => {
-  if (runningGameDay.outcome !== 'answered')
+  if (running.outcome !== 'answered')
     return [
-      `${name}: Could not determine whether a game day will move the primary to ${from}: ${explainFailure(runningGameDay.detail, session.target(targetRegion))}`,
+      `${name}: Could not determine whether a game day will move the primary to ${from}: ${explainFailure(running.detail, session.target(standby))}`,
     ];
-  const gameDay = runningGameDay.value;
+  const gameDay = running.value;
   if (!gameDay) return [];
   const description = `${name}: ${describeRunningGameDay(gameDay, Date.now())}`;
   if (!gameDay.movesTo.includes(from))
@@ -83,7 +73,7 @@ const formatRunningGameDay = (
   if (gameDay.soakEndsAt === undefined) return [waitMessage];
   return [
     waitMessage,
-    `To keep the primary in ${targetRegion}, stop the game day before that time. This triggers the game-days-aborted alarm:`,
-    `  aws${session.awsFlags} stepfunctions stop-execution --region ${targetRegion} --execution-arn ${gameDay.execution}`,
+    `To keep the primary in ${standby}, stop the game day before that time. This triggers the game-days-aborted alarm:`,
+    `  aws${session.awsFlags} stepfunctions stop-execution --region ${standby} --execution-arn ${gameDay.execution}`,
   ];
 };

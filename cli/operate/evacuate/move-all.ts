@@ -38,16 +38,16 @@ export const moveAll = async (
   evacuation: Evacuation,
   plans: readonly Plan[],
 ): Promise<ReadonlyMap<string, EvacuationRunResult>> => {
-  const { session, request: evacuationRequest, onProgress } = evacuation;
+  const { session, request, onProgress } = evacuation;
   const inProgressMoves = plans.filter((plan) => plan.step === 'skip');
   const pendingMoves = plans.flatMap((plan) => (plan.step === 'start' ? [plan] : []));
-  const pollMs = Math.max(1000, evacuationRequest.failover ? plans.length * msPerRun : 0);
+  const pollMs = Math.max(1000, request.failover ? plans.length * msPerRun : 0);
   const move = async (item: Move): Promise<EvacuationRunResult> => {
-    const runResult = await (evacuationRequest.failover ? failOver : switchOver)(evacuation, { ...item, pollMs });
+    const runResult = await (request.failover ? failOver : switchOver)(evacuation, { ...item, pollMs });
     onProgress({ name: item.name, kind: 'ends', result: runResult });
     return runResult;
   };
-  if (!evacuationRequest.failover) {
+  if (!request.failover) {
     const runResults = await switchOverInBatches<Move>({ inProgress: inProgressMoves, waiting: pendingMoves }, move);
     return new Map([...runResults].map(([{ name }, runResult]) => [name, runResult]));
   }
@@ -98,15 +98,9 @@ const failOver = async (evacuation: Evacuation, move: PolledMove): Promise<Evacu
 };
 
 /** Queries only the target Region, because a call to the failed Region would wait for the timeout. */
-const isStillNeeded = async (
-  { session, request: evacuationRequest }: Evacuation,
-  { name, to }: Move,
-): Promise<boolean> => {
+const isStillNeeded = async ({ session, request }: Evacuation, { name, to }: Move): Promise<boolean> => {
   const { groups, runs } = await readDatastoreState(session, resolveDatastore(session.config, name), [to]);
-  return (
-    !hasLeft(evacuationRequest.from, listReportedPrimaries(groups.values())) &&
-    !findBlockingRun(runs, { ...evacuationRequest, to })
-  );
+  return !hasLeft(request.from, listReportedPrimaries(groups.values())) && !findBlockingRun(runs, { ...request, to });
 };
 
 const startMove = (evacuation: Evacuation, move: PolledMove): Promise<EvacuationRunResult> => {
@@ -139,11 +133,11 @@ const createStepReporter = ({ session, onProgress }: Evacuation, { name, to }: M
 
 /** If one run cannot be started or followed, gdf must still follow the others. */
 const awaitResult = (
-  { session: { config }, request: evacuationRequest }: Evacuation,
+  { session: { config }, request }: Evacuation,
   run: Promise<CompletedRun>,
 ): Promise<EvacuationRunResult> =>
   run.then(
-    (completedRun) => toRunResult(completedRun, { config, request: evacuationRequest }),
+    (completedRun) => toRunResult(completedRun, { config, request }),
     (error: unknown) => {
       if (!(error instanceof UsageError)) throw error;
       return { kind: error instanceof OutcomeUnknown ? 'unknown' : 'failed', failure: error.message };

@@ -8,6 +8,7 @@ import type { NamedDatastore } from '../../config/datastores.ts';
 import { assertValidCredentials, explainFailure } from '../../output/failure.ts';
 import { requireRegionOf } from '../../output/require-one-of.ts';
 import { terminal } from '../../output/terminal.ts';
+import { warning } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
 
 /**
@@ -37,10 +38,7 @@ export const chooseTargetRegion = async (
       `${primary} is already the primary, and no standby is responding: to try anyway, add --region ${target}`,
     );
   if (target !== preferredRegion)
-    terminal.printMessage({
-      text: `${preferredRegion} is preferred but is not responding. Using ${target}.`,
-      style: 'warn',
-    });
+    terminal.printMessage(warning(`${preferredRegion} is preferred but is not responding. Using ${target}.`));
   if (target !== undefined) return target;
   assertValidCredentials(session, groups);
   const responses = [...groups].map(([member, read]) =>

@@ -156,12 +156,7 @@ const applyInRegion = async (
   { to: setting, dryRun }: SwitchRequest,
 ): Promise<SwitchResult> => {
   const { region } = switchRead;
-  const toFailure = (message: string): SwitchResult => ({
-    region,
-    isDone: false,
-    says: message,
-    inForce: undefined,
-  });
+  const toFailure = (says: string): SwitchResult => ({ region, isDone: false, says, inForce: undefined });
   const describeFailure = ({ outcome, detail }: { readonly outcome: string; readonly detail: string }): string =>
     outcome === 'dark' ? 'no response' : explainFailure(detail, session.target(region));
   const previousRead = await switchRead.before;
@@ -175,17 +170,11 @@ const applyInRegion = async (
   if (read.value?.value !== (setting && JSON.stringify(setting)))
     return { ...toFailure(`someone else changed the switch at the same time`), inForce };
   const previousSwitch = valueOrUndefined(previousRead);
-  const replacedSetting =
+  const replaces =
     previousRead.outcome === 'answered'
       ? previousSwitch && describeAutomationSwitch(previousSwitch, now)
       : 'unknown, because it could not be read';
-  return {
-    region,
-    isDone: true,
-    says: describeAutomation(inForce, { to: setting, dryRun, now }),
-    inForce,
-    replaces: replacedSetting,
-  };
+  return { region, isDone: true, says: describeAutomation(inForce, { to: setting, dryRun, now }), inForce, replaces };
 };
 
 const simulateWrite = (setting: Switch | undefined): CallResult<Parameter | undefined> => ({
@@ -219,15 +208,13 @@ const describeAutomation = (
 };
 
 const toRows = (
-  { region, isDone, says: message, replaces: replacedSetting }: SwitchResult,
+  { region, isDone, says: message, replaces }: SwitchResult,
   { to: setting, dryRun }: SwitchRequest,
 ): readonly (readonly Piece[])[] => {
   const verb = dryRun ? `would ${setting ? 'replace' : 'delete'}` : setting ? 'replaced' : 'deleted';
-  const note = isDone && !setting && replacedSetting === undefined ? ' (there was no switch)' : '';
+  const note = isDone && !setting && replaces === undefined ? ' (there was no switch)' : '';
   return [
     [region, { text: message + note, style: isDone ? 'good' : 'bad' }],
-    ...(replacedSetting === undefined
-      ? []
-      : [['', { text: `${verb} the switch: ${replacedSetting}`, style: 'warn' as const }]]),
+    ...(replaces === undefined ? [] : [['', { text: `${verb} the switch: ${replaces}`, style: 'warn' as const }]]),
   ];
 };

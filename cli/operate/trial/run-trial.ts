@@ -28,7 +28,7 @@ export const runTrial = async (options: Options, requestedName: string): Promise
   if (!options.dryRun) assertInteractive(options.yes);
   const file = resolveWritableFile(options.to);
   const trial = await openTrial(options, requestedName);
-  const { session, name, datastore, home, standby: targetRegion } = trial;
+  const { session, name, datastore, home, standby } = trial;
   const findings: Findings = { runs: [] };
   terminal.printMessage(...formatWarningLines(trial));
   if (options.dryRun) {
@@ -39,24 +39,14 @@ export const runTrial = async (options: Options, requestedName: string): Promise
   }
   if (!options.yes) await confirm(`Continue only if ${name} can tolerate these write pauses.`, name);
 
-  const watcher = watchGroup(session, { id: datastore.globalReplicationGroupId, regions: [home, targetRegion] });
+  const watcher = watchGroup(session, { id: datastore.globalReplicationGroupId, regions: [home, standby] });
   try {
-    await runTrialSteps(trial, { findings, watch: watcher });
+    await runTrialSteps(trial, { findings, watcher });
   } finally {
     await watcher.stop();
     const { readiness, runs, outage, verdicts } = findings;
-    const results = deriveTrialResults({
-      home,
-      standby: targetRegion,
-      readiness,
-      runs,
-      outage,
-      samples: watcher.samples,
-    });
-    reportResults(
-      { answers: results, ...verdicts },
-      { file, isSandbox: options.sandbox === true, output: options.output },
-    );
+    const answers = deriveTrialResults({ home, standby, readiness, runs, outage, samples: watcher.samples });
+    reportResults({ answers, ...verdicts }, { file, isSandbox: options.sandbox === true, output: options.output });
   }
   return findings.verdicts?.gameDayWithOutage === 'passed' ? 0 : 1;
 };
@@ -64,14 +54,14 @@ export const runTrial = async (options: Options, requestedName: string): Promise
 const openTrial = async (options: Options, requestedName: string): Promise<Trial> => {
   const session = await openSession(options);
   const [name, datastore] = resolveDatastore(session.config, requestedName);
-  const [home, targetRegion] = [datastore.gameDays?.home, getGameDayTarget(datastore)];
-  if (home === undefined || targetRegion === undefined)
+  const [home, standby] = [datastore.gameDays?.home, getGameDayTarget(datastore)];
+  if (home === undefined || standby === undefined)
     throw new UsageError(
       `${name} does not have gameDays in your configuration file: add the setting with an outageLimit and deploy`,
     );
-  const limit = await readOutageLimit(session, { name, datastore, region: targetRegion });
+  const limit = await readOutageLimit(session, { name, datastore, region: standby });
   const requestedBy = options.dryRun ? (options.by ?? '') : await resolveOperatorName(options.by);
-  return { session, name, datastore, home, standby: targetRegion, limit, requestedBy, yes: options.yes };
+  return { session, name, datastore, home, standby, limit, requestedBy, yes: options.yes };
 };
 
 /** The file is written only after 20 minutes, so an invalid path is rejected up front. */
@@ -85,17 +75,11 @@ const resolveWritableFile = (fileName: string): string => {
   return file;
 };
 
-const formatWarningLines = ({
-  name,
-  home,
-  standby: targetRegion,
-  limit,
-  datastore: { policy },
-}: Trial): readonly Line[] => [
-  `The trial moves ${name} from ${home} to ${targetRegion} and back, twice.`,
+const formatWarningLines = ({ name, home, standby, limit, datastore }: Trial): readonly Line[] => [
+  `The trial moves ${name} from ${home} to ${standby} and back, twice.`,
   'It takes about 20 minutes, and writes pause four times:',
   '  three times for a promotion, which can take a minute or two',
-  `  once for an outage of ${policy.persistence} to ${limit} s, and the promotion after it`,
+  `  once for an outage of ${datastore.policy.persistence} to ${limit} s, and the promotion after it`,
   { text: 'Stopping a game day execution can lose writes. Ctrl-C stops only gdf.', style: 'warn' },
 ];
 

@@ -102,7 +102,7 @@ export const runPreflightChecks = async (trial: Trial, findings: Findings): Prom
 /** Runs the steps of a trial until one fails. */
 export const runTrialSteps = async (
   trial: Trial,
-  { findings, watch: watcher }: { findings: Findings; watch: GroupWatcher },
+  { findings, watcher }: { findings: Findings; watcher: GroupWatcher },
 ) => {
   const { session, name, datastore, standby: targetRegion, limit, requestedBy, yes } = trial;
   await waitUntilAvailable(session, watcher);

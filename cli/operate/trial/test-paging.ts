@@ -58,13 +58,8 @@ const sendPage = async (session: Session, { region, requestedBy }: Sender): Prom
     const { Payload } = await session.connect(LambdaClient, region).send(command);
     const response = PagingTest.safeParse(parseJson(Payload?.transformToString())).data;
     if (response) return response.topics.map(({ channel, ...result }) => ({ region, way: channel, ...result }));
-    return [
-      {
-        region,
-        way: 'functions',
-        failure: 'Reconcile did not send a test page. Deploy this version, or check its log.',
-      },
-    ];
+    const failure = 'Reconcile did not send a test page. Deploy this version, or check its log.';
+    return [{ region, way: 'functions', failure }];
   } catch (error) {
     return [{ region, way: 'functions', failure: explainFailure(formatErrorSummary(error), session.target(region)) }];
   }
