@@ -17,7 +17,7 @@ export type WithTimeout = <T>(
 
 const silentMs = 2500;
 const slowMs = 15_000;
-const pollMs = 100;
+const pollMs = 500;
 
 /** How long a Region that has used up `slowMs` gets only `silentMs`, so that a hanging service delays gdf only once. */
 const backoffMs = 60_000;
