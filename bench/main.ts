@@ -20,6 +20,7 @@ const measurements: Readonly<Record<string, () => Promise<Measure>>> = {
   'lost-region': async () => (await import('./whole-region.ts')).lostRegion('auto'),
   'approve-all': async () => (await import('./whole-region.ts')).lostRegion('approve'),
   'seven-caches': async () => (await import('./seven-caches.ts')).sevenCaches,
+  status: async () => (await import('./status.ts')).status,
   evacuation: async () => (await import('./whole-region.ts')).evacuation,
   restore: async () => (await import('./restore.ts')).restore,
   expiry: async () => (await import('./expiry.ts')).expiry,
