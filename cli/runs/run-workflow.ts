@@ -3,7 +3,7 @@ import type { Config } from '../../functions/contract/config.ts';
 import { formatClientsLine } from '../../functions/paging/lead/headline.ts';
 import type { Page } from '../../functions/paging/pages/page.ts';
 import { getCaughtErrorMessage, getRemedy } from '../../functions/shared/errors.ts';
-import { parseStoredAdvice } from '../../functions/shared/stored-advice.ts';
+import { findRejectedMember, parseStoredAdvice } from '../../functions/shared/stored-advice.ts';
 import type { Session } from '../aws/session.ts';
 import { formatAsInPage } from '../output/format-advice.ts';
 import { gdf } from '../output/programs.ts';
@@ -133,7 +133,7 @@ const styles = { done: 'strong', held: 'warn', failed: 'bad' } as const;
 const assertRequestAccepted = ({ error, cause }: RunEnd, arn: string): void => {
   if (error !== 'InvalidRequest' && error !== 'UnknownDatastore') return;
   const message = getCaughtErrorMessage({ Error: error, Cause: cause });
-  const [, member] = /^the input: Unrecognized keys?: "(\w+)"/.exec(message) ?? [];
+  const member = findRejectedMember(message);
   if (member === undefined) throw new UsageError(message);
   const region = arn.split(':')[3];
   throw new UsageError(

@@ -22,6 +22,10 @@ export const parseStoredAdvice = (text: string): Advice =>
     }),
   );
 
+/** Finds the member of a request that an older release has rejected as unknown. Pure. */
+export const findRejectedMember = (message: string): string | undefined =>
+  /^the input: Unrecognized keys?: "(\w+)"/.exec(message)?.[1];
+
 /** Finds the code of a note from a release that reported only sentences. Undefined if the note is unknown. Pure. */
 export const recogniseStoredNote = (text: string): { readonly code: string } | undefined =>
   storedNotePatterns.flatMap(([code, pattern]) => (pattern.test(text) ? { code } : []))[0];

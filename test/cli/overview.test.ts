@@ -81,6 +81,15 @@ test.each<[string, Partial<Status>, RegExp]>([
   expect(text).not.toContain('Nothing to do');
 });
 
+test('a read that has no cell is not left out if it fails, unless its Region is not responding', () => {
+  const backgroundReads = [east, 'eu-west-1'].map((region) => ({ what: 'the client alarm x', region, result: dark }));
+  const regions = [{ ...reportOf(east), group: dark, published: dark }, reportOf(west)];
+  const text = textOf(
+    overviewOf({ datastores: [statusOf('a', { regions }), statusOf('b', { regions, backgroundReads })] }),
+  );
+  expect(text.match(/.*client alarm.*/g)).toEqual(['b: Could not read the client alarm x in eu-west-1.']);
+});
+
 test('gdf restore --all is only suggested if every cache that is down needs a restore', () => {
   const caches = [downCache('a'), downCache('b')];
   expect(textOf(overviewOf({ caches }))).toMatch(

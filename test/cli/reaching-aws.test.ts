@@ -99,7 +99,8 @@ test('gdf status reports a policy that denies its calls below the table, once pe
   const denial = JSON.stringify({ __type: 'AccessDeniedException', message });
   const aws = await fakeAws(({ host }) => (host.startsWith('ssm.us-east-1') ? [400, denial] : undefined));
   const { out, err } = await runGdfAgainst(aws, 'status', { environment: keys });
-  expect(out).toMatch(/us-east-1: .* access denied/);
+  expect(out).toMatch(/us-east-1 could not be read: access denied/);
+  expect(out).not.toContain('--timeout');
   expect(err).toMatch(/^access is denied in us-east-1: an explicit deny in a service control policy forbids .*\n$/);
 });
 

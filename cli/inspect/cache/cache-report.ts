@@ -9,7 +9,7 @@ import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
 import type { Note } from '../../output/notes.ts';
 import { toWarningNote } from '../../output/notes.ts';
-import { buildUnreadNote, toGroupCode, toUnreachableCode } from '../status/notes.ts';
+import { buildUnreadNote, listBackgroundReadNotes, toGroupCode, toUnreachableCode } from '../status/notes.ts';
 import type { StatusReport } from '../status/report.ts';
 import { buildStatusReport } from '../status/report.ts';
 import type { NextStep } from '../status/steps.ts';
@@ -17,7 +17,13 @@ import { evaluateCacheClients, findCacheOutage, isCacheWritable, listCacheDiffer
 import { listObservedClusters } from './cache-clusters.ts';
 import { recommendCacheAction } from './cache-recommendation.ts';
 import type { CacheRegion, CacheState } from './read-cache.ts';
-import { findActiveRegionName, isCacheUnmonitored, isParameterEdited, listUnreadableRegions } from './read-cache.ts';
+import {
+  findActiveRegionName,
+  isCacheUnmonitored,
+  isParameterEdited,
+  listCacheReads,
+  listUnreadableRegions,
+} from './read-cache.ts';
 
 /** The notes and next steps of a cache under `backups`. Every function in this file is pure. */
 
@@ -26,9 +32,9 @@ export const buildCacheReport = (cacheState: CacheState, options: PrintOptions):
   const { steps, move } = recommendCacheAction(cacheState, options.flags);
   const withoutBackup = steps.some(({ code }) => code === 'NoBackup') ? [] : regions.filter(lacksBackup);
   const notes = [
-...withoutBackup.map(({ region }): Note => ({ severity: 'blocker', text: 'There is no good backup.', region })),
+    ...withoutBackup.map(({ region }): Note => ({ severity: 'blocker', text: 'There is no good backup.', region })),
     ...regions.flatMap((source) => listRegionNotes(source, cacheState)),
-    ...listUnreadableRegions(regions).map(buildUnreadNote),
+    ...listBackgroundReadNotes(cacheState.backgroundReads),
   ];
   const findings = { ...evaluateCacheClients(cacheState), move, notes, steps };
   return buildStatusReport(findings, { ...cacheState, inUse: findActiveRegionName(regions) }, options);
@@ -61,7 +67,8 @@ const listRegionNotes = (source: CacheRegion, { regions, now }: CacheState): rea
       ...toWarningNote(`The parameter in ${region} is not valid.`),
       causes: [toGroupCode({ kind: 'parameter', name: region })],
     },
-    both.some(({ view }) => view.outcome !== 'answered') && buildUnreadNote(region),
+    (listUnreadableRegions([source]).length > 0 || both.some(({ view }) => view.outcome !== 'answered')) &&
+      buildUnreadNote(region, listCacheReads(source)),
   ];
   return notes.flatMap((note) => note || []);
 };

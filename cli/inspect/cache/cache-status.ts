@@ -6,9 +6,11 @@ import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
 import { getPublishedCluster } from '../../../functions/state/published-cluster.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
+import { formatOwnNotes, selectNotes } from '../../output/notes.ts';
 import { indented, type Line, type Piece, table } from '../../output/text.ts';
-import { isRegionUnreachable } from '../datastore/read-region.ts';
+import { isRegionUnreachable, listUnreachableCodes } from '../datastore/read-region.ts';
 import { areAllServicesCurrent, formatServiceLines, toServicesJson } from '../services/service-status.ts';
+import { listBackgroundReadNotes } from '../status/notes.ts';
 import { formatHeadline } from '../status/report.ts';
 import { formatStep } from '../status/steps.ts';
 import {
@@ -29,6 +31,10 @@ export const formatCacheStatusLines = (cacheState: CacheState, options: PrintOpt
   return [
     ...formatHeadline(cacheState.name, buildCacheReport(cacheState, options).headline, options.config),
     ...(failback ? formatStep(failback, options) : []).map(indented),
+    ...formatOwnNotes(
+      selectNotes(listBackgroundReadNotes(cacheState.backgroundReads), listUnreachableCodes(cacheState.regions)),
+      options,
+    ).map(indented),
     '',
     ...table(headers, rows).map(indented),
     ...formatServiceLines(cacheState.services, options),

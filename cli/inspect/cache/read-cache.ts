@@ -56,6 +56,7 @@ import type { Connection, Session } from '../../aws/session.ts';
 import { getAdapter, shareRead } from '../../aws/shared.ts';
 import { type NamedDatastore, resolveDatastoreOrCache, selectDatastores } from '../../config/datastores.ts';
 import { evaluateServiceStates, readServices } from '../services/read-services.ts';
+import type { BackgroundRead } from '../status/notes.ts';
 
 interface JournalRecords {
   readonly outage: Outage | undefined;
@@ -103,6 +104,7 @@ export interface CacheState {
   readonly run?: RestoreExecution | undefined;
   /** If no restore is running, the latest one that was stopped recently. */
   readonly stopped: RestoreExecution | undefined;
+  readonly backgroundReads?: readonly BackgroundRead[];
   readonly now: Date;
   readonly services?: readonly RegionalServiceState[];
 }
@@ -180,6 +182,14 @@ export const readCache = async (
     readRunningOrStoppedRestore(runs, { name, regions: Object.keys(cache.replicationGroups) }),
     readServices(session, cache),
   ]);
+  // The lister remembers its results, so these calls are not repeated.
+  const backgroundReads = await Promise.all(
+    read.map(async ({ region }) => ({
+      what: 'the running restores',
+      region,
+      result: await runs.list(region, 'RUNNING'),
+    })),
+  );
   const activeEndpoint = findHighestEpochValue(read.map(({ published }) => valueOrUndefined(published)));
   const stopped = discardIfSuperseded(lastStopped, activeEndpoint?.promotedAt);
   const findLastGood = (backups: readonly StoredBackup[]) =>
@@ -217,6 +227,7 @@ export const readCache = async (
     isUnproven,
     run,
     stopped,
+    backgroundReads,
     services,
     now: new Date(),
   };
@@ -248,11 +259,18 @@ export const createRestoreLister = (session: Session): Restores =>
 export const findActiveRegionName = (regions: readonly Pick<CacheRegion, 'published'>[]): Region | undefined =>
   findHighestEpochValue(regions.map(({ published }) => valueOrUndefined(published)))?.primaryRegion;
 
+export const listCacheReads = ({ cluster, published, notes, backup }: CacheRegion) => [
+  cluster,
+  published,
+  notes,
+  backup,
+];
+
 /** Lists the Regions in which at least one read failed. Pure. */
 export const listUnreadableRegions = (regions: readonly CacheRegion[]): readonly Region[] =>
-  regions.flatMap(({ region, cluster, published, notes, backup, watchAlarm }) =>
-    watchAlarm === 'unread' || [cluster, published, notes, backup].some((read) => read && read.outcome !== 'answered')
-      ? region
+  regions.flatMap((each) =>
+    each.watchAlarm === 'unread' || listCacheReads(each).some((read) => read && read.outcome !== 'answered')
+      ? each.region
       : [],
   );
 

@@ -1,6 +1,6 @@
 import type { Session } from '../../aws/session.ts';
 import { assertValidCredentials, explainRejections } from '../../output/failure.ts';
-import { type CacheSelection, type CacheState, createRestoreLister, readCache } from './read-cache.ts';
+import { type CacheSelection, type CacheState, createRestoreLister, listCacheReads, readCache } from './read-cache.ts';
 
 /**
  * Reads all caches concurrently. `failures` explains the reads that failed. Throws `UsageError` for invalid
@@ -24,8 +24,6 @@ export const describeRejectedReads = (session: Session, cacheStates: readonly Ca
     session,
     regions.map(({ region, cluster }) => [region, cluster] as const),
   );
-  const failures = regions.flatMap(({ region, cluster, published, notes, backup }) =>
-    explainRejections([cluster, published, notes, backup], session.target(region)),
-  );
+  const failures = regions.flatMap((each) => explainRejections(listCacheReads(each), session.target(each.region)));
   return [...new Set(failures)];
 };

@@ -10,12 +10,20 @@ import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatDateTime } from '../../../functions/shared/time.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
 import { isRegionUnreachable } from '../datastore/read-region.ts';
+import { isDenied } from '../status/notes.ts';
 import type { NextStep } from '../status/steps.ts';
+import { fixDenial } from '../status/steps.ts';
 import { describeCacheClients, findOpenKeyLoss, isCacheWritable, listCacheDifferences } from './cache-clients.ts';
 import { findCurrentCluster, listObservedClusters } from './cache-clusters.ts';
 import { evaluateCacheReadiness, lacksOnlyBackup } from './cache-readiness.ts';
 import type { CacheState } from './read-cache.ts';
-import { findActiveRegionName, isCacheUnmonitored, isParameterEdited, listUnreadableRegions } from './read-cache.ts';
+import {
+  findActiveRegionName,
+  isCacheUnmonitored,
+  isParameterEdited,
+  listCacheReads,
+  listUnreadableRegions,
+} from './read-cache.ts';
 
 /** The next steps for a cache that has no outage and no running restore. Every function in this file is pure. */
 
@@ -38,6 +46,7 @@ export const buildRetryStep = ({ name, regions }: CacheState, flags: string): Ne
   severity: 'warning',
   text: `Some data in ${listUnreadableRegions(regions).join(' and ')} could not be read.`,
   command: formatRetryHint(`status ${name}`, flags),
+  ...(isDenied(regions.flatMap(listCacheReads)) && fixDenial),
 });
 
 const buildKeyLossStep = (name: string, { at }: KeyLoss): NextStep => {

@@ -11,7 +11,7 @@ import type { PrintOptions } from '../../output/format-advice.ts';
 import type { Note } from '../../output/notes.ts';
 import { toWarningNote } from '../../output/notes.ts';
 import { describeRunningGameDay } from '../../runs/running-game-day.ts';
-import { buildUnreadNote, toGroupCode } from '../status/notes.ts';
+import { buildUnreadNote, listBackgroundReadNotes, toGroupCode } from '../status/notes.ts';
 import type { StatusReport } from '../status/report.ts';
 import { buildStatusReport } from '../status/report.ts';
 import { evaluateDatastoreClients, getHighestPublished, listSelfReportedPrimaries } from './clients.ts';
@@ -20,7 +20,7 @@ import { findNextStep } from './next-step.ts';
 import type { OpenProblem } from './open-problems.ts';
 import { listOpenProblems } from './open-problems.ts';
 import type { RegionStatus } from './read-region.ts';
-import { getReportedRole, isRegionUnreachable } from './read-region.ts';
+import { getReportedRole, isRegionUnreachable, listRegionReads } from './read-region.ts';
 import type { Status } from './read-status.ts';
 
 /** The notes and next steps of a datastore. Every function in this file is pure. */
@@ -33,7 +33,9 @@ export const buildDatastoreReport = (status: Status, options: PrintOptions): Sta
       ...listGeneralNotes(status),
       ...listOpenProblems(status).map(toProblemNote),
       ...regions.flatMap((regionState) => listRegionNotes(regionState, status)),
-      ...collectStatusFacts(status).unreadable.map(buildUnreadNote),
+      ...collectStatusFacts(status).unreadable.map((source) =>
+        buildUnreadNote(source, regions.filter(({ region }) => region === source).flatMap(listRegionReads)),
+      ),
     ],
     steps: [findNextStep(status, options) ?? []].flat(),
   };
@@ -48,7 +50,12 @@ export const listGeneralNotes = (status: Status): readonly Note[] => {
     ...regions.flatMap(({ incident }) => describeGameDayPause(valueOrUndefined(incident)?.gameDayPause, readAt)),
     ...(gameDay ? [describeRunningGameDay(gameDay, readAt)] : []),
   ];
-  return [...gameDayTexts.map(toWarningNote), findRoleNote(status) ?? [], findDeploymentNote(status) ?? []].flat();
+  return [
+    ...gameDayTexts.map(toWarningNote),
+    findRoleNote(status) ?? [],
+    findDeploymentNote(status) ?? [],
+    listBackgroundReadNotes(status.backgroundReads),
+  ].flat();
 };
 
 const findRoleNote = (status: Status): Note | undefined => {
@@ -115,7 +122,7 @@ const listRegionNotes = (regionState: RegionStatus, status: Status): readonly No
       causes: [toGroupCode({ kind: 'parameter', name: region })],
     },
     findDeclineTime(regionState, status) !== undefined && toWarningNote(`The failover to ${region} was declined.`),
-    isUnread && buildUnreadNote(region),
+    isUnread && buildUnreadNote(region, listRegionReads(regionState)),
   ];
   return notes.flatMap((note) => note || []);
 };

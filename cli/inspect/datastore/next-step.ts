@@ -9,9 +9,11 @@ import { rebuildSection } from '../../../functions/shared/runbook-link.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
 import { formatRunbookReference } from '../../output/format-advice.ts';
+import { isDenied } from '../status/notes.ts';
 import type { Action, NextStep } from '../status/steps.ts';
-import { buildWatchHint } from '../status/steps.ts';
+import { buildWatchHint, fixDenial } from '../status/steps.ts';
 import { collectStatusFacts } from './facts.ts';
+import { listRegionReads } from './read-region.ts';
 import type { Status } from './read-status.ts';
 
 /** Returns a datastore's next step, including its command. Undefined if no action is needed. Pure. */
@@ -22,7 +24,9 @@ export const findNextStep = (status: Status, options: PrintOptions): (NextStep &
   const command = describeCommand(step, status.name, options);
   const summary =
     step.code === 'EndCooldown' ? 'Until the cooldown ends, you must fail over manually in a new outage.' : undefined;
-  return { code: step.code, action, severity, text: describeStep(step), summary, command };
+  const nextStep = { code: step.code, action, severity, text: describeStep(step), summary, command };
+  const needsAccess = action === 'retry' && isDenied([status.record, ...status.regions.flatMap(listRegionReads)]);
+  return needsAccess ? { ...nextStep, ...fixDenial } : nextStep;
 };
 
 /** Any other step is a repair that the next failover depends on. */

@@ -17,6 +17,7 @@ import { type DeployedState, readDeployed } from '../../aws/deployed.ts';
 import { openRegionJournal } from '../../aws/region-journal.ts';
 import type { Session } from '../../aws/session.ts';
 import { getAdapter } from '../../aws/shared.ts';
+import { toUnreachableCode } from '../status/notes.ts';
 import { type PagingState, readPagingState } from './paging-state.ts';
 import { type DisplayedAutomation, getDisplayedAutomation } from './switch-text.ts';
 
@@ -103,6 +104,16 @@ export const withDeployedProfile = (datastore: Datastore, reports: readonly Repo
   return { ...datastore, profile };
 };
 
+export const listRegionReads = ({ group, published, deployed, probe, incident, lag, alarms }: RegionStatus) => [
+  group,
+  published,
+  deployed,
+  probe,
+  incident,
+  lag,
+  alarms,
+];
+
 /** The role that a Region reports for itself. */
 export const getReportedRole = ({ region, group }: RegionStatus) =>
   valueOrUndefined(group)?.members.find((member) => member.region === region)?.role;
@@ -118,6 +129,11 @@ const readLag = async (
 };
 
 type Read = CallResult<unknown>;
+
+/** The causes that the table of a detailed view states. Pure. */
+export const listUnreachableCodes = (
+  regions: readonly (Parameters<typeof isRegionUnreachable>[0] & { readonly region: Region })[],
+): readonly string[] => regions.filter(isRegionUnreachable).map(({ region }) => toUnreachableCode(region));
 
 /** Whether both ElastiCache and Parameter Store are unreachable in a Region of a datastore or cache. Pure. */
 export const isRegionUnreachable = (

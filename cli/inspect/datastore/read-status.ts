@@ -1,5 +1,6 @@
 import { monitoring } from '../../../functions/aws/monitoring.ts';
 import type { Datastore } from '../../../functions/contract/config.ts';
+import { getGameDayTarget } from '../../../functions/contract/game-day-setup.ts';
 import type { Intent } from '../../../functions/contract/journal.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
@@ -11,8 +12,10 @@ import { compareEpochs } from '../../../functions/shared/epoch.ts';
 import { findHighestEpochValue, isHostOf } from '../../../functions/state/published-parameter.ts';
 import { readDnsTarget } from '../../aws/dns-target.ts';
 import type { Session } from '../../aws/session.ts';
+import { getAdapter } from '../../aws/shared.ts';
 import { type RunningGameDay, readGameDay } from '../../runs/running-game-day.ts';
 import { evaluateServiceStates, readServices } from '../services/read-services.ts';
+import type { BackgroundRead } from '../status/notes.ts';
 import { type FlagStatus, readFlag } from './flag-status.ts';
 import { type RegionStatus, readRegion, withDeployedProfile } from './read-region.ts';
 import { evaluateStoredAvailability } from './stored-availability.ts';
@@ -30,6 +33,7 @@ export interface Status {
   readonly gameDay?: RunningGameDay | undefined;
   /** The client alarms that are in the ALARM state. A test write can succeed while applications are locked out. */
   readonly firing?: Datastore['clientAlarms'];
+  readonly backgroundReads?: readonly BackgroundRead[];
   readonly services?: readonly RegionalServiceState[];
   /** The last primary change in the journals, or the Region that recorded it if that Region is not responding. */
   readonly lastChange: Intent | { readonly unreadIn: Region } | undefined;
@@ -39,12 +43,12 @@ export interface Status {
 export const readStatus = async (session: Session, name: string, datastoreConfig: Datastore): Promise<Status> => {
   const { dns, replicationGroups } = datastoreConfig;
   const members = Object.keys(replicationGroups);
-  const [regions, record, flag, gameDay, firingAlarms, services] = await Promise.all([
+  const [regions, record, flag, gameDay, alarms, services] = await Promise.all([
     Promise.all(members.map((region) => readRegion(session, { region, name, datastore: datastoreConfig }))),
     dns === 'none' ? undefined : readDnsTarget(session, dns),
     readFlag(session, name, datastoreConfig),
     readGameDay(session, [name, datastoreConfig]),
-    readFiringAlarms(session, datastoreConfig),
+    Promise.all(datastoreConfig.clientAlarms.map((alarm) => readClientAlarm(session, alarm))),
     readServices(session, datastoreConfig),
   ]);
   const readAt = Date.now();
@@ -58,19 +62,20 @@ export const readStatus = async (session: Session, name: string, datastoreConfig
     ...(record && { record }),
     flag,
     gameDay: valueOrUndefined(gameDay),
-    firing: firingAlarms,
+    firing: alarms.flatMap(({ alarm, result }) => (valueOrUndefined(result)?.[0]?.state === 'ALARM' ? alarm : [])),
+    backgroundReads: [
+      ...alarms.map(({ alarm, result }) => ({ what: `the client alarm ${alarm.name}`, region: alarm.region, result })),
+      { what: 'the running game days', region: getGameDayTarget(datastore) ?? '', result: gameDay },
+    ],
     services: evaluateServiceStates(services, regions),
     lastChange: findLastChange(regions),
   };
 };
 
-const readFiringAlarms = async (session: Session, { clientAlarms }: Datastore): Promise<Datastore['clientAlarms']> => {
-  const read = clientAlarms.map(async (alarm) => {
-    const { region, name } = alarm;
-    const result = await session.withTimeout(region, monitoring(session.world(region)).readAlarms(region, [name]));
-    return valueOrUndefined(result)?.[0]?.state === 'ALARM' ? [alarm] : [];
-  });
-  return (await Promise.all(read)).flat();
+const readClientAlarm = async (session: Session, alarm: Datastore['clientAlarms'][number]) => {
+  const { region, name } = alarm;
+  const read = getAdapter(session, monitoring, region).readAlarms(region, [name]);
+  return { alarm, result: await session.withTimeout(region, read) };
 };
 
 const findLastChange = (regions: readonly RegionStatus[]): Status['lastChange'] => {

@@ -6,7 +6,7 @@ import { isDenial, valueOrUndefined } from '../../../functions/shared/call-resul
 import { mayAct } from '../../../functions/state/automation-switch.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
 import { formatRunbookReference } from '../../output/format-advice.ts';
-import { formatOwnNotes } from '../../output/notes.ts';
+import { formatOwnNotes, selectNotes } from '../../output/notes.ts';
 import { columns, formatCompactTime, indented, type Line, type Piece, table, warning } from '../../output/text.ts';
 import { formatServiceLines } from '../services/service-status.ts';
 import { formatHeadline } from '../status/report.ts';
@@ -22,7 +22,7 @@ import {
 import { describeTakeoverFlag } from './flag-status.ts';
 import { formatReplicationLag } from './lag.ts';
 import { findCooldownEnd, listOpenProblems } from './open-problems.ts';
-import { getReportedRole, isRegionUnreachable, type RegionStatus } from './read-region.ts';
+import { getReportedRole, isRegionUnreachable, listUnreachableCodes, type RegionStatus } from './read-region.ts';
 import { findRegionByHost, type Status } from './read-status.ts';
 import { describeAutomationSwitch } from './switch-text.ts';
 
@@ -31,7 +31,7 @@ type Row = readonly Piece[];
 /** Formats a datastore's status: write availability, recommended actions, and one line per Region. Pure. */
 export const formatDatastoreStatus = (status: Status, options: PrintOptions): readonly Line[] => [
   ...formatHeadline(status.name, buildDatastoreReport(status, options).headline, options.config),
-  ...formatOwnNotes(listGeneralNotes(status), options).map(indented),
+  ...formatOwnNotes(selectNotes(listGeneralNotes(status), listUnreachableCodes(status.regions)), options).map(indented),
   '',
   ...table(
     ['REGION', 'ROLE', 'LAG', 'PARAMETER POINTS TO', 'AUTOMATION'],

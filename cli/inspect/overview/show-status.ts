@@ -9,7 +9,7 @@ import { readCaches } from '../cache/read-caches.ts';
 import { canAllWrite } from '../datastore/clients.ts';
 import { isLagCurrent } from '../datastore/lag.ts';
 import { listOpenProblems } from '../datastore/open-problems.ts';
-import { getReportedRole, type RegionStatus } from '../datastore/read-region.ts';
+import { getReportedRole, listRegionReads, type RegionStatus } from '../datastore/read-region.ts';
 import { readStatus, type Status } from '../datastore/read-status.ts';
 import { formatDatastoreStatus } from '../datastore/status-lines.ts';
 import { areAllServicesCurrent, toServicesJson } from '../services/service-status.ts';
@@ -60,10 +60,12 @@ const formatStatus = ({ datastores, caches }: OverviewData, session: Session): r
 const isHealthy = (status: Status): boolean => canAllWrite(status) && areAllServicesCurrent(status.services);
 
 /** Explains the failed reads. An unreachable Region is omitted, because its row already shows that. */
-const describeFailures = ({ target: getCallTarget }: Session, { regions, record, flag }: Status): readonly string[] => [
-  ...regions.flatMap(({ region, group, published, deployed, probe, incident, lag, alarms }) =>
-    explainRejections([group, published, deployed, probe, incident, lag, alarms], getCallTarget(region)),
-  ),
+const describeFailures = (
+  { target: getCallTarget }: Session,
+  { regions, record, flag, backgroundReads = [] }: Status,
+): readonly string[] => [
+  ...regions.flatMap((each) => explainRejections(listRegionReads(each), getCallTarget(each.region))),
+  ...backgroundReads.flatMap(({ region, result }) => explainRejections([result], getCallTarget(region))),
   ...explainRejections([record], getCallTarget('Route 53')),
   ...(flag ? explainRejections([flag.isRaised], getCallTarget(flag.refuge)) : []),
 ];

@@ -15,8 +15,11 @@ import {
 } from '../../../functions/paging/lead/reachability.ts';
 import type { RegionalServiceState } from '../../../functions/restart/service-state.ts';
 import { isSplitFinding } from '../../../functions/restart/split-caches.ts';
+import { isDenial } from '../../../functions/shared/call-result.ts';
 import { describeWriteRejection } from '../../../functions/shared/redis-errors.ts';
+import type { CallResult } from '../../../functions/views.ts';
 import type { Note } from '../../output/notes.ts';
+import { toWarningNote } from '../../output/notes.ts';
 
 /** The notes that datastores and caches have in common. Every function in this file is pure. */
 
@@ -26,12 +29,31 @@ export const toUnreachableCode = (region: Region): string => `Unreachable ${regi
 /** The code of the note that some clients are not pointed to the cache, such as those that read one parameter. */
 export const toGroupCode = ({ kind, name }: Pick<ClientGroup, 'kind' | 'name'>): string => `${kind} ${name}`;
 
+type Read = CallResult<unknown> | undefined;
+
+export const isDenied = (reads: readonly Read[]): boolean =>
+  reads.some((read) => read?.outcome === 'refused' && isDenial(read.code));
+
 /** `source` is a Region or Route 53. */
-export const buildUnreadNote = (source: string): Note => ({
+export const buildUnreadNote = (source: string, reads: readonly Read[] = []): Note => ({
   severity: 'warning',
-  text: `Some data in ${source} could not be read.`,
+  text: `Some data in ${source} could not be read${isDenied(reads) ? ': access denied' : ''}.`,
   causes: [toUnreachableCode(source)],
 });
+
+/** A read whose result has no cell of its own, and whose failure would otherwise look like good news. */
+export interface BackgroundRead {
+  readonly what: string;
+  readonly region: Region;
+  readonly result: CallResult<unknown>;
+}
+
+export const listBackgroundReadNotes = (reads: readonly BackgroundRead[] = []): readonly Note[] =>
+  reads.flatMap(({ what, region, result }) =>
+    result.outcome === 'answered'
+      ? []
+      : { ...toWarningNote(`Could not read ${what} in ${region}.`), causes: [toUnreachableCode(region)] },
+  );
 
 /** Says why writes are failing or unconfirmed, and which clients cannot reach the cache. */
 export const listClientNotes = (

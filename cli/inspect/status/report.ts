@@ -69,7 +69,7 @@ export const buildStatusReport = (
       ...findings.notes,
       ...listServiceNotes(services),
       ...(move ? listPathNotes({ cache, move, services, hasMoved: hasMoved(context), isWritable }) : []),
-      ...listRegionsWhereAll(services, 'isSilent').map(buildUnreadNote),
+      ...listRegionsWhereAll(services, 'isSilent').map((region) => buildUnreadNote(region)),
     ],
     steps,
   };

@@ -50,5 +50,8 @@ export const toStepNote = ({ severity, text, summary, command }: Omit<NextStep, 
 export const formatStep = (step: NextStep, options: PrintOptions): readonly string[] =>
   [toStepAdvice(step), ...(step.alternatives ?? [])].map((text) => formatForTerminal(options, text));
 
+/** Replaces a retry, because a longer timeout does not help against a denial. */
+export const fixDenial = { action: 'fix', command: 'Grant the access that was denied.' } as const;
+
 export const buildWatchHint = (name: string): Advice =>
   advice`To watch it: ${gdfCommand('status', name, { watch: true })}`;
