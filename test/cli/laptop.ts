@@ -62,7 +62,7 @@ export const result = (action: string, content: string): Answer => [
 ];
 
 /**
- * Simulates as much of STS, IAM Identity Center and Parameter Store as `gdf pause` needs. Each key is named after its
+ * Simulates as much of STS, IAM Identity Center, Lambda and Parameter Store as `gdf pause` needs. Each key is named after its
  * issuer.
  */
 const defaultResponses = (): Responder => {
@@ -80,6 +80,7 @@ const defaultResponses = (): Responder => {
     if (action === '/token') return [200, '{"accessToken":"renewed","expiresIn":3600}'];
     const roleCredentials = { accessKeyId: 'sso', secretAccessKey: 's', sessionToken: 't', expiration };
     if (action === '/federation/credentials') return [200, JSON.stringify({ roleCredentials })];
+    if (action.endsWith('/configuration')) return [200, '{"Environment":{"Variables":{"JOURNAL_TABLE":"journal"}}}'];
     const request = Object(parseJson(body));
     Value = request.Value ?? Value;
     const Parameters = [{ Name: request.Names?.[0], Type: 'String', Version: 1, Value }];

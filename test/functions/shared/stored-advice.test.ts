@@ -3,7 +3,7 @@ import { buildDeleteCommand } from '../../../functions/backups/deletion.ts';
 import { describeFailedCluster } from '../../../functions/backups/restore/evaluate-restored.ts';
 import { advice, formatAwsCommand, gdf, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
-import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
+import { findRejectedMember, parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
 
 const staging = { account: '', name: 'staging' };
 const inTerminal = { ...staging, awsFlags: ' --profile ops', terminal: { program: 'npx gdf', flags: ' --sandbox' } };
@@ -23,4 +23,11 @@ test.each([
 
 test('a sentence about gdf is not a command', () => {
   expect(parseStoredAdvice('Cause: gdf could not read it.')).toBe('Cause: gdf could not read it.');
+});
+
+test.each([
+  ['the input: Unrecognized key: "empty"', 'empty'],
+  ['the input: cache is missing', undefined],
+])('an older release that answers %s has rejected the member %s', (message, member) => {
+  expect(findRejectedMember(message)).toBe(member);
 });
