@@ -22,7 +22,7 @@ const pollMs = 500;
 /** How long a Region that has used up `slowMs` gets only `silentMs`, so that a hanging service delays gdf only once. */
 const backoffMs = 60_000;
 
-/** Counts only the time in which gdf is idle. While it is busy, requests are unsent and responses are unread. */
+/** `now` counts only the time in which gdf is idle. While it is busy, requests are unsent and responses are unread. */
 const idleClock = {
   now: (): number => performance.eventLoopUtilization().idle,
   sleep: (ms: number): Promise<void> => setTimeout(ms, undefined, { ref: false }),
@@ -43,7 +43,7 @@ export const createCallTimeout =
  */
 export const createAdaptiveTimeouts = (showWaiting: (message: string) => () => void, clock = idleClock) => {
   const [respondedAt, gaveUpAt] = [new Map<string, number>(), new Map<string, number>()];
-  const isAlive = (target: string): boolean =>
+  const deservesMoreTime = (target: string): boolean =>
     clock.now() - (respondedAt.get(target) ?? -Infinity) < slowMs &&
     clock.now() - (gaveUpAt.get(target) ?? -Infinity) > backoffMs;
 
@@ -65,7 +65,7 @@ export const createAdaptiveTimeouts = (showWaiting: (message: string) => () => v
       .sleep(silentMs)
       .then(() => (shouldWait(target) ? call : toTimeoutResult(target, silentMs / 1000)));
     const result = await race(Promise.race([call, cutOff]), silentMs, () => {
-      if (!isAlive(target) || !shouldWait(target)) return false;
+      if (!deservesMoreTime(target) || !shouldWait(target)) return false;
       hideWaiting ??= showWaiting(`${target} is responding slowly. Waiting up to ${slowMs / 1000} s.`);
       return true;
     });
@@ -91,7 +91,7 @@ export const createAdaptiveTimeouts = (showWaiting: (message: string) => () => v
       handler.handle = async (request, options) => {
         const [target, abort] = [getTarget(request), new AbortController()];
         const call = send(request, { ...options, abortSignal: abort.signal });
-        const result = await race(call, Math.max(requestTimeout, silentMs), () => isAlive(target));
+        const result = await race(call, Math.max(requestTimeout, silentMs), () => deservesMoreTime(target));
         if (result && result.response.statusCode < 500) respondedAt.set(target, clock.now());
         if (result) return result;
         abort.abort();

@@ -74,7 +74,7 @@ export const getRestoresKey = (cache: string): string => `${cache}-restores.json
 
 const maxLosses = 5;
 
-/** Adds a loss, unless it is already recorded. */
+/** Adds a loss, replacing one that was detected at the same time. */
 export const withLoss = ({ losses = [], ...record }: ClusterRecord, loss: KeyLoss): ClusterRecord => ({
   ...record,
   losses: [...losses.filter(({ at }) => at !== loss.at), loss].slice(-maxLosses),

@@ -128,14 +128,14 @@ const decideAdoption = (evidence: Evidence, policy: Policy, now: number): Decisi
 const findAdoptionViolations = (evidence: Evidence): GuardViolation[] => {
   const { roles, here, unjournaled } = evidence;
   const changeReason = checkChangeInProgress(evidence);
-  const separated = checkSeparated(evidence);
+  const separatedReason = checkSeparated(evidence);
   const violations: GuardViolation[] = [];
   // Another Region may be taking over. Until the change completes, it is unknown which Region will be the primary.
   if (changeReason !== undefined) violations.push({ guard: 'ChangeInProgress', reason: changeReason });
   // If the separated Region is PRIMARY again, an operator has rebuilt the Global Datastore from it. Any other Region
   // has older data.
-  if (separated !== undefined && evidence.separated !== here)
-    violations.push({ guard: 'Separated', reason: separated });
+  if (separatedReason !== undefined && evidence.separated !== here)
+    violations.push({ guard: 'Separated', reason: separatedReason });
   const roleConflict = checkRolesUnclear(evidence);
   if (roleConflict !== undefined)
     violations.push({

@@ -162,7 +162,7 @@ const triggerSets = {
   everybody: ['automatic', 'manual', 'planned'],
   failovers: ['automatic', 'manual'],
   automatic: ['automatic'],
-  switched: ['automatic', 'planned'],
+  underSwitch: ['automatic', 'planned'],
   switchovers: ['planned'],
 } as const satisfies Readonly<Record<string, readonly Trigger[]>>;
 
@@ -226,7 +226,7 @@ const isWithinPriorityWindow: GuardRow['waitWhile'] = ({ preferred, preferredUna
 
 /** All guards. docs/runbook.md has a section named after each one. */
 export const guardTable: Readonly<Record<Guard, GuardRow>> = {
-  AutomationOff: { check: checkAutomationOff, appliesTo: 'switched', otherwise: 'hold' },
+  AutomationOff: { check: checkAutomationOff, appliesTo: 'underSwitch', otherwise: 'hold' },
   Separated: { check: checkSeparated, appliesTo: 'everybody', otherwise: 'hold' },
   RolesUnclear: { check: checkRolesUnclear, appliesTo: 'everybody', otherwise: 'hold' },
   UnexpectedPrimary: { check: checkUnexpectedPrimary, appliesTo: 'everybody', otherwise: 'hold' },

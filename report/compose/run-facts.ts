@@ -105,7 +105,7 @@ export interface PrimaryChange {
   readonly to: string;
 }
 
-/** Returns the primary change that a run made. Undefined if the run did not move the primary. */
+/** Returns the primary change that a run made. Undefined unless the run's outcome records one. */
 export const getPrimaryChange = ({ promotion, outcome, record }: RunFacts): PrimaryChange | undefined => {
   const hasMovedPrimary = outcome && !['held', 'planned', 'adopted'].includes(outcome.outcome);
   return hasMovedPrimary ? { from: promotion?.from, to: record.region } : undefined;

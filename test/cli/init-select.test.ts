@@ -13,14 +13,14 @@ const clusterOf = (id: string) => ({
 });
 const candidates = assignCacheNames(['catalog-use1', 'carts'].map(clusterOf), []);
 const mixed: AccountCaches = {
-  all: [{ id: 'ldgnf-sessions', clusters: [clusterOf('sessions-use1')] }],
+  datastores: [{ id: 'ldgnf-sessions', clusters: [clusterOf('sessions-use1')] }],
   candidates,
   excluded: [{ id: 'pages', region, reason: 'it is Memcached' }],
   hasDatastore: true,
   deployed: [],
   regionsWithCaches: [region],
 };
-const plain = { ...mixed, all: [], hasDatastore: false };
+const plain = { ...mixed, datastores: [], hasDatastore: false };
 const shopHas = (...names: string[]) => ({ deployed: names.map((name) => ({ name, region, deployment: 'shop' })) });
 
 const taken = (choices: AccountCaches, words: readonly string[]): readonly string[] => {

@@ -45,7 +45,7 @@ export const draftConfig = async (aws: Aws, request: InitRequest): Promise<Draft
   const composed = composeConfig(datastores, {
     name: request.deployment,
     pageTo: request.pageTo,
-    allDatastores: choices.all,
+    allDatastores: choices.datastores,
     account,
     records,
     users,
@@ -81,7 +81,7 @@ const readRelatedResources = async (aws: Aws, discovery: Discovery) => {
   warn(describeReadFailures(readFailures, target));
   const [dns, { caches, users }, { vpcs }, { deployed }] = results;
   const regions = [
-    ...listMemberRegions(choices.all),
+    ...listMemberRegions(choices.datastores),
     ...planned.map(({ cluster }) => cluster.region),
     ...recoveryRegions,
   ];
@@ -90,6 +90,9 @@ const readRelatedResources = async (aws: Aws, discovery: Discovery) => {
 };
 
 const listNamedCaches = ({ found, planned, choices }: Discovery): readonly NamedCache[] => [
-  ...found.map((datastore) => ({ name: getUniqueDatastoreName(datastore, choices.all), clusters: datastore.clusters })),
+  ...found.map((datastore) => ({
+    name: getUniqueDatastoreName(datastore, choices.datastores),
+    clusters: datastore.clusters,
+  })),
   ...planned.map(({ name, cluster }) => ({ name, clusters: [cluster] })),
 ];

@@ -54,9 +54,9 @@ export const estimateMonthlyUsd = (datastores: number, caches: number): number =
     : cache.first + (caches - 1) * cache.further;
 };
 
-const buildDatastoreRows = ({ all, deployed }: AccountCaches, { found }: Selection): readonly string[][] =>
-  all.map((datastore) => {
-    const name = getUniqueDatastoreName(datastore, all);
+const buildDatastoreRows = ({ datastores, deployed }: AccountCaches, { found }: Selection): readonly string[][] =>
+  datastores.map((datastore) => {
+    const name = getUniqueDatastoreName(datastore, datastores);
     const regions = datastore.clusters.map(({ region }) => region);
     const [primary = '', ...secondaries] = regions;
     const owner = deployed.find((entry) => entry.name === name && regions.includes(entry.region));

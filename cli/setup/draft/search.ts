@@ -29,19 +29,19 @@ export const searchAccount = async (aws: Aws, { regions, target }: SearchScope):
   const homeRegions = listBackupCandidates(inventories, []).map(({ region }) => region);
   const regionsWithCaches = [...new Set([...listMemberRegions(discoveredDatastores), ...homeRegions])];
   const { deployed: protectedCaches, readFailures } = await listProtectedCaches(aws, regionsWithCaches);
-  const all = discoveredDatastores.map((datastore) => ({
+  const datastores = discoveredDatastores.map((datastore) => ({
     ...datastore,
     deployedName: protectedCaches.find(
       ({ name, config }) => config?.datastores[name]?.globalReplicationGroupId === datastore.id,
     )?.name,
   }));
-  const datastores = all.map((datastore) => getUniqueDatastoreName(datastore, all));
+  const datastoreNames = datastores.map((datastore) => getUniqueDatastoreName(datastore, datastores));
   const respondingRegions = inventories.map(({ region }) => region);
   return {
     inventories,
     choices: {
-      all,
-      candidates: assignCacheNames(listBackupCandidates(inventories, protectedCaches), datastores, protectedCaches),
+      datastores,
+      candidates: assignCacheNames(listBackupCandidates(inventories, protectedCaches), datastoreNames, protectedCaches),
       excluded: listUnsupportedCaches(inventories, protectedCaches),
       hasDatastore:
         discoveredDatastores.length > 0 ||

@@ -10,7 +10,7 @@ import type { UnsupportedCache } from './unsupported-caches.ts';
 
 /** All caches in the account, grouped by how they can be protected. */
 export interface AccountCaches {
-  readonly all: readonly DiscoveredDatastore[];
+  readonly datastores: readonly DiscoveredDatastore[];
   readonly candidates: readonly Candidate[];
   readonly excluded: readonly UnsupportedCache[];
   /** Whether the account has a Global Datastore, including one that could not be read. */
@@ -36,7 +36,7 @@ export const selectCaches = (
   accountCaches: AccountCaches,
   { specifiedNames: requestedNames, wantsAll, deployment }: SelectionRequest,
 ): { readonly datastores: readonly DiscoveredDatastore[]; readonly caches: readonly Candidate[] } => {
-  const { all: allDatastores, candidates, hasDatastore, deployed: protectedCaches } = accountCaches;
+  const { datastores: allDatastores, candidates, hasDatastore, deployed: protectedCaches } = accountCaches;
   const otherDeploymentCaches = protectedCaches.filter((entry) => entry.deployment !== deployment);
   const isDatastore = (input: string): boolean =>
     allDatastores.some((datastore) => [datastore.id, getUniqueDatastoreName(datastore, allDatastores)].includes(input));
@@ -91,17 +91,17 @@ export const describeIdConflict = ({ name }: Candidate): string =>
   `this serverless cache has the same ID as another cache, so it needs its own deployment: ${gdf} init ${name} --deployment NAME`;
 
 /** A name matches one cache. An ID matches the clusters with that ID in every Region. */
-const findCachesByName = (input: string, { all, candidates, excluded }: AccountCaches): readonly Candidate[] => {
+const findCachesByName = (input: string, { datastores, candidates, excluded }: AccountCaches): readonly Candidate[] => {
   const idMatches = candidates.filter(({ cluster }) => getClusterId(cluster) === input);
   if (idMatches.length > 0) return idMatches;
   const names = candidates.map(({ name }) => name);
   const unsupportedCache = names.includes(input) ? undefined : excluded.find(({ id }) => id === input);
   if (unsupportedCache)
     throw new UsageError(`${input} in ${unsupportedCache.region} cannot be protected: ${unsupportedCache.reason}`);
-  const noun = candidates.length === 0 ? 'datastore' : all.length === 0 ? 'cache' : 'datastore or cache';
+  const noun = candidates.length === 0 ? 'datastore' : datastores.length === 0 ? 'cache' : 'datastore or cache';
   const ids = candidates.map(({ cluster }) => getClusterId(cluster));
   requireOneOf(noun, input, [
-    ...new Set([...all.map((datastore) => getUniqueDatastoreName(datastore, all)), ...names, ...ids]),
+    ...new Set([...datastores.map((datastore) => getUniqueDatastoreName(datastore, datastores)), ...names, ...ids]),
   ]);
   return candidates.filter(({ name }) => name === input);
 };

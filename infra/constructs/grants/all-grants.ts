@@ -33,7 +33,7 @@ export interface GrantProps {
   readonly allow: Grants;
 }
 
-/** The grants for reading a datastore's state. The only write is to a canary key. */
+/** The grants for reading a datastore's state. They include TouchCache, which writes the orchestrator's own keys. */
 const getStateReadGrants = (allow: Grants) => [
   allow.readRoles,
   allow.readMembers,
