@@ -47,7 +47,7 @@ const atATerminal = async (
 
 test('when everything is healthy, each command fits 80 columns and ends with its verdict', () =>
   atATerminal({ shape: 'backups' }, async (type) => {
-    await type('gdf status', /^catalog: There is no good backup in us-west-2\. For details: \S+ ready catalog$/);
+    await type('gdf status', /^catalog: There is no good backup in us-west-2\. For next steps: \S+ ready catalog$/);
     await type('gdf ready', /^The exit status is 0 only because it ignores backed-up caches\./);
     await type('gdf ready --caches', /^Not ready for a restore: catalog in us-west-2\.$/);
     await type(
