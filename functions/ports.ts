@@ -147,7 +147,7 @@ export interface Parameters {
 export interface DnsRecords {
   /**
    * Reads every record set with this name, of any type. Aliases and types other than CNAME and TXT have no values and
-   * are marked as `routed`.
+   * are marked as `isUnsupported`.
    */
   readonly read: (zone: string, name: string) => Promise<readonly RecordSet[]>;
   /**

@@ -126,5 +126,5 @@ export interface RecordSet {
    * Whether the record set is an alias, has a routing policy (weighted, failover, latency, …) or is of another type.
    * Such a record set is never changed.
    */
-  readonly routed: boolean;
+  readonly isUnsupported: boolean;
 }

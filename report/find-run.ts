@@ -20,7 +20,8 @@ export const findRun = async (
   requestedRun: string | undefined,
 ): Promise<RunRecord> => {
   const { datastore, regions } = target;
-  const defaultRun = requestedRun === undefined ? (pastRuns.find(({ counts }) => counts) ?? pastRuns[0]) : undefined;
+  const defaultRun =
+    requestedRun === undefined ? (pastRuns.find(({ isSignificant }) => isSignificant) ?? pastRuns[0]) : undefined;
   const run = requestedRun ?? defaultRun?.run;
   if (run === undefined)
     throw new UnknownRun(

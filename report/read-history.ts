@@ -18,8 +18,8 @@ export interface PastRun {
   readonly endedAt: number;
   readonly outcome: string;
   readonly reason: string;
-  /** Whether the run made a change or evaluated a game day. */
-  readonly counts: boolean;
+  /** Whether the run made a change, failed, or evaluated a game day. */
+  readonly isSignificant: boolean;
   /** The full content of the journal record. */
   readonly rawRecord: unknown;
 }
@@ -79,6 +79,6 @@ const toPastRun = ({ run, workflow, text, expiresAt = 0 }: Note, region: Region)
     rawRecord: journalRecord,
     endedAt: result ? Date.parse(result.closedAt) : expiresAt * 1000 - retentionMs,
     reason: result?.reason ?? text.split('\n', 1).join(),
-    counts: significantOutcomes.includes(outcome),
+    isSignificant: significantOutcomes.includes(outcome),
   };
 };

@@ -10,7 +10,7 @@ import { mutateOrExplain } from '../output/failure.ts';
 import { gdf } from '../output/programs.ts';
 import { checkRequest } from './check-request.ts';
 
-/** Identifies a workflow in a Region. `machine` does not include the deployment name prefix. */
+/** Identifies a workflow in a Region. `stateMachine` does not include the deployment name prefix. */
 export interface WorkflowRef {
   readonly region: Region;
   readonly stateMachine: string;

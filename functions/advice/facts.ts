@@ -6,7 +6,7 @@ import type { Availability } from '../health/availability.ts';
  * derives them from the state stored in each Region.
  *
  * Invariant: a field is only set for something that was actually read. `undefined`, `false` and an empty list mean "not
- * observed", never "not the case". No field is optional, so the compiler catches a source that omits a fact.
+ * observed", never "not the case". A required field lets the compiler catch a source that omits a fact.
  */
 export interface Facts {
   /** Whether clients can write. */

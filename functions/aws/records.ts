@@ -130,11 +130,11 @@ const getRejectionReason = (error: unknown): string | undefined => {
 const toRecordSet = (set: ResourceRecordSet): RecordSet => ({
   name: normalizeHost(requireField(set.Name, 'a name')),
   // A record of any other type prevents a CNAME with the same name. It is returned without values and marked as
-  // `routed`, so that nothing modifies it.
+  // `isUnsupported`, so that nothing modifies it.
   type: set.Type === 'TXT' ? 'TXT' : 'CNAME',
   ttl: set.TTL ?? 0,
   values: isSimpleRecord(set) ? (set.ResourceRecords ?? []).map(({ Value }) => requireField(Value, 'a value')) : [],
-  routed: !isSimpleRecord(set) || set.SetIdentifier !== undefined || set.HealthCheckId !== undefined,
+  isUnsupported: !isSimpleRecord(set) || set.SetIdentifier !== undefined || set.HealthCheckId !== undefined,
 });
 
 const isSimpleRecord = ({ Type, AliasTarget }: ResourceRecordSet): boolean =>

@@ -1,7 +1,7 @@
 import { type Advice, advice, gdf, machineName } from './advice.ts';
 
 /**
- * The base class of this project's errors. The workflows, logs, pages and docs/runbook.md refer to each error by name.
+ * The base class of the functions' errors. The workflows, logs, pages and docs/runbook.md refer to each error by name.
  * The names are string literals, because minifiers rename classes.
  */
 abstract class FailoverError extends Error {

@@ -85,11 +85,11 @@ export const publishLocalCache =
       // A restore does not depend on the journal.
       attemptOrUnknown(() => readReleases(ports.journal, name)),
     ]);
-    const move = valueOrUndefined(releases) ?? {};
+    const restoreReleases = valueOrUndefined(releases) ?? {};
     const parameter = buildLocalParameter(parameters, {
       ...cluster,
       member,
-      move,
+      restoreReleases,
       floor: dnsLookup.epoch,
       now: ports.clock.now(),
     });

@@ -19,7 +19,7 @@ export interface DnsFacts {
   readonly resolved: readonly DnsLookup[];
   readonly record: PlannedDns;
   /** Absent without `dns.takeover`. */
-  readonly takeoverRegion?: TakeoverRegionState | undefined;
+  readonly takeoverState?: TakeoverRegionState | undefined;
 }
 
 /** The state that determines whether the takeover Region can raise or delete its flag. */
@@ -34,7 +34,7 @@ export interface TakeoverRegionState {
  * route for that name. Pure.
  */
 export const findDnsBlocker = (facts: DnsFacts): string | undefined => {
-  const { localRegion, dns, takeoverRegion: takeoverState } = facts;
+  const { localRegion, dns, takeoverState } = facts;
   const blocker =
     dns.takeover && takeoverState
       ? findTakeoverNameBlocker(facts, { ...dns.takeover, ...takeoverState })

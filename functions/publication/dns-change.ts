@@ -45,13 +45,13 @@ export const planDnsRecordChange = (desired: PublishedEndpoint, existing: Existi
     return { kind: 'superseded', detail: `the DNS record has the higher epoch ${formatEpoch(publishedEpoch)}` };
 
   const ttl = cname && !isTtlAboveLimit(cname) ? cname.ttl : existing.ttl;
-  const newCname: RecordSet = { name: record, type: 'CNAME', ttl, values: [target], routed: false };
+  const newCname: RecordSet = { name: record, type: 'CNAME', ttl, values: [target], isUnsupported: false };
   const newTxt: RecordSet = {
     name: names.epochRecord(record),
     type: 'TXT',
     ttl: txt && !isTtlAboveLimit(txt) ? txt.ttl : ttl,
     values: [`"${formatEpoch(desired.epoch)}"`],
-    routed: false,
+    isUnsupported: false,
   };
   const keepsCname = cname !== undefined && isSameHost(cname.values, target) && !isTtlAboveLimit(cname);
   const keepsTxt = txt !== undefined && txt.values.length === 1 && txt.values[0] === newTxt.values[0];
@@ -76,7 +76,7 @@ const isSameHost = (values: readonly string[], host: string): boolean =>
 
 /** Returns the reason why the existing records must not be changed. Undefined if they may be changed. */
 const findRecordConflict = ({ record, sets, epochSets, endpoints }: ExistingRecords): string | undefined => {
-  const conflict = [...sets, ...epochSets].find(({ routed }) => routed);
+  const conflict = [...sets, ...epochSets].find(({ isUnsupported }) => isUnsupported);
   if (conflict)
     return `${conflict.name} is an alias, has another type or uses a routing policy: only simple records are changed`;
   if (sets.length > 1 || sets.some(({ type }) => type !== 'CNAME')) return `${record} is not a single simple CNAME`;

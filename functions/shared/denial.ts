@@ -43,4 +43,4 @@ export const formatDenialLines = (facts: readonly Advice[]): readonly string[] =
     .filter((fact) => fact.includes('not authorized'))
     .flatMap((fact) => describeBlockingPolicy(fact) ?? [])
     .slice(0, 1)
-    .map((policy) => `Access is denied: ${policy}.`);
+    .map((explanation) => `Access is denied: ${explanation}.`);

@@ -92,9 +92,9 @@ test('all advice targets its own deployment, and gdf accepts its commands', asyn
 });
 
 const clusters = [{ region: 'us-east-1', group: {}, vpc: '', subnets: [], securityGroups: [] }];
-const all = ['ldgnf-sessions', 'ldgnf-test', 'ldgnf-carts'].map((id) => ({ id, clusters }));
+const datastores = ['ldgnf-sessions', 'ldgnf-test', 'ldgnf-carts'].map((id) => ({ id, clusters }));
 const deployed = [{ region: 'us-east-1', name: 'sessions', deployment: undefined }];
-const choices = { all, deployed, candidates: [], excluded: [], hasDatastore: true, regionsWithCaches: [] };
+const choices = { datastores, deployed, candidates: [], excluded: [], hasDatastore: true, regionsWithCaches: [] };
 const selected = (specifiedNames: readonly string[]) =>
   selectCaches(choices, { specifiedNames, wantsAll: false, deployment: 'trial' });
 

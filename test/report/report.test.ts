@@ -251,7 +251,9 @@ test('data from an unknown version is omitted, and the rest is reported', () => 
 
 test('for a run from the previous release, the report only has the outcome from the journal', () => {
   const kept = { run: 'one', region: west, workflow: 'failover', endedAt: at(45), outcome: 'lossy' } as const;
-  const report = jsonOf({ run: toRunRecordFromJournal({ ...kept, reason: '', counts: true, rawRecord: outcome }) });
+  const report = jsonOf({
+    run: toRunRecordFromJournal({ ...kept, reason: '', isSignificant: true, rawRecord: outcome }),
+  });
   expect(report).toMatchObject({
     verdict: {
       headline: 'us-west-2 took over',

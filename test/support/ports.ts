@@ -86,8 +86,8 @@ export const stage = (parts: Partial<Settings> = {}): Stage => {
   for (const region of [east, west]) journal.addresses.set(`sessions ${region}`, `${endpointOf(region)}:6379`);
   for (const region of [east, west]) parameters.set(region, endpointParameter, JSON.stringify(recordOf(east, 1)));
   records.sets.push(
-    { name: record, type: 'CNAME', ttl: 5, values: [endpointOf(east)], routed: false },
-    { name: epochRecord, type: 'TXT', ttl: 5, values: [`"1 ${east}"`], routed: false },
+    { name: record, type: 'CNAME', ttl: 5, values: [endpointOf(east)], isUnsupported: false },
+    { name: epochRecord, type: 'TXT', ttl: 5, values: [`"1 ${east}"`], isUnsupported: false },
   );
   const topology = topologyTwin(hooks, reality);
   const separation = separationTwin(hooks, reality);

@@ -27,7 +27,7 @@ const msPerRead = 100;
 
 /**
  * Shows all pending approval requests and, after one confirmation, responds to exactly those requests. Returns the exit
- * status, which is 1 if there are no requests or if any request remains pending.
+ * status, which is 1 if there are no requests or if any request is skipped or cannot be answered.
  */
 export const respondToAllRequests = async (
   session: Session,

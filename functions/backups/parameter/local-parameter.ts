@@ -27,7 +27,7 @@ interface PublishContext {
    * Set by a restore. Because an operator requested it, it takes precedence over a restore in a Region that cannot be
    * read.
    */
-  readonly move?: Releases;
+  readonly restoreReleases?: Releases;
 }
 
 /**
@@ -35,7 +35,7 @@ interface PublishContext {
  */
 export const buildLocalParameter = (
   cacheEntry: LocalCache & Pick<Observation, 'published'>,
-  { id, member, now, floor, trusted, move }: PublishContext,
+  { id, member, now, floor, trusted, restoreReleases }: PublishContext,
 ): PublishedEndpoint => {
   const { localRegion: region, name: datastore } = cacheEntry;
   const { tls } = cacheEntry.cache.access;
@@ -44,13 +44,16 @@ export const buildLocalParameter = (
     listUnreadableParameterRegions(cacheEntry),
   ];
   const highestKnownEpoch = findHighestEpoch([highestValue?.epoch, floor]);
-  const at = move && allUseClockEpochs(move, listOtherMemberRegions(cacheEntry)) ? now.getTime() : undefined;
+  const at =
+    restoreReleases && allUseClockEpochs(restoreReleases, listOtherMemberRegions(cacheEntry))
+      ? now.getTime()
+      : undefined;
   const isUpToDate =
     highestValue?.primaryRegion === region &&
     isSameEpoch(highestValue.epoch, highestKnownEpoch) &&
     matchesEndpoints(highestValue, member, tls);
   if (isUpToDate && (at === undefined || unreadableRegions.length === 0)) return highestValue;
-  const epoch = move
+  const epoch = restoreReleases
     ? getCutoverEpoch(highestKnownEpoch, { region, unreadableRegions, at })
     : getNextEpoch(highestKnownEpoch, region);
   // New endpoints for the same cluster are not a cutover. Backups are evaluated against the time that clients started

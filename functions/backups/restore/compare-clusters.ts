@@ -50,7 +50,7 @@ interface UnusedCluster {
   /** Whether clients have used it. Undefined if its Region's journal was not read. */
   readonly isUsed: boolean | undefined;
   /** When clients moved to another cluster. */
-  readonly promotedAt: string | undefined;
+  readonly departedAt: string | undefined;
   readonly backups: readonly StoredBackup[];
 }
 
@@ -75,13 +75,13 @@ export const findDepartureTime = (
 };
 
 /** Returns the time after which an unused cluster is missing client writes, or undefined if it cannot be determined. */
-export const getDataTime = ({ origin, isUsed, promotedAt, backups }: UnusedCluster): string | undefined => {
-  if (origin === undefined) return promotedAt;
+export const getDataTime = ({ origin, isUsed, departedAt, backups }: UnusedCluster): string | undefined => {
+  if (origin === undefined) return departedAt;
   // The backup may have been deleted since, but its name contains the minute in which its run began.
   const timeFromName = origin.replace(/^.*-(\d{4})(\d\d)(\d\d)(\d\d)(\d\d)$/, '$1-$2-$3T$4:$5:00.000Z');
   const backupTime = backups.find(({ name }) => name === origin)?.manifest?.dataFrom ?? timeFromName;
-  if (backupTime === origin) return promotedAt;
-  return isUsed !== false && promotedAt !== undefined && promotedAt > backupTime ? promotedAt : backupTime;
+  if (backupTime === origin) return departedAt;
+  return isUsed !== false && departedAt !== undefined && departedAt > backupTime ? departedAt : backupTime;
 };
 
 /** A restore is recorded within this time after the parameter changes. */
@@ -92,11 +92,11 @@ const recordedWithinMs = 10 * minuteMs;
  * contains the data that the rollback discarded.
  */
 export const findRollbackBackup = (cluster: UnusedCluster): string | undefined => {
-  const { promotedAt, backups } = cluster;
-  if (promotedAt === undefined || getDataTime(cluster) !== promotedAt) return undefined;
+  const { departedAt, backups } = cluster;
+  if (departedAt === undefined || getDataTime(cluster) !== departedAt) return undefined;
   return backups
     .flatMap(({ rollback }) => rollback ?? [])
-    .find(({ usedAt }) => usedAt >= promotedAt && Date.parse(usedAt) - Date.parse(promotedAt) < recordedWithinMs)
+    .find(({ usedAt }) => usedAt >= departedAt && Date.parse(usedAt) - Date.parse(departedAt) < recordedWithinMs)
     ?.backup;
 };
 

@@ -170,7 +170,7 @@ const planCutover = (facts: RestoreContext): RestorePlan => {
   const blockingReason = findCutoverBlocker(facts);
   if (blockingReason !== undefined) return { blockers: [blockingReason], notes: [] };
   const origin = cluster?.backup;
-  const unusedCluster = { origin, isUsed, promotedAt, backups };
+  const unusedCluster = { origin, isUsed, departedAt: promotedAt, backups };
   // Without the journal, only the key count shows whether clients have filled the cluster.
   const isEmpty = origin === emptyOrigin && !(isUsed ?? (sides && !holdsNothing(sides.to)));
   const dataFrom = sides && !isEmpty ? getDataTime(unusedCluster) : undefined;

@@ -55,7 +55,7 @@ export const readDnsBlocker = async (
     endpoint: normalizeHost(endpoint),
     resolved: lookups,
     record,
-    takeoverRegion: takeoverState,
+    takeoverState,
   });
 };
 

@@ -89,7 +89,7 @@ export const readDnsRecord = async (
   const change = planChange([]);
   return {
     target: sets.flatMap(({ values }) => values).join(', ') || undefined,
-    isTtlTooLong: sets.some((set) => !set.routed && isTtlAboveLimit(set)),
+    isTtlTooLong: sets.some((set) => !set.isUnsupported && isTtlAboveLimit(set)),
     change: change.kind === 'conflict' && readMoreHosts ? planChange(await readMoreHosts()) : change,
   };
 };

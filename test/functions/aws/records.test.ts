@@ -8,13 +8,25 @@ import { frontWorld, scripted } from './front-world.ts';
 
 const zone = 'Z0SESSIONS0EXAMPLE';
 const name = 'sessions.example.internal';
-const cname = (value: string, ttl = 5): RecordSet => ({ name, type: 'CNAME', ttl, values: [value], routed: false });
+const cname = (value: string, ttl = 5): RecordSet => ({
+  name,
+  type: 'CNAME',
+  ttl,
+  values: [value],
+  isUnsupported: false,
+});
 
 test('a record is created, read back unchanged, and replaced in one batch that succeeds or changes nothing', async () => {
   const route53 = createRoute53({ clock: realClock, history: new History(realClock), delays: { apply: 0, insync: 0 } });
   route53.createZone({ id: zone, name: 'example.internal', private: true });
   const port = records(frontWorld([route53]).world);
-  const text: RecordSet = { name: `_failover.${name}`, type: 'TXT', ttl: 5, values: ['"2 us-west-2"'], routed: false };
+  const text: RecordSet = {
+    name: `_failover.${name}`,
+    type: 'TXT',
+    ttl: 5,
+    values: ['"2 us-west-2"'],
+    isUnsupported: false,
+  };
   expect(await port.read(zone, name)).toEqual([]);
   await port.change(zone, { remove: [], create: [cname('one.example'), text, { ...text, name: `z.${name}` }] });
   expect(await port.read(zone, name)).toEqual([cname('one.example')]);
@@ -59,7 +71,7 @@ test('an alias, another type and a record with a routing policy or a health chec
       { Type: 'CNAME', HealthCheckId: 'theirs', ResourceRecords: [{ Value: 'y' }] },
     ]),
   );
-  expect(read.map(({ routed, values }) => [routed, values])).toEqual([
+  expect(read.map(({ isUnsupported, values }) => [isUnsupported, values])).toEqual([
     [true, []],
     [true, []],
     [true, ['x']],

@@ -18,7 +18,7 @@ const inEast = (mine: typeof own | undefined, { move, isCut = true }: { move?: o
   ]);
   return buildLocalParameter(
     { localRegion: east, name: 'sessions', cache, published },
-    { id: 'catalog-use1', member: aloneView(east), now: new Date(now), move },
+    { id: 'catalog-use1', member: aloneView(east), now: new Date(now), restoreReleases: move },
   );
 };
 

@@ -141,7 +141,7 @@ test('a restore leaves clients with a cluster that serves them, although both pa
 
 test('a Region that never copied the parameter restores under an epoch above the one in DNS', async () => {
   const { ports, written } = worldOf(home);
-  const txt = { type: 'TXT', ttl: 5, values: [`"3 ${home}"`], routed: false };
+  const txt = { type: 'TXT', ttl: 5, values: [`"3 ${home}"`], isUnsupported: false };
   const others = {
     parameters: { read: async (region: string) => (region === home ? dark : answer(undefined)), write: async () => 1 },
     functions: { touchCache: async () => ({ remote: { wrote: true }, names: [{ txt: [`3 ${home}`] }] }) },

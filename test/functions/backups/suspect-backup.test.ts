@@ -114,7 +114,7 @@ test.each([
   ['was restored from a backup that is deleted', manifest.backup, undefined, 3],
   ['someone else has restored', 'theirs', true, 5],
 ])('the age of a cluster that %s', (_, origin, isUsed, hours) => {
-  expect(getDataTime({ origin, isUsed, promotedAt: hoursAgo(5), backups: [aBackup(9)] })).toBe(hoursAgo(hours));
+  expect(getDataTime({ origin, isUsed, departedAt: hoursAgo(5), backups: [aBackup(9)] })).toBe(hoursAgo(hours));
 });
 
 test('in an outage, a cluster that is much older than a backup must be accepted explicitly', () => {

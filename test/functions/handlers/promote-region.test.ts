@@ -306,8 +306,8 @@ describe('after an operator approved', () => {
     it.ports.records.sets.splice(
       0,
       2,
-      { name: record, type: 'CNAME', ttl: 5, values: [endpointOf(west)], routed: false },
-      { name: epochRecord, type: 'TXT', ttl: 5, values: [`"1 ${west}"`], routed: false },
+      { name: record, type: 'CNAME', ttl: 5, values: [endpointOf(west)], isUnsupported: false },
+      { name: epochRecord, type: 'TXT', ttl: 5, values: [`"1 ${west}"`], isUnsupported: false },
     );
     const { parameters } = it.ports;
     let answers = first;

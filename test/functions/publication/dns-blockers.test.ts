@@ -41,7 +41,7 @@ test.each<[what: string, why: string | undefined, facts: Partial<DnsFacts>]>([
 });
 
 const refuge = (parts: Partial<TakeoverRegionState> = {}) => ({
-  takeoverRegion: { effectiveAutomation: { automation: 'approve' as const }, findings: answered([]), ...parts },
+  takeoverState: { effectiveAutomation: { automation: 'approve' as const }, findings: answered([]), ...parts },
 });
 const finds = (reason: string) => refuge({ findings: answered([{ reason, detail: reason }]) });
 const off = refuge({ effectiveAutomation: { automation: 'off' } });

@@ -13,7 +13,7 @@ const set = (type: 'CNAME' | 'TXT', value: string, parts: Partial<RecordSet> = {
   type,
   ttl: 5,
   values: [value],
-  routed: false,
+  isUnsupported: false,
   ...parts,
 });
 const [toEast, toWest] = [set('CNAME', endpointOf(east)), set('CNAME', endpointOf(west))];
@@ -62,10 +62,10 @@ test.each<[string, DnsChange]>([
   ['a host that only begins like a member’s', change([set('CNAME', `${endpointOf(east)}.evil.example`)])],
   ['two values', change([{ ...toEast, values: [endpointOf(east), endpointOf(west)] }])],
   ['no value', change([{ ...toEast, values: [] }])],
-  ['a routed set', change([{ ...toEast, routed: true }])],
+  ['a routed set', change([{ ...toEast, isUnsupported: true }])],
   ['several sets', change([toEast, toWest])],
   ['a TXT in the place of the CNAME', change([set('TXT', 'x')])],
-  ['a routed epoch', change([toEast], [{ ...epoch1, routed: true }])],
+  ['a routed epoch', change([toEast], [{ ...epoch1, isUnsupported: true }])],
   ['several epochs', change([toEast], [epoch1, epoch1])],
   ['a CNAME in the place of the epoch', change([toEast], [toEast])],
   ['a published record without an endpoint', change([], [], { ...recordOf(west, 2), primary: undefined })],

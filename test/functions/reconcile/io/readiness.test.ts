@@ -8,7 +8,7 @@ import { configWith, east, endpointOf, instant, now, outside, west } from '../..
 import { advanceOneMinute, calm, runReconcilePass } from './a-pass.ts';
 
 const name = 'sessions.example.internal';
-const cname = { name, type: 'CNAME' as const, ttl: 5, values: [endpointOf(west)], routed: false };
+const cname = { name, type: 'CNAME' as const, ttl: 5, values: [endpointOf(west)], isUnsupported: false };
 const epoch = { ...cname, name: `_failover.${name}`, type: 'TXT' as const, values: [`"2 ${west}"`] };
 const alarm = { name: 'sessions-client-errors', state: 'OK', kind: 'metric', recent: [], children: [] } as const;
 
@@ -37,7 +37,7 @@ test('no page is sent while the next failover would work', async () => {
 
 test('a record that could not follow a failover is paged once a day, and once when it is corrected', async () => {
   const it = served();
-  it.ports.records.sets.splice(0, 1, { ...cname, routed: true });
+  it.ports.records.sets.splice(0, 1, { ...cname, isUnsupported: true });
   const [told, ...more] = await pagesSentIn(it, 130);
   expect([told, more]).toEqual([
     expect.stringMatching(/RecordConflict: .*simple records are changed\. It would not follow/),
