@@ -8,7 +8,7 @@ test.each([
   ['a shared login prompts for a name', 'root', atATerminal, /^ada$/],
   ['without a terminal, a shared login needs --by', 'root', [], /Add --by/],
 ])('%s', (_, login, flags, expected) => {
-  const program = `import { promptIfSharedUser } from './cli/operator/operator-name.ts';
+  const program = `import { promptIfSharedUser } from './cli/aws/operator-name.ts';
     process.stdout.write(await promptIfSharedUser('${login}').catch(String));`;
   const { stdout } = spawnSync(process.execPath, [...flags, '-e', program], {
     encoding: 'utf8',
