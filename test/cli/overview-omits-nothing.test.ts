@@ -78,6 +78,11 @@ type Fault = readonly [change: Change, inDetails: RegExp, inOverview?: RegExp];
 const manyRisks = Array.from({ length: 7 }, (_, index) => ({ reason: 'RestartRisky', detail: `risk ${index}` }));
 const serviceFaults: readonly Fault[] = [
   [
+    service(west, { state: 'unchanged' }),
+    /in us-west-2 may have no network path to the cache/,
+    /in us-west-2 may have no network path|CachesSplit/,
+  ],
+  [
     service(west, { state: 'stuck', detail: 'no capacity' }),
     /stuck +no capacity/,
     /web in us-west-2 is stuck: no capacity/,

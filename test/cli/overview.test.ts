@@ -147,6 +147,17 @@ test('the same finding for a service in two Regions takes one line', () => {
   expect(text.match(/.*RestartRisky.*/g)).toEqual(['b (us-east-1 and us-west-2): RestartRisky: why']);
 });
 
+test.each<[string, Partial<Status>, Partial<RegionalServiceState>, boolean]>([
+  ['on a calm day', {}, {}, true],
+  ['during its outage', { availability: { state: 'unserved', detail: 'why' } }, {}, true],
+  ['while the service restarts', {}, { state: 'restarting' }, true],
+  ['while the service is stuck for another reason', {}, { state: 'stuck' }, false],
+])('whether the overview shows the risk of a restart %s', (_, changes, service, isShown) => {
+  const findings = [{ reason: 'RestartRisky', detail: 'why' }];
+  const status = { ...withServices('b', () => ({ findings, ...service })), ...changes };
+  expect(textOf(overviewOf({ datastores: [statusOf('a'), status] })).includes('RestartRisky')).toBe(isShown);
+});
+
 test('the services in an unmonitored Region take one line for all caches', () => {
   const stateIn = (region: string) => (region === west ? ({ state: 'unknown', detail: 'why' } as const) : {});
   const text = textOf(overviewOf({ datastores: ['a', 'b'].map((name) => withServices(name, stateIn)) }));

@@ -34,7 +34,7 @@ const sessionOf = (config: Config) => ({ config, flags: '', awsFlags: '' });
 
 /** Each loss, blocker and stranded client in one cache's details, and its wording in a batch if that differs. */
 const hazards: readonly (readonly [inDetails: RegExp, inBatch?: string])[] = [
-  [/All later writes are missing/],
+  [/All later writes are missing/, 'A backup lacks all later writes'],
   [/Any data that exists only in that cluster is also missing/],
   [/The backup is suspect: .*/],
   [/Newer backups were skipped: .*/],

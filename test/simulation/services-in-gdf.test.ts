@@ -91,7 +91,7 @@ test('gdf status shows later changes to a service that had picked up the new end
     expect(await status(4)).toMatchObject(
       saying(
         0,
-        /would not pick up the next endpoint change.*RestartWouldFail in us-west-2: production\/web does not read/s,
+        /would not pick up the next endpoint change.*us-west-2: RestartWouldFail: production\/web does not read/s,
       ),
     );
     ecs.release(ecs.web(away), {

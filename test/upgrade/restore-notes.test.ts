@@ -36,7 +36,7 @@ withRelease.each([
     for (const name of steps) stage.functions.kill(away, name);
     const output = await restoring;
     expect(output).toMatchObject(saying(0, /^carts: The cache is unproven.*Restored 3 of 3/ms));
-    expect(output.result.match(/All later writes|contains data as of|node type/g)).toEqual(['All later writes']);
+    expect(output.result.match(/all later writes|contains data as of|node type/g)).toEqual(['all later writes']);
     expect(regionsInUse(stage)).toEqual([away, away, away]);
     // Only a run that both began and ended on this version has them.
     for (const runOutput of await readOutputs(stage)) expect(runOutput).not.toHaveProperty('codedNotes');

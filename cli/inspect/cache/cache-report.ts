@@ -93,11 +93,13 @@ export const findFailbackStep = (cacheState: CacheState): NextStep | undefined =
     remedy && !hasDeclaredPath(cache, { from: home, to: inUse })
       ? advice`If your application cannot reach ${inUse}, ${remedy}`
       : undefined;
+  // A failback waits until every cutover has finished, and the Regions agree on its result.
+  const base = { severity: 'warning', causes: ['FollowRun', 'AwaitRun', 'AwaitEndpoint', 'KeepWritersAway'] } as const;
   if (!hasOldCluster || !hasFreeId || !isCacheWritable(cacheState))
-    return ifStranded === undefined ? undefined : { action: 'check', severity: 'warning', text: ifStranded };
+    return ifStranded === undefined ? undefined : { ...base, action: 'check', text: ifStranded };
   return {
+    ...base,
     action: 'fail back',
-    severity: 'warning',
     text: advice`To preview a failback with the current data: ${preview('fresh')}`,
     alternatives: ifStranded === undefined ? [] : [ifStranded],
   };

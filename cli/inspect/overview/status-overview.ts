@@ -33,7 +33,7 @@ export const formatStatusOverview = (overview: OverviewData, options: PrintOptio
   const statedCodes = unreachableRegions.map(toUnreachableCode);
   const listNotes = ({ notes, steps }: StatusEntry): readonly Note[] =>
     selectNotes(notes, [...statedCodes, ...steps.flatMap(({ code }) => code ?? [])]);
-  const isCalm = unreachableRegions.length === 0 && !entries.flatMap(listNotes).some(isUrgent);
+  const isCalm = unreachableRegions.length === 0 && !entries.some(({ steps }) => steps.some(isUrgent));
   const noteLines = formatNotes(
     entries,
     (entry) => listNotes(entry).filter((note) => isCalm || isUrgent(note)),

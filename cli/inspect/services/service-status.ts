@@ -1,3 +1,4 @@
+import type { Severity } from '../../../functions/contract/advice.ts';
 import { type EcsService, formatServiceName } from '../../../functions/contract/ecs-services.ts';
 import type { FailoverBlocker } from '../../../functions/contract/journal.ts';
 import type { Region } from '../../../functions/contract/region.ts';
@@ -43,15 +44,19 @@ export const formatServiceLines = (
     '',
     ...[
       ...table(['ECS SERVICE', 'REGION', 'STATE', 'DETAIL'], rows),
-      ...formatOwnNotes(listFindingNotes(services), options),
+      ...formatOwnNotes(listFindingNotes(services, 'warning'), options),
     ].map(indented),
   ];
 };
 
 /** Omits unreachable Regions and restarts in progress, which an overview's headline and rows already show. */
-export const listServiceNotes = (services: readonly RegionalServiceState[]): readonly Note[] => [
+export const listServiceNotes = (services: readonly RegionalServiceState[], isWritable: boolean): readonly Note[] => [
   ...listLaggingServices(services).flatMap((service) => toStateNote(service) ?? []),
-  ...listFindingNotes(services),
+  // A risk is urgent only if a cutover may be next, or if a service is following one.
+  ...listFindingNotes(
+    services,
+    isWritable && !services.some(({ state }) => state === 'restarting') ? 'reminder' : 'warning',
+  ),
 ];
 
 const toStateNote = (service: RegionalServiceState): Note | undefined => {
@@ -80,25 +85,27 @@ export const listIdleWarnings = (region: Region, idleServices: readonly EcsServi
 const maxWarnings = 5;
 
 /** Lists the problems that would affect the next restart. */
-const listFindingNotes = (services: readonly RegionalServiceState[]): readonly Note[] => {
+const listFindingNotes = (services: readonly RegionalServiceState[], riskSeverity: Severity): readonly Note[] => {
   const notes = services.flatMap((service) =>
-    (service.findings ?? []).map((finding) => toFindingNote(finding, service)),
+    (service.findings ?? []).map((finding) => toFindingNote(finding, { ...service, riskSeverity })),
   );
   const warnings = groupItems(
     notes.filter((note) => !isCritical(note)),
     ({ text }) => text,
   );
-  const [firstHidden] = warnings[maxWarnings] ?? [];
   return [
     ...notes.filter(isCritical),
     ...warnings.slice(0, maxWarnings).flat(),
-    ...(firstHidden
-      ? [{ severity: firstHidden.severity, text: `${gdf} ready shows ${warnings.length - maxWarnings} more.` }]
+    ...(warnings.length > maxWarnings
+      ? [{ severity: riskSeverity, text: `${gdf} ready shows ${warnings.length - maxWarnings} more.` }]
       : []),
   ];
 };
 
-const toFindingNote = (finding: FailoverBlocker, service: RegionalServiceState): Note & { readonly text: string } => {
+const toFindingNote = (
+  finding: FailoverBlocker,
+  service: RegionalServiceState & { readonly riskSeverity: Severity },
+): Note & { readonly text: string } => {
   const { reason, detail } = finding;
   const text = `${reason}: ${detail}`;
   // Each Region records a split on its own, so for a minute after a cutover they list different locations.
@@ -106,9 +113,7 @@ const toFindingNote = (finding: FailoverBlocker, service: RegionalServiceState):
     const summary = `${reason}: ${formatServiceName(service)} uses caches in two Regions that have no declared network path`;
     return { severity: 'stranded', text, summary, code: reason };
   }
-  // A risk matters to an overview only once the service has to follow a cutover.
-  const riskSeverity = service.state === 'unchanged' ? 'routine' : 'warning';
-  return { severity: isBlocking(finding) ? 'stranded' : riskSeverity, text, region: service.region };
+  return { severity: isBlocking(finding) ? 'stranded' : service.riskSeverity, text, region: service.region };
 };
 
 /** Builds the `services` field of the JSON output. Absent if there are no services. */

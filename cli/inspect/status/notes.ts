@@ -1,11 +1,13 @@
 import type { AvailabilityVerdict, ClientGroup } from '../../../functions/contract/availability.ts';
 import { isObserved } from '../../../functions/contract/availability.ts';
 import { formatServiceName } from '../../../functions/contract/ecs-services.ts';
+import { entersIsolatedNetwork } from '../../../functions/contract/isolation.ts';
 import type { PageMove } from '../../../functions/contract/page.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { describeGroup, describeUnconfirmedWrites } from '../../../functions/paging/lead/first-line.ts';
 import type { Cache } from '../../../functions/paging/lead/groups.ts';
 import { listClientGroups } from '../../../functions/paging/lead/groups.ts';
+import type { ReachabilityQuery } from '../../../functions/paging/lead/reachability.ts';
 import {
   describeServicesWithoutPath,
   getPathWarning,
@@ -69,7 +71,9 @@ export const listClientNotes = (
   if (verdict.state === 'served') return groupNotes;
   const { refusal, state, isLikelyDown } = verdict;
   // Caches that fail together differ in the seconds that their details mention.
-  const detail = refusal ? `the cache returns ${describeWriteRejection({ refusal })}` : 'add a name to see why';
+  const detail = refusal
+    ? `the cache returns ${describeWriteRejection({ refusal })}`
+    : `the health checks of the cluster in ${inUse} are failing`;
   const verdictNote: Note = {
     severity: state === 'unserved' ? 'outage' : 'warning',
     text: describeUnconfirmedWrites(verdict),
@@ -85,19 +89,13 @@ interface Placement {
   /** The cutover that took place, or the one that the next step proposes. */
   readonly move: PageMove;
   readonly services: readonly RegionalServiceState[];
-  /** A standby Region normally has no path to the cache. That needs attention only once the cache has moved. */
-  readonly hasMoved: boolean;
   readonly isWritable: boolean;
 }
 
 /** Says which applications may be unable to reach the cache. */
-export const listPathNotes = ({ cache, move, services, hasMoved, isWritable }: Placement): readonly Note[] => {
+export const listPathNotes = ({ cache, move, services, isWritable }: Placement): readonly Note[] => {
   const query = { ...move, services };
-  const pathWarning = getPathWarning(cache, query);
-  const isAway = move.stage === 'offered' || ('home' in cache && hasMoved);
-  const pathNotes: readonly Note[] = pathWarning
-    ? [{ severity: isAway ? 'warning' : 'routine', text: pathWarning, causes: ['NoPath', 'CachesSplit'] }]
-    : [];
+  const pathNotes = listApplicationNotes(cache, query);
   const noServiceWarning = getServiceWarning(cache, query);
   // No service can use a cache that is down along with its Region.
   const isRegionDown =
@@ -113,5 +111,20 @@ export const listPathNotes = ({ cache, move, services, hasMoved, isWritable }: P
   const areAllSplit = services.every(
     (service) => !regions.includes(service.region) || splitNames.includes(formatServiceName(service)),
   );
-  return [{ severity: hasMoved && !areAllSplit ? 'stranded' : 'routine', text, code: 'NoPath' }, ...pathNotes];
+  const summary = summariseMissingPath(regions);
+  return [{ severity: areAllSplit ? 'routine' : 'stranded', text, summary, code: 'NoPath' }, ...pathNotes];
 };
+
+/** Covers the applications that are not listed. They matter once a cache has left its home Region, or is about to. */
+const listApplicationNotes = (cache: Cache, query: ReachabilityQuery): readonly Note[] => {
+  const text = getPathWarning(cache, query);
+  if (text === undefined) return [];
+  const note = { ...toWarningNote(text), causes: ['NoPath', 'CachesSplit'] };
+  if (query.stage === 'offered') return [note];
+  if (!('home' in cache) || cache.home === query.to) return [{ ...note, severity: 'routine' }];
+  const isIsolated = entersIsolatedNetwork(cache, { from: cache.home, to: query.to });
+  return [isIsolated ? note : { ...note, summary: summariseMissingPath([cache.home]) }];
+};
+
+const summariseMissingPath = (regions: readonly Region[]): string =>
+  `Applications in ${regions.join(' and ')} may have no network path to the cache.`;

@@ -67,8 +67,8 @@ export const buildStatusReport = (
     notes: [
       ...listClientNotes(clients, context),
       ...findings.notes,
-      ...listServiceNotes(services),
-      ...(move ? listPathNotes({ cache, move, services, hasMoved: hasMoved(context), isWritable }) : []),
+      ...listServiceNotes(services, isWritable),
+      ...(move ? listPathNotes({ cache, move, services, isWritable }) : []),
       ...listRegionsWhereAll(services, 'isSilent').map((region) => buildUnreadNote(region)),
     ],
     steps,
@@ -100,6 +100,7 @@ const listSteps = (
   ].flatMap((step) => step || []);
 };
 
+/** A standby Region normally has no path to the cache. That needs a check only once the cache has moved. */
 const hasMoved = ({ cache, services = [], inUse }: ServiceContext): boolean =>
   'home' in cache ? inUse !== cache.home : services.some(({ state }) => state !== 'unchanged');
 

@@ -102,7 +102,10 @@ const wordings = {
       `The backup ${backup} contains data as of ${formatDateTime(dataFrom)} (${formatDuration(ageMs)} old${isDryRun ? '' : ' when the run began'}).`,
   ),
   LaterWrites: fixed(
-    { severity: 'loss' },
+    {
+      severity: 'loss',
+      summary: 'A backup lacks all later writes. Deleted keys come back, so completed jobs run again.',
+    },
     'All later writes are missing. Keys that were deleted later come back, so completed jobs run again.',
   ),
   OtherCluster: fixed(
