@@ -90,6 +90,14 @@ test('a read that has no cell is not left out if it fails, unless its Region is 
   expect(text.match(/.*client alarm.*/g)).toEqual(['b: Could not read the client alarm x in eu-west-1.']);
 });
 
+test('datastores that fail together share a line, even if no parameter says where their primaries are', () => {
+  const regions = [east, west].map((region) => ({ ...reportOf(region), published: dark }));
+  const datastores = ['a', 'b'].map((name) =>
+    statusOf(name, { regions, availability: { state: 'unserved', detail: `why ${name}` } }),
+  );
+  expect(textOf(overviewOf({ datastores }))).toMatch(/^Clients cannot write: the health checks are failing\.$/m);
+});
+
 test('gdf restore --all is only suggested if every cache that is down needs a restore', () => {
   const caches = [downCache('a'), downCache('b')];
   expect(textOf(overviewOf({ caches }))).toMatch(

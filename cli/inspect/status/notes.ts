@@ -71,9 +71,7 @@ export const listClientNotes = (
   if (verdict.state === 'served') return groupNotes;
   const { refusal, state, isLikelyDown } = verdict;
   // Caches that fail together differ in the seconds that their details mention.
-  const detail = refusal
-    ? `the cache returns ${describeWriteRejection({ refusal })}`
-    : `the health checks of the cluster in ${inUse} are failing`;
+  const detail = refusal ? `the cache returns ${describeWriteRejection({ refusal })}` : 'the health checks are failing';
   const verdictNote: Note = {
     severity: state === 'unserved' ? 'outage' : 'warning',
     text: describeUnconfirmedWrites(verdict),
