@@ -1,10 +1,13 @@
 import { expect, test } from '@jest/globals';
+import { recommendCacheAction } from '../../cli/inspect/cache/cache-recommendation.ts';
+import { findFailbackStep } from '../../cli/inspect/cache/cache-report.ts';
 import type { CacheState } from '../../cli/inspect/cache/read-cache.ts';
 import type { RegionStatus } from '../../cli/inspect/datastore/read-region.ts';
 import type { Status } from '../../cli/inspect/datastore/read-status.ts';
 import { formatServicesCell } from '../../cli/inspect/overview/cells.ts';
 import type { OverviewData } from '../../cli/inspect/overview/frame.ts';
 import { formatStatusOverview } from '../../cli/inspect/overview/status-overview.ts';
+import { withoutDeferredSteps } from '../../cli/inspect/status/steps.ts';
 import { type Line, renderLine } from '../../cli/output/text.ts';
 import { wrapLine } from '../../cli/output/wrap-line.ts';
 import { unnamedDeployment } from '../../functions/contract/deployment.ts';
@@ -96,6 +99,21 @@ test('datastores that fail together share a line, even if no parameter says wher
     statusOf(name, { regions, availability: { state: 'unserved', detail: `why ${name}` } }),
   );
   expect(textOf(overviewOf({ datastores }))).toMatch(/^Clients cannot write: the health checks are failing\.$/m);
+});
+
+test.each([
+  ['suggests a failback if no cutover is in progress', undefined, 1],
+  ['defers a failback while another cache is being restored', backups.aRun, 0],
+])('gdf %s', (_, run, count) => {
+  const published = answered({ ...backups.aDoubt.parameter, primaryRegion: west, epoch: { counter: 2, region: west } });
+  const notes = answered({ outage: undefined, tests: {}, check: undefined });
+  const restored = {
+    ...downCache('a'),
+    cache: { ...backups.catalog, network: {} },
+    regions: [east, west].map((region) => ({ region, published, notes, cluster: answered({ status: 'available' }) })),
+  };
+  const { steps } = recommendCacheAction({ ...downCache('b'), run }, '');
+  expect(withoutDeferredSteps([findFailbackStep(restored) ?? []].flat(), steps)).toHaveLength(count);
 });
 
 test('gdf restore --all is only suggested if every cache that is down needs a restore', () => {
