@@ -19,6 +19,7 @@ import {
   until,
   west,
 } from './a-story.ts';
+import { deriveAbilities } from './answers.ts';
 import { collectStoryFindings } from './judge.ts';
 import { offerOf } from './readings/offers.ts';
 import { MINUTE_MS as minute, type SeenPage } from './story.ts';
@@ -32,6 +33,11 @@ const unserved = { clients: { state: 'unserved', detail: '' } } as const;
 const byParameters = { ...served, isDnsUnknown: true } as const;
 const offered = { page: page(7, 'held'), endsOutage: true };
 const moved = (to: number, lostSince?: number) => [{ at: 10.5 * minute, keys: { from: 300, to }, lostSince }];
+const loadedInPart = ({ facts = [] }: ReturnType<typeof stated> = {}) => ({
+  serverless: deriveAbilities({ serverlessFromS3: 'first-file', serverlessExport: 'several' }),
+  moves: moved(300, 0),
+  commands: [ran(10, 'gdf restore', { says: { facts: [withStatement('DataFrom', '', 5 * minute), ...facts] } })],
+});
 
 const toEast = (terms: RequestMetadata = {}): SeenPage => {
   const command = aws(`ssm put-parameter --region ${east}`);
@@ -301,6 +307,12 @@ test.each<[kind: string, what: string, told: StoryOverrides]>([
     'it is of a cluster that clients had left',
     { moves: moved(300, 0), commands: [ran(10, 'gdf restore', { says: stated('DataFrom', 5 * minute) })] },
   ],
+  [
+    'advice works: the backup lacks writes from before its time',
+    'AWS loads only a part, and gdf does not say so',
+    loadedInPart(),
+  ],
+  ['nothing', 'gdf says that keys from the backup are missing', loadedInPart(stated('AllLost'))],
   ['advice works: "To end it" calls a lost Region', 'it is dark', { pages: [toEast()] }],
   ['nothing', 'the page says to wait', { pages: [toEast({ condition: 'once' })] }],
   ['advice works: "To move" holds at once', 'its dry run holds', { tried: [held()] }],

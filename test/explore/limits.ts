@@ -215,7 +215,7 @@ export const limits: readonly Limit[] = [
     name: 'keys that AWS does not load, and that may have expired',
     place: 'docs/safety.md#backups-and-restores',
     words: 'or gives clients a cache with missing keys',
-    kinds: /^cache, (data is kept: a restore brings a loss|advice works: the backup lacks writes)/,
+    kinds: /^cache, data is kept: a restore brings a loss/,
     applies: ({ serverless }) => serverless?.loadsPart === true,
   },
   {

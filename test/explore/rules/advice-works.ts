@@ -12,7 +12,14 @@ import {
   namesCooldown,
   reportsMove,
 } from '../readings/pages.ts';
-import { allowedMsIn, dataFromIn, isOutageUncertain, saysWouldFail, seesData } from '../readings/statements.ts';
+import {
+  allowedMsIn,
+  dataFromIn,
+  isOutageUncertain,
+  reportsAllLost,
+  saysWouldFail,
+  seesData,
+} from '../readings/statements.ts';
 import { showsWrites } from '../readings/verdicts.ts';
 import { asksForAccept, keyCountsIn, pagedKeysIn } from '../readings/words.ts';
 import {
@@ -181,7 +188,7 @@ const lostMore: Check = ({ pages }, { line, at, status, ...answer }) => {
     : undefined;
 };
 
-const lessData: Check = ({ moves, events, pages }, { line, at, endedAt, status, ...answer }) => {
+const lessData: Check = ({ moves, events, pages, serverless }, { line, at, endedAt, status, ...answer }) => {
   const move = moves.find((each) => each.at > at && each.at < endedAt + 15_000);
   if (!move || status !== 0 || !line.startsWith('gdf restore') || /--test|--dry-run/.test(line)) return undefined;
   // A cluster may lose its keys right after they were counted.
@@ -189,7 +196,9 @@ const lessData: Check = ({ moves, events, pages }, { line, at, endedAt, status, 
     return undefined;
   const { keys, lostSince = Infinity } = move;
   const dataFrom = dataFromIn(answer) ?? -Infinity;
-  if (lostSince < dataFrom - MINUTE_MS) return 'the backup lacks writes from before its time';
+  // Nothing can detect keys that AWS will not load, so the invariant requires only that gdf reports them.
+  const isShortfallReported = serverless?.loadsPart && reportsAllLost(answer);
+  if (lostSince < dataFrom - MINUTE_MS && !isShortfallReported) return 'the backup lacks writes from before its time';
   // After Ctrl-C, only the run's page can report the key count.
   const paged = pages.filter(
     (page) => Number(answer.shared?.endedAt) < page.at && page.at < move.at + MINUTE_MS && reportsMove(page),
