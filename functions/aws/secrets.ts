@@ -19,7 +19,9 @@ export const secrets: Adapter<Secrets> = (runtime) => {
   const client = createClientCache(runtime, (options) => new SecretsManagerClient(options));
 
   const read = async (SecretId: string): Promise<Credentials> => {
-    const { SecretString } = await client(region).send(new GetSecretValueCommand({ SecretId }));
+    const { SecretString } = await client(region)
+      .send(new GetSecretValueCommand({ SecretId }))
+      .catch((error: unknown) => Promise.reject(withSecretId(error, SecretId)));
     const cacheCredentials = parseCredentials(SecretString ?? '');
     if (cacheCredentials) return cacheCredentials;
     throw new SettingMissing(`${SecretId}: expected ${credentialFormats}`);
@@ -51,6 +53,14 @@ export const secrets: Adapter<Secrets> = (runtime) => {
       };
     },
   };
+};
+
+/** Errors such as "Access to KMS is not allowed" name neither the secret nor its key. */
+const withSecretId = (error: unknown, id: string): unknown => {
+  const { $fault, message } = Object(error);
+  return $fault === 'client' && !message.includes(id)
+    ? Object.assign(Object(error), { message: `${id}: ${message}` })
+    : error;
 };
 
 /**

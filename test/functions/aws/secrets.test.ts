@@ -62,6 +62,13 @@ test.each([
   });
 });
 
+test('an error of Secrets Manager keeps its name, and says which secret was read', async () => {
+  await expect(credentials({ secret: { [west]: 'cache/absent' } })).rejects.toMatchObject({
+    name: 'ResourceNotFoundException',
+    message: expect.stringMatching(/^cache\/absent: /),
+  });
+});
+
 test('the error identifies a Region without a secret, or a datastore that is not configured', async () => {
   await expect(credentials({ secret: {} })).rejects.toThrow(/sessions\.access\.auth\.secret\.us-west-2/);
   await expect(credentials('none', west, 'other')).rejects.toThrow(/datastores\.other/);
