@@ -65,3 +65,7 @@ export const buildDeletionWaitStep = (
     command: aws(buildCommand(cluster, wait)),
   };
 };
+
+/** Follows `buildDeleteWithSnapshot` for a cluster that is not responding. It has no full stop. */
+export const failedSnapshotAdvice =
+  'If the snapshot fails and you do not need the data, repeat the command without its last option';

@@ -144,7 +144,7 @@ const describeCleanup = (
   if (cluster?.backup === undefined && (isSpare || region !== cache.home))
     return `It was not created by a restore. ${changeIdAdvice}`;
   const clusterId = getIdIfAmbiguous(cache, { region, id });
-  const compareAdvice = advice`To check first what each cluster contains, run: ${gdfCommand('restore', name, { region, existing: true, clusterId, dryRun: true })}`;
+  const compareAdvice = advice`To check what each cluster contains, run: ${gdfCommand('restore', name, { region, existing: true, clusterId, dryRun: true })}`;
   if (isUnproven && cluster?.backup === undefined)
     return print(
       deployment,
@@ -154,7 +154,7 @@ const describeCleanup = (
   const buildDeletion = isCopy || !isUsableStatus(cluster?.status) ? buildDeleteCommand : buildDeleteWithSnapshot;
   const deletion = advice`When no restore is using it and nobody needs its keys, delete it (${buildDeletion({ region, id, kind: cluster?.kind }, now)}).`;
   const keyCount = formatLastKeyCount(id, lastKeyCount);
-  return print(deployment, isCopy ? deletion : joinAdvice([...keyCount, deletion, compareAdvice], ' '));
+  return print(deployment, isCopy ? deletion : joinAdvice([...keyCount, advice`${compareAdvice}.`, deletion], ' '));
 };
 
 const examples = {

@@ -27,7 +27,7 @@ import { findDepartureTime } from '../restore/compare-clusters.ts';
 import { getEmptyRestoreTime } from '../restore/empty.ts';
 import { getLastKnownState } from '../restore/last-known-state.ts';
 import type { RestoreContext } from '../restore/restore-context.ts';
-import { countSourceAndTargetKeys } from './count-keys.ts';
+import { countKeys, countSourceAndTargetKeys } from './count-keys.ts';
 import { readBackups } from './read-backups.ts';
 import type { ClientStatus } from './read-clients.ts';
 import { readClients } from './read-clients.ts';
@@ -232,14 +232,17 @@ const readClusterRelation = async (
   const isPublished = isSameCluster(from, to);
   const isLocalParameterStale = !isPublished && selectedCluster.isPublishedCluster;
   const isCutover = request.existing === true && !isPublished;
-  const [sides, parameterHistory, present] = await Promise.all([
+  const isOldCluster = selectedCluster.isUsed && !isPublished && !isCutover && !request.test;
+  const [sides, parameterHistory, present, oldCluster] = await Promise.all([
     isCutover ? countSourceAndTargetKeys(ports, cacheEntry, { from, to }) : undefined,
     // With two clusters, the relevant cutover is the one in which clients left the target cluster.
     isCutover && listSpareClusters(cache).length > 0 ? readParameterHistory(ports, localRegion, name) : [],
     request.existing || inUse.condition === 'unseen' ? {} : readCurrentCluster(ports, from),
+    isOldCluster ? countKeys(ports, cacheEntry, to) : undefined,
   ]);
   return {
     isPublished,
+    isUnresponsive: oldCluster?.isUnresponsive,
     isIsolated: !request.test && entersIsolatedNetwork(cache, { from: from.region, to: localRegion }),
     isSiblingActive: !isPublished && from.region === localRegion,
     promotedAt:

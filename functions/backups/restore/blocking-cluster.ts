@@ -2,7 +2,7 @@ import type { ClusterView } from '../../backup-ports.ts';
 import { advice, formatAwsCommand, gdf, print } from '../../contract/advice.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import { formatUntestedWarning } from '../checks/restore-test-status.ts';
-import { buildDeleteCommand, buildDeleteWithSnapshot } from '../deletion.ts';
+import { buildDeleteCommand, buildDeleteWithSnapshot, failedSnapshotAdvice } from '../deletion.ts';
 import { formatLastKeyCount } from './compare-clusters.ts';
 import { describeOrigin } from './empty.ts';
 import { describeFailedCluster } from './evaluate-restored.ts';
@@ -83,9 +83,13 @@ const describeUnusedCluster = (
   const cutoverOptions = facts.candidates
     ? `--existing --cluster-id ${id} ("existing": true, "clusterId": "${id}")`
     : '--existing ("existing": true)';
-  const alternative =
-    facts.isUnproven && origin === undefined ? adviseKeepingCluster(facts) : `delete it first: ${deletion}`;
+  const mustKeep = facts.isUnproven && origin === undefined;
+  const alternative = mustKeep ? adviseKeepingCluster(facts) : `delete it first: ${deletion}`;
   const contents = [`${description}.`, ...formatLastKeyCount(id, facts.lastKeyCount)].join(' ');
+  if (facts.isUnresponsive)
+    return mustKeep
+      ? `${contents} It is not responding. For now, ${alternative}`
+      : `${contents} It is not responding. To restore under its ID, ${alternative}. ${failedSnapshotAdvice}`;
   return sourceDatastore === undefined
     ? `${contents} If it has the right data, move clients to it with ${cutoverOptions}. Otherwise, ${alternative}`
     : `${description}. If you do not need its data, delete it first: ${deletion}`;

@@ -22,6 +22,8 @@ export interface RestoreContext {
   readonly isUsed?: boolean | undefined;
   /** Its key count when clients last used it. */
   readonly lastKeyCount?: number | undefined;
+  /** Clients have left that cluster, and it does not respond. */
+  readonly isUnresponsive?: true | undefined;
   /** The parameter points clients to that cluster, whether or not they can write to it. */
   readonly isPublished?: boolean;
   /** Clients use the other cluster in this Region. */

@@ -33,7 +33,7 @@ import { isLatestRestore } from '../advice/restore-targets.ts';
 import { formatRestoreFinding } from '../checks/findings.ts';
 import { describeSettingsToAdd, getRecoveryRegion } from '../checks/recovery-region.ts';
 import { getIdIfAmbiguous } from '../clusters.ts';
-import { buildDeleteCommand, buildDeleteWithSnapshot } from '../deletion.ts';
+import { buildDeleteCommand, buildDeleteWithSnapshot, failedSnapshotAdvice } from '../deletion.ts';
 import { type CountedCluster, formatKeyCount, isEmpty } from '../restore/compare-clusters.ts';
 import { describeOrigin, getResumeOptions } from '../restore/empty.ts';
 import type { ObservedCacheOutage } from './observed-outage.ts';
@@ -360,7 +360,7 @@ const adviseOnUnresponsiveCluster = (input: AdviceInput, mayDelete: boolean): Gu
     facts: [
       blocker,
       advice`To delete ${id}, which clients do not use, with a final snapshot: ${deletion}`,
-      'If the snapshot fails and you do not need the data, repeat the command without its last option.',
+      `${failedSnapshotAdvice}.`,
     ],
     requests: [buildRestoreAfterDeletion(input)],
   };

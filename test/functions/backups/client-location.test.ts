@@ -82,7 +82,7 @@ const adviceOf = (more: object, cluster = {}): string =>
     .join();
 
 test('no finding deletes a member of a Global Datastore, or moves clients to a copy', () => {
-  expect(adviceOf({})).toMatch(/delete it.*--final-snapshot.*--existing/);
+  expect(adviceOf({})).toMatch(/--existing.*delete it.*--final-snapshot/);
   expect(adviceOf({}, { globalReplicationGroupId: 'g' })).not.toMatch(/delete/);
   expect(adviceOf({}, { status: 'deleting' })).toMatch(/^(?!.*delete it).*Wait until/);
   expect(adviceOf({ clusters: [{ id: 'one' }] })).toMatch(/^To fix this, add this/);
@@ -98,7 +98,7 @@ test.each([
   ['^$', undefined, [foreign, restored], [spare]],
   ['^$', atHome, [foreign, undefined], undefined],
   ['Deploy this release', atHome, [foreign, undefined], [atHome]],
-  ['id catalog-use1 --final-snapshot.*--cluster-id catalog-use1 ', spare, [foreign, restored], [spare]],
+  ['--cluster-id catalog-use1 .*id catalog-use1 --final-snapshot', spare, [foreign, restored], [spare]],
   ['Choose a different ID in restore.us-east-1.spare', atHome, [foreign, foreign], [spare]],
 ])('a Region with a spare needs a free id that both Regions know: %s', (words, inUse, [first, second], reported) => {
   const clusters = [

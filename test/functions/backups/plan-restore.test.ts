@@ -86,6 +86,8 @@ test.each<[string, Partial<RestoreContext>]>([
   ['by a colleague', cluster('creating')],
   ['and was not created by a restore', cluster('available')],
   ['--cluster-id catalog-usw2 .*Otherwise, delete it', { ...twoIds({}), ...cluster('available') }],
+  ['^(?!.*--existing).*not responding.*--final-snapshot', { ...cluster('available'), isUnresponsive: true }],
+  ['^(?!.*delete-).*not responding.*keep it', { ...cluster('available'), isUnresponsive: true, isUnproven: true }],
   ['the other Region has not reported it', twoIds({ isUnknown: true })],
   ['has not reported it', { ...asking({ existing: true }), ...twoIds({ isUnknown: true }), ...cluster('available') }],
   [
