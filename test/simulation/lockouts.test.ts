@@ -26,7 +26,7 @@ test.each<[Shape, string[]]>([
   ['sharded-spares', restores],
   ['serverless', restores],
   ['lone-node', restores],
-  ['default', ['gdf failover --dry-run']],
+  ['default', ['gdf failover --dry-run', `gdf evacuate ${home} --failover --dry-run`]],
   // The standbys' test writes still arrive, and must not be mistaken for clients.
   ['three', []],
 ])('%s: a lockout is paged with its possible cause, and gdf shows whether clients still write', (shape, dryRuns) =>
@@ -44,7 +44,7 @@ test.each<[Shape, string[]]>([
 
     await keepWriting(stage, 3);
     expect((await gdf('gdf status')).text).toMatch(
-      /still writing: CloudWatch has counted ([69]|1,0)\d\d write commands/,
+      /^.*\n +Something is still writing: CloudWatch has counted ([69]|1,0)\d\d write commands/,
     );
     for (const line of dryRuns) expect((await gdf(line)).text).toMatch(/(?=.*security group).*still writing/s);
 
@@ -64,11 +64,26 @@ test.each<Shape>(['spares', 'default'])(
         expect(text).toMatch(/Clients cannot write: .*slow command/);
         expect(text).not.toMatch(/security group/);
       }
+      expect((await gdf('gdf status')).text).toMatch(/First look for a slow command.*explain health-checks-time-out/);
       stage.caches.kill(home);
       await stage.advance(3 * minuteMs);
       expect((await gdf('gdf status')).text.split('\n')[0]).not.toMatch(/security group|slow command/);
     }),
 );
+
+test('an approver is told that the primary still receives writes', () =>
+  told('default', async (stage, gdf) => {
+    lockOut(stage);
+    await keepWriting(stage, 8);
+    const override = 'DataStillArriving,TooFewConfirmations,NotPersistent,LossAboveLimit';
+    const failover = gdf(`gdf failover --region ${away} --override ${override} --reason test --by grace`);
+    await keepWriting(stage, 1);
+    for (const line of ['gdf approve --dry-run', 'gdf approve --all --dry-run'])
+      expect((await gdf(line)).text).toMatch(/Something is still writing/);
+    await gdf('gdf approve --decline');
+    await failover;
+    stage.network.mend(home, home, 'cache');
+  }));
 
 withRelease.each([
   [home, /security group may be blocking the health checks, or a slow command/],

@@ -38,6 +38,29 @@ test.each(['sharded-spares', 'lone-node', 'serverless'] as const)(
     }),
 );
 
+test('gdf status still mentions the flapping while the cache is stalled again', () =>
+  play('spares', [/PrimaryFlapping open/], async (stage, gdf) => {
+    await flapping('cache', 120)(stage);
+    const stalled = stall(stage, 2);
+    await stage.advance(1.5 * minuteMs);
+    expect((await gdf('gdf status')).text).toMatch(/Clients cannot write.*PrimaryFlapping: test writes/s);
+    await stalled;
+  }));
+
+test('in a second outage, no advice moves clients to the dead cluster of the first', () =>
+  play('cache-both-ways', [/ALARM resolved/, /ALARM open/], async (stage, gdf) => {
+    stage.caches.kill(first);
+    await stage.advance(5 * minuteMs);
+    await gdf('gdf restore catalog');
+    await stage.advance(5 * minuteMs);
+    expect((await gdf('gdf ready catalog')).text).toMatch(/held \d+ keys.*--existing --dry-run.*delete-replication/);
+    stage.caches.kill(away);
+    await stage.advance(5 * minuteMs);
+    const { text } = await gdf('gdf restore catalog --dry-run');
+    expect(text).toMatch(/held \d+ keys.*It is not responding.*delete-replication-group .*--final-snapshot/);
+    expect(text).not.toMatch(/--existing/);
+  }));
+
 test('a patch that fails over each shard in turn opens no incident', () =>
   play('sharded-spares', [], async ({ caches, advance }) => {
     for (const shard of [0, 1, 2]) {

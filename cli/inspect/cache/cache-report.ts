@@ -1,3 +1,4 @@
+import { explainCacheProblem } from '../../../functions/backups/advice/messages.ts';
 import { isClusterIdFree } from '../../../functions/backups/advice/restore-targets.ts';
 import { isUsableStatus } from '../../../functions/backups/catalog.ts';
 import { getIdIfAmbiguous } from '../../../functions/backups/clusters.ts';
@@ -35,12 +36,20 @@ export const buildCacheReport = (cacheState: CacheState, options: PrintOptions):
   const notes = [
     ...withoutBackup.map(({ region }): Note => ({ severity: 'blocker', text: 'There is no good backup.', region })),
     ...regions.flatMap((source) => listRegionNotes(source, cacheState)),
-    ...listBackgroundReadNotes(cacheState.backgroundReads),
-    ...(cacheState.recentWrites ? [cacheState.recentWrites] : []),
+    ...listGeneralCacheNotes(cacheState),
   ];
   const findings = { ...evaluateCacheClients(cacheState), move, notes, steps };
   return buildStatusReport(findings, { ...cacheState, inUse: findActiveRegionName(regions) }, options);
 };
+
+/** The notes that no cell of the detailed view covers. During an outage, flapping has no step of its own. */
+export const listGeneralCacheNotes = (cacheState: CacheState): readonly Note[] => [
+  ...(findCacheOutage(cacheState) && listCacheDifferences(cacheState.regions).includes('PrimaryFlapping')
+    ? [toWarningNote(explainCacheProblem('PrimaryFlapping'))]
+    : []),
+  ...(cacheState.recentWrites ? [cacheState.recentWrites] : []),
+  ...listBackgroundReadNotes(cacheState.backgroundReads),
+];
 
 const lacksBackup = ({ backup }: CacheRegion): boolean => backup?.outcome === 'answered' && !backup.value;
 

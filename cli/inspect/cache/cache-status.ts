@@ -6,13 +6,11 @@ import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
 import { getPublishedCluster } from '../../../functions/state/published-cluster.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
-import { formatOwnNotes, selectNotes } from '../../output/notes.ts';
+import { selectNotes } from '../../output/notes.ts';
 import { indented, type Line, type Piece, table } from '../../output/text.ts';
 import { isRegionUnreachable, listUnreachableCodes } from '../datastore/read-region.ts';
 import { areAllServicesCurrent, formatServiceLines, toServicesJson } from '../services/service-status.ts';
-import { listBackgroundReadNotes } from '../status/notes.ts';
-import { formatWritesLines } from '../status/recent-writes.ts';
-import { formatHeadline } from '../status/report.ts';
+import { formatHeadline, formatHeadlineNotes } from '../status/report.ts';
 import { formatStep } from '../status/steps.ts';
 import {
   describeCacheClients,
@@ -21,7 +19,7 @@ import {
   isCacheWritable,
   type ObservedCluster,
 } from './cache-clients.ts';
-import { buildCacheReport, findFailbackStep } from './cache-report.ts';
+import { buildCacheReport, findFailbackStep, listGeneralCacheNotes } from './cache-report.ts';
 import { type CacheRegion, type CacheState, isParameterEdited } from './read-cache.ts';
 
 /** Formats a cache's status: write availability, recommended actions, and one line per Region. Pure. */
@@ -30,13 +28,12 @@ export const formatCacheStatusLines = (cacheState: CacheState, options: PrintOpt
   const rows = cacheState.regions.map((item) => toRow(item, cacheState));
   const failback = findFailbackStep(cacheState);
   return [
-    ...formatHeadline(cacheState.name, buildCacheReport(cacheState, options).headline, options.config),
-    ...formatWritesLines(cacheState.recentWrites).map(indented),
+    ...formatHeadline(cacheState, buildCacheReport(cacheState, options).headline, options.config),
     ...(failback ? formatStep(failback, options) : []).map(indented),
-    ...formatOwnNotes(
-      selectNotes(listBackgroundReadNotes(cacheState.backgroundReads), listUnreachableCodes(cacheState.regions)),
+    ...formatHeadlineNotes(
+      selectNotes(listGeneralCacheNotes(cacheState), listUnreachableCodes(cacheState.regions)),
       options,
-    ).map(indented),
+    ),
     '',
     ...table(headers, rows).map(indented),
     ...formatServiceLines(cacheState.services, options),

@@ -5,7 +5,6 @@ import type { FailoverBlocker } from '../../../functions/contract/journal.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { isCheckOverdue, listFailoverBlockers } from '../../../functions/problems/active-alerts.ts';
 import { describeFinding, isBlocking } from '../../../functions/problems/problem.ts';
-import { mayBeLockout } from '../../../functions/shared/cache-timeout.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import type { Session } from '../../aws/session.ts';
 import type { NamedDatastore } from '../../config/datastores.ts';
@@ -24,7 +23,7 @@ import {
   toDisplayedFinding,
   withPasswordCopyHints,
 } from '../readiness/rows.ts';
-import { lockoutStep } from '../status/report.ts';
+import { findTimeoutStep } from '../status/report.ts';
 import type { NextStep } from '../status/steps.ts';
 import { toStepAdvice } from '../status/steps.ts';
 import { canAllWrite, summariseClients } from './clients.ts';
@@ -122,7 +121,7 @@ const stepsCoveredByFindings: readonly StepCode[] = ['Correct', 'WatchObstacle',
 
 /** Returns the headline from `gdf status`, if it adds anything to the findings. */
 export const formatCurrentStatusLines = (status: Status, options: PrintOptions): readonly Line[] => {
-  const outageStep = mayBeLockout(status.availability) ? lockoutStep : findNextStep(status, options);
+  const outageStep = findTimeoutStep(status.availability) ?? findNextStep(status, options);
   const step = isInOutage(status) ? outageStep : findAdditionalStep(status, options);
   if (!step) return [];
   const text = formatForTerminal(options, toStepAdvice(step));

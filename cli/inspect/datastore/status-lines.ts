@@ -6,10 +6,10 @@ import { isDenial, valueOrUndefined } from '../../../functions/shared/call-resul
 import { mayAct } from '../../../functions/state/automation-switch.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
 import { formatRunbookReference } from '../../output/format-advice.ts';
-import { formatOwnNotes, selectNotes } from '../../output/notes.ts';
+import { selectNotes } from '../../output/notes.ts';
 import { columns, formatCompactTime, indented, type Line, type Piece, table, warning } from '../../output/text.ts';
 import { formatServiceLines } from '../services/service-status.ts';
-import { formatHeadline } from '../status/report.ts';
+import { formatHeadline, formatHeadlineNotes } from '../status/report.ts';
 import { listSelfReportedPrimaries } from './clients.ts';
 import {
   buildDatastoreReport,
@@ -30,8 +30,8 @@ type Row = readonly Piece[];
 
 /** Formats a datastore's status: write availability, recommended actions, and one line per Region. Pure. */
 export const formatDatastoreStatus = (status: Status, options: PrintOptions): readonly Line[] => [
-  ...formatHeadline(status.name, buildDatastoreReport(status, options).headline, options.config),
-  ...formatOwnNotes(selectNotes(listGeneralNotes(status), listUnreachableCodes(status.regions)), options).map(indented),
+  ...formatHeadline(status, buildDatastoreReport(status, options).headline, options.config),
+  ...formatHeadlineNotes(selectNotes(listGeneralNotes(status), listUnreachableCodes(status.regions)), options),
   '',
   ...table(
     ['REGION', 'ROLE', 'LAG', 'PARAMETER POINTS TO', 'AUTOMATION'],

@@ -64,7 +64,7 @@ const withChosenSteps = (entries: readonly StatusEntry[]): readonly StatusEntry[
 const formatStepLines = (entries: readonly StatusEntry[], options: PrintOptions): readonly Line[] => {
   const { flags } = options;
   const actions = entries.flatMap(({ steps }) => steps.map(({ action }) => action));
-  const isCheckFirst = entries.some(({ steps }) => steps.some(({ code }) => code === 'CheckLockout'));
+  const isCheckFirst = entries.some(({ steps }) => steps.some(({ code }) => code === 'CheckTimeout'));
   const restoreLines = formatRestoreLines(entries, flags);
   const otherLines = formatNotes(entries, listStepNotes, { ...options, style: 'strong' });
   const waitsForProgress = entries.some(({ steps }) =>

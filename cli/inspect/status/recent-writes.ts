@@ -60,12 +60,17 @@ export const describeRecentWrites = (
   const start = Math.min(...points.map(({ at }) => at.getTime()));
   const count = `CloudWatch has counted ${pluralise(total, 'write command')} on ${id} since ${formatTime(start)} (SetTypeCmds)`;
   if (points.some(({ value }) => value > maxOwnWrites))
-    return { severity: 'loss', text: `Something is still writing: ${count}.`, summary: stillWriting };
+    return {
+      severity: 'loss',
+      code: 'StillWriting',
+      text: `Something is still writing: ${count}.`,
+      summary: stillWriting,
+    };
   const caveat = total > 0 ? ', which may all be health checks' : '';
   return timeout && { severity: 'warning', text: `${count}${caveat}.`, summary: noClientWrites };
 };
 
-export const isStillWriting = (note: WritesNote | undefined): boolean => note?.severity === 'loss';
+export const isStillWriting = (note: Note | undefined): boolean => note?.code === 'StillWriting';
 
 /** Formats the note for the lines above a prompt. */
 export const formatWritesLines = (note: WritesNote | undefined): readonly Line[] =>

@@ -1,6 +1,6 @@
 import type { Audience } from '../../../functions/contract/advice.ts';
 import { advice, gdf, print } from '../../../functions/contract/advice.ts';
-import { isObserved } from '../../../functions/contract/availability.ts';
+import { type Availability, isObserved } from '../../../functions/contract/availability.ts';
 import { listLaggingServices } from '../../../functions/paging/lead/groups.ts';
 import type { Headline, HeadlineInput } from '../../../functions/paging/lead/headline.ts';
 import { buildHeadline, lockoutCheck } from '../../../functions/paging/lead/headline.ts';
@@ -12,11 +12,12 @@ import {
 import { isSplitFinding } from '../../../functions/restart/split-caches.ts';
 import { mayBeLockout } from '../../../functions/shared/cache-timeout.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
-import type { Note } from '../../output/notes.ts';
+import { formatOwnNotes, type Note } from '../../output/notes.ts';
 import type { Line } from '../../output/text.ts';
 import { availabilityStyles, hang, indented } from '../../output/text.ts';
 import { listServiceNotes } from '../services/service-status.ts';
 import { buildUnreadNote, listClientNotes, listPathNotes } from './notes.ts';
+import { formatWritesLines, isStillWriting, type WritesNote } from './recent-writes.ts';
 import type { ServiceContext } from './service-steps.ts';
 import {
   adviseOnMissingPath,
@@ -107,34 +108,48 @@ const listSteps = (
   // A service cannot get the new endpoint before its Region has published it.
   const servicesFirst = isWritable && !listLaggingServices(services).some(({ state }) => state === 'behind');
   return [
-    isObserved(clients) && mayBeLockout(clients) && lockoutStep,
+    isObserved(clients) && findTimeoutStep(clients),
     ...(servicesFirst ? [...serviceSteps, ...cacheSteps] : [...cacheSteps, ...serviceSteps]),
     adviseOnReadiness(context, config),
     ...(needsPathCheck ? listRegionsWithoutPath(cache, query).map(adviseOnMissingPath) : []),
   ].flatMap((step) => step || []);
 };
 
-export const lockoutStep: NextStep = {
-  code: 'CheckLockout',
-  action: 'check',
-  severity: 'outage',
-  text: lockoutCheck,
-  command: advice`For the steps: ${gdf('explain health-checks-time-out')}`,
-};
+/** A cluster whose health checks time out may still have its data, so this step precedes any that abandon it. */
+export const findTimeoutStep = (clients: Pick<Availability, 'timeout'>): NextStep | undefined =>
+  clients.timeout && {
+    code: 'CheckTimeout',
+    action: 'check',
+    severity: 'outage',
+    text: mayBeLockout(clients) ? lockoutCheck : 'First look for a slow command, such as KEYS or a script.',
+    command: advice`For the steps: ${gdf('explain health-checks-time-out')}`,
+  };
 
 /** A standby Region normally has no path to the cache. That needs a check only once the cache has moved. */
 const hasMoved = ({ cache, services = [], inUse }: ServiceContext): boolean =>
   'home' in cache ? inUse !== cache.home : services.some(({ state }) => state !== 'unchanged');
 
-/** Formats the first lines of the detailed view. */
-export const formatHeadline = (name: string, headline: Headline, config: Audience): readonly Line[] => {
+/** Formats the first lines of the detailed view. Continuing writes contradict the verdict, so they precede the advice. */
+export const formatHeadline = (
+  { name, recentWrites }: { readonly name: string; readonly recentWrites?: WritesNote | undefined },
+  headline: Headline,
+  config: Audience,
+): readonly Line[] => {
   const { state, clients, line, action, moreActions, warnings, isIdle } = headline;
   const style = clients.state === 'unchecked' ? undefined : availabilityStyles[state];
   return [
     [{ text: name, style: 'strong' }, '  ', hang, { text: line, style, source: clients }],
+    ...(isStillWriting(recentWrites) ? formatWritesLines(recentWrites) : []).map(indented),
     ...[action, ...moreActions].map((item) =>
       indented({ text: print(config, item), style: isIdle ? undefined : 'strong' }),
     ),
     ...warnings.map((item) => indented({ text: print(config, item), style: 'warn' })),
   ];
 };
+
+/** Formats the notes that follow those lines. */
+export const formatHeadlineNotes = (notes: readonly Note[], options: PrintOptions): readonly Line[] =>
+  formatOwnNotes(
+    notes.filter((note) => !isStillWriting(note)),
+    options,
+  ).map(indented);

@@ -19,7 +19,7 @@ import {
   type RemainingResources,
 } from './plan-lines.ts';
 import { blocksEvacuation, type Plan, planDatastoreMove } from './plan-move.ts';
-import { listCachesUsingRegion, readDatastoreState } from './read-state.ts';
+import { listCachesUsingRegion, readDatastoreState, startTimeoutReads } from './read-state.ts';
 import { type EvacuationRequest, validateEvacuationRequest } from './request.ts';
 import { type EvacuationResult, formatEvacuationResult, formatProgress } from './result-lines.ts';
 import type { EvacuationRunResult } from './run-result.ts';
@@ -41,7 +41,7 @@ export const evacuate = async (
   };
   const { flags, output } = session;
   validateEvacuationRequest(session.config, request);
-  const { plans, left: remainingResources, gameDays } = await planAll(session, request, prompter);
+  const { plans, left: remainingResources, gameDays, timeoutWarnings } = await planAll(session, request, prompter);
   const isBlocked = request.failover ? false : plans.some(blocksEvacuation);
   const hasWork = plans.some(({ step }) => step !== 'hold' && step !== 'fail');
   const shouldProceed = hasWork && !isBlocked && !request.dryRun;
@@ -60,6 +60,7 @@ export const evacuate = async (
       ...formatPlanLines(plans, request),
       ...formatRequiredRestarts(plans, session.config, restartBlockers),
       ...listPathWarnings(plans, request, session),
+      ...(timeoutWarnings.length > 0 ? ['', ...timeoutWarnings] : []),
     );
   show(
     ...formatGameDayImpact(session, request, gameDays),
@@ -111,6 +112,7 @@ const planAll = async (session: Session, request: EvacuationRequest, { printMess
   const selectedStates = selectDatastoresToMove(states, request, returningNames);
   if (selectedStates.length > 0)
     printMessage(`Performing ${request.failover ? 'failover' : 'switchover'} dry runs, which do not change anything:`);
+  const readTimeoutWarnings = startTimeoutReads(session, from, request.failover ? selectedStates : []);
   const plans = await mapWithConcurrency(maxConcurrentMoves, selectedStates, (state) =>
     planDatastoreMove(session, request, { ...state, isReturning: returningNames.includes(state.name) }),
   );
@@ -119,7 +121,7 @@ const planAll = async (session: Session, request: EvacuationRequest, { printMess
     withoutStandby: listDatastoresLosingStandby(otherStates, from),
     caches,
   };
-  return { plans, left: remainingResources, gameDays };
+  return { plans, left: remainingResources, gameDays, timeoutWarnings: await readTimeoutWarnings() };
 };
 
 const summarisePlans = (plans: readonly Plan[], { from, dryRun, failover }: EvacuationRequest): string => {

@@ -14,7 +14,9 @@ import { readRegionIncident } from '../../aws/region-journal.ts';
 import type { Session } from '../../aws/session.ts';
 import type { NamedDatastore } from '../../config/datastores.ts';
 import { createRestoreLister, findActiveRegionName, readCache } from '../../inspect/cache/read-cache.ts';
+import { getTimeoutWarning, startAvailabilityRead } from '../../inspect/datastore/current-availability.ts';
 import { warnAboutFailedReads } from '../../output/failure.ts';
+import type { Line } from '../../output/text.ts';
 import { planCacheMigration, type RemainingCache } from './cache-migration.ts';
 import type { ActiveRun, DatastoreState } from './datastore-state.ts';
 
@@ -38,6 +40,24 @@ export const readDatastoreState = async (
   );
   const groups = new Map(withCorrectedViews(regionStates, Date.now()).map(({ region, group }) => [region, group]));
   return { name, datastore, groups, runs: regionStates.flatMap(({ run }) => run ?? []) };
+};
+
+/**
+ * Starts reading whether each primary's own health checks time out, and whether it still receives writes. The returned
+ * function gives the warnings, and never rejects. Nothing is read if the Region is down, so an outage is not prolonged.
+ */
+export const startTimeoutReads = (
+  session: Session,
+  from: Region,
+  states: readonly DatastoreState[],
+): (() => Promise<readonly Line[]>) => {
+  const reads = states
+    .filter(({ groups }) => groups.get(from)?.outcome === 'answered')
+    .map(({ name, datastore }) => ({ name, finish: startAvailabilityRead(session, [name, datastore]) }));
+  return async () => {
+    const warnings = reads.map(async ({ name, finish }) => getTimeoutWarning(name, (await finish()).clients));
+    return (await Promise.all(warnings)).flat();
+  };
 };
 
 /**
