@@ -222,8 +222,10 @@ const wrongLoss: Claim = (story, page) => {
     return { kind: 'loss told too small', requirement: 'invariant', text };
   const isBack = healedAt <= at && healedAt > (promotions.findLast((each) => each.at <= at)?.at ?? at);
   const isForgetful = events.some((event) => isA(event, 'journalFails', region) || isA(event, 'journalLost', region));
-  // A primary Region with a stale secret does not write heartbeats, and a Region that is down does not read them.
-  const wasBlind = events.some((event) => isA(event, 'rotation') || isA(event, 'dark', region));
+  // A primary Region that cannot use its cache does not write heartbeats, and a Region that is down does not read them.
+  const wasBlind = events.some(
+    (event) => isA(event, 'rotation') || isA(event, 'cacheUnreadable') || isA(event, 'dark', region),
+  );
   if (wasBlind && mayOverestimate(page)) return undefined;
   const unseenMs = 2 * MINUTE_MS + (isForgetful ? maxUnobservedMs : 0);
   if (!isBack && toldMs > wholeLossMs + policy.persistence * 1000 + unseenMs)

@@ -377,3 +377,13 @@ test.each<[isReported: boolean, what: string, emptiedAt: Record<string, number>]
   const kinds = collectStoryFindings(story(keysGone(emptiedAt))).map(({ kind }) => kind);
   expect(kinds.includes('true: "is here", and it is gone')).toBe(isReported);
 });
+
+test.each([
+  [false, 'a lockout stopped the heartbeats, and the page says so', [event(1, 'lockout')], stated('Overestimate')],
+  [true, 'the page has no caveat', [event(1, 'lockout')], {}],
+  [true, 'nothing stopped the heartbeats', [], stated('Overestimate')],
+])('an overstated loss is reported: %s, if %s', (isReported, _, events, { facts = [] }: ReturnType<typeof stated>) => {
+  const pages = [page(11, 'failedOver', { facts: [withStatement('LostLastMs', '', 10 * minute), ...facts] })];
+  const kinds = collectStoryFindings(story({ events, pages })).map(({ kind }) => kind);
+  expect(kinds.includes('true: loss told too great')).toBe(isReported);
+});
