@@ -3,6 +3,7 @@ import { hourMs, minuteMs } from '../../functions/shared/time.ts';
 import { sleep } from '../../sandbox/clock.ts';
 import { fireBackupSchedules } from '../first-deployment/first-backups.ts';
 import { simulateAccount } from '../first-deployment/simulate-account.ts';
+import { initDefaults } from '../stage/nights.ts';
 import { diceFor, oneOf } from './dice.ts';
 import { buildAccount, home, regions } from './prerequisite-account.ts';
 import { harmlessFaults, listedFaults, readableFaults } from './prerequisite-faults.ts';
@@ -64,9 +65,19 @@ test.each(draw(listedFaults, 1))('as documented, gdf ready cannot tell that in $
   expect(await play(run)).toEqual({ notReady: [], notRestored: expect.arrayContaining(['catalog']) });
 });
 
-test('a datastore is not ready either if its standby Region cannot read the secret', () =>
-  told({ shape: 'secret', profile: 'economy' }, async (stage, gdf) => {
-    stage.faults.add({ operation: 'GetSecretValue', region: away }, { kind: 'deny' });
-    await stage.advance(15 * minuteMs);
-    expect(await gdf('gdf ready sessions')).toMatchObject(saying(1, /Not ready for a failover: sessions in us-west-2/));
-  }));
+test.each([{ profile: 'economy' } as const, initDefaults])(
+  'with the $profile profile, a datastore is not ready either while its standby Region cannot read the secret',
+  (settings) =>
+    told({ ...settings, shape: 'secret' }, async (stage, gdf) => {
+      const allow = stage.faults.add({ operation: 'GetSecretValue', region: away }, { kind: 'deny' });
+      await stage.advance(15 * minuteMs);
+      const ready = await gdf('gdf ready sessions');
+      expect(ready).toMatchObject(saying(1, /StandbyDown.*Not ready for a failover: sessions in us-west-2/s));
+      // The page names the secret, which is not out of date.
+      const page = stage.see.pages(away).find(({ detail }) => String(detail?.subject).startsWith('HELD'));
+      expect(page?.detail?.message).toMatch(/^(?!.*gdf bootstrap).*:secret:/s);
+      allow();
+      await stage.advance(10 * minuteMs);
+      expect(await gdf('gdf ready sessions')).toMatchObject({ status: 0 });
+    }),
+);

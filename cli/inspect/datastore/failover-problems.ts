@@ -2,6 +2,8 @@ import type { FailoverBlocker } from '../../../functions/contract/journal.ts';
 import { getLastProgressTime } from '../../../functions/decision/heartbeat.ts';
 import { getRecentCheck } from '../../../functions/health/probe-signals.ts';
 import { listFailoverBlockers } from '../../../functions/problems/active-alerts.ts';
+import { findings } from '../../../functions/problems/catalogue.ts';
+import { isBlocking } from '../../../functions/problems/problem.ts';
 import { isReplicationProblem } from '../../../functions/readiness/replication.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { formatDuration } from '../../../functions/shared/time.ts';
@@ -13,9 +15,27 @@ import type { Status } from './read-status.ts';
  */
 export const listFailoverProblems = (regionState: RegionStatus, status: Status): readonly FailoverBlocker[] => {
   const storedBlockers = listFailoverBlockers(valueOrUndefined(regionState.state));
-  return storedBlockers.some(isReplicationProblem)
+  const problems = storedBlockers.some(isReplicationProblem)
     ? storedBlockers
     : [...detectPartition(regionState, status), ...storedBlockers];
+  return problems.some(isBlocking) ? problems : [...detectUnreadStandby(regionState, status), ...problems];
+};
+
+/**
+ * A standby that cannot run its checks, for example without its secret, cannot rule out an outage. It therefore does
+ * not store a finding, and with `fewerWakes` its `probe-ran` alarm stays OK.
+ */
+const detectUnreadStandby = (
+  regionState: RegionStatus,
+  { availability, datastore, readAt: now }: Status,
+): readonly FailoverBlocker[] => {
+  const { probe } = getRecentCheck(regionState, { datastore, now }) ?? {};
+  if (availability.state !== 'served' || probe?.role !== 'SECONDARY') return [];
+  const readTimes = probe.shards.flatMap(({ readAt }) => readAt ?? []);
+  const unreadMs = probe.lookedAt - Math.max(...readTimes);
+  if (readTimes.length === 0 || unreadMs < findings.StandbyDown.afterMs) return [];
+  const detail = `the health checks in ${regionState.region} have not read a heartbeat for ${formatDuration(unreadMs)}`;
+  return [{ reason: 'StandbyDown', detail }];
 };
 
 /**
