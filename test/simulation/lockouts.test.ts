@@ -71,6 +71,23 @@ test.each<Shape>(['spares', 'default'])(
     }),
 );
 
+test('after a restore, gdf advises no deletion while something writes to the old cluster', () =>
+  told('spares', async (stage, gdf) => {
+    await gdf('gdf backup');
+    stage.elasticache.delays.createCluster = minuteMs;
+    lockOut(stage);
+    await keepWriting(stage, 8);
+    const plan = await gdf(`gdf restore --all --region ${away} --dry-run`);
+    expect(plan.text).toMatch(/passed; still receiving writes.*Still receiving writes: catalog\./s);
+    expect(await gdf(`gdf restore catalog --region ${away}`)).toMatchObject({ status: 0 });
+    await keepWriting(stage, 6);
+    expect((await gdf('gdf status')).text).toMatch(/still writing.* on catalog-use1 .*\n.*do not delete it yet/);
+    expect((await gdf('gdf ready')).text).not.toMatch(/delete-/);
+    await stage.advance(8 * minuteMs);
+    expect((await gdf('gdf status')).text).not.toMatch(/still writing/);
+    stage.network.mend(home, home, 'cache');
+  }));
+
 test('an approver is told that the primary still receives writes', () =>
   told('default', async (stage, gdf) => {
     lockOut(stage);

@@ -67,7 +67,7 @@ export const getDefaultRestoreTarget = (
   return findPendingCutover(clusters, { cache, from: activeCluster.region, latestBackup }) ?? target;
 };
 
-/** Returns a cluster's key count from when clients last used it. Undefined if they never have, or it was not read. */
+/** Returns a cluster's key count at its last successful health check. Undefined if it has had none, or it was not read. */
 export const findLastKeyCount = ({ regions }: ClusterLookup, { region, id }: Cluster): number | undefined =>
   valueOrUndefined(regions.find((each) => each.region === region)?.notes)?.lastKeyCounts?.get(id);
 
@@ -76,3 +76,9 @@ export const describeOldClusters = (cacheState: ClusterLookup): readonly string[
   listObservedClusters(cacheState)
     .filter((cluster) => valueOrUndefined(cluster.view) && !isSameCluster(findCurrentCluster(cacheState), cluster))
     .flatMap((cluster) => formatLastKeyCount(cluster.id, findLastKeyCount(cacheState, cluster)));
+
+/** Finds a cluster that was not responding when clients were moved away from it, and has not responded since. */
+export const findUncountedCluster = (cacheState: ClusterLookup): Cluster | undefined =>
+  cacheState.regions
+    .flatMap(({ region, notes }) => (valueOrUndefined(notes)?.uncounted ?? []).map((id) => ({ region, id })))
+    .find((cluster) => !isSameCluster(findCurrentCluster(cacheState), cluster));

@@ -66,8 +66,10 @@ interface JournalRecords {
   readonly check: RestoreCheck | undefined;
   /** The key losses in `CacheRegion.cluster` that have been paged. */
   readonly losses?: readonly KeyLoss[];
-  /** The key count of each cluster when clients last used it, by cluster ID. */
+  /** The key count of each cluster at its last successful health check, by cluster ID. */
   readonly lastKeyCounts?: ReadonlyMap<string, number | undefined>;
+  /** The IDs of the clusters that have not responded since their health checks began to fail. */
+  readonly uncounted?: readonly string[];
   /** The spares that the other Region has reported. */
   readonly spares?: readonly Cluster[];
   /** The differences that `WatchCaches` has detected. */
@@ -343,11 +345,12 @@ const readJournalRecords = async (
   ]);
   const losses = new Map(records.map(([id, record]) => [id, record.losses ?? []]));
   const lastKeyCounts = new Map(records.map(([id, record]) => [id, getLastKeyCount(record)]));
+  const uncounted = records.flatMap(([id, { isCountPending }]) => (isCountPending ? id : []));
   const differences = (reconcileState?.standing ?? []).flatMap(({ reason, firstSeenAt }) =>
     firstSeenAt ? reason : [],
   );
   const isCopy = getBackedUpEntry({ config: session.config, region }, name).kind === 'copy';
   return isCopy
     ? { outage: undefined, tests, check, losses }
-    : { outage, tests, check, losses, lastKeyCounts, differences, spares, confirmed: confirmedEndpoint };
+    : { outage, tests, check, losses, lastKeyCounts, uncounted, differences, spares, confirmed: confirmedEndpoint };
 };

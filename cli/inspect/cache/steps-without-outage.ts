@@ -14,6 +14,7 @@ import { formatDateTime } from '../../../functions/shared/time.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
 import { isRegionUnreachable } from '../datastore/read-region.ts';
 import { isDenied } from '../status/notes.ts';
+import { isStillWriting } from '../status/recent-writes.ts';
 import type { NextStep } from '../status/steps.ts';
 import { fixDenial } from '../status/steps.ts';
 import { describeCacheClients, findOpenKeyLoss, isCacheWritable, listCacheDifferences } from './cache-clients.ts';
@@ -32,6 +33,7 @@ import {
 
 export const listStepsWithoutOutage = (cacheState: CacheState, flags: string): readonly NextStep[] => {
   const { regions, now, lastGoodBackup } = cacheState;
+  if (isStillWriting(cacheState.recentWrites)) return [strayWritesStep];
   const loss = findOpenKeyLoss(cacheState);
   if (loss && lastGoodBackup) return [buildKeyLossStep({ ...cacheState, lastGoodBackup }, loss)];
   const problems = new Set([
@@ -42,6 +44,13 @@ export const listStepsWithoutOutage = (cacheState: CacheState, flags: string): r
   if (problems.size > 0) return [...problems].map((problem) => buildProblemStep(problem, cacheState));
   if (listUnreadableRegions(regions).length > 0) return [buildRetryStep(cacheState, flags)];
   return [adviseOnClients(cacheState) ?? adviseOnBackups(cacheState) ?? adviseOnTests(cacheState) ?? []].flat();
+};
+
+const strayWritesStep: NextStep = {
+  code: 'KeepWritersAway',
+  action: 'stop writes',
+  severity: 'loss',
+  text: 'Restart the clients that still use the old cluster, and do not delete it yet. Its writes are not copied.',
 };
 
 export const buildRetryStep = ({ name, regions }: CacheState, flags: string): NextStep => ({

@@ -17,7 +17,7 @@ import type { Line } from '../../output/text.ts';
  */
 
 export interface FailingCluster extends Cluster {
-  /** The time of the first failed check. */
+  /** The time of the first failed check, or of the cutover if clients have been moved. */
   readonly since: string;
   /** The most write commands that the health checks can send to one shard in a minute. */
   readonly ownWritesPerMinute: number;
@@ -76,6 +76,6 @@ export const isStillWriting = (note: Note | undefined): boolean => note?.code ==
 export const formatWritesLines = (note: WritesNote | undefined): readonly Line[] =>
   note ? [{ text: note.text, style: isStillWriting(note) ? 'bad' : 'warn' }] : [];
 
-const stillWriting = 'Something is still writing to the cluster in use.';
+const stillWriting = 'Something is still writing to the cluster that fails its health checks.';
 const noClientWrites = 'CloudWatch shows no more writes than the health checks can send.';
 const noData = 'Unknown whether the cluster still receives writes: gdf got no recent SetTypeCmds data from CloudWatch.';

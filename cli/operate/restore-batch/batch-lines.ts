@@ -62,7 +62,7 @@ export const describeBatchChange = (batch: Batch, rows: readonly BatchRow[]): st
   const label = `${caches}${empty ? ' without data' : ''}`;
   const loss = empty ? 'All of their keys will be lost.' : 'Writes since the backup will be lost.';
   const changes: Readonly<Record<BatchMode, string>> = {
-    restore: `gdf ${verb} restore ${label} and move each cache's clients when its new cluster is ready, unless the old cluster is responding. ${loss}`,
+    restore: `gdf ${verb} restore ${label} and move each cache's clients when its new cluster is ready, unless the old cluster responds to a health check. ${loss}`,
     keepClients: `gdf ${verb} restore ${label} without moving any clients.`,
     existing: `gdf ${verb} move the clients of ${caches} to the clusters above, with their current data. No backups are restored.`,
     test: `gdf ${verb} test a restore of ${caches}. Clients are not affected. The test clusters are deleted afterwards.`,
@@ -76,7 +76,9 @@ export const describeBatchChange = (batch: Batch, rows: readonly BatchRow[]): st
     existing: `${changes.existing} ${isolatedCutoverWarning}`,
   };
   const mode = getBatchMode(batch);
-  return `${(isolated.length > 0 && isolatedChanges[mode]) || changes[mode]}${describeProblems(rows)}`;
+  const written = getRowNames(planned.filter(({ isStillWritten }) => isStillWritten));
+  const writesWarning = written.length > 0 ? ` Still receiving writes: ${written.join(', ')}.` : '';
+  return `${(isolated.length > 0 && isolatedChanges[mode]) || changes[mode]}${writesWarning}${describeProblems(rows)}`;
 };
 
 const describeProblems = (rows: readonly BatchRow[]): string =>

@@ -9,6 +9,7 @@ import { withRecentWrites } from '../../inspect/cache/cache-writes.ts';
 import { createRestoreLister, listUnreadableRegions, readCache } from '../../inspect/cache/read-cache.ts';
 import { describeRejectedReads } from '../../inspect/cache/read-caches.ts';
 import { listIdleWarnings } from '../../inspect/services/service-status.ts';
+import { isStillWriting } from '../../inspect/status/recent-writes.ts';
 import { terminal } from '../../output/terminal.ts';
 import { warning } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
@@ -86,7 +87,10 @@ const performDryRun = async (session: Session, batch: Batch, candidate: Candidat
 const withWritesNote = (row: BatchRow, { state: { recentWrites } }: Candidate): BatchRow => {
   if (!recentWrites) return row;
   const { severity, text, summary } = recentWrites;
-  return { ...row, notes: [...(row.notes ?? []), withSeverity(severity, text, summary)] };
+  const notes = [...(row.notes ?? []), withSeverity(severity, text, summary)];
+  return isStillWriting(recentWrites) && row.outcome === 'planned'
+    ? { ...row, notes, summary: `${row.summary}; still receiving writes`, hasWarnings: true, isStillWritten: true }
+    : { ...row, notes };
 };
 
 const withIdleWarnings = (row: BatchRow, { state: { services } }: Candidate): BatchRow => {

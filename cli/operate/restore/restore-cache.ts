@@ -97,7 +97,7 @@ export const describeRestoreChange = (
 ): string =>
   existing
     ? `The clients of ${name} will be moved to its cluster in ${region}, with that cluster's current data. Nothing will be restored.`
-    : `${name} will be restored in ${region}${empty ? ' without data' : ''}. Its clients will be moved there, unless their current cluster is still responding.`;
+    : `${name} will be restored in ${region}${empty ? ' without data' : ''}. Its clients will be moved there, unless their current cluster responds to a health check.`;
 
 const describeStepDetail = ({ kind, state, at, payload }: Step): Advice | undefined => {
   if (kind === 'entered') return undefined;

@@ -124,5 +124,5 @@ const problems: Readonly<Record<string, string>> = {
     'the DNS record could not be changed. If its clients cannot wait, point them to the cluster manually.',
   Unconfirmed: 'a parameter is missing or points to an unconfirmed cluster. Follow the instructions in the page.',
   'caches-unwatched':
-    'the health checks in a Region are failing or not running. If that Region has just recovered, wait ten minutes. Otherwise, check the WatchCaches log and schedule.',
+    'the health checks in a Region are failing or not running. If that Region has just recovered, wait ten minutes. Otherwise, check the WatchCaches log and schedule, and that the secret can be read.',
 };

@@ -24,7 +24,7 @@ export const getRecoveryRegion = ({ home, replicationGroups }: BackedUpCache, in
 interface ClusterSlot {
   readonly id: string;
   readonly cluster: Pick<ClusterView, 'kind' | 'backup' | 'status' | 'globalReplicationGroupId'> | undefined;
-  /** Its key count when clients last used it. */
+  /** Its key count at its last successful health check. */
   readonly lastKeyCount?: number | undefined;
 }
 

@@ -242,7 +242,7 @@ const readClusterRelation = async (
   ]);
   return {
     isPublished,
-    isUnresponsive: oldCluster?.isUnresponsive,
+    oldCluster,
     isIsolated: !request.test && entersIsolatedNetwork(cache, { from: from.region, to: localRegion }),
     isSiblingActive: !isPublished && from.region === localRegion,
     promotedAt:

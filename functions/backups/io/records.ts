@@ -74,7 +74,7 @@ export const toClusterRecordKey = ({ localRegion: region, name, cache }: LocalCa
 export const readLosses = async (journal: Journal, key: ClusterRecordKey): Promise<readonly KeyLoss[]> =>
   (await readClusterRecord(journal, key)).losses ?? [];
 
-/** Reads the key count of the cluster that currently has this ID, from when clients last used it, if they have. */
+/** Reads the last key count of the cluster that currently has this ID, if it has had clients. */
 export const readLastKeyCount = async (
   journal: Journal,
   cacheEntry: LocalCache,

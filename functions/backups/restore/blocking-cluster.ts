@@ -3,7 +3,7 @@ import { advice, formatAwsCommand, gdf, print } from '../../contract/advice.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import { formatUntestedWarning } from '../checks/restore-test-status.ts';
 import { buildDeleteCommand, buildDeleteWithSnapshot, failedSnapshotAdvice } from '../deletion.ts';
-import { formatLastKeyCount } from './compare-clusters.ts';
+import { formatKeyCount, formatLastKeyCount } from './compare-clusters.ts';
 import { describeOrigin } from './empty.ts';
 import { describeFailedCluster } from './evaluate-restored.ts';
 import { isServing, type RestoreContext, type TestFacts } from './restore-context.ts';
@@ -85,8 +85,11 @@ const describeUnusedCluster = (
     : '--existing ("existing": true)';
   const mustKeep = facts.isUnproven && origin === undefined;
   const alternative = mustKeep ? adviseKeepingCluster(facts) : `delete it first: ${deletion}`;
-  const contents = [`${description}.`, ...formatLastKeyCount(id, facts.lastKeyCount)].join(' ');
-  if (facts.isUnresponsive)
+  const { oldCluster, lastKeyCount } = facts;
+  const keyCount =
+    oldCluster?.count.outcome === 'answered' ? [formatKeyCount(oldCluster)] : formatLastKeyCount(id, lastKeyCount);
+  const contents = [`${description}.`, ...keyCount].join(' ');
+  if (oldCluster?.isUnresponsive)
     return mustKeep
       ? `${contents} It is not responding. For now, ${alternative}`
       : `${contents} It is not responding. To restore under its ID, ${alternative}. ${failedSnapshotAdvice}`;

@@ -8,7 +8,7 @@ export interface Candidate {
   readonly cluster: ClusterView | undefined;
   /** Clients have written to that cluster. Undefined if the journal was not read. */
   readonly isUsed: boolean | undefined;
-  /** Its key count when clients last used it. */
+  /** Its key count at its last successful health check. */
   readonly lastKeyCount?: number | undefined;
   /** A parameter points clients to that ID. */
   readonly isPublishedCluster: boolean;

@@ -35,7 +35,11 @@ export const formatKeyCount = ({ region, id, count, errorCode }: CountedCluster)
 
 /** Precedes advice to delete a cluster, which may not be responding and still have its data. */
 export const formatLastKeyCount = (id: string, keys: number | undefined): readonly string[] =>
-  keys === undefined ? [] : [`${id} held ${keys} ${keys === 1 ? 'key' : 'keys'} when clients last used it.`];
+  keys === undefined
+    ? []
+    : [
+        `${id} held ${keys} ${keys === 1 ? 'key' : 'keys'} at its last successful health check, and may have changed since.`,
+      ];
 
 /** Whether a cluster is known to have fewer than half as many keys as another. */
 export const hasFarFewerKeys = (cluster: CountedCluster, other: CountedCluster): boolean => {

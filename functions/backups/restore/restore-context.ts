@@ -5,7 +5,7 @@ import type { CurrentCluster } from '../../contract/restore-checks.ts';
 import type { StoredBackup } from '../choose-backup.ts';
 import type { SuspectParameter } from '../parameter/trust.ts';
 import type { Candidate } from './choose-cluster.ts';
-import type { CutoverComparison } from './compare-clusters.ts';
+import type { CountedCluster, CutoverComparison } from './compare-clusters.ts';
 
 /** The facts that a restore plan is based on. */
 export interface RestoreContext {
@@ -20,10 +20,10 @@ export interface RestoreContext {
   readonly cluster: ClusterView | undefined;
   /** Clients have written to that cluster, so it no longer matches its backup. */
   readonly isUsed?: boolean | undefined;
-  /** Its key count when clients last used it. */
+  /** Its key count at its last successful health check. */
   readonly lastKeyCount?: number | undefined;
-  /** Clients have left that cluster, and it does not respond. */
-  readonly isUnresponsive?: true | undefined;
+  /** Its current key count. Read only if clients have left it. */
+  readonly oldCluster?: CountedCluster | undefined;
   /** The parameter points clients to that cluster, whether or not they can write to it. */
   readonly isPublished?: boolean;
   /** Clients use the other cluster in this Region. */

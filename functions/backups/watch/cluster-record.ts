@@ -144,7 +144,7 @@ export const applyCutover = (
 /** Whether clients have used the cluster that currently has this ID. */
 export const hasHadClients = (record: ClusterRecord): boolean => record.shards.length > 0 && !isUnused(record);
 
-/** Returns the cluster's key count when clients last used it, or undefined if they never have. */
+/** Returns the cluster's key count at its last successful health check. Undefined if it has had no clients. */
 export const getLastKeyCount = (record: ClusterRecord): number | undefined =>
   hasHadClients(record) ? sumShardContents(record.shards).keys : undefined;
 

@@ -34,6 +34,7 @@ const usual: RestoreContext = {
 const asking = (request: object) => ({ request: { cache: 'catalog', ...request } });
 const testing = (more: object = {}) => ({ test: { id: 'test', cluster: undefined, isOutage: false, ...more } });
 const cluster = (status: string, backup?: string) => ({ cluster: { status, ...(backup && { backup }) } });
+const dead = { ...counted(away), isUnresponsive: true } as const;
 
 const candidate = { cluster: { status: 'available' }, isUsed: true, isPublishedCluster: false, isUnknown: false };
 /** The run works on `catalog-usw2`, and its Region has a second id. */
@@ -86,8 +87,9 @@ test.each<[string, Partial<RestoreContext>]>([
   ['by a colleague', cluster('creating')],
   ['and was not created by a restore', cluster('available')],
   ['--cluster-id catalog-usw2 .*Otherwise, delete it', { ...twoIds({}), ...cluster('available') }],
-  ['^(?!.*--existing).*not responding.*--final-snapshot', { ...cluster('available'), isUnresponsive: true }],
-  ['^(?!.*delete-).*not responding.*keep it', { ...cluster('available'), isUnresponsive: true, isUnproven: true }],
+  ['^(?!.*--existing).*not responding.*--final-snapshot', { ...cluster('available'), oldCluster: dead }],
+  ['^(?!.*delete-).*not responding.*keep it', { ...cluster('available'), oldCluster: dead, isUnproven: true }],
+  ['^(?!.*held).*currently holds 0 keys', { ...cluster('available'), lastKeyCount: 9, oldCluster: counted(away, 0) }],
   ['the other Region has not reported it', twoIds({ isUnknown: true })],
   ['has not reported it', { ...asking({ existing: true }), ...twoIds({ isUnknown: true }), ...cluster('available') }],
   [

@@ -64,8 +64,8 @@ test('the page for a returned cluster compares the clusters, and resolves no inc
 
 test.each([
   [[], undefined, []],
-  [[1], true, ['old held 1 key when clients last used it.']],
-  [[600, 20], true, ['old held 620 keys when clients last used it.']],
+  [[1], true, ['old held 1 key at its last successful health check, and may have changed since.']],
+  [[600, 20], true, ['old held 620 keys at its last successful health check, and may have changed since.']],
 ])('only a cluster that had clients has a count to report: shards with %j keys', (counts, isPending, sentences) => {
   const record = { shards: counts.map((keys) => ({ shard: `${keys}`, stream: 'a', keys })) };
   expect(withPendingCount(record, true).isCountPending).toBe(isPending);
