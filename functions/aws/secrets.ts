@@ -59,7 +59,7 @@ export const secrets: Adapter<Secrets> = (runtime) => {
 const withSecretId = (error: unknown, id: string): unknown => {
   const { $fault, message } = Object(error);
   return $fault === 'client' && !message.includes(id)
-    ? Object.assign(Object(error), { message: `${message} (${id})` })
+    ? Object.assign(Object(error), { message: `${message} (secret ${id})` })
     : error;
 };
 

@@ -65,7 +65,7 @@ test.each([
 test('an error of Secrets Manager keeps its name, and says which secret was read', async () => {
   await expect(credentials({ secret: { [west]: 'cache/absent' } })).rejects.toMatchObject({
     name: 'ResourceNotFoundException',
-    message: expect.stringContaining('(cache/absent)'),
+    message: expect.stringContaining('(secret cache/absent)'),
   });
 });
 
