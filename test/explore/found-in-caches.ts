@@ -25,6 +25,20 @@ export const foundInCaches: readonly (Pick<World, 'shape'> & {
   readonly allowed?: readonly string[];
 })[] = [
   {
+    fault: 'gdf status does not say that a service has no tasks if it also could not pick up the next endpoint.',
+    shape: 'cache',
+    sequence: {
+      ...story(
+        chapter(
+          12,
+          step('task-definition-fixed-host', inUse, lasting),
+          step('scale-to-zero', inUse, { ...lasting, seconds: 60 }),
+        ),
+      ),
+      ecsServices: true,
+    },
+  },
+  {
     fault: 'A security group blocks only the functions, and the page advises a restore that abandons the cache.',
     shape: 'cache',
     sequence: story({ ...chapter(12, step('lockout', inUse)), onCall: 'approves' }),

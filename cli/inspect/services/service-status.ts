@@ -5,7 +5,11 @@ import type { Region } from '../../../functions/contract/region.ts';
 import { listLaggingServices, usesCurrentEndpoint } from '../../../functions/paging/lead/groups.ts';
 import { isRestartBlocker } from '../../../functions/paging/lead/restart-blockers.ts';
 import { isBlocking } from '../../../functions/problems/problem.ts';
-import { formatServiceState, type RegionalServiceState } from '../../../functions/restart/service-state.ts';
+import {
+  formatServiceState,
+  noTasksDetail,
+  type RegionalServiceState,
+} from '../../../functions/restart/service-state.ts';
 import { isSplitFinding } from '../../../functions/restart/split-caches.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
@@ -13,7 +17,7 @@ import { groupItems } from '../../output/group-items.ts';
 import type { Note } from '../../output/notes.ts';
 import { formatOwnNotes, isCritical, toWarningNote } from '../../output/notes.ts';
 import { gdf } from '../../output/programs.ts';
-import { danger, indented, type Line, table } from '../../output/text.ts';
+import { danger, indented, type Line, type Piece, table } from '../../output/text.ts';
 
 /** What gdf prints about ECS services, for both datastores and caches. Every function in this file is pure. */
 
@@ -29,6 +33,12 @@ const styles = {
   stuck: 'bad',
 } as const satisfies Record<RegionalServiceState['state'], unknown>;
 
+const formatDetailCell = (service: RegionalServiceState): Piece => {
+  const { detail, findings = [] } = service;
+  if (!usesCurrentEndpoint(service) || !findings.some(isRestartBlocker)) return detail;
+  return danger(`${detail === noTasksDetail ? `${detail}, and` : 'it'} would not pick up the next endpoint`);
+};
+
 /** Formats a blank line and a table with one row per service. Empty if there are no services. */
 export const formatServiceLines = (
   services: readonly RegionalServiceState[] = [],
@@ -38,9 +48,7 @@ export const formatServiceLines = (
     formatServiceName(item),
     item.region,
     { text: item.state, style: styles[item.state] },
-    usesCurrentEndpoint(item) && item.findings?.some(isRestartBlocker)
-      ? danger('it would not pick up the next endpoint')
-      : item.detail,
+    formatDetailCell(item),
   ]);
   if (rows.length === 0) return [];
   return [
