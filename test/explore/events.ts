@@ -42,6 +42,7 @@ export const actsByCode = {
   cacheLost: [...dark, 'cache-down', 'cache-hangs', 'cache-stalls'],
   keysLost: [...nodesLost, flush],
   flush: [flush],
+  nodeFailover: ['node-failover'],
   full: ['cache-full'],
   nodesLost: [...nodesLost, 'region-down-nodes-replaced'],
   keysExpire: ['store-expiring-keys'],

@@ -22,6 +22,7 @@ import {
 import { deriveAbilities } from './answers.ts';
 import { collectStoryFindings } from './judge.ts';
 import { offerOf } from './readings/offers.ts';
+import { readyMeansReady } from './rules/ready-means-ready.ts';
 import { MINUTE_MS as minute, type SeenPage } from './story.ts';
 
 const all = 'the parameters';
@@ -301,6 +302,11 @@ test.each<[kind: string, what: string, told: StoryOverrides]>([
       events: [event(10.3, 'cache-restarts-empty')],
     },
   ],
+  [
+    'nothing',
+    'a primary node fails over during the move',
+    { moves: moved(0), commands: [ran(10, 'gdf restore')], events: [event(10.3, 'node-failover')] },
+  ],
   ['nothing', 'gdf names it', { moves: moved(0), commands: [ran(10, 'gdf restore', { result: 'holds 1 key' })] }],
   [
     'advice works: the backup lacks writes from before its time',
@@ -386,4 +392,14 @@ test.each([
   const pages = [page(11, 'failedOver', { facts: [withStatement('LostLastMs', '', 10 * minute), ...facts] })];
   const kinds = collectStoryFindings(story({ events, pages })).map(({ kind }) => kind);
   expect(kinds.includes('true: loss told too great')).toBe(isReported);
+});
+
+test.each([
+  [true, 2, undefined],
+  [false, 2, east],
+  [true, 3, east],
+])('a ready cache takes too many commands: %s, for %i with clients confined to %s', (isReported, count, confinedTo) => {
+  const commands = Array.from({ length: count }, (_, index) => ran(8 + index, 'gdf restore', { endsOutage: true }));
+  const trial = { at: 5 * minute, until: 25 * minute };
+  expect(readyMeansReady(story({ trial, commands, confinedTo })).length > 0).toBe(isReported);
 });

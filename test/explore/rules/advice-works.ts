@@ -191,9 +191,9 @@ const lostMore: Check = ({ pages }, { line, at, status, ...answer }) => {
 const lessData: Check = ({ moves, events, pages, serverless }, { line, at, endedAt, status, ...answer }) => {
   const move = moves.find((each) => each.at > at && each.at < endedAt + 15_000);
   if (!move || status !== 0 || !line.startsWith('gdf restore') || /--test|--dry-run/.test(line)) return undefined;
-  // A cluster may lose its keys right after they were counted.
-  if (events.some((each) => isA(each, 'keysLost') && each.at <= move.at && each.at > move.at - 30_000))
-    return undefined;
+  // A cluster may lose its keys right after they were counted. During a node failover, only its replicas have them.
+  const recent = events.filter((each) => each.at <= move.at && each.at > move.at - 30_000);
+  if (recent.some((each) => isA(each, 'keysLost') || isA(each, 'nodeFailover'))) return undefined;
   const { keys, lostSince = Infinity } = move;
   const dataFrom = dataFromIn(answer) ?? -Infinity;
   // Nothing can detect keys that AWS will not load, so the invariant requires only that gdf reports them.

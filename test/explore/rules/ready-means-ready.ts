@@ -3,7 +3,8 @@ import { type Finding, faultsBetween, formatStoryTime, MINUTE_MS, type Story, sn
 
 /**
  * If `gdf ready` has passed for an hour, a failover or a restore brings the clients back after the loss of their
- * Region, with at most one command and one approval. DNS clients may have to wait for Route 53.
+ * Region, with at most one command and one approval. DNS clients may have to wait for Route 53. Moving clients into an
+ * isolated network takes a second command, and `gdf ready` says that it is isolated.
  */
 export const readyMeansReady = (story: Story): readonly Finding[] => {
   if (!story.trial) return [];
@@ -16,5 +17,8 @@ export const readyMeansReady = (story: Story): readonly Finding[] => {
   const text = `gdf ready passed for an hour, and the Region was lost at ${formatStoryTime(story, at)}`;
   if (snapshotsBetween(story, until - MINUTE_MS, until).some(({ down }) => down.includes('the parameters')))
     return [{ kind: 'clients do not come back', at, text }];
-  return approvals > 1 || acted.length - approvals > 1 ? [{ kind: 'it takes more than one command', at, text }] : [];
+  const maxCommands = story.confinedTo === undefined ? 1 : 2;
+  return approvals > 1 || acted.length - approvals > maxCommands
+    ? [{ kind: 'it takes more than one command', at, text }]
+    : [];
 };
