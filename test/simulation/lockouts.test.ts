@@ -83,6 +83,11 @@ test('after a restore, gdf advises no deletion while something writes to the old
     await keepWriting(stage, 6);
     expect((await gdf('gdf status')).text).toMatch(/still writing.* on catalog-use1 .*\n.*do not delete it yet/);
     expect((await gdf('gdf ready')).text).not.toMatch(/delete-/);
+    stage.caches.store(away, 300);
+    await keepWriting(stage, 2);
+    stage.caches.flush(away);
+    await keepWriting(stage, 2);
+    expect((await gdf('gdf status')).text).toMatch(/still writing.*Keys were lost/s);
     await stage.advance(8 * minuteMs);
     expect((await gdf('gdf status')).text).not.toMatch(/still writing/);
     stage.network.mend(home, home, 'cache');

@@ -31,9 +31,13 @@ import {
 
 /** The next steps for a cache that has no outage and no running restore. Every function in this file is pure. */
 
-export const listStepsWithoutOutage = (cacheState: CacheState, flags: string): readonly NextStep[] => {
+export const listStepsWithoutOutage = (cacheState: CacheState, flags: string): readonly NextStep[] => [
+  ...(isStillWriting(cacheState.recentWrites) ? [strayWritesStep] : []),
+  ...listActiveClusterSteps(cacheState, flags),
+];
+
+const listActiveClusterSteps = (cacheState: CacheState, flags: string): readonly NextStep[] => {
   const { regions, now, lastGoodBackup } = cacheState;
-  if (isStillWriting(cacheState.recentWrites)) return [strayWritesStep];
   const loss = findOpenKeyLoss(cacheState);
   if (loss && lastGoodBackup) return [buildKeyLossStep({ ...cacheState, lastGoodBackup }, loss)];
   const problems = new Set([
