@@ -81,7 +81,9 @@ test('after a restore, gdf advises no deletion while something writes to the old
     expect(plan.text).toMatch(/passed; still receiving writes.*Still receiving writes: catalog\./s);
     expect(await gdf(`gdf restore catalog --region ${away}`)).toMatchObject({ status: 0 });
     await keepWriting(stage, 6);
-    expect((await gdf('gdf status')).text).toMatch(/still writing.* on catalog-use1 .*\n.*do not delete it yet/);
+    expect((await gdf('gdf status')).text).toMatch(
+      /still writing.* on catalog-use1 .*\n.*do not delete it yet.*if they can reach/,
+    );
     expect((await gdf('gdf ready')).text).not.toMatch(/delete-/);
     stage.caches.store(away, 300);
     await keepWriting(stage, 2);

@@ -54,7 +54,7 @@ const strayWritesStep: NextStep = {
   code: 'KeepWritersAway',
   action: 'stop writes',
   severity: 'loss',
-  text: 'Restart the clients that still use the old cluster, and do not delete it yet. Its writes are not copied.',
+  text: 'Writes to the old cluster are not copied, so do not delete it yet. Restart its clients if they can reach the new cluster.',
 };
 
 export const buildRetryStep = ({ name, regions }: CacheState, flags: string): NextStep => ({
