@@ -5,11 +5,7 @@ import type { Region } from '../../../functions/contract/region.ts';
 import { listLaggingServices, usesCurrentEndpoint } from '../../../functions/paging/lead/groups.ts';
 import { isRestartBlocker } from '../../../functions/paging/lead/restart-blockers.ts';
 import { isBlocking } from '../../../functions/problems/problem.ts';
-import {
-  formatServiceState,
-  noTasksDetail,
-  type RegionalServiceState,
-} from '../../../functions/restart/service-state.ts';
+import { formatServiceState, type RegionalServiceState } from '../../../functions/restart/service-state.ts';
 import { isSplitFinding } from '../../../functions/restart/split-caches.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
 import type { PrintOptions } from '../../output/format-advice.ts';
@@ -34,9 +30,9 @@ const styles = {
 } as const satisfies Record<RegionalServiceState['state'], unknown>;
 
 const formatDetailCell = (service: RegionalServiceState): Piece => {
-  const { detail, findings = [] } = service;
+  const { detail, isIdle, findings = [] } = service;
   if (!usesCurrentEndpoint(service) || !findings.some(isRestartBlocker)) return detail;
-  return danger(`${detail === noTasksDetail ? `${detail}, and` : 'it'} would not pick up the next endpoint`);
+  return danger(`${isIdle ? `${detail}, and` : 'it'} would not pick up the next endpoint`);
 };
 
 /** Formats a blank line and a table with one row per service. Empty if there are no services. */
