@@ -58,9 +58,7 @@ export const secrets: Adapter<Secrets> = (runtime) => {
 /** Errors such as "Access to KMS is not allowed" name neither the secret nor its key. */
 const withSecretId = (error: unknown, id: string): unknown => {
   const { $fault, message } = Object(error);
-  return $fault === 'client' && !message.includes(id)
-    ? Object.assign(Object(error), { message: `${message} (secret ${id})` })
-    : error;
+  return $fault === 'client' ? Object.assign(Object(error), { message: `${message} (secret ${id})` }) : error;
 };
 
 /**
