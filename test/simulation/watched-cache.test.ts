@@ -47,7 +47,7 @@ test('gdf status still mentions the flapping while the cache is stalled again', 
     await stalled;
   }));
 
-test('in a second outage, no advice moves clients to the dead cluster of the first', () =>
+test('in a second outage, the dry run offers no cutover to the dead cluster of the first', () =>
   play('cache-both-ways', [/ALARM resolved/, /ALARM open/], async (stage, gdf) => {
     stage.caches.kill(first);
     await stage.advance(5 * minuteMs);
