@@ -2,8 +2,8 @@ import { findBackedUpDatastore } from '../../../functions/contract/backup-cluste
 import type { Config } from '../../../functions/contract/config.ts';
 import { formatServiceName, hasServices } from '../../../functions/contract/ecs-services.ts';
 import { listConfiguredCaches, listServicesInRegion } from '../../../functions/contract/protected-caches.ts';
+import { buildConnectStatement, buildEndpointStatement, formatPolicy } from '../policies/statements.ts';
 import { type Action, type Context, onlyIf } from './action.ts';
-import { buildConnectStatement, buildEndpointStatement, formatPolicy } from './policies.ts';
 
 type Caches = ReturnType<typeof listConfiguredCaches>;
 

@@ -4,9 +4,7 @@ import { names } from '../../../functions/contract/names.ts';
 import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
 import { gdf } from '../../output/programs.ts';
 import { listCacheConnections, listRuleCommands } from '../firewall/security-rules.ts';
-import { type Action, type Context, onlyIf } from './action.ts';
-import { listApplicationActions } from './applications.ts';
-import { listLifecycleBlocks } from './lifecycle-blocks.ts';
+import { splitPolicy } from '../policies/split-policy.ts';
 import {
   approverRole,
   buildApproverStatement,
@@ -14,8 +12,10 @@ import {
   hasBackups,
   listEngineerStatements,
   listPipelineStatements,
-} from './policies.ts';
-import { splitPolicy } from './split-policy.ts';
+} from '../policies/statements.ts';
+import { type Action, type Context, onlyIf } from './action.ts';
+import { listApplicationActions } from './applications.ts';
+import { listLifecycleBlocks } from './lifecycle-blocks.ts';
 
 interface Step {
   /** A heading in docs/deploy.md. */

@@ -1,4 +1,4 @@
-import { formatPolicy, type Statement } from './policies.ts';
+import { formatPolicy, type Statement } from './statements.ts';
 
 /**
  * The size limit of a managed policy. White space is not counted.
