@@ -44,7 +44,8 @@ const readConfigFile = (): unknown => {
   try {
     return JSON.parse(readFileSync(new URL('../config.json', import.meta.url), 'utf8'));
   } catch (cause) {
-    throw new SettingMissing("config.json: missing from the function's zip, or not valid JSON", { cause });
+    const { code = 'not valid JSON' } = Object(cause);
+    throw new SettingMissing(`config.json: cannot be read from the function's zip (${code})`, { cause });
   }
 };
 

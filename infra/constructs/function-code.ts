@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { chmodSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { AssetHashType, DockerImage, FileSystem } from 'aws-cdk-lib';
 import { Code } from 'aws-cdk-lib/aws-lambda';
@@ -23,9 +23,23 @@ export const createFunctionAsset = (config: Config): Code => {
         tryBundle: (outputDir) => {
           FileSystem.copyDirectory(functionCode(), outputDir);
           writeFileSync(path.join(outputDir, 'config.json'), configuration);
+          makeReadable(outputDir);
           return true;
         },
       },
     },
   });
+};
+
+/**
+ * The CDK zips files with the modes that the umask gave them, and Lambda reads them as another user. The asset hash
+ * ignores modes, so they must not vary. https://github.com/aws/aws-cdk/issues/8233
+ */
+const makeReadable = (folder: string): void => {
+  chmodSync(folder, 0o755);
+  for (const entry of readdirSync(folder, { withFileTypes: true })) {
+    const entryPath = path.join(folder, entry.name);
+    if (entry.isDirectory()) makeReadable(entryPath);
+    else chmodSync(entryPath, 0o644);
+  }
 };

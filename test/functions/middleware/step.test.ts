@@ -89,6 +89,6 @@ test('settings come from the environment, and the error mentions every wrong var
   // The call fails, not the import, because Lambda would report a failed import without the error's name.
   await expect(toLambdaHandler({ inWorld: () => async () => 'never' })({}, context)).rejects.toMatchObject({
     name: 'SettingMissing',
-    message: expect.stringContaining('config.json'),
+    message: expect.stringMatching(/^config.json: .*ENOENT/),
   });
 });
