@@ -4,16 +4,19 @@ import { Region } from './region.ts';
 export const perRegion = <T extends z.ZodType>(value: T) => z.record(Region, value);
 
 /**
- * The complete ARN, including the six characters that Secrets Manager appends to the name. A permission on a partial
- * ARN grants no access.
+ * A name, or the complete ARN with the six characters that Secrets Manager appends to the name. Never turn a name into
+ * a partial ARN, which is ambiguous if the name itself ends in a hyphen and six characters.
  * https://docs.aws.amazon.com/secretsmanager/latest/userguide/troubleshoot.html#ARN_secretnamehyphen
  */
-const SecretArn = z
+const SecretId = z
   .string()
   .regex(
-    /^arn:aws[\w-]*:secretsmanager:[a-z0-9-]+:\d{12}:secret:[\w/+=.@-]+-[A-Za-z0-9]{6}$/,
-    'expected the complete ARN of a secret, which ends in a hyphen and six characters',
+    /^[\w/+=.@-]{1,512}$|^arn:aws[\w-]*:secretsmanager:[a-z0-9-]+:\d{12}:secret:[\w/+=.@-]+-[A-Za-z0-9]{6}$/,
+    "expected a secret's name, or its complete ARN with the six-character suffix",
   );
+
+/** Whether a configured secret is an ARN. A name cannot contain a colon. */
+export const isSecretArn = (secret: string): boolean => secret.startsWith('arn:');
 
 /**
  * An ElastiCache user, not an IAM user. Only ElastiCache's built-in users have a dot in their id, such as
@@ -30,7 +33,11 @@ export const Access = z.strictObject({
     .union([
       z.literal('none'),
       z.strictObject({
-        secret: perRegion(SecretArn),
+        secret: z.record(
+          Region,
+          SecretId,
+          "expected a secret for each Region, such as { 'us-east-1': 'prod/redis', … }",
+        ),
       }),
       z.strictObject({ iam: z.strictObject({ user: CacheUser }) }),
     ])

@@ -1,4 +1,5 @@
 import { findExhaustedPartition } from './aws-regions.ts';
+import { isSecretArn } from './cache-access.ts';
 import type { Datastore } from './config.ts';
 import { type ConfigProblem, formatConfigValue, listOrNone } from './config-problem.ts';
 import { canConfirm, listConfirmationOptions } from './confirmations.ts';
@@ -88,10 +89,10 @@ const checkSecrets = ({ access: { auth }, replicationGroups }: CacheAccessSettin
   return [
     ...checkSameRegions(path, Object.keys(auth.secret), {
       members: Object.keys(replicationGroups),
-      description: 'one secret ARN for each Region of replicationGroups',
+      description: 'one secret for each Region of replicationGroups',
     }),
     ...Object.entries(auth.secret)
-      .filter(([region, arn]) => arn.split(':')[3] !== region)
+      .filter(([region, secret]) => isSecretArn(secret) && secret.split(':')[3] !== region)
       .map(([region, arn]) => ({
         path: [...path, region],
         expected: `a secret stored in ${region}, because other Regions may be down`,

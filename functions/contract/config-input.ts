@@ -267,7 +267,7 @@ type AccessInput = {
   /** Whether the caches use encryption in transit. */
   tls: boolean;
   /**
-   * The authentication method: `'none'`, `{ secret: { <Region>: <ARN> } }` or `{ iam: { user } }`.
+   * The authentication method: `'none'`, `{ secret: { <Region>: <name or ARN> } }` or `{ iam: { user } }`.
    * @default 'none'
    */
   auth?: 'none' | SecretAuthInput | IamAuthInput | undefined;
@@ -280,7 +280,8 @@ type AccessInput = {
 
 type SecretAuthInput = {
   /**
-   * The complete ARN of a secret in each of the cache's Regions. The secret contains a bare AUTH token, a `rediss://`
+   * The name or complete ARN of a secret in each of the cache's Regions. A replica has the same name as its original.
+   * A secret in another account needs its ARN. The secret contains a bare AUTH token, a `rediss://`
    * URL, or `{"username": "…", "password": "…"}`, where the user name is optional. All secrets must contain the same
    * credentials, and every Region must accept them. [Other keys](clients.md#authentication), such as `auth_token`, are also
    * supported.

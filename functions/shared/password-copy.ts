@@ -14,10 +14,10 @@ export const formatPasswordCopyHints = (
   const [, cache] = listConfiguredCaches(config).find(([cacheName]) => cacheName === name) ?? [];
   const auth = cache?.access.auth ?? 'none';
   if (auth === 'none' || !('secret' in auth)) return [];
-  const copies = Object.entries(auth.secret).filter(([, arn]) => isPasswordCopy(config, { name, arn }));
+  const copies = Object.entries(auth.secret).filter(([, secret]) => isPasswordCopy(config, { name, secret }));
   const text = facts.map((fact) => print(config, fact)).join('\n');
-  // The error for an unusable value starts with the secret's ARN and a colon.
-  if (!copies.some(([, arn]) => passwordErrors.test(text) || text.includes(`${arn}: `))) return [];
+  // The error for an unusable value starts with the secret's name or ARN, and a colon.
+  if (!copies.some(([, secret]) => passwordErrors.test(text) || text.includes(`${secret}: `))) return [];
   const regions = copies.map(([region]) => region).join(' and ');
   return [advice`The functions in ${regions} use a copy of the password. To refresh it, run: ${gdf('bootstrap')}`];
 };
@@ -25,8 +25,8 @@ export const formatPasswordCopyHints = (
 /** Whether a secret is the copy that a bootstrap stack holds for this cache. */
 export const isPasswordCopy = (
   deployment: Deployment,
-  { name, arn }: { readonly name: string; readonly arn: string },
-): boolean => arn.replace(/-\w{6}$/, '').endsWith(`:secret:${deploymentNames(deployment).passwordCopy(name)}`);
+  { name, secret }: { readonly name: string; readonly secret: string },
+): boolean => secret.replace(/^arn:.*:secret:(.+)-\w{6}$/, '$1') === deploymentNames(deployment).passwordCopy(name);
 
 /** Stored findings and Step Functions errors keep these replies from Redis and Secrets Manager only as text. */
 const passwordErrors = /\b(WRONGPASS|NOAUTH)\b|can't find the specified secret value/;

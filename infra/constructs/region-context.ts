@@ -1,6 +1,7 @@
 import type { CfnFunction } from 'aws-cdk-lib/aws-lambda';
 import { getRegionPartition } from '../../functions/contract/aws-regions.ts';
 import type { BackedUpCache } from '../../functions/contract/backups.ts';
+import { isSecretArn } from '../../functions/contract/cache-access.ts';
 import type { Config, Datastore } from '../../functions/contract/config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
 import { type EcsService, formatServiceName } from '../../functions/contract/ecs-services.ts';
@@ -89,6 +90,9 @@ export const createArnBuilder = ({ config, region: localRegion }: RegionContext)
     /** A resource that a new cluster references. `kind` is `subnetgroup`, `parametergroup` or `usergroup`. */
     cacheSetting: (kind: string, name: string) => elastiCache(localRegion, `${kind}:${name}`),
     ecsService: (service: EcsService) => arn('ecs', localRegion, `${account}:service/${formatServiceName(service)}`),
+    /** For a name, `??????` matches the random suffix. Unlike `*`, it does not match a secret with a longer name. */
+    secret: (id: string): string =>
+      isSecretArn(id) ? id : arn('secretsmanager', localRegion, `${account}:secret:${id}-??????`),
     bucket: (name: string) => `arn:${partition}:s3:::${name}`,
     cacheUser: (id: string, region: string) => elastiCache(region, `user:${id}`),
     /** Any KMS key in this Region, including keys that other accounts share. */

@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs';
 import { afterEach, describe, expect, test } from '@jest/globals';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { away, cache, datastore, home, serverless, subnets, xml } from './mock-account.ts';
@@ -155,6 +156,20 @@ describe('gdf bootstrap', () => {
     expect(await account.refresh(['--yes'])).toMatchObject({ status: 0 });
     expect(account.secrets[copy]?.SecretString).toContain(rotated);
     expect(await account.refresh([])).toMatchObject({ status: 0, out: 'Nothing changed.\n' });
+  });
+
+  test('follows secrets that the configuration specifies by name, and reads no original with --region', async () => {
+    await start();
+    await bootstrap(fromSource);
+    const config = account.readConfig();
+    config.backups.catalog.access.auth.secret = { [home]: 'prod/redis-secret', [away]: 'failover-bootstrap/catalog' };
+    writeFileSync(account.file, JSON.stringify(config));
+    expect(await account.refresh(['--region', away])).toMatchObject({ status: 0 });
+    expect(lastLine(await account.refresh(['--yes']))).toContain(`prod/redis-secret does not exist in ${home}`);
+    account.secrets[secretArn(home, 'prod/redis-secret')] = { SecretString: rotated };
+    account.adopt(await account.refresh(plan));
+    expect(await account.refresh(['--yes'])).toMatchObject({ status: 0 });
+    expect(account.secrets[copy]?.SecretString).toContain(rotated);
   });
 
   test('takes a hidden password for one Region without the original, asks again after a typo, and keeps the user name', async () => {

@@ -55,6 +55,7 @@ export const startBootstrapAccount = async (account: Parameters<typeof createMoc
   return {
     ...state,
     init,
+    file,
     refresh: (args: readonly string[], environment = {}) => gdf(['bootstrap', '--config', file, ...args], environment),
     /** Takes the templates that a command printed as deployed. */
     adopt: ({ out }: { out: string }): void => {

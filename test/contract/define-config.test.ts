@@ -136,9 +136,15 @@ test.each<[what: string, line: string, input: unknown]>([
     changed({ gameDays: { home: 'us-east-1', schedule: 'rate(30 days)' } }),
   ],
   ['two partitions', 'witness: expected a Region in the partition aws, like', changed({}, { witness: 'cn-north-1' })],
-  ['a partial secret ARN', 'expected the complete ARN', secretOf((region) => arn(region).replace('-AbCdEf', ''))],
-  ['a truncated secret ARN', 'expected the complete ARN', secretOf((region) => `arn:aws:secretsmanager:${region}`)],
-  ['a secret ARN with a JSON key', 'expected the complete ARN', secretOf((region) => `${arn(region)}:password::`)],
+  ['a wildcard in a secret name', "expected a secret's name", secretOf(() => 'prod/*')],
+  [
+    'one secret without Regions',
+    'secret: expected a secret for each Region, such as',
+    changed({ access: { tls: true, auth: { secret: 'prod/redis' } } }),
+  ],
+  ['a partial secret ARN', 'or its complete ARN', secretOf((region) => arn(region).replace('-AbCdEf', ''))],
+  ['a truncated secret ARN', 'or its complete ARN', secretOf((region) => `arn:aws:secretsmanager:${region}`)],
+  ['a secret ARN with a JSON key', 'or its complete ARN', secretOf((region) => `${arn(region)}:password::`)],
   [
     'an IAM user',
     'the id of an ElastiCache user',
@@ -304,4 +310,8 @@ test.each([
   ['is it misspelt?', changed({ colour: 'red' })],
 ])('the problem for an unknown setting asks: %s', (question, input) => {
   expect(problemsOf(input).join()).toContain(`no such member (${question})`);
+});
+
+test('each Region can specify its secret by name or by ARN', () => {
+  expect(problemsOf(changed(secrets({ 'us-east-1': 'prod/redis-secret', 'us-west-2': arn('us-west-2') })))).toEqual([]);
 });

@@ -121,9 +121,11 @@ const listPasswordNeeds = ({ config, stacks }: Deployed): readonly PasswordNeed[
   Object.entries({ ...config.datastores, ...config.backups }).flatMap(([cache, { access }]) => {
     const { auth } = access;
     if (auth === 'none' || !('secret' in auth)) return [];
-    const isCopy = (arn = ''): boolean => isPasswordCopy(config, { name: cache, arn });
+    const isCopy = (secret = ''): boolean => isPasswordCopy(config, { name: cache, secret });
     const owners = stacks.filter(({ region }) => isCopy(auth.secret[region]));
-    const original = Object.values(auth.secret).find((arn) => !isCopy(arn));
+    const original = Object.entries(auth.secret)
+      .map(([region, id]) => ({ region, id }))
+      .find(({ id }) => !isCopy(id));
     return owners.length > 0 ? [{ cache, stacks: owners, original, suggestions: [], hasUserGroup: false }] : [];
   });
 

@@ -149,7 +149,7 @@ export const useCredentials = (
 ): Grant => {
   const arn = createArnBuilder(context);
   const secrets = datastores.flatMap(({ access: { auth } }) =>
-    auth !== 'none' && 'secret' in auth ? [auth.secret[context.region] ?? ''] : [],
+    auth !== 'none' && 'secret' in auth ? [arn.secret(auth.secret[context.region] ?? '')] : [],
   );
   const connections = datastores.flatMap((datastore) => {
     const { auth } = datastore.access;

@@ -3,6 +3,7 @@ import { print } from '../../../functions/contract/advice.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import type { Page } from '../../../functions/contract/page.ts';
 import { composePage } from '../../../functions/paging/pages/compose.ts';
+import { isPasswordCopy } from '../../../functions/shared/password-copy.ts';
 import { configOf, secretIn } from '../../simulation/assembly/shapes.ts';
 
 const copied = configOf('isolated');
@@ -41,4 +42,12 @@ test.each([
   ['a cluster that was restored with the stale password', { kind: 'restored' }],
 ] as const)('a page does not name it for %s', (_, context) => {
   expect(namesCommand('WRONGPASS', context)).toBe(false);
+});
+
+test.each([
+  ['catalog', 'failover-bootstrap/catalog', true],
+  ['catalog-europe', 'failover-bootstrap/catalog-europe', true],
+  ['catalog', 'failover-bootstrap/catalog-europe', false],
+])('the end of a name is not mistaken for the suffix of an ARN: %s, %s', (name, secret, isCopy) => {
+  expect(isPasswordCopy(copied, { name, secret })).toBe(isCopy);
 });

@@ -8,14 +8,14 @@ import { type BootstrapContext, callRegion } from '../context.ts';
 import type { BootstrapStack } from '../stacks.ts';
 import { findPasswordSource, logicalIds, withPasswordCopy } from '../template.ts';
 import { obtainPasswords, type PasswordOptions, type PasswordRequest } from './obtain.ts';
-import { type Password, readValue } from './read-source.ts';
+import { type ConfiguredSecret, type Password, readValue, resolveSecretArn } from './read-source.ts';
 import { parseSource } from './source.ts';
 
 export interface PasswordNeed extends Pick<PasswordRequest, 'cache' | 'suggestions' | 'hasUserGroup'> {
   /** The stacks of the Regions that need the password. */
   readonly stacks: readonly BootstrapStack[];
   /** A secret of the user's that the configuration names for another Region. */
-  readonly original?: string | undefined;
+  readonly original?: ConfiguredSecret | undefined;
 }
 
 export interface PasswordPlan extends PasswordRequest {
@@ -41,10 +41,11 @@ export const planPasswords = async (
 ): Promise<readonly PasswordPlan[]> => {
   const requests = [];
   for (const need of options.needs)
-    requests.push({
-      ...(await readCopies(context, need)),
-      ...(options.originals === 'ignore' && { remembered: undefined }),
-    });
+    requests.push(
+      options.originals === 'ignore'
+        ? { ...(await readCopies(context, { ...need, original: undefined })), remembered: undefined }
+        : await readCopies(context, need),
+    );
   const passwords = await obtainPasswords(context, { ...options, requests });
   return requests.map(({ stored, ...request }) => {
     const password = keepUser(passwords.get(request.cache), [...stored.values()].find(Boolean));
@@ -112,8 +113,11 @@ const readCopies = async (context: BootstrapContext, { stacks, original, ...need
   }
   const [first, ...others] = stored.values();
   const [recorded = ''] = stacks.flatMap(({ deployed }) => findPasswordSource(deployed, need.cache) ?? []);
+  const originalArn = original && (await resolveSecretArn(context, original));
   // The recorded source may be the same secret, with a JSON key.
-  const remembered = parseSource(original === undefined || recorded.startsWith(original) ? recorded : original);
+  const remembered = parseSource(
+    originalArn === undefined || recorded.startsWith(originalArn) ? recorded : originalArn,
+  );
   const hasCopies = first !== undefined && others.every((other) => isDeepStrictEqual(other, first));
   return { ...need, stored, remembered, hasCopies };
 };

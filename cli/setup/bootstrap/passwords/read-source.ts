@@ -6,6 +6,7 @@ import {
   SecretsManagerClient,
 } from '@aws-sdk/client-secrets-manager';
 import { GetParameterCommand, SSMClient } from '@aws-sdk/client-ssm';
+import { isSecretArn } from '../../../../functions/contract/cache-access.ts';
 import { parseJson } from '../../../../functions/contract/parse-json.ts';
 import type { Credentials } from '../../../../functions/contract/touch.ts';
 import { isDenial } from '../../../../functions/shared/call-result.ts';
@@ -70,6 +71,30 @@ export const readValue = (
       throw error instanceof SyntaxError ? new Error('the response is incomplete or malformed') : error;
     }
   });
+
+/** One entry of `access.auth.secret`. `id` is a name or an ARN. */
+export interface ConfiguredSecret {
+  readonly region: string;
+  readonly id: string;
+}
+
+/** Returns a secret's complete ARN, which takes a call only for a name. Throws `UsageError`. */
+export const resolveSecretArn = async (
+  context: BootstrapContext,
+  { region, id }: ConfiguredSecret,
+): Promise<string> => {
+  if (isSecretArn(id)) return id;
+  const client = context.aws.connect(SecretsManagerClient, region);
+  const secret = await callRegion(context, region, () =>
+    client
+      .send(new DescribeSecretCommand({ SecretId: id }))
+      .catch((error: unknown) =>
+        Object(error).name === 'ResourceNotFoundException' ? undefined : Promise.reject(error),
+      ),
+  );
+  if (secret?.ARN) return secret.ARN;
+  throw new UsageError(`the secret ${id} does not exist in ${region}: create it, or correct access.auth.secret`);
+};
 
 /** A customer managed key or a Deny in the secret's policy may lock the functions out. In doubt, they get a copy. */
 const inspectSecret = async (context: BootstrapContext, { region, arn: SecretId }: PasswordSource) => {
