@@ -7,6 +7,7 @@ import type { Region } from '../functions/contract/region.ts';
 import { BackupCopies } from './constructs/backup-buckets.ts';
 import { listUntaggableTypes } from './constructs/platform.ts';
 import { listLocalCaches } from './constructs/region-context.ts';
+import { resolveConfig } from './constructs/stack-context.ts';
 import { GlobalDatastoreFailover } from './global-datastore-failover.ts';
 import { GlobalDatastoreTakeover, listTakeoverRegions } from './global-datastore-takeover.ts';
 import { GlobalDatastoreWitness } from './global-datastore-witness.ts';
@@ -16,7 +17,8 @@ import { GlobalDatastoreWitness } from './global-datastore-witness.ts';
  * an additional stack for the copies, and a `dns.takeover` Region gets one for its DNS names. The stacks do not
  * reference each other. `scope` is an app or a stage.
  */
-export const addFailoverStacks = (scope: Construct, config: Config): readonly Stack[] => {
+export const addFailoverStacks = (scope: Construct, input: Config): readonly Stack[] => {
+  const config = resolveConfig(input);
   const existingStackId = config.regions
     .map((region) => `${getDeploymentPrefix(config)}failover-${region}`)
     .find((id) => scope.node.tryFindChild(id));

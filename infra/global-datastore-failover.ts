@@ -26,7 +26,7 @@ import type { RegionContext } from './constructs/region-context.ts';
 import { listLocalCaches, listLocalDatastores } from './constructs/region-context.ts';
 import { hasRestart, Restart } from './constructs/restart.ts';
 import { Shared } from './constructs/shared.ts';
-import { resolveStackContext } from './constructs/stack-context.ts';
+import { resolveConfig, resolveStackContext } from './constructs/stack-context.ts';
 import { createFailoverTasks } from './constructs/task-functions.ts';
 import { createPagingTopics, type TopicProps } from './constructs/topic.ts';
 import { TouchCache } from './constructs/touch-cache.ts';
@@ -95,10 +95,10 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
 
   constructor(scope: Construct, id: string, props: GlobalDatastoreFailoverProps) {
     super(scope, id);
-    const { config } = props;
+    const config = resolveConfig(props.config);
     const { connections, vpcConfig } = resolveConstructNetwork(this, props);
     const context: RegionContext = {
-      ...resolveStackContext(this, { ...props, allowedRegions: config.regions }),
+      ...resolveStackContext(this, { ...props, config, allowedRegions: config.regions }),
       vpcConfig,
     };
     applyPlatformSettings(this, context);

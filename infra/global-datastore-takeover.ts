@@ -13,7 +13,7 @@ import { getTakeover, getTakeoverForRegion } from '../functions/contract/takeove
 import { acknowledgeNoAccessLog } from './constructs/backup-buckets.ts';
 import { healthCheckerRanges } from './constructs/health-checker-ranges.ts';
 import { applyPlatformSettings } from './constructs/platform.ts';
-import { resolveStackContext } from './constructs/stack-context.ts';
+import { resolveConfig, resolveStackContext } from './constructs/stack-context.ts';
 
 export interface GlobalDatastoreTakeoverProps {
   /** The result of `defineConfig`. Use the same configuration in every Region. */
@@ -42,11 +42,12 @@ export class GlobalDatastoreTakeover extends Construct {
   /** The bucket for the takeover flags. Anyone who can write an object to it can point clients to this Region. */
   readonly bucket: IBucket;
 
-  constructor(scope: Construct, id: string, { config, region: specifiedRegion }: GlobalDatastoreTakeoverProps) {
+  constructor(scope: Construct, id: string, props: GlobalDatastoreTakeoverProps) {
     super(scope, id);
+    const config = resolveConfig(props.config);
     const allowedRegions = listTakeoverRegions(config);
     if (allowedRegions.length === 0) throw new InvalidConfig(['datastores: expected one with dns.takeover, got none']);
-    const { region } = resolveStackContext(this, { config, region: specifiedRegion, allowedRegions });
+    const { region } = resolveStackContext(this, { ...props, config, allowedRegions });
     applyPlatformSettings(this, { config, region });
     const bucketName = deploymentNames(config).flagBucket(region);
     this.bucket = createFlagBucket(this, bucketName);

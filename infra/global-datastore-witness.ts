@@ -8,7 +8,7 @@ import type { Region } from '../functions/contract/region.ts';
 import { combineGrants, type Grant, grant } from './constructs/grants/grant.ts';
 import { applyPlatformSettings } from './constructs/platform.ts';
 import { createArnBuilder, type RegionContext } from './constructs/region-context.ts';
-import { resolveStackContext } from './constructs/stack-context.ts';
+import { resolveConfig, resolveStackContext } from './constructs/stack-context.ts';
 import { TaskFunction } from './constructs/task-function.ts';
 
 export interface GlobalDatastoreWitnessProps {
@@ -23,11 +23,12 @@ export class GlobalDatastoreWitness extends Construct {
   /** Reports whether a member Region's ElastiCache API is responding. It runs only on request. */
   readonly function: IFunction;
 
-  constructor(scope: Construct, id: string, { config, region }: GlobalDatastoreWitnessProps) {
+  constructor(scope: Construct, id: string, props: GlobalDatastoreWitnessProps) {
     super(scope, id);
+    const config = resolveConfig(props.config);
     if (config.witness === undefined)
       throw new InvalidConfig(['witness: expected a Region without members, got nothing']);
-    const context = resolveStackContext(this, { config, region, allowedRegions: [config.witness] });
+    const context = resolveStackContext(this, { ...props, config, allowedRegions: [config.witness] });
     applyPlatformSettings(this, context);
     // Keep this scope, because it is part of the logical IDs.
     this.function = new TaskFunction(new Construct(this, 'Witness'), 'Witness', {

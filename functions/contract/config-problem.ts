@@ -33,7 +33,7 @@ const stringify = (value: unknown): string => {
     return JSON.stringify(value) ?? typeof value;
   } catch {
     // The value cannot be serialised as JSON, for example because it is cyclic or nested too deeply.
-    return `a ${typeof value} that cannot be shown`;
+    return 'a value that cannot be shown';
   }
 };
 

@@ -9,7 +9,7 @@ import { getSameAccountCondition } from './grants/backups.ts';
 import { applyPlatformSettings } from './platform.ts';
 import type { RegionContext } from './region-context.ts';
 import { createArnBuilder, listLocalCaches, listRegionsLocalFirst } from './region-context.ts';
-import { resolveStackContext } from './stack-context.ts';
+import { resolveConfig, resolveStackContext } from './stack-context.ts';
 
 /**
  * ElastiCache can use these buckets only with S3 managed encryption (SSE-S3). A deleted file can be recovered for a
@@ -70,8 +70,9 @@ const grantElastiCacheAccess = (bucket: Bucket, { region }: RegionContext, actio
 export class BackupCopies extends Construct {
   readonly bucket: IBucket;
 
-  constructor(scope: Construct, id: string, { config }: { readonly config: Config }) {
+  constructor(scope: Construct, id: string, props: { readonly config: Config }) {
     super(scope, id);
+    const config = resolveConfig(props.config);
     const context = resolveStackContext(this, { config, allowedRegions: config.regions });
     applyPlatformSettings(this, context);
     const bucketName = deploymentNames(context.config).copyBucket(context.region);

@@ -1,9 +1,9 @@
+import { isDeepStrictEqual } from 'node:util';
 import { Stack, Token } from 'aws-cdk-lib';
 import type { Construct, IConstruct } from 'constructs';
-import type { Config } from '../../functions/contract/config.ts';
-import { formatConfigProblem } from '../../functions/contract/config-problem.ts';
+import { Config } from '../../functions/contract/config.ts';
 import { findCdkTokens } from '../../functions/contract/config-tokens.ts';
-import { InvalidConfig } from '../../functions/contract/define-config.ts';
+import { defineConfig } from '../../functions/contract/define-config.ts';
 import { describeDeployment } from '../../functions/contract/deployment.ts';
 import type { Region } from '../../functions/contract/region.ts';
 import { listOwnedResources } from './ownership.ts';
@@ -18,17 +18,35 @@ interface StackExpectations {
 }
 
 /**
- * Resolves the account and Region of the stack that contains a construct. Names and grants include both, so they must
- * match the configuration. Otherwise, throws a one-line error that says what to fix.
+ * Returns a complete configuration unchanged. Any other has skipped `defineConfig` or was modified afterwards, so it
+ * is validated and gets its defaults. Throws `InvalidConfig`.
  */
-export const resolveStackContext = (
+export const resolveConfig = (config: Config): Config => {
+  const { success, data } = Config.safeParse(config);
+  return success && isDeepStrictEqual(data, config) && findCdkTokens(config).length === 0
+    ? config
+    : defineConfig(config);
+};
+
+/** Like `resolveStackRegion`, for a construct whose resources have fixed names. Throws if another one has the same. */
+export const resolveStackContext = (scope: Construct, expectations: StackExpectations): RegionContext => {
+  const context = { config: expectations.config, region: resolveStackRegion(scope, expectations) };
+  const [conflict] = findSiblingConstructs(scope, context).flatMap((sibling) =>
+    findConflicts({ scope, context }, sibling),
+  );
+  if (conflict !== undefined) throw new Error(`${scope.node.path}: ${conflict}`);
+  contexts.set(scope, context);
+  return context;
+};
+
+/**
+ * Resolves the Region of the stack that contains a construct. Names and grants include the account and the Region, so
+ * both must match the configuration. Otherwise, throws a one-line error that says what to fix.
+ */
+export const resolveStackRegion = (
   scope: Construct,
   { config, region: specifiedRegion, allowedRegions }: StackExpectations,
-): RegionContext => {
-  // The app may have modified the configuration after `defineConfig` validated it.
-  const tokens = findCdkTokens(config);
-  if (tokens.length > 0) throw new InvalidConfig(tokens.map(formatConfigProblem));
-
+): Region => {
   const { account, region: stackRegion } = Stack.of(scope);
   const region = Token.isUnresolved(stackRegion) ? specifiedRegion : stackRegion;
   const createStackError = (line: string) => new Error(`${scope.node.path}: ${line}`);
@@ -41,13 +59,7 @@ export const resolveStackContext = (
     throw createStackError(
       `expected a stack in ${specifiedRegion ?? allowedRegions.join(' or ')}, as configured, but got one in ${region}`,
     );
-  const context = { config, region };
-  const [conflict] = findSiblingConstructs(scope, context).flatMap((sibling) =>
-    findConflicts({ scope, context }, sibling),
-  );
-  if (conflict !== undefined) throw createStackError(conflict);
-  contexts.set(scope, context);
-  return context;
+  return region;
 };
 
 const contexts = new WeakMap<IConstruct, RegionContext>();

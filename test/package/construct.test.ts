@@ -4,12 +4,24 @@ import { Annotations, Match, Template } from 'aws-cdk-lib/assertions';
 import { Port, SecurityGroup, Vpc } from 'aws-cdk-lib/aws-ec2';
 import { PolicyStatement, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import { Key } from 'aws-cdk-lib/aws-kms';
+import { Secret } from 'aws-cdk-lib/aws-secretsmanager';
 import { CfnTopicPolicy, Topic, TopicPolicy } from 'aws-cdk-lib/aws-sns';
 import demo from '../../failover.config.ts';
 import { TaskFunction } from '../../infra/constructs/task-function.ts';
 import { createPagingTopics } from '../../infra/constructs/topic.ts';
-import { defineConfig, GlobalDatastoreFailover } from '../../infra/index.ts';
+import {
+  addFailoverStacks,
+  BackupCopies,
+  type Config,
+  defineConfig,
+  GlobalDatastoreFailover,
+  GlobalDatastoreTakeover,
+  GlobalDatastoreWitness,
+  InvalidConfig,
+} from '../../infra/index.ts';
+import { holdersIn } from '../infra/holder.ts';
 import { iamFaultsIn } from '../infra/iam-reference.ts';
+import { memberStack, synthesise } from '../infra/synthesised.ts';
 
 const { account } = demo;
 const [region = ''] = demo.regions;
@@ -231,4 +243,49 @@ test('one topic cannot receive pages in two formats', () => {
   expect(() => createPagingTopics(stack, { config, region }, { topic, pagerTopic: topic })).toThrow(
     'expected different topics',
   );
+});
+
+const withSessions = (change: object): Config =>
+  ({ ...demo, backups: undefined, datastores: { sessions: { ...demo.datastores.sessions, ...change } } }) as Config;
+const withSecret = (secret: unknown) => ({ access: { tls: true, auth: { secret } } });
+
+test.each<[RegExp, (stack: Stack) => object]>([
+  [/replicationGroups.us-east-1: .*a CDK token.*current ID/, () => ({ replicationGroups: { [region]: Fn.ref('Id') } })],
+  [/network.us-east-1.vpc: .*a CDK token.*vpc property/, () => ({ network: { [region]: { vpc: Fn.ref('Id') } } })],
+  [
+    /network.us-east-1.vpc: .*construct Mine.Vpc.*vpc property/,
+    (stack) => ({ network: { [region]: { vpc: new Vpc(stack, 'Vpc') } } }),
+  ],
+  [/secret: .*construct Mine.Token.*secret's current name/, (stack) => withSecret(new Secret(stack, 'Token'))],
+  [
+    /secret.us-east-1: .*a CDK token.*secret's current name/,
+    (stack) => withSecret({ [region]: new Secret(stack, 'Token').secretName }),
+  ],
+])('a token or a construct gets one line with advice for its setting: %s', (line, change) => {
+  expect(() => defineConfig(withSessions(change(newStack())))).toThrow(new RegExp(`^.*${line.source}.*$`));
+});
+
+test('a configuration without defineConfig gets its defaults', () => {
+  const bare = { ...withSessions({ policy: undefined, clientAlarms: undefined, gameDays: undefined }), compact: true };
+  const listTemplates = (each: Config): string[] => [...synthesise(each).values()].map(({ text }) => text);
+  expect(listTemplates(bare)).toEqual(listTemplates(defineConfig(bare)));
+});
+
+test.each([undefined, {}, { default: 'the module' }])('every entry point rejects %j as a configuration', (input) => {
+  const config = input as Config;
+  expect(() => addFailoverStacks(newApp(), config)).toThrow(InvalidConfig);
+  for (const Each of [GlobalDatastoreFailover, GlobalDatastoreWitness, GlobalDatastoreTakeover, BackupCopies])
+    expect(() => new Each(newStack(), 'Failover', { config })).toThrow(InvalidConfig);
+});
+
+test("a secret's name grants access to only that secret, even if the name ends like an ARN", () => {
+  const named = withSessions(withSecret(Object.fromEntries(demo.regions.map((each) => [each, 'redis-secret']))));
+  const { may } = holdersIn(memberStack(defineConfig(named), region), region)('Probe');
+  const readable = ['redis-secret-AbCdEf', 'redis-secret', 'redis-AbCdEf', 'redis-secret-backup-AbCdEf'].filter((id) =>
+    may({
+      action: 'secretsmanager:GetSecretValue',
+      resources: [`arn:aws:secretsmanager:${region}:${account}:secret:${id}`],
+    }),
+  );
+  expect(readable).toEqual(['redis-secret-AbCdEf']);
 });
