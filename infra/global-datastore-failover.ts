@@ -28,6 +28,7 @@ import { hasRestart, Restart } from './constructs/restart.ts';
 import { Shared } from './constructs/shared.ts';
 import { resolveConfig, resolveStackContext } from './constructs/stack-context.ts';
 import { createFailoverTasks } from './constructs/task-functions.ts';
+import type { TeamRoles } from './constructs/team-roles.ts';
 import { createPagingTopics, type TopicProps } from './constructs/topic.ts';
 import { TouchCache } from './constructs/touch-cache.ts';
 import { resolveConstructNetwork, type VpcNetworkProps } from './constructs/vpc-network.ts';
@@ -40,6 +41,11 @@ export interface GlobalDatastoreFailoverProps extends VpcNetworkProps, TopicProp
   readonly config: Config;
   /** @default - the stack's Region */
   readonly region?: Region;
+  /**
+   * The roles of your engineers and your pipeline.
+   * @default - no policy is attached to any of your roles
+   */
+  readonly roles?: TeamRoles;
 }
 
 /** An alias for backward compatibility, in which `region` is required. */
@@ -77,16 +83,16 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
   /** The table with this Region's intent records and observed state. It is retained when the stack is deleted. */
   readonly journal: ITable;
   /**
-   * Allows operators to start runs, pause or resume automation, and acknowledge a promotion. Not attached to any
-   * principal.
+   * Allows operators to start runs, pause or resume automation, and acknowledge a promotion. Attached only to
+   * `roles.operators`.
    */
   readonly operatorPolicy: IManagedPolicy;
   /**
-   * Allows approvers to respond to approval requests. Not attached to any principal. Attach it to different principals
-   * than `operatorPolicy`.
+   * Allows approvers to respond to approval requests. Attached only to `roles.approvers`. Use different principals
+   * than for `operatorPolicy`.
    */
   readonly approverPolicy: IManagedPolicy;
-  /** Grants read-only access for `gdf`, excluding backup contents. Not attached to any principal. */
+  /** Grants read-only access for `gdf`, excluding backup contents. Attached only to the engineers in `roles`. */
   readonly readerPolicy: IManagedPolicy;
   /**
    * The connections of the functions in `vpc`, which must be able to reach the caches. Empty if `vpc` is not specified.
@@ -130,7 +136,7 @@ export class GlobalDatastoreFailover extends Construct implements IConnectable {
     else makeStateMachineThrow(this);
     this.approval = hasApproval(context) ? addApproval(this, { context, allow }) : undefined;
     this.gameDay = hasGameDays(context) ? new GameDays(this, 'GameDays', { context, allow }).stateMachine : undefined;
-    const accessPolicies = new AccessPolicies(this, 'People', { context, journal: this.journal });
+    const accessPolicies = new AccessPolicies(this, 'People', { context, journal: this.journal, roles: props.roles });
     this.operatorPolicy = accessPolicies.operatorPolicy;
     this.approverPolicy = accessPolicies.approverPolicy;
     this.readerPolicy = accessPolicies.readerPolicy;

@@ -12,6 +12,13 @@ import type { Statement } from './grants/grant.ts';
 import { ReaderPolicy } from './reader-policy.ts';
 import type { RegionContext } from './region-context.ts';
 import { createArnBuilder, listLocalCaches } from './region-context.ts';
+import { addDenyPolicies, listEngineers, listRoleNames, type TeamRoles, validateRoles } from './team-roles.ts';
+
+interface AccessPoliciesProps {
+  readonly context: RegionContext;
+  readonly journal: ITable;
+  readonly roles?: TeamRoles | undefined;
+}
 
 /** The workflows that operators can start in this Region. */
 const listOperatorWorkflows = (context: RegionContext): readonly string[] => [
@@ -27,15 +34,11 @@ const listOperatorWorkflows = (context: RegionContext): readonly string[] => [
  * and responses are not verified.
  */
 export class AccessPolicies extends Construct {
-  readonly operatorPolicy: IManagedPolicy;
-  readonly approverPolicy: IManagedPolicy;
+  readonly operatorPolicy: ManagedPolicy;
+  readonly approverPolicy: ManagedPolicy;
   readonly readerPolicy: IManagedPolicy;
 
-  constructor(
-    scope: Construct,
-    id: string,
-    { context, journal }: { readonly context: RegionContext; readonly journal: ITable },
-  ) {
+  constructor(scope: Construct, id: string, { context, journal, roles = {} }: AccessPoliciesProps) {
     super(scope, id);
     const arn = createArnBuilder(context);
     const workflows = listOperatorWorkflows(context).map((name) => arn.workflow(name));
@@ -79,6 +82,12 @@ export class AccessPolicies extends Construct {
     ]);
     const reader = new ReaderPolicy(this, 'Reader', { context, journal });
     this.readerPolicy = ManagedPolicy.fromManagedPolicyArn(this, 'ReaderByArn', reader.ref);
+
+    validateRoles(scope, roles);
+    for (const role of roles.operators ?? []) this.operatorPolicy.attachToRole(role);
+    for (const role of roles.approvers ?? []) this.approverPolicy.attachToRole(role);
+    if (listEngineers(roles).length > 0) reader.roles = listRoleNames(listEngineers(roles));
+    addDenyPolicies(this, { context, roles });
   }
 
   /** A restore that is stuck in one Region blocks a restore in the other. */
@@ -111,7 +120,7 @@ export class AccessPolicies extends Construct {
     role: 'Operator' | 'Approver',
     description: string,
     statements: readonly { sid: string; actions: string[]; resources: string[] }[],
-  ): IManagedPolicy {
+  ): ManagedPolicy {
     const policy = new ManagedPolicy(this, role, {
       description,
       statements: statements.map((statement) => new PolicyStatement(statement)),

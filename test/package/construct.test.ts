@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { App, CfnParameter, Fn, Stack, type StackProps } from 'aws-cdk-lib';
 import { Annotations, Match, Template } from 'aws-cdk-lib/assertions';
 import { Port, SecurityGroup, Vpc } from 'aws-cdk-lib/aws-ec2';
-import { PolicyStatement, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
+import { PolicyStatement, Role, ServicePrincipal } from 'aws-cdk-lib/aws-iam';
 import { Key } from 'aws-cdk-lib/aws-kms';
 import { Secret } from 'aws-cdk-lib/aws-secretsmanager';
 import { CfnTopicPolicy, Topic, TopicPolicy } from 'aws-cdk-lib/aws-sns';
@@ -288,4 +288,47 @@ test("a secret's name grants access to only that secret, even if the name ends l
     }),
   );
   expect(readable).toEqual(['redis-secret-AbCdEf']);
+});
+
+const withRoles = (names: Record<string, readonly string[]>, id = `failover-${region}`): Stack => {
+  const stack = newStack(newApp(), id);
+  const roles = Object.fromEntries(
+    Object.entries(names).map(([kind, list]) => [
+      kind,
+      list.map((name) => Role.fromRoleName(stack, kind + name, name)),
+    ]),
+  );
+  new GlobalDatastoreFailover(stack, 'Failover', { config: { ...demo, compact: true, approveInConsole: true }, roles });
+  return stack;
+};
+const attachmentsIn = (stack: Stack): Record<string, unknown> =>
+  Object.fromEntries(
+    Object.entries(Template.fromStack(stack).toJSON().Resources)
+      .filter(([id]) => id.startsWith('FailoverPeople'))
+      .map(([id, resource]) => [id.slice('FailoverPeople'.length, -8), Object(resource).Properties.Roles]),
+  );
+
+test('each imported role gets its policies, and no Deny that keeps it from its job', () => {
+  const stack = withRoles({ operators: ['OnCall', 'Lead'], approvers: ['Lead'], readers: ['Dev'], pipelines: ['Ci'] });
+  expect(attachmentsIn(stack)).toEqual({
+    Operator: ['OnCall', 'Lead'],
+    Approver: ['Lead'],
+    Reader: ['OnCall', 'Lead', 'Dev'],
+    NoFunctionsByHand: ['OnCall', 'Lead', 'Dev'],
+    NoBackups: ['Dev'],
+    OnlyApprovers: ['OnCall', 'Dev'],
+    PipelineDeny1: ['Ci'],
+  });
+  Annotations.fromStack(stack).hasNoWarning('*', Match.stringLikeRegexp('Deny for engineers'));
+});
+
+test('without approvers, no one is kept from approving, and a stack name that the Deny misses gets a warning', () => {
+  const stack = withRoles({ operators: ['OnCall'] }, 'Mine');
+  expect(Object.keys(attachmentsIn(stack))).toEqual(['Operator', 'Approver', 'Reader', 'NoFunctionsByHand']);
+  Annotations.fromStack(stack).hasWarning('*', Match.stringLikeRegexp('Deny for engineers'));
+});
+
+test('a role that cannot take its policies is rejected', () => {
+  expect(() => withRoles({ readers: ['AWSReservedSSO_Dev_0a'] })).toThrow('its permission set');
+  expect(() => withRoles({ operators: ['Admin'], pipelines: ['Admin'] })).toThrow('use separate roles');
 });

@@ -1,6 +1,8 @@
 import { CloudWatchClient, PutMetricAlarmCommand, PutMetricDataCommand } from '@aws-sdk/client-cloudwatch';
 import { expect, test } from '@jest/globals';
+import { App, Stack } from 'aws-cdk-lib';
 import { names } from '../../functions/contract/names.ts';
+import { type CacheMetricName, FailoverCache } from '../../infra/index.ts';
 import { codeUnder, pageOf, rowsUnder } from '../docs/markdown.ts';
 import { hour, losePrimary, minute, second, staysFor, untilPublished } from '../scenarios/moves.ts';
 import type { Scenario, Stage } from '../stage/stage.ts';
@@ -28,7 +30,38 @@ const publishedIn = ({ history }: Stage): readonly string[] =>
       Metrics.flatMap(({ Name, Unit }) => Dimensions.map((set) => [Namespace, Name, set.join(', '), Unit].join(' | '))),
     );
 
-test('the functions publish the documented metrics, with the documented namespace, dimensions and units', () =>
+/** A deployment's name is not part of its metrics. */
+const expectConstructToMatch = ({ history, config }: Stage): void => {
+  const stack = new Stack(new App());
+  const lines = history.entries
+    .filter(({ kind, detail }) => kind === 'log' && String(detail?.message).startsWith('{"_aws"'))
+    .map(({ region, detail }) => ({ region, ...JSON.parse(String(detail?.message)) }))
+    .filter(({ Datastore }) => Datastore);
+  for (const [index, { region, _aws, ...values }] of lines.entries()) {
+    const cache = new FailoverCache(stack, `Cache${index}`, {
+      config: { ...config, name: 'staging' },
+      name: values.Datastore,
+      region,
+    });
+    const {
+      Namespace,
+      Dimensions: [keys = []],
+      Metrics,
+    }: Directive = _aws.CloudWatchMetrics[0];
+    for (const { Name } of Metrics) {
+      const metric = cache.metric(
+        Name as CacheMetricName,
+        values.Reason && { dimensionsMap: { Reason: values.Reason } },
+      );
+      expect([metric.namespace, metric.dimensions]).toEqual([
+        Namespace,
+        Object.fromEntries(keys.map((key) => [key, values[key]])),
+      ]);
+    }
+  }
+};
+
+test('the functions publish the metrics that the manual lists and that FailoverCache returns', () =>
   inWorld({ shape: 'backups', profile: 'economy' }, async (stage) => {
     await stage.alarms.force(stage.preferred, names.primaryDownAlarm(stage.datastore), 'ALARM');
     await stage.people.start(stage.preferred, { mode: 'none that exists' });
@@ -38,6 +71,7 @@ test('the functions publish the documented metrics, with the documented namespac
     const [, namespace] = /in the `(\w+)` namespace/.exec(page.text) ?? [];
     const listed = rowsUnder(page, 'Metrics').map((row) => [namespace, ...row.slice(0, 3)].join(' | '));
     expect(new Set(publishedIn(stage))).toEqual(new Set(listed));
+    expectConstructToMatch(stage);
   }));
 
 test("a failover sends an event that matches the manual's pattern", () =>
