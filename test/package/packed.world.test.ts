@@ -17,6 +17,7 @@ import { freePort } from '../../sandbox/world/datastores.ts';
 import { parseOnly } from '../cli/parse-only.ts';
 import { linksOf, pageOf } from '../docs/markdown.ts';
 import { eventually } from '../support/eventually.ts';
+import { pathOf } from '../support/path-of.ts';
 import { checkCode, code, commands, lostRegionPath, restorePath, url } from './readme-path.ts';
 import { app, install, removeApp, run, start, write } from './user-app.ts';
 
@@ -186,6 +187,32 @@ test('the compiler reports the error in an invalid configuration, and no others'
   write('wrong.mts', `import { defineConfig } from 'global-datastore-failover';\ndefineConfig({ account: 1 });\n`);
   const { out } = await start(`tsc ${options} app.mts wrong.mts`).ended;
   expect(out).toMatch(/^wrong\.mts\(2,16\): error TS2322: Type 'number' is not assignable.*\n$/);
+});
+
+test('the example CDK app compiles and synthesises, and its service does not reference the failover stack', async () => {
+  await run('cp -R node_modules/global-datastore-failover/examples/cdk example');
+  const cwd = path.join(app, 'example');
+  await run('tsc --noEmit --strict --skipLibCheck --module nodenext --target es2022 --types node app.ts', { cwd });
+  // The CDK CLI would look these up in the account.
+  const zones = config.regions.map((region) => [
+    `availability-zones:account=${config.account}:region=${region}`,
+    [`${region}a`, `${region}b`],
+  ]);
+  const env = {
+    CDK_OUTDIR: 'out',
+    CDK_CONTEXT_JSON: JSON.stringify(Object.fromEntries(zones)),
+    JITI_FS_CACHE: 'false',
+  };
+  await run(JSON.parse(read('example/cdk.json')).app.replace('npx ', ''), { cwd, env });
+  expect(globSync('out/*.template.json', { cwd })).toHaveLength(7);
+  const web = read('example/out/web-us-west-2.template.json');
+  expect(web).toContain(':parameter/failover/sessions/url');
+  expect(web).not.toContain('failover-us-');
+  expect(await start(`${gdf} validate`, { cwd }).ended).toMatchObject({ status: 0, err: '' });
+});
+
+(pathOf('cfn-lint') ? test : test.skip)('the example CDK app has no cfn-lint errors (needs cfn-lint)', async () => {
+  await run('cfn-lint --non-zero-exit-code error -- example/out/*.template.json');
 });
 
 test('the package installs one dependency and the gdf command', async () => {
