@@ -47,7 +47,10 @@ export const createSns = ({ history, account }: SnsDependencies): Sns => {
     return false;
   };
 
-  const service = { id: 'sns' as const, operations: createOperations({ account, topics: listTopics, accept }) };
+  const service = {
+    id: 'sns' as const,
+    operations: createOperations({ account, topics: listTopics, accept, subscribe: topicOperations.subscribe }),
+  };
   return { service, ...topicOperations, mayPublish, publishFromService };
 };
 

@@ -90,6 +90,7 @@ const messages: PermissionTable = {
   'sns:Publish': (input) => [getInputString(input, 'TopicArn') ?? getInputString(input, 'TargetArn') ?? '*'],
   'sns:ListSubscriptionsByTopic': onArn('TopicArn'),
   'sns:GetTopicAttributes': onArn('TopicArn'),
+  'sns:Subscribe': onArn('TopicArn'),
   'sns:ListTopics': onAllResources,
   'sqs:SendMessageBatch': (input, call) => [
     {

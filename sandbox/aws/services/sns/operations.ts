@@ -3,6 +3,7 @@ import type {
   ListSubscriptionsByTopicCommandInput,
   ListTopicsCommandInput,
   PublishCommandInput,
+  SubscribeCommandInput,
 } from '@aws-sdk/client-sns';
 import type { History } from '../../../history.ts';
 import { AwsError, type Call, type Service } from '../../service.ts';
@@ -34,7 +35,7 @@ const getTopicAttributes = ({ arn, policy, subscriptions }: Topic, account: stri
   SubscriptionsPending: '0',
 });
 
-interface OperationDependencies {
+interface OperationDependencies extends Pick<Sns, 'subscribe'> {
   readonly account: string;
   readonly topics: () => readonly Topic[];
   /** Accepts a message and returns its id. */
@@ -42,7 +43,12 @@ interface OperationDependencies {
 }
 
 /** The SNS operations that the sandbox supports. */
-export const createOperations = ({ account, topics, accept }: OperationDependencies): Service['operations'] => {
+export const createOperations = ({
+  account,
+  topics,
+  accept,
+  subscribe,
+}: OperationDependencies): Service['operations'] => {
   const resolveTopic = (arn: string | undefined, { region }: Call, member = 'TopicArn'): Topic => {
     if (!arn) throw invalidSnsParameterError(`${member} Reason: no value for required parameter`);
     const [prefix, partition, service, topicRegion, owner] = arn.split(':');
@@ -59,6 +65,10 @@ export const createOperations = ({ account, topics, accept }: OperationDependenc
       const content = checkPublish(input);
       const topic = resolveTopic(input.TopicArn ?? input.TargetArn, call, 'TopicArn or TargetArn');
       return { MessageId: accept(topic, content) };
+    },
+    Subscribe: ({ TopicArn, Protocol: protocol, Endpoint: endpoint }: SubscribeCommandInput, call) => {
+      if (!protocol || !endpoint) throw invalidSnsParameterError(protocol ? 'Endpoint' : 'Protocol');
+      return { SubscriptionArn: subscribe(resolveTopic(TopicArn, call).arn, { protocol, endpoint }) };
     },
     ListTopics: ({ NextToken }: ListTopicsCommandInput, { region }) => {
       const regionTopics = topics().filter((topic) => topic.region === region);
