@@ -180,3 +180,35 @@ test('gdf checklist needs no credentials, and prints no commands for a real acco
   });
   expect(sandbox).toMatchObject({ status: 2, out: '', err: expect.stringContaining('omit --sandbox') });
 });
+
+const printed = (config: Config) => JSON.stringify(stepsOf(config));
+
+test('the readiness check includes the backed-up caches', () => {
+  expect([seven, configOf('default')].map((config) => printed(config).includes('ready --caches'))).toEqual([
+    true,
+    false,
+  ]);
+});
+
+test('a team that lists ECS services is not sent to the page on Kubernetes', () => {
+  const carts = { ...seven.backups?.carts, ecsServices: undefined };
+  expect(printed(Object({ ...seven, backups: { carts } }))).not.toContain('kubernetes.md');
+});
+
+test('a network without IDs is deployed only with the construct', () => {
+  const carts = { ...seven.backups?.carts, network: { 'us-east-1': {}, 'us-west-2': {} } };
+  const text = printed(Object({ ...seven, backups: { carts } }));
+  expect(text).not.toMatch(/gdf (export|deploy)|addFailoverStacks|Terraform module/);
+  expect(text).toContain('docs/stacks.md');
+});
+
+test('each policy and AWS CLI command has an alternative in the Terraform module', () => {
+  const pasted = actionsOf({ ...withIam, pager: true, approveInConsole: false }).filter(({ text = '' }) =>
+    /^(aws|\{)/.test(text),
+  );
+  expect(pasted.filter(({ instruction }) => !instruction.includes('Terraform module'))).toEqual([]);
+});
+
+test('tasks get a path to Parameter Store, and one is started in each standby Region', () => {
+  expect(printed(seven)).toMatch(/com\.amazonaws\.<region>\.ssm.*Start one task/);
+});

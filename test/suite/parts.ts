@@ -16,6 +16,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/backup-worth.test.ts',
     'test/simulation/cache-advice.test.ts',
     'test/simulation/changed-cache.test.ts',
+    'test/simulation/checklist-check.test.ts',
     'test/simulation/cleanup.test.ts',
     'test/simulation/compact.test.ts',
     'test/simulation/compatible-mode.test.ts',

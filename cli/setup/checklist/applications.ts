@@ -1,18 +1,16 @@
 import { findBackedUpDatastore } from '../../../functions/contract/backup-clusters.ts';
 import type { Config } from '../../../functions/contract/config.ts';
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { formatServiceName, hasServices } from '../../../functions/contract/ecs-services.ts';
 import { listConfiguredCaches, listServicesInRegion } from '../../../functions/contract/protected-caches.ts';
 import { buildConnectStatement, buildEndpointStatement, formatPolicy } from '../policies/statements.ts';
-import { type Action, type Context, onlyIf } from './action.ts';
+import { type Action, type Context, offerModule, onlyIf } from './action.ts';
 
 type Caches = ReturnType<typeof listConfiguredCaches>;
 
 /** Lists what applications need to follow a failover or a restore. Pure. */
 export const listApplicationActions = ({ config }: Context): readonly Action[] => {
-  // The backups of a datastore have no clients of their own.
-  const caches = listConfiguredCaches(config).filter(
-    ([, cache]) => !('home' in cache && findBackedUpDatastore(config, cache)),
-  );
+  const caches = listCachesWithClients(config);
   const isolatedRegions = config.regions.filter((region) =>
     caches.some(([, { network }]) => network[region]?.isolated),
   );
@@ -29,31 +27,51 @@ export const listApplicationActions = ({ config }: Context): readonly Action[] =
       const { auth } = cache.access;
       if (auth === 'none' || !('iam' in auth)) return [];
       return {
-        instruction: `Attach this policy to the task or pod roles that use ${name}. Replace ${auth.iam.user} if they have another cache user:`,
+        instruction: `Let the task or pod roles that use ${name} connect to each of its clusters. ${offerModule(config, { withModule: 'set task_role_names', otherwise: `attach this policy, and replace ${auth.iam.user} if they have another cache user:` })}`,
         text: formatPolicy([buildConnectStatement(config, { cache, user: auth.iam.user })]),
       };
     }),
   ];
 };
 
+/** The backups of a datastore have no clients of their own. */
+export const listCachesWithClients = (config: Config): Caches =>
+  listConfiguredCaches(config).filter(([, cache]) => !('home' in cache && findBackedUpDatastore(config, cache)));
+
 const listServiceActions = (config: Config, caches: Caches): readonly Action[] => {
   const published = caches.flatMap(([name, cache]) => (hasServices(cache) || cache.plainParameters ? name : []));
   const unlisted = caches.flatMap(([name, cache]) => (hasServices(cache) ? [] : name));
   const services = config.regions.flatMap((region) => listServicesInRegion(config, region).map(formatServiceName));
+  const [name, cache] = caches.find(([candidate]) => candidate === published[0]) ?? [];
+  const output = `module.${deploymentNames(config).stem}.parameters["${Object.keys(cache?.replicationGroups ?? {})[0]}"]["${name}"].url`;
   const examples = services.length > 0 ? `, including ${[...new Set(services)].join(', ')}` : '';
   return [
     ...onlyIf(unlisted.length > 0, {
-      instruction: `No ECS services are listed for ${unlisted.join(', ')}. A service is not restarted with a new endpoint until you list it: see docs/restart.md. For other clients, see docs/kubernetes.md or docs/clients.md`,
+      instruction: `No ECS services are listed for ${unlisted.join(', ')}. A service is not restarted with a new endpoint until you list it: see docs/restart.md. For other clients, see docs/deploy.md#connect-your-applications`,
     }),
     ...onlyIf(
       published.length > 0,
       {
-        instruction: `Attach this policy to the execution roles of your ECS services${examples}:`,
+        instruction: `Grant access to the parameters to the execution roles of your ECS services${examples}. ${offerModule(config, { withModule: 'set ecs_execution_role_names', otherwise: 'attach this policy:' })}`,
         text: formatPolicy([buildEndpointStatement(config, published)]),
       },
       {
         instruction:
-          'Make each task definition read its host from these parameters, and deploy it. Then list the service under ecsServices, and deploy the stacks again. With IAM authentication, list it first. See the comments in your configuration, or docs/restart.md#set-it-up',
+          'If the tasks have neither a NAT gateway nor a public IP address, add an interface endpoint for com.amazonaws.<region>.ssm to their VPC in each Region. Without a path to Parameter Store, no task can start.',
+      },
+      {
+        instruction: `Once the parameters exist, add them to the secrets of each task definition, and deploy it. ${offerModule(config, { withModule: `use its output, such as ${output}`, otherwise: 'see the comments in your configuration, or docs/restart.md#set-it-up' })}`,
+      },
+      ...onlyIf(
+        published.some((name) => unlisted.includes(name)),
+        {
+          instruction:
+            'List each service under ecsServices, and deploy the stacks again. With IAM authentication, do this before you change its task definition.',
+        },
+      ),
+      {
+        instruction:
+          'Start one task of each service in each standby Region, to test that it can read the parameters: see docs/restart.md#test-a-standby-service',
       },
     ),
   ];

@@ -1,4 +1,3 @@
-import { getRegionPartition } from '../../../functions/contract/aws-regions.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
@@ -13,9 +12,10 @@ import {
   listEngineerStatements,
   listPipelineStatements,
 } from '../policies/statements.ts';
-import { type Action, type Context, onlyIf } from './action.ts';
+import { type Action, type Context, needsConstruct, offerModule, onlyIf } from './action.ts';
 import { listApplicationActions } from './applications.ts';
 import { listLifecycleBlocks } from './lifecycle-blocks.ts';
+import { listSubscribeActions } from './subscriptions.ts';
 
 interface Step {
   /** A heading in docs/deploy.md. */
@@ -38,7 +38,7 @@ export const listSteps = (context: Context): readonly Step[] =>
   ].filter(({ actions }) => actions.length > 0);
 
 /** Users often create the groups in a recovery Region after `gdf init`. An isolated network already has its rules. */
-const listFirewallActions = ({ config, awsFlags }: Context): readonly Action[] => {
+const listFirewallActions = ({ config, flags, awsFlags }: Context): readonly Action[] => {
   const connections = Object.entries(config.backups ?? {}).flatMap(([name, { home, network }]) =>
     listCacheConnections(config, [{ name, clusters: [] }]).filter(
       ({ region }) => region !== home && !network[region]?.isolated,
@@ -47,12 +47,18 @@ const listFirewallActions = ({ config, awsFlags }: Context): readonly Action[] =
   const hasConnectedNetwork = connections.length + Object.keys(config.datastores).length > 0;
   const commands = listRuleCommands(connections, awsFlags);
   return [
-    {
-      instruction: "Let the functions' security groups reach your existing caches. gdf deploy prints any missing rule.",
-    },
+    needsConstruct(config)
+      ? { instruction: "Let the functions reach your caches through the construct's connections: see docs/stacks.md" }
+      : {
+          instruction: "Let the functions' security groups reach your caches. To list only the rules that are missing:",
+          text: `${gdf} checklist --check${flags}`,
+        },
     ...onlyIf(commands.length > 0, {
-      instruction:
-        'Let the functions reach the clusters that a restore creates. Skip any rule that exists, and change 6379 for a cache with another port:',
+      instruction: offerModule(config, {
+        withModule: 'follow that output, which has the value for ingress_rules',
+        otherwise:
+          'let the functions reach the clusters that a restore creates. Skip any rule that exists, and change 6379 for a cache with another port:',
+      }),
       text: commands.join('\n'),
     }),
     ...onlyIf(hasConnectedNetwork, {
@@ -78,8 +84,8 @@ const listProtectionActions = ({ config }: Context): readonly Action[] => {
     ...splitPolicy(listPipelineStatements(config)).map((text, index) => ({
       instruction:
         index === 0
-          ? 'Attach this policy to the role with which Terraform or CloudFormation manages your caches:'
-          : 'The remaining clusters do not fit in that policy. Attach this one too, as a managed policy:',
+          ? `Restrict the role with which Terraform or CloudFormation manages your caches. ${offerModule(config, { withModule: 'set pipeline_role_names', otherwise: 'attach this policy:' })}`
+          : 'The remaining clusters do not fit in that policy. If you attach it yourself, attach this one too, as a managed policy:',
       text,
     })),
     ...listLifecycleBlocks(config).map(({ resourceType, ids, block }) => ({
@@ -93,11 +99,18 @@ const listProtectionActions = ({ config }: Context): readonly Action[] => {
   ];
 };
 
-const listDeployActions = ({ config, flags, awsFlags }: Context): readonly Action[] => {
+export const listDeployActions = ({ config, flags, awsFlags }: Context): readonly Action[] => {
   const { stem } = deploymentNames(config);
   const environments = [config.regions, config.witness ?? []]
     .flat()
     .map((region) => `aws://${config.account}/${region}`);
+  if (needsConstruct(config))
+    return [
+      {
+        instruction:
+          'A network in your configuration has no IDs, so add the constructs to your own CDK stacks, pass them a vpc, and deploy those stacks: see docs/stacks.md',
+      },
+    ];
   return [
     { instruction: 'Deploy the stacks, and check each cache:', text: `${gdf} deploy${flags}` },
     {
@@ -114,42 +127,31 @@ const listDeployActions = ({ config, flags, awsFlags }: Context): readonly Actio
   ];
 };
 
-const listSubscribeActions = ({ config, awsFlags }: Context): readonly Action[] => {
-  const { account, regions, pageTo, pager, chat } = config;
-  const { pagerTopic, chatTopic } = deploymentNames(config);
-  const getTopicArn = (region: string, topic: string): string =>
-    `arn:${getRegionPartition(region)}:sns:${region}:${account}:${topic}`;
-  const formatSubscription = (region: string): string =>
-    `aws${awsFlags} sns subscribe --region ${region} --topic-arn ${getTopicArn(region, pagerTopic)} --protocol https --notification-endpoint URL`;
-  return [
-    ...onlyIf(pageTo.length > 0, {
-      instruction: `Confirm one email from each of ${regions.join(', ')} within 48 hours: ${pageTo.join(', ')}`,
-    }),
-    pager
-      ? {
-          instruction: 'Create a CloudWatch integration in your pager for each Region, and subscribe its URL:',
-          text: regions.map(formatSubscription).join('\n'),
-        }
-      : { instruction: 'If you have a pager, set pager: true before you deploy, and print this checklist again.' },
-    ...onlyIf(chat === true, {
-      instruction: 'Add these topics to your channel in Amazon Q Developer:',
-      text: regions.map((region) => getTopicArn(region, chatTopic)).join('\n'),
-    }),
-  ];
-};
-
 const listAccessActions = ({ config, awsFlags }: Context): readonly Action[] => {
   const formatQuery = (region: string): string =>
     `aws${awsFlags} cloudformation describe-stacks --region ${region} --stack-name ${deploymentNames(config).stem}-${region} --query "Stacks[0].Outputs[?ends_with(OutputKey, 'PolicyArn')].[OutputKey, OutputValue]" --output text`;
   return [
     {
-      instruction: config.backupsOnly
-        ? "Attach each Region's operator and reader policies to your on-call role. To list them:"
-        : "Attach each Region's operator and approver policies to different roles, and its reader policy to both. To list them:",
+      instruction: offerModule(
+        config,
+        config.backupsOnly
+          ? {
+              withModule: 'set operator_role_names and reader_role_names',
+              otherwise: "attach each Region's operator and reader policies to your on-call role. To list them:",
+            }
+          : {
+              withModule: 'set operator_role_names, approver_role_names and reader_role_names',
+              otherwise:
+                "attach each Region's operator and approver policies to different roles, and its reader policy to both. To list them:",
+            },
+      ),
       text: config.regions.map(formatQuery).join('\n'),
     },
     {
-      instruction: `Attach this policy to your engineers' roles${hasBackups(config) ? '. Omit NoBackups for those who may restore without gdf. To forbid restores, add NoRestores from SECURITY.md' : ''}:`,
+      instruction: offerModule(config, {
+        withModule: 'those roles already have the Deny statements',
+        otherwise: `attach this policy to your engineers' roles${hasBackups(config) ? '. Omit NoBackups for those who may restore without gdf. To forbid restores, add NoRestores from SECURITY.md' : ''}:`,
+      }),
       text: formatPolicy(listEngineerStatements(config)),
     },
     {
@@ -167,10 +169,12 @@ const listAccessActions = ({ config, awsFlags }: Context): readonly Action[] => 
   ];
 };
 
-const listVerifyActions = ({ flags }: Context): readonly Action[] => [
+const listVerifyActions = ({ config, flags }: Context): readonly Action[] => [
   {
     instruction: 'Check the deployment, and send a test page from each Region:',
-    text: ['status', 'ready', 'ready --page'].map((command) => `${gdf} ${command}${flags}`).join('\n'),
+    text: [hasBackups(config) ? 'ready --caches' : 'ready', 'ready --page']
+      .map((command) => `${gdf} ${command}${flags}`)
+      .join('\n'),
   },
 ];
 

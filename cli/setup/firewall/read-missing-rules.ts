@@ -1,9 +1,10 @@
 import type { ConfigInput } from '../../../functions/contract/config.ts';
 import type { Aws } from '../../aws/connect-to-aws.ts';
 import { createCallTimeout } from '../../aws/timeouts.ts';
+import type { RegionInventory } from '../account/inventory.ts';
 import { readRegionInventory } from '../account/read-inventory.ts';
 import { readFirewall } from './read-firewall.ts';
-import { listCacheConnections, listMissingRules, type MissingRule } from './security-rules.ts';
+import { type Connection, listCacheConnections, listMissingRules, type MissingRule } from './security-rules.ts';
 
 /** A large account returns many pages, and no outage depends on this check. */
 const timeoutSeconds = 15;
@@ -16,6 +17,15 @@ export const readMissingRules = async (connection: Aws, config: ConfigInput): Pr
   const aws = { ...connection, withTimeout: createCallTimeout(timeoutSeconds) };
   const results = await Promise.all(config.regions.map((region) => readRegionInventory(aws, region)));
   const inventories = results.flatMap(({ inventory }) => inventory ?? []);
+  const connections = listExistingConnections(config, inventories);
+  return listMissingRules(connections, await readFirewall(aws, connections));
+};
+
+/** Lists the connections in these inventories' Regions, for the caches that have a cluster in one of them. Pure. */
+export const listExistingConnections = (
+  config: ConfigInput,
+  inventories: readonly RegionInventory[],
+): readonly Connection[] => {
   const caches = Object.entries({ ...config.datastores, ...config.backups }).map(([name, { replicationGroups }]) => ({
     name,
     clusters: inventories.flatMap(({ region, clusters }) =>
@@ -26,8 +36,7 @@ export const readMissingRules = async (connection: Aws, config: ConfigInput): Pr
   }));
   // Without a cluster, the port is unknown.
   const existingCaches = caches.filter(({ clusters }) => clusters.length > 0);
-  const connections = listCacheConnections(config, existingCaches).filter(({ region }) =>
+  return listCacheConnections(config, existingCaches).filter(({ region }) =>
     inventories.some((inventory) => inventory.region === region),
   );
-  return listMissingRules(connections, await readFirewall(aws, connections));
 };
