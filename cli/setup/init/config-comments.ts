@@ -41,7 +41,7 @@ export const comments: Readonly<Record<string, string>> = {
     "'approve' requires your approval for each promotion. 'auto' requires two ways to confirm an outage. A witness is one. For the second, add a client alarm, or set reachesOthers if the VPCs are peered. See docs/deploy.md#turn-on-automatic-failover.",
   profile: "'fast' checks the caches every 10 s. 'economy' checks every 60 s and costs less.",
   ecsServices:
-    'The ECS services to restart when the endpoint changes. List a service once it reads its host from the failover parameters, or RestartWouldFail pages you after an hour. gdf checklist has the steps. gdf cannot detect hosts in secrets, files or images. See docs/restart.md.',
+    'The ECS services to restart when the endpoint changes. List a service once it reads its host from the failover parameters, or RestartWouldFail pages you after an hour. Its tasks need a NAT gateway or an interface endpoint for Systems Manager (ssm). gdf checklist has the steps. gdf cannot detect hosts in secrets, files or images. See docs/restart.md.',
   announcePrimary:
     'Stores the primary Region in the failover:primary key, so that clients can query the caches to find the primary. See docs/clients.md.',
 };
