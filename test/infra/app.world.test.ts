@@ -16,6 +16,7 @@ const app = (cwd: string, env: NodeJS.ProcessEnv = {}) =>
 beforeAll(() => {
   for (const name of [
     'infra',
+    'cli/setup/policies',
     'functions',
     'state-machines',
     'failover.config.ts',

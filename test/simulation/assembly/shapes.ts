@@ -195,6 +195,9 @@ const takeoverOf = (name: string, takeover: NonNullable<Setting['takeover']>) =>
   endpoint: takeover === true ? `${name}-usw2.sbx001.ng.0001.usw2.cache.amazonaws.com` : takeover.endpoint,
 });
 
+/** The name ends in a hyphen and six characters, as an ARN does. */
+const namedSecrets = { [east.region]: 'catalog-secret', [west.region]: 'catalog-secret' };
+const withNamedSecret = { ...catalog, access: { tls: true, auth: { secret: namedSecrets } } };
 const withPassword = { ...catalog, access: { tls: true, auth: secretsOf('catalog', [east.region, west.region]) } };
 
 /** The cluster of the datastore `sessions`, which is backed up too. */
@@ -249,7 +252,7 @@ const oneOfEachKind = {
 
 const backupsOf: Readonly<Partial<Record<Shape, ConfigInput['backups']>>> = {
   backups: { catalog },
-  'sharded-backups': { catalog: { ...withPassword, plainParameters: true }, archive },
+  'sharded-backups': { catalog: { ...withNamedSecret, plainParameters: true }, archive },
   cache: { catalog: { ...withPassword, every: '2h', network: apart } },
   'cache-both-ways': {
     catalog: { ...catalog, every: '2h', plainParameters: true, restore: { [east.region]: atHome, ...catalog.restore } },
