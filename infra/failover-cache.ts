@@ -3,7 +3,6 @@ import { type Metric, type MetricOptions, Stats } from 'aws-cdk-lib/aws-cloudwat
 import { Grant, type IGrantable } from 'aws-cdk-lib/aws-iam';
 import { type IStringParameter, StringParameter } from 'aws-cdk-lib/aws-ssm';
 import { Construct } from 'constructs';
-import { buildConnectStatement } from '../cli/setup/policies/statements.ts';
 import type { BackedUpCache } from '../functions/contract/backups.ts';
 import type { Config, Datastore } from '../functions/contract/config.ts';
 import { formatConfigValue, listOrNone } from '../functions/contract/config-problem.ts';
@@ -15,12 +14,13 @@ import {
   type PlainMember,
   plainMembers,
 } from '../functions/contract/names.ts';
-import { listPlainParameterMembers } from '../functions/contract/plain-parameters.ts';
 import { listConfiguredCaches } from '../functions/contract/protected-caches.ts';
 import type { Region } from '../functions/contract/region.ts';
 import { createCacheMetric } from './constructs/alarms/common.ts';
 import { createArnBuilder, type RegionContext } from './constructs/region-context.ts';
 import { resolveConfig, resolveStackRegion } from './constructs/stack-context.ts';
+import { buildConnectStatement } from './policies/statements.ts';
+import { findParameterRemedy } from './published-parameters.ts';
 
 export interface FailoverCacheProps {
   /** The configuration that the failover stacks are deployed with. */
@@ -153,18 +153,6 @@ const metricDefaults: Readonly<Record<CacheMetricName, MetricDefaults>> = {
   [metrics.differenceFound]: { statistic: Stats.SUM, needsReason: true },
   [metrics.alarmIgnored]: { statistic: Stats.SUM, needsReason: true },
   [metrics.backupAge]: { statistic: Stats.MAXIMUM, periodMinutes: 60 },
-};
-
-/** Says what to change if the functions do not publish this parameter. */
-const findParameterRemedy = (cache: Datastore | BackedUpCache, member: PlainMember): string | undefined => {
-  const hasClusterMode = cache.clusterMode || ('kind' in cache && cache.kind === 'serverless');
-  if (hasClusterMode && (member === 'primary' || member === 'reader'))
-    return "use 'configuration' or 'url' for a cache in cluster mode";
-  if (!hasClusterMode && member === 'configuration')
-    return "use 'primary' or 'url', or set clusterMode: true if the cache has cluster mode enabled";
-  if (listPlainParameterMembers(cache).includes(member)) return undefined;
-  const needsServices = iamAuthMembers.some((each) => each === member);
-  return `list your service under the cache's ecsServices${needsServices ? '' : ', or set plainParameters: true'}`;
 };
 
 const formatChoices = (

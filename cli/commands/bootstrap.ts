@@ -1,4 +1,10 @@
-import { command, createDryRunOption, createPasswordOption, createYesOption } from '../config/options.ts';
+import {
+  command,
+  createDryRunOption,
+  createExportOption,
+  createPasswordOption,
+  createYesOption,
+} from '../config/options.ts';
 
 export const bootstrap = command('bootstrap', {
   summary: 'refresh the copies of passwords and parameter groups',
@@ -8,6 +14,7 @@ export const bootstrap = command('bootstrap', {
   task: 'bootstrap.md#refresh-the-copies',
   examples: ['gdf bootstrap', 'gdf bootstrap --dry-run', 'gdf bootstrap --region us-west-2'],
 })
+  .addOption(createExportOption())
   .addOption(createPasswordOption())
   .option(
     '--region <region>',

@@ -1,12 +1,20 @@
-import { collect, command, createDryRunOption, createPasswordOption, createYesOption } from '../config/options.ts';
+import {
+  collect,
+  command,
+  createDryRunOption,
+  createExportOption,
+  createPasswordOption,
+  createYesOption,
+} from '../config/options.ts';
 
 export const init = command('init', {
   summary: 'scan the account and generate failover.config.ts',
   description:
-    'Discovers the caches in every Region, with their networks and DNS records, and writes a commented configuration. Global Datastores are configured for failover. Replication groups, standalone nodes and serverless caches are backed up to a second Region. By default, gdf includes all Global Datastores, or all other caches if the account has no Global Datastore. The comments explain its choices, and what to change in each ECS service that uses a cache. Only services that already read the failover parameters are added to `ecsServices`. Without --bootstrap, the command does not change anything in AWS. It prints how each cache is protected (or why it is not), the monthly cost, and what blocks the deployment, such as missing security group rules. If a configuration is already deployed, it keeps its names and settings, and lists the caches that would no longer be protected. With --dry-run, it prints the configuration instead of writing it, or only the plan for --bootstrap. The exit status is 1 if the file has values that you must fill in.',
+    'Discovers the caches in every Region, with their networks and DNS records, and writes a commented configuration. Global Datastores are configured for failover. Replication groups, standalone nodes and serverless caches are backed up to a second Region. By default, gdf includes all Global Datastores, or all other caches if the account has no Global Datastore. The comments explain its choices, and what to change in each ECS service that uses a cache. Only services that already read the failover parameters are added to `ecsServices`. Without --bootstrap, the command does not change anything in AWS. It prints how each cache is protected (or why it is not), the monthly cost, and what blocks the deployment, such as missing security group rules. If a configuration is already deployed, it keeps its names and settings, and lists the caches that would no longer be protected. With --dry-run, it prints the configuration instead of writing it, or only the plan for --bootstrap. The exit status is 1 if the file has values that you must fill in, or if you must first apply the module from --export.',
   examples: [
     'gdf init',
     'gdf init --bootstrap --backup-region us-west-2 --page-to sre@example.com',
+    'gdf init --bootstrap --backup-region us-west-2 --export infra/failover-bootstrap',
     'gdf init sessions catalog --backup-region us-west-2',
     'gdf init --profile production --to production.config.ts',
     'gdf init test --deployment trial',
@@ -32,6 +40,7 @@ export const init = command('init', {
     '--bootstrap',
     "create the recovery network, the functions' security groups, and copies of passwords and parameter groups; shows a plan first",
   )
+  .addOption(createExportOption())
   .addOption(createPasswordOption())
   .option(
     '--join-group <ids>',

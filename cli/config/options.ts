@@ -97,6 +97,9 @@ export const createPasswordOption = () =>
     "where a cache's password is: the ARN of a secret or a parameter, or - for standard input; can be repeated (default: prompt)",
   ).argParser(collect);
 
+export const createExportOption = (): Option<'--export <folder>'> =>
+  new Option('--export <folder>', 'write the bootstrap stacks as a Terraform module, and change nothing in AWS');
+
 /** The help heading for the global options. */
 export const globalOptionsHeading = 'Global options:';
 

@@ -34,7 +34,7 @@ const remedies: readonly (readonly [setting: RegExp, remedy: string])[] = [
   [/<a key>$/, 'Write the key as text'],
   [
     /^(replicationGroups|globalReplicationGroupId)/,
-    'Write the current ID as text (gdf init finds it). Do not change it on the resource, which would replace the cache',
+    'Write the current ID as text. Do not change it on the resource, which would replace the cache',
   ],
   [
     /^network(\.[^.]+)?($|\.(vpc|subnets|securityGroups))/,

@@ -1,13 +1,9 @@
 import { Annotations, Stack } from 'aws-cdk-lib';
 import { CfnManagedPolicy, CfnPolicy, type IRole } from 'aws-cdk-lib/aws-iam';
 import type { Construct } from 'constructs';
-import { splitPolicy } from '../../cli/setup/policies/split-policy.ts';
-import {
-  buildApproverStatement,
-  listEngineerStatements,
-  listPipelineStatements,
-} from '../../cli/setup/policies/statements.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { splitPolicy } from '../policies/split-policy.ts';
+import { buildApproverStatement, listEngineerStatements, listPipelineStatements } from '../policies/statements.ts';
 import type { RegionContext } from './region-context.ts';
 
 /** Your own roles, to which the stack attaches its policies. */

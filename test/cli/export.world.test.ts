@@ -18,7 +18,14 @@ import { FileSystem } from 'aws-cdk-lib';
 import { unzipSync } from 'fflate';
 import { generateDeployScript } from '../../cli/setup/export/deploy-script.ts';
 import { buildExportFiles, type Files, serialiseTemplate } from '../../cli/setup/export/export-files.ts';
-import { attributesFile, indexFile, moduleFile, scriptFile } from '../../cli/setup/export/export-index.ts';
+import {
+  attributesFile,
+  bootstrapModuleFile,
+  indexFile,
+  moduleFile,
+  readmeFile,
+  scriptFile,
+} from '../../cli/setup/export/export-index.ts';
 import { getLayoutChangeWarning } from '../../cli/setup/export/export-stacks.ts';
 import { diffExport, writeExport } from '../../cli/setup/export/write-export.ts';
 import config from '../../failover.config.ts';
@@ -94,9 +101,20 @@ test("an export only replaces and removes the previous export's files", () => {
   for (const file of [...others, moduleFile, old.template, ...functions]) write(`shared/${file}`, 'before');
   write(`shared/${indexFile}`, JSON.stringify({ ...index, stacks: [old] }));
   const folder = exportTo('shared');
-  expect(globSync(['**/*.*', '.*'], { cwd: folder }).sort()).toEqual([...others, ...files.keys()].sort());
+  expect(globSync(['**/*.*', '.*'], { cwd: folder }).sort()).toEqual([...new Set([...others, ...files.keys()])].sort());
   expect(others.map((file) => readFileSync(path.join(folder, file), 'utf8'))).toEqual(others.map(() => 'before'));
   expect(diffExport(folder, files)).toEqual({ write: [], remove: [] });
+});
+
+test('an export rewrites its own README, even after an editor has saved it', () => {
+  const folder = exportTo('readme');
+  write(`readme/${readmeFile}`, `\ufeff${files.get(readmeFile)}`.replaceAll('\n', '\r\n'));
+  expect(diffExport(folder, files).write).toEqual([readmeFile]);
+});
+
+test('an export does not share a folder with the bootstrap module', () => {
+  write(`bootstrap/${bootstrapModuleFile}`, '');
+  expect(() => exportTo('bootstrap')).toThrow('contains the bootstrap module');
 });
 
 test('an export warns if compact differs from the previous export', () => {

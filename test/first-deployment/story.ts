@@ -24,7 +24,7 @@ export const startNewUser = async (place: { tools: string; folder: string }) => 
   return { user: { ...user, account, file: path.join(place.folder, 'failover.config.ts') }, stop };
 };
 
-type NewUser = Awaited<ReturnType<typeof startNewUser>>['user'];
+export type NewUser = Awaited<ReturnType<typeof startNewUser>>['user'];
 
 const init = `init --bootstrap --backup-region ${recovery} --page-to sre@example.com --yes`;
 const stack = (region: string): string => `--stack-name failover-bootstrap-${region}`;

@@ -16,7 +16,6 @@ const app = (cwd: string, env: NodeJS.ProcessEnv = {}) =>
 beforeAll(() => {
   for (const name of [
     'infra',
-    'cli/setup/policies',
     'functions',
     'state-machines',
     'failover.config.ts',

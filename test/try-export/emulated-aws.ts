@@ -11,6 +11,8 @@ import { freePort } from '../../sandbox/world/datastores.ts';
 interface Call {
   readonly region: string;
   readonly url: URL;
+  /** Empty for a REST API, such as S3. */
+  readonly action: string;
 }
 
 /** An empty account in MiniStack, behind a proxy that can deny calls. */
@@ -31,7 +33,9 @@ export const emulateAws = async (tools: string, folder: string): Promise<Emulate
     const url = new URL(incoming.url ?? '', `http://${incoming.headers.host}`);
     try {
       const body = await buffer(incoming);
-      if (denies({ region, url })) {
+      const target = incoming.headers['x-amz-target'];
+      const action = target ? `${target}`.replace(/.*\./, '') : (/(?:^|&)Action=(\w+)/.exec(`${body}`)?.[1] ?? '');
+      if (denies({ region, url, action })) {
         denied += 1;
         outgoing.writeHead(403).end('<ErrorResponse><Error><Code>AccessDenied</Code></Error></ErrorResponse>');
         return;

@@ -32,7 +32,7 @@ def stay_here(event, arguments):
 sys.addaudithook(stay_here)
 
 from ministack import app
-from ministack.services import cloudformation, eventbridge, lambda_svc, scheduler, stepfunctions
+from ministack.services import cloudformation, eventbridge, lambda_svc, scheduler, sns, stepfunctions
 from ministack.services.cloudformation import helpers, provisioners
 
 # Nothing triggers a function, and no container on this machine is touched.
@@ -60,6 +60,27 @@ def create_state_machine(logical_id, properties, *rest):
 
 
 state_machine["create"] = create_state_machine
+
+
+async def send_no_confirmation(*_):
+    pass
+
+
+subscribe = sns._subscribe
+
+
+def subscribe_and_confirm(request):
+    """Stands in for a pager, which confirms its subscription. MiniStack returns the ARN only for a repeated call."""
+    subscribe(request)
+    for subscription in (sns._topics.get(sns._p(request, "TopicArn")) or {}).get("subscriptions", []):
+        if subscription["protocol"] == "https":
+            subscription["confirmed"] = True
+            subscription["attributes"]["PendingConfirmation"] = "false"
+    return subscribe(request)
+
+
+sns._send_subscription_confirmation = send_no_confirmation
+sns._subscribe = subscribe_and_confirm
 
 
 def like_aws(handler):

@@ -7,6 +7,8 @@ import { ownedCaches } from './caches/story.ts';
 import { removeTarball, startDeployer } from './deploy/deployer.ts';
 import { withGdfDeploy } from './deploy/story.ts';
 import { emulateAws } from './emulated-aws.ts';
+import { withVariables } from './module/story.ts';
+import { throughPipeline } from './pipeline.ts';
 import { type Story, stories } from './stories.ts';
 import { type User, userOf } from './user.ts';
 
@@ -47,6 +49,8 @@ await Promise.all([
   ...Object.entries(stories).map(([name, story]) => runScenario(name, { story, start: startUser })),
   runScenario('deploy', { story: withGdfDeploy, start: startDeployer }),
   runScenario('bootstrap', { story: fromNothing, start: startNewUser }),
+  runScenario('module', { story: withVariables, start: startDeployer }),
+  runScenario('pipeline', { story: throughPipeline, start: startNewUser }),
   runScenario('caches', { story: ownedCaches, start: startOwner }),
 ]);
 await removeTarball();

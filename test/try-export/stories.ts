@@ -1,9 +1,7 @@
 import assert from 'node:assert/strict';
-import { writeFileSync } from 'node:fs';
-import path from 'node:path';
 import demo from '../../failover.config.ts';
 import { deploymentNames } from '../../functions/contract/deployment.ts';
-import { pluginsForTofu } from '../support/plugins-for-tofu.ts';
+import { apply, applyUntilEmpty, writeRoot } from './root-module.ts';
 import type { User } from './user.ts';
 
 /** The steps in order, keyed by what each one shows. */
@@ -30,27 +28,15 @@ const deployOneRegion = async (user: User): Promise<void> => {
   await user.expectDeployed(standby.name);
 };
 
-const apply = (user: User) => user.tofu('apply', '-auto-approve', '-parallelism=30');
-
 const applyAndCheck = async (user: User): Promise<void> => {
-  await apply(user);
+  await applyUntilEmpty(user);
   await user.expectDeployed();
-  await user.tofu('plan', '-detailed-exitcode', '-parallelism=30');
 };
-
-const rootModule = `
-provider "aws" {
-  region            = "eu-central-1"
-  s3_use_path_style = true
-}
-module "failover" { source = "./failover" }
-`;
 
 const withTofu: Story = {
   'a first apply that cannot read its buckets leaves them tainted, and the user untaints them': async (user) => {
     await user.exports(withoutBackups);
-    writeFileSync(path.join(user.folder, 'main.tf'), rootModule);
-    await user.tofu('init', `-plugin-dir=${pluginsForTofu(user.tools, user.folder)}`);
+    await writeRoot(user, 'module "failover" { source = "./failover" }');
     await user.denying(
       ({ url }) => url.searchParams.has('cors'),
       () => assert.rejects(apply(user), /AccessDenied|Forbidden/),

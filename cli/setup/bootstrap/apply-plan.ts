@@ -5,7 +5,7 @@ import { afterChange } from '../stacks/explain.ts';
 import type { BootstrapContext } from './context.ts';
 import { writeCopies } from './passwords/copies.ts';
 import type { BootstrapPlan } from './plan.ts';
-import { deployBootstrapStacks, needsDeployment } from './stacks.ts';
+import { assertManagedByGdf, deployBootstrapStacks, needsDeployment } from './stacks.ts';
 
 /** A plan whose stacks have the IDs of all their resources. */
 export interface AppliedPlan extends BootstrapPlan {
@@ -16,8 +16,9 @@ export interface AppliedPlan extends BootstrapPlan {
 export const hasChanges = ({ stacks, passwords }: BootstrapPlan): boolean =>
   stacks.some(needsDeployment) || passwords.some(({ outdated }) => outdated.length > 0);
 
-/** Throws `UsageError` unless the user confirms the plan, or it changes nothing. */
+/** Throws `UsageError` unless the plan changes nothing, or gdf may apply it and the user confirms it. */
 export const confirmPlan = async (plan: BootstrapPlan, yes: true | undefined): Promise<void> => {
+  if (plan.stacks.some(needsDeployment)) assertManagedByGdf(plan.stacks);
   if (yes || !hasChanges(plan)) return;
   assertInteractive(yes);
   if (!(await askYesOrNo('Continue?'))) throw new UsageError('you did not confirm. Nothing changed.');

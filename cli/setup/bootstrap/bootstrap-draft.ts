@@ -1,6 +1,7 @@
 import type { ConfigInput } from '../../../functions/contract/config.ts';
 import { initPlaceholder } from '../../../functions/contract/placeholders.ts';
 import type { Aws } from '../../aws/connect-to-aws.ts';
+import { gdf } from '../../output/programs.ts';
 import { terminal } from '../../output/terminal.ts';
 import { mergeRepeatedLines, warning } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
@@ -20,8 +21,10 @@ import type { BootstrapPlan } from './plan.ts';
 import { formatPlan } from './plan-lines.ts';
 import { planAccess, planTargets, type RegionState, withNetworks } from './plan-networks.ts';
 import { readRegionNetworks } from './read-ec2.ts';
-import { readBootstrapStack } from './stacks.ts';
+import { assertManagedByGdf, readBootstrapStack } from './stacks.ts';
 import { listPasswordSources } from './template.ts';
+import { exportBootstrapModule } from './terraform/export-module.ts';
+import { planTerraformPasswords } from './terraform/passwords.ts';
 
 interface Input {
   readonly draft: Draft;
@@ -32,14 +35,25 @@ interface Input {
 export const showBootstrapPlan = async (aws: Aws, input: Input): Promise<BootstrapPlan> => {
   assertDeployable(input.draft);
   const plan = await planBootstrap(createContext(aws, input.draft), input);
-  terminal.printMessage('', 'Bootstrap plan. None of your own resources will change.', ...formatPlan(plan));
+  terminal.printMessage(
+    '',
+    'Bootstrap plan. None of your own resources will change.',
+    ...formatPlan(input.request.export === undefined ? plan : { ...plan, passwords: [] }),
+  );
   terminal.printMessage(...listMissingUserGroups(input.draft).map(warning));
   return plan;
 };
 
-/** Creates what the draft lacks, and returns the completed configuration. Safe to repeat. Throws `UsageError`. */
-export const bootstrapDraft = async (aws: Aws, { draft, request }: Input): Promise<ConfigInput> => {
+/**
+ * Creates what the draft lacks, and returns the completed configuration. With `--export`, it changes nothing in AWS, and
+ * returns undefined until the module is applied. Safe to repeat. Throws `UsageError`.
+ */
+export const bootstrapDraft = async (aws: Aws, { draft, request }: Input): Promise<ConfigInput | undefined> => {
   const plan = await showBootstrapPlan(aws, { draft, request });
+  if (request.export !== undefined) {
+    if (exportBootstrapModule(plan, { deployment: draft.config, folder: request.export })) return undefined;
+    terminal.printMessage(...listEmptySecrets(plan).map(warning));
+  }
   await confirmPlan(plan, request.yes);
   return completeConfig(draft.config, await applyPlan(createContext(aws, draft), plan));
 };
@@ -49,6 +63,11 @@ const createContext = (aws: Aws, { config, target }: Draft): BootstrapContext =>
   deployment: config,
   target: (region) => ({ ...target, region, account: config.account }),
 });
+
+const listEmptySecrets = ({ passwords }: BootstrapPlan): readonly string[] => {
+  const text = `a secret has no password yet. Before you deploy, set it in the module's passwords, or run: ${gdf} bootstrap`;
+  return mergeRepeatedLines(passwords.flatMap(({ cache, hasCopies }) => (hasCopies ? [] : { name: cache, text })));
+};
 
 const listMissingUserGroups = ({ config, caches }: Draft): readonly string[] =>
   mergeRepeatedLines(
@@ -77,6 +96,7 @@ const assertDeployable = ({ config, caches, nearbyCaches }: Draft): void => {
 
 const planBootstrap = async (context: BootstrapContext, { draft, request }: Input): Promise<BootstrapPlan> => {
   const regions = await readRegions(context, draft);
+  if (request.export === undefined) assertManagedByGdf(regions);
   // A deployed cache keeps its networks, unless the user asks for other subnets.
   const isNew = ({ name }: { readonly name: string }): boolean => !draft.keptCaches.includes(name);
   const choices = draft.namedCaches.filter(isNew).flatMap((cache) => planAccess(cache, regions));
@@ -87,8 +107,10 @@ const planBootstrap = async (context: BootstrapContext, { draft, request }: Inpu
   const parameters = await planParameterCopies(context, { draft, regions });
   const needs = draft.namedCaches.flatMap((cache) => describePasswordNeed(cache, { draft, regions }) ?? []);
   const consented = await askForConsent(choices, { specified: request.groups, canPrompt: request.canPrompt });
-  const passwords = await planPasswords(context, { ...request, needs, originals: 'use' });
-  if (!request.dryRun) assertPasswordsKnown(passwords);
+  const passwords = await (request.export === undefined
+    ? planPasswords(context, { ...request, needs, originals: 'use' })
+    : planTerraformPasswords(context, needs));
+  if (!request.dryRun && request.export === undefined) assertPasswordsKnown(passwords);
   const access = choices.map((choice) => ({ ...choice, joined: findJoinedGroup(choice, consented) }));
   const stacks = regions
     .map((stack) => withNetworks(stack, { access, targets }))

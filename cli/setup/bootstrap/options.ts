@@ -2,7 +2,7 @@ import { UsageError } from '../../output/usage-error.ts';
 import type { BootstrapOptions } from '../draft/init-options.ts';
 import { assertVpcRange } from './recovery-vpc.ts';
 
-export interface BootstrapRequest extends Pick<BootstrapOptions, 'yes' | 'dryRun'> {
+export interface BootstrapRequest extends Pick<BootstrapOptions, 'export' | 'yes' | 'dryRun'> {
   readonly passwordFrom: readonly string[];
   readonly groups: readonly string[];
   readonly subnets: readonly string[];
@@ -19,16 +19,27 @@ export const parseBootstrapOptions = (options: BootstrapOptions): BootstrapReque
       '--join-group': joinGroup,
       '--recovery-subnets': recoverySubnets,
       '--cidr': cidr,
+      '--export': options.export,
     };
     const [option] = Object.entries(values).find(([, value]) => value) ?? [];
     if (option) throw new UsageError(`${option} requires --bootstrap`);
     return undefined;
   }
   assertNotSandbox(options);
+  assertExportable(options);
   const ranges = splitLists(cidr);
   for (const range of ranges) assertVpcRange(range);
   const [groups, subnets] = [splitLists(joinGroup), splitLists(recoverySubnets)];
-  return { passwordFrom: passwordFrom ?? [], groups, subnets, ranges, yes, dryRun, canPrompt: canPrompt(options) };
+  return {
+    passwordFrom: passwordFrom ?? [],
+    groups,
+    subnets,
+    ranges,
+    export: options.export,
+    yes,
+    dryRun,
+    canPrompt: canPrompt(options),
+  };
 };
 
 export const canPrompt = ({ yes, dryRun }: BootstrapOptions): boolean =>
@@ -39,6 +50,12 @@ export const assertNotSandbox = ({ sandbox }: BootstrapOptions): void => {
     throw new UsageError(
       'the sandbox has no bootstrap stacks: to see the plan for your account, use --dry-run instead of --sandbox',
     );
+};
+
+export const assertExportable = ({ export: folder, passwordFrom }: BootstrapOptions): void => {
+  if (folder === '') throw new UsageError('--export: expected a folder, such as infra/failover-bootstrap');
+  if (folder !== undefined && passwordFrom)
+    throw new UsageError('with --export, you pass the passwords to the Terraform module: omit --password-from');
 };
 
 const splitLists = (lists: readonly string[] = []): readonly string[] => [

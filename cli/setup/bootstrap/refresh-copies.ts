@@ -10,14 +10,15 @@ import type { BootstrapOptions } from '../draft/init-options.ts';
 import { type AppliedPlan, applyPlan, confirmPlan, hasChanges } from './apply-plan.ts';
 import { findParameterGroup } from './complete-config.ts';
 import type { BootstrapContext } from './context.ts';
-import { assertNotSandbox, canPrompt } from './options.ts';
+import { assertExportable, assertNotSandbox, canPrompt } from './options.ts';
 import { type ParameterCopy, planParameterCopy, withParameterCopies } from './parameter-copies.ts';
 import { assertPasswordsKnown, type PasswordNeed, planPasswords, withPasswordCopies } from './passwords/copies.ts';
 import type { BootstrapPlan } from './plan.ts';
 import { formatPlan } from './plan-lines.ts';
 import { type BootstrapStack, readBootstrapStack, toStackDocuments } from './stacks.ts';
+import { exportBootstrapModule } from './terraform/export-module.ts';
 
-type RefreshOptions = ChangeOptions & Pick<BootstrapOptions, 'passwordFrom'>;
+type RefreshOptions = ChangeOptions & Pick<BootstrapOptions, 'passwordFrom' | 'export'>;
 
 interface Deployed {
   readonly config: Config;
@@ -30,12 +31,20 @@ interface Deployed {
  */
 export const refreshCopies = async (options: RefreshOptions): Promise<number> => {
   assertNotSandbox(options);
+  assertExportable(options);
+  if (options.export !== undefined && options.region !== undefined)
+    throw new UsageError('--export writes the stacks of all Regions: omit --region');
   const session = await openSession(options);
   const context = { aws: session, deployment: session.config, target: session.target };
   const plan = await planRefresh(context, { config: session.config, options }).catch((error: unknown) => {
     throw options.region === undefined ? withOutageHint(error) : error;
   });
   terminal.printMessage(...formatPlan(plan));
+  const folder = options.dryRun ? undefined : options.export;
+  if (folder !== undefined && exportBootstrapModule(plan, { deployment: session.config, folder })) {
+    if (options.output === 'json') terminal.printData({ isOutdated: true, stacks: toStackDocuments(plan.stacks) });
+    return 1;
+  }
   const applied = options.dryRun
     ? { ...plan, secrets: new Map() }
     : await confirmPlan(plan, options.yes).then(() => applyPlan(context, plan));
@@ -76,7 +85,7 @@ const planRefresh = async (
     throw new UsageError(
       `there is no bootstrap stack in ${regions.join(' or ')}, so there are no copies to refresh: ${gdf} init --bootstrap creates them`,
     );
-  const needs = listPasswordNeeds({ config, stacks });
+  const needs = options.export === undefined ? listPasswordNeeds({ config, stacks }) : [];
   // With --region, the Region that has the originals may be down.
   const ignoresOriginals = region !== undefined;
   const parameters = ignoresOriginals ? [] : await planParameterCopies(context, { config, stacks });
@@ -87,8 +96,8 @@ const planRefresh = async (
     originals: ignoresOriginals ? 'ignore' : 'copy',
   });
   assertPasswordsKnown(passwords);
-  // A password that is typed during an outage does not replace the recorded source.
-  const plans = ignoresOriginals ? [] : passwords;
+  // A password that is typed during an outage does not replace the recorded source. Terraform would remove a new one.
+  const plans = ignoresOriginals || stacks.some(({ usesTerraform }) => usesTerraform) ? [] : passwords;
   return {
     stacks: stacks.map((stack) =>
       withPasswordCopies(withParameterCopies(stack, parameters), { plans, deployment: config }),

@@ -57,6 +57,18 @@ export const buildTemplate = (Resources: Resources): Template => ({
   Resources,
 });
 
+/**
+ * An output marks the stack as Terraform's. After an import, the outputs are the only change, and CloudFormation would
+ * skip an update of just the description or the metadata.
+ */
+export const buildTerraformTemplate = (resources: Resources): Template => {
+  const network = Object.entries(resources).filter(([, { Type }]) => Type.startsWith('AWS::EC2::'));
+  const ids = Object.fromEntries(network.map(([id]) => [id, { Value: { Ref: id } }]));
+  return { ...buildTemplate(resources), Outputs: { ...ids, DeployedBy: { Value: 'Terraform' } } };
+};
+
+export const isTerraformTemplate = ({ Outputs = {} }: Template): boolean => 'DeployedBy' in Outputs;
+
 /** Egress goes to CIDR blocks, because a rule that referenced the cache's group would block that group's deletion. */
 export const withFunctionGroup = (resources: Resources, placement: Placement): Resources => {
   const { network, port } = placement;
@@ -79,11 +91,15 @@ export const withRecoveryNetwork = (resources: Resources, placement: Placement, 
   const { network, port } = placement;
   const additions = {
     ...(!('vpc' in network) && buildIsolatedVpc(network, stackName)),
-    [logicalIds.subnetGroup(network)]: retained('AWS::ElastiCache::SubnetGroup', {
-      Description: 'Restored clusters',
-      SubnetIds:
-        'vpc' in network ? network.subnets : network.subnets.map((_, index) => ({ Ref: logicalIds.subnet(index) })),
-    }),
+    [logicalIds.subnetGroup(network)]: {
+      // Terraform sorts a template's keys, so their order does not show which group is the latest.
+      Metadata: { Sequence: listSubnetGroups(resources).length },
+      ...retained('AWS::ElastiCache::SubnetGroup', {
+        Description: 'Restored clusters',
+        SubnetIds:
+          'vpc' in network ? network.subnets : network.subnets.map((_, index) => ({ Ref: logicalIds.subnet(index) })),
+      }),
+    },
     [logicalIds.clusterGroup(placement)]: retained('AWS::EC2::SecurityGroup', {
       GroupDescription: 'Restored ElastiCache clusters. Admit your applications here.',
       VpcId: referToVpc(network),
@@ -144,9 +160,15 @@ export const findIsolatedVpc = (resources: Resources): IsolatedVpc | undefined =
 
 /** Returns the subnets that `--recovery-subnets` added last. */
 export const findRecoverySubnets = (resources: Resources): readonly string[] | undefined =>
-  listProperties(resources, 'AWS::ElastiCache::SubnetGroup')
-    .map(({ SubnetIds }) => [SubnetIds].flat().filter((id) => typeof id === 'string'))
+  listSubnetGroups(resources)
+    .map(({ Properties }) => [Properties?.SubnetIds].flat().filter((id) => typeof id === 'string'))
     .findLast((ids) => ids.length > 0);
+
+/** In the order in which they were added. */
+const listSubnetGroups = (resources: Resources): readonly Resource[] =>
+  Object.values(resources)
+    .filter(({ Type }) => Type === 'AWS::ElastiCache::SubnetGroup')
+    .toSorted((a, b) => (Object(a.Metadata).Sequence ?? 0) - (Object(b.Metadata).Sequence ?? 0));
 
 const listProperties = (resources: Resources, type: string): readonly Readonly<Record<string, unknown>>[] =>
   Object.values(resources).flatMap(({ Type, Properties = {} }) => (Type === type ? [Properties] : []));

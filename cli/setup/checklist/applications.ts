@@ -1,9 +1,9 @@
-import { findBackedUpDatastore } from '../../../functions/contract/backup-clusters.ts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { formatServiceName, hasServices } from '../../../functions/contract/ecs-services.ts';
-import { listConfiguredCaches, listServicesInRegion } from '../../../functions/contract/protected-caches.ts';
-import { buildConnectStatement, buildEndpointStatement, formatPolicy } from '../policies/statements.ts';
+import { type listConfiguredCaches, listServicesInRegion } from '../../../functions/contract/protected-caches.ts';
+import { buildConnectStatement, buildEndpointStatement, formatPolicy } from '../../../infra/policies/statements.ts';
+import { listCachesWithClients } from '../export/terraform/caches.ts';
 import { type Action, type Context, offerModule, onlyIf } from './action.ts';
 
 type Caches = ReturnType<typeof listConfiguredCaches>;
@@ -34,16 +34,11 @@ export const listApplicationActions = ({ config }: Context): readonly Action[] =
   ];
 };
 
-/** The backups of a datastore have no clients of their own. */
-export const listCachesWithClients = (config: Config): Caches =>
-  listConfiguredCaches(config).filter(([, cache]) => !('home' in cache && findBackedUpDatastore(config, cache)));
-
 const listServiceActions = (config: Config, caches: Caches): readonly Action[] => {
   const published = caches.flatMap(([name, cache]) => (hasServices(cache) || cache.plainParameters ? name : []));
   const unlisted = caches.flatMap(([name, cache]) => (hasServices(cache) ? [] : name));
   const services = config.regions.flatMap((region) => listServicesInRegion(config, region).map(formatServiceName));
-  const [name, cache] = caches.find(([candidate]) => candidate === published[0]) ?? [];
-  const output = `module.${deploymentNames(config).stem}.parameters["${Object.keys(cache?.replicationGroups ?? {})[0]}"]["${name}"].url`;
+  const output = `module.${deploymentNames(config).stem}.parameters["${published[0]}"].url`;
   const examples = services.length > 0 ? `, including ${[...new Set(services)].join(', ')}` : '';
   return [
     ...onlyIf(unlisted.length > 0, {

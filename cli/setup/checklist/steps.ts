@@ -1,9 +1,7 @@
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
-import { gdf } from '../../output/programs.ts';
-import { listCacheConnections, listRuleCommands } from '../firewall/security-rules.ts';
-import { splitPolicy } from '../policies/split-policy.ts';
+import { splitPolicy } from '../../../infra/policies/split-policy.ts';
 import {
   approverRole,
   buildApproverStatement,
@@ -11,7 +9,9 @@ import {
   hasBackups,
   listEngineerStatements,
   listPipelineStatements,
-} from '../policies/statements.ts';
+} from '../../../infra/policies/statements.ts';
+import { gdf } from '../../output/programs.ts';
+import { listCacheConnections, listRuleCommands } from '../firewall/security-rules.ts';
 import { type Action, type Context, needsConstruct, offerModule, onlyIf } from './action.ts';
 import { listApplicationActions } from './applications.ts';
 import { listLifecycleBlocks } from './lifecycle-blocks.ts';

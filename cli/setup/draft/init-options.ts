@@ -16,6 +16,7 @@ export interface BootstrapOptions {
   readonly joinGroup?: readonly string[] | undefined;
   readonly recoverySubnets?: readonly string[] | undefined;
   readonly cidr?: readonly string[] | undefined;
+  readonly export?: string | undefined;
   readonly yes?: true | undefined;
   readonly dryRun?: true | undefined;
   readonly sandbox?: true | undefined;

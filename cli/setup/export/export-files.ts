@@ -14,10 +14,12 @@ import {
   type Index,
   indexFile,
   moduleFile,
+  readmeFile,
   revisionParameter,
   scriptFile,
 } from './export-index.ts';
-import { generateTerraformModule } from './terraform-module.ts';
+import { generateTerraformModule } from './terraform/module.ts';
+import { generateReadme } from './terraform/readme.ts';
 
 /** The contents of each exported file, keyed by relative path. */
 export type Files = ReadonlyMap<string, Uint8Array>;
@@ -74,6 +76,7 @@ export const buildExportFiles = (
   const index = { stacks: sortByDependencies(stacks), configuration: config };
   files.set(indexFile, Buffer.from(`${JSON.stringify(index, undefined, 2)}\n`));
   files.set(moduleFile, Buffer.from(generateTerraformModule(config, index.stacks)));
+  files.set(readmeFile, Buffer.from(generateReadme(config, index.stacks)));
   files.set(scriptFile, Buffer.from(generateDeployScript(config, index.stacks)));
   files.set(attributesFile, Buffer.from(buildGitAttributes(config)));
   return { index, files };
@@ -83,6 +86,7 @@ const buildGitAttributes = (
   config: Config,
 ): string => `# With Windows line endings, ${scriptFile} would not run and the template hashes would change.
 /${attributesFile} text eol=lf
+/${readmeFile} text eol=lf
 /gdf-* text eol=lf
 /templates/${deploymentNames(config).stem}-*.json text eol=lf
 `;

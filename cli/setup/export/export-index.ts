@@ -4,8 +4,14 @@ import * as z from 'zod';
 
 export const indexFile = 'gdf-export.json';
 export const moduleFile = 'gdf-failover.tf';
+/** Written by `gdf init --bootstrap --export`, to another folder. */
+export const bootstrapModuleFile = 'gdf-bootstrap.tf';
 export const scriptFile = 'gdf-deploy.sh';
 export const attributesFile = '.gitattributes';
+export const readmeFile = 'README.md';
+
+/** The first line of an exported README. A README without it is the user's. */
+export const readmeMarker = '<!-- Written by gdf export, which overwrites this file. -->';
 
 /** A parameter in every template. Terraform uses it to detect whether a stack is running the exported template. */
 export const revisionParameter = 'Revision';
@@ -43,6 +49,7 @@ export const listExportedFiles = ({ stacks }: Index): ReadonlySet<string> =>
   new Set([
     indexFile,
     moduleFile,
+    readmeFile,
     scriptFile,
     ...stacks.flatMap(({ template, functions }) => [template, ...functions]),
   ]);

@@ -7,8 +7,9 @@ import { terminal } from '../../output/terminal.ts';
 import { shellQuote } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { synthesiseExport } from './export-files.ts';
-import { readIndex, scriptFile } from './export-index.ts';
-import { assertSameDeployment, diffExport, listDroppedNames, writeExport } from './write-export.ts';
+import { readIndex, readmeFile, scriptFile } from './export-index.ts';
+import { formatSource } from './terraform/blocks.ts';
+import { assertSameDeployment, diffExport, hasExportedReadme, listDroppedNames, writeExport } from './write-export.ts';
 
 type ExportOptions = Pick<ChangeOptions, 'config' | 'deployment' | 'dryRun' | 'output'> & { readonly to: string };
 
@@ -24,6 +25,11 @@ export const getLayoutChangeWarning = (folder: string, { compact = false }: Conf
   if (!previousIndex || Boolean(Object(previousIndex.configuration).compact) === compact) return undefined;
   return `The previous export had compact ${compact ? 'off' : 'on'}. If you deploy this export in its place, the function logs will be deleted and many functions will get a different role. Read docs/change.md#turn-compact-on-or-off first.`;
 };
+
+const describeReadme = (folder: string): string =>
+  hasExportedReadme(folder)
+    ? `For its inputs, such as your roles and your pager, see ${path.join(folder, readmeFile)}`
+    : `Your own ${readmeFile} was kept. To get the one that lists the module's inputs, rename yours and export again.`;
 
 /** Writes everything needed to deploy a configuration to a folder. Does not call AWS. Throws `UsageError`. */
 export const exportStacks = async ({ to, dryRun, output, ...selection }: ExportOptions): Promise<void> => {
@@ -47,8 +53,6 @@ export const exportStacks = async ({ to, dryRun, output, ...selection }: ExportO
       ...remove.map((file) => `Would remove ${file}`),
     );
   const removalSuffix = remove.length > 0 ? ` and removed ${remove.length} from the previous export` : '';
-  // Terraform treats a source as a local folder only if it begins with a dot.
-  const source = `./${path.relative('', to).replaceAll(path.sep, '/')}`.replace(/^\.\/(?=\.\.)/, '');
   terminal.print(
     write.length + remove.length > 0
       ? `Wrote ${write.length} of ${files.size} files to ${to}${removalSuffix}.`
@@ -58,7 +62,8 @@ export const exportStacks = async ({ to, dryRun, output, ...selection }: ExportO
     ...stacks.map((name) => `  ${name}`),
     '',
     'To deploy with Terraform or OpenTofu, add this to your root module:',
-    `  module "${deploymentNames(config).stem}" { source = ${JSON.stringify(source)} }`,
+    `  module "${deploymentNames(config).stem}" { source = ${formatSource(to)} }`,
+    describeReadme(to),
     '',
     'Or with the AWS CLI:',
     `  sh ${shellQuote(path.join(to, scriptFile))}`,

@@ -5,7 +5,16 @@ import { type Deployment, describeDeployment } from '../../../functions/contract
 import { withFolderErrors } from '../../output/file-errors.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import type { Files } from './export-files.ts';
-import { attributesFile, indexFile, listExportedFiles, readIndex, scriptFile } from './export-index.ts';
+import {
+  attributesFile,
+  bootstrapModuleFile,
+  indexFile,
+  listExportedFiles,
+  readIndex,
+  readmeFile,
+  readmeMarker,
+  scriptFile,
+} from './export-index.ts';
 
 /** The files that an export changes, as paths relative to its folder. */
 export interface Changes {
@@ -16,17 +25,20 @@ export interface Changes {
 
 /**
  * Compares an export with the contents of its folder. Throws `UsageError` if it would overwrite a file that an export
- * did not write. An existing `.gitattributes` is left unchanged, because the user may have added lines to it.
+ * did not write. An existing `.gitattributes` is left unchanged, because the user may have added lines to it. So is
+ * the user's own README.
  */
 export const diffExport = (folder: string, files: Files): Changes =>
-  withFolderErrors('export', folder, () => {
+  withFolderErrors({ verb: 'export', folder }, () => {
     const previousIndex = readIndex(folder);
     const exportedFiles = previousIndex ? listExportedFiles(previousIndex) : new Set<string>();
     const stat = (file: string) => lstatSync(path.join(folder, file), { throwIfNoEntry: false });
+    if (stat(bootstrapModuleFile))
+      throw new UsageError(`${folder} contains the bootstrap module: choose another folder with --to`);
+    const isUsers = (file: string): boolean =>
+      file === attributesFile || (file === readmeFile && !hasExportedReadme(folder));
     const isUnchanged = (file: string, content: Uint8Array) =>
-      file === attributesFile
-        ? stat(file)
-        : stat(file)?.isFile() && readFileSync(path.join(folder, file)).equals(content);
+      isUsers(file) ? stat(file) : readRegularFile(folder, file)?.equals(content);
     const write = [...files].flatMap(([file, content]) => (isUnchanged(file, content) ? [] : [file]));
     const conflict = write.find((file) => stat(file) && !exportedFiles.has(file));
     if (conflict !== undefined)
@@ -35,6 +47,14 @@ export const diffExport = (folder: string, files: Files): Changes =>
       );
     return { write, remove: [...exportedFiles].filter((file) => !files.has(file) && stat(file)) };
   });
+
+export const hasExportedReadme = (folder: string): boolean =>
+  readRegularFile(folder, readmeFile)?.includes(readmeMarker) ?? false;
+
+const readRegularFile = (folder: string, file: string): Buffer | undefined => {
+  const target = path.join(folder, file);
+  return lstatSync(target, { throwIfNoEntry: false })?.isFile() ? readFileSync(target) : undefined;
+};
 
 /**
  * Throws `UsageError` if the folder contains the export of a different deployment, whose stacks Terraform would delete.
@@ -59,7 +79,7 @@ export const listDroppedNames = (folder: string, config: Config): readonly strin
  * Applies the changes. The index is written before the files that it lists, so that an interrupted export can be rerun.
  */
 export const writeExport = (folder: string, files: Files, { write, remove }: Changes): void =>
-  withFolderErrors('export', folder, () => {
+  withFolderErrors({ verb: 'export', folder }, () => {
     for (const file of remove) rmSync(path.join(folder, file));
     for (const file of write.toSorted((a, b) => Number(b === indexFile) - Number(a === indexFile))) {
       const target = path.join(folder, file);

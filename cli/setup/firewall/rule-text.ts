@@ -1,3 +1,4 @@
+import type { ConfigInput } from '../../../functions/contract/config.ts';
 import { abbreviateNames, type Line, warning } from '../../output/text.ts';
 import { formatRuleCommand, type MissingRule } from './security-rules.ts';
 
@@ -18,6 +19,19 @@ export const formatMissingRules = (rules: readonly MissingRule[], awsFlags: stri
     ...formatTerraform(first),
     ...formatCloudFormation(first),
   ];
+};
+
+/**
+ * Formats inbound rules as the exported module's variable. It opens both ports of a serverless cache for one entry, and
+ * rejects two entries for the same rule. Pure.
+ */
+export const formatIngressRules = ({ backups }: ConfigInput, rules: readonly MissingRule[]): string => {
+  const entries = rules.map(({ cache, region, group, peer, port }) => {
+    const isServerless = backups?.[cache]?.kind === 'serverless';
+    const entry = `  { cache = "${cache}", region = "${region}", security_group_id = "${group}", port = ${isServerless ? 6379 : port} },`;
+    return [[region, group, peer, isServerless || port].join(), entry] as const;
+  });
+  return ['ingress_rules = [', ...new Map(entries).values(), ']'].join('\n');
 };
 
 /** Terraform removes separate rules from a group that has inline rules. */

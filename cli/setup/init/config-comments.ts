@@ -25,7 +25,7 @@ export const comments: Readonly<Record<string, string>> = {
   keep: 'The number of backups to retain. Keep enough to recover from damage that you do not notice right away.',
   restore:
     'The settings for a restored cluster in each Region. `spare` is a second cluster ID, so that a restore can create a new cluster alongside the active one.',
-  access: "How the functions authenticate: 'none', { secret: { <Region>: <secret ARN> } } or { iam: { user } }.",
+  access: "How the functions authenticate: 'none', { secret: { <Region>: <name or ARN> } } or { iam: { user } }.",
   network:
     "The network for the functions that connect to the caches. Its security groups must allow outbound traffic to the cache port, and the cache's groups must allow that traffic in. Add `reachesOthers: true` if this network can reach the caches in the other Regions.",
   isolated:

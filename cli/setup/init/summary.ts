@@ -1,17 +1,18 @@
+import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import { formatServiceName } from '../../../functions/contract/ecs-services.ts';
 import { getKindTraits } from '../../../functions/contract/kinds.ts';
 import { formatSessionFlags } from '../../aws/session.ts';
 import { getConfigFileName } from '../../config/load-config.ts';
 import { gdf } from '../../output/programs.ts';
 import { terminal } from '../../output/terminal.ts';
-import { compact } from '../../output/text.ts';
+import { compact, type Line, warning } from '../../output/text.ts';
 import { isListed } from '../draft/choose-services.ts';
 import { isNearCapacity } from '../draft/config-problems.ts';
 import { formatConfigOption, formatInitCommand, isJsonFile } from '../draft/init-options.ts';
 import { printList, warn } from '../draft/messages.ts';
 import { formatProtectionTable } from '../draft/overview.ts';
 import { describeReplacement } from '../draft/read-protected.ts';
-import { formatMissingRules } from '../firewall/rule-text.ts';
+import { formatIngressRules, formatMissingRules } from '../firewall/rule-text.ts';
 import type { Review } from './review-config.ts';
 
 /** Prints the caches, the cost, what blocks the deployment, and the next command. The details are in the file. */
@@ -26,11 +27,7 @@ export const printSummary = (review: Review): void => {
   const blockers = [...problems, ...summariseRules(review)];
   printList('Fix these problems before you deploy:', request.bootstrap ? problems : blockers);
   // After --bootstrap, a rule is the only change that users make to their own infrastructure.
-  if (request.bootstrap && review.missingRules.length > 0)
-    terminal.printMessage(
-      '',
-      ...formatMissingRules(review.missingRules, formatSessionFlags({ profile: request.profile })),
-    );
+  if (request.bootstrap && review.missingRules.length > 0) terminal.printMessage('', ...formatRules(review));
   const replacement = describeReplacement(
     draft.deployedCaches,
     Object.keys({ ...config.datastores, ...config.backups }),
@@ -38,11 +35,24 @@ export const printSummary = (review: Review): void => {
   if (replacement.length > 0) warn(['', ...replacement]);
   else if (!request.dryRun) {
     const flags = formatConfigOption(request) + formatSessionFlags({ profile: request.profile });
+    const command = request.export === undefined ? 'deploy' : `export --to infra/${deploymentNames(config).stem}`;
     terminal.printMessage(
       '',
-      compact(`${blockers.length > 0 ? 'Then run' : 'Review the file, and then run'}: ${gdf} deploy${flags}`),
+      compact(`${blockers.length > 0 ? 'Then run' : 'Review the file, and then run'}: ${gdf} ${command}${flags}`),
     );
   }
+};
+
+const formatRules = ({ config, request, missingRules }: Review): readonly Line[] => {
+  if (request.export === undefined || missingRules.some(({ direction }) => direction === 'egress'))
+    return formatMissingRules(missingRules, formatSessionFlags({ profile: request.profile }));
+  return [
+    warning('The functions need inbound rules. Pass these to the module from gdf export:'),
+    ...formatIngressRules(config, missingRules)
+      .split('\n')
+      .map((line) => `  ${line}`),
+    "For a group with inline ingress blocks, see that module's README instead.",
+  ];
 };
 
 const listCaveats = ({ config, draft, request }: Review): readonly string[] => {

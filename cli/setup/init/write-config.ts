@@ -15,7 +15,7 @@ const minTimeoutSeconds = 15;
 
 /**
  * Writes a configuration for the account's caches, even if some resources could not be read. Returns the exit status,
- * which is 1 if the user must complete the file.
+ * which is 1 if the user must complete the file, or apply the bootstrap module first.
  */
 export const writeConfig = async (options: InitOptions, names: readonly string[]): Promise<number> => {
   const request = parseInitOptions(options, names);
@@ -33,6 +33,7 @@ export const writeConfig = async (options: InitOptions, names: readonly string[]
     return 0;
   }
   const config = bootstrap ? await bootstrapDraft(aws, { draft, request: bootstrap }) : draft.config;
+  if (!config) return 1;
   const review = await reviewConfig(aws, { request, draft, config });
   outputConfig(review);
   printSummary(review);

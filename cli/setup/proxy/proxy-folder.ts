@@ -11,8 +11,7 @@ import { type ProxyFiles, parseOwnerDatastore } from './proxy-files.ts';
  */
 export const findChangedProxyFiles = (folder: string, files: ProxyFiles): ProxyFiles =>
   withFolderErrors(
-    'write',
-    folder,
+    { verb: 'write', folder },
     () => new Map([...files].filter(([name, text]) => hasChanged(path.join(folder, name), text))),
   );
 
@@ -21,7 +20,7 @@ export const hasProxy = (folder: string): boolean => existsSync(path.join(folder
 
 /** Stages all files before replacing any, so that a full disk leaves the folder unchanged. Throws `UsageError`. */
 export const writeProxyFiles = (folder: string, files: ProxyFiles): void =>
-  withFolderErrors('write', folder, () => {
+  withFolderErrors({ verb: 'write', folder }, () => {
     if (files.size === 0) return;
     mkdirSync(folder, { recursive: true });
     const stagingFolder = mkdtempSync(path.join(folder, '.gdf-'));

@@ -34,7 +34,8 @@ export interface StackRequest extends StackAddress {
 
 export type StackOutcome = 'created' | 'updated' | 'unchanged';
 
-const maxInlineBytes = 51_200;
+/** A larger template must be in a bucket. */
+export const maxInlineBytes = 51_200;
 
 /**
  * Creates or updates a stack, and waits for the result. Safe to repeat after a failure or an interruption. Throws

@@ -14,6 +14,8 @@ interface Expectation {
   readonly interruptAt?: RegExp;
   /** The entry point of another version of gdf. */
   readonly program?: string;
+  /** The standard output, or the messages too. */
+  readonly returns?: 'out' | 'all';
 }
 
 const installTarball = async () => {
@@ -35,8 +37,10 @@ export const startDeployer = async (place: { tools: string; folder: string }) =>
   const account = await emulateAws(place.tools, place.folder);
   const env = { ...account.env, HOME: place.folder, PATH: '', GDF_TIMEOUT: '20' };
 
-  /** Returns the standard output. */
-  const gdf = async (line: string, { status = 0, prints = /^/, interruptAt, program }: Expectation = {}) => {
+  const gdf = async (
+    line: string,
+    { status = 0, prints = /^/, interruptAt, program, returns = 'out' }: Expectation = {},
+  ) => {
     const node = (!program && process.env.npm_node_execpath) || process.execPath;
     const args = [program ?? path.join(app, 'node_modules/.bin/gdf'), ...line.split(' ')];
     const child = spawn(node, args, { cwd: place.folder, env });
@@ -49,7 +53,7 @@ export const startDeployer = async (place: { tools: string; folder: string }) =>
       });
     const [actual] = await once(child, 'close');
     assert.ok(actual === status && prints.test(printed.all), `gdf ${line} exited with ${actual}:\n${printed.all}`);
-    return printed.out;
+    return printed[returns];
   };
   const configure = (config: Config): void =>
     writeFileSync(path.join(place.folder, 'failover.config.json'), JSON.stringify(config));

@@ -1,9 +1,9 @@
 import type { Config } from '../../../../functions/contract/config.ts';
 import { hasServices } from '../../../../functions/contract/ecs-services.ts';
 import { listConfiguredCaches } from '../../../../functions/contract/protected-caches.ts';
+import { hasBackups } from '../../../../infra/policies/statements.ts';
 import { abbreviateNames } from '../../../output/text.ts';
-import { hasBackups } from '../../policies/statements.ts';
-import { listCachesWithClients } from '../applications.ts';
+import { listCachesWithClients } from '../../export/terraform/caches.ts';
 import { listNodeBasedCaches } from './parameter-groups.ts';
 
 /** The steps that gdf reads from the account. */

@@ -6,7 +6,7 @@ import type { CallResult } from '../../../../functions/ports.ts';
 import { valueOrUndefined } from '../../../../functions/shared/call-result.ts';
 import type { Session } from '../../../aws/session.ts';
 import { gdf } from '../../../output/programs.ts';
-import { listCachesWithClients } from '../applications.ts';
+import { listCachesWithClients } from '../../export/terraform/caches.ts';
 import { type CheckContext, type Finding, toReadFinding } from './finding.ts';
 
 interface CacheParameters {

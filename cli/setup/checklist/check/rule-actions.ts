@@ -1,4 +1,4 @@
-import type { Config } from '../../../../functions/contract/config.ts';
+import { formatIngressRules } from '../../firewall/rule-text.ts';
 import { formatRuleCommand, type MissingRule } from '../../firewall/security-rules.ts';
 import { type Action, type Context, needsConstruct, onlyIf } from '../action.ts';
 
@@ -14,7 +14,7 @@ export const listRuleActions = ({ config, awsFlags }: Context, rules: readonly M
       {
         instruction:
           'With the Terraform module, add these entries to any that you have. A group with inline ingress blocks needs another block instead:',
-        text: formatVariable(config, inModule),
+        text: formatIngressRules(config, inModule),
       },
       { instruction: 'Otherwise, run:', text: formatCommands(inModule) },
     ),
@@ -24,14 +24,4 @@ export const listRuleActions = ({ config, awsFlags }: Context, rules: readonly M
       text: formatCommands(others),
     }),
   ];
-};
-
-/** The module opens both ports of a serverless cache for one entry, and rejects two entries for the same rule. */
-const formatVariable = ({ backups }: Config, rules: readonly MissingRule[]): string => {
-  const entries = rules.map(({ cache, region, group, peer, port }) => {
-    const isServerless = backups?.[cache]?.kind === 'serverless';
-    const entry = `  { cache = "${cache}", region = "${region}", security_group_id = "${group}", port = ${isServerless ? 6379 : port} },`;
-    return [[region, group, peer, isServerless || port].join(), entry] as const;
-  });
-  return ['ingress_rules = [', ...new Map(entries).values(), ']'].join('\n');
 };

@@ -1,11 +1,11 @@
-import { listCacheClusters, type WithClusters } from '../../../functions/contract/backup-clusters.ts';
-import type { Config } from '../../../functions/contract/config.ts';
-import { deploymentNames } from '../../../functions/contract/deployment.ts';
-import { getClusterKind } from '../../../functions/contract/kinds.ts';
-import { names } from '../../../functions/contract/names.ts';
-import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
-import { getClusterArn } from '../../../infra/constructs/grants/kinds.ts';
-import { createArnBuilder, type RegionContext } from '../../../infra/constructs/region-context.ts';
+import { listCacheClusters, type WithClusters } from '../../functions/contract/backup-clusters.ts';
+import type { Config } from '../../functions/contract/config.ts';
+import { deploymentNames } from '../../functions/contract/deployment.ts';
+import { getClusterKind } from '../../functions/contract/kinds.ts';
+import { names } from '../../functions/contract/names.ts';
+import { listConfiguredCaches } from '../../functions/contract/protected-caches.ts';
+import { getClusterArn } from '../constructs/grants/kinds.ts';
+import { createArnBuilder, type RegionContext } from '../constructs/region-context.ts';
 
 /** The IAM statements that users attach to their own roles. All functions are pure. */
 

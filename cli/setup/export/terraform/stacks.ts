@@ -1,61 +1,44 @@
-import { type Deployment, deploymentNames } from '../../../functions/contract/deployment.ts';
-import { type ExportedStack, indexFile, revisionParameter, scriptFile } from './export-index.ts';
+import { type Deployment, deploymentNames } from '../../../../functions/contract/deployment.ts';
+import { type ExportedStack, indexFile, revisionParameter, scriptFile } from '../export-index.ts';
+import { formatAccountCheck } from './blocks.ts';
 
-/**
- * Generates a Terraform and OpenTofu module with one bucket per Region and each stack with its files. The module has no
- * variables. Pure.
- */
-export const generateTerraformModule = (deployment: Deployment, stacks: readonly ExportedStack[]): string =>
-  [
-    generateSharedBlocks(deployment),
-    ...stacks.map(generateStackBlock),
-    `output "stacks" {
-  description = "The outputs of each stack, keyed by stack name."
-  value = { for stack in [
-${stacks.map(({ name }) => `    aws_cloudformation_stack.${name},`).join('\n')}
-  ] : stack.name => stack.outputs }
-}
-`,
-  ].join('\n');
+/** Generates one bucket per Region, and each stack with its files. Their addresses must never change. Pure. */
+export const generateStackBlocks = (deployment: Deployment, stacks: readonly ExportedStack[]): readonly string[] => [
+  generateCodeBlocks(deployment),
+  ...stacks.map(generateStackBlock),
+];
 
-const generateSharedBlocks = (
-  deployment: Deployment,
-): string => `# Written by \`gdf export\`, which overwrites this file. To change anything, edit the configuration and export again.
-# Every apply calls all Regions, even with -target. While a Region is down, deploy a stack with ${scriptFile}.
+export const getMemberStackAddress = (deployment: Deployment, region: string): string =>
+  `aws_cloudformation_stack.${deploymentNames(deployment).stem}-${region}`;
 
-terraform {
-  required_providers {
-    aws = {
-      source  = "hashicorp/aws"
-      version = ">= 6.0"
+/** https://github.com/hashicorp/terraform-provider-aws/issues/19895 */
+const withoutDefaultTags = `# An object can have only ten tags.
+  override_provider {
+    default_tags {
+      tags = {}
     }
-  }
-}
+  }`;
 
-locals {
+const generateCodeBlocks = (deployment: Deployment): string => `locals {
   export = jsondecode(file("\${path.module}/${indexFile}"))
+  tags   = try(local.export.configuration.tags, null)
   stacks = { for stack in local.export.stacks : stack.name => stack }
   functions = merge([for stack in local.stacks : {
     for path in stack.functions : "\${stack.region}/\${path}" => { region = stack.region, path = path }
   }]...)
 }
 
-data "aws_caller_identity" "current" {}
-
 resource "aws_s3_bucket" "code" {
   for_each = toset([for stack in local.stacks : stack.region])
   region   = each.key
   bucket   = "${deploymentNames(deployment).codeBucket(`\${each.key}`)}"
-  tags     = try(local.export.configuration.tags, null)
+  tags     = local.tags
 
   # ${scriptFile} uploads objects that Terraform does not manage.
   force_destroy = true
 
   lifecycle {
-    precondition {
-      condition     = data.aws_caller_identity.current.account_id == "${deployment.account}"
-      error_message = "This export is for account ${deployment.account}. Use credentials for that account."
-    }
+    ${formatAccountCheck(deployment.account)}
   }
 }
 
@@ -65,6 +48,8 @@ resource "aws_s3_object" "function" {
   bucket   = aws_s3_bucket.code[each.value.region].id
   key      = each.value.path
   source   = "\${path.module}/\${each.value.path}"
+
+  ${withoutDefaultTags}
 
   # If an update fails, CloudFormation needs the old code to roll back. Terraform propagates this setting to the
   # bucket, whose name is fixed, so it cannot replace a tainted bucket. Untaint the bucket instead.
@@ -80,12 +65,19 @@ resource "aws_s3_object" "template" {
   bucket   = aws_s3_bucket.code[each.value.region].id
   key      = "templates/\${each.key}-\${filesha256("\${path.module}/\${each.value.template}")}.json"
   source   = "\${path.module}/\${each.value.template}"
+
+  ${withoutDefaultTags}
 }
 `;
 
 /** Each stack gets its own block, because instances of the same block cannot depend on each other. */
 const generateStackBlock = ({ name, region, after }: ExportedStack): string => {
-  const dependencies = ['aws_s3_object.function', ...after.map((stack) => `aws_cloudformation_stack.${stack}`)];
+  // Without their rules, the functions would report the caches as down.
+  const dependencies = [
+    'aws_s3_object.function',
+    'aws_vpc_security_group_ingress_rule.functions',
+    ...after.map((stack) => `aws_cloudformation_stack.${stack}`),
+  ];
   return `resource "aws_cloudformation_stack" "${name}" {
   name         = "${name}"
   region       = "${region}"
