@@ -119,6 +119,7 @@ const complete: Responses = {
   DescribeCacheSubnetGroups: () => ({}),
   DescribeServerlessCaches: () => ({}),
 };
+const withoutTopic: Responses = { ListSubscriptionsByTopic: () => 'NotFound: Topic does not exist' };
 const undeployed: Responses = { ...stacks(), lambda: () => 'ResourceNotFoundException: Function not found' };
 
 const run = (line: string, session = sessionWith({})) => {
@@ -170,7 +171,8 @@ const cases: Case[] = [
   ...['email', 'pager', 'chat'].flatMap((id): Case[] => [
     [id, 'missing', 'pending', subscription('PendingConfirmation')],
     [id, 'missing', 'arn:aws:sns:us-west-2', subscription('Deleted')],
-    [id, 'missing', 'Deploy', { ListSubscriptionsByTopic: () => 'NotFound: Topic does not exist' }],
+    [id, 'missing', 'Deploy', { ...withoutTopic, ...reconcile('other') }],
+    [id, 'unknown', 'your own topic', withoutTopic],
     [id, 'unknown', 'sns:ListSubscriptionsByTopic', { ListSubscriptionsByTopic: undefined }],
   ]),
 ];

@@ -1,5 +1,6 @@
 import { ListSubscriptionsByTopicCommand, SNSClient, type Subscription } from '@aws-sdk/client-sns';
 import { readAllPages } from '../../../../functions/aws/paginate.ts';
+import { valueOrUndefined } from '../../../../functions/shared/call-result.ts';
 import { callWithTimeout } from '../../../aws/connect-to-aws.ts';
 import type { Session } from '../../../aws/session.ts';
 import {
@@ -10,11 +11,15 @@ import {
   type Topic,
 } from '../subscriptions.ts';
 import { type CheckContext, type Finding, toReadFinding } from './finding.ts';
+import type { Deployments } from './stacks.ts';
 
 type SubscribedTopic = Topic & { readonly subscriptions: readonly Subscription[] };
 
 /** Checks one kind of topic in every Region. Never reports a listed endpoint, because a pager's URL is a secret. */
-export const checkSubscriptions = async (session: Session, kind: Topic['kind']): Promise<readonly Finding[]> => {
+export const checkSubscriptions = async (
+  session: Session,
+  { kind, deployments }: { readonly kind: Topic['kind']; readonly deployments: Deployments },
+): Promise<readonly Finding[]> => {
   const reads = session.config.regions.map(async (region): Promise<readonly Finding[]> => {
     const [client, TopicArn] = [session.connect(SNSClient, region), getTopicArn(session.config, { region, kind })];
     const pages = await callWithTimeout(session, region, () =>
@@ -25,7 +30,7 @@ export const checkSubscriptions = async (session: Session, kind: Topic['kind']):
     );
     if (pages.outcome !== 'answered')
       return pages.code === 'NotFoundException'
-        ? [{ state: 'missing', subject: region, detail: 'the topic does not exist. Deploy the stacks first' }]
+        ? [explainAbsentTopic(region, deployments)]
         : [toReadFinding(session, { region, ...pages })];
     const topic = { region, kind, subscriptions: pages.value.flatMap((page) => page.Subscriptions ?? []) };
     return kind === 'topic' && session.config.pageTo.length > 0
@@ -34,6 +39,16 @@ export const checkSubscriptions = async (session: Session, kind: Topic['kind']):
   });
   return (await Promise.all(reads)).flat();
 };
+
+/** The configuration does not show whether a construct was given the user's own topic. */
+const explainAbsentTopic = (region: string, deployments: Deployments): Finding =>
+  valueOrUndefined(deployments.get(region))?.isOther
+    ? { state: 'missing', subject: region, detail: 'the topic does not exist. Deploy the stacks first' }
+    : {
+        state: 'unknown',
+        subject: region,
+        detail: 'the default topic does not exist, and gdf cannot check your own topic',
+      };
 
 /** In place of an ARN, SNS lists `PendingConfirmation`, or `Deleted` after the recipient has unsubscribed. */
 const isConfirmed = ({ SubscriptionArn = '' }: Subscription): boolean => SubscriptionArn.startsWith('arn:');
