@@ -1,4 +1,4 @@
-import { App, Stack } from 'aws-cdk-lib';
+import { App, RemovalPolicies, Stack } from 'aws-cdk-lib';
 import { GlobalDatastoreWitness } from 'global-datastore-failover';
 import { CacheStack } from './cache-stack';
 import config from './failover.config';
@@ -25,3 +25,8 @@ for (const [{ region, vpc, cacheSecurityGroup }, pagerUrl] of [
 
 const witness = new Stack(app, `failover-witness-${config.witness}`, { env: { account, region: config.witness } });
 new GlobalDatastoreWitness(witness, 'Failover', { config });
+
+// CloudFormation must never delete a cluster, because a failover may have made it the primary.
+RemovalPolicies.of(app).retain({
+  applyToResourceTypes: ['AWS::ElastiCache::ReplicationGroup', 'AWS::ElastiCache::GlobalReplicationGroup'],
+});

@@ -46,7 +46,6 @@ export class CacheStack extends Stack {
           }
         : { globalReplicationGroupId }),
     });
-    cluster.applyRemovalPolicy(RemovalPolicy.RETAIN);
     if (isPrimary) this.addGlobalResources(cluster);
   }
 
@@ -62,6 +61,6 @@ export class CacheStack extends Stack {
     new CfnGlobalReplicationGroup(this, 'GlobalDatastore', {
       globalReplicationGroupIdSuffix: globalDatastoreSuffix,
       members: [{ replicationGroupId: primary.ref, replicationGroupRegion: this.region, role: 'PRIMARY' }],
-    }).applyRemovalPolicy(RemovalPolicy.RETAIN);
+    });
   }
 }

@@ -28,7 +28,7 @@ export class FailoverStack extends Stack {
       },
     });
     failover.connections.allowTo(cacheSecurityGroup, Port.tcp(6379));
-    failover.pagerTopic?.addSubscription(new UrlSubscription(pagerUrl));
+    failover.pagerTopic?.addSubscription(new UrlSubscription(pagerUrl)); // needs pager: true
 
     // Optional: send an email if replication keeps stalling.
     const sessions = new FailoverCache(this, 'Sessions', { config, name: 'sessions' });

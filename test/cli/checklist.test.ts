@@ -200,6 +200,7 @@ test('a network without IDs is deployed only with the construct', () => {
   const text = printed(Object({ ...seven, backups: { carts } }));
   expect(text).not.toMatch(/gdf (export|deploy)|addFailoverStacks|Terraform module/);
   expect(text).toContain('docs/stacks.md');
+  expect(text).toContain('In the CDK, set roles.pipelines');
 });
 
 test('each policy and AWS CLI command has an alternative in the Terraform module', () => {

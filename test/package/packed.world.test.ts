@@ -205,6 +205,9 @@ test('the example CDK app compiles and synthesises, and its service does not ref
   };
   await run(JSON.parse(read('example/cdk.json')).app.replace('npx ', ''), { cwd, env });
   expect(globSync('out/*.template.json', { cwd })).toHaveLength(7);
+  const { Cluster, GlobalDatastore } = JSON.parse(read('example/out/caches-us-east-1.template.json')).Resources;
+  for (const cache of [Cluster, GlobalDatastore])
+    expect(cache).toMatchObject({ DeletionPolicy: 'Retain', UpdateReplacePolicy: 'Retain' });
   const web = read('example/out/web-us-west-2.template.json');
   expect(web).toContain(':parameter/failover/sessions/url');
   expect(web).not.toContain('failover-us-');

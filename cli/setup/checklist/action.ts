@@ -1,6 +1,5 @@
 import type { Config } from '../../../functions/contract/config.ts';
 import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
-import { capitaliseFirst } from '../../config/options.ts';
 
 export interface Action {
   readonly instruction: string;
@@ -22,11 +21,13 @@ export const onlyIf = (isNeeded: boolean, ...actions: readonly Action[]): readon
 export const needsConstruct = (config: Config): boolean =>
   listConfiguredCaches(config).some(([, { network }]) => Object.values(network).some(({ vpc }) => vpc === undefined));
 
-/** Offers the exported module's way to complete a step before the manual one. Both begin in lower case. */
-export const offerModule = (
-  config: Config,
-  { withModule, otherwise }: { readonly withModule: string; readonly otherwise: string },
-): string =>
-  needsConstruct(config)
-    ? capitaliseFirst(otherwise)
-    : `With the Terraform module, ${withModule}. Otherwise, ${otherwise}`;
+/** The ways to complete a step. Each begins in lower case. */
+interface Ways {
+  readonly withModule: string;
+  readonly withConstruct: string;
+  readonly otherwise: string;
+}
+
+/** Offers to complete a step in infrastructure code, before the manual way. */
+export const offerCode = (config: Config, { withModule, withConstruct, otherwise }: Ways): string =>
+  `${needsConstruct(config) ? `In the CDK, ${withConstruct}` : `With the Terraform module, ${withModule}`}. Otherwise, ${otherwise}`;

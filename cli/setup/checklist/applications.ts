@@ -4,7 +4,7 @@ import { formatServiceName, hasServices } from '../../../functions/contract/ecs-
 import { type listConfiguredCaches, listServicesInRegion } from '../../../functions/contract/protected-caches.ts';
 import { buildConnectStatement, buildEndpointStatement, formatPolicy } from '../../../infra/policies/statements.ts';
 import { listCachesWithClients } from '../export/terraform/caches.ts';
-import { type Action, type Context, offerModule, onlyIf } from './action.ts';
+import { type Action, type Context, offerCode, onlyIf } from './action.ts';
 
 type Caches = ReturnType<typeof listConfiguredCaches>;
 
@@ -27,7 +27,7 @@ export const listApplicationActions = ({ config }: Context): readonly Action[] =
       const { auth } = cache.access;
       if (auth === 'none' || !('iam' in auth)) return [];
       return {
-        instruction: `Let the task or pod roles that use ${name} connect to each of its clusters. ${offerModule(config, { withModule: 'set task_role_names', otherwise: `attach this policy, and replace ${auth.iam.user} if they have another cache user:` })}`,
+        instruction: `Let the task or pod roles that use ${name} connect to each of its clusters. ${offerCode(config, { withModule: 'set task_role_names', withConstruct: 'call grantConnect on a FailoverCache', otherwise: `attach this policy, and replace ${auth.iam.user} if they have another cache user:` })}`,
         text: formatPolicy([buildConnectStatement(config, { cache, user: auth.iam.user })]),
       };
     }),
@@ -47,7 +47,7 @@ const listServiceActions = (config: Config, caches: Caches): readonly Action[] =
     ...onlyIf(
       published.length > 0,
       {
-        instruction: `Grant access to the parameters to the execution roles of your ECS services${examples}. ${offerModule(config, { withModule: 'set ecs_execution_role_names', otherwise: 'attach this policy:' })}`,
+        instruction: `Grant access to the parameters to the execution roles of your ECS services${examples}. ${offerCode(config, { withModule: 'set ecs_execution_role_names', withConstruct: 'ecs.Secret.fromSsmParameter does this for you', otherwise: 'attach this policy:' })}`,
         text: formatPolicy([buildEndpointStatement(config, published)]),
       },
       {
@@ -55,7 +55,7 @@ const listServiceActions = (config: Config, caches: Caches): readonly Action[] =
           'If the tasks have neither a NAT gateway nor a public IP address, add an interface endpoint for com.amazonaws.<region>.ssm to their VPC in each Region. Without a path to Parameter Store, no task can start.',
       },
       {
-        instruction: `Once the parameters exist, add them to the secrets of each task definition, and deploy it. ${offerModule(config, { withModule: `use its output, such as ${output}`, otherwise: 'see the comments in your configuration, or docs/restart.md#set-it-up' })}`,
+        instruction: `Once the parameters exist, add them to the secrets of each task definition, and deploy it. ${offerCode(config, { withModule: `use its output, such as ${output}`, withConstruct: 'use FailoverCache, as in docs/stacks.md', otherwise: 'see the comments in your configuration, or docs/restart.md#set-it-up' })}`,
       },
       ...onlyIf(
         published.some((name) => unlisted.includes(name)),

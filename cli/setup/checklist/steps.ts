@@ -12,7 +12,7 @@ import {
 } from '../../../infra/policies/statements.ts';
 import { gdf } from '../../output/programs.ts';
 import { listCacheConnections, listRuleCommands } from '../firewall/security-rules.ts';
-import { type Action, type Context, needsConstruct, offerModule, onlyIf } from './action.ts';
+import { type Action, type Context, needsConstruct, offerCode, onlyIf } from './action.ts';
 import { listApplicationActions } from './applications.ts';
 import { listLifecycleBlocks } from './lifecycle-blocks.ts';
 import { listSubscribeActions } from './subscriptions.ts';
@@ -54,8 +54,9 @@ const listFirewallActions = ({ config, flags, awsFlags }: Context): readonly Act
           text: `${gdf} checklist --check${flags}`,
         },
     ...onlyIf(commands.length > 0, {
-      instruction: offerModule(config, {
+      instruction: offerCode(config, {
         withModule: 'follow that output, which has the value for ingress_rules',
+        withConstruct: "use the construct's connections",
         otherwise:
           'let the functions reach the clusters that a restore creates. Skip any rule that exists, and change 6379 for a cache with another port:',
       }),
@@ -84,7 +85,7 @@ const listProtectionActions = ({ config }: Context): readonly Action[] => {
     ...splitPolicy(listPipelineStatements(config)).map((text, index) => ({
       instruction:
         index === 0
-          ? `Restrict the role with which Terraform or CloudFormation manages your caches. ${offerModule(config, { withModule: 'set pipeline_role_names', otherwise: 'attach this policy:' })}`
+          ? `Restrict the role with which Terraform or CloudFormation manages your caches. ${offerCode(config, { withModule: 'set pipeline_role_names', withConstruct: 'set roles.pipelines', otherwise: 'attach this policy:' })}`
           : 'The remaining clusters do not fit in that policy. If you attach it yourself, attach this one too, as a managed policy:',
       text,
     })),
@@ -132,15 +133,17 @@ const listAccessActions = ({ config, awsFlags }: Context): readonly Action[] => 
     `aws${awsFlags} cloudformation describe-stacks --region ${region} --stack-name ${deploymentNames(config).stem}-${region} --query "Stacks[0].Outputs[?ends_with(OutputKey, 'PolicyArn')].[OutputKey, OutputValue]" --output text`;
   return [
     {
-      instruction: offerModule(
+      instruction: offerCode(
         config,
         config.backupsOnly
           ? {
               withModule: 'set operator_role_names and reader_role_names',
+              withConstruct: 'set roles.operators and roles.readers',
               otherwise: "attach each Region's operator and reader policies to your on-call role. To list them:",
             }
           : {
               withModule: 'set operator_role_names, approver_role_names and reader_role_names',
+              withConstruct: 'set roles.operators, roles.approvers and roles.readers',
               otherwise:
                 "attach each Region's operator and approver policies to different roles, and its reader policy to both. To list them:",
             },
@@ -148,8 +151,9 @@ const listAccessActions = ({ config, awsFlags }: Context): readonly Action[] => 
       text: config.regions.map(formatQuery).join('\n'),
     },
     {
-      instruction: offerModule(config, {
+      instruction: offerCode(config, {
         withModule: 'those roles already have the Deny statements',
+        withConstruct: 'those roles already have the Deny statements',
         otherwise: `attach this policy to your engineers' roles${hasBackups(config) ? '. Omit NoBackups for those who may restore without gdf. To forbid restores, add NoRestores from SECURITY.md' : ''}:`,
       }),
       text: formatPolicy(listEngineerStatements(config)),
@@ -197,7 +201,7 @@ const listRehearsalActions = ({ config, flags }: Context): readonly Action[] => 
       { instruction: 'Run the trial against a test datastore: see docs/trial.md' },
       {
         instruction:
-          'At a quiet time, run each command twice, to move the primary and move it back. Writes pause each time. Without peering, your application cannot write to it from the old Region in between:',
+          'At a quiet time, move each primary. To move it back, repeat the command with --wait, and with --region for the original Region. Writes pause each time. Without peering, your application cannot write to it from the old Region in between:',
         text: datastores.map((name) => `${gdf} switchover ${name}${flags}`).join('\n'),
       },
     ),

@@ -3,7 +3,7 @@ import type { Config } from '../../../functions/contract/config.ts';
 import { deploymentNames } from '../../../functions/contract/deployment.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { shellQuote } from '../../output/text.ts';
-import { type Action, type Context, offerModule, onlyIf } from './action.ts';
+import { type Action, type Context, offerCode, onlyIf } from './action.ts';
 
 export interface Topic {
   readonly region: Region;
@@ -25,7 +25,7 @@ export const listSubscribeActions = (context: Context): readonly Action[] => {
 };
 
 export const buildPagerAction = (context: Context, regions: readonly Region[]): Action => ({
-  instruction: `Create a CloudWatch integration in your pager for each Region. ${offerModule(context.config, { withModule: 'set pager_urls', otherwise: 'subscribe its URL:' })}`,
+  instruction: `Create a CloudWatch integration in your pager for each Region. ${offerCode(context.config, { withModule: 'set pager_urls', withConstruct: "add a UrlSubscription to the construct's pagerTopic", otherwise: 'subscribe its URL:' })}`,
   text: regions
     .map((region) => formatSubscribeCommand(context, { region, kind: 'pagerTopic', endpoint: 'URL' }))
     .join('\n'),

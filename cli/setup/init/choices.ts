@@ -92,7 +92,7 @@ const explainAuthChoice = (auth: ConfigInput['datastores'][string]['access']['au
         ]
       : [];
   return Object.values(auth.secret).includes(initPlaceholder)
-    ? ['Store credentials that can write failover:* in Secrets Manager in each Region, and fill in the ARNs']
+    ? ['Store credentials that can write failover:* in Secrets Manager in each Region, and fill in their names']
     : [];
 };
 
