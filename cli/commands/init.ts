@@ -31,6 +31,8 @@ export const init = command('init', {
     'the email addresses that receive pages, separated by commas; can be repeated',
     collect,
   )
+  .option('--pager', 'add a topic for PagerDuty or another pager')
+  .option('--runbook <url>', 'the URL of your copy of docs/runbook.md, which every page links to')
   .option(
     '--to <file>',
     'the file to write; only an incomplete, unedited file from gdf init is replaced (default: failover.config.ts, or failover.<deployment>.config.ts)',

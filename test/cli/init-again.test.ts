@@ -2,6 +2,7 @@ import { appendFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
+import { keepDeployedSettings } from '../../cli/setup/draft/deployed-config.ts';
 import { defineConfig } from '../../functions/contract/define-config.ts';
 import { hashConfiguration } from '../../functions/contract/deployed-settings.ts';
 import { away, cache, datastore, home, init, subnets, toAway } from './mock-account.ts';
@@ -68,4 +69,10 @@ test('a datastore keeps the name that its owner gave it', async () => {
   const renamed = { ...original, datastores: { logins: original.datastores.sessions } };
   const { config } = await init({ regions, deployed: { [home]: ['logins'] }, deployedConfig: defineConfig(renamed) });
   expect(defineConfig(config)).toEqual(defineConfig(renamed));
+});
+
+test('--pager and --runbook are written, and take precedence over the deployed settings', async () => {
+  const [runbook, old] = ['https://new.example.com', { pager: false, runbook: 'https://old.example.com' }];
+  const { config } = await init({ regions }, ['catalog-live', ...toAway, '--pager', '--runbook', runbook]);
+  expect(keepDeployedSettings(config, Object({ ...first, ...old }))).toMatchObject({ pager: true, runbook });
 });

@@ -113,3 +113,10 @@ test('--page-to accepts lists and repetition, and a suggested command repeats th
 test.each(['', 'sre', 'a@example.com b@example.com'])('--page-to rejects %j', (list) => {
   expect(() => parseInitOptions({ ...options, pageTo: [list] }, [])).toThrow('--page-to: expected email addresses');
 });
+
+test('--runbook needs a URL, and a suggested command repeats it with --pager', () => {
+  expect(() => parseInitOptions({ ...options, runbook: 'wiki' }, [])).toThrow('--runbook: expected a URL');
+  expect(formatInitCommand(parseInitOptions({ ...options, pager: true, runbook: 'https://a.example' }, []))).toMatch(
+    /--pager --runbook '?https:/,
+  );
+});

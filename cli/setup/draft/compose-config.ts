@@ -66,6 +66,8 @@ export const shortTtl = 5;
 interface AccountContext {
   readonly name?: string | undefined;
   readonly pageTo?: readonly string[];
+  readonly pager?: true | undefined;
+  readonly runbook?: string | undefined;
   /** All Global Datastores in the account. Their names must be unique, even across deployments. */
   readonly allDatastores?: readonly DiscoveredDatastore[];
   readonly account: string;
@@ -85,6 +87,8 @@ export const composeConfig = (
   {
     name,
     pageTo = [],
+    pager,
+    runbook,
     allDatastores = selectedDatastores,
     account,
     records,
@@ -116,6 +120,8 @@ export const composeConfig = (
     regions,
     ...(witness && { witness }),
     pageTo: [...pageTo],
+    ...(pager && { pager }),
+    ...(runbook && { runbook }),
     ...onCallSettings,
     // Enabling `compact` on an existing deployment would delete its logs and roles.
     ...(!isDeployed && { compact: true }),

@@ -45,6 +45,8 @@ export const draftConfig = async (aws: Aws, request: InitRequest): Promise<Draft
   const composed = composeConfig(datastores, {
     name: request.deployment,
     pageTo: request.pageTo,
+    pager: request.pager,
+    runbook: request.runbook,
     allDatastores: choices.datastores,
     account,
     records,

@@ -29,6 +29,8 @@ export interface InitOptions extends AwsAccessOptions, BootstrapOptions {
   readonly region: string;
   readonly backupRegion?: string | undefined;
   readonly pageTo?: readonly string[] | undefined;
+  readonly pager?: true | undefined;
+  readonly runbook?: string | undefined;
   readonly all?: true | undefined;
   readonly output: 'text' | 'json';
 }
@@ -48,6 +50,8 @@ export const parseInitOptions = (options: InitOptions, names: readonly string[])
   const { deployment, to = getConfigFileName(deployment), region, backupRegion, pageTo = [] } = options;
   const [issue] = DeploymentName.optional().safeParse(deployment).error?.issues ?? [];
   if (issue) throw new UsageError(`--deployment: ${issue.message}`);
+  if (!Config.shape.runbook.safeParse(options.runbook).success)
+    throw new UsageError('--runbook: expected a URL without #, of at most 300 characters');
   if (options.all && names.length > 0) throw new UsageError('specify either names or --all');
   const regions = awsRegions[getRegionPartition(region) ?? ''];
   if (!regions) throw new UsageError(`--region: '${region}' is not an AWS Region that this version recognises`);
@@ -57,12 +61,14 @@ export const parseInitOptions = (options: InitOptions, names: readonly string[])
 
 /** The command that repeats a request, without `--dry-run` and `--json`. Pure. */
 export const formatInitCommand = (request: InitRequest): string => {
-  const { names, all, backupRegions, pageTo, region, to, deployment, profile, sandbox, port } = request;
+  const { names, all, backupRegions, pageTo, pager, runbook, region, to, deployment, profile, sandbox, port } = request;
   const words = [
     ...names,
     ...(all ? ['--all'] : []),
     ...(backupRegions.length > 0 ? ['--backup-region', backupRegions.join(',')] : []),
     ...(pageTo.length > 0 ? ['--page-to', pageTo.join(',')] : []),
+    ...(pager ? ['--pager'] : []),
+    ...(runbook ? ['--runbook', runbook] : []),
     ...(getRegionPartition(region) === 'aws' ? [] : ['--region', region]),
     ...(to === getConfigFileName(deployment) ? [] : ['--to', to]),
   ];
