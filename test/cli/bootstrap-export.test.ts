@@ -54,6 +54,13 @@ test('gdf warns about an empty secret, and gdf bootstrap fills it without changi
   expect(account.secrets[`${copies[away]}`]?.SecretString).toContain('the-first-auth-token');
 });
 
+test('a later change prints no module block, which would lack the passwords of deployed caches', async () => {
+  await init();
+  apply([home, away]);
+  const { status, err } = await init('--recovery-subnets', 'subnet-1,subnet-2');
+  expect([status, err.includes('Apply the module'), err.includes('module "')]).toEqual([1, true, false]);
+});
+
 test('a dry run writes no module', async () => {
   expect(await init('--dry-run')).toMatchObject({ status: 0 });
   expect(listFiles()).toEqual([]);

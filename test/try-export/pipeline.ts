@@ -56,7 +56,7 @@ export const throughPipeline: Story<NewUser> = {
   },
   'a wrong password variable fails in the plan': async (user) => {
     await writeRoot(user, formatRoot(`carts = "${password}"`));
-    await expectRejected(user, ['a cache that needs one: catalog']);
+    await expectRejected(user, ['the caches that need one: catalog']);
     await writeRoot(user, formatRoot(`catalog = "${user.account.passwordSource}"`));
     await expectRejected(user, ['the password itself']);
   },
@@ -81,6 +81,24 @@ export const throughPipeline: Story<NewUser> = {
     await applyUntilEmpty(user);
     await user.expectDeployed();
     assert.doesNotMatch(await readOnly(user, `${init} --to last.config.ts`), /ingress_rules/);
+  },
+  'gdf init lists a service that now reads its parameter, and keeps the other settings': async (user) => {
+    const secrets = [{ name: 'REDIS_URL', valueFrom: '/failover/catalog/url' }];
+    const containers = JSON.stringify([{ name: 'web', image: 'web', memory: 512, secrets }]);
+    await user.aws(home, 'ecs create-cluster --cluster-name production');
+    await user.aws(home, `ecs register-task-definition --family web --container-definitions ${containers}`);
+    await user.aws(
+      home,
+      'ecs create-service --cluster production --service-name web --task-definition web --desired-count 0',
+    );
+    await readOnly(user, `init --all --backup-region ${recovery} --to listed.config.ts`);
+    const before = await readSelectedConfig({ config: user.file });
+    const catalog = {
+      ...before.backups?.catalog,
+      ecsServices: { [home]: [{ cluster: 'production', service: 'web' }] },
+    };
+    const after = await readSelectedConfig({ config: path.join(user.folder, 'listed.config.ts') });
+    assert.deepEqual(after, { ...before, backups: { catalog } });
   },
   'bootstrap stacks that gdf created are imported without a replacement': async (user) => {
     await createAccount(user.endpoint, { login: 'none', admits: 'its subnets', has: [] }, 'carts');

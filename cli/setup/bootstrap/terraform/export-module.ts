@@ -73,17 +73,21 @@ const printInstructions = ({ stacks, passwords }: BootstrapPlan, { deployment, f
     return [cache, hasUserGroup ? `jsonencode({ username = "USER", password = ${password} })` : password];
   });
   const inputs: readonly Attribute[] = values.length > 0 ? [['passwords', formatBody(values)]] : [];
+  // A plan has only the new passwords. A whole block would drop the others.
+  const isInUse = stacks.some(({ usesTerraform }) => usesTerraform);
   const blocks = [
-    `module "${name}" ${formatBody([['source', formatSource(folder)], ...inputs])}`,
+    ...(isInUse ? [] : [`module "${name}" ${formatBody([['source', formatSource(folder)], ...inputs])}`]),
     ...stacks
       .filter(({ ids, usesTerraform }) => ids.size > 0 && !usesTerraform)
       .map((stack) => formatImport(`module.${name}.aws_cloudformation_stack.bootstrap["${stack.region}"]`, stack)),
   ];
   terminal.printMessage(
     '',
-    `Wrote a Terraform module to ${folder}. Nothing changed in AWS. Your root module needs:`,
-    ...indent(blocks.join('\n')).split('\n'),
-    '',
-    `${values.length > 0 ? 'Replace each value with a reference to the password, and apply' : 'Apply'} it. Then run the same command again.`,
+    `Wrote the Terraform module to ${folder}. Nothing changed in AWS.`,
+    ...(blocks.length > 0 ? ['Add this to your root module:', ...indent(blocks.join('\n')).split('\n'), ''] : []),
+    ...(values.length > 0
+      ? [`In the module's passwords, refer to your password for ${passwords.map(({ cache }) => cache).join(', ')}.`]
+      : []),
+    'Apply the module, and then run the same command again.',
   );
 };

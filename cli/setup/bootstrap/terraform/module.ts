@@ -58,8 +58,8 @@ resource "aws_cloudformation_stack" "bootstrap" {
   lifecycle {
     ${formatAccountCheck(deployment.account)}
     precondition {
-      condition     = length(setsubtract(local.caches_with_password, local.secrets[*].cache)) == 0
-      error_message = "Each key of passwords must be a cache that needs one: \${coalesce(join(", ", distinct(local.secrets[*].cache)), "there is none")}."
+      condition     = contains(["", join(",", toset(local.secrets[*].cache))], join(",", local.caches_with_password))
+      error_message = "The keys of passwords must be the caches that need one: \${coalesce(join(", ", distinct(local.secrets[*].cache)), "there is none")}."
     }
   }
 }

@@ -108,7 +108,8 @@ const evaluateGroups = (context: CheckContext, { subject, region, original, copy
   const remedy = isOtherFamily ? `Replace it with a group for ${wanted?.family}` : `Set ${changes}`;
   const detail = `${copy.name} in ${region} differs from ${original.name} in ${original.region}. ${remedy}`;
   const refresh = {
-    instruction: 'If a bootstrap stack created the group, refresh it instead:',
+    instruction:
+      'If a bootstrap stack created the group, refresh it instead. If Terraform manages that stack, add --export with its folder:',
     text: `${gdf} bootstrap${context.flags}`,
   };
   return [{ state: 'missing', subject, detail, actions: [refresh] }];

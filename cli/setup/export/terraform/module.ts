@@ -40,12 +40,12 @@ const generateIngressRules = (config: Config): string => {
   ])}
 
 locals {
-  # The readers of a serverless cache listen on port 6380.
+  # A serverless cache always listens on both ports.
   ingress_rules = { for rule in var.ingress_rules : "\${rule.cache}/\${rule.region}" => {
     region    = rule.region
     group     = rule.security_group_id
     source    = try(local.function_groups[rule.cache][rule.region], "")
-    from_port = rule.port
+    from_port = contains(local.serverless_caches, rule.cache) ? 6379 : rule.port
     to_port   = contains(local.serverless_caches, rule.cache) ? 6380 : rule.port
   } }
 }

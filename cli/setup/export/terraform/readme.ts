@@ -4,7 +4,7 @@ import { listConfiguredCaches } from '../../../../functions/contract/protected-c
 import { type ExportedStack, readmeMarker } from '../export-index.ts';
 import { formatImport } from './blocks.ts';
 import { mapConnectStatements, mapParameterNames } from './caches.ts';
-import { type Attribute, formatAttributes, formatBody, indent, toHcl } from './hcl.ts';
+import { type Attribute, formatAttributes, formatBody, indent } from './hcl.ts';
 import { listOutputs } from './outputs.ts';
 import { listVariables } from './variables.ts';
 
@@ -31,9 +31,7 @@ const fence = (hcl: string): string => `\`\`\`hcl\n${hcl}\n\`\`\``;
 const describeUsage = (config: Config): string => {
   const { stem } = deploymentNames(config);
   const taskRoles = Object.keys(mapConnectStatements(config)).map((cache): Attribute => [cache, '["web-task"]']);
-  const pagerUrls = config.regions.map(
-    (region): Attribute => [region, toHcl('https://events.pagerduty.com/integration/KEY/enqueue')],
-  );
+  const pagerUrls = config.regions.map((region): Attribute => [region, `var.pager_url_${region.replaceAll('-', '_')}`]);
   const inputs: readonly (Attribute | false)[] = [
     ['operator_role_names', '["on-call"]'],
     !config.backupsOnly && ['approver_role_names', '["team-lead"]'],

@@ -81,7 +81,7 @@ const declareIngressRules = (caches: readonly string[]): Variable => ({
   name: 'ingress_rules',
   type: 'list(object({ cache = string, region = string, security_group_id = string, port = number }))',
   description:
-    "The caches' security groups that get an inbound rule for the functions. Do not list a group that has inline ingress blocks, because Terraform would remove the rule again.",
+    "The caches' security groups that get an inbound rule for the functions. A serverless cache gets ports 6379 and 6380. Do not list a group that has inline ingress blocks, because Terraform would remove the rule again.",
   validations: [
     {
       condition: `length(setsubtract(var.ingress_rules[*].cache, ${toHcl(caches)})) == 0`,
