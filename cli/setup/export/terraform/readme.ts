@@ -48,7 +48,7 @@ ${fence(`module "${stem}" {
 ${indent(formatAttributes(inputs.filter((input) => input !== false)))}
 }`)}
 
-After the apply, \`gdf checklist --check\` shows what is left, with the value of \`ingress_rules\` if a rule is missing.`;
+Before the first apply, run \`gdf checklist --check\`, which prints \`ingress_rules\` if a rule is missing. Afterwards, it shows what is left.`;
 };
 
 const describeInputs = (config: Config): string => `## Inputs
