@@ -1,7 +1,8 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from '@jest/globals';
-import { anchorsOf, linksOf, pageOf, pages, rowsUnder } from './markdown.ts';
+import { anchorsOf, linksOf, pageOf, pages, targetsOf } from './markdown.ts';
+import { releasedLinks } from './released-anchors.ts';
 
 const root = path.join(import.meta.dirname, '../..');
 
@@ -15,10 +16,19 @@ test.each(pages.map((page) => [page.file, page] as const))('every link in %s res
   expect(broken).toEqual([]);
 });
 
-test('the README links to every page under docs/', () => {
-  const listed = rowsUnder(pageOf('README.md'), 'The manual').join();
+test('the index links to every page of the manual', () => {
+  const listed = linksOf(pageOf('docs/README.md')).map((target) => path.join('docs', target));
   const manual = pages.map(({ file }) => file).filter((file) => file.startsWith('docs/'));
-  expect(manual.filter((file) => !listed.includes(`(${file})`))).toEqual([]);
+  expect(manual.filter((file) => !listed.includes(file))).toEqual(['docs/README.md']);
+});
+
+test('every place in the manual that a release links to is still there', () => {
+  const missing = releasedLinks.filter((link) => {
+    const [file = '', anchor] = link.split('#');
+    const targets = targetsOf(pageOf(file));
+    return anchor !== undefined && !targets.has(anchor);
+  });
+  expect(missing).toEqual([]);
 });
 
 test('every section of the manual that the code refers to exists', () => {

@@ -32,6 +32,10 @@ export const pageOf = (file: string): Page => {
 export const anchorsOf = ({ prose }: Page): ReadonlySet<string> =>
   new Set([...prose.matchAll(/^#{1,6} (.+)$/gm)].map(([, heading = '']) => anchor(heading)));
 
+/** Every anchor that a link can point to: the headings, and the `<a id>` that keeps the anchor of an earlier heading. */
+export const targetsOf = (page: Page): ReadonlySet<string> =>
+  new Set([...anchorsOf(page), ...[...page.prose.matchAll(/<a id="([\w-]+)"><\/a>/g)].map(([, id = '']) => id)]);
+
 const anchor = (heading: string): string =>
   heading
     .replace(/\[([^\]]*)\]\([^)]*\)/g, '$1')

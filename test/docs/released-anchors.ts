@@ -34,4 +34,24 @@ export const releasedAnchors: readonly string[] = [
   // c108f51f
   `stop-the-clients-of-a-replaced-primary go-back-to-an-earlier-backup primaryflapping notdemoted promotionpending
   recordmoved reconcilestopped replicationbehind loginsdiffer restorediffers in-a-named-deployment`,
+  // 5c0a4a8d
+  `restore-by-hand what-wakes-you restartstuck restartwouldfail restartrisky checks-stopped services-unwatched
+  after-a-restart keep-a-restored-cluster rehearsals-and-backups`,
+  // c6d9ecbf
+  `switch-over a-lost-region cachessplit parameteredited backupnotloaded backups-unmeasured rejoined`,
 ].flatMap((anchors) => anchors.split(/\s+/));
+
+/** The other places in the manual that a release names in its pages, its output or the files that it generates. */
+export const releasedLinks: readonly string[] = `
+  SECURITY.md#permissions SECURITY.md#restrict-who-can-approve docs/backup-reference.md
+  docs/backups.md#recover-a-deleted-backup docs/change.md#turn-compact-on-or-off docs/cli.md
+  docs/clients.md#authentication docs/clients.md#cluster-mode docs/clients.md#restart-the-service
+  docs/clients.md#the-login docs/configuration.md docs/console.md docs/deploy.md#connect-your-applications
+  docs/deploy.md#if-terraform-or-cloudformation-owns-the-global-datastore docs/deploy.md#permissions-in-the-cache
+  docs/deploy.md#turn-on-automatic-failover docs/deployments.md#move-a-datastore docs/kubernetes.md
+  docs/measurements.md#cost docs/measurements.md#promotion docs/operations.md docs/paging.md docs/proxy-reference.md
+  docs/proxy.md#without-a-path-between-the-vpcs docs/proxy.md#without-connectivity-between-the-vpcs
+  docs/restart.md#limits docs/restart.md#without-peering docs/safety.md docs/takeover.md
+  docs/terraform.md#protect-your-caches docs/trial.md docs/url.md`
+  .trim()
+  .split(/\s+/);

@@ -16,7 +16,7 @@ import { rewritten } from '../../script/write-runbook.ts';
 import { messageOf, printed } from '../support/printed.ts';
 import { aRun } from '../support/run.ts';
 import { instant, now, west } from '../support/sessions.ts';
-import { anchorsOf, linksOf, pageOf } from './markdown.ts';
+import { anchorsOf, linksOf, pageOf, targetsOf } from './markdown.ts';
 import { releasedAnchors } from './released-anchors.ts';
 
 const runbook = pageOf('docs/runbook.md');
@@ -167,8 +167,7 @@ test.each(errors.map(({ name, remedy }) => [name, remedy] as const))(
 );
 
 test('every anchor of a released runbook is still there', () => {
-  const withoutHeading = [...runbook.prose.matchAll(/<a id="([\w-]+)"><\/a>/g)].map(([, id]) => id);
-  const anchors = new Set([...anchorsOf(runbook), ...withoutHeading]);
+  const anchors = targetsOf(runbook);
   expect(releasedAnchors.filter((anchor) => !anchors.has(anchor))).toEqual([]);
 });
 

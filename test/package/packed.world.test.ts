@@ -371,7 +371,7 @@ test('in the restore rehearsal, the example application writes to the example ca
   expect(out).toMatch(/^us-east-1 task 1 \| writes, and the counter is 1$/m);
 });
 
-test("in the README's walkthrough, the example application writes to all three caches, but only in their Region", async () => {
+test('in the tutorial, the example application writes to all three caches, but only in their Region', async () => {
   await sandbox.stop();
   await run(lostRegionPath.example);
   expect(await run(commands.validate)).not.toContain('Warning');

@@ -5,17 +5,19 @@ const section = (file: string, heading: string): string =>
     .text.split(/^## /m)
     .find((each) => each.startsWith(`${heading}\n`)) ?? '';
 
-const commandsUnder = (file: string, heading: string): readonly string[] =>
-  [...section(file, heading).matchAll(/^ {4}(.+?)(?: +#.*)?$/gm)].map(([, line = '']) => line);
+const commandsIn = (text: string): readonly string[] =>
+  [...text.matchAll(/^ {4}(.+?)(?: +#.*)?$/gm)].map(([, line = '']) => line);
+
+const commandsUnder = (file: string, heading: string): readonly string[] => commandsIn(section(file, heading));
 
 const [install = ''] = commandsUnder('README.md', 'Install');
-const lostRegion = commandsUnder('README.md', 'Rehearse a lost Region');
-const inReadme = (text: string): string => lostRegion.find((line) => line.includes(text)) ?? '';
+const lostRegion = commandsIn(pageOf('docs/tutorial.md').text);
+const inTutorial = (text: string): string => lostRegion.find((line) => line.includes(text)) ?? '';
 const [init, validate, status, explain] = [
-  inReadme('init'),
-  inReadme('validate'),
-  inReadme('status'),
-  inReadme('explain'),
+  inTutorial('init'),
+  inTutorial('validate'),
+  inTutorial('status'),
+  inTutorial('explain'),
 ];
 const [example = '', up = '', proxy = '', ...rest] = commandsUnder('docs/rehearse.md', 'A failover through the proxy');
 const [haproxy = '', _application, blackout = '', approve = '', heal = '', failBack = ''] = rest;
@@ -44,8 +46,8 @@ export const restorePath = {
   up: restoring.find((line) => line.includes('example-app.mjs')) ?? '',
 };
 
-/** The same for the README's walkthrough. */
-export const lostRegionPath = { example: inReadme('cp '), up: inReadme('example-app.mjs') };
+/** The same for the tutorial. */
+export const lostRegionPath = { example: inTutorial('cp '), up: inTutorial('example-app.mjs') };
 
 /** The URL that the application gets. */
 export const [url = ''] = /redis:\/\/[^`]+/.exec(section('docs/rehearse.md', 'A failover through the proxy')) ?? [];

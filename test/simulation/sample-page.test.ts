@@ -35,8 +35,8 @@ const maskVariableParts = (page: string): string =>
     .replace(/(--task-token '|"request":")[^'"]+/g, '$1…')
     .replace(/\d+(?= s\b| UTC)|(?<="lossBoundMs":|\dT)\d+/g, '…');
 
-test('the README quotes the beginning of that page', () => {
-  const [quote] = codeUnder(pageOf('README.md'), '3. Lose the Region, and recover').filter((code) =>
+test('the tutorial quotes the beginning of that page', () => {
+  const [quote] = codeUnder(pageOf('docs/tutorial.md'), '3. Lose the Region, and recover').filter((code) =>
     code.startsWith('APPROVE?'),
   );
   expect(sample.replaceAll('\n\n', '\n')).toContain(quote);
