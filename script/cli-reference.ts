@@ -2,24 +2,14 @@ import path from 'node:path';
 import { Help, type Option } from '@commander-js/extra-typings';
 import { type commands, groups } from '../cli/commands/program.ts';
 import { status } from '../cli/commands/status.ts';
-import {
-  capitaliseFirst,
-  createDryRunOption,
-  createReasonOption,
-  createYesOption,
-  formatExitStatusNote,
-  globalOptionsHeading,
-  helpTexts,
-} from '../cli/config/options.ts';
-import { upOptions } from '../sandbox/commands/up-options.ts';
-import { drillOptions } from '../sandbox/drill/flags.ts';
+import { globalOptionsHeading, helpTexts } from '../cli/config/options.ts';
 
 export const referenceFile = path.join(import.meta.dirname, '../docs/cli.md');
 
 const introduction = `# The command line
 
-\`gdf\` reads state through the AWS API and starts the same workflows that you can start from the AWS console. This page lists every command and
-option. [Operations](operations.md) describes each task, and \`gdf <command> --help\` has examples.
+\`gdf\` reads state through the AWS API and starts the same workflows that you can start from the AWS console. \`gdf help <command>\` describes a
+command's options and exit status, with examples.
 
     npx gdf status                                         # in a project with the package installed
     npx --package <git URL or tarball> gdf status          # elsewhere; \`npx gdf\` alone would fetch a different package
@@ -66,64 +56,27 @@ gdf uses the same settings as the AWS CLI.
 If an explicit deny, a service control policy or a permissions boundary blocks a call, gdf reports the type of policy. Attaching the stack's policies does not help in that case.
 `;
 
-/** Options that have the same meaning in every command that supports them. */
-const commonOptions = [createReasonOption(), createDryRunOption(), createYesOption()];
-const isCommon = ({ long }: Option): boolean => commonOptions.some((option) => option.long === long);
 const isGlobal = ({ helpGroupHeading }: Option): boolean => helpGroupHeading === globalOptionsHeading;
 
 /** Generates the text of docs/cli.md from the commands' help. */
 export const generateCliReference = (): string =>
   [
     introduction,
-    formatCommandOverview(),
+    ...Object.entries(groups).map(([heading, members]) => formatTable(heading, members.map(formatCommandRow))),
+    '## Conventions\n',
     conventions,
     '## Shared options\n',
     'Options can appear before or after the command. `gdf --version` prints the version. All commands except `drill` and `sandbox` accept these options:\n',
-    formatOptionTable(status.options.filter(isGlobal)),
-    'A command accepts these options if its usage line lists them:\n',
-    formatOptionTable(commonOptions),
-    ...Object.entries(groups).flatMap(([heading, members]) => [`## ${heading}\n`, ...members.map(formatSection)]),
+    formatTable('option', status.options.filter(isGlobal).map(formatOptionRow)),
     awsAccessSection,
   ].join('\n');
 
-const formatCommandOverview = (): string => {
-  const rows = Object.entries(groups).map(([heading, members]) => {
-    const links = members.map((command) => `[${command.name()}](#gdf-${command.name()})`);
-    return `| ${heading} | ${links.join(', ')} |`;
-  });
-  return ['| group | commands |', '|---|---|', ...rows, ''].join('\n');
+const formatCommandRow = (command: (typeof commands)[number]): string => {
+  const task = helpTexts.get(command)?.task;
+  return `| \`gdf ${command.name()}\` | ${task ? `[${command.summary()}](${task})` : command.summary()} |`;
 };
 
-const formatSection = (command: (typeof commands)[number]): string => {
-  const texts = helpTexts.get(command);
-  const programOptions = programOptionTables[command.name()];
-  const sharedFlags = command.options.filter(isCommon).map(({ long }) => `[${long}]`);
-  const commandOptions = command.options.filter((option) => !isCommon(option) && !isGlobal(option));
-  const description = texts?.task
-    ? [`[${capitaliseFirst(texts.summary)}](${texts.task}).`, ...formatExitStatusNote(texts)].join(' ')
-    : command.description();
-  return [
-    `### gdf ${command.name()}\n`,
-    `    ${['gdf', command.name(), command.usage(), ...sharedFlags].join(' ')}\n`,
-    `${description}\n`,
-    ...(commandOptions.length > 0 ? [formatOptionTable(commandOptions)] : []),
-    ...(programOptions ? [`${texts?.examples.map((example) => `    ${example}`).join('\n')}\n`, programOptions] : []),
-  ].join('\n');
-};
+const formatOptionRow = (option: Option): string => `| \`${option.flags}\` | ${new Help().optionDescription(option)} |`;
 
-const formatOptionTable = (options: readonly Option[]): string =>
-  formatTable(
-    'option',
-    options.map((option) => [option.flags, new Help().optionDescription(option)]),
-  );
-
-const formatTable = (title: string, rows: typeof upOptions): string =>
-  [`| ${title} | |`, '|---|---|', ...rows.map(([flags, description]) => `| \`${flags}\` | ${description} |`), ''].join(
-    '\n',
-  );
-
-/** These commands pass their arguments to another program. */
-const programOptionTables: Readonly<Record<string, string>> = {
-  drill: formatTable('option', drillOptions),
-  sandbox: formatTable('option of `up`', upOptions),
-};
+const formatTable = (title: string, rows: readonly string[]): string =>
+  [`| ${title} | |`, '|---|---|', ...rows, ''].join('\n');

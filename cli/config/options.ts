@@ -6,7 +6,7 @@ interface HelpTexts {
   readonly description?: string;
   /** The condition for exit status 1, phrased to follow "The exit status is 1 if". */
   readonly failsIf?: string;
-  /** The manual page that explains the task. docs/cli.md links to it instead of repeating `description`. */
+  /** The manual page that explains the task. docs/cli.md links to it. */
   readonly task?: string;
   /** Complete command lines. */
   readonly examples: readonly [string, ...string[]];
@@ -26,7 +26,7 @@ const createCommand = (name: string, texts: HelpTexts) => {
 
 export const capitaliseFirst = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-export const formatExitStatusNote = ({ failsIf }: HelpTexts): readonly string[] =>
+const formatExitStatusNote = ({ failsIf }: HelpTexts): readonly string[] =>
   failsIf ? [`The exit status is 1 if ${failsIf}.`] : [];
 
 /** Creates a command that passes all of its arguments to another program. */

@@ -5,9 +5,3 @@ import { generateCliReference, referenceFile } from '../../script/cli-reference.
 test('docs/cli.md matches the help text; node script/write-cli-reference.ts regenerates it', () => {
   expect(readFileSync(referenceFile, 'utf8')).toBe(generateCliReference());
 });
-
-test('docs/cli.md lists the options of the sandbox and the drill', () => {
-  expect(generateCliReference()).toMatch(
-    /### gdf drill.*\| `--stale-reads` \|.*### gdf sandbox.*\| `--no-peering` \|/s,
-  );
-});
