@@ -389,8 +389,8 @@ export const limits: readonly Limit[] = [
   },
   {
     name: 'a promotion that ElastiCache does not finish',
-    place: 'docs/never-run.md#what-only-a-real-outage-can-show',
-    words: 'whether a promotion works while the primary Region is down',
+    place: 'docs/safety.md#the-ten-limits-that-matter-most',
+    words: 'ElastiCache may not promote a secondary while the primary Region is down',
     kinds: /^advice works: gdf (approve|failover) does not end the outage/,
     applies: (story, at) =>
       story.promotions
