@@ -65,7 +65,7 @@ const getConnectivityWarnings = ({ network }: Datastore): readonly string[] => {
   );
   if (isolatedRegions.length === 0) return [];
   return [
-    `The configuration does not set reachesOthers in ${isolatedRegions.join(' and ')}. A proxy follows a failover only if it can reach the new primary: docs/proxy.md#without-connectivity-between-the-vpcs`,
+    `The configuration does not set reachesOthers in ${isolatedRegions.join(' and ')}. A proxy follows a failover only if it can reach the new primary: docs/peering.md#the-proxy`,
   ];
 };
 

@@ -97,7 +97,7 @@ const getServiceWarnings = (config: Config): readonly string[] =>
     listConfiguredCaches(config).flatMap(([name, cache]) =>
       Object.keys(cache.replicationGroups).flatMap((to) => {
         const warning = getServiceWarning(cache, { stage: 'offered', to });
-        const remedy = `List a service in ${to} under ecsServices, or set reachesOthers if the VPCs are connected. See docs/restart.md#without-peering`;
+        const remedy = `List a service in ${to} under ecsServices, or set reachesOthers if the VPCs are connected. See docs/peering.md#without-peering`;
         return warning ? { name, text: `${print(config, warning)} ${remedy}` } : [];
       }),
     ),
