@@ -23,7 +23,8 @@ const countsOf = (...some: SynthesisedStack[]) =>
   columns.map((type) => some.flatMap((it) => Object.values(it.resources)).filter(({ Type }) => type.test(Type)).length);
 
 test('the "What gets deployed" table in docs/deploy.md matches the templates', () => {
-  const [, section = ''] = /^## What gets deployed$(.*?)^## /ms.exec(pageOf('docs/deploy.md').text) ?? [];
+  const sections = pageOf('docs/deploy.md').text.split(/^## /m);
+  const section = sections.find((each) => each.startsWith('What gets deployed\n')) ?? '';
   const rows = [...section.matchAll(/^\| (.+?)((?: \| \d+)+) \|$/gm)];
   expect(rows.map(([, name, cells = '']) => [name, cells.split(' | ').slice(1).map(Number)])).toEqual([
     ['`failover-us-east-1`', countsOf(stackOf(stacks, 'failover-us-east-1'))],
@@ -33,7 +34,7 @@ test('the "What gets deployed" table in docs/deploy.md matches the templates', (
   ]);
 });
 
-test('only TouchCache and FenceCache run in a VPC, as "The network" in docs/deploy.md states', () => {
+test('only TouchCache and FenceCache run in a VPC, as docs/peering.md states', () => {
   const inVpc = stackOf(stacks, 'failover-us-west-2')
     .ofType('AWS::Lambda::Function')
     .flatMap(({ Properties }) => (Properties.VpcConfig ? [Properties.FunctionName] : []));
