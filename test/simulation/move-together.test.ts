@@ -193,6 +193,29 @@ test('--writers-stopped reports the writes that arrive after its last check', ()
     expect(locationsOf(stage)).toEqual([away, away, away]);
   }));
 
+test('--writers-stopped says that it could not check the writers if CloudWatch cannot be read', () =>
+  withApplication(async (stage, gdf) => {
+    stage.faults.add({ operation: 'GetMetricData', from: 'outside' }, { kind: 'deny' });
+    expect(await gdf(stopped)).toMatchObject(saying(0, /could not check that the writers had stopped/));
+  }));
+
+test('--writers-stopped still waits for the writers if the first read from CloudWatch fails', () =>
+  withApplication(async (stage, gdf) => {
+    keepWriting(stage, { prefix: 'job' });
+    await stage.advance(2 * minuteMs);
+    // One read for each of the two backed-up caches.
+    stage.faults.add({ operation: 'GetMetricData', from: 'outside', times: 2 }, { kind: 'deny' });
+    expect(await gdf(stopped)).toMatchObject(saying(1, /CloudWatch still shows writes to catalog-use1/));
+    expect(restoresIn(stage)).toEqual([]);
+  }));
+
+test('without a datastore, the traffic is shifted only after a cache has moved', () =>
+  told({ shape: 'spares', ecsServices: true }, async (stage, gdf) => {
+    shortenDelays(stage);
+    await backUpAll(stage, gdf);
+    expect(await gdf(out)).toMatchObject(saying(0, /catalog +moved\n.*Shift your traffic/s));
+  }));
+
 test('--writers-stopped uses an earlier cluster only if CloudWatch has data, and otherwise takes a new backup', () =>
   withApplication(async (stage, gdf) => {
     await gdf(stopped, { kill: once(stage, isCreating(stage), 20_000) });

@@ -27,7 +27,7 @@ export interface Cutover extends GroupMove {
   readonly printProgress: PrintProgress;
   /** The backed-up caches whose risk the user has accepted. */
   readonly accepted: readonly string[];
-  /** Called once every datastore has been published, so the application has to follow. */
+  /** Called once the application has to follow: when every datastore is published, or without one, a cache has moved. */
   readonly onPublished: () => void;
 }
 
@@ -37,6 +37,11 @@ const pollMs = 1000;
 export const cutOver = async (cutover: Cutover, rows: readonly MoveRow[]): Promise<readonly MoveRow[]> => {
   const datastores = rows.filter(({ switchover }) => switchover);
   const caches = rows.filter(({ move }) => move);
+  if (datastores.length === 0) {
+    const results = await publishAll(cutover, caches);
+    if (results.some(({ outcome }) => outcome === 'moved')) cutover.onPublished();
+    return withResults(rows, results);
+  }
   const switchovers = switchOverAll(cutover, datastores);
   const cutovers = waitUntilPublished(cutover, { datastores, switchovers }).then((isPublished) => {
     if (!isPublished) return caches.map(toNotStartedRow);

@@ -112,11 +112,16 @@ const followClients = (
   );
 };
 
+const uncheckedWritersNote =
+  'gdf could not check that the writers had stopped, because it got no SetTypeCmds data from CloudWatch since the backup.';
+
 /** CloudWatch is a minute or two behind, so the check before the cutover misses the latest writes. */
 const checkForLateWrites = async ({ session, request }: GroupMove, row: MoveRow): Promise<MoveRow> => {
   const { move, copy, notes = [] } = row;
   if (!request.writersStopped || !move || !copy) return row;
-  if (!(await readIsWrittenSince(session, move.from, copy.dataFrom))) return row;
+  const isWritten = await readIsWrittenSince(session, move.from, copy.dataFrom);
+  if (isWritten === undefined) return { ...row, notes: [uncheckedWritersNote, ...notes] };
+  if (!isWritten) return row;
   const loss = `CloudWatch shows writes to ${move.from.id} after its backup. They are not in ${move.to.id}, so copy what you need before you delete the old cluster.`;
   const suggestions = [...(row.suggestions ?? []), ['To finish afterwards', rebuildMoveCommand(request)] as const];
   return { ...row, ok: false, summary: 'moved, but writes were lost', notes: [loss, ...notes], suggestions };

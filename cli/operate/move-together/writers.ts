@@ -14,18 +14,21 @@ import { ownWritesPerMinute } from '../../inspect/cache/cache-writes.ts';
 /** Long enough for stopped tasks to drain, and for CloudWatch to report the following minute. */
 const maxWaitMs = 5 * minuteMs;
 const pollMs = 10_000;
+/** The writers are stopped, so a move does not wait long for a CloudWatch that cannot be read at all. */
+const maxWaitForDataMs = 30_000;
 
 /**
  * Waits until CloudWatch shows no writer. Once it has shown one, a failed or empty read does not end the wait. Returns
  * false if the time is up first. Never rejects.
  */
 export const waitUntilWritesStop = async (session: Session, cluster: Cluster, onWait: () => void): Promise<boolean> => {
-  const deadline = Date.now() + maxWaitMs;
-  for (let hasSeenWriter = false; ; hasSeenWriter = true) {
+  const startedAt = Date.now();
+  let hasSeenWriter = false;
+  for (;;) {
     const points = await readWrites(session, cluster, new Date(Date.now() - maxWaitMs));
-    const hasWriter = points.length > 0 ? isStillWritten(points) : hasSeenWriter;
-    if (!hasWriter) return true;
-    if (Date.now() >= deadline) return false;
+    if (points.length > 0 && !isStillWritten(points)) return true;
+    hasSeenWriter ||= points.length > 0;
+    if (Date.now() - startedAt >= (hasSeenWriter ? maxWaitMs : maxWaitForDataMs)) return !hasSeenWriter;
     onWait();
     await pause(session, pollMs);
   }
