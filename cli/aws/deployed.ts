@@ -57,11 +57,13 @@ export const parseDeployedState = (
   };
 };
 
+/** Whether a read that needs `Reconcile` or the journal failed because the Region has no stack. Pure. */
+export const isStackMissing = (read: CallResult<unknown>): boolean =>
+  read.outcome !== 'answered' && read.code === 'ResourceNotFoundException';
+
 /** Whether the stack, or the datastore in it, is known to be missing from the Region. Pure. */
 export const isUndeployed = (deployedState: CallResult<DeployedState>): boolean =>
-  deployedState.outcome === 'answered'
-    ? deployedState.value.isMissing
-    : deployedState.code === 'ResourceNotFoundException';
+  deployedState.outcome === 'answered' ? deployedState.value.isMissing : isStackMissing(deployedState);
 
 export const describeConfigDrift = (regions: readonly Region[]): string =>
   `Your configuration file differs from what is deployed in ${regions.join(' and ')}.`;

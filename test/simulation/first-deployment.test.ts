@@ -25,6 +25,16 @@ test('what gdf init writes opens no incident in two hours, unless an unchanged s
 
 const backupsOnly = { shape: 'caches', compact: true, fewerWakes: 'grouped' } as const;
 
+test('without the stacks, gdf says so instead of advising a longer timeout', () =>
+  told(backupsOnly, async (stage, gdf) => {
+    for (const region of stage.regions) stage.functions.remove(region, 'Reconcile');
+    for (const command of ['status', 'status catalog', 'ready', 'ready catalog']) {
+      const { text } = await gdf(`gdf ${command}`);
+      expect(text).toMatch(/he stack is not deployed/);
+      expect(text).not.toMatch(/longer timeout/);
+    }
+  }));
+
 test('with backupsOnly, gdf reads the journal and sends test pages', () =>
   told(backupsOnly, async (stage, gdf) => {
     await backUpAll(stage, gdf);

@@ -173,3 +173,16 @@ test('after a flush of a datastore, the command in its page names the backup to 
     expect(pages(stage, /^DATA LOST/)).toEqual([expect.stringContaining('gdf status archive')]);
     expect((await gdf('gdf status archive')).text).toMatch(/archive-\d{12}.*load-a-backup-into-a-global-datastore/s);
   }));
+
+test('gdf status says that a scheduled backup is missing, until the next one is complete', () =>
+  told('spares', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    const mend = stage.faults.add({ service: 'elasticache', operation: 'CopySnapshot' }, { kind: 'deny' });
+    await stage.advance(170 * minuteMs);
+    expect((await gdf('gdf status')).text).not.toMatch(/scheduled backup/);
+    await stage.advance(15 * minuteMs);
+    expect(await gdf('gdf status')).toMatchObject(saying(0, /A scheduled backup has failed.*gdf backup catalog/));
+    mend();
+    await gdf('gdf backup catalog');
+    expect((await gdf('gdf status')).text).not.toMatch(/scheduled backup/);
+  }));

@@ -236,6 +236,7 @@ const functionsOf = ({ lambda, stacks, services }: SimulatedWorld): StageFunctio
     },
     idleness: lambda.idleness,
     deactivate: (region, name) => lambda.deactivate(physical(region, name), region),
+    remove: (region, name) => void lambda.remove(physical(region, name), region),
     queue: services.sqs.behaviour,
     setSchedule: (region, name, enabled) => {
       const functionName = physical(region, name);

@@ -151,6 +151,8 @@ export interface StageFunctions {
   readonly idleness: InactivitySettings;
   /** Deactivates any function now, as Lambda does after a long time without invocations. */
   readonly deactivate: (region: string, name: string) => void;
+  /** Deletes a function, as deleting its stack does. */
+  readonly remove: (region: string, name: string) => void;
   /** How the messages of its queue reach `Probe`. */
   readonly queue: QueueBehaviour;
   /** Whether the function's schedule fires. For `Probe`, also whether its queue delivers. */

@@ -36,6 +36,7 @@ import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { withFullStop } from '../../../functions/shared/sentence.ts';
 import { parseStoredAdvice } from '../../../functions/shared/stored-advice.ts';
 import { formatDuration, hourMs } from '../../../functions/shared/time.ts';
+import { isStackMissing } from '../../aws/deployed.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
 import type { Session } from '../../aws/session.ts';
 import { toWarningNote } from '../../output/notes.ts';
@@ -152,8 +153,10 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
     ...withSafeAction(item, cacheState),
     isBlocking: isBlocking(item),
   }));
-  const readFailure = findReadFailure(source);
+  const stackFailure = isStackMissing(source.notes) ? 'the stack is not deployed' : undefined;
+  const readFailure = stackFailure ? undefined : findReadFailure(source);
   const failure =
+    stackFailure ??
     readFailure ??
     findStaleCheck(check?.checkedAt, now) ??
     findLinkFailure(region, cacheState) ??

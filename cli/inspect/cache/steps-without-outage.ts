@@ -4,13 +4,15 @@ import { buildRollbackRequest, describeRollbackBackup } from '../../../functions
 import { isUsableStatus } from '../../../functions/backups/catalog.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import type { Advice, Severity } from '../../../functions/contract/advice.ts';
-import { advice } from '../../../functions/contract/advice.ts';
+import { advice, gdf } from '../../../functions/contract/advice.ts';
+import { parseIntervalMs } from '../../../functions/contract/backups.ts';
 import type { KeyLoss } from '../../../functions/contract/lineage.ts';
 import type { Manifest } from '../../../functions/contract/manifest.ts';
 import { gdfCommand, toGdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { getAlertName, withoutRegion } from '../../../functions/problems/problem.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
-import { formatDateTime } from '../../../functions/shared/time.ts';
+import { formatDateTime, formatDuration, hourMs } from '../../../functions/shared/time.ts';
+import { isStackMissing } from '../../aws/deployed.ts';
 import { formatRetryHint } from '../../aws/retry-hint.ts';
 import { isRegionUnreachable } from '../datastore/read-region.ts';
 import { isDenied } from '../status/notes.ts';
@@ -57,13 +59,24 @@ const strayWritesStep: NextStep = {
   text: 'Writes to the old cluster are not copied, so do not delete it yet. Restart its clients if they can reach the new cluster.',
 };
 
-export const buildRetryStep = ({ name, regions }: CacheState, flags: string): NextStep => ({
-  action: 'retry',
-  severity: 'warning',
-  text: `Some data in ${listUnreadableRegions(regions).join(' and ')} could not be read.`,
-  command: formatRetryHint(`status ${name}`, flags),
-  ...(isDenied(regions.flatMap(listCacheReads)) && fixDenial),
-});
+/** The step after a failed read. A longer timeout does not help against a denial or a missing stack. */
+export const buildRetryStep = ({ name, regions }: CacheState, flags: string): NextStep => {
+  const undeployed = regions.flatMap(({ region, notes }) => (isStackMissing(notes) ? region : []));
+  if (undeployed.length > 0)
+    return {
+      action: 'deploy',
+      severity: 'blocker',
+      text: `The stack is not deployed in ${undeployed.join(' and ')}.`,
+      command: advice`To see what is left: ${gdf('checklist --check')}`,
+    };
+  return {
+    action: 'retry',
+    severity: 'warning',
+    text: `Some data in ${listUnreadableRegions(regions).join(' and ')} could not be read.`,
+    command: formatRetryHint(`status ${name}`, flags),
+    ...(isDenied(regions.flatMap(listCacheReads)) && fixDenial),
+  };
+};
 
 type StateWithBackup = CacheState & { readonly lastGoodBackup: Manifest };
 
@@ -152,7 +165,24 @@ const adviseOnBackups = (cacheState: CacheState): NextStep | undefined => {
   const openFinding = readiness
     .flatMap(({ findings }) => findings)
     .find(({ pagedAt, reason }) => pagedAt || reason === 'backup-age');
-  return openFinding && buildReadyStep(name, 'warning', `${openFinding.reason} is unresolved.`);
+  if (openFinding) return buildReadyStep(name, 'warning', `${openFinding.reason} is unresolved.`);
+  return adviseOnOverdueBackup(cacheState);
+};
+
+/** The time that a scheduled backup may take before it counts as overdue. */
+const backupGraceMs = hourMs;
+
+/** A failed backup is paged once, and `backup-age` fires only a whole period later. */
+const adviseOnOverdueBackup = ({ name, cache, lastGoodBackup, now }: CacheState): NextStep | undefined => {
+  const ageMs = lastGoodBackup ? now.getTime() - Date.parse(lastGoodBackup.dataFrom) : 0;
+  if (ageMs <= parseIntervalMs(cache.every) + backupGraceMs) return undefined;
+  return {
+    action: 'check',
+    severity: 'warning',
+    text: `A scheduled backup has failed or is late, so the last good one is ${formatDuration(ageMs)} old.`,
+    summary: 'A scheduled backup has failed or is late.',
+    command: advice`To take one now: ${gdfCommand('backup', name)}`,
+  };
 };
 
 const adviseOnTests = (cacheState: CacheState): NextStep | undefined => {

@@ -1,4 +1,4 @@
-import { readDeployed } from '../../../aws/deployed.ts';
+import { isStackMissing, readDeployed } from '../../../aws/deployed.ts';
 import { type Connection, formatSessionFlags, openSession, type Session } from '../../../aws/session.ts';
 import { createRestoreLister, readCache } from '../../../inspect/cache/read-cache.ts';
 import { assertValidCredentials } from '../../../output/failure.ts';
@@ -13,7 +13,7 @@ import { printReport, toStepResult } from './report.ts';
 import { checkRestoreTests } from './restore-tests.ts';
 import { checkRules, readInventories } from './rules.ts';
 import { checkServices, checkTasks, readListedServices } from './services.ts';
-import { checkStacks, type Deployments, isAbsent } from './stacks.ts';
+import { checkStacks, type Deployments } from './stacks.ts';
 import { checkSubscriptions } from './subscriptions.ts';
 
 type Check = () => Promise<readonly Finding[]>;
@@ -54,7 +54,7 @@ const createChecks = (
   session: Session,
   facts: { readonly deployments: Deployments; readonly isSandbox: boolean },
 ): Readonly<Record<CheckId, Check>> => {
-  const isUndeployed = [...facts.deployments.values()].some(isAbsent);
+  const isUndeployed = [...facts.deployments.values()].some(isStackMissing);
   const afterStacks = (check: Check): Check =>
     isUndeployed ? async () => [{ state: 'missing', detail: 'Deploy the stacks first' }] : check;
   const runs = createRestoreLister(session);

@@ -5,7 +5,7 @@ import type { Region } from '../../../../functions/contract/region.ts';
 import { getTakeover } from '../../../../functions/contract/takeover.ts';
 import type { CallResult } from '../../../../functions/ports.ts';
 import { callWithTimeout } from '../../../aws/connect-to-aws.ts';
-import type { DeployedState } from '../../../aws/deployed.ts';
+import { type DeployedState, isStackMissing } from '../../../aws/deployed.ts';
 import type { Session } from '../../../aws/session.ts';
 import { connectToStack } from '../../stacks/connect.ts';
 import { describeStack, isInProgress, reviewStatus } from '../../stacks/read-stack.ts';
@@ -22,9 +22,6 @@ interface ExpectedStack {
 }
 
 type StackRead = ExpectedStack & { readonly status: CallResult<string | undefined> };
-
-export const isAbsent = (read: CallResult<unknown>): boolean =>
-  read.outcome !== 'answered' && read.code === 'ResourceNotFoundException';
 
 /** Checks that every stack is complete and has the local configuration. The sandbox has no CloudFormation API. */
 export const checkStacks = async (
@@ -90,7 +87,7 @@ const evaluateStacks = (
   const functionFindings = [...deployments].flatMap(([region, read]): readonly Finding[] => {
     const subject = `${deploymentNames(context.config).stem}-${region}`;
     if (stackFindings.some((finding) => finding.subject === subject)) return [];
-    if (isAbsent(read)) return [{ state: 'missing', subject, detail: 'not deployed' }];
+    if (isStackMissing(read)) return [{ state: 'missing', subject, detail: 'not deployed' }];
     if (read.outcome !== 'answered') return [toReadFinding(context, { region, ...read })];
     return read.value.isOther ? [{ state: 'missing', subject, detail: 'deployed with a different configuration' }] : [];
   });
