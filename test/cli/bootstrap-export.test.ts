@@ -34,6 +34,12 @@ const apply = (filled: readonly string[]) => {
   }
 };
 
+test('with --json, gdf prints the stacks while the module is not applied', async () => {
+  const { status, out } = await init('--json');
+  expect(status).toBe(1);
+  expect(JSON.parse(out)).toMatchObject({ stacks: [{ region: away }, { region: home }] });
+});
+
 test('gdf only reads, never a password, and writes the configuration once the module is applied', async () => {
   expect(await init()).toMatchObject({ status: 1, err: expect.stringContaining('catalog = var.catalog_password') });
   expect(account.readConfig()).toBeUndefined();

@@ -46,16 +46,19 @@ export const showBootstrapPlan = async (aws: Aws, input: Input): Promise<Bootstr
 
 /**
  * Creates what the draft lacks, and returns the completed configuration. With `--export`, it changes nothing in AWS, and
- * returns undefined until the module is applied. Safe to repeat. Throws `UsageError`.
+ * returns the plan until the module is applied. Safe to repeat. Throws `UsageError`.
  */
-export const bootstrapDraft = async (aws: Aws, { draft, request }: Input): Promise<ConfigInput | undefined> => {
+export const bootstrapDraft = async (
+  aws: Aws,
+  { draft, request }: Input,
+): Promise<{ readonly config: ConfigInput } | { readonly pending: BootstrapPlan }> => {
   const plan = await showBootstrapPlan(aws, { draft, request });
   if (request.export !== undefined) {
-    if (exportBootstrapModule(plan, { deployment: draft.config, folder: request.export })) return undefined;
+    if (exportBootstrapModule(plan, { deployment: draft.config, folder: request.export })) return { pending: plan };
     terminal.printMessage(...listEmptySecrets(plan).map(warning));
   }
   await confirmPlan(plan, request.yes);
-  return completeConfig(draft.config, await applyPlan(createContext(aws, draft), plan));
+  return { config: completeConfig(draft.config, await applyPlan(createContext(aws, draft), plan)) };
 };
 
 const createContext = (aws: Aws, { config, target }: Draft): BootstrapContext => ({

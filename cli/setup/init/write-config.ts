@@ -32,9 +32,12 @@ export const writeConfig = async (options: InitOptions, names: readonly string[]
     terminal.printMessage('This was a dry run. Nothing was created, and no file was written.');
     return 0;
   }
-  const config = bootstrap ? await bootstrapDraft(aws, { draft, request: bootstrap }) : draft.config;
-  if (!config) return 1;
-  const review = await reviewConfig(aws, { request, draft, config });
+  const result = bootstrap ? await bootstrapDraft(aws, { draft, request: bootstrap }) : { config: draft.config };
+  if ('pending' in result) {
+    if (request.output === 'json') terminal.printData({ stacks: toStackDocuments(result.pending.stacks) });
+    return 1;
+  }
+  const review = await reviewConfig(aws, { request, draft, config: result.config });
   outputConfig(review);
   printSummary(review);
   return review.problems.length > 0 ? 1 : 0;
