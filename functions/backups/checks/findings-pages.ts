@@ -14,6 +14,11 @@ interface PageContext {
   readonly region: Region;
   /** The cache, or the datastore that it is a copy of, if the journal does not rule out an outage. */
   readonly mayBeDown?: string | undefined;
+  /**
+   * With `fewerWakes: 'grouped'`, in the active cluster's Region. A password that the cluster rejects also fails the
+   * health checks there, so `caches-unwatched` has opened an incident for it.
+   */
+  readonly isLockoutPaged?: boolean;
 }
 
 const getVerdict = ({ mayBeDown }: PageContext): Page['clients'] => ({ state: mayBeDown ? 'unchecked' : 'unaffected' });
@@ -25,12 +30,16 @@ export const buildFindingsPage = (context: PageContext, problem: PersistentFindi
   const wouldRestoreFail = reason === 'RestoreWouldFail';
   // gdf does not start a restore in a Region that has no restore settings.
   const isConfigured = !findings.some(({ subject }) => subject === 'refuge');
+  const isPasswordRejected = findings.some(({ subject }) => subject === 'password');
+  // If the problem persists, the repeated page opens an incident.
+  const isKnownCause = context.isLockoutPaged && findings.every((item) => item.subject === 'password' && !item.pagedAt);
   return {
     kind: 'difference',
     datastore: cache,
     region,
     headline: reason,
-    clients: getVerdict(context),
+    // Clients may have the old password too.
+    clients: isPasswordRejected ? { state: 'unchecked' } : getVerdict(context),
     summary: `Problem: ${wouldRestoreFail ? `a restore in ${region} would fail` : getProblemDefinition(problem).summary}.`,
     action: findings[0] ? parseStoredAdvice(findings[0].todo) : getProblemDefinition(problem).action,
     facts: [
@@ -45,7 +54,7 @@ export const buildFindingsPage = (context: PageContext, problem: PersistentFindi
         : [],
     runbookSections: [reason],
     opensKey: `DIFFERENCE/${reason}`,
-    opensIncident: opensIncident(problem),
+    opensIncident: opensIncident(problem) && !isKnownCause,
   };
 };
 
@@ -55,9 +64,10 @@ export const buildFindingsResolvedPage = (
   reasons: readonly string[],
   remaining: readonly string[],
 ): Page => {
-  const { mayBeDown, ...location } = context;
+  const { mayBeDown, datastore, region } = context;
   const buildPage = buildProblemsResolvedPage({
-    ...location,
+    datastore,
+    region,
     clients: getVerdict(context),
     runbookSections: ['Restore findings'],
   });

@@ -127,9 +127,10 @@ export const checkRestoreReadiness = async (
   const findings = trackFindings(previousFindings, { findings: currentFindings, now });
   const mayPage = findings.length + previousFindings.length > 0;
   const mayBeDown = mayPage ? await findPossibleOutage(ports, isCopy ? entry.datastore : name) : undefined;
+  const isLockoutPaged = settings.config.fewerWakes === 'grouped' && !isCopy && inUse.region === region;
   await pageFindings(
     ports,
-    { datastore: name, region, mayBeDown },
+    { datastore: name, region, mayBeDown, isLockoutPaged },
     { previous, current: { ...after, findings }, due: listPageableFindings(findings, passwordFindings) },
   );
   if (cache.restore[region]) await archiveRestoreRecords(ports, settings, name);

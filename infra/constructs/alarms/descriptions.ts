@@ -35,8 +35,7 @@ export const operationalAlarmAdvice: Readonly<Record<OperationalAlarm, Advice>> 
   'backups-unmeasured':
     'MeasureBackups failed in two of the last three hours, so a stale backup may go undetected. Check the MeasureBackups log.',
   'restores-unreported': advice`A restore could not report its result, or its request was rejected. To see what it did, run: ${gdf('history')}.`,
-  'caches-unwatched':
-    'Cannot confirm that clients can write to the backed-up caches. ALARM: their health checks failed in 3 of 5 minutes. Check the WatchCaches log. INSUFFICIENT_DATA: no check has run for at least 5 minutes. Check the WatchCaches schedule and throttles. After an outage in this Region, this alarm clears within 10 minutes.',
+  'caches-unwatched': advice`Cannot confirm that clients can write to the backed-up caches. Run: ${gdf('status')}. ALARM: their health checks failed in 3 of 5 minutes. A cache may be rejecting the password in its secret. Otherwise, check the WatchCaches log. INSUFFICIENT_DATA: no check has run for at least 5 minutes. Check the WatchCaches schedule and throttles. After an outage in this Region, this alarm clears within 10 minutes.`,
   'services-unwatched':
     'ECS services in this Region may not pick up a new endpoint. If an endpoint has changed, restart them manually. ALARM: Restart failed in 3 of 5 minutes. Check its log. INSUFFICIENT_DATA: it has not run for at least 5 minutes. Check its schedule and throttles. After an outage in this Region, this alarm clears within 10 minutes.',
 };

@@ -448,6 +448,21 @@ test.each<[string, Page, cache?: typeof catalog]>([
   expect(body).not.toMatch(/undefined|\d{2}T\d{2}|\bled\b/);
 });
 
+const stalePassword = { ...fault, subject: 'password' };
+
+test.each([
+  ['in the other Region', false, [stalePassword], true],
+  ['that caches-unwatched has paged', true, [stalePassword], false],
+  ['that has lasted for a day', true, [{ ...stalePassword, pagedAt: '2026-11-22T08:00:00.000Z' }], true],
+  ['beside another cause', true, [stalePassword, fault], true],
+])('a stale password %s never says that clients are unaffected', (_, isLockoutPaged, findings, opensIncident) => {
+  const problem = { reason: 'RestoreWouldFail', detail: 'd', findings } as const;
+  expect(buildFindingsPage({ datastore: 'catalog', region: away, isLockoutPaged }, problem)).toMatchObject({
+    clients: { state: 'unchecked' },
+    opensIncident,
+  });
+});
+
 test('no page offers to move clients back to a cluster that has lost its keys, or does not respond', () => {
   const silent = { ...counted(home, 0), count: { outcome: 'unknown', detail: 'no answer' } } as const;
   expect(buildCacheMovedPage({ ...left(100, 100), previousCluster: silent }).requests).toEqual([]);
