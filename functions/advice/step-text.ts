@@ -1,4 +1,4 @@
-import { type Advice, advice, gdf, stackName, withStatement } from '../contract/advice.ts';
+import { type Advice, advice, gdf, withStatement } from '../contract/advice.ts';
 import type { Region } from '../contract/region.ts';
 import { getProblemDefinition } from '../problems/problem.ts';
 import { getStaleDnsAction } from '../publication/dns-advice.ts';
@@ -27,7 +27,7 @@ export const formatFirstChecksHint = (region: Region): string =>
 
 const stepTexts: { readonly [Code in ActionableStepCode]: (step: Step<Code>) => Advice } = {
   LookAgain: ({ unreadable }) => `${new Intl.ListFormat('en-GB').format(unreadable)} could not be read from here.`,
-  Deploy: () => advice`Deploy this datastore: npx cdk deploy "${stackName('*')}", or apply the export.`,
+  Deploy: () => advice`Deploy this datastore with the CDK or Terraform if you use them, or run: ${gdf('deploy')}`,
   AwaitPublication: () => 'After a first deployment, wait for Reconcile, which runs every minute.',
 
   Answer: ({ region }) => `A run in ${region} is waiting for approval.`,

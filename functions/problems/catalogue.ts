@@ -479,7 +479,7 @@ export const findings = {
   },
   DeploymentsDiffer: {
     summary: 'the Regions are not running the same deployment',
-    action: advice`Deploy to all Regions from the same commit: \`npx cdk deploy "${stackName('*')}"\`, or apply the export.`,
+    action: advice`Deploy to all Regions from the same commit, with \`${gdf('deploy')}\`, the CDK or Terraform.`,
     afterMs: 30 * minuteMs,
   },
   LittleConcurrency: {

@@ -97,7 +97,7 @@ export const buildRegionRecoveredPage = (pair: RegionPair, moves: readonly Compl
     facts: [
       ...moves.map(formatKeyCounts),
       ...(failbackCaches.length > 0 ? [advice`To see how to move them back with their data, run: ${dryRun}`] : []),
-      `Keys are not copied from the old clusters in ${localRegion}. Before you delete one, check that the SetTypeCmds metric is zero on each of its primary nodes.`,
+      advice`Keys are not copied from the old clusters in ${localRegion}. To see whether they are still in use, run: ${gdf('cleanup --dry-run')}`,
     ],
     opensIncident: true,
     occasion: buildScopedKey(pair, moves[0]?.missedAt),

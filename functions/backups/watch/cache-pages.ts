@@ -99,7 +99,7 @@ const compareClusters = ({
     formatKeyCount(previousCluster),
     formatKeyCount(used),
     ...(isEmptied ? [`${used.id} was created without data.`] : []),
-    `Keys are not copied from ${previousCluster.id} to ${used.id}. Before you delete ${previousCluster.id}, check that the SetTypeCmds metric is zero on each of its primary nodes.`,
+    advice`Keys are not copied from ${previousCluster.id} to ${used.id}. To see whether ${previousCluster.id} is still in use, run: ${gdfCommand('cleanup', name, { dryRun: true })}`,
     ...listNextRestoreWarnings({ name, cache, localRegion, previousCluster, used }),
   ],
   // Do not suggest a cutover that a run would block.

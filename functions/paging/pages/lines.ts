@@ -163,6 +163,11 @@ export const formatRisks = (evidence: Evidence): string[] => {
           `Risk of failing over: if this is only a network partition, clients in ${primary} are still writing, and those writes will be lost.`,
         ]
       : []),
+    ...(failsInPrimaryRegion(evidence)
+      ? [
+          `Risk of failing over: the nodes in ${primary} may only be blocked by a slow command or a security group. Rule that out first.`,
+        ]
+      : []),
     ...(mayHoldLastCopy
       ? [
           `Risk of waiting: if the nodes in ${primary} are replaced, they will start empty and ${here} will replicate the empty cache.`,
@@ -227,7 +232,8 @@ export const buildOverrideRequest = (
       input,
     };
   const condition = (step && conditions[step]) ?? '';
-  const purpose = isOutage ? `To fail over to ${region}${condition}` : 'To override the guards';
+  const rerun = input.override === undefined ? 'To start the run again' : 'To override the guards';
+  const purpose = isOutage ? `To fail over to ${region}${condition}` : rerun;
   const warning = mayOverrideLoseData(input) ? ' (this may lose data, so a second person must approve it)' : '';
   const terms: RequestMetadata = isOutage ? { purpose: 'EndOutage', ...(condition && { condition: 'if' }) } : {};
   return { label: `${purpose}${warning}`, ...terms, region, input };

@@ -111,6 +111,13 @@ test('a write that fails from within the primary Region rules out a network part
   expect(warns).toEqual([true, false]);
 });
 
+test('a write that fails from within the primary Region may be a slow command or a lockout', () => {
+  const warns = [heldAfter(undefined), heldAfter('FailsThere')].map(({ facts }) =>
+    /slow command or a security group/.test(facts.join()),
+  );
+  expect(warns).toEqual([false, true]);
+});
+
 test.each([
   [undefined, true],
   ['CLUSTERDOWN', true],

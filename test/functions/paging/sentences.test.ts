@@ -385,7 +385,13 @@ test.each<[what: string, page: Page, troubles: Partial<Page>]>([
 });
 
 test('outside an outage, a request with overrides is not called a failover', () => {
-  expect(buildOverrideRequest(west, { datastore: 'sessions' }).label).toBe('To override the guards');
+  expect(buildOverrideRequest(west, { datastore: 'sessions', override: ['CoolingDown'] }).label).toBe(
+    'To override the guards',
+  );
+});
+
+test('a request without overrides does not claim to override a guard', () => {
+  expect(buildOverrideRequest(west, { datastore: 'sessions' }).label).toBe('To start the run again');
 });
 
 test('a request value that is not a string appears as JSON in its gdf command', () => {
