@@ -203,8 +203,7 @@ test('--writers-stopped still waits for the writers if the first read from Cloud
   withApplication(async (stage, gdf) => {
     keepWriting(stage, { prefix: 'job' });
     await stage.advance(2 * minuteMs);
-    // One read for each of the two backed-up caches.
-    stage.faults.add({ operation: 'GetMetricData', from: 'outside', times: 2 }, { kind: 'deny' });
+    stage.after(25_000, stage.faults.add({ operation: 'GetMetricData', from: 'outside' }, { kind: 'deny' }));
     expect(await gdf(stopped)).toMatchObject(saying(1, /CloudWatch still shows writes to catalog-use1/));
     expect(restoresIn(stage)).toEqual([]);
   }));
