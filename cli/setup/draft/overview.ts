@@ -14,9 +14,9 @@ import { type AccountCaches, describeIdConflict, hasIdConflict } from './select.
  */
 export const monthlyUsd = {
   /** With the `fast` profile. */
-  datastore: { first: 10.42, further: 6.6 },
+  datastore: { first: 10.43, further: 6.616 },
   /** With a spare in both Regions. `first` applies with `backupsOnly`. */
-  cache: { first: 3.5, further: 1.42 },
+  cache: { first: 3.51, further: 1.42 },
   /** What the failover's checks and alarms add if there is neither a datastore nor `backupsOnly`. */
   unusedFailover: 1.09,
   gigabyte: 0.69,
