@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { minuteMs } from '../../functions/shared/time.ts';
 import { collectIncidents } from '../stage/nights.ts';
 import { back, locationsOf, withApplication } from './moving-application.ts';
 import { away, home, saying } from './with-gdf.ts';
@@ -31,4 +32,6 @@ test('an application moves out and back with one restart in each target Region, 
     );
     expect(await gdf(back)).toMatchObject(saying(0, /(already there.*){3}/s));
     expect(await gdf(`gdf move --region ${away} --dry-run`)).toMatchObject(saying(0, /no cluster ID is free/));
+    await stage.advance(10 * minuteMs);
+    expect((await gdf('gdf status sessions')).text).not.toMatch(/If the ECS services in us-west-2 are meant to serve/);
   }));

@@ -99,7 +99,7 @@ const listSteps = (
   const query = isWritable && move ? { ...move, services } : undefined;
   const isUnused = query !== undefined && getServiceWarning(cache, query) !== undefined;
   const isSplit = services.some(({ findings }) => findings?.some(isSplitFinding));
-  const needsPathCheck = query && !isUnused && !isSplit && hasMoved(context);
+  const needsPathCheck = query && !isUnused && !isSplit && isAwayFromHome(context);
   const serviceSteps = [
     isWritable && isSplit && adviseOnSplit(context, config),
     isUnused && adviseOnMissingService(context),
@@ -125,9 +125,11 @@ export const findTimeoutStep = (clients: Pick<Availability, 'timeout'>): NextSte
     command: advice`For the steps: ${gdf('explain health-checks-time-out')}`,
   };
 
-/** A standby Region normally has no path to the cache. That needs a check only once the cache has moved. */
-const hasMoved = ({ cache, services = [], inUse }: ServiceContext): boolean =>
-  'home' in cache ? inUse !== cache.home : services.some(({ state }) => state !== 'unchanged');
+/** A standby Region normally has no path to the cache. That needs a check only while the cache is away from home. */
+const isAwayFromHome = ({ cache, services = [], inUse }: ServiceContext): boolean =>
+  'home' in cache
+    ? inUse !== cache.home
+    : inUse !== cache.preference.at(-1) && services.some(({ state }) => state !== 'unchanged');
 
 /** Formats the first lines of the detailed view. Continuing writes contradict the verdict, so they precede the advice. */
 export const formatHeadline = (
