@@ -151,7 +151,7 @@ const findAdoptionViolations = (evidence: Evidence): GuardViolation[] => {
   if (evidence.target.faultCodes?.includes('CacheDown'))
     violations.push({
       guard: 'TargetUnfit',
-      reason: `${here} is the primary, but its cache is not responding: repair it or fail over to another Region`,
+      reason: `${here} is the primary, but its cache is not responding to the health checks`,
     });
   if (unjournaled) violations.push({ guard: 'JournalBehind', reason: describeJournalBehind(unjournaled) });
   return violations;

@@ -116,7 +116,8 @@ const evaluateByData = (signals: AvailabilitySignals): Availability | undefined 
   const isStopped = data?.verdict === 'stopped';
   const isCutOff = write?.outcome === 'cutOff';
   const isApiUnreachable = api === 'dark' || api === 'darkHere';
-  const cause = isCutOff || isApiUnreachable ? `${localRegion} cannot reach ${primary}` : clientAlarmFiring;
+  const unreachable = isApiUnreachable ? primary : `the cache in ${primary}`;
+  const cause = isCutOff || isApiUnreachable ? `${localRegion} cannot reach ${unreachable}` : clientAlarmFiring;
   const unavailableResult = { state: 'unserved', detail: data ? `${cause}, and ${data.detail}` : cause } as const;
   // From this Region, a network partition looks the same as a failed primary. Only an outside observer can tell them
   // apart.

@@ -131,7 +131,7 @@ export const checkStalePassword = ({ id, count }: CountedCluster, region: string
   if (count.outcome === 'answered') return [];
   const subject = 'password';
   if (count.code !== 'WRONGPASS') {
-    const detail = `Could not check whether ${id} accepts the password in the secret in ${region}: ${count.detail}`;
+    const detail = `The last check could not tell whether ${id} accepts the password in the secret in ${region}: ${count.detail}`;
     return [{ reason: 'NotChecked', subject, detail, todo: 'The check will run again within five minutes.' }];
   }
   const detail = `${id} rejected the password in the secret in ${region} when it last responded (WRONGPASS). A restore in that Region would use this password`;

@@ -154,7 +154,9 @@ const describeCleanup = (
     );
   const keyCount = formatLastKeyCount(id, lastKeyCount);
   if (hasGdf && !isCopy) {
-    const cleanup = advice`To check that it is idle and delete it, run: ${gdfCommand('cleanup', name)}`;
+    // `gdf cleanup` deletes an original cluster only by ID, and first explains what that means for Terraform.
+    const purpose = cluster?.backup === undefined ? 'see how to delete it' : 'delete it';
+    const cleanup = advice`To check that it is idle and ${purpose}, run: ${gdfCommand('cleanup', name)}`;
     return print(deployment, joinAdvice([...keyCount, cleanup], ' '));
   }
   // A cluster that clients have left may contain writes that are not in any backup.

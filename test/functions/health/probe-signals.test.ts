@@ -48,7 +48,11 @@ test.each([
   ['unknown', 'some shards have not accepted a write for 30 min', [reportOf(west), reportOf(east, full)]],
   ['unserved', 'not every shard in us-east-1 accepts writes', [reportOf(west, refusedAt(5000)), reportOf(east, full)]],
   ['unknown', 'when it was last reached', [reportOf(west, refusedAt(15_000))]],
-  ['unserved', 'us-west-2 cannot reach us-east-1', [reportOf(west, { ...stopped, primaryReachedAt: now - 55_000 })]],
+  [
+    'unserved',
+    'us-west-2 cannot reach the cache in us-east-1',
+    [reportOf(west, { ...stopped, primaryReachedAt: now - 55_000 })],
+  ],
   ['unknown', 'no test write succeeded in us-east-1', [reportOf(east, { shards: stopped.shards })]],
   ['served', 'data arrived from us-east-1', [reportOf(west), { ...lost, group: reportOf(east).group }]],
   ['unserved', 'no data has arrived for 60 s', [lost, reportOf(west, stopped)]],
