@@ -188,3 +188,7 @@ export const recordDifferencePage = (outage: Outage, differences: ReconcileMemor
     ? recordOutagePage(outage, { topic: 'difference', now: Date.parse(pagedProblem.pagedAt) })
     : outage;
 };
+
+/** A record outlives its outage: until the recovery has been paged, or until a replaced Region has returned. */
+export const isOngoing = ({ servedSince, replaced }: Outage): boolean =>
+  servedSince === undefined && replaced === undefined;

@@ -186,3 +186,13 @@ test('gdf status says that a scheduled backup is missing, until the next one is 
     await gdf('gdf backup catalog');
     expect((await gdf('gdf status')).text).not.toMatch(/scheduled backup/);
   }));
+
+test("another cache's stale password does not hide an outage from gdf status", () =>
+  told('caches', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    stage.of('catalog').caches.rotate('new-password-0123456789');
+    await stage.advance(6 * minuteMs);
+    stage.caches.nemesis.ail({ region: home, id: 'legacy-use1', nodes: 'all' }, 'oom');
+    await stage.advance(5 * minuteMs);
+    expect(await gdf('gdf status')).toMatchObject(saying(1, /legacy: .*have been failing since .* returns OOM/));
+  }));

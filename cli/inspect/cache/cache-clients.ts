@@ -9,6 +9,7 @@ import type { Region } from '../../../functions/contract/region.ts';
 import type { ClusterInUse } from '../../../functions/contract/restore.ts';
 import type { Availability } from '../../../functions/health/availability.ts';
 import { buildHeadline, type HeadlineInput } from '../../../functions/paging/lead/headline.ts';
+import { isOngoing } from '../../../functions/paging/outage-log.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { describeWriteRejection } from '../../../functions/shared/redis-errors.ts';
 import { formatDateTime } from '../../../functions/shared/time.ts';
@@ -58,7 +59,7 @@ export const describeCacheClients = (cacheState: CacheState): Pick<Availability,
 const evaluateOutage = (
   { cause, timeout, since, downSince = since }: Outage,
   { region, notes }: CacheRegion,
-): AvailabilityVerdict => {
+): Availability => {
   // Only the other Region has recorded this outage, and that Region does not perform test writes.
   if (notes.outcome !== 'answered')
     return { state: 'unserved', detail: `${region} has not responded since ${formatDateTime(downSince)}` };
@@ -83,11 +84,7 @@ const evaluateWithoutOutage = (
         ({ ...buildUnavailableGroup(region, 'the parameter was edited manually'), mayBeHighest: true }) as const,
     );
   if (isCacheUnmonitored(activeRegion, now))
-    return {
-      state: 'unknown',
-      detail: `the caches-unwatched alarm is not OK in ${activeRegion.region}`,
-      groups: editedGroups,
-    };
+    return { state: 'unknown', detail: describeUnmonitored(activeRegion), groups: editedGroups };
   const differences = listCacheDifferences(regions);
   const staleRecordState =
     differences.includes('RecordNotChanged') &&
@@ -118,6 +115,15 @@ const evaluateWithoutOutage = (
         groups,
       }
     : { state: 'unknown', detail: `${location} is in use, but gdf could not confirm that it works`, groups };
+};
+
+/** One cache's failing check triggers the alarm for all of them, so another cache's outage record may be current. */
+const describeUnmonitored = (activeRegion: CacheRegion): string => {
+  const alarm = `the caches-unwatched alarm is not OK in ${activeRegion.region}`;
+  const outage = valueOrUndefined(activeRegion.notes)?.outage;
+  return outage && isOngoing(outage)
+    ? `${alarm}. At the last recorded check, ${evaluateOutage(outage, activeRegion).detail}`
+    : alarm;
 };
 
 /** No client can read the parameter of a Region that is down. Elsewhere, clients may have any value. */
@@ -194,7 +200,7 @@ export const findCacheOutage = ({ regions, now }: Pick<CacheState, 'regions' | '
   return (isResponding ? [activeRegion] : regions)
     .filter((regionState) => !isCacheUnmonitored(regionState, now))
     .flatMap(({ notes }) => valueOrUndefined(notes)?.outage ?? [])
-    .find(({ servedSince, replaced }) => servedSince === undefined && replaced === undefined);
+    .find(isOngoing);
 };
 
 /**

@@ -5,6 +5,7 @@ import { emptyOrigin } from '../../../functions/contract/lineage.ts';
 import { buildRestartClientsAdvice, reviewPlanWarning } from '../../../functions/paging/lead/after-move.ts';
 import { buildHeadline } from '../../../functions/paging/lead/headline.ts';
 import { getPathWarning } from '../../../functions/paging/lead/reachability.ts';
+import { isOngoing } from '../../../functions/paging/outage-log.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { dayMs, hourMs } from '../../../functions/shared/time.ts';
@@ -69,9 +70,7 @@ const selectForRestore = (batch: Batch, candidate: Candidate): Selection => {
 };
 
 const isOutageRecordedAnywhere = ({ regions }: CacheState): boolean =>
-  regions
-    .flatMap(({ notes }) => valueOrUndefined(notes)?.outage ?? [])
-    .some(({ servedSince, replaced }) => servedSince === undefined && replaced === undefined);
+  regions.flatMap(({ notes }) => valueOrUndefined(notes)?.outage ?? []).some(isOngoing);
 
 /**
  * If a Region's checks are failing, its outage record may be stale. It is trusted here because gdf cannot reach the
