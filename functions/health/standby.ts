@@ -52,5 +52,8 @@ export const findStandbyDownReason = ({
       findTimeout(local),
     );
   const authFailure = describeLocalAuthFailure(touchResult);
-  return authFailure && `the cache in ${localRegion} ${authFailure}`;
+  return (
+    authFailure &&
+    `the cache in ${localRegion} ${authFailure}. Check the secret in ${localRegion}, and the permissions of its user`
+  );
 };

@@ -41,7 +41,7 @@ const intervals: readonly string[] = ['7d', '1d', '12h', '6h', '4h', '2h'];
  */
 const getRemedy = (averageTtlMs: number, isCopy: boolean): string => {
   const shorterInterval = intervals.find((every) => parseIntervalMs(every) <= averageTtlMs);
-  if (shorterInterval) return `To restore more keys, set every to '${shorterInterval}' or less.`;
+  if (shorterInterval) return `To restore more keys, set every to '${shorterInterval}'.`;
   const explanation = "Even the shortest interval, '2h', is longer than the average TTL.";
   return isCopy ? explanation : `${explanation} Use a Global Datastore, or plan for a cold cache after a restore.`;
 };

@@ -7,6 +7,7 @@ import type { PublishedEndpoint } from '../../contract/published-endpoint.ts';
 import type { RestoreCheck, RestoreFinding } from '../../contract/restore-checks.ts';
 import type { Settings } from '../../contract/settings.ts';
 import { notifyProblems } from '../../paging/io/notify-problems.ts';
+import { isOngoing } from '../../paging/outage-log.ts';
 import { isBlocking } from '../../problems/problem.ts';
 import { attempt, isDenial, valueOrUndefined } from '../../shared/call-result.ts';
 import { hourMs, minuteMs } from '../../shared/time.ts';
@@ -140,7 +141,8 @@ export const checkRestoreReadiness = async (
 /** Returns the name, unless the journal shows that it has no outage. */
 const findPossibleOutage = async ({ journal }: RestoreReadinessPorts, name: string): Promise<string | undefined> => {
   const incident = await attempt(() => journal.readIncident(name));
-  return incident.outcome === 'answered' && !incident.value.outage ? undefined : name;
+  if (incident.outcome !== 'answered') return name;
+  return incident.value.outage && isOngoing(incident.value.outage) ? name : undefined;
 };
 
 const noParameter: PublishedResult = { outcome: 'answered', value: undefined };

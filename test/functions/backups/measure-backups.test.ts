@@ -127,6 +127,7 @@ test('the home Region reports the settings to add while clients are away, and re
 test.each([
   [{}, /not currently affected.*\nNo action is needed/],
   [{ outage: {} }, /Resolved: RestoreWouldFail.\ncatalog may be down.*gdf status catalog/],
+  [{ outage: { replaced: 'us-east-1' } }, /Resolved: RestoreWouldFail. Clients are not currently affected/],
 ])('a resolved finding says that no action is needed only without an outage: %j', async (incident, words) => {
   const { ports, seen, turnsFor } = aRegion();
   ports.journal.readIncident = async () => incident;

@@ -11,7 +11,7 @@ test.each<[what: string, reported: string | undefined, local: TouchResponse['loc
   ['is not responding', 'the cache in us-west-2 is not responding: unreachable', { reach: 'unreachable', shards: [] }],
   [
     'has another password',
-    'the cache in us-west-2 rejects the credentials from TouchCache: WRONGPASS',
+    'the cache in us-west-2 rejects the credentials from TouchCache: WRONGPASS. Check the secret in us-west-2, and the permissions of its user',
     { reach: 'alive', shards: [shardLook({ refusal: 'WRONGPASS' })] },
   ],
 ])('for a standby that %s, the report is: %s', (_, reported, local) => {
