@@ -15,7 +15,7 @@ import { runGdf } from '../cli/run-gdf.ts';
 import { eventually } from '../support/eventually.ts';
 import { east, look, outageUntil, reconcile, run, settledWorld, stop, watch, west } from '../support/world.ts';
 import { skipped, withRelease } from './played.ts';
-import { releasedAssembly, sixthRelease } from './released.ts';
+import { releasedAssembly, seventhRelease, sixthRelease } from './released.ts';
 import { LiveStack } from './stack-update.ts';
 
 /*
@@ -29,19 +29,23 @@ const policy = { ...sessions.policy, automation: 'approve', persistence: 1 } as 
 const config = withService({ ...demo, datastores: { [datastore]: { ...sessions, policy } } }, datastore);
 const createMs = 2 * minuteMs;
 
-let released: string | undefined;
+const compact = { ...config, compact: true };
+
+const assemblies = new Map<string, string>();
 let world: World;
 afterEach(() => world?.stop());
 
 withRelease.each([
-  ['without compact', config],
-  ['that turns compact on', { ...config, compact: true }],
+  [sixthRelease, 'without compact', config, config],
+  [sixthRelease, 'that turns compact on', config, compact],
+  [seventhRelease, 'with compact', compact, compact],
 ])(
-  `runs that began on ${sixthRelease} succeed after an upgrade %s${skipped}`,
-  async (_, next) => {
-    released ??= releasedAssembly(sixthRelease, config);
+  `runs that began on %s succeed after an upgrade %s${skipped}`,
+  async (release, _, previous, next) => {
+    const released = assemblies.get(release) ?? releasedAssembly(release, previous);
+    assemblies.set(release, released);
     const assembly = readAssembly(await getCloudAssembly(next));
-    world = await settledWorld({ config, assembly: released, maxWorkers: 30 });
+    world = await settledWorld({ config: previous, assembly: released, maxWorkers: 30 });
     const services = { ...world.services, lambda: world.lambda };
     const stacks = LiveStack.allOf(readAssembly(released), { stacks: world.stacks, services });
     await runFirstCacheWatch(world);
