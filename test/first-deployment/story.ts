@@ -127,8 +127,9 @@ export const fromNothing: Story<NewUser> = {
   },
   "gdf destroy keeps the bootstrap stacks, and the manual's commands keep their resources": async ({ gdf, aws }) => {
     await gdf('destroy --yes', { prints: /failover-bootstrap-us-west-2/ });
-    for (const [, command = ''] of readFileSync('docs/bootstrap.md', 'utf8').matchAll(/^ +aws (.*)$/gm))
-      await aws(recovery, command);
+    const manual = readFileSync('docs/bootstrap.md', 'utf8');
+    const removal = [...manual.matchAll(/^ +aws (.*)$/gm)].map(([, command = '']) => command);
+    for (const command of removal.filter((line) => !line.endsWith(' ID'))) await aws(recovery, command);
     assert.deepEqual(JSON.parse(await aws(recovery, 'cloudformation describe-stacks --query Stacks')), []);
     assert.match(await aws(recovery, 'elasticache describe-cache-subnet-groups'), /failover-bootstrap/);
   },
