@@ -24,6 +24,12 @@ test('the README lists every input and output of the module', () => {
   expect(generateReadme(demo, []).match(/(?<=^\| `)\w+/gm)).toEqual(declared);
 });
 
+test("the README's usage declares the variables that it refers to", () => {
+  const readme = generateReadme({ ...demo, pager: true }, []);
+  const variables = ['pager_url_us_east_1', 'pager_url_us_west_2'];
+  expect([readme.match(/(?<=var\.)pager\w+/g), readme.match(/(?<=^variable ")\w+/gm)]).toEqual([variables, variables]);
+});
+
 test('text that looks like HCL stays text', () => {
   expect(toHcl({ for: `\${a} %{b} "c"` })).toBe(`{\n  "for" = "$\${a} %%{b} \\"c\\""\n}`);
 });

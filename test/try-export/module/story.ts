@@ -103,7 +103,7 @@ export const withVariables: Story<Deployer> = {
   "the README's usage and its permission set are valid": async (user) => {
     const usage = readExample(user, 'Usage')
       .replace('./infra', '.')
-      .replace(/var\.\w+/g, '"https://127.0.0.1/key"');
+      .replaceAll('sensitive = true', '$&\n  default = "https://127.0.0.1/key"');
     const permissionSet = `resource "aws_ssoadmin_permission_set" "on_call" {
       name         = "OnCall"
       instance_arn = "arn:aws:sso:::instance/ssoins-0123456789abcdef"

@@ -31,7 +31,11 @@ const fence = (hcl: string): string => `\`\`\`hcl\n${hcl}\n\`\`\``;
 const describeUsage = (config: Config): string => {
   const { stem } = deploymentNames(config);
   const taskRoles = Object.keys(mapConnectStatements(config)).map((cache): Attribute => [cache, '["web-task"]']);
-  const pagerUrls = config.regions.map((region): Attribute => [region, `var.pager_url_${region.replaceAll('-', '_')}`]);
+  const getPagerVariable = (region: string): string => `pager_url_${region.replaceAll('-', '_')}`;
+  const pagerUrls = config.regions.map((region): Attribute => [region, `var.${getPagerVariable(region)}`]);
+  const variables = (config.pager ? config.regions : []).map(
+    (region) => `\n\nvariable "${getPagerVariable(region)}" {\n  type      = string\n  sensitive = true\n}`,
+  );
   const inputs: readonly (Attribute | false)[] = [
     ['operator_role_names', '["on-call"]'],
     !config.backupsOnly && ['approver_role_names', '["team-lead"]'],
@@ -46,7 +50,7 @@ ${fence(`module "${stem}" {
   source = "./infra/${stem}" # this folder
 
 ${indent(formatAttributes(inputs.filter((input) => input !== false)))}
-}`)}
+}${variables.join('')}`)}
 
 Before the first apply, run \`gdf checklist --check\`, which prints \`ingress_rules\` if a rule is missing. Afterwards, it shows what is left.`;
 };
