@@ -115,7 +115,7 @@ export const formatSessionFlags = ({
     deployment && ` --deployment ${deployment}`,
     profile && ` --profile ${shellQuote(profile)}`,
     sandbox && ' --sandbox',
-    port && ` --port ${port}`,
+    sandbox && port && ` --port ${port}`,
     timeout && ` --timeout ${timeout}`,
   ]
     .filter(Boolean)

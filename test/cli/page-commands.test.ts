@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, jest, test } from '@jest/globals';
+import { formatSessionFlags } from '../../cli/aws/session.ts';
 import { program } from '../../cli/commands/program.ts';
 import { formatPagingTest } from '../../cli/operate/trial/test-paging.ts';
 import { renderLine } from '../../cli/output/text.ts';
@@ -104,4 +105,8 @@ test('the sandbox does not link to the real console', () => {
   const entry = { kind: 'page', at: 0, name: 'failover', detail: { subject, message } } as const;
   expect(message.match(/https:/g)).toHaveLength(2);
   expect(formatPageEntry(entry, { config, endpoint: 'http://127.0.0.1:4566' }).join()).not.toContain('https:');
+});
+
+test("the sandbox's port is left out of commands for AWS", () => {
+  expect(formatSessionFlags({ port: '4600' })).toBe('');
 });
