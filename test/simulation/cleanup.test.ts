@@ -41,6 +41,7 @@ test('after an outage, three commands fail back every kind of cache and make it 
     await moveTo(gdf, home);
     const first = await gdf('gdf cleanup');
     expect(first).toMatchObject(saying(1, /id = "legacy-use1-b@us-east-1".*name them.*waiting.*Deleted 3 of 6/s));
+    expect(first.text).toMatch(/not an aws_elasticache_cluster.*will delete 3 clusters, and skip 3\./s);
     expect(deletedIn(stage)).toEqual(['carts-usw2', 'catalog-usw2', 'legacy-usw2']);
     expect(await gdf('gdf ready --caches')).toMatchObject(saying(1, /^(?!.*aws ).*gdf cleanup\n/s));
     expect(await gdf(offered(first, 'If you no longer need'))).toMatchObject(

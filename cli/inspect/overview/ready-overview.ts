@@ -237,7 +237,7 @@ const formatDeletionLines = (findings: readonly Finding[], session: PrintSession
       : [];
   return [
     ...formatCommandList(
-      'To check that the unused clusters are idle and delete them:',
+      'To delete the unused clusters, run this, and then the command that it prints for any original ones:',
       deletions.filter(({ kind }) => kind === 'gdf').map(() => gdf('cleanup')),
     ),
     ...formatCommandList(

@@ -147,15 +147,18 @@ const formatImportBlock = (state: CacheState): readonly string[] => {
   // Terraform takes a restored cluster with the original ID for the original, unless that was a standalone node.
   if (cache.kind !== 'node' && isSameCluster(getFirstCluster(cache, cache.home), active)) return [];
   const type = view.kind === 'serverless' ? 'aws_elasticache_serverless_cache' : 'aws_elasticache_replication_group';
-  return ['import {', `  to = ${type}.${name}`, `  id = "${formatQualifiedId(active)}"`, '}'];
+  const comments =
+    cache.kind === 'node' ? ['# A restored node is a replication group, not an aws_elasticache_cluster.'] : [];
+  return [...comments, 'import {', `  to = ${type}.${name}`, `  id = "${formatQualifiedId(active)}"`, '}'];
 };
 
 /** Describes the change that the user must confirm. */
 export const describeChange = (rows: readonly CleanupRow[], verb: 'will' | 'would'): string => {
   const planned = rows.filter((row) => getOutcome(row, 'plan') === 'planned').map(({ decision }) => decision);
   const hasSnapshots = planned.some((decision) => decision.action !== 'delete' || decision.hasSnapshot);
+  const skipped = rows.filter((row) => getOutcome(row, 'plan') === 'skipped').length;
   return [
-    `gdf ${verb} delete ${pluralise(planned.length, 'cluster')}.`,
+    `gdf ${verb} delete ${pluralise(planned.length, 'cluster')}${skipped > 0 ? `, and skip ${skipped}` : ''}.`,
     ...(planned.some(({ action }) => action === 'wait')
       ? [`It ${verb} wait up to ${formatDuration(maxWaitMs)} for the clusters that cannot be deleted yet.`]
       : []),
