@@ -24,7 +24,7 @@ import { app, install, removeApp, run, start, write } from './user-app.ts';
 // The numbered tests follow the manual with its own commands, and each builds on the previous one. The other tests are
 // placed where that sequence has to wait.
 
-beforeAll(() => install((tarball) => commands.install.replace('<git URL or tarball>', tarball)));
+beforeAll(() => install((tarball) => commands.install.replace('<tarball>', tarball)));
 afterAll(() => {
   application.disconnect();
   return removeApp();

@@ -10,7 +10,7 @@ const commandsIn = (text: string): readonly string[] =>
 
 const commandsUnder = (file: string, heading: string): readonly string[] => commandsIn(section(file, heading));
 
-const [install = ''] = commandsUnder('README.md', 'Install');
+const [_inNewFolder, install = ''] = commandsUnder('README.md', 'Install');
 const lostRegion = commandsIn(pageOf('docs/tutorial.md').text);
 const inTutorial = (text: string): string => lostRegion.find((line) => line.includes(text)) ?? '';
 const [init, validate, status, explain] = [
