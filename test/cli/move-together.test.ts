@@ -1,7 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { classifyServices } from '../../cli/operate/move-together/clients.ts';
 import { selectCaches } from '../../cli/operate/move-together/request.ts';
-import { isStillWritten } from '../../cli/operate/move-together/writers.ts';
+import { isStillWritten, showsWriterDuringMove } from '../../cli/operate/move-together/writers.ts';
 import type { Config } from '../../functions/contract/config.ts';
 
 const [east, west, europe] = ['us-east-1', 'us-west-2', 'eu-west-1'];
@@ -78,6 +78,9 @@ test.each([
   expect(idle?.needsTasks).toBe(needsTasks);
 });
 
+const pointsOf = (shards: number[][]) =>
+  shards.flatMap((values) => values.map((value, minute) => ({ at: new Date(minute * 60_000), value })));
+
 test.each([
   ['has no data', [], false],
   ['shows only the health checks in the last minute', [[500, 12]], false],
@@ -85,6 +88,14 @@ test.each([
   ['has the last minute of only the quiet shard', [[500], [0, 0]], true],
   ['has the last minute of only the busy shard', [[0, 500], [0]], true],
 ])('if CloudWatch %s (%j), a writer is still running: %s', (_, shards, expected) => {
-  const points = shards.flatMap((values) => values.map((value, minute) => ({ at: new Date(minute * 60_000), value })));
-  expect(isStillWritten(points)).toBe(expected);
+  expect(isStillWritten(pointsOf(shards))).toBe(expected);
+});
+
+test.each([
+  ['the runs of the move in one minute', [[2, 14]], false],
+  ['those runs on every shard', [[20], [20]], false],
+  ['one more write than they can send', [[0], [21]], true],
+  ['a few more than the health checks in every minute', [[15, 15, 15]], true],
+])('if CloudWatch shows %s since the backup (%j), writes were lost: %s', (_, shards, expected) => {
+  expect(showsWriterDuringMove(pointsOf(shards))).toBe(expected);
 });

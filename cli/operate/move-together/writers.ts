@@ -51,7 +51,17 @@ export const readIsWrittenSince = async (
   // A data point may include the minute before its timestamp, in which the writers were still running.
   const from = new Date(Math.ceil(Date.parse(dataFrom) / minuteMs + 1) * minuteMs);
   const points = await readWrites(session, cluster, from);
-  return points.length === 0 ? undefined : points.some(showsWriter);
+  return points.length === 0 ? undefined : showsWriterDuringMove(points);
+};
+
+/** The restore, the dry run and the cutover of a move can fall into one minute, which adds up to four test writes. */
+const ownWritesPerMove = 8;
+
+/** The move's own writes are allowed once, not in every minute. Pure. */
+export const showsWriterDuringMove = (points: readonly DataPoint[]): boolean => {
+  const minutes = [...Map.groupBy(points, ({ at }) => at.getTime()).values()];
+  const excess = minutes.map((shards) => Math.max(0, ...shards.map(({ value }) => value - ownWritesPerMinute)));
+  return excess.reduce((sum, writes) => sum + writes, 0) > ownWritesPerMove;
 };
 
 const showsWriter = ({ value }: DataPoint): boolean => value > ownWritesPerMinute;
