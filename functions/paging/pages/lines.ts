@@ -164,9 +164,7 @@ export const formatRisks = (evidence: Evidence): string[] => {
         ]
       : []),
     ...(failsInPrimaryRegion(evidence)
-      ? [
-          `Risk of failing over: the nodes in ${primary} may only be blocked by a slow command or a security group. Rule that out first.`,
-        ]
+      ? [`Risk of failing over: the nodes in ${primary} may only be blocked or overloaded. Rule that out first.`]
       : []),
     ...(mayHoldLastCopy
       ? [

@@ -113,7 +113,7 @@ test('a write that fails from within the primary Region rules out a network part
 
 test('a write that fails from within the primary Region may be a slow command or a lockout', () => {
   const warns = [heldAfter(undefined), heldAfter('FailsThere')].map(({ facts }) =>
-    /slow command or a security group/.test(facts.join()),
+    /only be blocked or overloaded/.test(facts.join()),
   );
   expect(warns).toEqual([false, true]);
 });
