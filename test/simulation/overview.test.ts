@@ -90,7 +90,9 @@ test.each([{}, { ecsServices: true } as const])(
       await stage.advance(10 * minuteMs);
       await expectTrueRows(stage, gdf);
       expect((await gdf('gdf status')).text).toContain(`gdf move ${caches.join(' ')} --region ${home} --dry-run`);
-      expect((await gdf('gdf ready')).text).toMatch(/^(?!.*(aws |--dry-run)).*delete them:\n {2}\S*gdf cleanup\n/s);
+      expect((await gdf('gdf ready')).text).toMatch(
+        /^(?!.*(aws |--dry-run)).*To delete the unused clusters[^\n]*:\n {2}\S*gdf cleanup\n/s,
+      );
     }),
   5 * minuteMs,
 );
