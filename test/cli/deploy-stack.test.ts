@@ -151,6 +151,28 @@ test('so is a validation that fails during the operation', async () => {
   await expect(deploy()).rejects.toThrow('demo was rolled back: It exists (resource Copies)');
 });
 
+const [review, creating] = [stack('REVIEW_IN_PROGRESS'), stack('CREATE_IN_PROGRESS', 2)];
+const [created, updating] = [stack('CREATE_COMPLETE', 2), stack('UPDATE_IN_PROGRESS', 2)];
+
+test.each([
+  ['the review status', 'created', [absent, review, creating, review, created]],
+  ['the review status of a stack that was not visible yet', 'created', [absent, absent, review, created]],
+  ['no stack', 'created', [absent, review, creating, absent, created]],
+  ['the previous update', 'updated', [old, old, updating, old, updated]],
+  ['the previous update, minutes later', 'updated', [old, old, ...Array(50).fill(updating), old, old, updated]],
+  ['an earlier rollback', 'updated', [old, old, updating, stack('UPDATE_ROLLBACK_COMPLETE'), updated]],
+  ['the review status after Ctrl-C', 'updated', [creating, review, created, created, stack('UPDATE_COMPLETE', 3)]],
+])('after a stale read of %s, the stack is %s', async (_, outcome, DescribeStacks) =>
+  expect(await scriptAws({ DescribeStacks }).deploy()).toBe(outcome),
+);
+
+test('a deletion outlasts a stale read, but fails if the stack stays as it was', async () => {
+  const deleteWith = (last: object) =>
+    deleteStack(scriptAws({ DescribeStacks: [old, stack('DELETE_IN_PROGRESS'), old, last] }).aws, address);
+  await expect(deleteWith(absent)).resolves.toBeUndefined();
+  await expect(deleteWith(old)).rejects.toThrow('demo was not deleted');
+});
+
 test('polling survives a server error', async () => {
   // The SDK does not retry this status itself.
   const { deploy } = scriptAws({ DescribeStacks: [old, old, error('Broken', 'sorry', 599), updated] });

@@ -17,7 +17,7 @@ export const deleteAndWait = async (connection: StackConnection): Promise<void> 
   if (!before) return;
   printProgress(name, 'deleting');
   await changeOrExplain(connection, () => client.send(new DeleteStackCommand({ StackName: name })));
-  const after = await waitForStack(connection, before);
+  const after = await waitForStack(connection, before, { isDeletion: true });
   if (after) throw new StackFailed(`${name} was not deleted: ${await findFailureCause(connection, after)}`);
   printProgress(name, 'deleted');
 };

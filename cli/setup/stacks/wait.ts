@@ -4,7 +4,7 @@ import { formatErrorSummary } from '../../output/failure.ts';
 import { terminal } from '../../output/terminal.ts';
 import type { StackConnection } from './connect.ts';
 import { explainDeployFailure, formatContinueHint, StackFailed } from './explain.ts';
-import { describeStack, isInProgress, listResources } from './read-stack.ts';
+import { describeStack, isInProgress, listResources, reviewStatus } from './read-stack.ts';
 
 const minuteMs = 60_000;
 const maxIntervalMs = 5000;
@@ -40,17 +40,27 @@ export const poll = async <T>(
 };
 
 /**
- * Waits until no operation is in progress, and reports progress once a minute. Undefined if the stack is gone. Reads are
- * eventually consistent, so for a minute, the state from `before` the operation does not count as its result.
+ * Waits until no operation is in progress, and reports progress once a minute. Undefined if the stack is gone. Any read
+ * can be stale, even after a newer one, so a state that may predate the operation must last for a minute to count as
+ * its result. https://github.com/aws/aws-cdk-cli/issues/1802
  */
-export const waitForStack = (connection: StackConnection, before?: Stack): Promise<Stack | undefined> => {
+export const waitForStack = async (
+  connection: StackConnection,
+  before: Stack | undefined,
+  { isDeletion = false } = {},
+): Promise<Stack | undefined> => {
   let reportedMinutes = 0;
-  let hasStarted = before === undefined;
-  return poll(connection, {
+  let latest = { stack: before, elapsedMs: 0 };
+  const mayBeStale = (stack: Stack | undefined): boolean => {
+    if (!stack) return !isDeletion;
+    if (getOperationTime(stack) < getOperationTime(latest.stack)) return true;
+    return stack.StackStatus === reviewStatus || (!isInProgress(stack.StackStatus) && isSameState(stack, before));
+  };
+  const result = await poll(connection, {
     read: async (elapsedMs) => {
       const stack = await describeStack(connection);
+      if (!mayBeStale(stack)) latest = { stack, elapsedMs };
       const minutes = Math.floor(elapsedMs / minuteMs);
-      hasStarted ||= minutes > 0 || !isSameState(stack, before);
       if (minutes > reportedMinutes && isInProgress(stack?.StackStatus)) {
         reportedMinutes = minutes;
         printProgress(
@@ -58,11 +68,16 @@ export const waitForStack = (connection: StackConnection, before?: Stack): Promi
           `${stack?.StackStatus} after ${minutes} min${await describePending(connection)}`,
         );
       }
-      return stack;
+      return { stack, elapsedMs };
     },
-    isFinal: (stack) => hasStarted && !isInProgress(stack?.StackStatus),
+    isFinal: ({ stack, elapsedMs }) =>
+      !isInProgress(stack?.StackStatus) && (!mayBeStale(stack) || elapsedMs - latest.elapsedMs >= minuteMs),
   });
+  return result.stack;
 };
+
+const getOperationTime = (stack: Stack | undefined): number =>
+  (stack?.LastUpdatedTime ?? stack?.CreationTime)?.getTime() ?? 0;
 
 export const isSameState = (left: Stack | undefined, right: Stack | undefined): boolean =>
   left?.StackStatus === right?.StackStatus && left?.LastUpdatedTime?.getTime() === right?.LastUpdatedTime?.getTime();
@@ -72,7 +87,7 @@ export const settleStack = async (connection: StackConnection): Promise<Stack | 
   const stack = await describeStack(connection);
   if (!isInProgress(stack?.StackStatus)) return stack;
   printProgress(connection.name, `waiting for an earlier operation (${stack?.StackStatus})`);
-  return waitForStack(connection);
+  return waitForStack(connection, stack, { isDeletion: stack?.StackStatus === 'DELETE_IN_PROGRESS' });
 };
 
 const describePending = async (connection: StackConnection): Promise<string> => {
