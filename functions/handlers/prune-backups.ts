@@ -15,14 +15,18 @@ import { valueOrUndefined } from '../shared/call-result.ts';
 import { readRegionParameter } from '../state/io/read-published.ts';
 
 /**
- * Task state `PruneBackups`: deletes this Region's backups that newer ones have replaced. Nothing is deleted while a
- * cluster is being created in this Region, because ElastiCache may be reading the files. Safe to retry. The buckets
- * keep deleted files for several days.
+ * Task state `PruneBackups`: deletes this Region's backups that newer ones have replaced. Only a scheduled run deletes
+ * any, because operators take backups just before and after they restore an old one. Nothing is deleted while a cluster
+ * is being created in this Region, because ElastiCache may be reading the files. Safe to retry. The buckets keep deleted
+ * files for several days.
  */
 export const pruneBackups =
   (ports: Pick<BackupPorts, 'clock' | 'clusters' | 'objects' | 'parameters'>, settings: Settings) =>
   async ({ state: { backup } }: BackupInput): Promise<PruneResult> => {
     const cache = getBackedUpCache(settings.config, backup.cache);
+    const isScheduled = backup.skipAt !== undefined;
+    if (!isScheduled) return { removed: [] };
+
     const { config, region } = settings;
     const ids = [
       ...listClusterIdsInRegion(cache, region),

@@ -19,6 +19,7 @@ const files = manifests.flatMap(({ backup, dataFrom, shards }) =>
 const deletedWhile = async (
   statuses: Readonly<Record<string, string>>,
   parameter?: object,
+  run: object = { skipAt: now.toISOString() },
 ): Promise<readonly string[]> => {
   const deleted: string[] = [];
   const ports = {
@@ -31,7 +32,7 @@ const deletedWhile = async (
       remove: async (_: string, key: string) => void deleted.push(key),
     },
   };
-  const input = { state: { backup: { cache: 'catalog' } } };
+  const input = { state: { backup: { cache: 'catalog', ...run } } };
   await pruneBackups(ports as never, { config, region: away } as never)(input as never);
   return deleted;
 };
@@ -41,6 +42,10 @@ test('a backup that is no longer needed is deleted, starting with its manifest',
     'catalog-202612100000.json',
     'catalog-202612100000-0001.rdb',
   ]);
+});
+
+test('a backup that is not scheduled deletes no other, because an operator may be about to restore it', async () => {
+  expect(await deletedWhile({}, undefined, {})).toEqual([]);
 });
 
 test.each(['catalog-usw2', 'catalog-usw2-b', 'restore-test-catalog'])(
