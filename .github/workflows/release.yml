@@ -12,6 +12,8 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
+    outputs:
+      checksum: ${{ steps.pack.outputs.checksum }}
     steps:
       - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
         with:
@@ -24,24 +26,39 @@ jobs:
           version=$(node -p 'require("./package.json").version')
           [ "$GITHUB_REF_NAME" = "v$version" ] || { echo "::error::package.json has version $version. Tag the commit as v$version."; exit 1; }
       - name: Build the tarball
+        id: pack
         run: |
           mkdir "$RUNNER_TEMP/release"
           npm pack --pack-destination "$RUNNER_TEMP/release"
           cd "$RUNNER_TEMP/release"
           sha256sum -- *.tgz >SHA256SUMS
-      - name: Install it as the README does
-        run: |
-          cd "$(mktemp -d)"
-          npm install "$RUNNER_TEMP"/release/*.tgz aws-cdk-lib constructs --prefix .
-          npx --no gdf validate --config node_modules/global-datastore-failover/docs/example-several.config.ts
+          echo "checksum=$(cat SHA256SUMS)" >>"$GITHUB_OUTPUT"
       - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: release
           path: ${{ runner.temp }}/release
           if-no-files-found: error
 
-  publish:
+  # This runs packages that are not in the lock file, so it gets only a copy of the tarball.
+  install:
     needs: build
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions: {}
+    steps:
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
+        with:
+          node-version: 20
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
+        with:
+          name: release
+      - name: Install it as the README does
+        run: |
+          npm install ./*.tgz aws-cdk-lib constructs --prefix .
+          npx --no gdf validate --config node_modules/global-datastore-failover/docs/example-several.config.ts
+
+  publish:
+    needs: [build, install]
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     permissions:
@@ -50,6 +67,13 @@ jobs:
       - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
         with:
           name: release
+      # Any job of this run can replace an artifact, but not the output of another job.
+      - name: Check that this is the tarball that was built
+        run: |
+          sha256sum -- *.tgz >SHA256SUMS
+          [ "$(cat SHA256SUMS)" = "$CHECKSUM" ] || { echo "::error::The tarball has changed since it was built."; exit 1; }
+        env:
+          CHECKSUM: ${{ needs.build.outputs.checksum }}
       - name: Create the release
         run: |
           changelog="$GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME/CHANGELOG.md"

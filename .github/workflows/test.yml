@@ -32,10 +32,30 @@ jobs:
           # The installed package is tested on this Node, the oldest that it supports. `npm ci` brings the tests' own.
           node-version: 20
           cache: npm
-      # The runner has the AWS CLI. script/bootstrap installs Redis and HAProxy with sudo. OpenTofu's test stays skipped.
+      # The runner has the AWS CLI. script/bootstrap installs Redis and HAProxy with sudo. OpenTofu runs in the next job.
       - name: Install the tools without which tests are skipped
         run: |
           python3 -m venv "$RUNNER_TEMP/python"
           "$RUNNER_TEMP/python/bin/pip" install --quiet boto3==1.45.8 cfn-lint==1.64.0 redis==8.2.1
           echo "$RUNNER_TEMP/python/bin" >>"$GITHUB_PATH"
       - run: .ci/run
+
+  try-export:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
+        with:
+          node-version: 20
+          cache: npm
+      - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
+        with:
+          init-shell: none
+      # The script installs OpenTofu, its AWS provider, MiniStack and cfn-lint.
+      - run: script/try-export
+      - name: Run the test that needs OpenTofu
+        run: PATH="$PWD/.sandbox/try-export/bin:$PATH" npm run -s jest -- test/cli/export.world
