@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import nodeModule from 'node:module';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
+import { isAbsolute, join } from 'node:path';
 import { CommanderError } from '@commander-js/extra-typings';
 import {
   hideUnknownValue,
@@ -21,7 +21,9 @@ const printError = (message: string): void =>
 
 // The commands are imported later, and compiling them is a large part of gdf's CPU time. Node's default folder is in
 // the temporary folder, which all users of the machine share. Node has this cache since 22.8, and ignores its failures.
-if (!isCheckout) nodeModule.enableCompileCache?.(join(process.env.XDG_CACHE_HOME || join(homedir(), '.cache'), 'gdf'));
+// With a relative path, gdf would run whatever code the working folder's cache contains.
+const cacheHome = process.env.XDG_CACHE_HOME || join(homedir(), '.cache');
+if (!isCheckout && isAbsolute(cacheHome)) nodeModule.enableCompileCache?.(join(cacheHome, 'gdf'));
 // Node and SDK warnings are meant for developers, not for the on-call engineer.
 process.removeAllListeners('warning');
 // EPIPE means that a reader such as `head` has closed the pipe. Node ignores SIGPIPE, so gdf exits with that signal's

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { existsSync, globSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, globSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import path from 'node:path';
@@ -222,6 +222,16 @@ test('the package installs one dependency and the gdf command', async () => {
   const packages = readdirSync(path.join(app, 'node_modules')).filter((name) => !name.startsWith('.'));
   expect(packages.sort()).toEqual(['@types', 'aws-cdk-lib', 'constructs', 'global-datastore-failover', 'zod']);
   expect(await run(`${gdf} --help`)).toMatch(/^Usage: gdf /);
+});
+
+test.each([
+  ['an absolute XDG_CACHE_HOME', ['gdf'], (cwd: string) => ({ XDG_CACHE_HOME: cwd })],
+  ['a relative XDG_CACHE_HOME', [], () => ({ XDG_CACHE_HOME: '.' })],
+  ['an empty HOME', [], () => ({ HOME: '' })],
+])('with %s, the compile cache leaves %j in the working folder', async (_, files, getVariables) => {
+  const cwd = mkdtempSync(path.join(app, 'empty-'));
+  await run(`${process.execPath} ${gdf} --version`, { cwd, env: getVariables(cwd) });
+  expect(readdirSync(cwd)).toEqual(files);
 });
 
 test('gdf explain finds the packaged runbook', async () => {
