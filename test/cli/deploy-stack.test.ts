@@ -47,7 +47,7 @@ const scriptAws = (script: Record<string, object[]>) => {
     const isS3 = request.method !== 'POST';
     const input = isS3 ? request.headers : Object.fromEntries(new URLSearchParams(String(request.body)));
     const { Action = request.method } = input;
-    calls.push({ ...input, Action });
+    calls.push({ ...input, Action, body: String(request.body) });
     const queue = responses[Action] ?? [{}];
     const { status = 200, listing, ...result } = Object(queue.length > 1 ? queue.shift() : queue[0]);
     const failure = isS3 ? result : { ErrorResponse: result };
@@ -208,6 +208,19 @@ test('the code is uploaded even if the bucket has an object with its key, which 
   });
   await deploy({ code: new Map([['a.zip', Buffer.from('a')]]) });
   expect(calls.filter(({ Action }) => Action === 'PUT')).toHaveLength(1);
+});
+
+const tagged = (Key: string) => ({ listing: { TagSet: { Tag: { Key, Value: 'a' } } } });
+
+test.each([
+  ['another tag', ['owner', 'team'], tagged('owner')],
+  ['no tags', ['team'], error('NoSuchTagSet', 'none', 404)],
+  ['that tag', [], tagged('team')],
+  ['unreadable tags', [], error('AccessDenied', 'Access Denied', 403)],
+])('to tag a code bucket that has %s, gdf writes %j', async (_, keys, response) => {
+  const { deploy, calls } = scriptAws({ DescribeStacks: [old, old, updated], GET: [{}, response] });
+  await deploy({ code: new Map([['a.zip', Buffer.from('a')]]), bucketTags: { team: 'a' } });
+  expect(calls.flatMap(({ body }) => body?.match(/(?<=<Key>)\w+/g) ?? [])).toEqual(keys);
 });
 
 test("nothing is uploaded to another account's bucket", async () => {

@@ -101,5 +101,11 @@ const generateDeployFunction = (config: Config): string => `deploy() {
 const generateTaggingCommand = (tags: Config['tags'] = {}): string => {
   const TagSet = Object.entries(tags).map(([Key, Value]) => ({ Key, Value }));
   if (TagSet.length === 0) return '';
-  return `\n  aws s3api put-bucket-tagging --region "$region" --bucket "$bucket" --tagging ${shellQuote(JSON.stringify({ TagSet }))}`;
+  const otherTags = `TagSet[?!contains(\`${JSON.stringify(Object.keys(tags))}\`, Key)]`;
+  const query = `{TagSet: [${otherTags}, \`${JSON.stringify(TagSet)}\`][]}`;
+  return `
+  # S3 replaces all of a bucket's tags at once. The read fails if the bucket has none.
+  tagging=$(aws s3api get-bucket-tagging --region "$region" --bucket "$bucket" --output json --query ${shellQuote(query)} 2>/dev/null) ||
+    tagging=${shellQuote(JSON.stringify({ TagSet }))}
+  aws s3api put-bucket-tagging --region "$region" --bucket "$bucket" --tagging "$tagging"`;
 };

@@ -1,6 +1,7 @@
 import {
   type BucketLocationConstraint,
   CreateBucketCommand,
+  GetBucketTaggingCommand,
   ListObjectsV2Command,
   PutBucketTaggingCommand,
   PutObjectCommand,
@@ -8,6 +9,8 @@ import {
 } from '@aws-sdk/client-s3';
 import { ignoreError } from '../../../functions/aws/responses.ts';
 import type { CallTarget } from '../../output/failure.ts';
+import { terminal } from '../../output/terminal.ts';
+import { warning } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { connectToS3, type StackAccess } from './connect.ts';
 
@@ -32,9 +35,14 @@ export const uploadObjects = async (aws: StackAccess, { tags = {}, objects, ...a
   if (objects.size === 0) return;
   const client = connectToS3(aws, address.target);
   const owned = { Bucket: address.bucket, ExpectedBucketOwner: address.target.account };
-  if (!(await hasBucket(aws, address))) await createBucket(client, address);
-  const TagSet = Object.entries(tags).map(([Key, Value]) => ({ Key, Value }));
-  if (TagSet.length > 0) await client.send(new PutBucketTaggingCommand({ ...owned, Tagging: { TagSet } }));
+  const isNew = !(await hasBucket(aws, address));
+  if (isNew) await createBucket(client, address);
+  // S3 replaces all of a bucket's tags at once.
+  const existingTags = isNew || Object.keys(tags).length === 0 ? {} : await readTags(client, address);
+  if (existingTags && Object.entries(tags).some(([key, value]) => existingTags[key] !== value)) {
+    const TagSet = Object.entries({ ...existingTags, ...tags }).map(([Key, Value]) => ({ Key, Value }));
+    await client.send(new PutBucketTaggingCommand({ ...owned, Tagging: { TagSet } }));
+  }
   for (const [Key, Body] of objects) await client.send(new PutObjectCommand({ ...owned, Key, Body }));
 };
 
@@ -61,4 +69,17 @@ const createBucket = async (client: S3Client, { bucket, target: { region } }: Bu
   // S3 rejects us-east-1 as a location constraint.
   const request = { Bucket: bucket, ...(region !== 'us-east-1' && { CreateBucketConfiguration }) };
   await ignoreError('BucketAlreadyOwnedByYou', client.send(new CreateBucketCommand(request)));
+};
+
+/** Undefined if the read is denied, which must not fail the deployment: a role for 0.7.0 did not need the permission. */
+const readTags = async (client: S3Client, { bucket, target }: BucketAddress): Promise<Tags | undefined> => {
+  try {
+    const command = new GetBucketTaggingCommand({ Bucket: bucket, ExpectedBucketOwner: target.account });
+    const { TagSet = [] } = (await ignoreError('NoSuchTagSet', client.send(command))) ?? {};
+    return Object.fromEntries(TagSet.map(({ Key, Value }) => [Key, Value]));
+  } catch (error) {
+    if (Object(error).name !== 'AccessDenied') throw error;
+    terminal.printMessage(warning(`The tags of ${bucket} were not updated: allow s3:GetBucketTagging on it.`));
+    return undefined;
+  }
 };
