@@ -44,7 +44,7 @@ const declareTaskRoles = (caches: readonly string[]): Variable => ({
   name: 'task_role_names',
   type: 'map(set(string))',
   description:
-    "For each cache with IAM authentication, the task or pod roles that may connect to all of its clusters, as the user in the cache's access.auth.iam.",
+    "For each cache with IAM authentication, the task or pod roles that may connect to all of its clusters, as the user in the cache's access.auth.iam. They get all of that user's permissions, so use it only if they already share that user with the functions.",
   validations: [
     {
       condition: `length(setsubtract(keys(var.task_role_names), ${toHcl(caches)})) == 0`,
