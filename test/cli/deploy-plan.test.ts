@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
-import { getRevision, planDeployment, type StackState } from '../../cli/setup/deploy/plan.ts';
+import { getRevision, planDeployment } from '../../cli/setup/deploy/plan.ts';
 import { buildImportTemplate, listNewBuckets } from '../../cli/setup/deploy/retained-buckets.ts';
+import type { StackState } from '../../cli/setup/deploy/stack-state.ts';
 import { listClients } from '../../cli/setup/destroy/plan-lines.ts';
 import { assertDeletable } from '../../cli/setup/destroy/read-stacks.ts';
 import type { DeployedStack, Template } from '../../cli/setup/stacks/read-stack.ts';
@@ -24,14 +25,16 @@ const deployedAs = (template: Template, parts: Partial<DeployedStack> = {}): Dep
   hasTerminationProtection: false,
   ...parts,
 });
-const stateOf = (deployed: DeployedStack | undefined, template = templateWith()): StackState => ({
+const stateOf = (deployed: DeployedStack | undefined, template = templateWith()) => ({
+  target: { region: west, account: config.account },
   name: 'demo',
   region: west,
   template,
   deployed,
   retainedBuckets: [],
 });
-const plan = (state: StackState, ...remove: string[]) => planDeployment([state], { config, remove });
+const plan = (state: StackState, ...remove: string[]) =>
+  planDeployment([state], { config, remove, droppedClusters: [] });
 
 test.each([
   ['CREATE_COMPLETE', 'none'],

@@ -2,15 +2,18 @@ import type { Region } from '../../../functions/contract/region.ts';
 import { type ChangeOptions, openSession, type Session } from '../../aws/session.ts';
 import { createPrompter } from '../../output/prompts.ts';
 import { terminal, withInterruptWarning } from '../../output/terminal.ts';
+import { UsageError } from '../../output/usage-error.ts';
 import { readMissingRules } from '../firewall/read-missing-rules.ts';
 import { formatMissingRules } from '../firewall/rule-text.ts';
 import { formatRuleCommand, type MissingRule } from '../firewall/security-rules.ts';
-import { selectRegions } from '../stacks/ownership.ts';
+import { assertUnchanged, selectRegions, verifyAccount } from '../stacks/ownership.ts';
 import { checkDeployment } from './check-deployment.ts';
+import { readDroppedClusters } from './dropped-clusters.ts';
 import { formatNextSteps, readSubscriptionWarnings } from './next-steps.ts';
 import { type Plan, planDeployment } from './plan.ts';
 import { countStacks, formatPlan } from './plan-lines.ts';
-import { deployStacks, readStackStates } from './stacks.ts';
+import { readRunWarnings } from './running-workflows.ts';
+import { type BuiltStack, buildStacks, type DeployableStack, deployStacks, readStackState } from './stacks.ts';
 
 interface DeployOptions extends ChangeOptions {
   readonly remove?: readonly string[] | undefined;
@@ -67,11 +70,12 @@ interface PlanInput {
 /** Shows the plan and, except in a dry run, deploys it after a confirmation. */
 const applyPlan = async (session: Session, { options, regions, missingRules }: PlanInput): Promise<Plan> => {
   const { config, output } = session;
-  const { dryRun, yes, remove = [] } = options;
+  const { dryRun, yes } = options;
   const print = output === 'json' ? terminal.printMessage : terminal.print;
   terminal.printMessage({ text: 'Building the templates and comparing them with the stacks.', style: 'dim' });
-  const states = await readStackStates(session, { regions, isDryRun: dryRun === true });
-  const plan = planDeployment(states, { config, remove });
+  await Promise.all(regions.map((region) => verifyAccount(session, session.target(region))));
+  const stacks = await buildStacks(session, regions);
+  const { states, plan } = await readPlan(session, { stacks, options });
   const outdated = states.filter((_, position) => plan.stacks[position]?.action !== 'none');
   // A dry run prints the rules themselves.
   print(...(outdated.length > 0 ? formatPlan(plan, dryRun ? [] : missingRules) : ['The stacks are up to date.']));
@@ -79,7 +83,33 @@ const applyPlan = async (session: Session, { options, regions, missingRules }: P
   print(...new Set(missingRules.map((rule) => `  ${formatRuleCommand(rule, session.awsFlags)}`)));
   const change = `This deploys ${countStacks(outdated)} to account ${config.account}.`;
   await createPrompter({ yes }).confirm(change, 'deploy');
+  // The prompt may have been open for a long time.
+  if (!yes) assertStillValid({ states, plan }, await readPlan(session, { stacks, options }));
   await deployStacks(session, outdated);
   print(`Deployed ${countStacks(outdated)}.`);
   return plan;
+};
+
+interface Comparison {
+  readonly states: readonly DeployableStack[];
+  readonly plan: Plan;
+}
+
+const readPlan = async (
+  session: Session,
+  { stacks, options }: { readonly stacks: readonly BuiltStack[]; readonly options: DeployOptions },
+): Promise<Comparison> => {
+  const { dryRun: isDryRun = false, remove = [] } = options;
+  const states = await Promise.all(stacks.map((stack) => readStackState(session, { stack, isDryRun })));
+  const droppedClusters = await readDroppedClusters(session, states);
+  const plan = planDeployment(states, { config: session.config, remove, droppedClusters });
+  const updated = plan.stacks.flatMap(({ action, region }) => (action === 'update' ? region : []));
+  return { states, plan: { ...plan, warnings: [...plan.warnings, ...(await readRunWarnings(session, updated))] } };
+};
+
+const assertStillValid = (confirmed: Comparison, current: Comparison): void => {
+  assertUnchanged(confirmed.states, current.states);
+  const warning = current.plan.warnings.find((text) => !confirmed.plan.warnings.includes(text));
+  if (warning !== undefined)
+    throw new UsageError(`the plan has a new warning, so nothing was deployed: run the same command again. ${warning}`);
 };

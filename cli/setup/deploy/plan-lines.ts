@@ -1,7 +1,8 @@
-import { abbreviateNames, type Line, table, warning } from '../../output/text.ts';
+import { abbreviateNames, indented, type Line, table, warning } from '../../output/text.ts';
 import type { MissingRule } from '../firewall/security-rules.ts';
 import { isDefunct, isInProgress } from '../stacks/read-stack.ts';
 import type { Plan, StackPlan } from './plan.ts';
+import { formatSettingChange } from './settings.ts';
 
 /** Formats the plan as one row per stack, followed by what to know before confirming. Pure. */
 export const formatPlan = ({ stacks, warnings }: Plan, missingRules: readonly MissingRule[]): readonly Line[] => [
@@ -9,6 +10,7 @@ export const formatPlan = ({ stacks, warnings }: Plan, missingRules: readonly Mi
     ['STACK', 'ACTION', 'RESOURCES'],
     stacks.map((stack) => [stack.name, stack.action, describeChanges(stack)]),
   ),
+  ...formatSettings(stacks),
   ...stacks.flatMap(({ importedBuckets }) =>
     importedBuckets.map((bucket) => `${bucket} already exists, and will be imported with its backups.`),
   ),
@@ -16,6 +18,15 @@ export const formatPlan = ({ stacks, warnings }: Plan, missingRules: readonly Mi
 ];
 
 export const countStacks = ({ length }: readonly unknown[]): string => (length === 1 ? '1 stack' : `${length} stacks`);
+
+/** The Regions differ after an interrupted deployment, or one with `--region`. */
+const formatSettings = (stacks: readonly StackPlan[]): readonly Line[] => {
+  const changed = stacks.filter(({ settings }) => settings.length > 0);
+  return [...Map.groupBy(changed, ({ settings }) => JSON.stringify(settings)).values()].flatMap((group) => [
+    `Settings that change in ${[...new Set(group.map(({ region }) => region))].join(', ')}:`,
+    ...(group[0]?.settings ?? []).map(formatSettingChange).map(indented),
+  ]);
+};
 
 const describeChanges = ({ added, changed, removed, status }: StackPlan): string => {
   const counts = Object.entries({ add: added, change: changed, remove: removed })

@@ -1,6 +1,6 @@
 import { revisionParameter } from '../export/export-index.ts';
 import type { Template } from '../stacks/read-stack.ts';
-import { getLiveTemplate, type StackState } from './plan.ts';
+import { getLiveTemplate, type StackState } from './stack-state.ts';
 
 /** Lists the buckets that deploying a stack would create. Pure. */
 export const listNewBuckets = (state: Pick<StackState, 'template' | 'deployed'>): readonly string[] =>

@@ -7,40 +7,54 @@ import { hasBucket } from '../stacks/code-bucket.ts';
 import { connectToStack } from '../stacks/connect.ts';
 import { deployStack, type StackRequest } from '../stacks/deploy-stack.ts';
 import { afterChange, deployOrExplain } from '../stacks/explain.ts';
-import { verifyAccount } from '../stacks/ownership.ts';
 import { readStack, type Template } from '../stacks/read-stack.ts';
+import { findCodeKey, readStackConfig } from '../stacks/stack-config.ts';
 import { printProgress, settleStack } from '../stacks/wait.ts';
-import { getRevision, type StackState } from './plan.ts';
+import { getRevision } from './plan.ts';
 import { buildImportTemplate, listNewBuckets } from './retained-buckets.ts';
+import { getLiveTemplate, type StackState } from './stack-state.ts';
 
-type DeployableStack = StackState & { readonly code: Files };
+/** A stack as the configuration defines it. */
+export type BuiltStack = Pick<StackState, 'name' | 'region' | 'template'> & { readonly code: Files };
+
+export type DeployableStack = StackState & BuiltStack;
+
+/** Builds the stacks of these Regions, in deployment order. Throws `UsageError`. */
+export const buildStacks = async ({ config }: Session, regions: readonly Region[]): Promise<readonly BuiltStack[]> => {
+  const { index, files } = await synthesiseExport(config);
+  return index.stacks
+    .filter(({ region }) => regions.includes(region))
+    .map(({ name, region, template, functions }) => ({
+      name,
+      region,
+      template: JSON.parse(new TextDecoder().decode(files.get(template))),
+      code: new Map([...files].filter(([key]) => functions.includes(key))),
+    }));
+};
 
 /**
- * Builds the stacks of these Regions in deployment order, and reads what is deployed. Except in a dry run, it first waits
- * for operations in progress, because their result determines the plan. Changes nothing. Throws `UsageError`.
+ * Reads what is deployed. Except in a dry run, it first waits for an operation in progress, because its result determines
+ * the plan. Changes nothing. Throws `UsageError`.
  */
-export const readStackStates = async (
+export const readStackState = (
   session: Session,
-  { regions, isDryRun }: { readonly regions: readonly Region[]; readonly isDryRun: boolean },
-): Promise<readonly DeployableStack[]> => {
-  await Promise.all(regions.map((region) => verifyAccount(session, session.target(region))));
-  const { index, files } = await synthesiseExport(session.config);
-  const selected = index.stacks.filter(({ region }) => regions.includes(region));
-  return Promise.all(
-    selected.map(({ name, region, template: file, functions }) => {
-      const target = session.target(region);
-      return deployOrExplain(target, async () => {
-        if (!isDryRun) await settleStack(connectToStack(session, { target, name }));
-        const template: Template = JSON.parse(new TextDecoder().decode(files.get(file)));
-        const deployed = await readStack(session, { target, name });
-        const retainedBuckets: string[] = [];
-        for (const bucket of listNewBuckets({ template, deployed }))
-          if (await hasBucket(session, { target, bucket })) retainedBuckets.push(bucket);
-        const code = new Map([...files].filter(([key]) => functions.includes(key)));
-        return { name, region, template, deployed, retainedBuckets, code };
-      });
-    }),
-  );
+  { stack, isDryRun }: { readonly stack: BuiltStack; readonly isDryRun: boolean },
+): Promise<DeployableStack> => {
+  const { name, region, template } = stack;
+  const target = session.target(region);
+  return deployOrExplain(target, async () => {
+    if (!isDryRun) await settleStack(connectToStack(session, { target, name }));
+    const deployed = await readStack(session, { target, name });
+    const retainedBuckets: string[] = [];
+    for (const bucket of listNewBuckets({ template, deployed }))
+      if (await hasBucket(session, { target, bucket })) retainedBuckets.push(bucket);
+    const live = getLiveTemplate({ deployed });
+    const hasSameCode = live && stack.code.has(findCodeKey(live) ?? '');
+    const config = hasSameCode
+      ? { deployedConfig: session.config }
+      : await readStackConfig(session, { target, deployed });
+    return { ...stack, ...config, deployed, retainedBuckets };
+  });
 };
 
 /** Deploys one stack at a time, so that a faulty change stops before the next Region. Throws `UsageError`. */

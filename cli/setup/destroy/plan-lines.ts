@@ -2,7 +2,9 @@ import type { Config } from '../../../functions/contract/config.ts';
 import { names } from '../../../functions/contract/names.ts';
 import { getTakeover } from '../../../functions/contract/takeover.ts';
 import { columns, indented, type Line, warning } from '../../output/text.ts';
+import { listSettingChanges } from '../deploy/settings.ts';
 import type { Leftover } from './leftovers.ts';
+import type { ExistingStack } from './read-stacks.ts';
 
 export interface DestroyPlan {
   readonly stacks: readonly string[];
@@ -33,6 +35,20 @@ export const listClients = (config: Config, regions: readonly string[]): Destroy
         return [name, sources.filter((source) => typeof source === 'string')];
       }),
   );
+
+/** Warns if the file has other settings than the stacks, or if that is unknown. Pure. */
+export const describeDifferences = (stacks: readonly ExistingStack[], config: Config): readonly string[] => {
+  const changes = stacks.flatMap(({ deployedConfig }) => listSettingChanges(deployedConfig, config));
+  const settings = [...new Set(changes.map(({ setting }) => setting))];
+  return [
+    ...(settings.length > 0
+      ? [`These settings in your file differ from what is deployed: ${settings.join(', ')}.`]
+      : []),
+    ...stacks.flatMap(({ name, configError }) =>
+      configError === undefined ? [] : `Unknown whether ${name} has the settings in your file: ${configError}.`,
+    ),
+  ];
+};
 
 /** Formats the plan. What to do first comes last, next to the prompt. Pure. */
 export const formatDestroyPlan = ({ stacks, clients, warnings, leftovers }: DestroyPlan): readonly Line[] => {

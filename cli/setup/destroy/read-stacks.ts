@@ -5,12 +5,15 @@ import type { Region } from '../../../functions/contract/region.ts';
 import type { Session } from '../../aws/session.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { listRunningExecutions } from '../../runs/executions.ts';
+import { getLiveTemplate } from '../deploy/stack-state.ts';
 import { connectToStack, type StackAddress } from '../stacks/connect.ts';
 import { deployOrExplain } from '../stacks/explain.ts';
+import { excludeClusters, listClaimedClusters, listConfiguredClusters } from '../stacks/owned-clusters.ts';
 import { findOtherTool, listProtectedNames, verifyAccount } from '../stacks/ownership.ts';
 import { type DeployedStack, describeStack, readStack } from '../stacks/read-stack.ts';
+import { readStackConfig, type StackConfig } from '../stacks/stack-config.ts';
 
-export interface ExistingStack extends StackAddress {
+export interface ExistingStack extends StackAddress, StackConfig {
   /** The stack has the functions that monitor the caches. */
   readonly isMember: boolean;
   /** Undefined for the empty stack that a rejected change set leaves behind. */
@@ -25,7 +28,8 @@ export const readExistingStacks = async (session: Session, region: Region): Prom
     ['', 'witness-', 'takeover-', 'copies-'].map(async (kind) => {
       const address = { target, name: `${deploymentNames(session.config).stem}-${kind}${region}` };
       if (!(await hasStack(session, address))) return [];
-      return { ...address, isMember: kind === '', deployed: await readStack(session, address) };
+      const deployed = await readStack(session, address);
+      return { ...address, isMember: kind === '', deployed, ...(await readStackConfig(session, { target, deployed })) };
     }),
   );
   return stacks.flat();
@@ -35,7 +39,8 @@ export const hasStack = async (session: Session, address: StackAddress): Promise
   (await deployOrExplain(address.target, () => describeStack(connectToStack(session, address)))) !== undefined;
 
 /** Throws `UsageError` unless the stack belongs to this configuration and retains its data. Pure. */
-export const assertDeletable = ({ name, deployed }: Pick<ExistingStack, 'name' | 'deployed'>, config: Config): void => {
+export const assertDeletable = (stack: Omit<ExistingStack, 'isMember'>, config: Config): void => {
+  const { name, deployed } = stack;
   if (!deployed) return;
   const tool = findOtherTool(deployed);
   if (tool)
@@ -44,11 +49,10 @@ export const assertDeletable = ({ name, deployed }: Pick<ExistingStack, 'name' |
     );
   if (deployed.hasTerminationProtection)
     throw new UsageError(`${name} has termination protection: turn it off in the CloudFormation console first`);
-  const configured = Object.keys({ ...config.datastores, ...config.backups });
-  const unknown = listProtectedNames(deployed.template).filter((cache) => !configured.includes(cache));
+  const unknown = listUnknownCaches(stack, config);
   if (unknown.length > 0)
     throw new UsageError(
-      `${name} protects ${unknown.join(', ')}, which this configuration lacks: use the configuration that is deployed`,
+      `${name} protects ${unknown.join(', ')}, which this configuration lacks: use the configuration that is deployed, or set name if this one is for another environment`,
     );
   // The deployed template decides what is deleted, and somebody may have edited it.
   for (const [id, { Type, DeletionPolicy = 'Delete' }] of Object.entries(deployed.template.Resources))
@@ -57,6 +61,18 @@ export const assertDeletable = ({ name, deployed }: Pick<ExistingStack, 'name' |
       !DeletionPolicy.startsWith('Retain')
     )
       throw new UsageError(`deleting ${name} would delete the data in ${id}: set its DeletionPolicy to Retain first`);
+};
+
+/** Lists the stack's caches that the file lacks. If it has all their names, lists the clusters that it lacks. */
+const listUnknownCaches = (stack: Omit<ExistingStack, 'isMember'>, config: Config): readonly string[] => {
+  const { deployed, deployedConfig, target } = stack;
+  const configured = Object.keys({ ...config.datastores, ...config.backups });
+  const caches = (deployed ? listProtectedNames(deployed.template) : []).filter((name) => !configured.includes(name));
+  if (caches.length > 0) return caches;
+  const clusters = deployedConfig
+    ? listConfiguredClusters(deployedConfig)
+    : listClaimedClusters(getLiveTemplate(stack), target.region);
+  return excludeClusters(clusters, listConfiguredClusters(config)).map(({ id, region }) => `${id} in ${region}`);
 };
 
 const workflows = [names.stateMachine, names.gameDay, names.restore, names.backup];

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { GetCallerIdentityCommand } from '@aws-sdk/client-sts';
 import type { Config } from '../../../functions/contract/config.ts';
 import { names } from '../../../functions/contract/names.ts';
@@ -5,10 +6,11 @@ import type { Region } from '../../../functions/contract/region.ts';
 import { assertExpectedAccount } from '../../aws/account.ts';
 import type { CallTarget } from '../../output/failure.ts';
 import { requireRegionOf } from '../../output/require-one-of.ts';
+import { UsageError } from '../../output/usage-error.ts';
 import { revisionParameter } from '../export/export-index.ts';
 import { connectToSts, type StackAccess } from './connect.ts';
 import { deployOrExplain } from './explain.ts';
-import type { DeployedStack, Template } from './read-stack.ts';
+import { type DeployedStack, isDefunct, type Template } from './read-stack.ts';
 
 /** Lists the Regions that have stacks, or only the requested one. Throws `UsageError` for any other Region. Pure. */
 export const selectRegions = ({ regions, witness }: Config, requested: string | undefined): readonly Region[] => {
@@ -39,3 +41,18 @@ export const listProtectedNames = ({ Resources }: Template): readonly string[] =
     const [name, prefix] = [String(Properties?.FunctionName), names.touchCache('')];
     return Type === 'AWS::Lambda::Function' && name.startsWith(prefix) ? name.slice(prefix.length) : [];
   });
+
+type ReadStacks = readonly { readonly name: string; readonly deployed: DeployedStack | undefined }[];
+
+/** Throws `UsageError` if somebody has created, updated or deleted a stack since the plan was shown. Pure. */
+export const assertUnchanged = (planned: ReadStacks, current: ReadStacks): void => {
+  const summarise = (stacks: ReadStacks, name: string): unknown => {
+    const deployed = stacks.find((stack) => stack.name === name)?.deployed;
+    return [deployed?.template, isDefunct(deployed?.status)];
+  };
+  for (const { name } of [...planned, ...current])
+    if (!isDeepStrictEqual(summarise(planned, name), summarise(current, name)))
+      throw new UsageError(
+        `${name} has changed since the plan was made, so gdf changed nothing: run the same command again to see the new plan`,
+      );
+};

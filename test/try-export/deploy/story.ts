@@ -7,7 +7,7 @@ import type { Story } from '../stories.ts';
 import type { Deployer } from './deployer.ts';
 
 const [home, away] = ['us-east-1', 'us-west-2'];
-const { backupBucket, copyBucket, flagBucket } = deploymentNames(demo);
+const { backupBucket, codeBucket, copyBucket, flagBucket } = deploymentNames(demo);
 const { backups: _backups, ...withoutBackups } = demo;
 const lastReleaseWithoutDeploy = 'c6d9ecbf';
 
@@ -85,6 +85,27 @@ export const withGdfDeploy: Story<Deployer> = {
     user.configure(demo);
     await user.gdf(deploy, { prints: /will be imported/ });
     await expectData(user);
+  },
+  "the plan shows a changed setting, and destroy rejects another environment's file": async (user) => {
+    user.configure({ ...demo, pager: !demo.pager });
+    await user.gdf('deploy --dry-run', { prints: /Settings that change in .*eu-west-1.*:\n {2}pager: .* → / });
+    user.configure(JSON.parse(JSON.stringify(demo).replaceAll('catalog-us', 'staging-us')));
+    await user.gdf('destroy --yes', { status: 2, prints: /protects catalog-use1/ });
+    await user.gdf('destroy --yes --region eu-west-1', { status: 2, prints: /protects catalog-use1/ });
+  },
+  "gdf and its script keep the code bucket's other tags": async (user) => {
+    const bucket = `--bucket ${codeBucket(home)}`;
+    const readTags = async () =>
+      JSON.parse(await user.aws(home, `s3api get-bucket-tagging ${bucket} --query sort(TagSet[].Value)`));
+    await user.aws(home, `s3api put-bucket-tagging ${bucket} --tagging TagSet=[{Key=owner,Value=other}]`);
+    user.configure({ ...demo, tags: { team: 'gdf' } });
+    await user.gdf(`${deploy} --region ${home}`);
+    assert.deepEqual(await readTags(), ['gdf', 'other']);
+    user.configure({ ...demo, tags: { team: 'the script' } });
+    await user.gdf('export --to failover');
+    await user.script();
+    assert.deepEqual(await readTags(), ['other', 'the script']);
+    user.configure(demo);
   },
   'it upgrades the stacks that an earlier release exported': async (user) => {
     await user.gdf('export --to failover', {
