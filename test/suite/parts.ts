@@ -43,6 +43,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/simulation/spares.test.ts',
     'test/simulation/terminal.test.ts',
     'test/simulation/two-deployments.test.ts',
+    'test/simulation/unconfirmed.test.ts',
     'test/simulation/url.test.ts',
     'test/simulation/watched-cache.test.ts',
   ],
@@ -74,6 +75,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/world/first-backups.world.test.ts',
     'test/world/spare.world.test.ts',
   ],
+  'gdf deploy and gdf destroy against a mock. Each deployment synthesises its stacks.': ['test/cli/deploy.test.ts'],
   'Slow validators of the templates, and the largest deployments.': [
     'test/infra/app.world.test.ts',
     'test/infra/cfn-lint.world.test.ts',
