@@ -8,6 +8,7 @@ import {
 import * as z from 'zod';
 import { readAllPages } from '../../../functions/aws/paginate.ts';
 import { parseJson } from '../../../functions/contract/parse-json.ts';
+import { assertExpectedAccount } from '../../aws/account.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { connectToStack, type StackAccess, type StackAddress, type StackConnection } from './connect.ts';
 import { deployOrExplain } from './explain.ts';
@@ -84,10 +85,15 @@ export const listResources = async ({ client, name }: StackConnection): Promise<
   return pages.flatMap((page) => page.StackResourceSummaries ?? []);
 };
 
-/** Undefined if the stack does not exist, for which CloudFormation has no specific error code. */
-export const describeStack = async ({ client, name }: StackConnection): Promise<Stack | undefined> => {
+/**
+ * Undefined if the stack does not exist, for which CloudFormation has no specific error code. Throws `UsageError` if the
+ * stack is in another account, which its ARN shows even while STS is down.
+ */
+export const describeStack = async ({ client, name, target }: StackConnection): Promise<Stack | undefined> => {
   try {
     const { Stacks = [] } = await client.send(new DescribeStacksCommand({ StackName: name }));
+    const account = Stacks[0]?.StackId?.split(':')[4];
+    if (account) assertExpectedAccount({ outcome: 'answered', value: account }, target);
     return Stacks.find(({ StackStatus }) => StackStatus !== 'DELETE_COMPLETE');
   } catch (error) {
     if (Object(error).name === 'ValidationError' && /does not exist/.test(Object(error).message)) return undefined;
