@@ -21,7 +21,7 @@ import type { BootstrapPlan } from './plan.ts';
 import { formatPlan } from './plan-lines.ts';
 import { planAccess, planTargets, type RegionState, withNetworks } from './plan-networks.ts';
 import { readRegionNetworks } from './read-ec2.ts';
-import { assertManagedByGdf, readBootstrapStack } from './stacks.ts';
+import { assertGeneratedByGdf, assertManagedByGdf, readBootstrapStack } from './stacks.ts';
 import { listPasswordSources } from './template.ts';
 import { exportBootstrapModule } from './terraform/export-module.ts';
 import { planTerraformPasswords } from './terraform/passwords.ts';
@@ -99,6 +99,7 @@ const assertDeployable = ({ config, caches, nearbyCaches }: Draft): void => {
 
 const planBootstrap = async (context: BootstrapContext, { draft, request }: Input): Promise<BootstrapPlan> => {
   const regions = await readRegions(context, draft);
+  assertGeneratedByGdf(regions);
   if (request.export === undefined) assertManagedByGdf(regions);
   // A deployed cache keeps its networks, unless the user asks for other subnets.
   const isNew = ({ name }: { readonly name: string }): boolean => !draft.keptCaches.includes(name);

@@ -4,7 +4,7 @@ import type { ParameterCopy } from './parameter-copies.ts';
 import type { PasswordPlan } from './passwords/copies.ts';
 import { describeSource } from './passwords/source.ts';
 import type { BootstrapPlan, ClusterAccess } from './plan.ts';
-import { type BootstrapStack, needsDeployment } from './stacks.ts';
+import { type BootstrapStack, hasNewTemplate, needsDeployment } from './stacks.ts';
 import { findIsolatedVpc, logicalIds } from './template.ts';
 
 /** https://aws.amazon.com/secrets-manager/pricing/, https://aws.amazon.com/kms/pricing/ */
@@ -58,8 +58,10 @@ const describeChanges = (stack: BootstrapStack): string => {
     ...(vpc ? [`an isolated VPC (${vpc.range})`] : []),
     ...countAdditions(stack).map(({ noun, count }) => (count === 1 ? `a ${noun}` : `${count} ${noun}s`)),
   ];
-  if (additions.length > 0) return `create ${formatList(additions)}`;
-  return needsDeployment(stack) ? 'update' : 'no changes';
+  const deletion = stack.defunctStatus ? `delete the stack, which is in ${stack.defunctStatus}; ` : '';
+  if (additions.length > 0) return `${deletion}create ${formatList(additions)}`;
+  if (hasNewTemplate(stack)) return 'update';
+  return needsDeployment(stack) ? 'enable termination protection' : 'no changes';
 };
 
 const describeAccess = ({ region, isAdmitted, joined, candidates, subnets, network }: ClusterAccess): string => {

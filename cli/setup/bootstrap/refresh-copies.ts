@@ -5,6 +5,7 @@ import { type ChangeOptions, openSession, type Session } from '../../aws/session
 import { gdf } from '../../output/programs.ts';
 import { requireOneOf } from '../../output/require-one-of.ts';
 import { terminal } from '../../output/terminal.ts';
+import { warning } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import type { BootstrapOptions } from '../draft/init-options.ts';
 import { type AppliedPlan, applyPlan, confirmPlan, hasChanges } from './apply-plan.ts';
@@ -15,7 +16,13 @@ import { type ParameterCopy, planParameterCopy, withParameterCopies } from './pa
 import { assertPasswordsKnown, type PasswordNeed, planPasswords, withPasswordCopies } from './passwords/copies.ts';
 import type { BootstrapPlan } from './plan.ts';
 import { formatPlan } from './plan-lines.ts';
-import { type BootstrapStack, readBootstrapStack, toStackDocuments } from './stacks.ts';
+import {
+  assertGeneratedByGdf,
+  type BootstrapStack,
+  describeForeignResources,
+  readBootstrapStack,
+  toStackDocuments,
+} from './stacks.ts';
 import { exportBootstrapModule } from './terraform/export-module.ts';
 
 type RefreshOptions = ChangeOptions & Pick<BootstrapOptions, 'passwordFrom' | 'export'>;
@@ -39,7 +46,8 @@ export const refreshCopies = async (options: RefreshOptions): Promise<number> =>
   const plan = await planRefresh(context, { config: session.config, options }).catch((error: unknown) => {
     throw options.region === undefined ? withOutageHint(error) : error;
   });
-  terminal.printMessage(...formatPlan(plan));
+  const edited = plan.stacks.filter(({ foreign }) => foreign.length > 0);
+  terminal.printMessage(...formatPlan(plan), ...edited.map((stack) => warning(`${describeForeignResources(stack)}.`)));
   const folder = options.dryRun ? undefined : options.export;
   if (folder !== undefined && exportBootstrapModule(plan, { deployment: session.config, folder })) {
     if (options.output === 'json') terminal.printData({ isOutdated: true, stacks: toStackDocuments(plan.stacks) });
@@ -85,6 +93,8 @@ const planRefresh = async (
     throw new UsageError(
       `there is no bootstrap stack in ${regions.join(' or ')}, so there are no copies to refresh: ${gdf} init --bootstrap creates them`,
     );
+  // With --region, no template is deployed, and an edited stack must not block a recovery.
+  if (region === undefined) assertGeneratedByGdf(stacks);
   const needs = options.export === undefined ? listPasswordNeeds({ config, stacks }) : [];
   // With --region, the Region that has the originals may be down.
   const ignoresOriginals = region !== undefined;

@@ -6,10 +6,12 @@ import type { Template } from '../stacks/read-stack.ts';
  *
  * Invariant: a resource is never removed or replaced, because configurations contain its ID and a restored cluster may
  * depend on it. Whatever would require a replacement is therefore part of the logical ID.
+ *
+ * `foreign-resources.ts` accepts only what these functions generate, and must still accept what a release has deployed.
  */
 
 export type Resources = Template['Resources'];
-type Resource = Resources[string];
+export type Resource = Resources[string];
 
 export interface IsolatedVpc {
   readonly range: string;
@@ -52,6 +54,10 @@ export const logicalIds = {
   password: (cache: string): string => toLogicalId('Password', cache),
 };
 
+/** Returns the cache that a copy of a password or a parameter group belongs to. */
+export const findCopiedCache = (logicalId: string): string | undefined =>
+  /^(?:Password|Parameters)([a-z0-9X]+)/.exec(logicalId)?.[1]?.replaceAll('X', '-');
+
 export const buildTemplate = (Resources: Resources): Template => ({
   Description: 'Networks, and copies of parameter groups and passwords, for global-datastore-failover. Managed by gdf.',
   Resources,
@@ -73,10 +79,10 @@ export const isTerraformTemplate = ({ Outputs = {} }: Template): boolean => 'Dep
 export const withFunctionGroup = (resources: Resources, placement: Placement): Resources => {
   const { network, port } = placement;
   const id = logicalIds.functionGroup(placement);
-  const deployedRanges = [resources[id]?.Properties?.SecurityGroupEgress ?? []]
-    .flat()
-    .map((rule) => Object(rule).CidrIp);
-  const ranges = new Set([...deployedRanges, ...('vpc' in network ? network.ranges : [network.range])]);
+  const ranges = new Set([
+    ...listEgressRanges(resources[id]),
+    ...('vpc' in network ? network.ranges : [network.range]),
+  ]);
   const group = retained('AWS::EC2::SecurityGroup', {
     GroupDescription: 'Failover functions that connect to ElastiCache',
     VpcId: referToVpc(network),
@@ -145,6 +151,9 @@ export const findPasswordSource = (resources: Resources, cache: string): string 
 
 export const listPasswordSources = (resources: Resources): readonly string[] =>
   Object.values(resources).flatMap(({ Metadata }) => Object(Metadata).Source ?? []);
+
+export const listEgressRanges = (group: Resource | undefined): readonly string[] =>
+  [group?.Properties?.SecurityGroupEgress ?? []].flat().map((rule) => String(Object(rule).CidrIp));
 
 export const getParameterValues = (resource: Resource | undefined): Parameters['values'] =>
   Object(resource?.Properties?.Properties);

@@ -30,6 +30,8 @@ export interface StackRequest extends StackAddress {
   readonly terminationProtection?: boolean;
   /** Imports the retained resources that already exist under their name in the template. */
   readonly importsExisting?: boolean;
+  /** Acknowledges no capability, so that CloudFormation rejects IAM resources. */
+  readonly forbidsIam?: boolean;
 }
 
 export type StackOutcome = 'created' | 'updated' | 'unchanged';
@@ -63,6 +65,12 @@ export const assertUpdatable = (name: string, status: string | undefined): void 
     );
 };
 
+/** Enables termination protection. Safe to repeat. Throws `UsageError`. */
+export const protectStack = async ({ client, name, target }: StackConnection): Promise<void> => {
+  const command = new UpdateTerminationProtectionCommand({ StackName: name, EnableTerminationProtection: true });
+  await deployOrExplain(target, () => client.send(command));
+};
+
 type TemplateSource = { readonly TemplateBody: string } | { readonly TemplateURL: string };
 
 interface Change {
@@ -87,16 +95,14 @@ const upload = async (aws: StackAccess, request: StackRequest): Promise<Template
 const isNew = ({ before }: Change): boolean => before === undefined || before.StackStatus === reviewStatus;
 
 const applyTemplate = async (connection: StackConnection, change: Change): Promise<StackOutcome> => {
-  const { client, name, target } = connection;
+  const { name } = connection;
   const arn = await createChangeSet(connection, change);
   if (arn !== undefined) {
     printProgress(name, isNew(change) ? 'creating' : 'updating');
     await executeChangeSet(connection, arn);
   }
-  if (change.request.terminationProtection && !change.before?.EnableTerminationProtection) {
-    const command = new UpdateTerminationProtectionCommand({ StackName: name, EnableTerminationProtection: true });
-    await afterChange(() => deployOrExplain(target, () => client.send(command)));
-  }
+  if (change.request.terminationProtection && !change.before?.EnableTerminationProtection)
+    await afterChange(() => protectStack(connection));
   const changed = isNew(change) ? 'created' : 'updated';
   const outcome = arn === undefined ? 'unchanged' : changed;
   printProgress(name, outcome);
@@ -106,7 +112,7 @@ const applyTemplate = async (connection: StackConnection, change: Change): Promi
 /** Returns the ARN of a change set that is ready to execute. Undefined if there is nothing to change. */
 const createChangeSet = async (connection: StackConnection, change: Change): Promise<string | undefined> => {
   const { client, name } = connection;
-  const { parameters = {}, importsExisting } = change.request;
+  const { parameters = {}, importsExisting, forbidsIam } = change.request;
   const token = `gdf-${randomUUID()}`;
   const { Id: arn = token } = await client.send(
     new CreateChangeSetCommand({
@@ -115,7 +121,7 @@ const createChangeSet = async (connection: StackConnection, change: Change): Pro
       ClientToken: token,
       ChangeSetType: isNew(change) ? 'CREATE' : 'UPDATE',
       ...change.source,
-      Capabilities: ['CAPABILITY_NAMED_IAM'],
+      ...(!forbidsIam && { Capabilities: ['CAPABILITY_NAMED_IAM'] }),
       Parameters: Object.entries(parameters).map(([ParameterKey, ParameterValue]) => ({
         ParameterKey,
         ParameterValue,
