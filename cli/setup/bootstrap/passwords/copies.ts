@@ -115,9 +115,10 @@ const readCopies = async (context: BootstrapContext, { stacks, original, ...need
   const [recorded = ''] = stacks.flatMap(({ deployed }) => findPasswordSource(deployed, need.cache) ?? []);
   const originalArn = original && (await resolveSecretArn(context, original));
   // The recorded source may be the same secret, with a JSON key.
-  const remembered = parseSource(
-    originalArn === undefined || recorded.startsWith(originalArn) ? recorded : originalArn,
+  const source = parseSource(
+    originalArn === undefined || recorded.startsWith(`${originalArn}:`) ? recorded : originalArn,
   );
+  const remembered = source && { ...source, isConfigured: originalArn !== undefined };
   const hasCopies = first !== undefined && others.every((other) => isDeepStrictEqual(other, first));
   return { ...need, stored, remembered, hasCopies };
 };

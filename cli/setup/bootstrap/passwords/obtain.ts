@@ -4,7 +4,7 @@ import { terminal } from '../../../output/terminal.ts';
 import { warning } from '../../../output/text.ts';
 import { UsageError } from '../../../output/usage-error.ts';
 import type { BootstrapContext } from '../context.ts';
-import { type Password, parsePassword, readSource } from './read-source.ts';
+import { type Password, parseInput, readSource } from './read-source.ts';
 import { assignSources, describeSource, type PasswordSource, parseSource, standardInput } from './source.ts';
 
 export interface PasswordRequest {
@@ -39,7 +39,7 @@ export const obtainPasswords = async (
   // At a terminal, standard input would echo the password, so `-` leads to the hidden prompt.
   const passwords = process.stdin.isTTY || piped.length === 0 ? new Map<string, Password>() : await readPiped(piped);
   for (const request of requests.filter(({ cache }) => !passwords.has(cache))) {
-    const source = sources.get(request.cache) ?? request.remembered;
+    const source = sources.get(request.cache) ?? getRememberedSource(context, request);
     if (source === undefined && !canPrompt) continue;
     const taken = [...passwords.values()].map((other) => other.source?.reference);
     const suggestions = request.suggestions.filter(({ reference }) => !taken.includes(reference));
@@ -51,6 +51,17 @@ export const obtainPasswords = async (
   return passwords;
 };
 
+/** Anybody who can update the stack can edit the recorded source, and could supply a password from their own account. */
+const getRememberedSource = (
+  { deployment }: BootstrapContext,
+  { cache, remembered }: PasswordRequest,
+): PasswordSource | undefined => {
+  if (!remembered || remembered.isConfigured || remembered.account === deployment.account) return remembered;
+  throw new UsageError(
+    `the bootstrap stack takes the password of ${cache} from another account (${remembered.account}): if you chose that source, add --password-from ${cache}=${remembered.reference}`,
+  );
+};
+
 const readPiped = async (caches: readonly string[]): Promise<Map<string, Password>> => {
   const input = (await text(process.stdin)).trim();
   const values = caches.length === 1 ? [input] : input.split(/[\r\n]+/);
@@ -59,7 +70,7 @@ const readPiped = async (caches: readonly string[]): Promise<Map<string, Passwor
   return new Map(
     caches.map((cache, index) => [
       cache,
-      { credentials: parsePassword(values[index] ?? '', `standard input for ${cache}`) },
+      { credentials: parseInput(values[index] ?? '', `standard input for ${cache}`) },
     ]),
   );
 };
@@ -94,5 +105,5 @@ const resolveInput = async (
   if (source) return readSource(context, source);
   if (input.startsWith('arn:')) throw new UsageError('your input: expected the ARN of a secret or a parameter');
   if (/^\d$/.test(input)) throw new UsageError('your input: that number is not listed');
-  return { credentials: parsePassword(input, 'your input'), typed: input };
+  return { credentials: parseInput(input, 'your input'), typed: input };
 };

@@ -32,13 +32,48 @@ export const readSource = async (context: BootstrapContext, source: PasswordSour
   const value = key === undefined ? text : Object(parseJson(text))[key];
   if (typeof value !== 'string')
     throw new UsageError(`the secret ${source.name} has no key ${key}: correct it in --password-from`);
+  const remedy =
+    service === 'ssm' || key !== undefined
+      ? 'specify another source with --password-from'
+      : 'choose one by adding :KEY:: to the ARN in --password-from';
+  if (!source.isConfigured) assertOnePassword(value, { place: describeSource(source), remedy });
   const [selected, whole] = [parsePassword(value, describeSource(source)), parseCredentials(text)];
   // The user name may be under another key.
   const credentials = whole?.password === selected.password && !selected.username ? whole : selected;
   if (service === 'ssm' || account !== context.deployment.account) return { credentials, source };
   const { readable, isRotated } = await inspectSecret(context, source);
-  return { credentials, source, isRotated, ...(isDeepStrictEqual(whole, credentials) && { readable }) };
+  // IAM cannot limit the functions to the key that the user chose.
+  const hasOtherKeys =
+    key !== undefined && listJsonEntries(text).some(([name, other]) => name !== key && other !== credentials.username);
+  return {
+    credentials,
+    source,
+    isRotated,
+    ...(isDeepStrictEqual(whole, credentials) && !hasOtherKeys && { readable }),
+  };
 };
+
+/** Parses a password that was typed or piped. Throws `UsageError`. Pure. */
+export const parseInput = (text: string, place: string): Credentials => {
+  assertOnePassword(text, { place, remedy: "give only the cache's password" });
+  return parsePassword(text, place);
+};
+
+/** `parseCredentials` prefers the key `password`, which may belong to a database. */
+const assertOnePassword = (
+  text: string,
+  { place, remedy }: { readonly place: string; readonly remedy: string },
+): void => {
+  const found = listJsonEntries(text).flatMap(([key, value]) => {
+    const password = parseCredentials(JSON.stringify({ [key]: value }))?.password;
+    return password ? { key, password } : [];
+  });
+  if (new Set(found.map(({ password }) => password)).size > 1)
+    throw new UsageError(`${place} has different passwords in ${found.map(({ key }) => key).join(' and ')}: ${remedy}`);
+};
+
+const listJsonEntries = (text: string): readonly (readonly [string, unknown])[] =>
+  Object.entries(Object(parseJson(text)));
 
 /** Throws `UsageError` unless the text has a password that ElastiCache could have accepted. Pure. */
 export const parsePassword = (text: string, place: string): Credentials => {

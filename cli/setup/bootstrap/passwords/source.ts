@@ -11,6 +11,8 @@ export interface PasswordSource {
   readonly name: string;
   /** The key in a JSON secret. */
   readonly key: string | undefined;
+  /** The configuration names this secret, so the functions already take their password from it. */
+  readonly isConfigured?: boolean;
 }
 
 export const standardInput = '-';
@@ -25,26 +27,29 @@ export const parseSource = (reference: string): PasswordSource | undefined => {
   return { reference, service, arn, region, account, name, key: key || undefined };
 };
 
-export const describeSource = ({ service, name, key }: PasswordSource): string =>
-  `${key === undefined ? '' : `${key} in `}the ${service === 'ssm' ? 'parameter' : 'secret'} ${name}`;
+/** A name alone would hide the account and the Region. */
+export const describeSource = ({ arn, key }: PasswordSource): string => (key === undefined ? arn : `${key} in ${arn}`);
 
-/**
- * Maps each cache to its value of `--password-from`. An error never repeats a value, because it may be the password
- * itself. Throws `UsageError`. Pure.
- */
+/** Parses one value of `--password-from`. Its `UsageError` never repeats the value, which may be the password. Pure. */
+export const parsePasswordOption = (
+  value: string,
+): { readonly cache: string | undefined; readonly source: PasswordSource | typeof standardInput } => {
+  const [, cache, text = ''] = /^(?:([\w-]+)=)?(.*)$/s.exec(value) ?? [];
+  const source = text === standardInput ? standardInput : parseSource(text);
+  if (source) return { cache, source };
+  throw new UsageError(
+    '--password-from: expected NAME=ARN for a secret or a parameter, or NAME=- for standard input. Do not pass the password itself',
+  );
+};
+
+/** Maps each cache to its value of `--password-from`. Throws `UsageError`, which never repeats a value. Pure. */
 export const assignSources = (
   values: readonly string[],
   caches: readonly string[],
 ): ReadonlyMap<string, PasswordSource | typeof standardInput> => {
   const sources = new Map<string, PasswordSource | typeof standardInput>();
   for (const value of values) {
-    const [, cache = caches.length === 1 ? caches[0] : undefined, text = ''] =
-      /^(?:([\w-]+)=)?(.*)$/s.exec(value) ?? [];
-    const source = text === standardInput ? standardInput : parseSource(text);
-    if (!source)
-      throw new UsageError(
-        '--password-from: expected NAME=ARN for a secret or a parameter, or NAME=- for standard input. Do not pass the password itself',
-      );
+    const { cache = caches.length === 1 ? caches[0] : undefined, source } = parsePasswordOption(value);
     if (caches.length === 0)
       throw new UsageError('--password-from: no cache needs a copy of its password: omit the option');
     if (cache === undefined || !caches.includes(cache))
