@@ -1,5 +1,8 @@
 import { areIdsAmbiguous } from '../../../functions/contract/backup-clusters.ts';
+import type { BackedUpCache } from '../../../functions/contract/backups.ts';
+import type { Config, Datastore } from '../../../functions/contract/config.ts';
 import { maxIdLength } from '../../../functions/contract/kinds.ts';
+import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
 import type { Cluster } from '../account/inventory.ts';
 import type { ProtectedCache } from './read-protected.ts';
 import { createShortener, truncate } from './shorten-ids.ts';
@@ -17,7 +20,8 @@ export const getClusterId = ({ group }: Cluster): string => group.ReplicationGro
 /**
  * Derives a name for each cluster from its ID. A name never equals a datastore name, and never begins with another name
  * followed by a hyphen. Pass all clusters in the account, so that names do not depend on which caches the user selects.
- * A deployed cache keeps its name, because its clients and backups depend on it. Pure.
+ * A deployed cache keeps its name, because its clients and backups depend on it, and no other cache gets that name even
+ * after its cluster is deleted. A new name is never another cache's cluster ID, because commands accept both. Pure.
  */
 export const assignCacheNames = (
   clusters: readonly Cluster[],
@@ -32,8 +36,37 @@ export const assignCacheNames = (
       return match ? [[candidate.cluster, match.name] as const] : [];
     }),
   );
-  return deriveNames(clusters, { datastores, keptNames, shorten: createShortener(clusters.map(getStem)) });
+  const configs = listConfigs(deployed);
+  return deriveNames(clusters, {
+    datastores: [...datastores, ...configs.flatMap((config) => Object.keys(config.datastores))],
+    keptNames,
+    deployedNames: configs.flatMap(({ backups = {} }) => Object.keys(backups)),
+    clusterIds: new Set([...clusters.map(getClusterId), ...mapDeployedIds(deployed).keys()]),
+    shorten: createShortener(clusters.map(getStem)),
+  });
 };
+
+/** Maps each cluster ID in the deployed configurations to its cache. The cluster may not exist until a restore. Pure. */
+export const mapDeployedIds = (deployed: readonly ProtectedCache[]): ReadonlyMap<string, string> =>
+  new Map(
+    listConfigs(deployed)
+      .flatMap(listConfiguredCaches)
+      .flatMap(([name, cache]) =>
+        Object.keys(cache.replicationGroups)
+          .flatMap((region) => listClusterIds(cache, region))
+          .map((id) => [id, name] as const),
+      ),
+  );
+
+/** Lists the IDs that a cache's cluster can have in a Region. Pure. */
+export const listClusterIds = (cache: Datastore | BackedUpCache, region: string): readonly string[] =>
+  [cache.replicationGroups[region], 'home' in cache ? cache.restore[region]?.spare : undefined].flatMap(
+    (id) => id?.toLowerCase() ?? [],
+  );
+
+const listConfigs = (deployed: readonly ProtectedCache[]): readonly Config[] => [
+  ...new Set(deployed.flatMap(({ config }) => config ?? [])),
+];
 
 const isDeployedAs = ({ name, cluster }: Candidate, deployed: ProtectedCache): boolean => {
   if (deployed.region !== cluster.region) return false;
@@ -49,21 +82,25 @@ const isDeployedAs = ({ name, cluster }: Candidate, deployed: ProtectedCache): b
 interface NamingRules {
   readonly datastores: readonly string[];
   readonly keptNames: ReadonlyMap<Cluster, string>;
+  readonly deployedNames?: readonly string[];
+  readonly clusterIds?: ReadonlySet<string>;
   readonly shorten: (stem: string, length: number) => string;
 }
 
 const deriveNames = (
   clusters: readonly Cluster[],
-  { datastores, keptNames, shorten }: NamingRules,
+  { datastores, keptNames, deployedNames = [], clusterIds, shorten }: NamingRules,
 ): readonly Candidate[] => {
   const assignedNames = new Map(keptNames);
-  const { isFree, take } = createNameRegistry(datastores);
-  for (const name of keptNames.values()) take(name);
+  const registry = createNameRegistry(datastores);
+  for (const name of [...keptNames.values(), ...deployedNames]) registry.take(name);
   const stems = clusters.map((cluster) => ({ cluster, stem: getStem(cluster), rank: getNamingPriority(cluster) }));
   const byStem = Map.groupBy(stems, ({ stem }) => stem);
   // The shortest ID is named first, so that `catalog` does not lose its name to `catalog-staging`.
   for (const { cluster, stem, rank } of stems.toSorted((a, b) => a.rank - b.rank || a.stem.length - b.stem.length)) {
     if (keptNames.has(cluster)) continue;
+    const id = getClusterId(cluster);
+    const isFree = (name: string): boolean => registry.isFree(name) && (name === id || !clusterIds?.has(name));
     const hasSameStemElsewhere = byStem
       .get(stem)
       ?.some((other) => other.cluster.region !== cluster.region && other.rank <= rank);
@@ -76,7 +113,7 @@ const deriveNames = (
       preferredName ??
       findFirstFreeName((count) => appendSuffix(compactName, String(count + 2), maxNameLength), isFree);
     assignedNames.set(cluster, name);
-    take(name);
+    registry.take(name);
   }
   return clusters.map((cluster) => ({ name: assignedNames.get(cluster) ?? '', cluster }));
 };
@@ -105,17 +142,21 @@ const listPrefixes = (name: string): readonly string[] =>
  */
 const getNamingPriority = ({ kind }: Cluster): number => Number(kind !== undefined);
 
+export type UsedIds = Pick<ReadonlySet<string>, 'has'>;
+
 /** Generates the ID for a restored cluster in another Region, leaving room for the spare's suffix. Pure. */
 export const generateRecoveryClusterId = (
-  cluster: Cluster,
+  { name, cluster }: Candidate,
   region: string | undefined,
-  usedNames: ReadonlySet<string>,
+  usedNames: UsedIds,
 ): string => {
   const suffix = `-${region === undefined ? 'away' : abbreviateRegion(region)}`;
-  return findFirstFreeName(
-    (count) =>
-      appendSuffix(getStem(cluster), count === 0 ? suffix : `${suffix}-${count + 1}`, maxIdLength - '-b'.length),
-    (id) => !usedNames.has(id),
+  const buildId = (stem: string, ending = ''): string => appendSuffix(stem, suffix + ending, maxIdLength - '-b'.length);
+  const isFree = (id: string): boolean => !usedNames.has(id);
+  // If two caches have the same stem, the name shows whose cluster this is, and a number would not.
+  return (
+    [buildId(getStem(cluster)), buildId(name)].find(isFree) ??
+    findFirstFreeName((count) => buildId(getStem(cluster), `-${count + 2}`), isFree)
   );
 };
 
@@ -123,7 +164,7 @@ export const generateRecoveryClusterId = (
  * Generates a spare's ID. If the length limit allows, it begins with the whole first ID, so that one pattern matches
  * both. Pure.
  */
-export const generateSpareId = (id: string, usedNames: ReadonlySet<string>): string => {
+export const generateSpareId = (id: string, usedNames: UsedIds): string => {
   const hyphen = id.length === maxIdLength - 1 ? '' : '-';
   return findFirstFreeName(
     (count) => appendSuffix(id, `${hyphen}${'bcdefghijklmnopqrstuvwxyz'[count] ?? `b${count}`}`, maxIdLength),

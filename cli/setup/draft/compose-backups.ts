@@ -5,7 +5,7 @@ import { getRequiredFunctionMemory } from '../../../functions/readiness/function
 import type { DiscoveredRecord } from '../account/find-record.ts';
 import type { Network, RegionInventory } from '../account/inventory.ts';
 import { chooseAuthSetting } from './auth-setting.ts';
-import { generateRecoveryClusterId, generateSpareId, getClusterId } from './cache-names.ts';
+import { generateRecoveryClusterId, generateSpareId, getClusterId, type UsedIds } from './cache-names.ts';
 import {
   buildClusterModeSetting,
   buildDnsSetting,
@@ -31,27 +31,32 @@ interface Account {
   readonly inventories: readonly RegionInventory[];
   readonly records: readonly DiscoveredRecord[];
   readonly vpcs?: Vpcs;
+  /** The names and deployed cluster IDs in the account, each with the cache that it belongs to. */
+  readonly owners?: ReadonlyMap<string, string>;
 }
 
 /**
  * Builds the `backups` entries, without validating them. New IDs never collide with an existing or planned ID in their
- * Region. Pure.
+ * Region, or with another cache's name. Pure.
  */
-export const composeBackups = (caches: readonly CacheDetails[], { inventories, records, vpcs }: Account): Backups => {
+export const composeBackups = (
+  caches: readonly CacheDetails[],
+  { inventories, records, vpcs, owners }: Account,
+): Backups => {
   const usedIds = new Map(inventories.map((inventory) => [inventory.region, listUsedIds(inventory)]));
-  const allocateId = (region: string, choose: (ids: ReadonlySet<string>) => string): string => {
+  const allocateId = (name: string, region: string, choose: (ids: UsedIds) => string): string => {
     const ids = usedIds.get(region) ?? new Set<string>();
-    const id = choose(ids);
+    const id = choose({ has: (other) => ids.has(other) || (owners?.get(other) ?? name) !== name });
     usedIds.set(region, ids.add(id));
     return id;
   };
   const toFunctionNetwork = (network: Network) =>
     buildFunctionNetwork({ ...network, vpc: network.vpc || (vpcs?.get(network.subnets[0] ?? '') ?? '') });
   const buildEntry = (cache: CacheDetails): CacheInput => {
-    const { cluster } = cache;
+    const { name, cluster } = cache;
     const [home, recoveryRegion] = [cluster.region, cache.recoveryRegion ?? regionPlaceholder];
     const recoveryNetwork = chooseRecoveryNetwork(cache, inventories);
-    const id = allocateId(recoveryRegion, (ids) => generateRecoveryClusterId(cluster, cache.recoveryRegion, ids));
+    const id = allocateId(name, recoveryRegion, (ids) => generateRecoveryClusterId(cache, cache.recoveryRegion, ids));
     const { kind } = cluster;
     const nodeType = findReplacementNodeType(cluster.group.CacheNodeType);
     const functionMemory = getRequiredFunctionMemory(getShardCount([cluster]));
@@ -67,13 +72,13 @@ export const composeBackups = (caches: readonly CacheDetails[], { inventories, r
           ...getHomeSettings(cache),
           kind,
           nodeType,
-          spare: allocateId(home, (ids) => generateSpareId(getClusterId(cluster), ids)),
+          spare: allocateId(name, home, (ids) => generateSpareId(getClusterId(cluster), ids)),
         }),
         [recoveryRegion]: buildRestoreSettings(recoveryNetwork, {
           ...getRecoverySettings(cache),
           kind,
           nodeType,
-          spare: allocateId(recoveryRegion, (ids) => generateSpareId(id, ids)),
+          spare: allocateId(name, recoveryRegion, (ids) => generateSpareId(id, ids)),
         }),
       },
       access: {

@@ -16,6 +16,8 @@ export interface DiscoveredDatastore {
   readonly clusters: readonly Cluster[];
   /** Its name in the deployment that already protects it. */
   readonly deployedName?: string | undefined;
+  /** The names under which other caches are deployed. */
+  readonly reservedNames?: readonly string[];
 }
 
 /**
@@ -139,13 +141,14 @@ export const composeConfig = (
 /** The name is the ID without the prefix that AWS adds, such as `ldgnf-` in `ldgnf-sessions`. */
 const getBaseName = ({ id }: DiscoveredDatastore): string => id.replace(/^[a-z]{5}-/, '').toLowerCase();
 
-/** Keeps the prefix if it is the only difference between datastores that were created in different Regions. */
+/** Keeps the prefix if another datastore or a deployed cache would otherwise have the same name. */
 export const getUniqueDatastoreName = (
   datastore: DiscoveredDatastore,
   allDatastores: readonly DiscoveredDatastore[],
 ): string =>
   datastore.deployedName ??
-  (allDatastores.some(
+  (datastore.reservedNames?.includes(getBaseName(datastore)) ||
+  allDatastores.some(
     (other) => other !== datastore && [getBaseName(other), other.deployedName].includes(getBaseName(datastore)),
   )
     ? datastore.id.toLowerCase()

@@ -3,6 +3,7 @@ import type { Aws } from '../../aws/connect-to-aws.ts';
 import { buildCacheHostMap, type NamedCache } from '../account/cache-hosts.ts';
 import { type DiscoveredRecord, findRecords } from '../account/find-record.ts';
 import { describeReadFailures } from '../account/read-failures.ts';
+import { mapDeployedIds } from './cache-names.ts';
 import { type CacheClient, chooseServices, withServices } from './choose-services.ts';
 import { composeBackups, regionPlaceholder } from './compose-backups.ts';
 import { composeConfig, getUniqueDatastoreName, listMemberRegions } from './compose-config.ts';
@@ -53,7 +54,7 @@ export const draftConfig = async (aws: Aws, request: InitRequest): Promise<Draft
     users,
     listedRegions: inventories.map(({ region }) => region),
     isDeployed: deployedCaches.length > 0,
-    backups: composeBackups(caches, { inventories, records, vpcs }),
+    backups: composeBackups(caches, { inventories, records, vpcs, owners: mapOwners(discovery, nearbyCaches) }),
   });
   const namedCaches = listNamedCaches(discovery);
   const { services, readFailures } = await searchServices(aws, {
@@ -98,3 +99,11 @@ const listNamedCaches = ({ found, planned, choices }: Discovery): readonly Named
   })),
   ...planned.map(({ name, cluster }) => ({ name, clusters: [cluster] })),
 ];
+
+const mapOwners = ({ choices }: Discovery, deployed: readonly ProtectedCache[]): ReadonlyMap<string, string> => {
+  const names = [
+    ...choices.datastores.map((datastore) => getUniqueDatastoreName(datastore, choices.datastores)),
+    ...[...choices.candidates, ...deployed].map(({ name }) => name),
+  ];
+  return new Map([...names.map((name) => [name, name] as const), ...mapDeployedIds(deployed)]);
+};

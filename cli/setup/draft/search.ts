@@ -3,9 +3,14 @@ import type { CallTarget } from '../../output/failure.ts';
 import type { RegionInventory } from '../account/inventory.ts';
 import { describeReadFailures } from '../account/read-failures.ts';
 import { describeUnreadableMembers, readRegionInventory } from '../account/read-inventory.ts';
-import { assignCacheNames } from './cache-names.ts';
-import { getUniqueDatastoreName, listDiscoveredDatastores, listMemberRegions } from './compose-config.ts';
-import { listProtectedCaches } from './read-protected.ts';
+import { assignCacheNames, getClusterId, listClusterIds } from './cache-names.ts';
+import {
+  type DiscoveredDatastore,
+  getUniqueDatastoreName,
+  listDiscoveredDatastores,
+  listMemberRegions,
+} from './compose-config.ts';
+import { listProtectedCaches, type ProtectedCache } from './read-protected.ts';
 import type { AccountCaches } from './select.ts';
 import { getGlobalDatastoreId, listBackupCandidates, listUnsupportedCaches } from './unsupported-caches.ts';
 
@@ -34,6 +39,7 @@ export const searchAccount = async (aws: Aws, { regions, target }: SearchScope):
     deployedName: protectedCaches.find(
       ({ name, config }) => config?.datastores[name]?.globalReplicationGroupId === datastore.id,
     )?.name,
+    reservedNames: protectedCaches.flatMap((cache) => (isOtherCache(cache, datastore) ? cache.name : [])),
   }));
   const datastoreNames = datastores.map((datastore) => getUniqueDatastoreName(datastore, datastores));
   const respondingRegions = inventories.map(({ region }) => region);
@@ -59,4 +65,13 @@ export const searchAccount = async (aws: Aws, { regions, target }: SearchScope):
       ...describeReadFailures(readFailures, target),
     ],
   };
+};
+
+/** A deployed cache whose cluster has joined a new Global Datastore is still the same cache. */
+const isOtherCache = ({ name, config }: ProtectedCache, { clusters }: DiscoveredDatastore): boolean => {
+  const cache = config?.datastores[name] ?? config?.backups?.[name];
+  return (
+    cache !== undefined &&
+    !clusters.some((cluster) => listClusterIds(cache, cluster.region).includes(getClusterId(cluster)))
+  );
 };
