@@ -5,6 +5,7 @@ import {
   createPasswordOption,
   createYesOption,
 } from '../config/options.ts';
+import { parsePasswordOption } from '../setup/bootstrap/passwords/source.ts';
 
 export const bootstrap = command('bootstrap', {
   summary: 'refresh the copies of passwords and parameter groups',
@@ -16,6 +17,7 @@ export const bootstrap = command('bootstrap', {
 })
   .addOption(createExportOption())
   .addOption(createPasswordOption())
+  .on('option:password-from', parsePasswordOption)
   .option(
     '--region <region>',
     'replace only the passwords in this Region, without reading the originals; for an outage',

@@ -6,6 +6,7 @@ import {
   createPasswordOption,
   createYesOption,
 } from '../config/options.ts';
+import { parsePasswordOption } from '../setup/bootstrap/passwords/source.ts';
 
 export const init = command('init', {
   summary: 'scan the account and generate failover.config.ts',
@@ -44,6 +45,7 @@ export const init = command('init', {
   )
   .addOption(createExportOption())
   .addOption(createPasswordOption())
+  .on('option:password-from', parsePasswordOption)
   .option(
     '--join-group <ids>',
     'let the functions join these security groups, which the caches admit (default: prompt)',

@@ -1,6 +1,5 @@
 import { UsageError } from '../../output/usage-error.ts';
 import type { BootstrapOptions } from '../draft/init-options.ts';
-import { parsePasswordOption } from './passwords/source.ts';
 import { assertVpcRange } from './recovery-vpc.ts';
 
 export interface BootstrapRequest extends Pick<BootstrapOptions, 'export' | 'yes' | 'dryRun'> {
@@ -28,8 +27,6 @@ export const parseBootstrapOptions = (options: BootstrapOptions): BootstrapReque
   }
   assertNotSandbox(options);
   assertExportable(options);
-  // In `--password-from catalog PASSWORD`, the password would later be reported as an unknown cache.
-  for (const value of passwordFrom ?? []) parsePasswordOption(value);
   const ranges = splitLists(cidr);
   for (const range of ranges) assertVpcRange(range);
   const [groups, subnets] = [splitLists(joinGroup), splitLists(recoverySubnets)];

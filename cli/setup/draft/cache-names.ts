@@ -1,6 +1,10 @@
-import { areIdsAmbiguous } from '../../../functions/contract/backup-clusters.ts';
-import type { BackedUpCache } from '../../../functions/contract/backups.ts';
-import type { Config, Datastore } from '../../../functions/contract/config.ts';
+import {
+  areIdsAmbiguous,
+  listCacheClusters,
+  listClusterIdsInRegion,
+  type WithClusters,
+} from '../../../functions/contract/backup-clusters.ts';
+import type { Config } from '../../../functions/contract/config.ts';
 import { maxIdLength } from '../../../functions/contract/kinds.ts';
 import { listConfiguredCaches } from '../../../functions/contract/protected-caches.ts';
 import type { Cluster } from '../account/inventory.ts';
@@ -51,18 +55,14 @@ export const mapDeployedIds = (deployed: readonly ProtectedCache[]): ReadonlyMap
   new Map(
     listConfigs(deployed)
       .flatMap(listConfiguredCaches)
-      .flatMap(([name, cache]) =>
-        Object.keys(cache.replicationGroups)
-          .flatMap((region) => listClusterIds(cache, region))
-          .map((id) => [id, name] as const),
-      ),
+      .flatMap(([name, cache]) => listCacheClusters(cache).map(({ id }) => [id.toLowerCase(), name] as const)),
   );
 
-/** Lists the IDs that a cache's cluster can have in a Region. Pure. */
-export const listClusterIds = (cache: Datastore | BackedUpCache, region: string): readonly string[] =>
-  [cache.replicationGroups[region], 'home' in cache ? cache.restore[region]?.spare : undefined].flatMap(
-    (id) => id?.toLowerCase() ?? [],
-  );
+/** Whether a cluster is one of a configured cache's, including its spares. Pure. */
+export const hasCluster = (
+  cache: WithClusters,
+  { region, id }: { readonly region: string; readonly id: string },
+): boolean => listClusterIdsInRegion(cache, region).some((other) => other.toLowerCase() === id.toLowerCase());
 
 const listConfigs = (deployed: readonly ProtectedCache[]): readonly Config[] => [
   ...new Set(deployed.flatMap(({ config }) => config ?? [])),

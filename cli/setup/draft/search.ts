@@ -3,7 +3,7 @@ import type { CallTarget } from '../../output/failure.ts';
 import type { RegionInventory } from '../account/inventory.ts';
 import { describeReadFailures } from '../account/read-failures.ts';
 import { describeUnreadableMembers, readRegionInventory } from '../account/read-inventory.ts';
-import { assignCacheNames, getClusterId, listClusterIds } from './cache-names.ts';
+import { assignCacheNames, getClusterId, hasCluster } from './cache-names.ts';
 import {
   type DiscoveredDatastore,
   getUniqueDatastoreName,
@@ -72,6 +72,6 @@ const isOtherCache = ({ name, config }: ProtectedCache, { clusters }: Discovered
   const cache = config?.datastores[name] ?? config?.backups?.[name];
   return (
     cache !== undefined &&
-    !clusters.some((cluster) => listClusterIds(cache, cluster.region).includes(getClusterId(cluster)))
+    !clusters.some((cluster) => hasCluster(cache, { region: cluster.region, id: getClusterId(cluster) }))
   );
 };

@@ -30,7 +30,10 @@ export const parseSource = (reference: string): PasswordSource | undefined => {
 /** A name alone would hide the account and the Region. */
 export const describeSource = ({ arn, key }: PasswordSource): string => (key === undefined ? arn : `${key} in ${arn}`);
 
-/** Parses one value of `--password-from`. Its `UsageError` never repeats the value, which may be the password. Pure. */
+/**
+ * Parses one value of `--password-from`. Its `UsageError` never repeats the value, which may be the password. Commands
+ * call it first, or they would report the last word of `--password-from catalog PASSWORD` as a wrong argument. Pure.
+ */
 export const parsePasswordOption = (
   value: string,
 ): { readonly cache: string | undefined; readonly source: PasswordSource | typeof standardInput } => {
