@@ -12,6 +12,8 @@ import { findNameConflicts } from '../draft/read-protected.ts';
 import { applyPlan, confirmPlan } from './apply-plan.ts';
 import { completeConfig } from './complete-config.ts';
 import type { BootstrapContext } from './context.ts';
+import { assertNoConflict, findInitConflict } from './copy-conflicts.ts';
+import { listChangedCopies, readDeployedCopies } from './deployed-copies.ts';
 import { askForConsent, findJoinedGroup } from './join-groups.ts';
 import type { BootstrapRequest } from './options.ts';
 import { type ParameterCopy, planParameterCopy, withParameterCopies } from './parameter-copies.ts';
@@ -34,7 +36,9 @@ interface Input {
 /** Asks for passwords and consent, and shows what the draft needs. Read-only. Throws `UsageError`. */
 export const showBootstrapPlan = async (aws: Aws, input: Input): Promise<BootstrapPlan> => {
   assertDeployable(input.draft);
-  const plan = await planBootstrap(createContext(aws, input.draft), input);
+  const context = createContext(aws, input.draft);
+  const plan = await planBootstrap(context, input);
+  await assertKeepsDeployedCopies(context, plan);
   terminal.printMessage(
     '',
     'Bootstrap plan. None of your own resources will change.',
@@ -58,7 +62,19 @@ export const bootstrapDraft = async (
     terminal.printMessage(...listEmptySecrets(plan).map(warning));
   }
   await confirmPlan(plan, request.yes);
-  return { config: completeConfig(draft.config, await applyPlan(createContext(aws, draft), plan)) };
+  const context = createContext(aws, draft);
+  await assertKeepsDeployedCopies(context, plan);
+  return { config: completeConfig(draft.config, await applyPlan(context, plan)) };
+};
+
+/** An interrupted command leaves empty secrets, which the next one must be able to fill. */
+const assertKeepsDeployedCopies = async (context: BootstrapContext, plan: BootstrapPlan): Promise<void> => {
+  const replaced = listChangedCopies(plan).filter(
+    ({ kind, cache, region }) =>
+      kind !== 'password' || plan.passwords.find((entry) => entry.cache === cache)?.stored?.get(region),
+  );
+  const copies = await readDeployedCopies(context, replaced);
+  assertNoConflict(copies.flatMap((copy) => findInitConflict(copy, context) ?? []));
 };
 
 const createContext = (aws: Aws, { config, target }: Draft): BootstrapContext => ({

@@ -1,6 +1,6 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Config } from '../../../functions/contract/config.ts';
 import { classifyCallFailure } from '../../../functions/shared/call-result.ts';
-import { isPasswordCopy } from '../../../functions/shared/password-copy.ts';
 import { type ChangeOptions, openSession, type Session } from '../../aws/session.ts';
 import { gdf } from '../../output/programs.ts';
 import { requireOneOf } from '../../output/require-one-of.ts';
@@ -9,8 +9,11 @@ import { warning } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import type { BootstrapOptions } from '../draft/init-options.ts';
 import { type AppliedPlan, applyPlan, confirmPlan, hasChanges } from './apply-plan.ts';
+import { findOriginalSecret, usesPasswordCopy } from './cache-settings.ts';
 import { findParameterGroup } from './complete-config.ts';
 import type { BootstrapContext } from './context.ts';
+import { assertNoConflict, type Conflict, findRefreshConflict, outageHint } from './copy-conflicts.ts';
+import { listChangedCopies, readDeployedCopies } from './deployed-copies.ts';
 import { assertExportable, assertNotSandbox, canPrompt } from './options.ts';
 import { type ParameterCopy, planParameterCopy, withParameterCopies } from './parameter-copies.ts';
 import { assertPasswordsKnown, type PasswordNeed, planPasswords, withPasswordCopies } from './passwords/copies.ts';
@@ -26,6 +29,11 @@ import {
 import { exportBootstrapModule } from './terraform/export-module.ts';
 
 type RefreshOptions = ChangeOptions & Pick<BootstrapOptions, 'passwordFrom' | 'export'>;
+
+interface Request {
+  readonly config: Config;
+  readonly options: RefreshOptions;
+}
 
 interface Deployed {
   readonly config: Config;
@@ -43,11 +51,8 @@ export const refreshCopies = async (options: RefreshOptions): Promise<number> =>
     throw new UsageError('--export writes the stacks of all Regions: omit --region');
   const session = await openSession(options);
   const context = { aws: session, deployment: session.config, target: session.target };
-  const plan = await planRefresh(context, { config: session.config, options }).catch((error: unknown) => {
-    throw options.region === undefined ? withOutageHint(error) : error;
-  });
-  const edited = plan.stacks.filter(({ foreign }) => foreign.length > 0);
-  terminal.printMessage(...formatPlan(plan), ...edited.map((stack) => warning(`${describeForeignResources(stack)}.`)));
+  const request = { config: session.config, options };
+  const plan = await showPlan(context, request);
   const folder = options.dryRun ? undefined : options.export;
   if (folder !== undefined && exportBootstrapModule(plan, { deployment: session.config, folder })) {
     if (options.output === 'json') terminal.printData({ isOutdated: true, stacks: toStackDocuments(plan.stacks) });
@@ -55,7 +60,7 @@ export const refreshCopies = async (options: RefreshOptions): Promise<number> =>
   }
   const applied = options.dryRun
     ? { ...plan, secrets: new Map() }
-    : await confirmPlan(plan, options.yes).then(() => applyPlan(context, plan));
+    : await confirmAndApply(context, { ...request, plan });
   const isPending = options.dryRun === true && hasChanges(plan);
   const edits = isPending ? [] : listEdits(session, applied);
   const isOutdated = isPending || edits.length > 0 || plan.parameters.some(({ usedBy }) => usedBy);
@@ -71,17 +76,53 @@ export const refreshCopies = async (options: RefreshOptions): Promise<number> =>
   return isOutdated ? 1 : 0;
 };
 
+const showPlan = async (context: BootstrapContext, { config, options }: Request): Promise<BootstrapPlan> => {
+  const isRecovery = options.region !== undefined;
+  const plan = await planRefresh(context, { config, options }).catch((error: unknown) => {
+    throw isRecovery ? error : withOutageHint(error);
+  });
+  const conflicts = await readConflicts(context, { config, plan });
+  // The deployed file may be out of reach during an outage.
+  if (!isRecovery) assertNoConflict(conflicts);
+  const warnings = new Set([
+    ...conflicts.map(({ problem }) => problem),
+    ...plan.stacks.filter(({ foreign }) => foreign.length > 0).map(describeForeignResources),
+  ]);
+  terminal.printMessage(...formatPlan(plan), ...[...warnings].map((text) => warning(`${text}.`)));
+  return plan;
+};
+
+/** While gdf waits for input, a colleague can deploy or rotate, and a restore can start to use a parameter group. */
+const confirmAndApply = async (
+  context: BootstrapContext,
+  { config, options, plan }: Request & { readonly plan: BootstrapPlan },
+): Promise<AppliedPlan> => {
+  await confirmPlan(plan, options.yes);
+  if (hasChanges(plan)) {
+    if (options.region === undefined) assertNoConflict(await readConflicts(context, { config, plan }));
+    if (!isDeepStrictEqual(await planRefresh(context, { config, options, earlier: plan }), plan))
+      throw new UsageError('the plan is out of date, so nothing changed: run the same command again');
+  }
+  return applyPlan(context, plan);
+};
+
+const readConflicts = async (
+  context: BootstrapContext,
+  { config, plan }: { readonly config: Config; readonly plan: BootstrapPlan },
+): Promise<readonly Conflict[]> =>
+  (await readDeployedCopies(context, listChangedCopies(plan))).flatMap(
+    (copy) => findRefreshConflict(copy, { config, plan, target: context.target }) ?? [],
+  );
+
 /** Pages recommend this command during an outage too. */
 const withOutageHint = (error: unknown): unknown =>
   error instanceof UsageError && error.cause && classifyCallFailure(error.cause) === 'dark'
-    ? new UsageError(`${error.message}. To type the passwords for a working Region, name it with --region`, {
-        cause: error,
-      })
+    ? new UsageError(`${error.message}. ${outageHint}`, { cause: error })
     : error;
 
 const planRefresh = async (
   context: BootstrapContext,
-  { config, options }: { readonly config: Config; readonly options: RefreshOptions },
+  { config, options, earlier }: Request & { readonly earlier?: BootstrapPlan },
 ): Promise<BootstrapPlan> => {
   const { region, passwordFrom = [] } = options;
   if (region !== undefined) requireOneOf('Region', region, config.regions);
@@ -102,6 +143,7 @@ const planRefresh = async (
   const passwords = await planPasswords(context, {
     needs,
     passwordFrom,
+    earlier: earlier?.passwords,
     canPrompt: canPrompt(options),
     originals: ignoresOriginals ? 'ignore' : 'copy',
   });
@@ -137,14 +179,9 @@ const planParameterCopies = async (
 };
 
 const listPasswordNeeds = ({ config, stacks }: Deployed): readonly PasswordNeed[] =>
-  Object.entries({ ...config.datastores, ...config.backups }).flatMap(([cache, { access }]) => {
-    const { auth } = access;
-    if (auth === 'none' || !('secret' in auth)) return [];
-    const isCopy = (secret = ''): boolean => isPasswordCopy(config, { name: cache, secret });
-    const owners = stacks.filter(({ region }) => isCopy(auth.secret[region]));
-    const original = Object.entries(auth.secret)
-      .map(([region, id]) => ({ region, id }))
-      .find(({ id }) => !isCopy(id));
+  Object.keys({ ...config.datastores, ...config.backups }).flatMap((cache) => {
+    const owners = stacks.filter(({ region }) => usesPasswordCopy(config, { cache, region }));
+    const original = findOriginalSecret(config, cache);
     return owners.length > 0 ? [{ cache, stacks: owners, original, suggestions: [], hasUserGroup: false }] : [];
   });
 

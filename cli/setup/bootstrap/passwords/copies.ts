@@ -21,6 +21,8 @@ export interface PasswordNeed extends Pick<PasswordRequest, 'cache' | 'suggestio
 export interface PasswordPlan extends PasswordRequest {
   /** Undefined if the user gave none. Never print or serialise a plan. */
   readonly password: Password | undefined;
+  /** By Region, what the copy holds now. */
+  readonly stored?: ReadonlyMap<string, Credentials | undefined>;
   /** By Region, the user's secret that the functions read instead of a copy. */
   readonly originals: Readonly<Record<string, string>>;
   /** The Regions that have or get a copy, and those in which it must be written. */
@@ -32,6 +34,8 @@ interface PlanOptions extends PasswordOptions {
   readonly needs: readonly PasswordNeed[];
   /** Whether the functions use the user's own secrets where they can, or gdf only copies them, or does not read them. */
   readonly originals: 'use' | 'copy' | 'ignore';
+  /** Supplies the passwords when planning again, because a prompt or standard input must not be read twice. */
+  readonly earlier?: readonly PasswordPlan[] | undefined;
 }
 
 /** Obtains the passwords, and compares them with the copies. Read-only. Throws `UsageError`. */
@@ -46,7 +50,9 @@ export const planPasswords = async (
         ? { ...(await readCopies(context, { ...need, original: undefined })), remembered: undefined }
         : await readCopies(context, need),
     );
-  const passwords = await obtainPasswords(context, { ...options, requests });
+  const passwords = options.earlier
+    ? new Map(options.earlier.map(({ cache, password }) => [cache, password]))
+    : await obtainPasswords(context, { ...options, requests });
   return requests.map(({ stored, ...request }) => {
     const password = keepUser(passwords.get(request.cache), [...stored.values()].find(Boolean));
     const readable = Object.entries((options.originals === 'use' && password?.readable) || {});
@@ -55,7 +61,7 @@ export const planPasswords = async (
     const outdated = copies.filter(
       (region) => password && !isDeepStrictEqual(stored.get(region), password.credentials),
     );
-    return { ...request, password, originals, copies, outdated };
+    return { ...request, stored, password, originals, copies, outdated };
   });
 };
 

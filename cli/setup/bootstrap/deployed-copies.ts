@@ -1,0 +1,58 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { Config } from '../../../functions/contract/config.ts';
+import type { CallResult } from '../../../functions/ports.ts';
+import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
+import { callWithTimeout } from '../../aws/connect-to-aws.ts';
+import { isStackMissing } from '../../aws/deployed.ts';
+import { readDeployedConfig } from '../draft/deployed-config.ts';
+import { findCache } from './cache-settings.ts';
+import type { BootstrapContext } from './context.ts';
+import type { BootstrapPlan } from './plan.ts';
+import { logicalIds } from './template.ts';
+
+/** A copy that exists, and that a plan would change. */
+export interface ChangedCopy {
+  readonly kind: 'password' | 'parameter group';
+  readonly cache: string;
+  readonly region: string;
+}
+
+export interface DeployedCopy extends ChangedCopy {
+  /** The configuration that is deployed in the copy's Region. */
+  readonly deployed: CallResult<Config>;
+}
+
+/** A new source counts as a change, because the next refresh follows it. Pure. */
+export const listChangedCopies = ({ stacks, passwords, parameters }: BootstrapPlan): readonly ChangedCopy[] =>
+  stacks.flatMap(({ region, deployed, planned }) => {
+    const changes = (id: string, isWritten = false): boolean =>
+      id in deployed && (isWritten || !isDeepStrictEqual(deployed[id], planned[id]));
+    return [
+      ...passwords
+        .filter(({ cache, outdated }) => changes(logicalIds.password(cache), outdated.includes(region)))
+        .map(({ cache }): ChangedCopy => ({ kind: 'password', cache, region })),
+      ...parameters
+        .filter(({ cache, family }) => changes(logicalIds.parameterGroup(cache, family)))
+        .map(({ cache }): ChangedCopy => ({ kind: 'parameter group', cache, region })),
+    ];
+  });
+
+/** Omits the copies whose cache is known not to be deployed. Calls only the copies' Regions, and never rejects. */
+export const readDeployedCopies = async (
+  { aws, deployment }: BootstrapContext,
+  copies: readonly ChangedCopy[],
+): Promise<readonly DeployedCopy[]> => {
+  const byRegion = new Map<string, CallResult<Config>>();
+  const found = [];
+  for (const copy of copies) {
+    const { region, cache: name } = copy;
+    const deployed =
+      byRegion.get(region) ?? (await callWithTimeout(aws, region, () => readDeployedConfig(aws, { region, name })));
+    const config = valueOrUndefined(deployed);
+    // Another deployment that has a cache of this name has its own copies.
+    if (isStackMissing(deployed) || (config && config.name !== deployment.name)) continue;
+    byRegion.set(region, deployed);
+    if (!config || findCache(config, name)) found.push({ ...copy, deployed });
+  }
+  return found;
+};
