@@ -1,4 +1,5 @@
 import type { Config } from '../../../functions/contract/config.ts';
+import { isThrottled } from '../../../functions/shared/call-result.ts';
 import { explainFailure } from '../../output/failure.ts';
 import { gdf } from '../../output/programs.ts';
 import { UsageError } from '../../output/usage-error.ts';
@@ -28,7 +29,8 @@ export const findRefreshConflict = (
   if (deployed.outcome !== 'answered') {
     const problem = `gdf could not compare your file with what is deployed in ${region}: ${explainFailure(deployed.detail, target(region))}`;
     // A role that only fills the copies may never be able to read the functions.
-    return deployed.outcome === 'dark' ? { problem, remedy: outageHint } : { problem };
+    const isTransient = deployed.outcome === 'dark' || isThrottled({ name: deployed.code });
+    return isTransient ? { problem, remedy: outageHint } : { problem };
   }
   const versions = { cache, local: config, deployed: deployed.value };
   const followsFile = plan.passwords.find((entry) => entry.cache === cache)?.password?.source?.isConfigured;
