@@ -93,6 +93,18 @@ describe('gdf init --bootstrap', () => {
       '',
       [],
     ],
+    [
+      'keys besides the chosen one',
+      { SecretString: JSON.stringify({ password, API_KEY: 'x' }) },
+      ':password::',
+      [away, home],
+    ],
+    [
+      'only a user name besides',
+      { SecretString: JSON.stringify({ password, username: 'web' }) },
+      ':password::',
+      [away],
+    ],
     ['its own key', { KmsKeyId: 'alias/production' }, '', [away, home]],
     ['a Deny', { ResourcePolicy: '{"Statement":{"Effect":"Deny"}}' }, '', [away, home]],
     [
@@ -120,6 +132,7 @@ describe('gdf init --bootstrap', () => {
   test.each<[string, string[], object, RegExp]>([
     ['no password', [], {}, /add --password-from catalog=ARN/],
     ['a password as an argument', ['--password-from', `catalog=${password}`], {}, /Do not pass the password itself$/],
+    ['a password after the name', ['--password-from', 'catalog', password], {}, /Do not pass the password itself$/],
     ['a password in an unknown option', [`--password=${password}`], {}, /unknown option '--password'|Did you mean/],
     ['a missing secret', ['--password-from', secretArn(home, 'other')], {}, /other-AbCdEf does not exist/],
     [

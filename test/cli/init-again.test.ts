@@ -76,3 +76,21 @@ test('--pager and --runbook are written, and take precedence over the deployed s
   const { config } = await init({ regions }, ['catalog-live', ...toAway, '--pager', '--runbook', runbook]);
   expect(keepDeployedSettings(config, Object({ ...first, ...old }))).toMatchObject({ pager: true, runbook });
 });
+
+test('a new datastore takes a deployed name only if it has the cluster of that cache', async () => {
+  const initWith = async (id: string) => {
+    const entry = { ...first.backups['catalog-live'], replicationGroups: { [home]: id, [away]: 'restored' } };
+    const deployedConfig = defineConfig({ ...first, backups: { sessions: entry } });
+    return Object.keys((await init({ regions, deployed: { [home]: ['sessions'] }, deployedConfig })).config.datastores);
+  };
+  expect([await initWith('catalog-live'), await initWith('sessions')]).toEqual([['ldgnf-sessions'], ['sessions']]);
+});
+
+test("no cache is restored under another cache's name", async () => {
+  const twin = [cache('docs'), subnets('caches')];
+  const { config } = await init({ regions: { [home]: twin, [away]: twin } }, ['--backup-region', `${home},${away}`]);
+  expect(config.backups).toMatchObject({
+    'docs-use1': { replicationGroups: { [away]: 'docs-use1-usw2' } },
+    'docs-usw2': { replicationGroups: { [home]: 'docs-usw2-use1' } },
+  });
+});

@@ -27,12 +27,12 @@ test('gdf init writes a complete entry for a serverless cache, and ends by sugge
     'carts-use1': {
       home,
       kind: 'serverless',
-      replicationGroups: { [home]: 'carts', [away]: 'carts-usw2-2' },
+      replicationGroups: { [home]: 'carts', [away]: 'carts-use1-usw2' },
       every: '1d',
       keep: 2,
       restore: {
         [home]: { ...atHome, spare: 'carts-b', userGroups: ['shop'], kmsKey: keyIn(home) },
-        [away]: { ...abroad, spare: 'carts-usw2-2-b', userGroups: ['shop'], kmsKey: keyIn(away) },
+        [away]: { ...abroad, spare: 'carts-use1-usw2-b', userGroups: ['shop'], kmsKey: keyIn(away) },
       },
       access: { tls: true, auth: { iam: { user: 'failover' } } },
       network: { [home]: { vpc: 'vpc-a', ...atHome }, [away]: { vpc: 'vpc-c', ...abroad } },

@@ -37,6 +37,10 @@ test.each([
     [nodeOf('catalog', 'us-west-2'), clusterOf('catalog')],
     ['catalogusw2', 'catalog'],
   ],
+  [
+    [clusterOf('catalog-use1'), clusterOf('catalog')],
+    ['catalog-use1', 'catalog2'],
+  ],
   [[clusterOf('sessions')], ['sessions-use1']],
   [[clusterOf('the-catalog-of-the-shop-in-production')], ['the-catalog-of-the-shop']],
 ])('a cache is named after its id: %#', (clusters, names) => {

@@ -130,7 +130,7 @@ const route53 = (url: string, { records = {} }: Account): object => {
 };
 
 const denialOf = (service: string): readonly [number, string] => {
-  if (service === 'kms') return [400, '{"__type":"AccessDeniedException"}'];
+  if (['kms', 'lambda'].includes(service)) return [400, '{"__type":"AccessDeniedException"}'];
   const ec2Response = { Code: 'UnauthorizedOperation', Message: 'You are not authorized to perform this operation.' };
   if (service === 'ec2') return [403, xml({ Response: { Errors: { Error: ec2Response } } })];
   return [403, xml({ ErrorResponse: { Error: { Code: 'AccessDenied' } } })];
@@ -182,6 +182,8 @@ export const createMockServer = (account: Account): Server => {
     }
     const [status, denial] = denialOf(service);
     if (denied.includes(action)) return response.writeHead(status).end(denial);
+    if (request.url?.includes(names.touchCache('')) && !deployed[region])
+      return response.writeHead(404, { 'x-amzn-errortype': 'ResourceNotFoundException' }).end('{}');
     if (service === 'route53') return response.end(xml({ Response: route53(request.url ?? '', account) }));
     if (service === 'kms') return response.end('{"KeyMetadata":{"Enabled":true}}');
     if (service === 'ec2') return response.end(xml(ec2(query, account)));

@@ -14,8 +14,11 @@ export const secretArn = (region: string, name: string): string =>
   `arn:aws:secretsmanager:${region}:111122223333:secret:${name}-AbCdEf`;
 
 interface State {
-  /** By Region. The mock only describes stacks: `script/try-export bootstrap` tests creating them. */
+  /** By Region. A change set takes effect at once: `script/try-export bootstrap` tests real deployments. */
   readonly templates: Record<string, Template>;
+  /** By Region, the members in which a stack's description differs from a healthy one. */
+  readonly stacks: Record<string, object>;
+  readonly changeSets: Record<string, string>[];
   /** Secrets and parameters by ARN, each with the members of all responses about it. */
   readonly secrets: Record<string, { SecretString?: string; [member: string]: unknown }>;
   /** The reason for each denied action. */
@@ -28,12 +31,24 @@ interface State {
 
 /** Adds stacks, secrets and networks to a mock account. In each Region, the caches admit only `sg-0e` (web). */
 export const startBootstrapAccount = async (account: Parameters<typeof createMockServer>[0]) => {
-  const state: State = { templates: {}, secrets: {}, denials: {}, secretErrors: {}, calls: [] };
-  const others = createMockServer(account);
+  const state: State = {
+    templates: {},
+    stacks: {},
+    changeSets: [],
+    secrets: {},
+    denials: {},
+    secretErrors: {},
+    calls: [],
+  };
+  /** The services that are down. */
+  const outages = new Set<string>();
+  const regionsCalled = new Set<string>();
   const server = createServer(async (request, response) => {
     const [, , region = '', service = ''] = request.headers.authorization?.split('/') ?? [];
+    if (region && service !== 'sts') regionsCalled.add(region);
+    if (outages.has(service)) return response.writeHead(503).end('{}');
     if (!['cloudformation', 'ec2', 'secretsmanager', 'ssm'].includes(service))
-      return others.emit('request', request, response);
+      return createMockServer(account).emit('request', request, response);
     const [body, target] = [await text(request), request.headers['x-amz-target']];
     const [status, answer] = target
       ? answerSecret(state, { region, action: String(target).replace(/.*\./, ''), ...JSON.parse(body) })
@@ -43,17 +58,28 @@ export const startBootstrapAccount = async (account: Parameters<typeof createMoc
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const folder = mkdtempSync(path.join(tmpdir(), 'gdf-bootstrap-'));
   const file = path.join(folder, 'failover.config.json');
+  let atPrompt: (() => void) | undefined;
   const gdf = (args: readonly string[], environment = {}) =>
-    runGdf([...args, '--timeout', '60'], {
-      AWS_ACCESS_KEY_ID: 'key',
-      AWS_SECRET_ACCESS_KEY: 'secret',
-      AWS_ENDPOINT_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-      ...environment,
-    });
+    runGdf(
+      [...args, '--timeout', '60'],
+      {
+        AWS_ACCESS_KEY_ID: 'key',
+        AWS_SECRET_ACCESS_KEY: 'secret',
+        AWS_ENDPOINT_URL: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+        ...environment,
+      },
+      ({ stderr }) => stderr?.on('data', (chunk) => String(chunk).includes('Continue?') && atPrompt?.()),
+    );
   const init = (args: readonly string[], environment = {}) =>
     gdf(['init', '--bootstrap', ...toAway, '--to', file, ...args], environment);
   return {
     ...state,
+    outages,
+    regionsCalled,
+    /** Changes the account when gdf asks for confirmation. */
+    onPrompt: (change: () => void): void => {
+      atPrompt = change;
+    },
     init,
     file,
     refresh: (args: readonly string[], environment = {}) => gdf(['bootstrap', '--config', file, ...args], environment),
@@ -102,15 +128,34 @@ const answerQuery = (
           { [`${action}Response`]: query.has('MaxResults') && !query.has('NextToken') ? { nextToken: '2' } : networks },
         ];
   if (reason) return [403, { ErrorResponse: { Error: { Code: 'AccessDenied', Message } } }];
+  if (/ChangeSet$|^DeleteStack$/.test(action)) {
+    changeStack(state, { region, ...Object.fromEntries(query) });
+    return [200, { [`${action}Response`]: { [`${action}Result`]: { Status: 'CREATE_COMPLETE' } } }];
+  }
   const template = state.templates[region];
   if (!template)
     return [400, { ErrorResponse: { Error: { Code: 'ValidationError', Message: 'Stack does not exist' } } }];
   const result = {
-    Stacks: { member: { StackId: 'id', StackStatus: 'CREATE_COMPLETE', EnableTerminationProtection: true } },
+    Stacks: {
+      member: {
+        StackId: 'id',
+        StackStatus: 'CREATE_COMPLETE',
+        EnableTerminationProtection: true,
+        ...state.stacks[region],
+      },
+    },
     TemplateBody: JSON.stringify(template),
     StackResourceSummaries: { member: listResources(region, template) },
   };
   return [200, { [`${action}Response`]: { [`${action}Result`]: result } }];
+};
+
+const changeStack = ({ templates, stacks, changeSets }: State, { region = '', ...query }: Record<string, string>) => {
+  if (query.Action === 'CreateChangeSet') changeSets.push(query);
+  if (query.Action === 'DeleteStack') delete templates[region];
+  if (query.Action !== 'ExecuteChangeSet') return;
+  templates[region] = JSON.parse(String(changeSets.at(-1)?.TemplateBody));
+  stacks[region] = { LastUpdatedTime: new Date().toISOString() };
 };
 
 const listResources = (region: string, { Resources }: Template) =>
