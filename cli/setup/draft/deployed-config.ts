@@ -2,12 +2,11 @@ import { buffer } from 'node:stream/consumers';
 import { isDeepStrictEqual } from 'node:util';
 import { GetFunctionCommand, LambdaClient } from '@aws-sdk/client-lambda';
 import { HttpRequest } from '@smithy/core/protocols';
-import { strFromU8, unzipSync } from 'fflate';
-import { Config, type ConfigInput } from '../../../functions/contract/config.ts';
+import type { Config, ConfigInput } from '../../../functions/contract/config.ts';
 import { names, runbookPath } from '../../../functions/contract/names.ts';
-import { parseJson } from '../../../functions/contract/parse-json.ts';
 import type { Aws } from '../../aws/connect-to-aws.ts';
 import { retryIfThrottled } from '../account/read-failures.ts';
+import { unzipConfig } from '../stacks/stack-config.ts';
 
 /**
  * Downloads the configuration of the deployment that protects a cache. Only the functions' zip file contains it.
@@ -29,8 +28,7 @@ export const readDeployedConfig = async (
   );
   const zip = await buffer(response.body);
   if (response.statusCode !== 200) throw new Error(`the download failed with HTTP status ${response.statusCode}`);
-  const [file] = Object.values(unzipSync(zip, { filter: (entry) => entry.name === 'config.json' }));
-  const { data: config } = Config.safeParse(parseJson(file && strFromU8(file)));
+  const config = unzipConfig(zip);
   if (!config) throw new Error('it was deployed by an incompatible version');
   return config;
 };
