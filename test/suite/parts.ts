@@ -85,6 +85,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
   'Mistakes and odd accounts. Each case starts gdf or the sandbox in a new process.': [
     'test/cli/approve.test.ts',
     'test/cli/bootstrap.test.ts',
+    'test/cli/bootstrap-guards.test.ts',
     'test/cli/init-account.test.ts',
     'test/cli/init-again.test.ts',
     'test/cli/init-backups.test.ts',
