@@ -1,8 +1,22 @@
 import type { CacheContents } from '../contract/backup-run.ts';
+import type { Kind } from '../contract/backups.ts';
+import { getKindTraits } from '../contract/kinds.ts';
+import type { ShardReading } from '../contract/touch.ts';
 import { minuteMs } from '../shared/time.ts';
 
-/** Even an empty cache has two keys in each shard: the test write and ElastiCache's timestamp. */
-export const internalKeysPerShard = 2;
+/**
+ * Whether every key is known to be internal. One key can be a whole stream or queue, so a key that was not identified
+ * counts as data.
+ */
+export const hasOnlyInternalKeys = (
+  shards: readonly Pick<ShardReading, 'keys' | 'heartbeat' | 'lacksTimestamp'>[],
+  cache: { readonly kind?: Kind | undefined },
+): boolean => {
+  const { requiresRestoreTest: omitsHeartbeat } = getKindTraits(cache);
+  // In cluster mode, the timestamp can be read only on the shard that owns its slot.
+  const timestamps = shards.some(({ lacksTimestamp }) => lacksTimestamp === false) ? 1 : 0;
+  return shards.every(({ keys, heartbeat }) => Number(keys) <= timestamps + (heartbeat && !omitsHeartbeat ? 1 : 0));
+};
 
 /**
  * Sums the contents of all shards. Returns an empty object if any shard could not be counted, and only `keys` if any

@@ -106,7 +106,10 @@ export const ShardReading = z.strictObject({
    * heartbeat.
    */
   keys: z.number().int().optional(),
-  /** Set if the shard contains two keys and ElastiCache's timestamp key is confirmed not to be one of them. */
+  /**
+   * Whether ElastiCache's timestamp key is absent from a shard with one or two keys. Not set if the key cannot be read.
+   * Earlier releases report only `true`, and only for two keys.
+   */
   lacksTimestamp: z.boolean().optional(),
   /** The number of keys that expire, and their average time to live. */
   expiring: z.number().int().optional(),

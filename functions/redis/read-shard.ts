@@ -73,13 +73,15 @@ export const readShard = async (
     0,
   );
   const omittedKeys = task.omitsHeartbeat && typeof value === 'string' ? 1 : 0;
+  const countsHeartbeat = heartbeat !== undefined && !task.omitsHeartbeat;
   // A serverless cache has keys, but does not list any databases.
   const showsExpiry = typeof keyspace === 'string' && (databases.length > 0 || !keys);
   return {
     shard: tag,
     ...replication,
     ...(heartbeat && { heartbeat }),
-    ...(isCount(keys) && (await countKeys(node, Math.max(0, keys + keysInOtherDatabases - omittedKeys)))),
+    ...(isCount(keys) &&
+      (await countKeys(node, { total: Math.max(0, keys + keysInOtherDatabases - omittedKeys), countsHeartbeat }))),
     ...(announcement && { announcement }),
     ...(task.count && showsExpiry && summariseExpiry(databases)),
     ...(task.canary && { wrote: wrote === true }),
@@ -100,21 +102,22 @@ const maxInternalKeys = 3;
  */
 const countKeys = async (
   node: CacheConnection,
-  total: number,
+  { total, countsHeartbeat }: { readonly total: number; readonly countsHeartbeat: boolean },
 ): Promise<Pick<ShardReading, 'keys' | 'lacksTimestamp'>> => {
   const keys = total > 0 && total <= maxInternalKeys && (await hasAnnouncementKey(node)) ? total - 1 : total;
-  const lacksTimestamp = keys === 2 && (await isAbsent(node, timestampKey));
-  return { keys, ...(lacksTimestamp && { lacksTimestamp }) };
+  const lacksTimestamp =
+    keys === 2 || (keys === 1 && !countsHeartbeat) ? await isAbsent(node, timestampKey) : undefined;
+  return { keys, ...(lacksTimestamp !== undefined && { lacksTimestamp }) };
 };
 
 /** ElastiCache adds this key to clusters: https://docs.aws.amazon.com/AmazonElastiCache/latest/dg/Clusters.Create.html */
 const timestampKey = 'ElastiCacheMasterReplicationTimestamp';
 
-/** False if the key cannot be read. The access string or its hash slot may prevent that on a healthy shard. */
-const isAbsent = (node: CacheConnection, key: string): Promise<boolean> =>
+/** Undefined if the key cannot be read. The access string or its hash slot may prevent that on a healthy shard. */
+const isAbsent = (node: CacheConnection, key: string): Promise<boolean | undefined> =>
   node.call('GET', key).then(
     (value) => value === null,
-    () => false,
+    () => undefined,
   );
 
 /**

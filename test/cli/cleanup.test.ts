@@ -57,7 +57,7 @@ const aCandidate = ({ movedMs = hourMs, state, active, unused, view, usage, ...m
     isNamed: false,
     view: unused?.cluster ?? cluster,
     dns: answered(activeHost),
-    usage: answered({ hosts: [oldHost], contents: { keys: 202, shards: 1 }, ...idle, ...usage }),
+    usage: answered({ hosts: [oldHost], keys: 200, ...idle, ...usage }),
     state: { ...cache, regions, lastGoodBackup, stopped: undefined, now, ...state },
     ...more,
   };
@@ -77,10 +77,13 @@ const service = (state: string) => ({
 });
 const pointingTo = (primary: string) => ({ published: answered({ ...parameter, primary }) });
 const nowhere = { published: answered(undefined) };
-const moreKeys = { contents: { keys: 203, shards: 1 } };
+const emptied = { active: { notes: notes(atHome.id, 0) } };
+const moreKeys = { keys: 201 };
 
 test.each<[string, string, Changes]>([
   ['nothing uses it', 'delete', {}],
+  ['it has the only key', 'skip MoreKeys', { ...emptied, usage: { keys: 1 } }],
+  ['its only key is the heartbeat', 'delete', { ...emptied, usage: { keys: 1 }, view: { kind: 'serverless' } }],
   ['it is gone', 'absent', { unused: { cluster: answered(undefined) } }],
   ['it is being deleted', 'deleting', { view: { status: 'deleting' } }],
   ['it cannot be described', 'skip Unreadable', { unused: { cluster: denied } }],
@@ -224,7 +227,7 @@ test.each<[string, number, Partial<ClusterMetrics>]>([
 
 test('keys are counted on the primaries, and an earlier cluster with the same ID is ignored', () => {
   expect(evaluateUsage(metrics({ GetTypeCmds: [series(0, 2, 500), []] }), minutesAgo(1))).toMatchObject({
-    contents: { keys: 7, shards: 1 },
+    keys: 7,
     maxCommands: 2,
   });
 });

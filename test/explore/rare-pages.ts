@@ -35,7 +35,11 @@ const cacheDown = (seen: Partial<ObservedCacheOutage>): Page =>
     ...seen,
   });
 
-const holding = (keys: number) => ({ region: west, id: 'catalog-usw2', count: answered({ keys, shards: 1 }) });
+const holding = (keys: number) => ({
+  region: west,
+  id: 'catalog-usw2',
+  count: answered({ keys, isEmpty: keys === 0 }),
+});
 const fewKeys = describeCutoverRisk({ from: holding(300), to: holding(3), backup: undefined, origin: undefined }) ?? '';
 const finding = { reason: 'RestoreWouldFail', subject: 'subnetGroup', detail: 'It is missing.', todo: 'Create it.' };
 

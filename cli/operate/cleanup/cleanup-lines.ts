@@ -51,7 +51,7 @@ export const formatPlanTable = (session: PrintSession, rows: readonly CleanupRow
     ['CACHE', 'CLUSTER', 'REGION', 'KEYS', 'LAST USE', 'DECISION'],
     rows.map((row) => {
       const { state, id, region, usage } = row.candidate;
-      const keys = valueOrUndefined(usage)?.contents?.keys ?? '-';
+      const keys = valueOrUndefined(usage)?.keys ?? '-';
       const decision = { text: describeRow(session, row, 'plan'), style: styles[getOutcome(row, 'plan')] };
       return [state.name, id, region, String(keys), formatLastUse(row.candidate), decision];
     }),
@@ -169,13 +169,13 @@ export const describeChange = (rows: readonly CleanupRow[], verb: 'will' | 'woul
 export const toCleanupJson = (session: PrintSession, rows: readonly CleanupRow[], phase: Phase): readonly object[] =>
   rows.map((row) => {
     const { candidate, decision, failure, snapshot } = row;
-    const { lastUsedAt, contents } = { ...valueOrUndefined(candidate.usage) };
+    const { lastUsedAt, keys } = { ...valueOrUndefined(candidate.usage) };
     const outcome = getOutcome(row, phase);
     return {
       cache: candidate.state.name,
       region: candidate.region,
       id: candidate.id,
-      keys: contents?.keys,
+      keys,
       lastUsedAt: lastUsedAt && toIsoString(lastUsedAt),
       outcome,
       reason: 'code' in decision ? decision.code : failure?.code,

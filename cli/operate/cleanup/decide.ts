@@ -233,8 +233,9 @@ const listReasonsToName = (
   const active = findCurrentCluster(state);
   const activeKeys = active && findLastKeyCount(state, active);
   // The current count, because the keys that have expired since the cutover are no longer at stake.
-  const { contents, idleMs = 0 } = { ...valueOrUndefined(usage) };
-  if (!contents || !isUnderHalf(activeKeys ?? 0, contents)) return [];
+  const { keys = 0, idleMs = 0 } = { ...valueOrUndefined(usage) };
+  // CloudWatch counts the heartbeat of a serverless cache, and the health checks do not.
+  if (!isUnderHalf(activeKeys ?? 0, view.kind === 'serverless' ? keys - 1 : keys)) return [];
   // Right after a cutover, keys with short TTLs have expired in the copy but not yet in this cluster.
   return [{ action: idleMs < minIdleMs ? 'wait' : 'skip', code: 'MoreKeys', activeKeys }];
 };

@@ -20,8 +20,8 @@ export interface Usage {
   readonly idleMs: number;
   /** The most commands that any one node has received in the period that was read. */
   readonly maxCommands: number;
-  /** The current contents of the primary nodes. */
-  readonly contents: { readonly keys: number; readonly shards: number } | undefined;
+  /** The current number of keys on the primary nodes. */
+  readonly keys: number | undefined;
 }
 
 export type ClusterMetrics = Readonly<Record<NodeMetric, NodeSeries>>;
@@ -45,7 +45,7 @@ export const evaluateUsage = (metrics: ClusterMetrics, since = 0): Usage => {
   const maxCommands = Math.max(0, ...nodes.map(({ commands }) => sumValues(commands)));
   const latest = nodes.flatMap(({ items }) => items[0] ?? []);
   if (latest.length === 0 || latest.length < nodes.length)
-    return { reportedAt: undefined, lastUsedAt, idleMs: 0, maxCommands, contents: undefined };
+    return { reportedAt: undefined, lastUsedAt, idleMs: 0, maxCommands, keys: undefined };
 
   const reportedAt = Math.min(...latest.map(({ at }) => at.getTime()));
   const isIdleAt = (minute: number): boolean =>
@@ -53,8 +53,8 @@ export const evaluateUsage = (metrics: ClusterMetrics, since = 0): Usage => {
   let idleMs = 0;
   while (isIdleAt(reportedAt - idleMs)) idleMs += minuteMs;
   const primaries = latest.filter((_, index) => !nodes[index]?.isReplica);
-  const contents = primaries.length > 0 ? { keys: sumValues(primaries), shards: primaries.length } : undefined;
-  return { reportedAt, lastUsedAt, idleMs, maxCommands, contents };
+  const keys = primaries.length > 0 ? sumValues(primaries) : undefined;
+  return { reportedAt, lastUsedAt, idleMs, maxCommands, keys };
 };
 
 const findPoint = (points: readonly DataPoint[], minute: number): DataPoint | undefined =>

@@ -4,6 +4,7 @@ import { attempt } from '../../shared/call-result.ts';
 import { describeCommandFailure } from '../../shared/redis-errors.ts';
 import { buildLocalTarget } from '../../state/targets.ts';
 import type { LocalCache } from '../catalog.ts';
+import { hasOnlyInternalKeys } from '../contents.ts';
 import { isClusterAbsent } from '../parameter/trust.ts';
 import type { CountedCluster, CutoverComparison } from '../restore/compare-clusters.ts';
 
@@ -43,7 +44,7 @@ export const countKeys = async (
   const counts = shards.flatMap(({ keys }) => keys ?? []);
   if (counts.length > 0 && counts.length === shards.length) {
     const keys = counts.reduce((sum, count) => sum + count, 0);
-    const count = { outcome: 'answered', value: { keys, shards: shards.length } } as const;
+    const count = { outcome: 'answered', value: { keys, isEmpty: hasOnlyInternalKeys(shards, cache) } } as const;
     return { region, id, count, errorCode: shards.find(({ wrote }) => wrote === false)?.refusal };
   }
   const code = refusal ?? shards.find((shard) => shard.refusal)?.refusal;

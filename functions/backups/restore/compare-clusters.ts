@@ -10,7 +10,6 @@ import { formatDateTime, hourMs, minuteMs } from '../../shared/time.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
 import type { StoredBackup } from '../choose-backup.ts';
 import { isSameCluster } from '../clusters.ts';
-import { internalKeysPerShard } from '../contents.ts';
 
 /**
  * A cache's clusters do not share any data, so an operator needs to know what each one contains before moving clients.
@@ -20,7 +19,8 @@ import { internalKeysPerShard } from '../contents.ts';
 export interface CountedCluster extends Cluster {
   /** `TouchCache` tried to count the keys, and at least one shard did not respond. */
   readonly isUnresponsive?: true;
-  readonly count: CallResult<{ readonly keys: number; readonly shards: number }>;
+  /** An empty cluster may still have internal keys. */
+  readonly count: CallResult<{ readonly keys: number; readonly isEmpty: boolean }>;
   /** The error code, if a test write was attempted and rejected. */
   readonly errorCode?: string | undefined;
 }
@@ -44,14 +44,13 @@ export const formatLastKeyCount = (id: string, keys: number | undefined): readon
 /** Whether a cluster is known to have fewer than half as many keys as another. */
 export const hasFarFewerKeys = (cluster: CountedCluster, other: CountedCluster): boolean => {
   const [count, otherCount] = [valueOrUndefined(cluster.count), valueOrUndefined(other.count)];
-  return count !== undefined && otherCount !== undefined && isUnderHalf(count.keys, otherCount);
+  if (!count || !otherCount || otherCount.isEmpty) return false;
+  return count.isEmpty || isUnderHalf(count.keys, otherCount.keys);
 };
 
-export const isEmpty = ({ count }: CountedCluster): boolean =>
-  count.outcome === 'answered' && count.value.keys <= internalKeysPerShard * count.value.shards;
+export const isEmpty = ({ count }: CountedCluster): boolean => count.outcome === 'answered' && count.value.isEmpty;
 
-export const isUnderHalf = (keys: number, other: { readonly keys: number; readonly shards: number }): boolean =>
-  keys * 2 < other.keys - internalKeysPerShard * other.shards;
+export const isUnderHalf = (keys: number, otherKeys: number): boolean => keys * 2 < otherKeys;
 
 /** The known facts about a cluster that clients do not use. */
 interface UnusedCluster {
@@ -168,7 +167,7 @@ export const describeCutoverRisk = ({
   if (backup?.keys === undefined) return undefined;
   // A new restore of the same backup would also be missing the expired keys.
   const expected = backup.keys - (origin === backup.backup ? (backup.expiring ?? 0) : 0);
-  return isUnderHalf(keys, { keys: expected, shards: backup.shards.length })
+  return isUnderHalf(keys, expected)
     ? `${to.id} holds ${lessThanHalfText} of the ${backup.keys} keys in the backup ${backup.backup}`
     : undefined;
 };

@@ -6,7 +6,7 @@ import type { ClusterCheck, RestoreState, StartedRestore } from '../../contract/
 import type { ShardReading } from '../../contract/touch.ts';
 import type { CallResult } from '../../ports.ts';
 import { describeCommandFailure } from '../../shared/redis-errors.ts';
-import { internalKeysPerShard } from '../contents.ts';
+import { hasOnlyInternalKeys } from '../contents.ts';
 import { buildDeleteCommand } from '../deletion.ts';
 import { describeOrigin, getClusterOrigin } from './empty.ts';
 
@@ -106,7 +106,8 @@ export const evaluateRestoredShards = (
     );
 
   const keys = shards.reduce((sum, shard) => sum + Number(shard.keys), 0);
-  if (manifest?.hasHeartbeat && keys <= internalKeysPerShard && !shards.some(({ heartbeat }) => heartbeat)) {
+  const isEmpty = hasOnlyInternalKeys(shards, run);
+  if (manifest?.hasHeartbeat && isEmpty && !shards.some(({ heartbeat }) => heartbeat)) {
     const nextStep = getMissingKeysAdvice(run, { isUnused, deleteIt: 'Unless you move clients to it, delete it' });
     throw new BackupNotLoaded(`${id} is empty, although its backup has a key that never expires. ${nextStep}`);
   }
@@ -122,10 +123,7 @@ export const evaluateRestoredShards = (
   const result = { isOver: true, keys, ...(isShort && { lacks: shortfall }) };
   if (!test || !manifest) return { ...result, detail: `${id} has ${keys} keys` };
 
-  // A datastore's backup contains the orchestrator's own heartbeats, which do not count as data.
-  const isDataProven = requiresRestoreTest
-    ? isFullyLoaded(keys, manifest)
-    : keys > shards.filter(({ heartbeat }) => heartbeat).length;
+  const isDataProven = !isEmpty && (!requiresRestoreTest || isFullyLoaded(keys, manifest));
   const startedAt = Date.parse(execution.startedAt);
   const rtoSeconds = Math.round((now.getTime() - startedAt) / 1000);
   const rpoSeconds = Math.round((startedAt - Date.parse(manifest.dataFrom)) / 1000);
@@ -143,4 +141,4 @@ export const hasRestoreProvenCache = ({ restore: { canProveCache, manifest }, cl
  * find more of them.
  */
 const isFullyLoaded = (keys: number, { keys: backupKeys, shards: files }: Manifest): boolean =>
-  backupKeys !== undefined && keys > internalKeysPerShard && keys > backupKeys * (1 - 1 / (2 * files.length));
+  backupKeys !== undefined && backupKeys > 0 && keys > backupKeys * (1 - 1 / (2 * files.length));

@@ -8,7 +8,7 @@ import { formatDateTime } from '../../shared/time.ts';
 import { getPublishedCluster } from '../../state/published-cluster.ts';
 import { checkKeyCountDrop, checkSizeDrop, findLatestGoodBackup, type StoredBackup } from '../choose-backup.ts';
 import { getSiblingCluster, isSameCluster } from '../clusters.ts';
-import { internalKeysPerShard, mayHaveExpired } from '../contents.ts';
+import { mayHaveExpired } from '../contents.ts';
 
 /**
  * Decides whether a new backup is suspect. The purpose is to protect the last good backup, so the first backup is never
@@ -98,6 +98,9 @@ export const checkAbandonedSource = (
   };
 };
 
+/** A manifest does not say which keys are internal. Too high a guess only keeps the earlier backups for longer. */
+const maxInternalKeysPerShard = 2;
+
 const describeShrinkage = (
   newManifest: Manifest,
   {
@@ -119,9 +122,9 @@ const describeShrinkage = (
     (isExplainedByExpiry(lastGoodBackup, newManifest) ? undefined : checkSizeDrop(newManifest, lastGoodBackup));
   if (!afterMove) return cache.flushedOnPurpose ? undefined : shrinkReason;
   // Clients have had a few seconds to write to a cluster that was empty.
-  const isEmpty =
-    (newManifest.keys - internalKeysPerShard * newManifest.shards.length) * 100 <= (lastCountedBackup?.keys ?? 0);
-  return shrinkReason && isEmpty ? `clients were moved to an almost empty cluster: ${shrinkReason}` : undefined;
+  const isAlmostEmpty =
+    (newManifest.keys - maxInternalKeysPerShard * newManifest.shards.length) * 100 <= (lastCountedBackup?.keys ?? 0);
+  return shrinkReason && isAlmostEmpty ? `clients were moved to an almost empty cluster: ${shrinkReason}` : undefined;
 };
 
 /**

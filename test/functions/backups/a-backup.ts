@@ -96,7 +96,7 @@ export const aDoubt = {
 export const counted = (region: string, keys?: number): CountedCluster => ({
   region,
   id: String(catalog.replicationGroups[region]),
-  count: keys === undefined ? { outcome: 'unknown', detail: 'no answer' } : answered({ keys, shards: 1 }),
+  count: keys === undefined ? { outcome: 'unknown', detail: 'no answer' } : answered({ keys, isEmpty: keys === 0 }),
 });
 
 export const aRun = { cache: 'catalog', region: away, arn: 'arn:two', asked: { backup: 'b' }, startedAt: ago(600_000) };

@@ -117,7 +117,9 @@ test.each([
   [500, 1, {}, false],
   [834, 3, {}, true],
   [667, 3, {}, false],
-  [2, 1, { keys: 2 }, false],
+  [1, 1, { keys: 1 }, true],
+  [1, 1, { keys: 0 }, false],
+  [0, 1, { keys: 0 }, false],
   [900, 1, { keys: undefined }, false],
 ])('%i of 1000 keys in %i files, with %j, prove a cache: %s', (keys, count, more, isDataProven) => {
   const run = aRestoration({ test: true, manifest: { ...ofServerless, shards: files(count), ...more } });

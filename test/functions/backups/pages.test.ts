@@ -349,7 +349,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ],
   [
     'ALARM||Repair the cluster|if an empty cache is better than none',
-    buildCacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, countedCluster: counted(home, 1) }),
+    buildCacheDownPage({ ...seen, inUse: abroad, unused: { status: 'available' }, countedCluster: counted(home, 0) }),
   ],
   ['OK||No action is needed|', buildFindingsResolvedPage({ datastore: 'catalog', region: away }, ['NoBackup'], [])],
   [
@@ -361,7 +361,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['OK|catalog.internal cannot reach|to new.host|', buildCacheRecoveredPage(answering({ dns }))],
   [
     'ALARM||soon, delete catalog-usw2|^(?!.*--final-snapshot).*delete-replication',
-    buildCacheDownPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away, 1) }),
+    buildCacheDownPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away, 0) }),
   ],
   ['OK|||^(?!.*will not move)', buildCacheRecoveredPage({ ...seen, run: { ...aRun, asked: { existing: true } } })],
   [

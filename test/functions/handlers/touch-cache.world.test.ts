@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterEach, expect, test } from '@jest/globals';
 import { build } from 'esbuild';
+import { hasOnlyInternalKeys } from '../../../functions/backups/contents.ts';
 import type { Target, TouchRequest } from '../../../functions/contract/touch.ts';
 import { TouchResponse } from '../../../functions/contract/touch.ts';
 import { detectKeyLoss } from '../../../functions/decision/candidate.ts';
@@ -157,7 +158,8 @@ test.each([
     const check = async (announce: 'read' | ReturnType<typeof west>) =>
       (await touch({ local: { target, beat: true, canary: true, announce } })).local?.shards;
 
-    const healthy = { shard: '0', role: 'master', offset: expect.anything(), keys: 2, wrote: true, beat: true };
+    const contents = { keys: 2, ...(name !== 'RPUSH' && { lacksTimestamp: false }) };
+    const healthy = { shard: '0', role: 'master', offset: expect.anything(), ...contents, wrote: true, beat: true };
     expect(await check('read')).toEqual([{ ...healthy, announcement: {} }]);
     const heartbeat = { writtenAt: expect.any(Number), count: expect.any(Number) };
     expect(await check(west(5))).toEqual([{ ...healthy, heartbeat, announcement: { epoch: west(5) } }]);
@@ -207,6 +209,18 @@ test.each([
     expect(detectKeyLoss(shards, { calledAt: new Date(0).toISOString(), now: 0 }) !== undefined).toBe(isEmpty);
   },
 );
+
+test.each([
+  ['ElastiCacheMasterReplicationTimestamp', '~*', true],
+  ['jobs', '~*', false],
+  ['jobs', '~failover:*', false],
+])('a backed-up cache with only the key %s, read with access to %s, is empty: %s', async (key, pattern, isEmpty) => {
+  const { port, client } = await server();
+  await client.set(key, '1');
+  await client.call('ACL', 'SETUSER', 'default', 'resetkeys', pattern);
+  const { shards = [] } = (await touch({ local: { target: at(port), beat: false, canary: true } })).local ?? {};
+  expect(hasOnlyInternalKeys(shards, {})).toBe(isEmpty);
+});
 
 test('a replica is alive, shows the heartbeat and stream of its primary, and rejects writes', async () => {
   const primary = await server();

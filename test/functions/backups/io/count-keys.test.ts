@@ -3,7 +3,7 @@ import { countKeys } from '../../../../functions/backups/io/count-keys.ts';
 import { answered, atHome, catalog, home } from '../a-backup.ts';
 
 test.each([
-  [7, answered({ keys: 12, shards: 2 })],
+  [7, answered({ keys: 12, isEmpty: false })],
   [undefined, { outcome: 'unknown' }],
 ])('a cluster is counted only if every shard can be counted: the second has %s keys', async (keys, count) => {
   const ports = {
