@@ -44,6 +44,8 @@ export interface ClusterView {
   readonly kind?: Kind;
   readonly status: string;
   readonly nodeType?: string;
+  /** The primary node of a replication group with cluster mode disabled, or its first node if it has no primary. */
+  readonly snapshotNode?: string;
   /** The nodes that are currently replicas. In cluster mode, ElastiCache does not report roles. */
   readonly replicas?: readonly string[];
   /** The backup that the cluster was created from, according to its description. */

@@ -29,7 +29,7 @@ export const snapshots: Adapter<Snapshots> = (runtime) => {
 const inProgressError =
   /^(\w*SnapshotAlreadyExists|Invalid\w*(Snapshot|Group|Cluster|Cache)State)|already contains an object with key/;
 
-const ignoreIfInProgress = (error: unknown): void => {
+export const ignoreIfInProgress = (error: unknown): void => {
   const { name, message } = Object(error);
   if (!inProgressError.test(name) && !inProgressError.test(message)) throw error;
 };

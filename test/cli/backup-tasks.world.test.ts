@@ -55,6 +55,7 @@ const gdf = async (line: string, status = 0): Promise<string> => {
 const deleteAsPrinted = async (text: string): Promise<void> => {
   const deletion =
     /delete-replication-group --region (\S+) --replication-group-id (\S+) --final-snapshot-identifier ([\w-]+)/;
+  expect(text).toMatch(/create-snapshot .* --cache-cluster-id catalog-use1-001 /);
   expect(text).toMatch(deletion);
   const [, region = '', id = '', FinalSnapshotIdentifier] = deletion.exec(text) ?? [];
   await deleteCluster(region, id, FinalSnapshotIdentifier);

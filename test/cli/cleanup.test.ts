@@ -82,7 +82,6 @@ const moreKeys = { keys: 201 };
 
 test.each<[string, string, Changes]>([
   ['nothing uses it', 'delete', {}],
-  ['it has the only key', 'skip MoreKeys', { ...emptied, usage: { keys: 1 } }],
   ['its only key is the heartbeat', 'delete', { ...emptied, usage: { keys: 1 }, view: { kind: 'serverless' } }],
   ['it is gone', 'absent', { unused: { cluster: answered(undefined) } }],
   ['it is being deleted', 'deleting', { view: { status: 'deleting' } }],
@@ -145,6 +144,7 @@ test('a cluster whose metrics cannot be read is skipped', () => {
 
 test.each<[string, string, string, Changes]>([
   ['no restore created it', 'skip NotRestored', 'delete', { view: { backup: undefined } }],
+  ['it has the only key', 'skip MoreKeys', 'delete', { ...emptied, usage: { keys: 1 } }],
   ['it has far more keys', 'skip MoreKeys', 'delete', { usage: moreKeys }],
   [
     'its extra keys may expire during the wait',
@@ -185,7 +185,7 @@ test('a denial lists the permissions for that kind of cluster, and not our own p
   const failure = { ...denied, detail: 'AccessDenied: User: ada is not authorized to perform: ec2:DescribeTags' };
   const candidate = aCandidate({ view: { kind: 'serverless' } });
   expect(describeDeleteFailure({ target: (region) => ({ region, account: '' }) }, { candidate, failure })).toMatch(
-    /us-west-2: elasticache:DeleteServerlessCache, elasticache:CreateServerlessCacheSnapshot, ec2:DescribeTags$/,
+    /us-west-2: elasticache:DeleteServerlessCache, elasticache:CreateServerlessCacheSnapshot, elasticache:DescribeServerlessCacheSnapshots, ec2:DescribeTags$/,
   );
 });
 

@@ -8,6 +8,7 @@ import type { Stage } from '../stage/stage.ts';
 export interface Deletion {
   readonly at: number;
   readonly id: string;
+  /** A snapshot that was requested after the last write had become available. */
   readonly hasFinalSnapshot: boolean;
   /** What still pointed to the cluster. */
   readonly namedBy: readonly ('a parameter' | 'the DNS record' | 'a task')[];
@@ -29,13 +30,27 @@ export const readDeletion = (stage: Stage, entry: Entry): Deletion | undefined =
   if (!cluster) return undefined;
   const isWrite = ({ name, detail }: Entry): boolean =>
     name === 'redis:Write' && detail?.outcome === 'acknowledged' && detail.cluster === cluster.id;
+  const writtenAt = stage.history.entries.findLast(isWrite)?.at;
   return {
     at: entry.at,
     id: cluster.id,
-    hasFinalSnapshot: Object.keys(input).some((member) => member.startsWith('FinalSnapshot')),
+    hasFinalSnapshot: hasAvailableSnapshot(stage, { id: cluster.id, since: writtenAt ?? 0 }),
     namedBy: listReferences(stage, cluster),
-    writtenAt: stage.history.entries.findLast(isWrite)?.at,
+    writtenAt,
   };
+};
+
+const hasAvailableSnapshot = (
+  { history: { entries } }: Stage,
+  { id, since }: { id: string; since: number },
+): boolean => {
+  // A creation ends the search, because earlier snapshots are of another cluster.
+  const { status, snapshot } = {
+    ...entries.findLast(({ name, detail }) => /^elasticache:(snapshot|created)$/.test(name) && detail?.cluster === id)
+      ?.detail,
+  };
+  const request = entries.find(({ detail }) => Object.values(Object(detail?.input)).includes(snapshot));
+  return status === 'available' && String(snapshot).startsWith('final-') && Number(request?.at) >= since;
 };
 
 const listReferences = (stage: Stage, cluster: ClusterRef): Deletion['namedBy'] => {

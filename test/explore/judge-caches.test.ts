@@ -37,7 +37,8 @@ const inTwoCommands: StoryOverrides = {
 
 const saying = (message: string): StoryOverrides => ({ pages: [page(9, 'began', { facts: [message] })] });
 const deletion = `aws elasticache delete-replication-group --region ${east} --replication-group-id one`;
-const withSnapshot = `${deletion} --final-snapshot-identifier last`;
+const unchecked = `${deletion} --final-snapshot-identifier last`;
+const withSnapshot = `aws elasticache describe-snapshots | grep available && ${unchecked}`;
 const inUse = until(30, { cluster: 'one' });
 const advice = `gdf restore catalog --region ${west}`;
 const restoreAll = `gdf restore --all --region ${west}`;
@@ -179,6 +180,7 @@ test.each<[kind: string, what: string, ...told: StoryOverrides[]]>([
   ],
   ['to delete the active cluster', 'nobody asked for a rollback', inUse, saying(withSnapshot)],
   ['to delete the active cluster', 'a rollback keeps no snapshot', inUse, rollback, saying(deletion)],
+  ['to delete the active cluster', 'it does not wait for one', inUse, rollback, saying(unchecked)],
   ['nothing', 'it keeps one', inUse, rollback, saying(withSnapshot)],
   [
     'to delete the active cluster',

@@ -1,8 +1,13 @@
 import { expect, test } from '@jest/globals';
+import type { Session } from '../../cli/aws/session.ts';
+import { cleanUp } from '../../cli/operate/cleanup/cleanup.ts';
+import { createPrompter } from '../../cli/output/prompts.ts';
 import { minuteMs } from '../../functions/shared/time.ts';
+import { isDeletion } from '../explore/deletions.ts';
 import type { Gdf, GdfOutput } from '../stage/actors/gdf.ts';
 import { backUpAll } from '../stage/nights.ts';
 import type { Stage } from '../stage/stage.ts';
+import { once } from './moving-application.ts';
 import { loseHome, offered } from './several-caches.ts';
 import { away, home, saying, told } from './with-gdf.ts';
 
@@ -27,7 +32,42 @@ const leaveHome = async (stage: Stage, gdf: Gdf['run']): Promise<void> => {
   await stage.advance(20 * minuteMs);
 };
 
+/** The statuses of the cluster's final snapshots that had ended before gdf first asked to delete it. */
+const snapshotsOf = ({ history: { entries } }: Stage, id: string): readonly unknown[] => {
+  const deletion = entries.findIndex(
+    (each) => isDeletion(each) && Object.values(Object(each.detail?.input)).includes(id),
+  );
+  return entries
+    .slice(0, deletion < 0 ? undefined : deletion)
+    .filter(
+      ({ name, detail }) =>
+        name === 'elasticache:snapshot' && String(detail?.snapshot).startsWith('final-') && detail?.cluster === id,
+    )
+    .map(({ detail }) => detail?.status);
+};
+
+const original = { region: home, id: 'catalog-use1' };
+const creations = { operation: 'CreateSnapshot', from: 'outside' } as const;
 const deletions = { operation: 'DeleteReplicationGroup', from: 'outside' } as const;
+
+/** Runs `gdf cleanup catalog-use1 --json`, and confirms after `meanwhile`. */
+const cleanUpAfter = async (stage: Stage, meanwhile: (session: Session) => Promise<void>): Promise<unknown> => {
+  let rows: unknown;
+  const world: Session['world'] = (...where) => {
+    const runtime = stage.session.world(...where);
+    return { ...runtime, clock: { ...runtime.clock, sleep: stage.advance } };
+  };
+  const session: Session = { ...stage.session, world, output: 'json' };
+  const printData = (value: unknown) => {
+    rows = value;
+  };
+  await cleanUp(
+    session,
+    { names: [original.id] },
+    { ...createPrompter({}), printData, confirm: () => meanwhile(session) },
+  );
+  return rows;
+};
 
 test('after an outage, three commands fail back every kind of cache and make it ready again', () =>
   told({ shape: 'caches', ecsServices: true }, async (stage, gdf) => {
@@ -47,6 +87,7 @@ test('after an outage, three commands fail back every kind of cache and make it 
     expect(await gdf(offered(first, 'If you no longer need'))).toMatchObject(
       saying(0, /(deleted, with the final snapshot final-.*){3}Deleted 3 of 3/s),
     );
+    for (const id of deletedIn(stage)) expect([id, ...snapshotsOf(stage, String(id))]).toEqual([id, 'available']);
     expect((await gdf('gdf ready --caches')).status).toBe(0);
     expect(await gdf('gdf cleanup')).toMatchObject(saying(0, /no unused clusters/));
     expect(await gdf('gdf cleanup legacy-use1')).toMatchObject(saying(0, /does not exist/));
@@ -127,24 +168,30 @@ test('nothing is deleted without the confirmation or the permission, and a secon
     expect(await gdf(`${line} --dry-run`)).toMatchObject(saying(0, /would delete 1 cluster/));
     expect(await gdf(line, { typed: 'no' })).toMatchObject({ status: 2 });
     expect(await gdf('gdf cleanup catalog-usw2')).toMatchObject(saying(1, /clients use it/));
-    const allow = stage.faults.add(deletions, { kind: 'deny' });
-    expect(await gdf(line)).toMatchObject(saying(1, /failed: .*forbids elasticache:DeleteReplicationGroup/));
-    allow();
-    expect(stage.elasticache.status({ region: home, id: 'catalog-use1' })).toBe('available');
+    for (const operation of ['DescribeSnapshots', 'CreateSnapshot', 'DeleteReplicationGroup']) {
+      expect(snapshotsOf(stage, original.id)).toEqual([]);
+      const allow = stage.faults.add({ operation, from: 'outside' }, { kind: 'deny' });
+      expect(await gdf(line)).toMatchObject(
+        saying(1, new RegExp(`failed: .*forbids elasticache:${operation}(?!.*aws )`, 's')),
+      );
+      allow();
+      expect(stage.elasticache.status(original)).toBe('available');
+    }
 
-    const ctrlC = new AbortController();
-    stage.after(minuteMs, () => ctrlC.abort());
-    expect(await gdf(line, { signal: ctrlC.signal })).toMatchObject(saying(130, /run the same command again/));
+    for (const status of ['snapshotting', 'deleting']) {
+      const signal = once(stage, () => stage.elasticache.status(original) === status);
+      expect(await gdf(line, { signal })).toMatchObject(saying(130, /run the same command again/));
+    }
     expect(await gdf('gdf cleanup')).toMatchObject(saying(0, /already being deleted.*Deleted 1 of 1/s));
   }));
 
 test.each([
   ['is throttled', { times: 4 }, 'throttle'],
   ['loses its response', { times: 3 }, 'timeout-after'],
-] as const)('a deletion that %s still ends with one final snapshot', (_, site, kind) =>
+] as const)('a clean-up still ends with one final snapshot if each request %s', (_, site, kind) =>
   told('spares', async (stage, gdf) => {
     await leaveHome(stage, gdf);
-    stage.faults.add({ ...deletions, ...site }, { kind });
+    for (const calls of [creations, deletions]) stage.faults.add({ ...calls, ...site }, { kind });
     const [row] = JSON.parse((await gdf('gdf cleanup catalog-use1 --json')).result);
     const snapshots = stage.history.entries.filter(
       ({ name, detail }) => name === 'elasticache:snapshot' && String(detail?.snapshot).startsWith('final-'),
@@ -153,6 +200,48 @@ test.each([
     expect(snapshots.map(({ detail }) => detail?.snapshot)).toEqual([row.snapshot]);
   }),
 );
+
+test('a cluster stays if its snapshot fails, and gdf prints the command that deletes it without one', () =>
+  told('spares', async (stage, gdf) => {
+    await leaveHome(stage, gdf);
+    // Its metrics stay recent for a few minutes.
+    stage.caches.kill(original);
+    expect(verdictsOf(await gdf('gdf cleanup catalog-use1 --json'))).toEqual({ 'catalog-use1': 'SnapshotFailed' });
+    expect(await gdf('gdf cleanup catalog-use1')).toMatchObject(
+      saying(1, /could not create the snapshot.*without one:\n +aws [^\n]*--replication-group-id catalog-use1\n/s),
+    );
+    expect(stage.elasticache.status(original)).toBe('available');
+  }));
+
+test('a write during the snapshot keeps a cluster that clients have left', () =>
+  told('spares', async (stage, gdf) => {
+    await leaveHome(stage, gdf);
+    stage.elasticache.delays.snapshot = 3 * minuteMs;
+    stage.after(minuteMs, async () => void (await stage.caches.write(original, 'late')));
+    expect(await gdf('gdf cleanup catalog-use1')).toMatchObject(saying(1, /for the snapshot.*still receiving/s));
+    expect(stage.history.entries.filter(isDeletion)).toEqual([]);
+  }));
+
+test('a write that does not keep a prepared cluster gets a new snapshot, even if the group does not show them', () =>
+  told('spares', async (stage, gdf) => {
+    await backUpAll(stage, gdf);
+    await gdf(`gdf restore catalog --keep-clients --region ${away}`);
+    await stage.advance(3 * minuteMs);
+    stage.elasticache.delays.snapshot = 5 * minuteMs;
+    stage.elasticache.behaviour.groupDuringNodeSnapshot = 'available';
+    stage.after(minuteMs, () => stage.caches.store(away, 1, { prefix: 'late' }));
+    expect((await gdf('gdf cleanup catalog-usw2')).status).toBe(0);
+    expect(snapshotsOf(stage, 'catalog-usw2')).toEqual(['available', 'available']);
+  }));
+
+test('the confirmation does not cover a cutover that happens while the prompt is open', () =>
+  told('spares', async (stage, gdf) => {
+    await leaveHome(stage, gdf);
+    const cutOver = async () => {
+      expect((await gdf(`gdf restore catalog --fresh --region ${away}`)).status).toBe(0);
+    };
+    expect(await cleanUpAfter(stage, cutOver)).toEqual([expect.objectContaining({ reason: 'Changed' })]);
+  }));
 
 test('a cluster that ElastiCache failed to create is deleted without a snapshot, even during an outage', () =>
   told('spares', async (stage, gdf) => {

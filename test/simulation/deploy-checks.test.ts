@@ -105,8 +105,14 @@ test('gdf destroy does not start during a restore, and never offers to delete th
     await expect(assertNoRuns(session, regions)).rejects.toThrow(`a restore run is in progress in ${away}`);
     await restoring;
     expect(await readRestoredClusters(session, regions)).toMatchObject({
-      warnings: [],
-      leftovers: [{ removal: [expect.stringContaining('catalog-usw2 --final-snapshot')] }],
+      warnings: [expect.stringMatching(/While the stacks exist.*gdf cleanup catalog-usw2$/)],
+      leftovers: [
+        {
+          removal: [/create-snapshot .* catalog-usw2-001 /, /available && .* delete-/].map((each) =>
+            expect.stringMatching(each),
+          ),
+        },
+      ],
     });
     await gdf(`gdf restore catalog --region ${away} --existing --accept`);
     const expectKept = async (words: string) =>

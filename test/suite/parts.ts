@@ -71,6 +71,7 @@ export const rest: Readonly<Record<string, readonly string[]>> = {
     'test/sandbox/own-configuration.world.test.ts',
     'test/world/application.world.test.ts',
     'test/world/cluster-mode.world.test.ts',
+    'test/world/deletion.world.test.ts',
     'test/world/empty-restore.world.test.ts',
     'test/world/first-backups.world.test.ts',
     'test/world/spare.world.test.ts',

@@ -113,7 +113,6 @@ const evaluateRegion = (source: CacheRegion, cacheState: CacheState): CacheReadi
     cache,
     region,
     inUse: activeCluster,
-    now,
     clusters,
     latestBackup: valueOrUndefined(backup)?.backup,
     reported: spares,

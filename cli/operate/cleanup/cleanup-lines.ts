@@ -10,7 +10,7 @@ import type { CacheState } from '../../inspect/cache/read-cache.ts';
 import { formatForTerminal, formatRunbookReference, type PrintOptions } from '../../output/format-advice.ts';
 import { formatCompactTime, indented, type Line, table } from '../../output/text.ts';
 import type { Candidate } from './decide.ts';
-import { describeBlocker, describeDeleteFailure, findRemedy, type Remedy } from './reasons.ts';
+import { describeBlocker, describeDeleteFailure, listRemedies, type Remedy } from './reasons.ts';
 import { type CleanupRow, maxWaitMs } from './remove-when-idle.ts';
 
 /** Formats `gdf cleanup` as text and as JSON. Every function in this file is pure. */
@@ -29,8 +29,12 @@ export const getOutcome = ({ decision: { action }, failure }: CleanupRow, phase:
   return action === 'skip' || phase === 'result' ? 'skipped' : 'planned';
 };
 
+const findAvailableSnapshot = ({ snapshot }: CleanupRow): string | undefined =>
+  snapshot?.status === 'available' ? snapshot.name : undefined;
+
 const describeRow = (session: PrintSession, row: CleanupRow, phase: Phase): string => {
-  const { candidate, decision, failure, snapshot } = row;
+  const { candidate, decision, failure } = row;
+  const snapshot = findAvailableSnapshot(row);
   if (failure) return `failed: ${describeDeleteFailure(session, { candidate, failure })}`;
   const withSnapshot = (text: string): string => (snapshot ? `${text}, with the final snapshot ${snapshot}` : text);
   if ('code' in decision) {
@@ -75,21 +79,24 @@ export const formatResultTable = (session: PrintSession, rows: readonly CleanupR
   );
 
 export const formatProgress = (session: PrintSession, row: CleanupRow): string => {
-  const { candidate, decision, failure } = row;
+  const { candidate, decision, failure, snapshot } = row;
+  const cluster = `${candidate.id} in ${candidate.region}`;
+  if (snapshot?.status === 'creating' && !failure) return `${cluster}: waiting for the snapshot ${snapshot.name}`;
   const cause = failure
     ? describeDeleteFailure(session, { candidate, failure })
     : 'code' in decision && describeBlocker(session, decision);
-  return `${candidate.id} in ${candidate.region}: ${cause ? `waiting: ${cause}` : 'deleting'}`;
+  return `${cluster}: ${cause ? `waiting: ${cause}` : 'deleting'}`;
 };
 
 /** Lists the commands that would unblock the skipped clusters. Clusters that only need to be named are grouped. */
 export const formatRemedies = (session: PrintSession, rows: readonly CleanupRow[], phase: Phase): readonly Line[] => {
-  const skipped = rows.flatMap(({ candidate, decision }) =>
-    'code' in decision && (phase === 'result' || decision.action === 'skip') ? { candidate, decision } : [],
+  const skipped = rows.filter((row) => ['skipped', 'failed'].includes(getOutcome(row, phase)));
+  const unnamed = Map.groupBy(
+    skipped.filter(needsName),
+    ({ decision }) => 'code' in decision && decision.code === 'NeverPublished',
   );
-  const unnamed = Map.groupBy(skipped.filter(needsName), ({ decision }) => decision.code === 'NeverPublished');
   const remedies = [
-    ...skipped.map(({ candidate, decision }) => findRemedy(candidate, decision)).filter((each) => each !== undefined),
+    ...skipped.flatMap(listRemedies),
     ...[...unnamed].map(([isUnpublished, group]) => suggestNaming(session, { rows: group, isUnpublished })),
   ];
   return [...Map.groupBy(remedies, ([purpose]) => purpose)].flatMap(([purpose, group]) => [
@@ -168,7 +175,7 @@ export const describeChange = (rows: readonly CleanupRow[], verb: 'will' | 'woul
 
 export const toCleanupJson = (session: PrintSession, rows: readonly CleanupRow[], phase: Phase): readonly object[] =>
   rows.map((row) => {
-    const { candidate, decision, failure, snapshot } = row;
+    const { candidate, decision, failure } = row;
     const { lastUsedAt, keys } = { ...valueOrUndefined(candidate.usage) };
     const outcome = getOutcome(row, phase);
     return {
@@ -178,8 +185,8 @@ export const toCleanupJson = (session: PrintSession, rows: readonly CleanupRow[]
       keys,
       lastUsedAt: lastUsedAt && toIsoString(lastUsedAt),
       outcome,
-      reason: 'code' in decision ? decision.code : failure?.code,
+      reason: !failure && 'code' in decision ? decision.code : failure?.code,
       summary: describeRow(session, row, phase),
-      snapshot: outcome === 'deleted' || outcome === 'deleting' ? snapshot : undefined,
+      snapshot: outcome === 'deleted' || outcome === 'deleting' ? findAvailableSnapshot(row) : undefined,
     };
   });

@@ -61,7 +61,7 @@ export const cleanUp = async (
   prompter.printMessage(...planLines, '');
   if (hasPlanned) await prompter.confirm(describeChange(plan, 'will'), 'delete');
   const rows = await withInterruptWarning(
-    'Deletions that have started will finish. To delete the other clusters, run the same command again.',
+    'Snapshots and deletions that have started will finish. To delete the other clusters, run the same command again. It takes new snapshots.',
     () => removeClusters(session, plan, prompter),
   );
   const deleted = count(rows, 'result', 'deleted');
@@ -94,8 +94,8 @@ const removeClusters = (session: Session, plan: readonly CleanupRow[], prompter:
     if (row.decision.action === 'skip' || row.decision.action === 'absent') return row;
     let lastStep: string | undefined;
     return removeWhenIdle(session, row, (progress) => {
-      const { decision, failure } = progress;
-      const step = failure?.code ?? ('code' in decision ? decision.code : decision.action);
+      const { decision, failure, snapshot } = progress;
+      const step = [snapshot?.name, failure?.code ?? ('code' in decision ? decision.code : decision.action)].join();
       if (step !== lastStep) prompter.printMessage(formatProgress(session, progress));
       lastStep = step;
     });

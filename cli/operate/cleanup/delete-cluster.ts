@@ -1,44 +1,28 @@
-import {
-  DeleteCacheClusterCommand,
-  DeleteReplicationGroupCommand,
-  DeleteServerlessCacheCommand,
-  ElastiCacheClient,
-} from '@aws-sdk/client-elasticache';
+import { DeleteCacheClusterCommand, ElastiCacheClient } from '@aws-sdk/client-elasticache';
+import { removeGroup } from '../../../functions/aws/kinds/group.ts';
+import { removeServerless } from '../../../functions/aws/kinds/serverless.ts';
 import type { TypedCluster } from '../../../functions/backups/deletion.ts';
 import type { CallResult } from '../../../functions/ports.ts';
 import { attempt } from '../../../functions/shared/call-result.ts';
 import type { Session } from '../../aws/session.ts';
 
-/**
- * The call for each kind of cluster. The functions' adapters cannot take a final snapshot or delete a node, and their
- * roles can delete only test clusters. A final snapshot also requires the permission to create one.
- * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DeleteReplicationGroup.html
- * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DeleteServerlessCache.html
- */
+/** The call for each kind of cluster. The functions' adapter cannot delete a node. */
 const deletions = {
-  group: {
-    permissions: ['elasticache:DeleteReplicationGroup', 'elasticache:CreateSnapshot'],
-    send: (client: ElastiCacheClient, id: string, snapshot: string | undefined) =>
-      client.send(new DeleteReplicationGroupCommand({ ReplicationGroupId: id, FinalSnapshotIdentifier: snapshot })),
-  },
+  group: { actions: ['DeleteReplicationGroup', 'CreateSnapshot', 'DescribeSnapshots'], send: removeGroup },
   node: {
-    permissions: ['elasticache:DeleteCacheCluster', 'elasticache:CreateSnapshot'],
-    send: (client: ElastiCacheClient, id: string, snapshot: string | undefined) =>
-      client.send(new DeleteCacheClusterCommand({ CacheClusterId: id, FinalSnapshotIdentifier: snapshot })),
+    actions: ['DeleteCacheCluster', 'CreateSnapshot', 'DescribeSnapshots'],
+    send: (client: ElastiCacheClient, id: string) => client.send(new DeleteCacheClusterCommand({ CacheClusterId: id })),
   },
   serverless: {
-    permissions: ['elasticache:DeleteServerlessCache', 'elasticache:CreateServerlessCacheSnapshot'],
-    send: (client: ElastiCacheClient, id: string, snapshot: string | undefined) =>
-      client.send(new DeleteServerlessCacheCommand({ ServerlessCacheName: id, FinalSnapshotName: snapshot })),
+    actions: ['DeleteServerlessCache', 'CreateServerlessCacheSnapshot', 'DescribeServerlessCacheSnapshots'],
+    send: removeServerless,
   },
 };
 
+/** Includes the permissions for the snapshot. */
 export const listDeletePermissions = (kind: TypedCluster['kind']): readonly string[] =>
-  deletions[kind ?? 'group'].permissions;
+  deletions[kind ?? 'group'].actions.map((action) => `elasticache:${action}`);
 
-/** Starts deleting a cluster with the caller's own permissions. Checks nothing, and never rejects. */
-export const deleteCluster = (
-  session: Session,
-  { region, id, kind, snapshot }: TypedCluster & { readonly snapshot: string | undefined },
-): Promise<CallResult<unknown>> =>
-  attempt<unknown>(() => deletions[kind ?? 'group'].send(session.connect(ElastiCacheClient, region), id, snapshot));
+/** Starts deleting a cluster with the caller's own permissions. Checks nothing, takes no snapshot, and never rejects. */
+export const deleteCluster = (session: Session, { region, id, kind }: TypedCluster): Promise<CallResult<unknown>> =>
+  attempt<unknown>(() => deletions[kind ?? 'group'].send(session.connect(ElastiCacheClient, region), id));

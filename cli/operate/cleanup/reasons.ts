@@ -1,4 +1,4 @@
-import { buildDeleteWithSnapshot, failedSnapshotAdvice } from '../../../functions/backups/deletion.ts';
+import { buildDeleteCommand, introduceDeletion, listDeletionSteps } from '../../../functions/backups/deletion.ts';
 import type { Advice } from '../../../functions/contract/advice.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { formatServiceState } from '../../../functions/restart/service-state.ts';
@@ -7,7 +7,7 @@ import { describeBlockingPolicy, parseDeniedAction } from '../../../functions/sh
 import { formatDuration } from '../../../functions/shared/time.ts';
 import type { Session } from '../../aws/session.ts';
 import { explainFailure } from '../../output/failure.ts';
-import { type Blocker, type Candidate, minIdleMs } from './decide.ts';
+import { type Blocker, minIdleMs } from './decide.ts';
 import { listDeletePermissions } from './delete-cluster.ts';
 import type { CleanupRow } from './remove-when-idle.ts';
 
@@ -60,6 +60,7 @@ export const describeDeleteFailure = (
   }: Pick<CleanupRow, 'candidate'> & { readonly failure: NonNullable<CleanupRow['failure']> },
 ): string => {
   const { code, detail } = failure;
+  if (code === 'SnapshotFailed') return detail;
   // The usual explanation of a denial refers to the policies in the stack outputs, and none of them allows a deletion.
   if (!isDenial(code) || describeBlockingPolicy(detail)) return explainFailure(detail, session.target(region));
   const permissions = new Set([
@@ -72,27 +73,40 @@ export const describeDeleteFailure = (
 /** The purpose of a command, and the command. */
 export type Remedy = readonly [purpose: string, command: Advice];
 
-/** Undefined if the operator only needs to try again, or to name the cluster. */
-export const findRemedy = ({ state, region, id, view }: Candidate, { code }: Blocker): Remedy | undefined => {
+/** The failures of a snapshot that another attempt is unlikely to fix. */
+const lastingFailure = /^SnapshotFailed|SnapshotQuotaExceeded|SnapshotFeatureNotSupported|^InvalidParameter/;
+
+/** Empty if the operator only needs to try again, or to name the cluster. */
+export const listRemedies = ({ candidate, decision, failure }: CleanupRow): readonly Remedy[] => {
+  const { state, region, id, view } = candidate;
   const { name, now } = state;
-  switch (code) {
+  const cluster = { ...valueOrUndefined(view), region, id };
+  if (!('code' in decision)) return [];
+  if (lastingFailure.test(failure?.code ?? ''))
+    return [
+      [
+        'If the snapshot keeps failing and you do not need the data, delete the cluster without one',
+        buildDeleteCommand(cluster),
+      ],
+    ];
+  switch (decision.code) {
     case 'NoParameter':
     case 'Published':
     case 'DnsRecord':
     case 'OldTasks':
     case 'NotWritable':
     case 'SuspectBackup':
-      return ['To see what needs attention first', gdfCommand('status', name)];
+      return [['To see what needs attention first', gdfCommand('status', name)]];
     case 'NoBackup':
-      return ['Unless a backup is still running, create one', gdfCommand('backup', name)];
+      return [['Unless a backup is still running, create one', gdfCommand('backup', name)]];
     case 'Unproven':
-      return ['To prove the backups', gdfCommand('restore', name, { test: true })];
+      return [['To prove the backups', gdfCommand('restore', name, { test: true })]];
     case 'NoMetrics':
-      return [
-        `If you have verified that no client uses a cluster without metrics, delete it yourself. ${failedSnapshotAdvice}`,
-        buildDeleteWithSnapshot({ region, id, kind: valueOrUndefined(view)?.kind }, now),
-      ];
+      return introduceDeletion(
+        'If you have verified that no client uses a cluster that gdf cannot check, delete it yourself',
+        listDeletionSteps(cluster, now),
+      );
     default:
-      return undefined;
+      return [];
   }
 };

@@ -6,7 +6,7 @@ import { formatRestoreFinding } from '../../../functions/backups/checks/findings
 import { getRecoveryRegion } from '../../../functions/backups/checks/recovery-region.ts';
 import { formatUntestedWarning, shortTtlHint } from '../../../functions/backups/checks/restore-test-status.ts';
 import { getIdIfAmbiguous, isSameCluster } from '../../../functions/backups/clusters.ts';
-import { buildDeleteWithSnapshot } from '../../../functions/backups/deletion.ts';
+import { introduceDeletion, listDeletionSteps } from '../../../functions/backups/deletion.ts';
 import { describeOrigin } from '../../../functions/backups/restore/empty.ts';
 import { type Cluster, getSpareId } from '../../../functions/contract/backup-clusters.ts';
 import { acceptCaveat, describeIsolation, entersIsolatedNetwork } from '../../../functions/contract/isolation.ts';
@@ -174,7 +174,7 @@ const blockOnExistingCluster = (
   const { cache } = move;
   const { region: to, id } = move.to;
   const isSpare = id === getSpareId(cache, to);
-  const { status, kind, backup, globalReplicationGroupId } = cluster;
+  const { status, backup, globalReplicationGroupId } = cluster;
   const { again: retryCommand, compare, restore } = buildMoveCommands(move);
   const cause = `${id} already exists in ${to}, and the restore needs its ID`;
   const retrySuggestion: SuggestedCommand = ['After it has been deleted', retryCommand];
@@ -199,12 +199,12 @@ const blockOnExistingCluster = (
   return toBlockedMove(
     backup === undefined ? cause : `${cause}. It was restored ${describeOrigin(backup)}`,
     // `gdf cleanup` keeps every cluster while the active one rejects writes, which a move may be meant to end.
-    isCacheWritable(context.state)
-      ? ['If you no longer need it, delete it', cleanup]
-      : [
+    ...(isCacheWritable(context.state)
+      ? [['If you no longer need it, delete it', cleanup] as const]
+      : introduceDeletion(
           'When the SetTypeCmds metric stays at zero on each of its primary nodes, delete it',
-          buildDeleteWithSnapshot({ ...move.to, kind }, context.state.now),
-        ],
+          listDeletionSteps({ ...cluster, ...move.to }, context.state.now),
+        )),
     retrySuggestion,
     ['Or, to see what it currently contains', compare],
   );

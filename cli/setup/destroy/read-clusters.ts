@@ -1,8 +1,8 @@
 import { clusters } from '../../../functions/aws/clusters.ts';
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
-import { buildDeleteCommand, buildDeleteWithSnapshot } from '../../../functions/backups/deletion.ts';
+import { buildDeleteCommand, listDeletionSteps } from '../../../functions/backups/deletion.ts';
 import { advice } from '../../../functions/contract/advice.ts';
-import { getTestClusterId, listCacheClusters } from '../../../functions/contract/backup-clusters.ts';
+import { type Cluster, getTestClusterId, listCacheClusters } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import type { Region } from '../../../functions/contract/region.ts';
 import { valueOrUndefined } from '../../../functions/shared/call-result.ts';
@@ -11,13 +11,14 @@ import { findHighestEpochValue } from '../../../functions/state/published-parame
 import { mapWithConcurrency } from '../../aws/concurrency.ts';
 import { callWithTimeout } from '../../aws/connect-to-aws.ts';
 import type { Session } from '../../aws/session.ts';
+import { buildCleanupCommand } from '../../inspect/cache/cleanup-command.ts';
 import { readParameters } from '../../inspect/cache/read-cache.ts';
 import { explainFailure } from '../../output/failure.ts';
 import { formatForTerminal } from '../../output/format-advice.ts';
 import type { Leftover } from './leftovers.ts';
 
 interface RestoredClusters {
-  /** The clusters that are in use, or may be. They never get a delete command. */
+  /** The clusters that are in use, or may be. They never get a delete command. Also what to check about the others. */
   readonly warnings: string[];
   readonly leftovers: Leftover[];
 }
@@ -56,19 +57,30 @@ const readCacheClusters = async (
       );
     const view = valueOrUndefined(read);
     if (!view || !(view.backup ?? view.testedBy) || view.status === 'deleting') continue;
-    const cluster = { region, id, kind: view.kind };
+    const cluster = { ...view, region, id };
     const resource = `the restored cluster ${id} in ${region}`;
     if (view.globalReplicationGroupId || (id !== testId && (!inUse || isSameCluster(inUse, cluster)))) {
       const verb = isSameCluster(inUse, cluster) ? 'use' : 'may use';
       warnings.push(`Clients of ${name} ${verb} ${resource}. Keep it, its network and its password.`);
       continue;
     }
-    const command = id === testId ? buildDeleteCommand(cluster) : buildDeleteWithSnapshot(cluster, world.clock.now());
+    const commands =
+      id === testId
+        ? [buildDeleteCommand(cluster)]
+        : listDeletionSteps(cluster, world.clock.now()).map(([, command]) => command);
     leftovers.push({
       resource,
       cost: 'billed like any cache',
-      removal: [formatForTerminal(session, advice`${command}`)],
+      removal: commands.map((command) => formatForTerminal(session, command)),
     });
+    if (id !== testId) warnings.push(recommendCleanup(session, cluster));
   }
   return { warnings, leftovers };
 };
+
+/** `gdf cleanup` checks the DNS record, the ECS tasks and the traffic, but it needs the stacks. */
+const recommendCleanup = (session: Session, cluster: Cluster): string =>
+  formatForTerminal(
+    session,
+    advice`The commands for ${cluster.id} do not check whether clients still use it, and you must repeat the second one until the snapshot is available. While the stacks exist, delete it with this instead: ${buildCleanupCommand(session.config, [cluster])}`,
+  );

@@ -62,6 +62,12 @@ export const describeGroup = async (
   );
 };
 
+/** Returns a node with this role, or else any node. Undefined in cluster mode, where a snapshot covers the whole group. */
+export const findSnapshotNode = (group: ReplicationGroup, role: string): string | undefined => {
+  const nodes = group.ClusterEnabled ? [] : (group.NodeGroups?.[0]?.NodeGroupMembers ?? []);
+  return (nodes.find(({ CurrentRole }) => CurrentRole === role) ?? nodes[0])?.CacheClusterId;
+};
+
 const toMemberView = (group: ReplicationGroup): MemberView => {
   const { ConfigurationEndpoint, NodeGroups, GlobalReplicationGroupInfo: globalInfo } = group;
   const allShards = requireField(NodeGroups, 'shards');
@@ -103,8 +109,10 @@ const toClusterView = (group: ReplicationGroup): ClusterView => {
   const replicas = nodes.flatMap(({ CurrentRole, CacheClusterId = [] }) =>
     CurrentRole === 'replica' ? CacheClusterId : [],
   );
+  const snapshotNode = findSnapshotNode(group, 'primary');
   return {
     status: requireField(group.Status, 'a status'),
+    ...(snapshotNode && { snapshotNode }),
     ...(group.CacheNodeType && { nodeType: group.CacheNodeType }),
     ...(replicas.length > 0 && { replicas }),
     ...parseClusterDescription(group.Description),

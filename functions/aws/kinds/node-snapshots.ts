@@ -9,7 +9,7 @@ import {
 import type { Snapshots, SnapshotView } from '../../backup-ports.ts';
 import type { ClusterSettings } from '../../contract/manifest.ts';
 import { ignoreError, requireField } from '../responses.ts';
-import { describeGroup } from './group.ts';
+import { describeGroup, findSnapshotNode } from './group.ts';
 import { isStandaloneNode } from './node.ts';
 
 /**
@@ -25,9 +25,7 @@ export const createNodeSnapshots = (client: ElastiCacheClient, mayBeStandalone: 
     if (mayBeStandalone(id) && (await isStandaloneNode(client, id))) return { CacheClusterId: id };
     const group = await describeGroup(client, id);
     if (group.ClusterEnabled) return { ReplicationGroupId: id };
-    const nodes = group.NodeGroups?.[0]?.NodeGroupMembers ?? [];
-    const node = nodes.find(({ CurrentRole }) => CurrentRole === role) ?? nodes[0];
-    return { CacheClusterId: requireField(node?.CacheClusterId, 'a node') };
+    return { CacheClusterId: requireField(findSnapshotNode(group, role), 'a node') };
   };
 
   return {

@@ -7,9 +7,8 @@ import { maxIdLength } from '../../contract/kinds.ts';
 import type { Region } from '../../contract/region.ts';
 import type { RestoreCheck, RestoreFinding } from '../../contract/restore-checks.ts';
 import { gdfCommand } from '../../paging/pages/gdf-command.ts';
-import { isUsableStatus } from '../catalog.ts';
 import { getIdIfAmbiguous, isSameCluster } from '../clusters.ts';
-import { buildDeleteCommand, buildDeleteWithSnapshot } from '../deletion.ts';
+import { buildDeleteCommand } from '../deletion.ts';
 import { formatLastKeyCount } from '../restore/compare-clusters.ts';
 import type { Finding } from './findings.ts';
 import { formatRestoreTestAdvice, formatUntestedWarning } from './restore-test-status.ts';
@@ -44,9 +43,8 @@ interface RegionContext {
   /** The cache is a backup copy of a datastore, so parameters do not apply. */
   readonly isCopy?: boolean;
   readonly isUnproven?: boolean | undefined;
-  /** The reader uses gdf. A page keeps the AWS CLI command, because its reader may not. */
+  /** The reader uses gdf. The reader of a page may not. */
   readonly hasGdf?: boolean;
-  readonly now: Date;
 }
 
 /**
@@ -136,7 +134,7 @@ const checkSpareReported = ({ cache, region, reported }: RegionContext): readonl
 };
 
 const describeCleanup = (
-  { deployment, name, cache, region, isCopy, isUnproven, hasGdf, now }: RegionContext,
+  { deployment, name, cache, region, isCopy, isUnproven, hasGdf }: RegionContext,
   { id, cluster, lastKeyCount }: ClusterSlot,
 ): string => {
   if (cluster?.status === 'deleting') return 'Wait until ElastiCache has deleted it.';
@@ -153,16 +151,19 @@ const describeCleanup = (
       advice`Keep it for now, because ${formatUntestedWarning(name)}. ${formatRestoreTestAdvice(name)}. ${compareAdvice}`,
     );
   const keyCount = formatLastKeyCount(id, lastKeyCount);
-  if (hasGdf && !isCopy) {
-    // `gdf cleanup` deletes an original cluster only by ID, and first explains what that means for Terraform.
-    const purpose = cluster?.backup === undefined ? 'see how to delete it' : 'delete it';
-    const cleanup = advice`To check that it is idle and ${purpose}, run: ${gdfCommand('cleanup', name)}`;
-    return print(deployment, joinAdvice([...keyCount, cleanup], ' '));
-  }
-  // A cluster that clients have left may contain writes that are not in any backup.
-  const buildDeletion = isCopy || !isUsableStatus(cluster?.status) ? buildDeleteCommand : buildDeleteWithSnapshot;
-  const deletion = advice`When no restore is using it and nobody needs its keys, delete it (${buildDeletion({ region, id, kind: cluster?.kind }, now)}).`;
-  return print(deployment, isCopy ? deletion : joinAdvice([...keyCount, advice`${compareAdvice}.`, deletion], ' '));
+  if (isCopy || (!hasGdf && cluster?.status.endsWith('failed')))
+    return print(
+      deployment,
+      advice`When no restore is using it and nobody needs its keys, delete it (${buildDeleteCommand({ ...cluster, region, id })}).`,
+    );
+  // `gdf cleanup` deletes an original cluster only by ID, and first explains what that means for Terraform.
+  const purpose = cluster?.backup === undefined ? 'see how to delete it' : 'delete it';
+  const cleanup = advice`To check that it is idle and ${purpose}, run: ${gdfCommand('cleanup', name)}`;
+  // The commands that wait for a snapshot are too long for the first lines of a page.
+  const steps = hasGdf
+    ? cleanup
+    : advice`${compareAdvice}. ${cleanup}. Without gdf, a dry run of a restore shows the AWS CLI commands.`;
+  return print(deployment, joinAdvice([...keyCount, steps], ' '));
 };
 
 const examples = {

@@ -254,7 +254,6 @@ const checkRecoveryRegion = async (
     inUse: parameter && getPublishedCluster(cache, parameter),
     clusters: valueOrUndefined(readResult) ?? [],
     reported: valueOrUndefined(reported),
-    now: ports.clock.now(),
   });
 };
 

@@ -1,8 +1,8 @@
 import type { ClusterView } from '../../backup-ports.ts';
-import { advice, formatAwsCommand, gdf, print } from '../../contract/advice.ts';
+import { advice, gdf, print } from '../../contract/advice.ts';
 import { emptyOrigin } from '../../contract/lineage.ts';
 import { formatUntestedWarning } from '../checks/restore-test-status.ts';
-import { buildDeleteCommand, buildDeleteWithSnapshot, failedSnapshotAdvice } from '../deletion.ts';
+import { buildDeleteCommand, describeDeletion } from '../deletion.ts';
 import { formatKeyCount, formatLastKeyCount } from './compare-clusters.ts';
 import { describeOrigin } from './empty.ts';
 import { describeFailedCluster } from './evaluate-restored.ts';
@@ -60,7 +60,7 @@ const adviseKeepingCluster = ({ request: { cache } }: RestoreContext): string =>
 
 /** Describes a cluster that the parameter does not point to. */
 const describeUnusedCluster = (
-  { backup: origin, kind }: ClusterView,
+  { backup: origin, kind, snapshotNode }: ClusterView,
   backup: string,
   facts: RestoreContext,
 ): string => {
@@ -75,27 +75,26 @@ const describeUnusedCluster = (
       facts.deployment,
       advice`${description}. Some clients may be using it, so check ${gdf('status')} first`,
     );
-  const deletion = formatAwsCommand(
-    isUsed || origin === undefined
-      ? buildDeleteWithSnapshot({ region, id, kind }, now)
-      : buildDeleteCommand({ region, id, kind }),
+  const deletion = print(
+    facts.deployment,
+    isUsed === false && origin !== undefined
+      ? advice`delete it first: ${buildDeleteCommand({ region, id, kind })}`
+      : advice`delete it first. ${describeDeletion({ region, id, kind, snapshotNode }, now)}`,
   );
   const cutoverOptions = facts.candidates
     ? `--existing --cluster-id ${id} ("existing": true, "clusterId": "${id}")`
     : '--existing ("existing": true)';
   const mustKeep = facts.isUnproven && origin === undefined;
-  const alternative = mustKeep ? adviseKeepingCluster(facts) : `delete it first: ${deletion}`;
+  const alternative = mustKeep ? adviseKeepingCluster(facts) : deletion;
   const { oldCluster, lastKeyCount } = facts;
   const keyCount =
     oldCluster?.count.outcome === 'answered' ? [formatKeyCount(oldCluster)] : formatLastKeyCount(id, lastKeyCount);
   const contents = [`${description}.`, ...keyCount].join(' ');
   if (oldCluster?.isUnresponsive)
-    return mustKeep
-      ? `${contents} It is not responding. For now, ${alternative}`
-      : `${contents} It is not responding. To restore under its ID, ${alternative}. ${failedSnapshotAdvice}`;
+    return `${contents} It is not responding. ${mustKeep ? 'For now' : 'To restore under its ID'}, ${alternative}`;
   return sourceDatastore === undefined
     ? `${contents} If it has the right data, move clients to it with ${cutoverOptions}. Otherwise, ${alternative}`
-    : `${description}. If you do not need its data, delete it first: ${deletion}`;
+    : `${description}. If you do not need its data, ${deletion}`;
 };
 
 /**

@@ -69,6 +69,12 @@ export const listReportNotes = ({
 export const findReportedTimeout = ({ codedNotes = [] }: Pick<RestoreReport, 'codedNotes'>): CacheTimeout | undefined =>
   CacheTimeout.safeParse(codedNotes.find(({ code }) => code === 'TimedOut')?.timeout).data;
 
+/** Returns how to snapshot the group that blocks a rollback. Earlier releases would reject this fact in the report. */
+export const findSnapshotSource = ({
+  codedNotes = [],
+}: Pick<RestoreReport, 'codedNotes'>): { readonly node?: string | undefined } | undefined =>
+  wordings.SnapshotSource.values.safeParse(codedNotes.find(({ code }) => code === 'SnapshotSource')).data;
+
 const isKnown = (code: string): code is NoteCode => Object.hasOwn(wordings, code);
 
 interface Traits {
@@ -227,6 +233,11 @@ const wordings = {
     { id: text, isEmpty: flag },
     ({ id, isEmpty }) =>
       `${id} was already requested ${isEmpty ? 'without data' : 'from this backup'}. The run will use it.`,
+  ),
+  SnapshotSource: define(
+    { severity: 'routine' },
+    { id: text, node: text.optional() },
+    ({ id, node }) => `A snapshot of ${id} would be taken from ${node ?? 'all of its shards'}.`,
   ),
 
   // A cutover to an existing cluster.

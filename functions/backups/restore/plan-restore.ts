@@ -88,6 +88,9 @@ const buildPlan: typeof planRestore = (facts, buildRequest) => {
       ...(request.dryRun && !request.empty ? suggestEmptyStart(facts) : []),
       ...getClusterNotes(createRequest, { ...facts, manifest: backup.manifest }),
       ...(request.empty ? [] : getChoiceNotes(backup, facts)),
+      clusterBlocker?.isActiveCluster &&
+        request.dryRun &&
+        !cluster?.kind && { code: 'SnapshotSource', id, node: cluster?.snapshotNode },
       isResumed && { code: 'AlreadyRequested', id, isEmpty: request.empty === true },
     ),
     ...(changes.length > 0 && { findings: changes }),

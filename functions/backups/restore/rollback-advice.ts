@@ -8,7 +8,8 @@ import { gdfCommand, toGdfCommand } from '../../paging/pages/gdf-command.ts';
 import type { Page } from '../../paging/pages/page.ts';
 import { getDnsAction } from '../../publication/dns-advice.ts';
 import { getRecoveryRegion } from '../checks/recovery-region.ts';
-import { buildDeleteWithSnapshot, buildDeletionWaitStep } from '../deletion.ts';
+import { buildDeletionWaitStep, introduceDeletion, listDeletionSteps } from '../deletion.ts';
+import { findSnapshotSource } from './notes.ts';
 
 type Guidance = Pick<Page, 'action' | 'facts' | 'requests' | 'commands'>;
 
@@ -62,20 +63,29 @@ export const buildRollbackAdvice = (report: RestoreReport, cache: BackedUpCache)
 };
 
 const listInPlaceRollbackSteps = (
-  { region, replicationGroupId: id, kind, closedAt }: RestoreReport,
+  report: RestoreReport,
   request: Omit<PageRequest, 'label'>,
-): readonly PageCommand[] => [
-  {
-    label: `1. To roll back in ${region}, delete ${id} with a final snapshot`,
-    command: buildDeleteWithSnapshot({ region, id, kind }, new Date(closedAt)),
-  },
-  {
-    label: `2. Wait until it is gone. ${buildDeletionWaitStep({ region, id, kind }).how}`,
-    command: buildDeletionWaitStep({ region, id, kind }).command,
-  },
-  {
-    label: '3. Restore the backup',
-    gdf: toGdfCommand(request),
-    command: advice`Start an execution of the "${machineName(names.restore)}" state machine in ${region} with:\n${JSON.stringify(request.input)}`,
-  },
-];
+): readonly PageCommand[] => {
+  const { region, replicationGroupId: id, kind, closedAt } = report;
+  const source = findSnapshotSource(report);
+  const cluster = { region, id, kind, snapshotNode: source?.node };
+  // An earlier release reports neither the cluster mode nor the node.
+  const hint =
+    kind || source
+      ? ''
+      : '. With cluster mode disabled, give its primary node as --cache-cluster-id instead of the group in this step';
+  const deletion = introduceDeletion(
+    `To roll back in ${region}, delete ${id}${hint}`,
+    listDeletionSteps(cluster, new Date(closedAt)),
+  );
+  const wait = buildDeletionWaitStep(cluster);
+  return [
+    ...deletion.map(([label, command]) => ({ label, command })),
+    { label: `Wait until it is gone. ${wait.how}`, command: wait.command },
+    {
+      label: 'Restore the backup',
+      gdf: toGdfCommand(request),
+      command: advice`Start an execution of the "${machineName(names.restore)}" state machine in ${region} with:\n${JSON.stringify(request.input)}`,
+    },
+  ].map((step, index) => ({ ...step, label: `${index + 1}. ${step.label}` }));
+};

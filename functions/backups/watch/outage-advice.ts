@@ -33,7 +33,7 @@ import { isLatestRestore } from '../advice/restore-targets.ts';
 import { formatRestoreFinding } from '../checks/findings.ts';
 import { describeSettingsToAdd, getRecoveryRegion } from '../checks/recovery-region.ts';
 import { getIdIfAmbiguous } from '../clusters.ts';
-import { buildDeleteCommand, buildDeleteWithSnapshot, failedSnapshotAdvice } from '../deletion.ts';
+import { buildDeleteCommand, introduceDeletion, listDeletionSteps } from '../deletion.ts';
 import { type CountedCluster, formatKeyCount, isEmpty } from '../restore/compare-clusters.ts';
 import { describeOrigin, getResumeOptions } from '../restore/empty.ts';
 import type { ObservedCacheOutage } from './observed-outage.ts';
@@ -248,6 +248,15 @@ const listFailedClusterCommands = ({
     ? [{ label: `To delete ${id}`, command: buildDeleteCommand({ region, id, kind: existingCluster.kind }) }]
     : [];
 
+const listDeletionCommands = (
+  { restoreTarget: region, id, unused, now }: AdviceInput,
+  purpose: string,
+): readonly PageCommand[] =>
+  introduceDeletion(purpose, listDeletionSteps({ ...unused, region, id }, now)).map(([label, command]) => ({
+    label,
+    command,
+  }));
+
 const buildRestoreAfterDeletion = ({ name, restoreTarget: targetRegion, id }: AdviceInput): PageRequest => ({
   ...buildRestoreRequest(name, targetRegion, `To restore the latest backup, once ${id} is deleted`),
   purpose: 'ReplaceCluster',
@@ -270,7 +279,6 @@ const adviseOnExistingCluster = (input: AdviceInput): Guidance => {
     id,
     countedCluster: keyCount,
     unused: existingCluster,
-    now,
   } = input;
   const toCutoverRequest = (label: string): PageRequest =>
     buildCutoverRequest(input, { region: targetRegion, id }, label);
@@ -305,8 +313,6 @@ const adviseOnExistingCluster = (input: AdviceInput): Guidance => {
     };
   if (entersIsolatedNetwork(cache, { from: published, to: targetRegion }))
     return adviseOnIsolatedCluster(input, keyCount);
-  const cluster = { region: targetRegion, id, kind: existingCluster?.kind };
-  const deletion = isEmpty(keyCount) ? buildDeleteCommand(cluster) : buildDeleteWithSnapshot(cluster, now);
   const restoreDryRun = {
     ...buildRestoreDryRunRequest(name, targetRegion, 'Otherwise, to see what a restore would require'),
     condition: 'if' as const,
@@ -348,23 +354,19 @@ const adviseOnExistingCluster = (input: AdviceInput): Guidance => {
       { ...acceptRequest, input: { ...acceptRequest.input, accept: true }, condition: 'once' },
       ...(canRestore ? [mayDelete ? buildRestoreAfterDeletion(input) : restoreDryRun] : []),
     ],
-    commands: mayDelete ? [{ label: `If you do not need any data in ${id}, delete it`, command: deletion }] : [],
+    commands: mayDelete ? listDeletionCommands(input, `If you do not need any data in ${id}, delete it`) : [],
   };
 };
 
 /** Clients cannot move to such a cluster, and its keys cannot be counted. It is usually left from an earlier outage. */
 const adviseOnUnresponsiveCluster = (input: AdviceInput, mayDelete: boolean): Guidance => {
-  const { published, restoreTarget: region, id, unused, now } = input;
+  const { published, restoreTarget: region, id } = input;
   const blocker = `${id} is not responding either, and a restore in ${region} cannot start while it exists.`;
   if (!mayDelete) return { action: `Repair the cluster in ${published}.`, facts: [blocker] };
-  const deletion = buildDeleteWithSnapshot({ region, id, kind: unused?.kind }, now);
   return {
     action: `${formatOutageCondition(toStepFacts(input))}, delete ${id} and restore the cache.`,
-    facts: [
-      blocker,
-      advice`To delete ${id}, which clients do not use, with a final snapshot: ${deletion}`,
-      `${failedSnapshotAdvice}.`,
-    ],
+    facts: [blocker],
+    commands: listDeletionCommands(input, `Clients do not use ${id}, so you can delete it`),
     requests: [buildRestoreAfterDeletion(input)],
   };
 };

@@ -37,8 +37,8 @@ export const scalingsIn = reading('a command that scales a service', ({ text }) 
   })),
 );
 
-export const keepsSnapshot = reading('a deletion with a final snapshot', ({ text, result = text }) =>
-  /--final-snapshot-(identifier|name)/.test(result),
+export const keepsSnapshot = reading('a deletion that depends on an available snapshot', ({ text, result = text }) =>
+  /available && aws .*--final-snapshot-(identifier|name)/.test(result),
 );
 
 export const cleanupsIn = reading('a command that cleans up', ({ text, result = text }) =>

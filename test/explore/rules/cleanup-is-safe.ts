@@ -2,7 +2,7 @@ import type { Deletion } from '../deletions.ts';
 import { type Finding, formatStoryTime, MINUTE_MS, type Story } from '../story.ts';
 
 /**
- * gdf deletes no cluster that is in use, and none without a final snapshot. It deletes a cluster that no restore
+ * gdf deletes no cluster that is in use, and none before its snapshot is available. It deletes a cluster that no restore
  * created, or that clients never had, only if its ID is named.
  */
 export const cleanupIsSafe = (story: Story): readonly Finding[] =>

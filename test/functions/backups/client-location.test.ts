@@ -82,7 +82,9 @@ const adviceOf = (more: object, cluster = {}): string =>
     .join();
 
 test('no finding deletes a member of a Global Datastore, or moves clients to a copy', () => {
-  expect(adviceOf({})).toMatch(/--existing.*delete it.*--final-snapshot/);
+  expect(adviceOf({})).toMatch(/--existing.*delete it, run: gdf cleanup catalog. Without gdf/);
+  expect(adviceOf({}, { status: 'modifying' })).not.toContain('aws ');
+  expect(adviceOf({}, { status: 'create-failed' })).toContain('delete it (aws');
   expect(adviceOf({}, { globalReplicationGroupId: 'g' })).not.toMatch(/delete/);
   expect(adviceOf({}, { status: 'deleting' })).toMatch(/^(?!.*delete it).*Wait until/);
   expect(adviceOf({ clusters: [{ id: 'one' }] })).toMatch(/^To fix this, add this/);
@@ -101,7 +103,7 @@ test.each([
   ['^$', undefined, [foreign, restored], [spare]],
   ['^$', atHome, [foreign, undefined], undefined],
   ['Deploy this release', atHome, [foreign, undefined], [atHome]],
-  ['--cluster-id catalog-use1 .*id catalog-use1 --final-snapshot', spare, [foreign, restored], [spare]],
+  ['--cluster-id catalog-use1 .*gdf cleanup', spare, [foreign, restored], [spare]],
   ['Choose a different ID in restore.us-east-1.spare', atHome, [foreign, foreign], [spare]],
 ])('a Region with a spare needs a free id that both Regions know: %s', (words, inUse, [first, second], reported) => {
   const clusters = [

@@ -157,7 +157,6 @@ test('a cluster that is being restored does not block a restore', () => {
       cache: catalog,
       region: away,
       inUse: atHome,
-      now,
       clusters: [{ id: 'catalog-usw2', cluster: { status, backup: 'b' } }],
     });
   expect([found('creating').length, found('available').length]).toEqual([0, 1]);

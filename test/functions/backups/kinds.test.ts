@@ -4,7 +4,11 @@ import { checkPrerequisites } from '../../../functions/backups/checks/check-prer
 import { checkRecoveryRegionClusters, describeTestBlocker } from '../../../functions/backups/checks/recovery-region.ts';
 import { buildUntestedCacheFinding } from '../../../functions/backups/checks/restore-test-status.ts';
 import { sumShardContents } from '../../../functions/backups/contents.ts';
-import { buildDeleteWithSnapshot, buildDeletionWaitStep } from '../../../functions/backups/deletion.ts';
+import {
+  buildDeletionWaitStep,
+  buildFinalSnapshotName,
+  describeDeletion,
+} from '../../../functions/backups/deletion.ts';
 import { pointsToPreviousCluster } from '../../../functions/backups/restore/client-location.ts';
 import { buildCreateRequest } from '../../../functions/backups/restore/create-cluster-request.ts';
 import { evaluateRestoredShards, hasRestoreProvenCache } from '../../../functions/backups/restore/evaluate-restored.ts';
@@ -58,8 +62,14 @@ test.each([
   ],
 ] as const)('a cache of kind %s has its own deletion commands', (kind, deletion, waiting) => {
   const { how, command } = buildDeletionWaitStep({ ...atHome, kind });
-  expect(formatAwsCommand(buildDeleteWithSnapshot({ ...atHome, kind }, now))).toMatch(deletion);
+  expect(print({ account: '' }, describeDeletion({ ...atHome, kind }, now))).toMatch(deletion);
   expect(`${how} ${formatAwsCommand(command)}`).toMatch(waiting);
+});
+
+test('clusters with long, similar IDs get different snapshot names that ElastiCache accepts', () => {
+  const names = ['', '-b'].map((end) => buildFinalSnapshotName(`my-production-catalog-us-east-1${end}`, now));
+  expect(names[0]).not.toBe(names[1]);
+  for (const name of names) expect(name).toMatch(/^(?!.*--)final-[a-z0-9-]{1,34}$/);
 });
 
 test('a serverless cache is requested with its limits and subnets, and without nodes', () => {

@@ -92,7 +92,7 @@ test('a cluster that cannot be deleted is paged after two hours, every day, and 
 });
 
 test.each([
-  [{ backup: manifest.backup }, 'delete it (aws'],
+  [{ backup: manifest.backup }, 'gdf cleanup catalog'],
   [{}, 'Choose a different ID'],
 ])('a cluster that has the id of the restored one is paged after a day: %j', async (origin, advice) => {
   const { seen, turn } = aRegion({ 'catalog-usw2': { ...origin, status: 'available' } });

@@ -49,7 +49,9 @@ test('a dead cluster in the way is deleted with a snapshot, unless the cache is 
   const countedCluster = { ...counted(home), isUnresponsive: true };
   const blocked = { inUse: spare, restoreTarget: atHome, unused: { status: 'available' }, countedCluster };
   const page = pageOf(blocked);
-  expect(textOf(page)).toMatch(/--replication-group-id catalog-use1 --final-snapshot/);
+  expect(page.commands.map(({ command }) => printed(command)).join()).toMatch(
+    /create-snapshot.*available && .*delete-/,
+  );
   expect(page.requests).toMatchObject([{ purpose: 'ReplaceCluster', input: { cache: 'catalog' } }]);
   expect(textOf(pageOf({ ...blocked, cache: { ...withSpare, kind: 'serverless' } }))).not.toMatch(/delete/);
 });

@@ -360,7 +360,7 @@ test.each<[string, Page, cache?: typeof catalog]>([
   ['OK|not confirmed|gdf status|', buildCacheRecoveredPage({ ...seen, hasUnconfirmed: true })],
   ['OK|catalog.internal cannot reach|to new.host|', buildCacheRecoveredPage(answering({ dns }))],
   [
-    'ALARM||soon, delete catalog-usw2|^(?!.*--final-snapshot).*delete-replication',
+    'ALARM||soon, delete catalog-usw2|create-snapshot.*available && .*delete-replication',
     buildCacheDownPage({ ...seen, unused: { status: 'available' }, countedCluster: counted(away, 0) }),
   ],
   ['OK|||^(?!.*will not move)', buildCacheRecoveredPage({ ...seen, run: { ...aRun, asked: { existing: true } } })],

@@ -249,7 +249,8 @@ test('a cutover reports how many keys each cluster currently holds', () => {
 test.each<[string, RegExp | undefined, ReturnType<typeof planned>]>([
   ['half the keys', undefined, moving(100, 50)],
   ['far fewer keys', /less than half as many keys as catalog-use1/, moving(100, 40)],
-  ['no key, from a cluster that has only our own', undefined, moving(2, 0)],
+  ['no key, from an empty cluster', undefined, moving(0, 0)],
+  ['no key, from a cluster with one', /less than half/, moving(1, 0)],
   ['keys that cannot be counted', /are unknown/, moving(100, undefined)],
   ['far fewer keys than the backup of a lost cluster', /of the 100 keys in the backup/, moving(undefined, 20)],
   ['the unexpired keys of that backup', undefined, moving(undefined, 20, cluster('available', manifest.backup))],

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { buildDeleteCommand } from '../../../functions/backups/deletion.ts';
+import { buildDeleteCommand, describeDeletion } from '../../../functions/backups/deletion.ts';
 import { describeFailedCluster } from '../../../functions/backups/restore/evaluate-restored.ts';
 import { advice, formatAwsCommand, gdf, print } from '../../../functions/contract/advice.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
@@ -16,6 +16,7 @@ test.each([unnamedDeployment, staging])('the commands of a finding that %j store
 test.each([
   describeFailedCluster({ region: 'us-west-2', replicationGroupId: 'c' }, 'create-failed'),
   `${formatAwsCommand(buildDeleteCommand({ region: 'us-west-2', id: 'c', kind: undefined }))} Then ${formatAwsCommand(buildDeleteCommand({ region: 'us-west-2', id: 'd', kind: undefined }))}`,
+  print(unnamedDeployment, describeDeletion({ region: 'us-west-2', id: 'c' }, new Date(0))),
   'aws elasticache wait replication-group-deleted --region us-west-2',
 ])('each AWS CLI command gets the options that were passed to gdf: %s', (text) => {
   expect(print(inTerminal, parseStoredAdvice(text))).toBe(text.replaceAll('aws ', 'aws --profile ops '));
