@@ -1,5 +1,7 @@
 import { expect, test } from '@jest/globals';
 import { classifyServices } from '../../cli/operate/move-together/clients.ts';
+import type { MoveRow } from '../../cli/operate/move-together/move-row.ts';
+import { compareWithConfirmed } from '../../cli/operate/move-together/prepare.ts';
 import { selectCaches } from '../../cli/operate/move-together/request.ts';
 import { isStillWritten, showsWriterDuringMove } from '../../cli/operate/move-together/writers.ts';
 import type { Config } from '../../functions/contract/config.ts';
@@ -98,4 +100,19 @@ test.each([
   ['a few more than the health checks in every minute', [[15, 15, 15]], true],
 ])('if CloudWatch shows %s since the backup (%j), writes were lost: %s', (_, shards, expected) => {
   expect(showsWriterDuringMove(pointsOf(shards))).toBe(expected);
+});
+
+test.each([
+  ['monday', 'planned'],
+  ['tuesday', 'held'],
+])('if the backup of monday was confirmed, the cutover to a cluster with that of %s is %s', (backup, outcome) => {
+  const confirmed = {
+    name: 'catalog',
+    outcome: 'planned',
+    ok: true,
+    from: east,
+    copy: { backup: 'monday' },
+  } as MoveRow;
+  const ready = { ...confirmed, move: { to: { id: 'c' } }, cutover: {}, copy: { backup } } as MoveRow;
+  expect(compareWithConfirmed(ready, confirmed).outcome).toBe(outcome);
 });

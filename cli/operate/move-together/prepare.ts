@@ -125,7 +125,7 @@ export const checkAgain = async (
 };
 
 /** Blocks anything that the user has not confirmed. Pure. */
-const compareWithConfirmed = (row: MoveRow, confirmed: MoveRow): MoveRow => {
+export const compareWithConfirmed = (row: MoveRow, confirmed: MoveRow): MoveRow => {
   if (row.outcome === 'unchanged') return row;
   const conflict =
     row.move && confirmed.move && findConflictingChange(confirmed.move, [confirmed.move.state, row.move.state]);
