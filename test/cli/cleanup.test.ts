@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { buildCleanupCommand } from '../../cli/inspect/cache/cleanup-command.ts';
 import type { CacheRegion, CacheState } from '../../cli/inspect/cache/read-cache.ts';
 import { type Candidate, decideCleanup } from '../../cli/operate/cleanup/decide.ts';
-import { describeDeleteFailure } from '../../cli/operate/cleanup/reasons.ts';
+import { describeDeleteFailure, listRemedies } from '../../cli/operate/cleanup/reasons.ts';
 import { selectCandidates, selectClusters } from '../../cli/operate/cleanup/select.ts';
 import { type ClusterMetrics, evaluateUsage, type Usage } from '../../cli/operate/cleanup/usage.ts';
 import config from '../../failover.config.ts';
@@ -55,6 +55,7 @@ const aCandidate = ({ movedMs = hourMs, state, active, unused, view, usage, ...m
   return {
     ...abroad,
     isNamed: false,
+    deployments: [],
     view: unused?.cluster ?? cluster,
     dns: answered(activeHost),
     usage: answered({ hosts: [oldHost], keys: 200, ...idle, ...usage }),
@@ -78,11 +79,14 @@ const service = (state: string) => ({
 const pointingTo = (primary: string) => ({ published: answered({ ...parameter, primary }) });
 const nowhere = { published: answered(undefined) };
 const emptied = { active: { notes: notes(atHome.id, 0) } };
+const otherFile = { deployments: [{ region: home, result: answered({ isOther: true }) }] };
 const moreKeys = { keys: 201 };
 
 test.each<[string, string, Changes]>([
   ['nothing uses it', 'delete', {}],
   ['its only key is the heartbeat', 'delete', { ...emptied, usage: { keys: 1 }, view: { kind: 'serverless' } }],
+  ['another file is deployed', 'skip ConfigDiffers', otherFile],
+  ['the deployment cannot be read', 'skip Unreadable', { deployments: [{ region: home, result: denied }] }],
   ['it is gone', 'absent', { unused: { cluster: answered(undefined) } }],
   ['it is being deleted', 'deleting', { view: { status: 'deleting' } }],
   ['it cannot be described', 'skip Unreadable', { unused: { cluster: denied } }],
@@ -179,6 +183,16 @@ test.each<[string, string, string, Changes]>([
   ],
 ])('if %s: %s, and by name: %s', (_, unnamed, named, changes) => {
   expect([false, true].map((isNamed) => verdictOf(aCandidate({ ...changes, isNamed })))).toEqual([unnamed, named]);
+});
+
+test.each<[string, number, Changes]>([
+  ['is idle', 2, {}],
+  ['was never created', 1, { view: { status: 'create-failed' } }],
+  ['was just used', 0, { ...justMoved, usage: justUsed }],
+  ['is active', 0, atHome],
+])('with another file, a cluster that %s gets %i commands that free its ID', (_, count, changes) => {
+  const candidate = aCandidate({ ...otherFile, ...changes });
+  expect(listRemedies({ candidate, decision: decideCleanup(candidate) })).toHaveLength(count);
 });
 
 test('a denial lists the permissions for that kind of cluster, and not our own policies, which lack them', () => {

@@ -243,6 +243,17 @@ test('the confirmation does not cover a cutover that happens while the prompt is
     expect(await cleanUpAfter(stage, cutOver)).toEqual([expect.objectContaining({ reason: 'Changed' })]);
   }));
 
+test('nothing changes unless the file is still the deployed one after the prompt', () =>
+  told('spares', async (stage, gdf) => {
+    await leaveHome(stage, gdf);
+    const differ = async (session: Session) =>
+      void Object.assign(session, { config: { ...session.config, runbook: 'other.md' } });
+    expect(await cleanUpAfter(stage, differ)).toMatchObject([{ outcome: 'skipped', reason: 'ConfigDiffers' }]);
+    const destroy = async () => stage.functions.remove(away, 'Reconcile');
+    expect(await cleanUpAfter(stage, destroy)).toMatchObject([{ outcome: 'skipped', reason: 'Unreadable' }]);
+    expect(snapshotsOf(stage, original.id)).toEqual([]);
+  }));
+
 test('a cluster that ElastiCache failed to create is deleted without a snapshot, even during an outage', () =>
   told('spares', async (stage, gdf) => {
     await backUpAll(stage, gdf);

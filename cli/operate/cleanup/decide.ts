@@ -21,8 +21,8 @@ import type { Usage } from './usage.ts';
  * Decides whether a cluster can be deleted. Every function in this file is pure.
  *
  * Invariant: the action is `delete` only if no parameter, DNS record, run or listed service leads clients to the cluster,
- * and either its metrics show that it is idle or ElastiCache has failed to create it. Naming a cluster overrides none of
- * that.
+ * and either its metrics show that it is idle or ElastiCache has failed to create it. The file that lists the records and
+ * services must be the deployed one. Naming a cluster overrides none of that.
  */
 
 /** Why a cluster is not deleted now. */
@@ -31,6 +31,7 @@ export type Blocker =
   | { readonly code: 'Published'; readonly region: Region }
   | { readonly code: 'DnsRecord'; readonly target: string }
   | { readonly code: 'OldTasks'; readonly service: RegionalServiceState }
+  | { readonly code: 'ConfigDiffers'; readonly regions: readonly Region[]; readonly isOnlyBlocker: boolean }
   | { readonly code: 'Busy'; readonly status: string }
   | { readonly code: 'RecentlyUsed'; readonly remainingMs: number }
   | { readonly code: 'MoreKeys'; readonly activeKeys: number | undefined }
@@ -84,6 +85,10 @@ export const decideCleanup = (candidate: Candidate): Decision => {
     ...(hasFailed ? [] : [...listActiveClusterBlockers(candidate), ...listUsageBlockers(candidate, view)]),
     ...(candidate.isNamed ? [] : listReasonsToName(candidate, { view, hasFailed })),
   ];
+  const regions = candidate.deployments.flatMap((each) => (valueOrUndefined(each.result)?.isOther ? each.region : []));
+  blockers.push(
+    ...skipIf(regions.length > 0, { code: 'ConfigDiffers', regions, isOnlyBlocker: blockers.length === 0 }),
+  );
   return (
     blockers.find(({ action }) => action === 'skip') ?? blockers[0] ?? { action: 'delete', hasSnapshot: !hasFailed }
   );
@@ -112,10 +117,10 @@ const toUnreadable = (region: Region, result: CallResult<unknown> | undefined): 
     ? [{ action: 'skip', code: 'Unreadable', region, detail: result.detail }]
     : [];
 
-const listReadBlockers = ({ state, dns }: Evidence): readonly Blocked[] => [
+const listReadBlockers = ({ state, deployments, dns }: Evidence): readonly Blocked[] => [
   ...state.regions.flatMap((each) => listCacheReads(each).flatMap((result) => toUnreadable(each.region, result))),
   ...listObservedClusters(state).flatMap(({ region, view }) => toUnreadable(region, view)),
-  ...(state.backgroundReads ?? []).flatMap(({ region, result }) => toUnreadable(region, result)),
+  ...[...(state.backgroundReads ?? []), ...deployments].flatMap(({ region, result }) => toUnreadable(region, result)),
   ...toUnreadable('Route 53', dns),
 ];
 

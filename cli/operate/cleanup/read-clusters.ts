@@ -4,13 +4,15 @@ import type { DescribedCluster } from '../../../functions/backups/advice/restore
 import { isSameCluster } from '../../../functions/backups/clusters.ts';
 import type { Cluster } from '../../../functions/contract/backup-clusters.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
+import type { Region } from '../../../functions/contract/region.ts';
 import type { CallResult } from '../../../functions/ports.ts';
 import { attempt, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { dayMs, hourMs } from '../../../functions/shared/time.ts';
+import { type DeployedState, readDeployed } from '../../aws/deployed.ts';
 import { readDnsTarget } from '../../aws/dns-target.ts';
 import { type NodeMetric, nodeMetrics } from '../../aws/node-metrics.ts';
 import type { Session } from '../../aws/session.ts';
-import { getAdapter } from '../../aws/shared.ts';
+import { getAdapter, shareRead } from '../../aws/shared.ts';
 import { listObservedClusters } from '../../inspect/cache/cache-clusters.ts';
 import { type CacheState, readCache } from '../../inspect/cache/read-cache.ts';
 import { type ClusterMetrics, evaluateUsage, type Usage } from './usage.ts';
@@ -25,6 +27,11 @@ export interface Selection {
 /** Everything that the decision about one cluster depends on. */
 export interface Evidence extends Cluster {
   readonly state: CacheState;
+  /** What is deployed in each of the cache's Regions. */
+  readonly deployments: readonly {
+    readonly region: Region;
+    readonly result: CallResult<Pick<DeployedState, 'isOther'>>;
+  }[];
   /** The target of the cache's DNS record. Absent if the cache has none. */
   readonly dns: CallResult<string | undefined> | undefined;
   readonly view: CallResult<ClusterView | undefined>;
@@ -42,7 +49,13 @@ export const readEvidence = async (
   { name, cache, clusters }: Selection,
   runs?: Restores,
 ): Promise<readonly Evidence[]> => {
-  const [dns, readings] = await Promise.all([
+  const [deployments, dns, readings] = await Promise.all([
+    Promise.all(
+      Object.keys(cache.replicationGroups).map(async (region) => ({
+        region,
+        result: await readCurrentDeployment(session, region),
+      })),
+    ),
     cache.dns === 'none' ? undefined : readDnsTarget(session, cache.dns),
     Promise.all(clusters.map(async (cluster) => ({ ...cluster, metrics: await readMetrics(session, cluster) }))),
   ]);
@@ -53,13 +66,16 @@ export const readEvidence = async (
       .filter((each) => isSameCluster(each, observed))
       .map(({ metrics }): Evidence => {
         const unpublishedSince = findUnpublishedSince(state, observed);
-        const evidence = { ...observed, state, dns, unpublishedSince };
+        const evidence = { ...observed, state, deployments, dns, unpublishedSince };
         if (metrics.outcome !== 'answered') return { ...evidence, usage: metrics };
         const { hosts, series } = metrics.value;
         return { ...evidence, usage: { ...metrics, value: { hosts, ...evaluateUsage(series, unpublishedSince) } } };
       }),
   );
 };
+
+/** A copy of the session has no cached responses, which could be from before the confirmation. */
+const readCurrentDeployment = shareRead((session, region) => readDeployed({ ...session }, region, ''));
 
 const findUnpublishedSince = (state: CacheState, { region, id, view }: DescribedCluster): number | undefined => {
   const record = valueOrUndefined(state.regions.find((each) => each.region === region)?.notes)?.unpublished?.get(id);

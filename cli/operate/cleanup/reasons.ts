@@ -1,4 +1,9 @@
-import { buildDeleteCommand, introduceDeletion, listDeletionSteps } from '../../../functions/backups/deletion.ts';
+import {
+  buildDeleteCommand,
+  introduceDeletion,
+  listDeletionSteps,
+  type TypedCluster,
+} from '../../../functions/backups/deletion.ts';
 import type { Advice } from '../../../functions/contract/advice.ts';
 import { gdfCommand } from '../../../functions/paging/pages/gdf-command.ts';
 import { formatServiceState } from '../../../functions/restart/service-state.ts';
@@ -23,6 +28,8 @@ export const describeBlocker = (session: Pick<Session, 'target'>, blocker: Block
       return `the DNS record points to ${blocker.target}, not to the active cluster`;
     case 'OldTasks':
       return `ECS tasks may still use it, because ${formatServiceState(blocker.service)}`;
+    case 'ConfigDiffers':
+      return `your configuration file differs from what is deployed in ${blocker.regions.join(' and ')}. Use the deployed file, or deploy this one`;
     case 'Busy':
       return `its status is ${blocker.status}`;
     case 'RecentlyUsed':
@@ -102,11 +109,18 @@ export const listRemedies = ({ candidate, decision, failure }: CleanupRow): read
     case 'Unproven':
       return [['To prove the backups', gdfCommand('restore', name, { test: true })]];
     case 'NoMetrics':
-      return introduceDeletion(
-        'If you have verified that no client uses a cluster that gdf cannot check, delete it yourself',
-        listDeletionSteps(cluster, now),
-      );
+      return listManualSteps(cluster, now);
+    // A restore may need the ID, and must not have to wait for a deployment.
+    case 'ConfigDiffers':
+      return decision.isOnlyBlocker ? listManualSteps(cluster, now) : [];
     default:
       return [];
   }
+};
+
+const listManualSteps = (cluster: TypedCluster & { readonly status?: string }, now: Date): readonly Remedy[] => {
+  const purpose = 'If you have verified that no client uses a cluster that gdf cannot check, delete it yourself';
+  return cluster.status?.endsWith('failed')
+    ? [[purpose, buildDeleteCommand(cluster)]]
+    : introduceDeletion(purpose, listDeletionSteps(cluster, now));
 };
