@@ -258,7 +258,7 @@ test('the checks advise a test instead of deleting an unproven cache', () => {
   expect(refuge(original, { isUnproven: true })).toContain(
     `Keep it for now, because ${buildUntestedCacheFinding(deployment, 'catalog').detail}. ${buildUntestedCacheFinding(deployment, 'catalog').todo}`,
   );
-  expect(refuge(original, {})).toContain('delete-serverless-cache');
+  expect(refuge(original, {})).toContain('gdf cleanup');
 });
 
 test('a cluster without clients is reported if it blocks a test, even though the spare is free', () => {
@@ -268,7 +268,7 @@ test('a cluster without clients is reported if it blocks a test, even though the
   ];
   const place = { deployment, name: 'catalog', cache: serverless, region: away, clusters, isUnproven: true, now };
   expect(describeTestBlocker({ ...place, inUse: atHome })).toMatch(
-    /^A test cannot run while catalog-usw2.*delete-serverless/,
+    /^A test cannot run while catalog-usw2.*gdf cleanup/,
   );
   expect(describeTestBlocker({ ...place, inUse: a.abroad })).toBeUndefined();
 });

@@ -8,9 +8,11 @@ import {
 } from '../../../functions/backups/catalog.ts';
 import { markSkippedBackups } from '../../../functions/backups/choose-backup.ts';
 import { buildCreateRequest, listMissingSettings } from '../../../functions/backups/restore/create-cluster-request.ts';
-import { formatNote } from '../../../functions/backups/restore/notes.ts';
+import { formatNote, withNotes } from '../../../functions/backups/restore/notes.ts';
 import { planRestore } from '../../../functions/backups/restore/plan-restore.ts';
 import type { RestoreContext } from '../../../functions/backups/restore/restore-context.ts';
+import { buildRestoreReport } from '../../../functions/backups/restore/restore-report.ts';
+import { buildRollbackAdvice } from '../../../functions/backups/restore/rollback-advice.ts';
 import { toRestoredRecord } from '../../../functions/backups/watch/cluster-record.ts';
 import type { BackedUpCache } from '../../../functions/contract/backups.ts';
 import { unnamedDeployment } from '../../../functions/contract/deployment.ts';
@@ -83,6 +85,8 @@ test.each<[string, Partial<RestoreContext>]>([
   ],
   ['^(?!.*delete)clients already use catalog-usw2', { ...cluster('available'), isPublished: true }],
   ['Wait for it', { ...cluster('creating', 'another'), isPublished: true }],
+  ['delete it first: aws elasticache delete-', { ...cluster('available', 'another'), isUsed: false }],
+  ['create-snapshot', { ...cluster('available', 'another'), isUsed: undefined }],
   ['being deleted', cluster('deleting')],
   ['by a colleague', cluster('creating')],
   ['and was not created by a restore', cluster('available')],
@@ -102,6 +106,24 @@ test.each<[string, Partial<RestoreContext>]>([
   ['belongs to another test', testing({ cluster: { status: 'creating', testedBy: 'two' } })],
 ])('a run is held: %s', (words, facts) => {
   expect(planned(facts).blockers).toEqual([expect.stringMatching(new RegExp(words))]);
+});
+
+test.each([
+  [
+    { snapshotNode: 'catalog-usw2-002' },
+    /^(?!.*cluster mode).*create-snapshot [^\n]* --cache-cluster-id catalog-usw2-002 /s,
+  ],
+  [{}, /^(?!.*cluster mode).*create-snapshot [^\n]* --replication-group-id catalog-usw2 /s],
+])('a rollback takes its snapshot from the source that the dry run found: %j', (view, words) => {
+  const request = { cache: 'catalog', backup: manifest.backup, dryRun: true };
+  const facts = { ...usual, request, cluster: { status: 'available', ...view }, isPublished: true };
+  const { notes } = planRestore(facts, (backup) => buildCreateRequest(backup, { cache: catalog, region: away }));
+  const report = buildRestoreReport({ restore: withNotes(aRestoration(request), notes) }, ago(0));
+  const firstStep = (more: object) =>
+    JSON.stringify(buildRollbackAdvice({ ...report, ...more }, catalog).commands?.[0]);
+  expect(firstStep({})).toMatch(words);
+  // An earlier release does not report it.
+  expect(firstStep({ codedNotes: undefined })).toContain('With cluster mode disabled');
 });
 
 const later = { backup: 'later', doubt: 'it is small' };
