@@ -1,4 +1,6 @@
 import type { Config } from '../../functions/contract/config.ts';
+import { hashConfiguration } from '../../functions/contract/deployed-settings.ts';
+import { variables } from '../../functions/contract/settings.ts';
 import { realClock } from '../../sandbox/clock.ts';
 import type { DeployedStack, Targets } from '../../sandbox/cloudformation.ts';
 import type { Shape } from '../stage/stage.ts';
@@ -52,17 +54,28 @@ export const blueprintOf = async (shape: Shape, setting: Setting = {}): Promise<
   const deployment = `${shape} ${JSON.stringify(granted)}`;
   const recorded = await (deployments.get(deployment) ??
     remembered(deployment, record({ config: configOf(shape, granted), layout: layoutOf(shape) }, code)));
+  const config = configOf(shape, setting);
   const blueprint = {
-    config: configOf(shape, setting),
+    config,
     layout: layoutOf(shape),
     handlers: code,
     deploy: async (targets: Targets) => {
-      await recorded.play(targets);
+      await recorded.play(withConfigHash(targets, hashConfiguration(config)));
       return recorded.stacks;
     },
   };
   blueprints.set(key, blueprint);
   return blueprint;
+};
+
+/** Several configurations share one recording, and gdf compares its file with the hash that is deployed. */
+const withConfigHash = (targets: Targets, hash: string): Targets => {
+  const deploy: Targets['lambda']['deploy'] = (spec) => {
+    const fingerprint = spec.environment[variables.deployment]?.replace(/^\w+/, hash);
+    const environment = { ...spec.environment, ...(fingerprint && { [variables.deployment]: fingerprint }) };
+    return targets.lambda.deploy({ ...spec, environment });
+  };
+  return { ...targets, lambda: { ...targets.lambda, deploy } };
 };
 
 /**
