@@ -78,7 +78,7 @@ export const listDeletionSteps = (cluster: TypedCluster, now: Date): readonly [D
     ['Take a snapshot', aws(`${buildCommand(source, `create-${noun}`)} ${name}`)],
     [
       'Repeat this until the snapshot is available and the deletion starts',
-      advice`${readStatus} | tee /dev/stderr | grep -qiw available && ${deletion}`,
+      advice`${readStatus} | tee -a /dev/stderr | grep -qiw available && ${deletion}`,
     ],
   ];
 };
