@@ -173,6 +173,7 @@ test('changing only the revision changes an output in each stack, so CloudFormat
 const recordingAws = `#!/bin/sh
 case $2 in
   get-caller-identity) echo "$ACCOUNT" ;;
+  get-bucket-tagging) echo NoSuchTagSet >&2; exit 254 ;;
   describe-stacks) echo "$STATUS" ;;
   list-stack-resources) if [ "$ERROR" ]; then echo "$ERROR" >&2; exit 254; else printf '%s\\r\\n' "$FUNCTIONS"; fi ;;
   *) echo "aws $*" ;;
