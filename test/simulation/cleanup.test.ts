@@ -218,7 +218,9 @@ test('a write during the snapshot keeps a cluster that clients have left', () =>
     await leaveHome(stage, gdf);
     stage.elasticache.delays.snapshot = 3 * minuteMs;
     stage.after(minuteMs, async () => void (await stage.caches.write(original, 'late')));
-    expect(await gdf('gdf cleanup catalog-use1')).toMatchObject(saying(1, /for the snapshot.*still receiving/s));
+    expect(await gdf('gdf cleanup catalog-use1')).toMatchObject(
+      saying(1, /for the snapshot.*still receiving.*final-\S+ is kept/s),
+    );
     expect(stage.history.entries.filter(isDeletion)).toEqual([]);
   }));
 

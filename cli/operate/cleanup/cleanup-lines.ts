@@ -35,11 +35,13 @@ const findAvailableSnapshot = ({ snapshot }: CleanupRow): string | undefined =>
 const describeRow = (session: PrintSession, row: CleanupRow, phase: Phase): string => {
   const { candidate, decision, failure } = row;
   const snapshot = findAvailableSnapshot(row);
-  if (failure) return `failed: ${describeDeleteFailure(session, { candidate, failure })}`;
+  const { name, status = 'failed' } = { ...row.snapshot };
+  const leftover = status === 'failed' ? '' : `. The snapshot ${name} is kept, and billed`;
+  if (failure) return `failed: ${describeDeleteFailure(session, { candidate, failure })}${leftover}`;
   const withSnapshot = (text: string): string => (snapshot ? `${text}, with the final snapshot ${snapshot}` : text);
   if ('code' in decision) {
     const verb = phase === 'result' ? 'skipped' : { wait: 'wait, then delete', skip: 'skip' }[decision.action];
-    return `${verb}: ${describeBlocker(session, decision)}`;
+    return `${verb}: ${describeBlocker(session, decision)}${leftover}`;
   }
   if (decision.action === 'delete')
     return decision.hasSnapshot ? 'delete' : 'delete without a snapshot: ElastiCache failed to create it';

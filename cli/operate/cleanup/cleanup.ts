@@ -61,7 +61,7 @@ export const cleanUp = async (
   prompter.printMessage(...planLines, '');
   if (hasPlanned) await prompter.confirm(describeChange(plan, 'will'), 'delete');
   const rows = await withInterruptWarning(
-    'Snapshots and deletions that have started will finish. To delete the other clusters, run the same command again. It takes new snapshots.',
+    'Snapshots and deletions that have started will finish, but no further deletion starts. To continue, run the same command again. It takes new snapshots.',
     () => removeClusters(session, plan, prompter),
   );
   const deleted = count(rows, 'result', 'deleted');
