@@ -178,6 +178,16 @@ describe('a file that differs from the deployment', () => {
     await expectRefusal(account.refresh(['--yes']), text);
   });
 
+  test('adds nothing for a renamed cache until that is deployed, and reports its old password copy', async () => {
+    editFile('"catalog":', '"shop":');
+    await expectRefusal(account.refresh(['--yes']), 'lacks that deployed cache');
+    editFile(account.readConfig().backups.shop.restore[away].parameterGroup, 'own');
+    expect(await account.refresh(['--dry-run'])).toMatchObject({
+      status: 1,
+      err: expect.stringContaining('does not refresh it'),
+    });
+  });
+
   test('rotates a password despite unrelated edits', async () => {
     editFile('"keep":2', '"keep":9');
     editFile('"custom"', '"renamed"');

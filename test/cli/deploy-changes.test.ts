@@ -53,7 +53,8 @@ test.each<[string, string[], Change]>([
 test('consent covers only the cluster that it names, even one with the name of its cache', () => {
   const droppedClusters = [{ id: 'catalog', region: home, isServerless: false }];
   const check = (...remove: string[]) => checkConsequences([], { config: live, remove, droppedClusters });
-  expect(() => check(`catalog@${away}`)).toThrow(`--remove catalog@${away} catalog@${home}`);
+  for (const wrong of [`catalog@${away}`, 'catalog'])
+    expect(() => check('carts', wrong)).toThrow(/--remove carts catalog@us-east-1$/);
   expect(check(`catalog@${home}`)).toEqual([expect.stringContaining('no longer be protected')]);
 });
 
@@ -64,6 +65,20 @@ test.each([
 ])('instead of 30 daily backups, %j warns %s', (settings, words) => {
   const request = { config: fileFor('live', settings), remove: [], droppedClusters: [] };
   expect(checkConsequences([{ ...stack, deployedConfig: live }], request).join()).toMatch(words);
+});
+
+test('imported backups get the warning too, because their earlier retention is unknown', () => {
+  const request = { config: live, remove: [], droppedClusters: [] };
+  expect(checkConsequences([{ ...stack, retainedBuckets: ['backups'] }], request).join()).toMatch(/older than 30 days/);
+});
+
+test.each([
+  ['failover-bootstrap/catalog', 0],
+  ['failover-bootstrap/carts', 1],
+  ['arn:aws:secretsmanager:us-west-2:111122223333:secret:shop-failover-bootstrap/catalog-AbCdEf', 1],
+])('the secret %s causes %i warnings', (secret, count) => {
+  const config = fileFor('live', { access: { tls: true, auth: { secret: { [home]: 'own', [away]: secret } } } });
+  expect(checkConsequences([], { config, remove: [], droppedClusters: [] })).toHaveLength(count);
 });
 
 const team = ['a', 'b', 'c'].map((name) => `${name}@on-call.example.com`);

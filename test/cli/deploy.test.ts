@@ -25,7 +25,7 @@ const applied = (words: RegExp) => ({
 
 test('a published cluster loses its name only with the option that gdf prints, which can be repeated', async () => {
   const first = await run(deploy, staging);
-  expect(first).toMatchObject(rejected(/^catalog points to live-use1 in us-east-1, but/));
+  expect(first).toMatchObject(rejected(/of catalog points to the cluster live-use1 in us-east-1, but/));
   const line = `${deploy} ${/--remove .*/.exec(first.result)}`;
   expect(await run(line, staging)).toMatchObject(applied(/"live-use1" → "staging-use1".*will no longer be protected/s));
   expect(await run(line, staging)).toMatchObject({ status: 0, changes: [] });

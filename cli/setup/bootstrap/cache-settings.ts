@@ -22,3 +22,19 @@ export const usesPasswordCopy = (
   config: Config,
   { cache, region }: { readonly cache: string; readonly region: string },
 ): boolean => isPasswordCopy(config, { name: cache, secret: getSecrets(config, cache)[region] ?? '' });
+
+/** Warns of each password copy that was made for no cache in this configuration, as in a copied file or after a rename. */
+export const describeForeignCopies = (config: Config): readonly string[] => {
+  const caches = Object.keys({ ...config.datastores, ...config.backups });
+  const isForeign = (secret: string): boolean =>
+    /(^|:secret:)(\w+-)?failover-bootstrap\//.test(secret) &&
+    !caches.some((name) => isPasswordCopy(config, { name, secret }));
+  return caches.flatMap((cache) =>
+    Object.entries(getSecrets(config, cache))
+      .filter(([, secret]) => isForeign(secret))
+      .map(
+        ([region, secret]) =>
+          `${cache} uses a password that was copied for another cache name or deployment (${secret}), so gdf bootstrap does not refresh it. Set its access.auth.secret.${region} to a secret of your own.`,
+      ),
+  );
+};

@@ -4,6 +4,7 @@ import { explainFailure } from '../../output/failure.ts';
 import { gdf } from '../../output/programs.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import { hasCluster } from '../draft/cache-names.ts';
+import { otherEnvironmentHint } from '../stacks/ownership.ts';
 import { findCache, findOriginalSecret, getSecrets, usesPasswordCopy } from './cache-settings.ts';
 import type { BootstrapContext } from './context.ts';
 import type { DeployedCopy } from './deployed-copies.ts';
@@ -32,6 +33,9 @@ export const findRefreshConflict = (
     const isTransient = deployed.outcome === 'dark' || isThrottled({ name: deployed.code });
     return isTransient ? { problem, remedy: outageHint } : { problem };
   }
+  const remedy = `Use the deployed file, or deploy your change first. ${otherEnvironmentHint}`;
+  if (!findCache(config, cache))
+    return { problem: `your file uses the copied ${kind} of ${cache}, but lacks that deployed cache`, remedy };
   const versions = { cache, local: config, deployed: deployed.value };
   const followsFile = plan.passwords.find((entry) => entry.cache === cache)?.password?.source?.isConfigured;
   const other =
@@ -40,8 +44,7 @@ export const findRefreshConflict = (
   if (!other) return undefined;
   return {
     problem: `${cache} has ${other} in your file, but not in the configuration that is deployed in ${region}`,
-    remedy:
-      'If the file is for another environment, give it its own name (docs/deployments.md). Otherwise, use the deployed file, or deploy your change first',
+    remedy,
   };
 };
 

@@ -8,7 +8,7 @@ import { readDeployedConfig } from '../draft/deployed-config.ts';
 import { findCache } from './cache-settings.ts';
 import type { BootstrapContext } from './context.ts';
 import type { BootstrapPlan } from './plan.ts';
-import { logicalIds } from './template.ts';
+import { findCopiedCache, logicalIds } from './template.ts';
 
 /** A copy that exists, and that a plan would change. */
 export interface ChangedCopy {
@@ -35,6 +35,15 @@ export const listChangedCopies = ({ stacks, passwords, parameters }: BootstrapPl
         .filter(({ cache, family }) => changes(logicalIds.parameterGroup(cache, family)))
         .map(({ cache }): ChangedCopy => ({ kind: 'parameter group', cache, region })),
     ];
+  });
+
+/** Lists the groups that the file uses, but that were copied for a cache that it lacks. A plan adds new ones. Pure. */
+export const listReplacedGroups = (config: Config, { stacks, parameters }: BootstrapPlan): readonly ChangedCopy[] =>
+  parameters.flatMap(({ cache, region }) => {
+    const group = config.backups?.[cache]?.restore[region]?.parameterGroup;
+    const ids = stacks.flatMap((stack) => (stack.region === region ? [...stack.ids] : []));
+    const owner = findCopiedCache(ids.find(([, id]) => id.toLowerCase() === group)?.[0] ?? '');
+    return owner === undefined || findCache(config, owner) ? [] : { kind: 'parameter group', cache: owner, region };
   });
 
 /** Omits the copies whose cache is known not to be deployed. Calls only the copies' Regions, and never rejects. */

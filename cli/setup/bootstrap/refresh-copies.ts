@@ -9,11 +9,11 @@ import { warning } from '../../output/text.ts';
 import { UsageError } from '../../output/usage-error.ts';
 import type { BootstrapOptions } from '../draft/init-options.ts';
 import { type AppliedPlan, applyPlan, confirmPlan, hasChanges } from './apply-plan.ts';
-import { findOriginalSecret, usesPasswordCopy } from './cache-settings.ts';
+import { describeForeignCopies, findOriginalSecret, usesPasswordCopy } from './cache-settings.ts';
 import { findParameterGroup } from './complete-config.ts';
 import type { BootstrapContext } from './context.ts';
 import { assertNoConflict, type Conflict, findRefreshConflict, outageHint } from './copy-conflicts.ts';
-import { listChangedCopies, readDeployedCopies } from './deployed-copies.ts';
+import { listChangedCopies, listReplacedGroups, readDeployedCopies } from './deployed-copies.ts';
 import { assertExportable, assertNotSandbox, canPrompt } from './options.ts';
 import { type ParameterCopy, planParameterCopy, withParameterCopies } from './parameter-copies.ts';
 import { assertPasswordsKnown, type PasswordNeed, planPasswords, withPasswordCopies } from './passwords/copies.ts';
@@ -52,6 +52,8 @@ export const refreshCopies = async (options: RefreshOptions): Promise<number> =>
   const session = await openSession(options);
   const context = { aws: session, deployment: session.config, target: session.target };
   const request = { config: session.config, options };
+  const foreignCopies = describeForeignCopies(session.config);
+  terminal.printMessage(...foreignCopies.map(warning));
   const plan = await showPlan(context, request);
   const folder = options.dryRun ? undefined : options.export;
   if (folder !== undefined && exportBootstrapModule(plan, { deployment: session.config, folder })) {
@@ -63,7 +65,8 @@ export const refreshCopies = async (options: RefreshOptions): Promise<number> =>
     : await confirmAndApply(context, { ...request, plan });
   const isPending = options.dryRun === true && hasChanges(plan);
   const edits = isPending ? [] : listEdits(session, applied);
-  const isOutdated = isPending || edits.length > 0 || plan.parameters.some(({ usedBy }) => usedBy);
+  const isUnchecked = foreignCopies.length > 0 && options.region === undefined;
+  const isOutdated = isPending || isUnchecked || edits.length > 0 || plan.parameters.some(({ usedBy }) => usedBy);
   terminal.printMessage(...edits);
   if (options.output === 'json') terminal.printData({ isOutdated, stacks: toStackDocuments(plan.stacks) });
   else if (isPending) terminal.print('This was a dry run. Nothing changed.');
@@ -85,7 +88,10 @@ const showPlan = async (context: BootstrapContext, { config, options }: Request)
   // The deployed file may be out of reach during an outage.
   if (!isRecovery) assertNoConflict(conflicts);
   const warnings = new Set([
-    ...conflicts.map(({ problem }) => problem),
+    ...conflicts.map(
+      ({ problem }) =>
+        `${problem}. If the file is for another environment, this overwrites the copies of the deployed one`,
+    ),
     ...plan.stacks.filter(({ foreign }) => foreign.length > 0).map(describeForeignResources),
   ]);
   terminal.printMessage(...formatPlan(plan), ...[...warnings].map((text) => warning(`${text}.`)));
@@ -110,7 +116,7 @@ const readConflicts = async (
   context: BootstrapContext,
   { config, plan }: { readonly config: Config; readonly plan: BootstrapPlan },
 ): Promise<readonly Conflict[]> =>
-  (await readDeployedCopies(context, listChangedCopies(plan))).flatMap(
+  (await readDeployedCopies(context, [...listChangedCopies(plan), ...listReplacedGroups(config, plan)])).flatMap(
     (copy) => findRefreshConflict(copy, { config, plan, target: context.target }) ?? [],
   );
 

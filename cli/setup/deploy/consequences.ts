@@ -3,7 +3,8 @@ import type { Config } from '../../../functions/contract/config.ts';
 import { dayMs, hourMs } from '../../../functions/shared/time.ts';
 import { pluralise } from '../../../report/format.ts';
 import { UsageError } from '../../output/usage-error.ts';
-import { listProtectedNames } from '../stacks/ownership.ts';
+import { describeForeignCopies, findCache } from '../bootstrap/cache-settings.ts';
+import { listProtectedNames, otherEnvironmentHint } from '../stacks/ownership.ts';
 import type { Template } from '../stacks/read-stack.ts';
 import type { DroppedCluster } from './dropped-clusters.ts';
 import { getLiveTemplate, listDroppedClaims, type StackState } from './stack-state.ts';
@@ -20,13 +21,18 @@ export const checkConsequences = (states: readonly StackState[], request: PlanRe
   ...checkDroppedClusters(request),
   ...checkRetention(states, request.config),
   ...checkUnreadableConfigs(states, request.config),
+  ...describeForeignCopies(request.config),
   ...checkCompact(states, request.config),
 ];
 
-const checkDroppedNames = (states: readonly StackState[], { config, remove }: PlanRequest): readonly string[] => {
+const checkDroppedNames = (
+  states: readonly StackState[],
+  { config, remove, droppedClusters }: PlanRequest,
+): readonly string[] => {
   const configured = Object.keys({ ...config.datastores, ...config.backups });
   const kept = remove.find((name) => configured.includes(name));
-  if (kept !== undefined)
+  // A cluster often has the name of its cache, and the other check then prints the right option.
+  if (kept !== undefined && droppedClusters.length === 0)
     throw new UsageError(`--remove: ${kept} is still in the configuration: delete it there first`);
   const deployed = new Set(states.flatMap((state) => getLiveTemplate(state) ?? []).flatMap(listProtectedNames));
   const dropped = [...deployed].filter((name) => !configured.includes(name));
@@ -42,23 +48,25 @@ const checkDroppedNames = (states: readonly StackState[], { config, remove }: Pl
 };
 
 /** The consent names the cluster, so an option that stays in a pipeline does not cover the next mistake. */
-const checkDroppedClusters = ({ droppedClusters, remove }: PlanRequest): readonly string[] => {
+const checkDroppedClusters = ({ config, droppedClusters, remove }: PlanRequest): readonly string[] => {
   const toArgument = ({ id, region }: DroppedCluster): string => `${id}@${region}`;
-  const unconfirmed = droppedClusters.filter(
-    (cluster) => !remove.includes(toArgument(cluster)) && !remove.includes(cluster.id),
-  );
+  const unconfirmed = droppedClusters.filter((cluster) => !remove.includes(toArgument(cluster)));
   if (unconfirmed.length === 0)
     return droppedClusters.map(
       ({ id, region, publishedAs }) =>
         `${id} in ${region} will no longer be protected, and ${publishedAs ? `the clients of ${publishedAs}` : 'its clients'} may be sent to another cluster. No data is copied, and no cluster is deleted.`,
     );
   const uses = unconfirmed.map(({ id, region, publishedAs }) =>
-    publishedAs ? `${publishedAs} points to ${id} in ${region}` : `clients may use ${id} in ${region}`,
+    publishedAs
+      ? `the parameter of ${publishedAs} points to the cluster ${id} in ${region}`
+      : `clients may use ${id} in ${region}`,
   );
-  const option = `--remove ${[...remove, ...unconfirmed.map(toArgument)].join(' ')}`;
+  const isDroppedName = (word: string): boolean =>
+    !word.includes('@') && !findCache(config, word) && !droppedClusters.some(({ id }) => id === word);
+  const option = `--remove ${[...remove.filter(isDroppedName), ...droppedClusters.map(toArgument)].join(' ')}`;
   const them = unconfirmed.length > 1 ? 'those clusters' : 'that cluster';
   throw new UsageError(
-    `${uses.join(', ')}, but this configuration replaces ${them}: for a second environment, set name and rename its caches (docs/deployments.md), or confirm the replacement with ${option}`,
+    `${uses.join(', ')}, but this configuration replaces ${them}. ${otherEnvironmentHint}. If the clients really should leave ${them}, use ${option}`,
   );
 };
 
@@ -68,7 +76,8 @@ const checkRetention = (states: readonly StackState[], { backups = {} }: Config)
     const isShorter = states
       .flatMap(({ deployedConfig }) => Object.entries(deployedConfig?.backups ?? {}))
       .some(([oldName, old]) => oldName === name && retentionMs < old.keep * parseIntervalMs(old.every));
-    if (!isShorter) return [];
+    // The configuration that the imported backups were taken with is gone.
+    if (!isShorter && states.every(({ retainedBuckets }) => retainedBuckets.length === 0)) return [];
     const age = retentionMs % dayMs ? pluralise(retentionMs / hourMs, 'hour') : pluralise(retentionMs / dayMs, 'day');
     return `Backups of ${name} that are older than ${age} will be deleted, except for the latest ${keep}.`;
   });

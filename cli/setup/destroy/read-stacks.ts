@@ -52,7 +52,7 @@ export const assertDeletable = (stack: Omit<ExistingStack, 'isMember'>, config: 
   const unknown = listUnknownCaches(stack, config);
   if (unknown.length > 0)
     throw new UsageError(
-      `${name} protects ${unknown.join(', ')}, which this configuration lacks: use the configuration that is deployed, or set name if this one is for another environment`,
+      `${name} protects ${unknown.join(', ')}, which this configuration lacks: use the configuration that is deployed`,
     );
   // The deployed template decides what is deleted, and somebody may have edited it.
   for (const [id, { Type, DeletionPolicy = 'Delete' }] of Object.entries(deployed.template.Resources))

@@ -12,6 +12,10 @@ import { connectToSts, type StackAccess } from './connect.ts';
 import { deployOrExplain } from './explain.ts';
 import { type DeployedStack, isDefunct, type Template } from './read-stack.ts';
 
+/** Setting `name` in a copied file is not enough, because it still has the other's cache names and password copies. */
+export const otherEnvironmentHint =
+  'For another environment, do not copy a file: generate one with gdf init --deployment NAME (docs/deployments.md)';
+
 /** Lists the Regions that have stacks, or only the requested one. Throws `UsageError` for any other Region. Pure. */
 export const selectRegions = ({ regions, witness }: Config, requested: string | undefined): readonly Region[] => {
   const all = [regions, witness ?? []].flat();
