@@ -57,5 +57,5 @@ jobs:
           init-shell: none
       # The script installs OpenTofu, its AWS provider, MiniStack and cfn-lint.
       - run: script/try-export
-      - name: Run the test that needs OpenTofu
-        run: PATH="$PWD/.sandbox/try-export/bin:$PATH" npm run -s jest -- test/cli/export.world
+      - name: Run the tests that need OpenTofu
+        run: PATH="$PWD/.sandbox/try-export/bin:$PATH" npm run -s jest -- test/cli/export.world test/upgrade/export.world
