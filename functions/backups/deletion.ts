@@ -72,7 +72,7 @@ export const listDeletionSteps = (cluster: TypedCluster, now: Date): readonly [D
   const name = `--${noun}-name ${buildFinalSnapshotName(id, now)}`;
   const readStatus = aws(`elasticache describe-${noun}s --region ${region} ${name} --query '${status}' --output text`);
   const deletion = aws(
-    `${formatDeleteCommand(cluster)} ${getCliTerms(cluster).snapshot} ${buildFinalSnapshotName(`2-${id}`, now)}`,
+    `${formatDeleteCommand(cluster)} ${getCliTerms(cluster).snapshot} ${buildSecondSnapshotName(id, now)}`,
   );
   return [
     ['Take a snapshot', aws(`${buildCommand(source, `create-${noun}`)} ${name}`)],
@@ -110,6 +110,9 @@ export const buildFinalSnapshotName = (id: string, now: Date): string => {
   const hash = [...id].reduce((sum, character) => (sum * 131 + character.charCodeAt(0)) % 36 ** 6, 0).toString(36);
   return buildBackupName(`final-${id.length > 21 ? `${id.slice(0, 14).replace(/-$/, '')}-${hash}` : id}`, now);
 };
+
+/** The snapshot that the deletion itself takes. */
+export const buildSecondSnapshotName = (id: string, now: Date): string => buildFinalSnapshotName(`2-${id}`, now);
 
 /** Tells the operator how to wait for a deletion to finish. `how` is a sentence without its full stop. */
 export const buildDeletionWaitStep = (

@@ -88,6 +88,9 @@ test('after an outage, three commands fail back every kind of cache and make it 
       saying(0, /(deleted, with the final snapshot final-.*){3}Deleted 3 of 3/s),
     );
     for (const id of deletedIn(stage)) expect([id, ...snapshotsOf(stage, String(id))]).toEqual([id, 'available']);
+    // CloudWatch is minutes behind, so only the deletion's own snapshot has the very last writes.
+    for (const { detail } of stage.history.entries.filter(isDeletion))
+      expect(JSON.stringify(detail?.input)).toMatch(/"FinalSnapshot\w+":"final-2-/);
     expect((await gdf('gdf ready --caches')).status).toBe(0);
     expect(await gdf('gdf cleanup')).toMatchObject(saying(0, /no unused clusters/));
     expect(await gdf('gdf cleanup legacy-use1')).toMatchObject(saying(0, /does not exist/));
@@ -188,7 +191,7 @@ test('nothing is deleted without the confirmation or the permission, and a secon
 test.each([
   ['is throttled', { times: 4 }, 'throttle'],
   ['loses its response', { times: 3 }, 'timeout-after'],
-] as const)('a clean-up still ends with one final snapshot if each request %s', (_, site, kind) =>
+] as const)('a clean-up still takes each snapshot only once if each request %s', (_, site, kind) =>
   told('spares', async (stage, gdf) => {
     await leaveHome(stage, gdf);
     for (const calls of [creations, deletions]) stage.faults.add({ ...calls, ...site }, { kind });
@@ -197,7 +200,10 @@ test.each([
       ({ name, detail }) => name === 'elasticache:snapshot' && String(detail?.snapshot).startsWith('final-'),
     );
     expect(row.outcome).toBe('deleted');
-    expect(snapshots.map(({ detail }) => detail?.snapshot)).toEqual([row.snapshot]);
+    expect(snapshots.map(({ detail }) => detail?.snapshot)).toEqual([
+      row.snapshot,
+      row.snapshot.replace('final-', 'final-2-'),
+    ]);
   }),
 );
 

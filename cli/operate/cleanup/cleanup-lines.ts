@@ -171,7 +171,9 @@ export const describeChange = (rows: readonly CleanupRow[], verb: 'will' | 'woul
     ...(planned.some(({ action }) => action === 'wait')
       ? [`It ${verb} wait up to ${formatDuration(maxWaitMs)} for the clusters that cannot be deleted yet.`]
       : []),
-    ...(hasSnapshots ? ['AWS bills each final snapshot until you delete it.'] : []),
+    ...(hasSnapshots
+      ? ['A cluster with data gets two snapshots, named final-*, which AWS bills until you delete them.']
+      : []),
   ].join(' ');
 };
 

@@ -1,28 +1,48 @@
-import { DeleteCacheClusterCommand, ElastiCacheClient } from '@aws-sdk/client-elasticache';
-import { removeGroup } from '../../../functions/aws/kinds/group.ts';
-import { removeServerless } from '../../../functions/aws/kinds/serverless.ts';
+import {
+  DeleteCacheClusterCommand,
+  DeleteReplicationGroupCommand,
+  DeleteServerlessCacheCommand,
+  ElastiCacheClient,
+} from '@aws-sdk/client-elasticache';
 import type { TypedCluster } from '../../../functions/backups/deletion.ts';
 import type { CallResult } from '../../../functions/ports.ts';
 import { attempt } from '../../../functions/shared/call-result.ts';
 import type { Session } from '../../aws/session.ts';
 
-/** The call for each kind of cluster. The functions' adapter cannot delete a node. */
+/**
+ * The call for each kind of cluster. The functions' adapters cannot take a final snapshot or delete a node, and their
+ * roles can delete only test clusters. The permissions include those for the snapshots.
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DeleteReplicationGroup.html
+ * https://docs.aws.amazon.com/AmazonElastiCache/latest/APIReference/API_DeleteServerlessCache.html
+ */
 const deletions = {
-  group: { actions: ['DeleteReplicationGroup', 'CreateSnapshot', 'DescribeSnapshots'], send: removeGroup },
+  group: {
+    permissions: ['elasticache:DeleteReplicationGroup', 'elasticache:CreateSnapshot', 'elasticache:DescribeSnapshots'],
+    send: (client: ElastiCacheClient, id: string, snapshot: string | undefined) =>
+      client.send(new DeleteReplicationGroupCommand({ ReplicationGroupId: id, FinalSnapshotIdentifier: snapshot })),
+  },
   node: {
-    actions: ['DeleteCacheCluster', 'CreateSnapshot', 'DescribeSnapshots'],
-    send: (client: ElastiCacheClient, id: string) => client.send(new DeleteCacheClusterCommand({ CacheClusterId: id })),
+    permissions: ['elasticache:DeleteCacheCluster', 'elasticache:CreateSnapshot', 'elasticache:DescribeSnapshots'],
+    send: (client: ElastiCacheClient, id: string, snapshot: string | undefined) =>
+      client.send(new DeleteCacheClusterCommand({ CacheClusterId: id, FinalSnapshotIdentifier: snapshot })),
   },
   serverless: {
-    actions: ['DeleteServerlessCache', 'CreateServerlessCacheSnapshot', 'DescribeServerlessCacheSnapshots'],
-    send: removeServerless,
+    permissions: [
+      'elasticache:DeleteServerlessCache',
+      'elasticache:CreateServerlessCacheSnapshot',
+      'elasticache:DescribeServerlessCacheSnapshots',
+    ],
+    send: (client: ElastiCacheClient, id: string, snapshot: string | undefined) =>
+      client.send(new DeleteServerlessCacheCommand({ ServerlessCacheName: id, FinalSnapshotName: snapshot })),
   },
 };
 
-/** Includes the permissions for the snapshot. */
 export const listDeletePermissions = (kind: TypedCluster['kind']): readonly string[] =>
-  deletions[kind ?? 'group'].actions.map((action) => `elasticache:${action}`);
+  deletions[kind ?? 'group'].permissions;
 
-/** Starts deleting a cluster with the caller's own permissions. Checks nothing, takes no snapshot, and never rejects. */
-export const deleteCluster = (session: Session, { region, id, kind }: TypedCluster): Promise<CallResult<unknown>> =>
-  attempt<unknown>(() => deletions[kind ?? 'group'].send(session.connect(ElastiCacheClient, region), id));
+/** Starts deleting a cluster with the caller's own permissions. Checks nothing, and never rejects. */
+export const deleteCluster = (
+  session: Session,
+  { region, id, kind, snapshot }: TypedCluster & { readonly snapshot: string | undefined },
+): Promise<CallResult<unknown>> =>
+  attempt<unknown>(() => deletions[kind ?? 'group'].send(session.connect(ElastiCacheClient, region), id, snapshot));

@@ -1,4 +1,5 @@
 import { clusters } from '../../../functions/aws/clusters.ts';
+import { buildSecondSnapshotName } from '../../../functions/backups/deletion.ts';
 import type { CallResult } from '../../../functions/ports.ts';
 import { isDenial, valueOrUndefined } from '../../../functions/shared/call-result.ts';
 import { hourMs, minuteMs } from '../../../functions/shared/time.ts';
@@ -79,7 +80,10 @@ const tryDeletion = async (
   const snapshot = lastSnapshot && !isOutdated(lastSnapshot, evidence) ? lastSnapshot : undefined;
   if (decision.hasSnapshot && snapshot?.status !== 'available')
     return advanceSnapshot(session, { candidate, snapshot });
-  const result = await deleteCluster(session, { region, id, kind: valueOrUndefined(evidence.view)?.kind });
+  // CloudWatch is minutes behind, so a second snapshot saves the writes that it has not reported yet.
+  const second = snapshot && buildSecondSnapshotName(id, snapshot.evidence.state.now);
+  const kind = valueOrUndefined(evidence.view)?.kind;
+  const result = await deleteCluster(session, { region, id, kind, snapshot: second });
   return result.outcome === 'answered'
     ? { candidate, decision: { action: 'deleting' }, snapshot }
     : { candidate, decision, snapshot, failure: result };
