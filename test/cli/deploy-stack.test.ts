@@ -160,6 +160,11 @@ test.each([
   ['no stack', 'created', [absent, review, creating, absent, created]],
   ['the previous update', 'updated', [old, old, updating, old, updated]],
   ['the previous update, minutes later', 'updated', [old, old, ...Array(50).fill(updating), old, old, updated]],
+  [
+    'the previous update, after an outage',
+    'updated',
+    [old, old, updating, ...Array(20).fill(error('Broken', 'sorry', 599)), old, updated],
+  ],
   ['an earlier rollback', 'updated', [old, old, updating, stack('UPDATE_ROLLBACK_COMPLETE'), updated]],
   ['the review status after Ctrl-C', 'updated', [creating, review, created, created, stack('UPDATE_COMPLETE', 3)]],
 ])('after a stale read of %s, the stack is %s', async (_, outcome, DescribeStacks) =>

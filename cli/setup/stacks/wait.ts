@@ -50,16 +50,18 @@ export const waitForStack = async (
   { isDeletion = false } = {},
 ): Promise<Stack | undefined> => {
   let reportedMinutes = 0;
-  let latest = { stack: before, elapsedMs: 0 };
+  let latest = before;
+  let staleSinceMs: number | undefined;
   const mayBeStale = (stack: Stack | undefined): boolean => {
     if (!stack) return !isDeletion;
-    if (getOperationTime(stack) < getOperationTime(latest.stack)) return true;
+    if (getOperationTime(stack) < getOperationTime(latest)) return true;
     return stack.StackStatus === reviewStatus || (!isInProgress(stack.StackStatus) && isSameState(stack, before));
   };
   const result = await poll(connection, {
     read: async (elapsedMs) => {
       const stack = await describeStack(connection);
-      if (!mayBeStale(stack)) latest = { stack, elapsedMs };
+      if (mayBeStale(stack)) staleSinceMs ??= elapsedMs;
+      else [latest, staleSinceMs] = [stack, undefined];
       const minutes = Math.floor(elapsedMs / minuteMs);
       if (minutes > reportedMinutes && isInProgress(stack?.StackStatus)) {
         reportedMinutes = minutes;
@@ -71,7 +73,7 @@ export const waitForStack = async (
       return { stack, elapsedMs };
     },
     isFinal: ({ stack, elapsedMs }) =>
-      !isInProgress(stack?.StackStatus) && (!mayBeStale(stack) || elapsedMs - latest.elapsedMs >= minuteMs),
+      !isInProgress(stack?.StackStatus) && (staleSinceMs === undefined || elapsedMs - staleSinceMs >= minuteMs),
   });
   return result.stack;
 };
